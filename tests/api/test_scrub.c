@@ -77,6 +77,8 @@ static int names_in(const char *folder)
 
 static void scrub__does_what_it_can_and_names_the_rest(void)
 {
+    if (!can())
+        return;
     const char *const files[] = { strdup(at("missing")),   strdup(at("photo.jpg")),
                                   strdup(at("paper.pdf")), strdup(at("empty.mov")),
                                   strdup(at("")),          strdup(at("sound.ogg")) };
@@ -85,8 +87,6 @@ static void scrub__does_what_it_can_and_names_the_rest(void)
     struct seen seen = { 0 };
     struct stat was, is;
 
-    if (!can())
-        return;
     CHECK_EQ(stat(files[1], &was), 0);
     CHECK_EQ(scrub_on(sl_os_real(), files, 6, at("some"), &seen, &done), SL_E_MISSING);
     CHECK(done.made == 2 && done.left_out == 4 && seen.count == 6);
