@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where things are: a keeper's list of slips, kept sorted (18 bytes a name), and the index of known
- * entries by session and number. See load.h.
+ * Where things are: a keeper's list of slips, kept sorted, and the index of known entries by
+ * session and number. See load.h.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -25,12 +25,6 @@ static sl_rc note_object(void *who, const struct sl_object *name, uint64_t bytes
     return SL_OK;
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return memcmp(((const struct listed *)a)->name, ((const struct listed *)b)->name,
-                  SL_NAME_BYTES);
-}
-
 static sl_rc ask_for_unsaid(struct sl_keeper *k, struct listing *l, struct sl_err *err)
 {
     for (size_t i = 0; i < l->count; i++) {
@@ -45,24 +39,6 @@ static sl_rc ask_for_unsaid(struct sl_keeper *k, struct listing *l, struct sl_er
     return SL_OK;
 }
 
-static size_t front_of(const uint8_t name[SL_NAME_BYTES])
-{
-    return (size_t)name[0] << 4 | name[1] >> 4;
-}
-
-static void sort(struct listing *l)
-{
-    size_t front = 0;
-
-    if (l->count > 0)
-        qsort(l->at, l->count, sizeof *l->at, by_name);
-    for (size_t i = 0; i < l->count; i++)
-        while (front <= front_of(l->at[i].name))
-            l->first[front++] = (uint32_t)i;
-    while (front <= LISTING_FRONTS)
-        l->first[front++] = (uint32_t)l->count;
-}
-
 sl_rc sl_listing_read(struct sl_journal_keeper *k, struct sl_err *err)
 {
     struct listing *l = k->listing = calloc(1, sizeof *l);
@@ -71,21 +47,15 @@ sl_rc sl_listing_read(struct sl_journal_keeper *k, struct sl_err *err)
     sl_rc rc = sl_keeper_list(k->handle, SL_OBJECT_SLIP, note_object, l, NULL, err);
     if (rc == SL_OK)
         rc = ask_for_unsaid(k->handle, l, err);
-    sort(l);
+    sl_fronts_sort(&l->fronts, l->at, l->count, sizeof *l->at);
     return rc;
 }
 
 struct listed *sl_listing_find(struct sl_journal_keeper *k, const uint8_t name[SL_NAME_BYTES])
 {
     const struct listing *l = k->listing;
-    size_t front = front_of(name);
-    struct listed want;
 
-    if (l == NULL || l->first[front] == l->first[front + 1])
-        return NULL;
-    memcpy(want.name, name, SL_NAME_BYTES);
-    return bsearch(&want, l->at + l->first[front], l->first[front + 1] - l->first[front],
-                   sizeof want, by_name);
+    return l != NULL ? sl_fronts_find(&l->fronts, l->at, l->count, sizeof *l->at, name) : NULL;
 }
 
 uint64_t sl_journal_listed(const struct sl_journal *j, size_t place)
@@ -98,6 +68,7 @@ void sl_listing_free(struct listing *l)
     if (l == NULL)
         return;
     free(l->at);
+    sl_fronts_clear(&l->fronts);
     free(l);
 }
 

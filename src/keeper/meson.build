@@ -10,6 +10,7 @@ sources = files(
   'dir_find.c',
   'dir_list.c',
   'disks.c',
+  'fronts.c',
   'keep.c',
   'keeper.c',
   'labels.c',

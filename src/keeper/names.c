@@ -47,15 +47,9 @@ static sl_rc ask_for_unsaid(struct sl_keeper *k, enum sl_object_kind kind, struc
     return SL_OK;
 }
 
-static int by_name(const void *a, const void *b)
-{
-    return memcmp(a, b, SL_NAME_BYTES);
-}
-
 void sl_names_sort(struct sl_names *n)
 {
-    if (n->count > 0)
-        qsort(n->at, n->count, sizeof *n->at, by_name);
+    sl_fronts_sort(&n->fronts, n->at, n->count, sizeof *n->at);
 }
 
 sl_rc sl_names_read(struct sl_keeper *k, enum sl_object_kind kind, struct sl_names *ret,
@@ -75,11 +69,12 @@ sl_rc sl_names_read(struct sl_keeper *k, enum sl_object_kind kind, struct sl_nam
 
 bool sl_names_have(const struct sl_names *n, const uint8_t name[SL_NAME_BYTES])
 {
-    return n->count > 0 && bsearch(name, n->at, n->count, sizeof *n->at, by_name) != NULL;
+    return sl_fronts_find(&n->fronts, n->at, n->count, sizeof *n->at, name) != NULL;
 }
 
 void sl_names_clear(struct sl_names *n)
 {
     free(n->at);
+    sl_fronts_clear(&n->fronts);
     *n = (struct sl_names){ 0 };
 }

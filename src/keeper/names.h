@@ -4,11 +4,13 @@
  */
 #pragma once
 
+#include "keeper/fronts.h"
 #include "keeper/keeper.h"
 
 struct sl_names {
     uint8_t (*at)[SL_NAME_BYTES];
     size_t count, room;
+    struct sl_fronts fronts;
 };
 
 /* Read the whole list of a kind into *ret, which is empty before and the caller's to clear, after a
