@@ -13,7 +13,11 @@
 /* 0..15, or -1 where `c` is no digit of lower-case hex. */
 static inline int sl_hex_digit(int c)
 {
-    return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+    /* No branch: digits of names come at random, and each wrong guess of a processor costs more
+     * than this. */
+    const unsigned figure = (unsigned)c - '0', letter = (unsigned)c - 'a';
+
+    return (int)((figure + 1) * (figure < 10) + (letter + 11) * (letter < 6)) - 1;
 }
 
 /* The same, upper case too. */

@@ -10,6 +10,7 @@
 #include <openssl/evp.h>
 #include <openssl/kdf.h>
 #include <openssl/params.h>
+#include <sodium.h>
 #include <stdlib.h>
 
 #include "base/say.h"
@@ -115,51 +116,45 @@ void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const str
     EVP_MAC_CTX_free(ctx);
 }
 
+/* libsodium's, because its state can be copied: OpenSSL takes and wipes locked memory twice for
+ * each text, which costs more than the hashing, and for which all threads queue. */
+struct mac_states {
+    crypto_auth_hmacsha256_state keyed, running;
+};
+
 struct sl_mac {
-    EVP_MAC_CTX *ctx;
+    struct sl_secret *guarded;
+    struct mac_states *is; /* in there */
 };
 
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err)
 {
-    char digest[] = "SHA2-256";
-    OSSL_PARAM how[] = { OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest, 0),
-                         OSSL_PARAM_construct_end() };
     SL_AUTO_FREE(mac) *m = calloc(1, sizeof *m);
-    SL_KEYING;
 
-    if (m != NULL)
-        m->ctx = EVP_MAC_CTX_new(sl_crypto_parts()->hmac);
-    if (m == NULL || m->ctx == NULL || EVP_MAC_CTX_set_params(m->ctx, how) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a running hash"));
+    SL_TRY(sl_have(m, err));
+    SL_TRY(sl_secret_blank(sizeof *m->is, &m->guarded, err));
+    m->is = (void *)sl_secret_fill(m->guarded); /* it ends with a page, so it is aligned */
     *ret = SL_TAKE(m);
     return SL_OK;
 }
 
 void sl_mac_take(struct sl_mac *m, struct sl_view key)
 {
-    struct sl_view k = not_null(key);
-    SL_KEYING;
-
-    sl_crypto_must(EVP_MAC_init(m->ctx, k.at, k.len, NULL) == 1);
+    (void)crypto_auth_hmacsha256_init(&m->is->keyed, not_null(key).at, key.len);
 }
 
 void sl_mac_of(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 {
-    struct sl_view some = not_null(in);
-    size_t bytes = 0;
-    SL_KEYING;
-
-    sl_crypto_must(EVP_MAC_init(m->ctx, NULL, 0, NULL) == 1 &&
-                   EVP_MAC_update(m->ctx, some.at, some.len) == 1 &&
-                   EVP_MAC_final(m->ctx, ret, &bytes, SL_SHA256_BYTES) == 1 &&
-                   bytes == SL_SHA256_BYTES);
+    m->is->running = m->is->keyed;
+    (void)crypto_auth_hmacsha256_update(&m->is->running, not_null(in).at, in.len);
+    (void)crypto_auth_hmacsha256_final(&m->is->running, ret);
 }
 
 void sl_mac_free(struct sl_mac *m)
 {
     if (m == NULL)
         return;
-    EVP_MAC_CTX_free(m->ctx);
+    sl_secret_free(m->guarded);
     free(m);
 }
 

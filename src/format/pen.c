@@ -135,9 +135,14 @@ sl_rc sl_cur_end(const struct sl_cur *c, const char *what, struct sl_err *err)
 
 bool sl_all_zero(struct sl_view in)
 {
-    uint8_t any = 0;
+    uint64_t any = 0, word = 0;
+    size_t i = 0;
 
-    for (size_t i = 0; i < in.len; i++)
+    for (; in.len - i >= sizeof word; i += sizeof word) { /* most of every slip is zeros */
+        memcpy(&word, in.at + i, sizeof word);
+        any |= word;
+    }
+    for (; i < in.len; i++)
         any |= in.at[i];
     return any == 0;
 }

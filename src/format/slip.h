@@ -71,6 +71,13 @@ sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t 
 sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_record *record, struct sl_session *session,
                     struct sl_err *err);
 
+struct sl_slip_known { /* whose signature was found right before, over these very bytes */
+    bool record, session;
+};
+/* The same, for one more copy of an entry or one more entry of a session. */
+sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
+                        struct sl_record *record, struct sl_session *session, struct sl_err *err);
+
 /* Seal a body for its recipients: an age file of salt and body, appended to *sealed; its hash. */
 sl_rc sl_body_seal(struct sl_view body, const struct sl_age_recipient *to, size_t count,
                    struct sl_buf *sealed, uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);

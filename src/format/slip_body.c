@@ -99,11 +99,17 @@ static sl_rc judge_heads(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES],
 sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_record *record, struct sl_session *session,
                     struct sl_err *err)
 {
+    return sl_slip_judge_but(s, (struct sl_slip_known){ 0 }, record, session, err);
+}
+
+sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
+                        struct sl_record *record, struct sl_session *session, struct sl_err *err)
+{
     struct sl_record r;
     struct sl_session who;
 
     SL_TRY(sl_record_read((struct sl_view){ s->record_bytes, SL_RECORD_BYTES }, &r, err));
-    if (!sl_record_signed(s->record_bytes, s->signature)) /* SLIP-7 */
+    if (!known.record && !sl_record_signed(s->record_bytes, s->signature)) /* SLIP-7 */
         return sl_fail(err, SL_E_BROKEN, _("an entry is not signed by its session"));
     SL_TRY(judge_heads(s->heads, r.heads, err));
     if (!salted_fits(s->care_body, r.care_body)) /* SLIP-9 */
@@ -111,7 +117,9 @@ sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_record *record, struct sl
     bool none = sl_all_zero((struct sl_view){ r.body, sizeof r.body });
     if (none != (s->body.len == 0)) /* SLIP-10 */
         return sl_fail(err, SL_E_BROKEN, _("an entry's body is there against its record, or not"));
-    SL_TRY(sl_session_read(s->session, r.production, r.session, &who, err)); /* SLIP-7 */
+    SL_TRY(known.session /* SLIP-7 */
+               ? sl_session_read_again(s->session, r.production, r.session, &who, err)
+               : sl_session_read(s->session, r.production, r.session, &who, err));
     *record = r;
     *session = who;
     sl_wipe(&who, sizeof who);

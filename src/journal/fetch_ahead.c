@@ -18,6 +18,7 @@
                                          /* to give, or the hands are there already */
 #define HANDS_MAX  64u
 #define MANY       8u
+#define STRIDE     8u /* hands hear of room for so many at once: each word wakes all of them */
 #define NONE       SIZE_MAX
 
 struct slot {
@@ -117,7 +118,8 @@ static void work(void *job, size_t number)
         sl_gate_lock(a->gate);
         from->gone |= a->slots[errand % WINDOW].why.rc == SL_E_RETRY;
         a->slots[errand % WINDOW].here = true;
-        sl_gate_wake(a->gate);
+        if (errand == a->turn) /* nobody waits for another */
+            sl_gate_wake(a->gate);
     }
     sl_gate_unlock(a->gate);
     if (own != NULL)
@@ -162,8 +164,8 @@ static void next(struct ahead *a)
 {
     sl_gate_lock(a->gate);
     a->slots[a->turn % WINDOW].here = false;
-    a->turn++;
-    sl_gate_wake(a->gate);
+    if (++a->turn % STRIDE == 0)
+        sl_gate_wake(a->gate);
     sl_gate_unlock(a->gate);
 }
 

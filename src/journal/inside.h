@@ -12,6 +12,7 @@
 #include "journal/memory_parts.h"
 #include "journal/orders.h"
 #include "journal/seen.h"
+#include "keeper/fronts.h"
 
 enum listed_state {
     LISTED_UNKNOWN, /* nobody explained this name yet */
@@ -32,12 +33,10 @@ struct listed {
     uint32_t session, number; /* of one that is named, and not read */
 };
 
-#define LISTING_FRONTS 4096u /* names are looked for among those with the same first 12 bits */
-
 struct listing { /* slips of one keeper, sorted by name once complete */
     struct listed *at;
     size_t count, room;
-    uint32_t first[LISTING_FRONTS + 1]; /* of each such front; then how many there are */
+    struct sl_fronts fronts;
 };
 
 struct put_off {        /* a slip that is not read again, unless something speaks for it */
@@ -130,6 +129,7 @@ struct opened_slip { /* views of `slip` point into the buffer it was opened to *
     struct sl_record record;
     struct sl_session session; /* with its keys: cleared by sl_opened_slip_clear() */
     uint8_t hash[SL_SHA256_BYTES];
+    uint8_t explains[SL_SHA256_BYTES]; /* hash of slip.session */
     const struct heads_at *heads; /* of one that is remembered; else NULL, and `slip` has them */
 };
 void sl_opened_slip_clear(struct opened_slip *s);

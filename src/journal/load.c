@@ -38,6 +38,25 @@ sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
     return sl_journal_open_slip(j, slip, plain, ret, err);
 }
 
+/* Signatures are most of what a slip costs, and each keeper's copy has the same ones. */
+static struct sl_slip_known known_of(const struct sl_journal *j, const struct opened_slip *s)
+{
+    struct sl_record r;
+
+    if (sl_record_read((struct sl_view){ s->slip.record_bytes, SL_RECORD_BYTES }, &r, NULL) !=
+        SL_OK)
+        return (struct sl_slip_known){ 0 };
+    size_t session = sl_journal_session(j, r.session);
+    if (session == j->session_count)
+        return (struct sl_slip_known){ 0 };
+    size_t entry = sl_journal_find(j, session, r.number);
+    return (struct sl_slip_known){
+        .record =
+            entry < j->entry_count && sl_same(j->entries[entry].hash, s->hash, sizeof s->hash),
+        .session = sl_same(j->sessions[session].certified, s->explains, sizeof s->explains)
+    };
+}
+
 sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
                            struct opened_slip *ret, struct sl_err *err)
 {
@@ -46,10 +65,11 @@ sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl
 
     plain->len = 0;
     SL_TRY(sl_slip_open(in, care, 1, plain, &ret->slip, err));
-    SL_TRY(sl_slip_judge(&ret->slip, &ret->record, &ret->session, err));
+    sl_record_hash(ret->slip.record_bytes, ret->slip.signature, ret->hash);
+    sl_sha256_of(ret->slip.session, ret->explains);
+    SL_TRY(sl_slip_judge_but(&ret->slip, known_of(j, ret), &ret->record, &ret->session, err));
     if (memcmp(ret->record.production, j->vault->production, SL_PRODUCTION_BYTES) != 0)
         return sl_fail(err, SL_E_REFUSED, _("this entry is of another production"));
-    sl_record_hash(ret->slip.record_bytes, ret->slip.signature, ret->hash);
     return SL_OK;
 }
 
@@ -187,6 +207,7 @@ static sl_rc take_in(struct sl_journal *j, struct sl_journal_keeper *k, struct l
     size_t session = 0, entry = 0;
 
     SL_TRY(sl_journal_add_session(j, &s->session, NULL, &session, err));
+    memcpy(j->sessions[session].certified, s->explains, sizeof s->explains);
     if (!named_right(j, session, k, s->record.number, at->name)) {
         sl_journal_trouble(k, _("a slip stands under a name that is not its own"));
         return SL_OK;
@@ -228,22 +249,25 @@ static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *
     return rc;
 }
 
+/* Session by session: to take another key costs as much as a name. */
 static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
-    size_t session = SIZE_MAX;
 
     SL_TRY(sl_mac_new(&names, err));
-    for (size_t i = 0; i < j->entry_count; i++) {
-        if (j->entries[i].session != session)
-            sl_mac_take(names, sl_secret_expose(j->sessions[j->entries[i].session].names.bytes));
-        session = j->entries[i].session;
-        struct listed *at = where(j, k, &j->entries[i], names);
-        if (at == NULL)
-            continue;
-        at->entry = (uint32_t)i + 1;
-        if (at->state == LISTED_UNKNOWN && !at->doubted)
-            at->state = LISTED_PRESENT;
+    SL_TRY(sl_journal_sort_entries(j, err));
+    for (size_t session = 0; session < j->session_count; session++) {
+        size_t count = 0;
+        const size_t *entries = sl_journal_entries_of(j, session, &count);
+        sl_mac_take(names, sl_secret_expose(j->sessions[session].names.bytes));
+        for (size_t i = 0; i < count; i++) {
+            struct listed *at = where(j, k, &j->entries[entries[i]], names);
+            if (at == NULL)
+                continue;
+            at->entry = (uint32_t)entries[i] + 1;
+            if (at->state == LISTED_UNKNOWN && !at->doubted)
+                at->state = LISTED_PRESENT;
+        }
     }
     return SL_OK;
 }

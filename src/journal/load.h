@@ -37,7 +37,8 @@ struct sl_remembered { /* where a row stands in what this home has read (memory.
 struct sl_journal_session {
     struct sl_session explained; /* its two keys are zero here: see `names`, sl_journal_part() */
     struct sl_name_key names;
-    enum sl_role role;       /* of its author; 0: nobody that maker or founding named */
+    uint8_t certified[SL_SHA256_BYTES]; /* hash of what explains it, once a slip had that right */
+    enum sl_role role;                  /* of its author; 0: nobody that maker or founding named */
     bool believed;           /* its author may write, and it signed no two entries of one number */
     bool convicted;          /* it did: proof against this session */
     bool revoked;            /* its author's key was taken back */

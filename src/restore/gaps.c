@@ -16,6 +16,7 @@ struct shards { /* of a keeper: asked for one by one, until its list would have 
     uint64_t questions; /* that are left */
     bool listed;
     struct sl_names whole, cut;
+    struct sl_mac *names; /* of the session at hand */
 };
 
 enum shard { SHARD_ABSENT, SHARD_CUT, SHARD_WHOLE };
@@ -67,15 +68,14 @@ static sl_rc look(struct shards *s, const struct sl_object *o, enum shard *ret, 
 }
 
 /* The best of all attempts at one. */
-static sl_rc find(struct shards *all, const struct sl_journal_session *s,
-                  const struct sl_id *keeper, uint8_t shard, uint64_t pack, enum shard *ret,
-                  struct sl_err *err)
+static sl_rc find(struct shards *all, const struct sl_id *keeper, uint8_t shard, uint64_t pack,
+                  enum shard *ret, struct sl_err *err)
 {
     *ret = SHARD_ABSENT;
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && *ret != SHARD_WHOLE; attempt++) {
         enum shard one = SHARD_ABSENT;
         struct sl_object o;
-        sl_object_of(&s->names, SL_OBJECT_FULL, keeper, pack, shard, attempt, &o);
+        sl_object_by(all->names, SL_OBJECT_FULL, keeper, pack, shard, attempt, &o);
         SL_TRY(look(all, &o, &one, err));
         *ret = one > *ret ? one : *ret;
     }
@@ -96,10 +96,11 @@ static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
         const struct sl_journal_session *s = &j->sessions[r->session];
         uint8_t shard = 0;
         bool given = false, has = sl_shard_of(&s->explained, keeper, &shard, &given);
+        sl_mac_take(all->names, sl_secret_expose(s->names.bytes));
         for (uint64_t p = 0; p < r->count; p++) {
             enum shard there = SHARD_ABSENT;
             if (has)
-                SL_TRY(find(all, s, &keeper->id, shard, r->first + p, &there, err));
+                SL_TRY(find(all, &keeper->id, shard, r->first + p, &there, err));
             if (there == SHARD_CUT)
                 ret->cut++;
             else if (there == SHARD_ABSENT)
@@ -112,11 +113,14 @@ static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
 sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place, const struct sl_roll *rolls,
                       size_t count, struct sl_gap *ret, uint64_t *listed, struct sl_err *err)
 {
+    SL_AUTO_FREE(mac) *names = NULL;
     struct shards all = { .keeper = j->keepers[place].handle };
     sl_rc rc = SL_OK;
 
     if (all.keeper == NULL) /* who was away is not waited for once more */
         return sl_fail(err, SL_E_RETRY, "%s", j->keepers[place].trouble);
+    SL_TRY(sl_mac_new(&names, err));
+    all.names = names;
     if (listed == NULL)
         all.questions = worth_asking(j, place);
     else

@@ -68,6 +68,23 @@ static void hmac__knows_its_rfc(void)
     CHECK(is_hex(got, "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843"));
 }
 
+static void mac__gives_what_hmac_gives_whichever_key_came_before(void)
+{
+    SL_AUTO_FREE(mac) *m = NULL;
+    uint8_t bytes[200], want[SL_SHA256_BYTES], got[SL_SHA256_BYTES];
+
+    sl_random(bytes, sizeof bytes);
+    CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
+    for (size_t key = 0; m != NULL && key <= 96; key += 32) {
+        sl_mac_take(m, (struct sl_view){ bytes, key });
+        for (size_t len = 0; len <= sizeof bytes; len++) {
+            sl_hmac_sha256((struct sl_view){ bytes, key }, (struct sl_view){ bytes, len }, want);
+            sl_mac_of(m, (struct sl_view){ bytes, len }, got);
+            CHECK(memcmp(got, want, sizeof got) == 0);
+        }
+    }
+}
+
 /* HMAC under no key of no message, by Python's hmac module. */
 static void hmac__takes_an_empty_key_and_message(void)
 {
@@ -135,7 +152,7 @@ static const struct check_case cases[] = {
     CASE(sha256__knows_abc_and_nothing), CASE(sha256__tells_the_digest_so_far_and_runs_on),
     CASE(hmac__knows_its_rfc),           CASE(hmac__takes_an_empty_key_and_message),
     CASE(hkdf__agrees_with_its_rfc),     CASE(hkdf__agrees_with_a_long_vector),
-    CASE(hkdf__agrees_with_wycheproof),
+    CASE(hkdf__agrees_with_wycheproof),  CASE(mac__gives_what_hmac_gives_whichever_key_came_before),
 };
 
 READY_MAIN(cases)

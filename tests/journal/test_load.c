@@ -253,6 +253,48 @@ static void journal__names_the_keeper_whose_slip_is_wrong(void)
     }
 }
 
+enum forged { FORGED_NOTHING, FORGED_SIGNATURE, FORGED_CERTIFICATE, FORGED_COUNT };
+
+/* By somebody who has the care key: it opens, and one bit of a signature is another. */
+static void seal_anew(const struct pen *p, const char *path, enum forged what)
+{
+    static uint8_t bytes[SL_SLIP_BYTES];
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
+    struct sl_slip slip;
+    FILE *in = fopen(path, "rb");
+
+    if (in == NULL || fread(bytes, sizeof bytes, 1, in) != 1 || fclose(in) != 0 ||
+        sl_slip_open((struct sl_view){ bytes, sizeof bytes }, &p->vault->care_identity, 1, &plain,
+                     &slip, NULL) != SL_OK)
+        abort();
+    slip.signature[0] ^= what == FORGED_SIGNATURE;
+    plain.at[slip.session.at + slip.session.len - SL_SIGNATURE_BYTES - plain.at] ^=
+        what == FORGED_CERTIFICATE;
+    CHECK_EQ(sl_slip_seal(&slip, &p->maker->care, bytes, NULL), SL_OK);
+    CHECK_EQ(folder_write(path, bytes, sizeof bytes), 0);
+}
+
+/* Signatures that were right in another copy are not looked at again; others are. */
+static void journal__names_the_keeper_whose_copy_has_another_signature(void)
+{
+    for (unsigned n = 0; n < 3 * FORGED_COUNT; n++) {
+        const unsigned place = n / FORGED_COUNT, what = n % FORGED_COUNT;
+        struct pen p;
+        char *slips[SLIPS_MAX];
+        three_entries(&p);
+        size_t count = pen_slips(&p, place, slips, SLIPS_MAX);
+        for (size_t i = 0; i < count; i++) {
+            seal_anew(&p, slips[i], what);
+            free(slips[i]);
+        }
+        SL_AUTO_FREE(journal) *j = pen_read(&p, true);
+        CHECK_EQ(j->entry_count, 3);
+        for (unsigned i = 0; i < 3; i++)
+            CHECK_EQ(j->keepers[i].lied, i == place && what != FORGED_NOTHING ? 3 : 0);
+        pen_end(&p);
+    }
+}
+
 /* Two slips of one keeper change places: each is right, and stands where it should not. */
 static void journal__names_the_keeper_that_swapped_slips(void)
 {
@@ -470,6 +512,7 @@ int main(void)
         CASE(journal__names_the_keeper_that_lacks_an_entry),
         CASE(journal__sees_an_entry_that_nobody_shows),
         CASE(journal__names_the_keeper_whose_slip_is_wrong),
+        CASE(journal__names_the_keeper_whose_copy_has_another_signature),
         CASE(journal__names_the_keeper_that_swapped_slips),
         CASE(journal__counts_a_slip_under_a_strange_name),
         CASE(journal__counts_what_is_not_its_own),
