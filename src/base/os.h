@@ -106,6 +106,9 @@ struct sl_os {
     ssize_t (*pwritev)(void *self, int fd, const struct iovec *from, int count, off_t at);
     int (*fsync)(void *self, int fd);
     int (*syncfs)(void *self, int fd); /* all that was written to the file system that holds fd */
+    /* Have the disk begin on these bytes, and do not wait for it. That promises nothing: a sync
+     * does, and tells of what failed. */
+    void (*write_back)(void *self, int fd, off_t at, size_t count);
     int (*fstat)(void *self, int fd, struct stat *ret);
     int (*fstatat)(void *self, int dir, const char *path, struct stat *ret); /* never follows */
     int (*ftruncate)(void *self, int fd, off_t size);
@@ -117,8 +120,8 @@ struct sl_os {
     int (*renameat)(void *self, int dir_from, const char *from, int dir_to, const char *to,
                     bool replace);
     int (*unlinkat)(void *self, int dir, const char *path, int flags);
-    /* Names of an open folder, "." and ".." left out, in the file system's order: fills
-     * `ret[0..room)`, returns how many (0 at the end). Calls go on where the last one stopped.
+    /* Names of an open folder, "." and ".." left out, in the file system's order: puts some into
+     * `ret[0..room)`, returns how many (0 at the end only). Calls go on where the last one stopped.
      * ENAMETOOLONG for a name over SL_NAME_READ_MAX: none is ever cut. */
     ssize_t (*list)(void *self, int fd, struct sl_os_entry *ret, size_t room);
     int (*lock)(void *self, int fd); /* exclusive, at once or EWOULDBLOCK; gone with the process */

@@ -38,6 +38,7 @@
 #define NTFS3_KIND 0x7366746e
 
 #define OPEN_RACES_MAX 100u
+#define NAMES_BYTES    4096u /* of a folder, read at once */
 #define CACHE_PAGES    4096u /* asked about at once */
 
 /* ext4 and others grant O_DIRECT for files that they keep otherwise (encrypted, journalled data)
@@ -151,6 +152,11 @@ static int real_syncfs(void *, int fd)
     return syncfs(fd);
 }
 
+static void real_write_back(void *, int fd, off_t at, size_t count)
+{
+    (void)sync_file_range(fd, at, (off_t)count, SYNC_FILE_RANGE_WRITE);
+}
+
 static int real_fstat(void *, int fd, struct stat *ret)
 {
     return fstat(fd, ret);
@@ -204,39 +210,42 @@ static int real_unlinkat(void *, int dir, const char *path, int flags)
     return unlinkat(dir, path, flags);
 }
 
+/* No more than `room` names if that can be: to give one back makes ext4 hash its folder anew. */
+static ssize_t read_names(int fd, size_t room, char to[NAMES_BYTES])
+{
+    const size_t least = 24; /* that a name takes */
+    ssize_t got = getdents64(fd, to, room < NAMES_BYTES / least ? room * least : NAMES_BYTES);
+
+    return got < 0 && errno == EINVAL ? getdents64(fd, to, NAMES_BYTES) : got;
+}
+
 /* Raw getdents64, a few names at a time, so that an open folder needs no hidden state: the kernel
  * keeps the place in the descriptor, and lseek puts it after the last name handed out. */
 static ssize_t real_list(void *, int fd, struct sl_os_entry *ret, size_t room)
 {
     struct dirent64 *at = NULL;
-    _Alignas(struct dirent64) char names[4096];
+    _Alignas(struct dirent64) char names[NAMES_BYTES];
     size_t count = 0;
 
-    while (count < room) {
-        ssize_t got = getdents64(fd, names, sizeof names);
-        if (got < 0)
-            return -1;
-        if (got == 0)
-            break;
-        for (ssize_t i = 0; i < got; i += at->d_reclen) {
+    while (count == 0 && room > 0) {
+        ssize_t got = read_names(fd, room, names), i = 0;
+        if (got <= 0)
+            return got;
+        for (; i < got && count < room; i += at->d_reclen) {
             at = (struct dirent64 *)(void *)(names + i);
-            if (strcmp(at->d_name, ".") != 0 && strcmp(at->d_name, "..") != 0) {
-                size_t len = strlen(at->d_name);
-                if (len > SL_NAME_READ_MAX) {
-                    errno = ENAMETOOLONG;
-                    return -1;
-                }
-                ret[count].type = at->d_type;
-                ret[count].number = at->d_ino;
-                memcpy(ret[count].name, at->d_name, len + 1);
-                count++;
+            size_t len = strlen(at->d_name);
+            if (len > SL_NAME_READ_MAX) {
+                errno = ENAMETOOLONG;
+                return -1;
             }
-            if (count == room) {
-                if (lseek(fd, at->d_off, SEEK_SET) < 0)
-                    return -1;
-                break;
-            }
+            if (strcmp(at->d_name, ".") == 0 || strcmp(at->d_name, "..") == 0)
+                continue;
+            ret[count].type = at->d_type;
+            ret[count].number = at->d_ino;
+            memcpy(ret[count++].name, at->d_name, len + 1);
         }
+        if (i < got && lseek(fd, at->d_off, SEEK_SET) < 0)
+            return -1;
     }
     return (ssize_t)count;
 }
@@ -537,6 +546,7 @@ const struct sl_os *sl_os_real(void)
         .pwritev = real_pwritev,
         .fsync = real_fsync,
         .syncfs = real_syncfs,
+        .write_back = real_write_back,
         .fstat = real_fstat,
         .fstatat = real_fstatat,
         .ftruncate = real_ftruncate,

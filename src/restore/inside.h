@@ -21,7 +21,7 @@
 #include "shard/shard.h"
 
 #define CARGOES_MAX       8u /* with any 3 of 5 that many keep far lines busy */
-#define CONTENTS_MAX      2u /* one is opened while another is written and hashed */
+#define CONTENTS_MAX      3u /* one is opened, one written, one hashed */
 #define MEMORY_BYTES      (112u << 20)
 #define FETCH_WORKERS     CARGOES_MAX /* each waits for one pack; lanes do the fetching */
 #define LOOK_MS           50u         /* whether the line has failed */

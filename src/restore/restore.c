@@ -311,6 +311,15 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
 
 /* ---- set-up and end ---- */
 
+/* Far lines are slower than any stage, and need the memory for shards on their way. */
+static size_t contents_wanted(const struct sl_vault *v)
+{
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (sl_keeper_is_dialled(v->keepers[i].url))
+            return CONTENTS_MAX - 1;
+    return CONTENTS_MAX;
+}
+
 /* Content that is open, and rooms for shards in what that leaves; at least for one pack, and for no
  * more than there are. Packs under way have no rooms of their own: each keeps what it got until its
  * turn comes. */
@@ -319,7 +328,9 @@ static void make_cargoes(struct restore *r, uint64_t packs, size_t *rooms)
     size_t budget = r->in->low_memory ? 0 : MEMORY_BYTES, need = r->need_max;
     size_t content = sl_pack_content_bytes(r->need_max), least = (need + 1) * SL_FULL_BYTES;
 
-    r->content_count = CONTENTS_MAX * content + least <= budget ? CONTENTS_MAX : 1;
+    r->content_count = contents_wanted(r->in->vault);
+    while (r->content_count > 1 && r->content_count * content + least > budget)
+        r->content_count--;
     size_t used = r->content_count * content + least;
     *rooms = need + 1 + (budget > used ? (budget - used) / SL_FULL_BYTES : 0);
     if (packs <= *rooms / need)

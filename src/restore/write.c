@@ -2,7 +2,8 @@
  *
  * Third stage, in the order of the packs: bytes of files that do not fit one pack go to their
  * temporary file. Small files are left to the next stage, which writes them only after their hash
- * was right.
+ * was right. The disk begins on each piece at once: left alone it would rest until the sync, and
+ * then everybody would wait for it.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -62,6 +63,8 @@ static void write_extent(struct restore *r, struct plan_line *l, const struct ca
     else if (sl_os_pwrite_all(r->os, f->fd.fd, c->content + e->offset, e->bytes,
                               (off_t)file_offset) != 0)
         (void)sl_fail_errno(&f->why, _("cannot write to the destination"));
+    else
+        r->os->write_back(r->os->self, f->fd.fd, (off_t)file_offset, e->bytes);
 }
 
 /* All extents of the lines that lie in this pack. */

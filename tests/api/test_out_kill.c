@@ -214,6 +214,30 @@ static void run_until_cut(void *who)
     CHECK_EQ(world_restore(d->w, &cut.os, "camera/A001", "back", NULL), SL_OK);
 }
 
+/* ---- the disk does not rest until the sync ---- */
+
+static uint64_t begun_bytes;
+
+static void count_begun(void *self, int fd, off_t at, size_t count)
+{
+    struct stat st = { 0 };
+
+    (void)self;
+    CHECK(fstat(fd, &st) == 0 && st.st_size == at + (off_t)count); /* all that is written */
+    begun_bytes += count;
+}
+
+static void restore__has_the_disk_begin_on_a_large_file_piece_by_piece(void)
+{
+    struct world w = scene();
+    struct sl_os os = *sl_os_real();
+
+    os.write_back = count_begun;
+    CHECK_EQ(world_restore(&w, &os, "camera/A001/CLIP/big", "back", NULL), SL_OK);
+    CHECK_EQ(begun_bytes, 9000000);
+    out_end(&w);
+}
+
 static void restore__leaves_no_short_file_under_a_right_name_when_the_power_goes(void)
 {
     struct world w = scene();
@@ -300,6 +324,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(restore__goes_on_after_a_kill_at_every_write),
         CASE(restore__goes_on_after_a_kill_at_any_call),
+        CASE(restore__has_the_disk_begin_on_a_large_file_piece_by_piece),
         CASE(restore__leaves_no_short_file_under_a_right_name_when_the_power_goes),
         CASE(restore__survives_every_write_that_fails),
         CASE(restore__survives_every_name_that_fails),
