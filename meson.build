@@ -116,6 +116,7 @@ if 'cli' in room_dep
   install_data('data/desktop/safelight.desktop', install_dir: get_option('datadir') / 'applications')
   install_data('data/completion/safelight.bash', rename: 'safelight',
     install_dir: get_option('datadir') / 'bash-completion/completions')
+  install_data('data/modules/safelight.conf', install_dir: 'lib/modules-load.d')
   configure_file(input: 'data/systemd/safelight-keep.service.in', output: 'safelight-keep.service',
     configuration: { 'BIN': get_option('prefix') / get_option('bindir') },
     install_dir: get_option('prefix') / 'lib/systemd/system')

@@ -36,7 +36,7 @@ def words() -> argparse.Namespace:
     p.add_argument("--delay-ms", type=int, default=20, help="each way")
     p.add_argument("--dead", type=int, default=30, help="seconds of every --cycle")
     p.add_argument("--cycle", type=int, default=90)
-    p.add_argument("--congestion", default="cubic", help="the control of TCP, Debian's by default")
+    p.add_argument("--congestion", default="cubic", help="that TCP begins with: Debian's")
     p.add_argument("--beside", default="", help="another safelight, to run beside this one")
     p.add_argument("--verbose", action="store_true", help="say when each object has left")
     p.add_argument("what", nargs="*", help="kinds of keepers: keep s3 sftp dav, or all (default)")

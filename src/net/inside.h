@@ -87,6 +87,9 @@ bool sl_net_trip_begin(struct sl_net *n, CURL *curl, const struct sl_net_request
 /* What libcurl's `code` and the trip's end mean. */
 sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err *err);
 
+/* For a connection that stands: it is not to slow down for each packet that is lost. */
+void sl_net_despite_loss(int fd);
+
 /* Somebody who watches this handle is told that something got through. */
 void sl_net_note_moved(const struct sl_net *n);
 

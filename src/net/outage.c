@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A line that dies for a while. TCP doubles the time between its tries: after half a minute without
- * a line it may wait as long again while the line is up. Whoever hangs up in its place and dials
- * anew sends all of an object once more, and where outages are frequent none ever arrives. So the
- * connection stays, and is made to try every few seconds.
+ * A line that loses packets, and dies for a while. TCP doubles the time between its tries: after
+ * half a minute without a line it may wait as long again while the line is up. Whoever hangs up in
+ * its place and dials anew sends all of an object once more, and where outages are frequent none
+ * ever arrives. So the connection stays, and is made to try every few seconds.
  */
 #include <linux/tcp.h>
 #include <netinet/in.h>
@@ -36,6 +36,17 @@ void sl_net_outlast(const struct sl_net *n, int fd, uint64_t since_ns)
         return; /* where neither can be set TCP does as it always did */
     (void)setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, &end_ms, sizeof end_ms);
     (void)setsockopt(fd, IPPROTO_TCP, TCP_RTO_MAX_MS, &most_ms, sizeof most_ms);
+}
+
+/* Debian's usual way, cubic, takes each lost packet for a full line, and fills less than half of one
+ * that loses one in twenty. Anybody may ask for BBR once its module is loaded, which our package
+ * sees to. Not before the connection stands: a route's own choice would replace it. */
+void sl_net_despite_loss(int fd)
+{
+    static const char way[] = "bbr";
+
+    if (fd >= 0) /* where there is none it is only slower */
+        (void)setsockopt(fd, IPPROTO_TCP, TCP_CONGESTION, way, sizeof way - 1);
 }
 
 /* libcurl and libssh count what the system took, which may keep megabytes for a line that lets

@@ -316,6 +316,7 @@ static int before(void *who, char *there, char *here, int port_there, int port_h
         return CURL_PREREQFUNC_ABORT;
     }
     t->asked = true;
+    sl_net_despite_loss(t->net->socket);
     return CURL_PREREQFUNC_OK;
 }
 

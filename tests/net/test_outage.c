@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "fake/still_clock.h"
+#include "net/inside.h"
 #include "net/world.h"
 
 #define SECOND UINT64_C(1000000000)
@@ -48,9 +49,31 @@ static void connection__outlasts_an_hour_without_a_line(void)
     (void)close(fd);
 }
 
+static bool takes(int fd, const char *way)
+{
+    return setsockopt(fd, IPPROTO_TCP, TCP_CONGESTION, way, (socklen_t)strlen(way)) == 0;
+}
+
+static void connection__takes_bbr_whatever_the_system_gave_it(void)
+{
+    int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    bool there = takes(fd, "bbr");
+    char way[16] = "";
+    socklen_t len = sizeof way;
+
+    CHECK(takes(fd, "reno"));
+    sl_net_despite_loss(fd);
+    CHECK_EQ(getsockopt(fd, IPPROTO_TCP, TCP_CONGESTION, way, &len), 0);
+    CHECK(strcmp(way, there ? "bbr" : "reno") == 0);
+    (void)close(fd);
+}
+
 int main(void)
 {
-    static const struct check_case cases[] = { CASE(connection__outlasts_an_hour_without_a_line) };
+    static const struct check_case cases[] = {
+        CASE(connection__outlasts_an_hour_without_a_line),
+        CASE(connection__takes_bbr_whatever_the_system_gave_it),
+    };
 
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -33,7 +33,8 @@ brought() {
         man/man1/safelight-offload.1.gz; do
         [ -s "/usr/share/$file" ] || { echo "no $file"; return 1; }
     done
-    [ -s /lib/systemd/system/safelight-keep.service ]
+    [ -s /lib/systemd/system/safelight-keep.service ] &&
+        grep -qx tcp_bbr /usr/lib/modules-load.d/safelight.conf
 }
 that "package__brings_pages_completion_entry_and_unit" brought
 writes_pages() {
