@@ -5,6 +5,9 @@ test('checkers', find_program('test_checkers.py'), args: [meson.project_source_r
   suite: ['house', 'room'], protocol: 'tap', timeout: 120)
 test('face', find_program('test_face.sh'), args: [meson.project_source_root()],
   suite: ['house', 'once'], protocol: 'tap', timeout: 120)
+vectors = executable('vectors', 'vectors.c', dependencies: [room_dep['card'], room_dep['shard']])
+test('processors', find_program('test_processors.sh'), args: [vectors],
+  suite: ['house', 'once'], protocol: 'tap', timeout: 300)
 test('need', find_program('test_need.sh'), args: [meson.project_source_root()],
   suite: ['house', 'once'], protocol: 'tap')
 test('install', find_program('test_install.sh'), args: [meson.project_build_root()],
