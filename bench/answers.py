@@ -49,10 +49,11 @@ class Film:
         self.run("ed", "person", "accept", "ed.invite")
         self.run("maker", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
 
-    def grow(self, writer: str, rolls: int) -> None:
-        """To that many. Each has three entries besides its parts."""
+    def grow(self, writer: str, rolls: int, hollow: bool = False) -> None:
+        """To that many. Each has three entries besides its parts. `hollow`: see rolls.c."""
         subprocess.run([writer, "cam.kit", str(self.rolls + 1), str(rolls - self.rolls),
-                        str(self.parts), str(self.packs)], cwd=self.at, check=True)
+                        str(self.parts), str(self.packs), *(["hollow"] if hollow else [])],
+                       cwd=self.at, check=True)
         self.rolls = rolls
 
     def add_last(self) -> None:
@@ -64,10 +65,10 @@ class Film:
     def look(self, who: str, *verb: str) -> common.Cost:
         return self.run(who, *verb)
 
-    def find(self) -> common.Cost:
+    def find(self, kinds: str = "s") -> common.Cost:
         """What another program needs for the names and lengths that an answer has listed."""
-        return common.timed(["find", *self.at.glob("keeper-*/*/s"), "-type", "f", "-printf", "%s"],
-                            at=self.at)
+        return common.timed(["find", *self.at.glob(f"keeper-*/*/{kinds}"), "-type", "f",
+                             "-printf", "%s"], at=self.at)
 
     def restore(self) -> common.Cost:
         back = self.at / "back"

@@ -41,6 +41,7 @@ def words():
     p.add_argument("--mib", type=int, default=4096, help="footage, in clips of 256 MiB")
     p.add_argument("--disk", default="/var/tmp", help="a folder on the disk; not on a tmpfs")
     p.add_argument("--card", help="a folder for the card; without it, it lies on that disk too")
+    p.set_defaults(rsync=True)
     return p.parse_args()
 
 
@@ -139,8 +140,8 @@ class Cp(Habit):
 def one_round(args, top, card, number):
     """Each in turn, beginning with another one each time; all of it removed before the next."""
     work, seen = top / "work", {}
-    everybody = [Offload(args.safelight, work), AsSafe(args.safelight, work), Rsync(work),
-                 Cp(work), Bare(args.bare, work)]
+    everybody = [Offload(args.safelight, work), AsSafe(args.safelight, work), Cp(work),
+                 Bare(args.bare, work), *([Rsync(work)] if args.rsync else [])]
     turn = number % len(everybody)
     for who in everybody[turn:] + everybody[:turn]:
         who.prepare()

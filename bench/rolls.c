@@ -5,8 +5,9 @@
  * have the right names and lengths, and are holes. What a keeper that is no folder stores lies
  * under its name here.
  *
- * usage: rolls KIT FIRST COUNT PARTS PACKS    KIT: without a passphrase. Rolls are called R and
- * their number; each has so many parts, and each part so many packs.
+ * usage: rolls KIT FIRST COUNT PARTS PACKS [hollow]    KIT: without a passphrase. Rolls are called R
+ * and their number; each has so many parts, and each part so many packs. hollow: entries are holes,
+ * too, at all keepers but the first. That takes a fifth of the disk, and `ls` reads no others.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -33,6 +34,7 @@ struct film {
     struct sl_vault *vault;
     struct sl_writing *session;
     unsigned long parts, packs; /* of each roll, of each part */
+    bool hollow;
 };
 
 _Noreturn static void fail(const char *why)
@@ -75,6 +77,12 @@ static void write_entry(struct film *f, struct sl_entry_in *in, struct sl_view c
     memcpy(hash, out.hash, SL_SHA256_BYTES);
     for (size_t i = 0; i < out.count; i++)
         put(f, i, &out.names[i], out.slips + i * SL_SLIP_BYTES, SL_SLIP_BYTES);
+    for (size_t i = out.count; i < f->vault->keeper_count; i++) {
+        struct sl_object name;
+        sl_object_of(&f->session->names, SL_OBJECT_SLIP, &f->vault->keepers[i].id, out.number, 0, 0,
+                     &name);
+        put(f, i, &name, NULL, SL_SLIP_BYTES);
+    }
 }
 
 static void write_manifest(struct sl_part *part, struct sl_buf *out)
@@ -157,6 +165,8 @@ static void write_roll(struct film *f, const char *name)
     if (part == NULL)
         fail("no memory");
     MUST(sl_writing_new(f->os, f->vault, &f->session, &err));
+    if (f->hollow) /* its slips still name all seats: these bytes are made already */
+        f->session->session.seat_count = 1;
     MUST(sl_opened_write(&begun, &opened, &err));
     write_entry(f, &in, sl_buf_view(&opened), hash);
     sl_id_draw(&part->roll);
@@ -189,8 +199,9 @@ int main(int argc, char **argv)
     struct film f = { .os = sl_os_real() };
     struct sl_err err = { 0 };
 
-    if (argc != 6)
-        fail("usage: rolls KIT FIRST COUNT PARTS PACKS");
+    f.hollow = argc == 7 && strcmp(argv[6], "hollow") == 0;
+    if (argc != 6 && !f.hollow)
+        fail("usage: rolls KIT FIRST COUNT PARTS PACKS [hollow]");
     f.parts = strtoul(argv[4], NULL, 10);
     f.packs = strtoul(argv[5], NULL, 10);
     if (f.packs < 1 || f.packs > SL_PART_PACKS_MAX)

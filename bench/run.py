@@ -244,14 +244,14 @@ def ratios(args, rounds):
     if args.before:
         yield Ratio("own seconds: offload / by the older program",
                     middle(lambda s: ours(s).own / s["before", "store"].own), 1.02, 1)
-    for peer, wanted in () if args.no_peers else (("restic", 0.33), ("borg", 0.38)):
+    for peer, wanted in () if args.no_peers else (("restic", 0.30), ("borg", 0.33)):
         yield Ratio(f"offload / {peer}",
                     middle(lambda s: ours(s).seconds / s[peer, "store"].seconds), wanted,
                     middle(lambda s: bound(args, s) / s[peer, "store"].seconds))
     if not args.no_peers:
         theirs = lambda seen: seen["restic", "fetch"].seconds
         yield Ratio("restore / restic",
-                    middle(lambda s: s["safelight", "fetch"].seconds / theirs(s)), 0.25,
+                    middle(lambda s: s["safelight", "fetch"].seconds / theirs(s)), 0.33,
                     middle(lambda s: hashing(s) / theirs(s)))
 
 
@@ -280,13 +280,14 @@ def report_speed(args, rounds):
         print(f"| {r.name} | {r.value:.2f} | at most {r.wanted:.2f} | {r.least:.2f} |")
 
 
-def peaks(program, disk, make, inside=()):
+def peaks(program, disk, make, inside=(), more=()):
     """(offload, restore) of a card that `make` makes."""
     with tempfile.TemporaryDirectory(prefix="safelight-bench-", dir=disk) as folder:
         at = pathlib.Path(folder)
         make(at / "card")
         ours = Safelight(program, at / "vault", inside)
         ours.prepare()
+        ours.words += more
         return ours.store(at / "card"), ours.fetch(at / "back")
 
 

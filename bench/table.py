@@ -4,7 +4,6 @@
 can be had alone. bench/table builds and calls this.
 
   ls requests status   of a home that looked before: seconds of the processor, bytes read
-  names     `status --all`, which lists all shards; only where it is asked for
   restore   one file of 3 kB, among as many rolls
   offload   by a member, a clip of 2 MiB: beyond the same without any roll
   bare      `requests` from a machine that knows nothing, over one line of 20 Mbit/s; root
@@ -16,6 +15,15 @@ can be had alone. bench/table builds and calls this.
   memory    of an offload and a restore, and whether 512 MiB of addresses are enough
   lines     how much of far lines a restore uses; root
 
+Only where they are asked for:
+
+  habits    an offload to five folders on a disk beside `cp` and `xxhsum` to two; root
+  back      a restore to a disk beside `cp` of the same clips; root
+  many      `ls` with ten times the usual entries, beside their lists; takes 9 GB
+  names     `status --all` of 10 TB, which reads all entries and lists all shards; 4 million files
+  again     what a kit sends of a card that it has sent before
+  speed     all of these, peers and memory
+
 What is missed has a measure beside it that says why.
 """
 import argparse
@@ -23,6 +31,8 @@ import contextlib
 import functools
 import os
 import pathlib
+import shutil
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -32,13 +42,15 @@ from typing import Any, NamedTuple
 import answers
 import common
 import far
+import habits
 import run
 
 HERE = pathlib.Path(__file__).resolve().parent
-OF_ROOT = {"bare", "far", "own", "peers", "lines"}
+OF_ROOT = {"bare", "far", "own", "peers", "lines", "habits", "back"}
 LINES = ["ls", "requests", "status", "restore", "offload", "bare", "clip", "syncs", "far", "own",
          "peers", "memory", "lines"]
-MORE = ["names"]
+MORE = ["habits", "back", "many", "names", "again"]
+SPEED = ["habits", "peers", "back", "many", "names", "again", "memory"]
 ADDRESSES = 512 * common.MIB
 
 
@@ -129,11 +141,34 @@ class Table:
     def status(self) -> Iterator[Row]:
         return self.answer("ed", "status")
 
+    @contextlib.contextmanager
+    def large(self, rolls: int, packs: int, hollow: bool) -> Iterator[answers.Film]:
+        """Rolls of 44 entries, as real ones have; the home has looked once."""
+        with tempfile.TemporaryDirectory(dir=self.at) as folder:
+            film = answers.Film(self.said.safelight, pathlib.Path(folder), (), 41, packs)
+            film.found()
+            film.grow(self.said.writer, max(rolls // self.said.shrink, 1), hollow)
+            film.look("ed", "ls")
+            yield film
+
+    def many(self) -> Iterator[Row]:
+        with self.large(3000, 1, True) as film:
+            film.find()
+            pairs = [(film.look("ed", "ls").cores, film.find().cores) for _ in range(5)]
+        more = statistics.median(ours - theirs for ours, theirs in pairs)
+        lists = statistics.median(theirs for _, theirs in pairs)
+        yield Row(f"`ls` of {film.rolls * 44:,} entries, beside the lists themselves",
+                  f"{more:.1f} s", "0.5 s", more <= 0.5,
+                  f"`find` takes {lists:.1f} s for the lists; beside them, "
+                  f"{more / film.rolls / 44 / answers.KEEPERS * 1e6:.1f} µs a name")
+
     def names(self) -> Iterator[Row]:
-        film, rolls = self.film, self.said.rolls
-        costs = [film.look("ed", "status", "--all") for _ in range(self.said.rounds)]
-        yield Row(f"`status --all`, {rolls * film.parts * film.packs} shards at each keeper",
-                  f"{answers.middle(costs)[0]:.1f} s", "", True, "")
+        with self.large(300, 64, False) as film:
+            film.find("[fs]")
+            ours, lists = film.look("ed", "status", "--all").cores, film.find("[fs]").cores
+        yield Row(f"`status --all`, {film.rolls * 41 * 64:,} shards at each keeper",
+                  f"{ours:.0f} s", "15 s", ours <= 15, f"`find` takes {lists:.0f} s for the lists; "
+                  f"{film.rolls * 44 * answers.KEEPERS:,} entries are opened, too")
 
     def restore(self) -> Iterator[Row]:
         known = self.film.look("ed", "ls").read / 1e6
@@ -191,6 +226,58 @@ class Table:
                   f"{cost.read / 1e6:.1f} MB read", "11 MB", cost.read <= 11e6,
                   f"an `ls` reads {look.read / 1e6:.1f} MB")
 
+    def habits(self) -> Iterator[Row]:
+        args = argparse.Namespace(safelight=self.said.safelight, bare=self.said.bare,
+                                  mib=self.said.roll_mib, rsync=False)
+        with tempfile.TemporaryDirectory(dir=self.at) as folder:
+            at = pathlib.Path(folder)
+            common.make_card(at / "card", args.mib)
+            rounds = [habits.one_round(args, at, at / "card", n) for n in range(self.said.rounds)]
+        disk = statistics.median(seen["bare 3"][0] / seen["cp"][0] for seen in rounds)
+        for name, goal in ("any 3", 1.15), ("any 4", 1.0):
+            ratio = statistics.median(seen[name][0] / seen["cp"][0] for seen in rounds)
+            cores = statistics.median(seen[name][2] / seen["cp"][0] for seen in rounds)
+            yield Row(f"{args.mib / 1024:g} GiB to five folders on one disk, {name} / `cp` and "
+                      "`xxhsum` to two", f"{ratio:.2f}", f"{goal:.2f}", ratio <= goal,
+                      f"its seconds on all cores alone take {cores / (os.cpu_count() or 1):.2f}"
+                      + (f", the disk alone {disk:.2f}" if name == "any 3" else ""))
+
+    def back(self) -> Iterator[Row]:
+        """Both begin with empty caches, and end with a sync."""
+        pairs = []
+        with tempfile.TemporaryDirectory(dir=self.at) as folder:
+            at = pathlib.Path(folder)
+            common.make_card(at / "card", self.said.mib)
+            ours = run.Safelight(self.said.safelight, at / "vault")
+            ours.prepare()
+            ours.store(at / "card")
+            ours.lose()
+            for _ in range(self.said.rounds):
+                pair = []
+                for job in (lambda: ours.fetch(at / "back"), lambda: common.timed(
+                        ["sh", "-c", "cp -a card back && sync -f back"], at=at)):
+                    habits.drop_caches()
+                    habits.use_memory(self.said.mib)
+                    pair.append(job())
+                    shutil.rmtree(at / "back")
+                pairs.append(pair)
+        ratio = statistics.median(ours.seconds / cp.seconds for ours, cp in pairs)
+        cores = statistics.median(ours.cores / cp.seconds for ours, cp in pairs)
+        yield Row("restore to a disk, two keepers gone / `cp`", f"{ratio:.2f}", "1.00", ratio <= 1,
+                  f"its seconds on all cores alone take {cores / (os.cpu_count() or 1):.2f}")
+
+    def again(self) -> Iterator[Row]:
+        film, shards = self.small, [0]
+        common.fill(film.at / "twice" / answers.CLIP, 64 * common.MIB)
+        before = len(list(film.at.glob("keeper-0/*/f/*/*")))
+        for _ in range(2):
+            film.run("set", "offload", "twice", "--kit", "cam.kit", "--to", "camera", "--roll",
+                     "TWICE", good=(0, 7))
+            shards.append(len(list(film.at.glob("keeper-0/*/f/*/*"))) - before - sum(shards))
+        yield Row("a card that is offered again with a kit",
+                  f"{shards[2] / shards[1]:.0%} is sent", "nothing", shards[2] == 0,
+                  "on purpose: [cards.md](cards.md#the-same-card-again)")
+
     def syncs(self) -> Iterator[Row]:
         text = subprocess.run([HERE / "syncs", self.said.safelight], check=True, text=True,
                               stdout=subprocess.PIPE).stdout
@@ -219,6 +306,9 @@ class Table:
         for what, cost in zip(("offload", "restore"), costs):
             yield Row(f"memory of an {what}" if what == "offload" else f"memory of a {what}",
                       f"{cost.peak:.0f} MiB", "128 MiB", cost.peak <= 128, "")
+        low = run.peaks(self.said.safelight, self.said.disk, make, more=["--low-memory"])
+        yield Row("both with `--low-memory`", f"{low[0].peak:.0f} and {low[1].peak:.0f} MiB",
+                  "64 MiB", max(cost.peak for cost in low) <= 64, "")
         try:
             run.peaks(self.said.safelight, self.said.disk, make, ["prlimit", f"--as={ADDRESSES}"])
             said = ""
@@ -243,21 +333,24 @@ def words() -> argparse.Namespace:
     p.add_argument("--parts", type=int, default=1, help="of each such roll; it has 3 more entries")
     p.add_argument("--packs", type=int, default=1, help="of each such part")
     p.add_argument("--bare-rolls", type=int, default=300)
-    p.add_argument("--roll-mib", type=int, default=4096, help="that one clip is taken from")
+    p.add_argument("--roll-mib", type=int, default=4096, help="for clip and habits")
     p.add_argument("--mib", type=int, default=2048, help="footage beside the peers")
     p.add_argument("--lines-mib", type=int, default=740, help="footage restored over far lines")
+    p.add_argument("--shrink", type=int, default=1, help="many, names: so many times fewer rolls")
     p.add_argument("--rounds", type=int, default=3)
     p.add_argument("--disk", default="/var/tmp", help="for all but the peers and what is far")
     p.add_argument("lines", nargs="*", metavar="LINE", default=LINES, help="all, if none is named")
     said = p.parse_args()
+    said.lines = [line for word in said.lines for line in (SPEED if word == "speed" else [word])]
     for line in set(said.lines) - set(LINES + MORE):
         p.error(f"no line is called '{line}'")
     if os.geteuid() != 0 and OF_ROOT & set(said.lines):
         p.error("as root, please; without, name other lines than " + " ".join(sorted(OF_ROOT)))
     said.build, said.restic_mib = said.build.resolve(), 0
     said.safelight = str(said.build / "safelight")
-    said.stages, said.writer, said.line = (str(said.build / "bench" / f"bench_{name}")
-                                           for name in ("stages", "rolls", "line"))
+    said.stages, said.writer, said.line, said.bare = (
+        str(said.build / "bench" / f"bench_{name}")
+        for name in ("stages", "rolls", "line", "bare"))
     return said
 
 
