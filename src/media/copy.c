@@ -9,44 +9,14 @@
 #include "media/inside.h"
 
 static const char *const FILM[] = {
-    "-nostdin",
-    "-v",
-    "quiet",
-    "-protocol_whitelist",
-    "file,pipe",
-    SL_MEDIA_FORMATS,
-    "-i",
-    SL_CAGE_CLIP,
-    "-map",
-    "0:v:0",
-    "-map",
-    "0:a?",
-    "-map_metadata",
-    "-1",
-    "-vf",
-    "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p",
-    "-fps_mode",
-    "passthrough",
-    "-c:v",
-    "libx264",
-    "-preset",
-    "veryfast",
-    "-crf",
-    "28",
-    "-maxrate",
-    "1M",
-    "-bufsize",
-    "2M",
-    "-g",
-    "50",
-    "-bf",
-    "0",
-    "-c:a",
-    "aac",
-    "-b:a",
-    "64k",
-    "-movflags",
-    "+frag_keyframe"
+    "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMATS, "-i",
+    SL_CAGE_CLIP, "-map", "0:v:0", "-map", "0:a?", "-map_metadata", "-1", "-vf",
+    "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p", "-fps_mode", "passthrough",
+    "-c:v", "libx264", "-preset", "veryfast", "-crf", "28", "-maxrate", "1M", "-bufsize", "2M",
+    "-g", "50", "-bf", "0", "-c:a", "aac", "-b:a", "64k", "-movflags",
+    /* The index waits until it can say that the sound begins with what nobody is to hear. Else
+     * every picture is shown later by that much, and the frame rate is not the clip's. */
+    "+frag_keyframe+delay_moov"
 };
 
 sl_rc sl_media_copy(const struct sl_os *os, const struct sl_voice *voice, int clip,

@@ -127,14 +127,19 @@ static void put_tables(struct pen *p, struct sl_view stbl, const struct mp4_trac
 /* ---- lengths ---- */
 
 /* In the film's ticks; UINT32_MAX where it is longer than such a file can say. */
-static uint32_t length_of(const struct mp4_track *t, uint32_t scale)
+static uint32_t length_from(const struct mp4_track *t, uint64_t from, uint32_t scale)
 {
     uint64_t ticks = 0;
 
-    if (__builtin_mul_overflow(t->ticks, (uint64_t)scale, &ticks))
+    if (__builtin_mul_overflow(t->ticks > from ? t->ticks - from : 0, (uint64_t)scale, &ticks))
         return UINT32_MAX;
-    ticks /= t->scale;
+    ticks = ticks / t->scale + (ticks % t->scale != 0); /* or an edit would cut the last sample */
     return ticks < UINT32_MAX ? (uint32_t)ticks : UINT32_MAX;
+}
+
+static uint32_t length_of(const struct mp4_track *t, uint32_t scale)
+{
+    return length_from(t, 0, scale);
 }
 
 struct writing {
@@ -144,16 +149,17 @@ struct writing {
 };
 
 /* In fragments a length of 0 is "to the end". `at`: where the box's body was written. */
-static void set_edits(struct writing *w, size_t at, struct sl_view body, uint32_t length)
+static void set_edits(struct writing *w, size_t at, struct sl_view body, const struct mp4_track *t)
 {
     struct sl_cur c = sl_cur_over(body);
     uint32_t version = mp4_u32(&c), count = mp4_u32(&c);
 
     for (uint32_t i = 0; version == 0 && i < count && !c.spoilt; i++) {
         uint32_t own = mp4_u32(&c);
-        (void)sl_cur_take(&c, 8);
+        uint32_t from = mp4_u32(&c);
+        (void)sl_cur_take(&c, 4);
         if (own == 0 && !c.spoilt)
-            change(&w->pen, at + 8 + 12 * (size_t)i, length);
+            change(&w->pen, at + 8 + 12 * (size_t)i, length_from(t, from, w->scale));
     }
 }
 
@@ -206,7 +212,7 @@ static void write_boxes(struct writing *w, struct sl_view in, const struct mp4_t
             put(&w->pen, b.body);
         set_length(w, &b, at, t);
         if (b.type == BOX('e', 'l', 's', 't') && t != NULL)
-            set_edits(w, at, b.body, length_of(t, w->scale));
+            set_edits(w, at, b.body, t);
         end(&w->pen, box);
     }
 }

@@ -3,6 +3,7 @@
  * Small copies: an ordinary MP4 with every picture, sound track and the timecode of its clip; or
  * none.
  */
+#include "base/own.h"
 #include "clip.h"
 
 static const struct sl_os *os;
@@ -80,6 +81,37 @@ static bool is_ordinary(const struct taken *t)
         at += size;
     }
     return strcmp(kinds, "ftyp mdat moov ") == 0;
+}
+
+/* When each picture of a file is shown, as ffprobe says it. */
+static void times_of(const char *name, struct sl_buf *ret)
+{
+    const char *const argv[] = { "ffprobe",         "-v",  "error",
+                                 "-select_streams", "v:0", "-show_entries",
+                                 "frame=pts_time",  "-of", "default=nw=1",
+                                 clip_path(name),   NULL };
+
+    CHECK_EQ(os->run(os->self, argv, ret), 0);
+}
+
+/* AAC begins with 21 ms that nobody hears. Editing programs want the same frame rate. */
+static void copy__shows_each_picture_when_its_clip_does(void)
+{
+    SL_AUTO_CLEAR(buf) was = sl_buf_upto(1u << 16), is = sl_buf_upto(1u << 16);
+    struct sl_media_look look;
+    struct taken t;
+
+    if (!clip_can())
+        return;
+    int fd = clip_make("c.mov", "");
+    CHECK_EQ(sl_media_look(os, &voice, fd, &look, NULL), SL_OK);
+    CHECK_EQ(copy(fd, &look, &t), SL_OK);
+    (void)close(look_at(&t, &look));
+    times_of("c.mov", &was);
+    times_of("copy.mp4", &is);
+    CHECK(was.len > 0 && is.len == was.len && memcmp(is.at, was.at, is.len) == 0);
+    (void)close(fd);
+    sl_buf_clear(&t.bytes);
 }
 
 static void copy__has_all_of_the_clip(void)
@@ -163,6 +195,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(copy__has_all_of_the_clip),
+        CASE(copy__shows_each_picture_when_its_clip_does),
         CASE(copy__that_lacks_a_picture_is_none),
         CASE(copy__of_a_broken_clip_is_none),
         CASE(copy__stops_when_asked),
