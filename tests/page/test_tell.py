@@ -299,29 +299,31 @@ def lies_in(top: pathlib.Path, text: str) -> bool:
     return False
 
 
-def stays_nowhere(person: Person, keys: Keys) -> Iterator[str]:
+def lingers(browser: Browser | Firefox) -> None:
     """Until the browser has written down what it keeps of fields: a field that is not ours stands
     beside ours, and lies in the profile by then. So the search does find such things."""
+    note = f"note {os.urandom(8).hex()}"
+    browser.run("(() => { const other = document.createElement('textarea'); other.id = 'other';"
+                "document.body.prepend(other); })()")
+    browser.write("#other", note)
+    browser.run("history.pushState({}, '', '#' + Math.random())")
+    until = time.monotonic() + 60
+    while not lies_in(pathlib.Path(browser.profile), note):
+        if time.monotonic() > until:
+            raise RuntimeError("the browser keeps no fields: this would prove nothing")
+        time.sleep(0.5)
+
+
+def stays_nowhere(person: Person, keys: Keys) -> Iterator[str]:
+    """Neither while it is typed, nor once it is locked."""
     profile, browser = pathlib.Path(person.browser.profile), person.browser
     words = {screen: f"{screen} {os.urandom(8).hex()}" for screen in ("open", "locked")}
 
-    def lingers() -> None:
-        note = f"note {os.urandom(8).hex()}"
-        browser.run("(() => { const other = document.createElement('textarea'); other.id = 'other';"
-                    "document.body.prepend(other); })()")
-        browser.write("#other", note)
-        browser.run("history.pushState({}, '', '#' + Math.random())")
-        until = time.monotonic() + 60
-        while not lies_in(profile, note):
-            if time.monotonic() > until:
-                raise RuntimeError("the browser keeps no fields: this would prove nothing")
-            time.sleep(0.5)
-
     person.go()
     browser.write("#told", words["open"])
-    lingers()
+    lingers(browser)
     person.lock(words["locked"], [])
-    lingers()
+    lingers(browser)
     person.press("[data-go=tell]")
     if browser.run("document.getElementById('told').value") != "":
         yield "it can be read once it is locked"

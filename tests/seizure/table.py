@@ -21,11 +21,12 @@ import typing
 
 import memory_rows
 import page_rows
+import record_rows
 import rows
 
 HEAD = ["they seize", "they get", "they do not get"]
 SOURCE = pathlib.Path(__file__).parents[2]
-PLACES = (page_rows, memory_rows)
+PLACES = (page_rows, memory_rows, record_rows)
 
 
 def cells(line: str) -> list[str]:
