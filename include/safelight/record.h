@@ -52,13 +52,15 @@ struct sl_record_file {
     const char *sha256; /* hex */
     uint64_t bytes;
     bool there; /* the roll that has it is whole */
+    bool shut;  /* else: it is of a statement, and may lie in a locker that is not open here */
 };
 struct sl_record_sorted {     /* words that nobody said are "" */
     const char *date, *until; /* first and last day, "2026-05-14" */
     const char *act;          /* a word of sl_record_act(), or one that is newer */
     const char *who;          /* to whom: aliases */
     const char *heard;        /* "self", "colleague", "public", "unheard" */
-    const char *may;          /* who may see it: "court", "fund", "court,fund" */
+    const char *may;          /* who may see it: "court", "fund", "court,fund"; ",files" behind
+                                 "fund": it may have copies without metadata, too */
     const char *summary;
 };
 struct sl_record_line {
@@ -117,10 +119,13 @@ struct sl_record_export {
     bool court;       /* their words and files; else summaries, for a fund, a festival, the press */
     const char *card; /* one file that is sealed to its holder; NULL: a folder */
     const char *out;  /* that file, or a new folder */
+    bool files;       /* for a fund: copies without metadata, where their author allows them */
+    const char *memory; /* where these are made: a folder whose files live in memory alone */
 };
 struct sl_record_exported {
     unsigned texts, files;
     unsigned left_out; /* that nobody has allowed to be shown */
+    unsigned undated;  /* texts and files in it that two authorities have not dated */
 };
 /* SL_E_REFUSED: one that was named stays here by its author's word, or all do; nothing is written
  * then. */

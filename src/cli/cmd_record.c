@@ -22,6 +22,7 @@ const char *sl_cli_record_page(void)
              "       safelight record date\n"
              "       safelight record export [ID...] --for fund|court --out DIR\n"
              "       safelight record export [ID...] --for fund|court --to CARD --out FILE\n"
+             "       safelight record export [ID...] --for fund --files --out DIR\n"
              "\n"
              "page writes a page for a browser, by which somebody tells what happened, with a\n"
              "phone or any computer. What they write is sealed for the locker, and they send\n"
@@ -52,6 +53,8 @@ const char *sl_cli_record_page(void)
              "      --for trustees  add: a statement that your trustees can open, only this\n"
              "      --for CARD      add: only this person can open it\n"
              "      --for READER    export: fund (a festival and the press, too) or court\n"
+             "      --files         export: a fund gets copies of pictures, film and sound,\n"
+             "                      without metadata, where their author allows it\n"
              "      --about ID      add: it belongs to what was told before\n"
              "      --out DIR       show, export, page: write it there; a page has a dull name\n"
              "      --locker NAME   page: the one that hears them, where there are several\n"
@@ -70,7 +73,8 @@ const char *sl_cli_record_page(void)
              "      --heard HOW     sort: whom you have spoken with: self colleague public\n"
              "                      unheard\n"
              "      --may WHOM      sort: who may see it, by its author's word: court fund\n"
-             "                      court,fund nobody\n");
+             "                      court,fund nobody; and with copies of its files:\n"
+             "                      fund,files court,fund,files\n");
 }
 
 enum { WHAT_ADD, WHAT_LIST, WHAT_SHOW, WHAT_SORT, WHAT_EXPORT, WHAT_DATE, WHAT_PAGE };
@@ -137,6 +141,8 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
 
     job.ids = (const char *const *)c->argv + optind;
     job.id_count = (size_t)(c->argc - optind);
+    job.files = w->files;
+    job.memory = sl_cli_record_memory();
     job.court = w->reader != NULL && strcmp(w->reader, "court") == 0;
     if (!job.court && (w->reader == NULL || strcmp(w->reader, "fund") != 0))
         return sl_fail(err, SL_E_USAGE, _("say for whom it is: --for fund, or --for court"));
@@ -148,7 +154,17 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
                         _("%u left out: nobody has said that they may be shown. Ask, then: "
                           "safelight record sort ID\n"),
                         got.left_out);
+    if (got.undated > 0)
+        sl_cli_sentence(&c->out,
+                        _("%u in it without a date, which check.sh cannot tell from forged ones. "
+                          "For dates: safelight record date, and export again\n"),
+                        got.undated);
+    if (!job.court && got.files > 0)
+        sl_cli_sentence(&c->out, "%s",
+                        _("Faces, voices and papers stay in the copies: look and listen before "
+                          "you hand them on.\n"));
     sl_cli_pen_name(pen, "out", "out64", w->out);
+    sl_json_u64(pen, "undated", got.undated);
     sl_json_u64(pen, "texts", got.texts);
     sl_json_u64(pen, "files", got.files);
     sl_json_u64(pen, "left_out", got.left_out);
@@ -177,13 +193,21 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
                         struct sl_err *err)
 {
     const struct sl_cli_option own[] = {
-        { "kit", .word = &c->at.kit },      { "to", .word = &w->to },
-        { "about", .word = &w->about },     { "out", .word = &w->out },
-        { "for", .word = &w->reader },      { "date", .word = &w->date },
-        { "until", .word = &w->until },     { "act", .word = &w->act },
-        { "who", .word = &w->who },         { "heard", .word = &w->heard },
-        { "summary", .word = &w->summary }, { "may", .word = &w->may },
-        { "locker", .word = &w->locker },   { 0 },
+        { "kit", .word = &c->at.kit },
+        { "to", .word = &w->to },
+        { "about", .word = &w->about },
+        { "out", .word = &w->out },
+        { "for", .word = &w->reader },
+        { "date", .word = &w->date },
+        { "until", .word = &w->until },
+        { "act", .word = &w->act },
+        { "who", .word = &w->who },
+        { "heard", .word = &w->heard },
+        { "summary", .word = &w->summary },
+        { "may", .word = &w->may },
+        { "locker", .word = &w->locker },
+        { "files", .yes = &w->files },
+        { 0 },
     };
 
     SL_TRY(sl_cli_read(c, own, err));
@@ -210,7 +234,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
                            fits[i].with == *what || fits[i].too == *what ||
                                (*what == WHAT_PAGE && fits[i].said == w->out),
                            fits[i].option, WHAT[*what], err));
-    return SL_OK;
+    return sl_cli_fits(w->files, *what == WHAT_EXPORT, "--files", WHAT[*what], err);
 }
 
 sl_rc sl_cli_record(struct sl_cli *c, struct sl_err *err)

@@ -9,11 +9,15 @@
 struct sl_cli_record { /* its words; NULL where they were not said */
     const char *to, *about, *out, *reader, *date, *until, *act, *who, *summary, *heard, *may;
     const char *locker; /* page */
+    bool files;         /* export */
 };
 
 /* A text with all that is known of it: for people, and as fields of an open object. */
 void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line, bool whole);
 void sl_cli_record_json(struct sl_json_pen *p, const struct sl_record_line *line);
+
+/* A folder whose files live in memory alone, on nearly every Linux. */
+const char *sl_cli_record_memory(void);
 
 /* What is to be told: the files that were named, or what is typed. */
 sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct sl_err *err);

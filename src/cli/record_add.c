@@ -61,8 +61,19 @@ static void tell_left(struct sl_cli *c, const struct sl_record_add *job, bool ty
                             sl_cli_show(job->files[i]).text);
 }
 
-/* Both live in memory on nearly every Linux; the first is this person's alone. */
-static const char *memory(void)
+/* Before, not after: a statement is a confession, too, in the wrong hands. */
+static sl_rc warn_of_statement(struct sl_cli *c, const char *reader, struct sl_err *err)
+{
+    sl_cli_explain(&c->out,
+                   _("Whoever forces this open holds your word that you knew the film. The "
+                     "safest statement is the one that is not written.\n"));
+    if (strcmp(reader, "trustees") != 0 || !sl_cli_can_ask(&c->out))
+        return SL_OK;
+    return sl_cli_last_yes(c, _("if you are silenced, may the trustees show it? Type yes"), err);
+}
+
+/* The first is this person's alone. */
+const char *sl_cli_record_memory(void)
 {
     const char *own = getenv("XDG_RUNTIME_DIR");
 
@@ -73,13 +84,17 @@ sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct 
 {
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "record");
     struct adding a = { &c->out, pen };
-    struct sl_record_add job = {
-        .at = c->at, .locker = w->to, .about = w->about, .reader = w->reader, .memory = memory()
-    };
+    struct sl_record_add job = { .at = c->at,
+                                 .locker = w->to,
+                                 .about = w->about,
+                                 .reader = w->reader,
+                                 .memory = sl_cli_record_memory() };
 
     job.files = (const char *const *)c->argv + optind;
     job.file_count = (size_t)(c->argc - optind);
     job.typed = types(&job);
+    if (job.reader != NULL && c->at.kit == NULL)
+        SL_TRY(warn_of_statement(c, job.reader, err));
     if (job.typed)
         explain(c);
     sl_json_array(pen, "told");

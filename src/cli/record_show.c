@@ -64,6 +64,10 @@ static const char *may_says(const struct sl_record_line *line)
         return _("nobody may see it: another text has the same id");
     if (!line->believed)
         return _("nobody may see it: its author's key was taken back, or may not write");
+    if (strcmp(may, "fund,files") == 0)
+        return _("a fund may see the summary, and copies of its files");
+    if (strcmp(may, "court,fund,files") == 0)
+        return _("a court may see it, and a fund the summary and copies of its files");
     return strcmp(may, "court") == 0        ? _("a court may see it")
            : strcmp(may, "fund") == 0       ? _("a fund may see the summary")
            : strcmp(may, "court,fund") == 0 ? _("a court may see it, and a fund the summary")
@@ -114,7 +118,10 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
     for (size_t i = 0; i < line->file_count; i++)
         sl_cli_print(o, _("  file     %s, %s%s\n"), sl_cli_show(line->files[i].name).text,
                      sl_amount_of(line->files[i].bytes).text,
-                     line->files[i].there ? "" : _(": it did not get through"));
+                     line->files[i].there ? ""
+                     : line->files[i].shut
+                         ? _(": its locker is not open here, or it did not get through")
+                         : _(": it did not get through"));
     if (line->dated > 0)
         sl_cli_print(o, _("  dated    it exists since %s: two authorities say so\n"),
                      day_of(line->dated).text);

@@ -152,6 +152,20 @@ static sl_rc ask_author(struct sorting *s, struct sl_record_sorted *as, struct s
                     may, 4, &as->may, err);
 }
 
+/* `before`: what was allowed until now. */
+static sl_rc ask_files(struct sorting *s, const char *before, struct sl_record_sorted *as,
+                       struct sl_err *err)
+{
+    const char *const may[] = { as->may,
+                                strcmp(as->may, "fund") == 0 ? "fund,files" : "court,fund,files" };
+
+    as->may = may[strstr(before, "files") != NULL];
+    return ask_word(s,
+                    _("may a fund have copies of its files, too? Faces and voices stay in them: 0 "
+                      "no, 1 yes"),
+                    may, 2, &as->may, err);
+}
+
 static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
                      struct sl_record_sorted *as, struct sl_err *err)
 {
@@ -163,7 +177,12 @@ static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
     SL_TRY(ask(s, _("in one or two sentences, without names, what may others read of it"),
                as->summary, is_short, NULL, s->summary, err));
     as->summary = s->summary;
-    return ask_author(s, as, err);
+    const char *before = as->may;
+    if (strstr(before, "files") != NULL) /* these have a question of their own */
+        as->may = strstr(before, "court") != NULL ? "court,fund" : "fund";
+    SL_TRY(ask_author(s, as, err));
+    return line->file_count > 0 && strstr(as->may, "fund") != NULL ? ask_files(s, before, as, err)
+                                                                   : SL_OK;
 }
 
 /* ---- words ---- */

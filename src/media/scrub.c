@@ -70,8 +70,9 @@ static sl_rc refuse_others(const struct sl_os *os, int file, struct sl_err *err)
               "150 -png FILE page"));
     if (is_tiled(in))
         return sl_fail(err, SL_E_USAGE,
-                       _("ffmpeg does not read all of such a picture. Save it as JPEG, and scrub "
-                         "that: heif-convert FILE picture.jpg"));
+                       _("HEIC, AVIF and raw pictures cannot be scrubbed. Have the telephone send "
+                         "a JPEG, or make one (apt install libheif-examples) and scrub that: "
+                         "heif-convert FILE picture.jpg"));
     return SL_OK;
 }
 

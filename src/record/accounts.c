@@ -34,14 +34,45 @@ static bool is_about(const struct sl_told *t, const struct sl_told *what)
            same(t->about, what->id);
 }
 
-/* Both claim whole days, so the order is said: how often the text had been sorted before. */
-static bool replaces(const struct sl_told *newer, const struct sl_told *older)
+static bool says(const struct sl_told *t, const char *name, const char *word)
 {
-    if (older == NULL)
-        return true;
-    uint64_t a = sl_view_number(sl_telling_word(&newer->says, "turn"));
-    uint64_t b = sl_view_number(sl_telling_word(&older->says, "turn"));
-    return (a == UINT64_MAX ? 0 : a) >= (b == UINT64_MAX ? 0 : b);
+    struct sl_view rest = sl_telling_word(&t->says, name);
+
+    while (rest.len > 0)
+        if (sl_view_is(sl_view_until(&rest, ','), word))
+            return true;
+    return false;
+}
+
+/* Whoever has seized a kit can write texts: nothing is allowed of one that nobody has spoken about
+ * with its author. */
+static unsigned allows(const struct sl_told *sorted)
+{
+    if (!says(sorted, "heard", "self") && !says(sorted, "heard", "colleague") &&
+        !says(sorted, "heard", "public"))
+        return 0;
+    return (says(sorted, "may", "court") ? SL_MAY_COURT : 0u) |
+           (says(sorted, "may", "fund") ? SL_MAY_FUND : 0u) |
+           (says(sorted, "may", "files") ? SL_MAY_FILES : 0u);
+}
+
+/* All claim whole days, by any clock; so the order is said: how often it had been sorted before. */
+static uint64_t turn_of(const struct sl_told *sorted)
+{
+    uint64_t turn = sl_view_number(sl_telling_word(&sorted->says, "turn"));
+
+    return turn == UINT64_MAX ? 0 : turn;
+}
+
+/* TELL-7: two of one turn knew nothing of each other, and one may have heard the author say no. */
+static void take_sorted(struct sl_account *a, const struct sl_told *t)
+{
+    if (a->sorted != NULL && turn_of(t) < turn_of(a->sorted))
+        return;
+    bool at_once = a->sorted != NULL && turn_of(t) == turn_of(a->sorted);
+    a->may = at_once ? a->may & allows(t) : allows(t);
+    a->parted = a->may != allows(t);
+    a->sorted = t;
 }
 
 static void put_together(const struct sl_journal *j, const struct sl_told_all *all,
@@ -55,8 +86,8 @@ static void put_together(const struct sl_journal *j, const struct sl_told_all *a
             a->twice = true;
         if (!is_about(t, a->told))
             continue;
-        if (is(t, "sorted") && by != SL_ROLE_CAPTURE && replaces(t, a->sorted))
-            a->sorted = t;
+        if (is(t, "sorted") && by != SL_ROLE_CAPTURE)
+            take_sorted(a, t);
         if (is(t, "file") && t->entry->session == a->told->entry->session &&
             a->file_count < SL_STORY_FILES)
             a->files[a->file_count++] = t;

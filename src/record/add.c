@@ -125,7 +125,7 @@ static sl_rc new_story(struct adding *a, struct sl_story *s, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc tell(struct adding *a, struct sl_story *s, struct sl_err *err)
+static sl_rc tell_one(struct adding *a, struct sl_story *s, struct sl_err *err)
 {
     struct sl_record_added done = { 0 };
 
@@ -134,6 +134,25 @@ static sl_rc tell(struct adding *a, struct sl_story *s, struct sl_err *err)
     if (done.id[0] != '\0')
         SL_TRY(a->each(a->who, &done, rc == SL_OK ? err : NULL));
     return rc;
+}
+
+/* In one chat may stand the letters of several people: each is a text, with its own consent. */
+static sl_rc tell(struct adding *a, struct sl_story *s, struct sl_err *err)
+{
+    SL_TRY(tell_one(a, s, err));
+    for (size_t index = 1; s->mail.len > 0; index++) {
+        SL_AUTO_CLEAR(story) next = { 0 };
+        struct sl_err why = { 0 };
+        SL_TRY(new_story(a, &next, err));
+        sl_rc rc = sl_story_letter_at(&next, sl_buf_view(&s->mail), index, &why);
+        if (rc == SL_E_MISSING)
+            break;
+        if (rc != SL_OK)
+            return sl_fail(err, rc, _("the first %zu in it are told, and the next is not: %s"),
+                           index, why.text);
+        SL_TRY(tell_one(a, &next, err));
+    }
+    return SL_OK;
 }
 
 static sl_rc tell_sealed(struct adding *a, const char *path, struct sl_err *err)

@@ -8,6 +8,7 @@
 #include "base/say.h"
 #include "desk/files.h"
 #include "record/dates.h"
+#include "text/text.h"
 
 #define FILE_NAME "authorities"
 #define FILE_MAX  8192u
@@ -70,6 +71,8 @@ sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities
                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_ROOM(FILE_MAX) + 4);
+    struct sl_text_taken taken;
     char path[SL_PATH_MAX + 32];
     struct stat st;
 
@@ -79,9 +82,14 @@ sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities
         SL_TRY(sl_file_read(sl, path, _("list of authorities"), &file, err));
     else
         SL_TRY(sl_buf_put(&file, sl_view_of(USUAL), err));
-    struct sl_view rest = sl_buf_view(&file);
+    sl_rc rc = sl_text_kept(sl_buf_view(&file), &text, &taken, err); /* as any editor saves it */
+    if (rc != SL_OK)
+        return sl_note(err, rc, _("reading the file '%s' of this home"), FILE_NAME);
+    struct sl_view rest = sl_buf_view(&text);
     while (rest.len > 0) {
         struct sl_view line = sl_view_until(&rest, '\n');
+        while (line.len > 0 && line.at[0] == ' ')
+            (void)word(&line);
         if (line.len > 0 && line.at[0] != '#')
             SL_TRY(read_line(sl, home, line, ret, err));
     }

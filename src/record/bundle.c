@@ -64,7 +64,20 @@ sl_rc sl_bundle_for(struct sl *sl, const char *card, const char *path, struct sl
     return rc;
 }
 
-/* ---- the two ways ---- */
+struct sl_bundle sl_bundle_over(struct sl *sl, int fd)
+{
+    return (struct sl_bundle){ .sl = sl, .out.fd = -1, .borrows = true, .fd = fd };
+}
+
+/* ---- the ways ---- */
+
+static sl_rc put_over(struct sl_bundle *b, struct sl_view in, struct sl_err *err)
+{
+    if (sl_os_pwrite_all(sl_os_of(b->sl), b->fd, in.at, in.len, (off_t)b->bytes) != 0)
+        return sl_fail_errno(err, _("what was told finds no room in memory"));
+    b->bytes += in.len;
+    return SL_OK;
+}
 
 static sl_rc seal(struct sl_bundle *b, struct sl_view in, struct sl_err *err)
 {
@@ -99,6 +112,8 @@ sl_rc sl_bundle_begin(struct sl_bundle *b, const char *name, uint64_t bytes, str
     const struct sl_tar_entry e = { .path = sl_view_of(name), .mode = 0600, .bytes = bytes };
     SL_AUTO_CLEAR(buf) head = sl_buf_upto(HEAD_MAX);
 
+    if (b->borrows)
+        return SL_OK;
     b->bytes = bytes;
     if (b->writer == NULL)
         return begin_here(b, name, err);
@@ -108,6 +123,8 @@ sl_rc sl_bundle_begin(struct sl_bundle *b, const char *name, uint64_t bytes, str
 
 sl_rc sl_bundle_put(struct sl_bundle *b, struct sl_view bytes, struct sl_err *err)
 {
+    if (b->borrows)
+        return put_over(b, bytes, err);
     return b->writer != NULL ? seal(b, bytes, err) : sl_out_write(b->sl, &b->out, bytes, err);
 }
 
@@ -115,6 +132,8 @@ sl_rc sl_bundle_end(struct sl_bundle *b, struct sl_err *err)
 {
     static const uint8_t zeros[SL_TAR_BLOCK];
 
+    if (b->borrows)
+        return SL_OK;
     if (b->writer != NULL)
         return seal(b, (struct sl_view){ zeros, sl_tar_padding(b->bytes) }, err);
     SL_TRY(sl_out_finish(&b->out, err));

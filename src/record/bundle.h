@@ -16,6 +16,8 @@ struct sl_bundle {
     struct sl_age_writer *writer; /* NULL: a folder */
     struct sl_buf sealed;
     uint64_t bytes; /* of the file at hand */
+    bool borrows;   /* neither: all that is put goes to `fd` */
+    int fd;
 };
 
 /* A folder, which is made; where `fresh` it must not be there. The caller clears *ret, after a
@@ -25,6 +27,8 @@ sl_rc sl_bundle_in(struct sl *sl, const char *dir, bool fresh, struct sl_bundle 
 /* One new file, for the holder of this card. */
 sl_rc sl_bundle_for(struct sl *sl, const char *card, const char *path, struct sl_bundle *ret,
                     struct sl_err *err);
+/* One file that is open already, and stays the caller's. */
+struct sl_bundle sl_bundle_over(struct sl *sl, int fd);
 void sl_bundle_clear(struct sl_bundle *b);
 
 /* One file: "1/text.txt" lies in a folder that is made for it. Exactly `bytes` are put. */

@@ -1,53 +1,23 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Since when do these texts and files exist, and are they unaltered? Needs openssl 3.0 or later,
-# changes nothing, asks nobody. Who signs times is known to this machine; one more, whose root you
-# got from the authority itself: ROOTS=root.pem sh check.sh
-set -u
-cd "$(dirname "$0")" || exit 1
-sum() { openssl dgst -sha256 -r "$1" | cut -c1-64; }
-hash_() { openssl dgst -sha256 -binary; }
-hex() { od -An -v -tx1 | tr -d ' \n'; }
-cut_() { tail -c +$(($2 + 1)) "$1" | head -c "$3"; }
-signer() {
-    openssl ts -reply -in "$1" -token_out 2>/dev/null |
-        openssl pkcs7 -inform DER -print_certs -noout 2>/dev/null |
-        sed -n 's/^subject= *//p' | head -n 1
-}
-dated() { # PAGE: who has signed it, and when
-    for reply in "${1%/*}"/*.tsr; do
-        at=$(openssl ts -reply -in "$reply" -text 2>/dev/null | sed -n 's/^Time stamp: //p')
-        if openssl ts -verify -data "$1" -in "$reply" -CApath /etc/ssl/certs \
-            ${ROOTS:+-CAfile "$ROOTS"} \
-            -attime "$(date -d "$at" +%s 2>/dev/null || date +%s)" >/dev/null 2>&1; then
-            echo "  exists since $at, says $(signer "$reply")"
-        fi
-    done
-}
-bad=0
-for proof in [0-9]*/*.bin; do # 32 bytes that blind it, 12 of its head, words, an empty line, text
-    [ -e "$proof" ] || continue
-    what=${proof%.bin}
-    if [ "${what##*/}" = text ]; then
-        [ "$(tail -c +45 "$proof" | sed '1,/^$/d')" = "$(cat "$what.txt")" ]
-    else
-        tail -c +45 "$proof" | sed '/^$/q' | grep -qx "sha256=$(sum "$what")"
-    fi || { echo "$what: WRONG: it is not what was dated" && bad=1 && continue; }
-    line=$(sum "$proof")
-    if [ -e "$what.entry" ]; then # salts of entry and body, the record, its signature
-        body=$({ cut_ "$what.entry" 32 32 && tail -c +33 "$proof"; } | hash_ | hex)
-        [ "$(cut_ "$what.entry" 224 32 | hex)" = "$body" ] ||
-            { echo "$what: WRONG: the entry is of another text" && bad=1 && continue; }
-        line=$({ cut_ "$what.entry" 0 32 && cut_ "$what.entry" 64 320 | hash_; } | hash_ | hex)
-    fi
-    page=$(grep -lx "$line" dates/*/page.txt 2>/dev/null | head -n 1)
-    says=$([ -z "$page" ] || dated "$page")
-    if [ -z "$says" ]; then
-        echo "$what: WRONG: nobody whom this machine knows has dated it" && bad=1
-    else
-        printf '%s: unaltered\n%s\n' "$what" "$says"
-        [ "$(echo "$says" | sed 's/.*, says //' | sort -u | wc -l)" -gt 1 ] ||
-            echo "  one authority alone: ask for a second"
-    fi
-done
-exit $bad
+# Since when does each text and file exist, unaltered? Needs openssl 3, asks nobody. Its steps stand
+# in docs/format/dated.md. usage: [ROOTS=an-authority.pem] sh check.sh [FOLDER]
+ssl() { openssl "$@" 2>/dev/null; }; sum() { ssl dgst -sha256 -binary; }; bad=0
+hex() { od -An -v -tx1 | tr -d ' \n'; }; from() { tail -c "+$2" "$it.$1" | head -c "${3:-65536}"; }
+roots=${ROOTS:+$(realpath "$ROOTS")}; cd "${1:-$(dirname "$0")}" || exit 1
+for it in $(printf '%s\n' [0-9]*/* | sed -E 's,/text\..*,/text,; s,(\.[^.]*)\..*,\1,' | sort -u); do
+    { case $it in */text) [ "$(from bin 45 | sed '1,/^$/d')" = "$(cat "$it.txt")" ] ;; # 1. words
+    *) from bin 45 | sed '/^$/q' | grep -qx "sha256=$(sum <"$it" | hex)" ;; esac && # or the file
+    if [ ! -e "$it.entry" ]; then line=$(sum <"$it.bin" | hex); else # 2. its line, or its entry's
+        [ "$({ from entry 33 32; from bin 33; } | sum | hex)" = "$(from entry 225 32 | hex)" ] &&
+        line=$({ from entry 1 32; from entry 65 | sum; } | sum | hex)
+    fi && page=$(grep -lx "$line" dates/*/page.txt | sort -t/ -k2n | grep -m 1 .); } || # 3. page
+        { echo "$it: WRONG: it is not what was dated, or it has no date"; bad=1; continue; }
+    for r in "${page%/*}"/*.tsr; do at=$(ssl ts -reply -in "$r" -text | sed -n 's/^Time stamp://p')
+        ssl ts -verify -data "$page" -in "$r" -CApath /etc/ssl/certs ${roots:+-CAfile "$roots"} \
+            -attime "$(date -d "$at" +%s || date +%s)" >/dev/null && # 4. who signed the page, when
+        ssl ts -reply -in "$r" -token_out | ssl pkcs7 -inform DER -print_certs | sed "s/$/|$at/;q"
+    done | awk -F '^subject= *|[|]' -v it="$it" '{ all = all "\n  exists since" $NF ", says " $2 }
+        !seen[$2]++ { n++ } END { if (n == 1) all = all "\n  one authority alone: ask for a second"
+        print it (n ? ": unaltered" all : ": WRONG: nobody whom this machine knows has dated it")
+        exit !n }' || bad=1; done; exit $bad

@@ -13,12 +13,14 @@
 #include "record/inside.h"
 
 #define ANSWER_MS 30000u /* an authority that says nothing for so long is away */
+#define DAY_S     86400  /* clocks that differ by less agree: one may be set to the wrong zone */
 
 struct dating {
     struct sl *sl;
     struct sl_archive archive;
     struct sl_dated page;
     struct sl_buf replies[SL_AUTHORITIES_MAX];
+    int64_t times[SL_AUTHORITIES_MAX]; /* that stand in them; 0: it has not signed */
     struct sl_record_dated *ret;
 };
 
@@ -100,7 +102,8 @@ static sl_rc fill_page(struct dating *d, struct sl_err *err)
 /* ---- asking ---- */
 
 static sl_rc ask(struct dating *d, const struct sl_authority *a,
-                 const uint8_t hash[SL_SHA256_BYTES], struct sl_buf *reply, struct sl_err *err)
+                 const uint8_t hash[SL_SHA256_BYTES], struct sl_buf *reply, struct sl_stamp *ret,
+                 struct sl_err *err)
 {
     static const char *const headers[] = { "Content-Type: application/timestamp-query",
                                            "Accept: application/timestamp-reply" };
@@ -109,7 +112,6 @@ static sl_rc ask(struct dating *d, const struct sl_authority *a,
     SL_AUTO_CLEAR(buf) request = sl_buf_upto(1024);
     uint8_t nonce[SL_STAMP_NONCE_BYTES];
     struct sl_net_answer answer;
-    struct sl_stamp stamp;
 
     rules.silence_ms = ANSWER_MS;
     rules.tries = 1;
@@ -128,7 +130,7 @@ static sl_rc ask(struct dating *d, const struct sl_authority *a,
     if (answer.status != 200)
         return sl_fail(err, SL_E_RETRY, _("it answers with status %u"), answer.status);
     return sl_stamp_check(sl_buf_view(reply), hash, nonce,
-                          sl_buf_view(&d->archive.authorities.roots), &stamp, err);
+                          sl_buf_view(&d->archive.authorities.roots), ret, err);
 }
 
 static sl_rc ask_all(struct dating *d, struct sl_err *err)
@@ -142,20 +144,67 @@ static sl_rc ask_all(struct dating *d, struct sl_err *err)
     for (size_t i = 0; i < d->archive.authorities.count; i++) {
         const struct sl_authority *a = &d->archive.authorities.at[i];
         struct sl_err why = { 0 };
+        struct sl_stamp stamp = { 0 };
         d->replies[i] = sl_buf_upto(SL_STAMP_REPLY_MAX);
-        sl_rc rc = ask(d, a, hash, &d->replies[i], &why);
+        sl_rc rc = ask(d, a, hash, &d->replies[i], &stamp, &why);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
-        if (rc != SL_OK) {
+        if (rc == SL_OK)
+            d->times[i] = stamp.time;
+        else
             sl_tell(d->sl, SL_SAY_WARNING, _("the authority '%s' has not signed: %s"), a->name,
                     why.text);
+    }
+    return SL_OK;
+}
+
+/* ---- whose clock is right ---- */
+
+static bool agree(int64_t one, int64_t other)
+{
+    return one > other - DAY_S && one < other + DAY_S;
+}
+
+/* DATED-6. This machine's clock dates nothing, and is one witness among others. */
+static bool is_borne_out(const struct dating *d, size_t which, int64_t now)
+{
+    bool is = agree(d->times[which], now);
+
+    for (size_t i = 0; i < d->archive.authorities.count; i++)
+        is |= i != which && d->times[i] != 0 && agree(d->times[which], d->times[i]);
+    return is;
+}
+
+/* What is dated once is not dated again: a time that lies a year ahead would stay, and make a
+ * statement younger than its denial. */
+static void take_proofs(struct dating *d)
+{
+    const struct sl_os *os = sl_os_of(d->sl);
+    struct timespec now = { 0 };
+    bool ours = false;
+
+    (void)os->clock(os->self, &now);
+    for (size_t i = 0; i < d->archive.authorities.count; i++) {
+        const char *name = d->archive.authorities.at[i].name;
+        if (d->times[i] == 0)
+            continue;
+        if (!is_borne_out(d, i, now.tv_sec)) {
+            sl_tell(d->sl, SL_SAY_WARNING,
+                    _("the authority '%s' does not count: it signs the day %s, which no other "
+                      "clock has"),
+                    name, sl_day_of(d->times[i]).text);
             continue;
         }
-        (void)snprintf(d->ret->by, sizeof d->ret->by, "%s", a->name);
+        ours |= agree(d->times[i], now.tv_sec);
+        (void)snprintf(d->ret->by, sizeof d->ret->by, "%s", name);
         d->page.proofs[d->page.count++] =
             (struct sl_dated_proof){ SL_DATED_RFC3161, sl_buf_view(&d->replies[i]) };
     }
-    return SL_OK;
+    if (d->page.count > 0 && !ours)
+        sl_tell(d->sl, SL_SAY_WARNING,
+                _("this machine takes today for %s, and the authorities do not: theirs is the "
+                  "date; set its clock"),
+                sl_day_of(now.tv_sec).text);
 }
 
 /* ---- all of it ---- */
@@ -199,5 +248,6 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
     if (ret->texts == 0)
         return SL_OK;
     SL_TRY(ask_all(d, err));
+    take_proofs(d);
     return judge(d, err);
 }

@@ -4,11 +4,24 @@
  */
 #include "record/dates.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/say.h"
 #include "record/inside.h"
+
+struct sl_day sl_day_of(int64_t seconds)
+{
+    struct sl_day day = { "" };
+    struct sl_utc at;
+
+    if (seconds != 0 && sl_utc_of(seconds, &at))
+        (void)snprintf(day.text, sizeof day.text, "%04u-%02u-%02u", at.year % 10000u,
+                       at.month % 100u, at.day % 100u);
+    return day;
+}
 
 /* ---- one page ---- */
 

@@ -27,6 +27,11 @@ sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities
                           struct sl_err *err);
 void sl_authorities_clear(struct sl_authorities *a);
 
+struct sl_day {
+    char text[16]; /* "2026-05-14" in UTC; "" for 0 */
+};
+struct sl_day sl_day_of(int64_t seconds);
+
 struct sl_dated_page { /* one that at least one authority has signed */
     struct sl_dated d;
     struct sl_buf bytes; /* which d points into */

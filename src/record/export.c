@@ -9,6 +9,7 @@
 
 #include "base/say.h"
 #include "desk/files.h"
+#include "media/cage.h"
 #include "record/bundle.h"
 #include "record/inside.h"
 #include "record/proof.h"
@@ -16,13 +17,20 @@
 
 #define SHEET_MAX ((size_t)256 << 20)
 
+struct chosen { /* one text that leaves */
+    const struct sl_account *account;
+    struct sl_shown_account shown; /* for a fund its files are the copies that were made */
+    struct sl_copy *copies;
+    int64_t since; /* what is shown of it exists, by two authorities; 0: nobody says so */
+    struct sl_day dated;
+};
+
 struct exporting {
     struct sl *sl;
     const struct sl_record_export *job;
     struct sl_archive archive;
-    const struct sl_account **chosen; /* in the order of their days */
-    struct sl_shown_account *shown;   /* of the same */
-    struct sl_sheet_item *items;
+    struct chosen *chosen;
+    struct sl_sheet_item *items; /* of the same */
     size_t count;
     struct sl_proofs proofs;
     struct sl_record_exported *ret;
@@ -30,9 +38,10 @@ struct exporting {
 
 static void exporting_clear(struct exporting *e)
 {
-    for (size_t i = 0; e->shown != NULL && i < e->count; i++)
-        sl_shown_account_clear(&e->shown[i]);
-    free(e->shown);
+    for (size_t i = 0; i < e->count; i++) {
+        sl_shown_account_clear(&e->chosen[i].shown);
+        free(e->chosen[i].copies);
+    }
     free(e->items);
     free(e->chosen);
     sl_proofs_clear(&e->proofs);
@@ -42,30 +51,17 @@ static void exporting_clear(struct exporting *e)
 
 /* ---- which ---- */
 
-static bool says(const struct sl_told *t, const char *name, const char *word)
-{
-    struct sl_view rest = sl_telling_word(&t->says, name);
-
-    while (rest.len > 0)
-        if (sl_view_is(sl_view_until(&rest, ','), word))
-            return true;
-    return false;
-}
-
-/* By its author's word alone. Whoever has seized a kit can write texts: one that nobody has spoken
- * about with its author stays here. */
+/* By its author's word alone. */
 static bool is_allowed(const struct exporting *e, const struct sl_account *a)
 {
     return a->sorted != NULL && !a->twice && a->told->entry->belief == SL_BELIEF_YES &&
-           (says(a->sorted, "heard", "self") || says(a->sorted, "heard", "colleague") ||
-            says(a->sorted, "heard", "public")) &&
-           says(a->sorted, "may", e->job->court ? "court" : "fund");
+           (a->may & (e->job->court ? SL_MAY_COURT : SL_MAY_FUND)) != 0;
 }
 
 static bool is_chosen(const struct exporting *e, const struct sl_account *a)
 {
     for (size_t i = 0; i < e->count; i++)
-        if (e->chosen[i] == a)
+        if (e->chosen[i].account == a)
             return true;
     return false;
 }
@@ -86,7 +82,7 @@ static sl_rc choose_named(struct exporting *e, struct sl_err *err)
                                    "it\n  ask, then: safelight record sort %s"),
                            job->ids[i], job->ids[i]);
         if (!is_chosen(e, a))
-            e->chosen[e->count++] = a;
+            e->chosen[e->count++].account = a;
     }
     return SL_OK;
 }
@@ -95,13 +91,13 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
 {
     const struct sl_accounts *all = &e->archive.accounts;
 
-    e->chosen = calloc(all->count + 1, sizeof(void *));
+    e->chosen = calloc(all->count + 1, sizeof *e->chosen);
     SL_TRY(sl_have(e->chosen, err));
     if (e->job->id_count > 0)
         return choose_named(e, err);
     for (size_t i = 0; i < all->count; i++)
         if (is_allowed(e, &all->at[i]))
-            e->chosen[e->count++] = &all->at[i];
+            e->chosen[e->count++].account = &all->at[i];
     e->ret->left_out = (unsigned)(all->count - e->count);
     if (e->count > 0)
         return SL_OK;
@@ -111,36 +107,52 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
                    all->count);
 }
 
-/* When it happened; what nobody dated comes last, in the order in which it was told. */
+/* By what is proved: the statement of March before the denial of June. Then by when it happened,
+ * and as it was told; what has no such day comes last. */
 static int by_day(const void *a, const void *b)
 {
-    const struct sl_account *x = *(const struct sl_account *const *)a,
-                            *y = *(const struct sl_account *const *)b;
-    struct sl_view day[] = { sl_telling_word(&x->sorted->says, "date"),
-                             sl_telling_word(&y->sorted->says, "date") };
+    const struct chosen *x = a, *y = b;
+    const char *day[] = { x->shown.line.as.date, y->shown.line.as.date };
 
-    if (day[0].len == 0 || day[1].len == 0)
-        return day[0].len > 0 ? -1 : day[1].len > 0 ? 1 : x->told < y->told ? -1 : 1;
-    int order = memcmp(day[0].at, day[1].at, day[0].len < day[1].len ? day[0].len : day[1].len);
-    return order != 0 ? order : x->told < y->told ? -1 : 1;
+    if (x->since != y->since)
+        return y->since == 0 || (x->since != 0 && x->since < y->since) ? -1 : 1;
+    int order = strcmp(day[0], day[1]);
+    if (order != 0)
+        return day[0][0] == '\0' || day[1][0] == '\0' ? -order : order;
+    return x->account->told < y->account->told ? -1 : 1;
+}
+
+/* A fund is shown the summary, with a date of its own: that of the text would lead to the text. */
+static sl_rc find_date(const struct exporting *e, struct chosen *c, struct sl_err *err)
+{
+    struct sl_told_lines l;
+
+    c->since = e->job->court ? c->shown.line.dated : 0;
+    if (!e->job->court && c->shown.line.as.summary[0] != '\0') {
+        SL_TRY(sl_told_lines_of(e->archive.open.vault, c->account->sorted, &l, err));
+        const struct sl_dated_page *page = sl_dates_of(&e->archive.dates, &l, false);
+        c->since = page != NULL ? page->since : 0;
+    }
+    c->dated = sl_day_of(c->since);
+    return SL_OK;
 }
 
 static sl_rc put_in_order(struct exporting *e, struct sl_err *err)
 {
-    qsort(e->chosen, e->count, sizeof(void *), by_day);
-    e->shown = calloc(e->count, sizeof *e->shown);
-    SL_TRY(sl_have(e->shown, err));
-    e->items = calloc(e->count, sizeof *e->items);
+    for (size_t i = 0; i < e->count; i++) {
+        SL_TRY(sl_account_show(&e->archive, e->chosen[i].account, &e->chosen[i].shown, err));
+        SL_TRY(find_date(e, &e->chosen[i], err));
+    }
+    qsort(e->chosen, e->count, sizeof *e->chosen, by_day);
+    e->items = calloc(e->count + 1, sizeof *e->items);
     SL_TRY(sl_have(e->items, err));
     for (size_t i = 0; i < e->count; i++) {
-        SL_TRY(sl_account_show(&e->archive, e->chosen[i], &e->shown[i], err));
-        e->items[i].line = &e->shown[i].line;
-    }
-    for (size_t i = 0; i < e->count; i++)
+        const struct sl_record_line *line = &e->chosen[i].shown.line;
+        e->items[i] = (struct sl_sheet_item){ .line = line, .dated = e->chosen[i].dated.text };
         for (size_t k = 0; k < e->count; k++)
-            if (e->shown[i].line.about[0] != '\0' &&
-                strcmp(e->shown[i].line.about, e->shown[k].line.id) == 0)
+            if (line->about[0] != '\0' && strcmp(line->about, e->chosen[k].shown.line.id) == 0)
                 e->items[i].adds_to = (unsigned)k + 1;
+    }
     return SL_OK;
 }
 
@@ -148,7 +160,7 @@ static sl_rc put_in_order(struct exporting *e, struct sl_err *err)
 
 static sl_rc write_files(struct exporting *e, struct sl_bundle *to, size_t i, struct sl_err *err)
 {
-    const struct sl_account *a = e->chosen[i];
+    const struct sl_account *a = e->chosen[i].account;
     char name[SL_STORY_NAME], path[SL_STORY_NAME + 24];
 
     for (size_t k = 0; k < a->file_count; k++) {
@@ -162,9 +174,44 @@ static sl_rc write_files(struct exporting *e, struct sl_bundle *to, size_t i, st
     return SL_OK;
 }
 
+/* Faces and voices stay in a copy: its author has to have allowed that besides. */
+static sl_rc write_copies(struct exporting *e, struct sl_bundle *to, size_t i, struct sl_err *err)
+{
+    struct chosen *c = &e->chosen[i];
+    const struct sl_account *a = c->account;
+    size_t *made = &c->shown.line.file_count;
+    char folder[40];
+
+    *made = 0;
+    if (!e->job->files || a->file_count == 0)
+        return SL_OK;
+    if ((a->may & SL_MAY_FILES) == 0) {
+        sl_tell(e->sl, SL_SAY_WARNING,
+                _("the files of %.12s stay here: its author has not said that a fund may have "
+                  "them\n  ask, then: safelight record sort %.12s"),
+                c->shown.line.id, c->shown.line.id);
+        return SL_OK;
+    }
+    c->copies = calloc(a->file_count, sizeof *c->copies);
+    SL_TRY(sl_have(c->copies, err));
+    (void)snprintf(folder, sizeof folder, "%s%zu", SL_SHEET_FILES(false), i + 1);
+    for (size_t k = 0; k < a->file_count; k++) {
+        const struct sl_copy_to where = { to, folder, e->job->memory, (unsigned)*made + 1 };
+        struct sl_copy *copy = &c->copies[*made];
+        SL_TRY(sl_account_copy(&e->archive, a->files[k], &where, copy, err));
+        if (copy->name[0] == '\0')
+            continue;
+        c->shown.files[(*made)++] =
+            (struct sl_record_file){ .name = copy->name, .sha256 = "", .bytes = copy->bytes };
+        e->ret->files++;
+    }
+    return SL_OK;
+}
+
 static sl_rc write_text(struct exporting *e, struct sl_bundle *to, size_t i, struct sl_err *err)
 {
-    const struct sl_record_line *line = &e->shown[i].line;
+    const struct sl_record_line *line = &e->chosen[i].shown.line;
+    const struct sl_account *a = e->chosen[i].account;
     SL_AUTO_WIPED text = { 0 };
     char path[40];
 
@@ -176,7 +223,7 @@ static sl_rc write_text(struct exporting *e, struct sl_bundle *to, size_t i, str
     (void)snprintf(path, sizeof path, "%zu/text.txt", i + 1);
     SL_TRY(sl_bundle_file(to, path, sl_buf_view(&text), err));
     (void)snprintf(path, sizeof path, "%zu/text", i + 1);
-    return e->job->court ? sl_proofs_write(&e->proofs, e->chosen[i]->told, path, err) : SL_OK;
+    return sl_proofs_write(&e->proofs, e->job->court ? a->told : a->sorted, path, err);
 }
 
 typedef sl_rc write_sheet(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err);
@@ -196,13 +243,26 @@ static sl_rc write_all(struct exporting *e, struct sl_bundle *to, struct sl_err 
 {
     for (size_t i = 0; i < e->count; i++) {
         SL_TRY(write_text(e, to, i, err));
-        if (e->job->court)
-            SL_TRY(write_files(e, to, i, err));
+        SL_TRY(e->job->court ? write_files(e, to, i, err) : write_copies(e, to, i, err));
     }
     SL_TRY(sl_proofs_end(&e->proofs, err));
     SL_TRY(put_sheet(e, to, "table.csv", sl_sheet_table, err));
     SL_TRY(put_sheet(e, to, "index.html", sl_sheet_page, err));
     return sl_bundle_finish(to, err);
+}
+
+/* Before a passphrase is asked for, and anything is written. */
+static sl_rc judge_job(struct sl *sl, const struct sl_record_export *job, struct sl_err *err)
+{
+    if (job->out == NULL)
+        return sl_fail(err, SL_E_USAGE, _("say where it is to be written: --out"));
+    if (job->card != NULL) /* a folder is judged when it is made, before anything is in it */
+        SL_TRY(sl_file_must_be_new(sl, job->out, err));
+    const char *trouble =
+        job->files && !job->court ? sl_cage_words(sl_cage_try(sl_os_of(sl))) : NULL;
+    return trouble == NULL
+               ? SL_OK
+               : sl_fail(err, SL_E_SYSTEM, _("nothing can be copied here: %s"), trouble);
 }
 
 sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
@@ -212,18 +272,16 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     SL_AUTO_CLEAR(bundle) to = { .out.fd = -1 };
 
     *ret = (struct sl_record_exported){ 0 };
-    if (job->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say where it is to be written: --out"));
-    if (job->card != NULL) /* a folder is judged when it is made, before anything is in it */
-        SL_TRY(sl_file_must_be_new(sl, job->out, err));
+    SL_TRY(judge_job(sl, job, err));
     SL_TRY(sl_archive_open(sl, &job->at, &e.archive, err));
     SL_TRY(choose(&e, err));
     SL_TRY(put_in_order(&e, err));
-    SL_TRY(sl_proofs_begin(&e.archive, &to, &e.proofs, err));
+    SL_TRY(sl_proofs_begin(&e.archive, &to, job->court, &e.proofs, err));
     SL_TRY(job->card != NULL ? sl_bundle_for(sl, job->card, job->out, &to, err)
                              : sl_bundle_in(sl, job->out, true, &to, err));
     sl_rc rc = write_all(&e, &to, err);
     ret->texts = (unsigned)e.count;
+    ret->undated = e.proofs.undated;
     if (rc == SL_OK || job->card != NULL)
         return rc;
     return sl_note(err, rc, _("writing '%s', which is not whole: remove it, and begin again"),

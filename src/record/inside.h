@@ -51,6 +51,7 @@ struct sl_story {
     size_t count, room;
     const char *memory; /* the folder for what is ours, or NULL */
     bool typed;         /* standard input is a terminal */
+    struct sl_buf mail; /* what its letters stood in, where more of them follow there */
     const char *root;   /* a folder that is there: what a roll of single files is said to be of */
 };
 sl_rc sl_story_new(struct sl *sl, const struct sl_vault *v, int locker, const char *about,
@@ -75,6 +76,8 @@ bool sl_story_is_letter(struct sl_view text);
  * locker that is open here does. */
 sl_rc sl_story_sealed(struct sl_story *s, const char *path, struct sl_err *err);
 sl_rc sl_story_letter(struct sl_story *s, struct sl_view text, struct sl_err *err);
+/* The same of number `index` (from 0) in the `mail` of another story. SL_E_MISSING: no so many. */
+sl_rc sl_story_letter_at(struct sl_story *s, struct sl_view mail, size_t index, struct sl_err *err);
 
 /* Seal each file to one recipient: what lies in the home from then on nobody here can read. */
 sl_rc sl_story_seal(struct sl_story *s, const struct sl_age_recipient *to, struct sl_err *err);
@@ -105,11 +108,14 @@ sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
 void sl_told_all_clear(struct sl_told_all *a);
 
 /* What is known of one text: its files, and what the newest `sorted` says. */
+enum { SL_MAY_COURT = 1, SL_MAY_FUND = 2, SL_MAY_FILES = 4 };
 struct sl_account {
     const struct sl_told *told, *sorted; /* sorted: NULL where nobody did */
     const struct sl_told *files[SL_STORY_FILES];
     size_t file_count;
     bool twice;
+    unsigned may; /* SL_MAY_: what its author has allowed */
+    bool parted;  /* two have sorted it at once, and `may` is less than `sorted` says */
 };
 /* Those of kind `told`, oldest first. */
 struct sl_accounts {
@@ -153,10 +159,25 @@ void sl_archive_clear(struct sl_archive *a);
 struct sl_bundle;
 sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct sl_bundle *to,
                        const char *name, struct sl_err *err);
+/* The same as a copy without metadata, in a folder of `to`. *ret has its name there, `number` and
+ * an ending, and is empty where no such copy can be made, which is said. The original lies in
+ * `memory` meanwhile. */
+struct sl_copy {
+    char name[SL_STORY_NAME];
+    uint64_t bytes;
+};
+struct sl_copy_to {
+    struct sl_bundle *bundle;
+    const char *folder, *memory;
+    unsigned number;
+};
+sl_rc sl_account_copy(struct sl_archive *a, const struct sl_told *file, const struct sl_copy_to *to,
+                      struct sl_copy *ret, struct sl_err *err);
 /* Its name; false: it has one that is no name of ours. */
 bool sl_account_names(const struct sl_told *file, char ret[SL_STORY_NAME]);
 
-/* Write one TELLING alone in its session (TELL-5). `text` may be empty. */
+/* Write one TELLING alone in its session (TELL-5); locker -1: to this home's person. `text` may be
+ * empty. */
 sl_rc sl_telling_say(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j, int locker,
                      const struct sl_telling_word *words, size_t count, struct sl_view text,
                      struct sl_err *err);

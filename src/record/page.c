@@ -84,20 +84,21 @@ static bool is_picture(const char *name)
     return false;
 }
 
-static void put_files(struct sl_pen *p, const struct sl_record_line *line, unsigned number)
+static void put_files(struct sl_pen *p, const struct sl_sheets *s, unsigned number)
 {
+    const struct sl_record_line *line = s->items[number - 1].line;
     char path[64];
 
     for (size_t i = 0; i < line->file_count; i++) {
         const struct sl_record_file *f = &line->files[i];
-        (void)snprintf(path, sizeof path, "%u/%.32s", number, f->name);
+        (void)snprintf(path, sizeof path, "%s%u/%.32s", SL_SHEET_FILES(s->court), number, f->name);
         put(p, "<p><a href=\"");
         put_safe(p, path);
         put(p, "\">");
         put_safe(p, path);
         put(p, "</a> ");
         put(p, sl_amount_of(f->bytes).text);
-        put(p, "<br><small>SHA-256 ");
+        put(p, s->court ? "<br><small>SHA-256 " : "<small>");
         put_safe(p, f->sha256);
         put(p, "</small></p>\n");
         if (!is_picture(f->name))
@@ -112,7 +113,7 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
 {
     const struct sl_record_line *line = s->items[i].line;
     const char *code = "";
-    char text[80];
+    char text[320];
 
     (void)snprintf(text, sizeof text, "<section><h2>%zu. ", i + 1);
     put(p, text);
@@ -127,14 +128,19 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
     put(p, "<div class=\"text\">");
     put_line(p, s->court ? line->text : line->as.summary);
     put(p, "</div>\n");
-    if (s->court)
-        put_files(p, line, (unsigned)i + 1);
+    put_files(p, s, (unsigned)i + 1);
+    if (s->items[i].dated[0] != '\0') {
+        (void)snprintf(text, sizeof text, _("This exists since %s: two authorities say so."),
+                       s->items[i].dated);
+        put_line(p, text);
+    }
     put(p, "</section>\n");
 }
 
 sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
 {
     struct sl_pen p = sl_pen_to(out, err);
+    bool dated = false;
 
     put(&p, HEAD);
     put(&p, "<title>");
@@ -146,8 +152,14 @@ sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err
                               "Days stand in two calendars.")
                           : _("These are summaries, shown with the consent of the people whom they "
                               "are about. Names are aliases. Days stand in two calendars."));
-    for (size_t i = 0; i < s->count; i++)
+    for (size_t i = 0; i < s->count; i++) {
         put_item(&p, s, i);
+        dated |= s->items[i].dated[0] != '\0';
+    }
+    if (dated)
+        put_line(&p, _("This page proves nothing: check.sh does, for the files beside it. A date "
+                       "proves that a text existed by then; neither that it is true, nor that no "
+                       "other one was written."));
     put(&p, "</body></html>\n");
     return sl_pen_done(&p);
 }

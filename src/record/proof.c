@@ -13,10 +13,10 @@
 #include "base/say.h"
 #include "record/sheets.h"
 
-sl_rc sl_proofs_begin(struct sl_archive *a, struct sl_bundle *to, struct sl_proofs *ret,
-                      struct sl_err *err)
+sl_rc sl_proofs_begin(struct sl_archive *a, struct sl_bundle *to, bool entries,
+                      struct sl_proofs *ret, struct sl_err *err)
 {
-    *ret = (struct sl_proofs){ .archive = a, .to = to };
+    *ret = (struct sl_proofs){ .archive = a, .to = to, .entries = entries };
     ret->pages = calloc(a->dates.count + 1, sizeof(void *));
     return sl_have(ret->pages, err);
 }
@@ -99,8 +99,12 @@ sl_rc sl_proofs_write(struct sl_proofs *p, const struct sl_told *t, const char *
     SL_TRY(sl_told_lines_of(p->archive->open.vault, t, &l, err));
     const struct sl_dated_page *own = sl_dates_of(&p->archive->dates, &l, false),
                                *entry = sl_dates_of(&p->archive->dates, &l, true);
-    if (own == NULL && entry == NULL)
+    if (!p->entries)
+        entry = NULL;
+    if (own == NULL && entry == NULL) {
+        p->undated++;
         return SL_OK;
+    }
     SL_TRY(write_body(p, t, &l, name, err));
     if (own != NULL)
         use_page(p, own);
@@ -130,8 +134,19 @@ static sl_rc write_page(struct sl_bundle *to, const struct sl_dated_page *page, 
     return SL_OK;
 }
 
+static int by_age(const void *a, const void *b)
+{
+    const struct sl_dated_page *x = *(const struct sl_dated_page *const *)a,
+                               *y = *(const struct sl_dated_page *const *)b;
+
+    return x->since < y->since ? -1 : x->since > y->since ? 1 : 0;
+}
+
+/* The oldest first. The line of a statement's entry stands on a second page once it was opened, and
+ * check.sh takes the first that has it. */
 sl_rc sl_proofs_end(struct sl_proofs *p, struct sl_err *err)
 {
+    qsort(p->pages, p->page_count, sizeof(void *), by_age);
     for (size_t i = 0; i < p->page_count; i++)
         SL_TRY(write_page(p->to, p->pages[i], i + 1, err));
     return p->page_count == 0

@@ -13,10 +13,12 @@ struct sl_proofs {
     struct sl_bundle *to;
     const struct sl_dated_page **pages; /* on which some of it stands: number i + 1 */
     size_t page_count;
+    bool entries;     /* may be shown where they are older: a member finds the author by one */
+    unsigned undated; /* texts and files that got no proof */
 };
 /* Both outlive it. The caller clears it, after a failure too. */
-sl_rc sl_proofs_begin(struct sl_archive *a, struct sl_bundle *to, struct sl_proofs *ret,
-                      struct sl_err *err);
+sl_rc sl_proofs_begin(struct sl_archive *a, struct sl_bundle *to, bool entries,
+                      struct sl_proofs *ret, struct sl_err *err);
 void sl_proofs_clear(struct sl_proofs *p);
 /* Of the file `name` ("1/text", "1/2.jpg"), beside it; nothing where it has no date. */
 sl_rc sl_proofs_write(struct sl_proofs *p, const struct sl_told *t, const char *name,

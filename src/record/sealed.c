@@ -156,20 +156,38 @@ static sl_rc settle(struct pouring *p, struct sl_err *err)
     return p->o.any ? SL_OK : sl_fail(err, SL_E_BROKEN, _("there is nothing in it"));
 }
 
-sl_rc sl_story_letter(struct sl_story *s, struct sl_view text, struct sl_err *err)
+static sl_rc pour_all(struct sl_story *s, struct sl_view rest, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(text.len));
     AUTO_POURING p = { 0 };
 
-    SL_TRY(sl_text_armored(text, &bytes, err));
     SL_TRY(start(s, &p, err));
-    struct sl_view rest = sl_buf_view(&bytes);
     while (rest.len > 0) {
         struct sl_view some = { rest.at, rest.len < PIECE_BYTES ? rest.len : PIECE_BYTES };
         SL_TRY(pour(&p, some, err));
         rest = (struct sl_view){ rest.at + some.len, rest.len - some.len };
     }
     return settle(&p, err);
+}
+
+sl_rc sl_story_letter(struct sl_story *s, struct sl_view text, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(text.len));
+
+    SL_TRY(sl_text_armored(text, &bytes, err));
+    SL_TRY(pour_all(s, sl_buf_view(&bytes), err));
+    bytes.len = 0;
+    if (s->mail.at != NULL || sl_text_armored_at(text, 1, &bytes, NULL) == SL_E_MISSING)
+        return SL_OK;
+    SL_TRY(sl_wiped_new(text.len, &s->mail, err));
+    return sl_buf_put(&s->mail, text, err);
+}
+
+sl_rc sl_story_letter_at(struct sl_story *s, struct sl_view mail, size_t index, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_ROOM(mail.len));
+
+    SL_TRY(sl_text_armored_at(mail, index, &bytes, err));
+    return pour_all(s, sl_buf_view(&bytes), err);
 }
 
 static sl_rc pour_file(struct sl_story *s, struct sl_in *in, struct sl_err *err)

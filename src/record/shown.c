@@ -49,16 +49,36 @@ static uint64_t number(struct sl_view digits)
     return n == UINT64_MAX ? 0 : n;
 }
 
-static void show_files(const struct sl_journal *j, const struct sl_account *a,
+static bool has_shut_locker(const struct sl_vault *v)
+{
+    for (size_t i = 0; i < v->locker_count; i++)
+        if (v->locker_identities[i] == NULL)
+            return true;
+    return false;
+}
+
+static void show_files(const struct sl_archive *at, const struct sl_account *a,
                        struct sl_shown_account *s)
 {
-    for (size_t i = 0; i < a->file_count; i++)
+    for (size_t i = 0; i < a->file_count; i++) {
+        const bool there = sl_account_roll(at->journal, a->files[i]) != NULL;
         s->files[i] = (struct sl_record_file){
             .name = word(s, a->files[i], "name"),
             .sha256 = word(s, a->files[i], "sha256"),
             .bytes = number(sl_telling_word(&a->files[i]->says, "bytes")),
-            .there = sl_account_roll(j, a->files[i]) != NULL,
+            .there = there,
+            .shut = !there && sl_telling_word(&a->files[i]->says, "sealed").len > 0 &&
+                    has_shut_locker(at->open.vault),
         };
+    }
+}
+
+static const char *may_of(struct sl_shown_account *s, const struct sl_account *a)
+{
+    static const char *const words[] = { "", "court", "fund",       "court,fund",
+                                         "", "court", "fund,files", "court,fund,files" };
+
+    return a->parted ? words[a->may] : word(s, a->sorted, "may");
 }
 
 /* As a whole: its own line, else that of its entry. */
@@ -88,7 +108,7 @@ sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
     ret->files = calloc(a->file_count + 1, sizeof *ret->files);
     SL_TRY(sl_have(ret->files, err));
     SL_TRY(sl_wiped_new(room_for(a), &ret->texts, err));
-    show_files(j, a, ret);
+    show_files(at, a, ret);
     ret->line = (struct sl_record_line){
         .id = word(ret, a->told, "id"),
         .about = word(ret, a->told, "about"),
@@ -105,7 +125,7 @@ sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
                 .act = word(ret, a->sorted, "act"),
                 .who = word(ret, a->sorted, "who"),
                 .heard = word(ret, a->sorted, "heard"),
-                .may = word(ret, a->sorted, "may"),
+                .may = may_of(ret, a),
                 .summary = a->sorted != NULL ? put(ret, a->sorted->says.text) : "" },
         .files = ret->files,
         .file_count = a->file_count,

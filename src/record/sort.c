@@ -51,7 +51,9 @@ static sl_rc judge_act(const char *word, struct sl_err *err)
 static sl_rc judge(const struct sl_record_sorted *as, struct sl_err *err)
 {
     static const char *const heard[] = { "", "self", "colleague", "public", "unheard", NULL };
-    static const char *const may[] = { "", "court", "fund", "court,fund", NULL };
+    static const char *const may[] = { "",           "court",      "fund",
+                                       "court,fund", "fund,files", "court,fund,files",
+                                       NULL };
 
     SL_TRY(judge_day(as->date, err));
     SL_TRY(judge_day(as->until, err));
@@ -104,8 +106,6 @@ sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id,
 
     SL_TRY(sl_archive_open(sl, at, &a, err));
     SL_TRY(sl_accounts_find(&a.accounts, id, &one, err));
-    if (one->told->locker < 0)
-        return sl_fail(err, SL_E_REFUSED, _("this was told to you alone, and is sorted by nobody"));
     SL_TRY(sl_account_show(&a, one, &shown, err));
     struct sl_record_sorted as = shown.line.as;
     SL_TRY(ask(who, &shown.line, &as, err));

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/hex.h"
 #include "base/say.h"
 #include "desk/files.h"
@@ -45,6 +46,7 @@ void sl_story_clear(struct sl_story *s)
         sl_wipe(s->files, s->room * sizeof *s->files);
     free(s->files);
     sl_wiped_clear(&s->text);
+    sl_wiped_clear(&s->mail);
     *s = (struct sl_story){ 0 };
 }
 
@@ -90,6 +92,27 @@ static sl_rc add_file(struct sl_story *s, const char *path, const char *ending,
     return SL_OK;
 }
 
+/* The files of a statement lie in the home once more, sealed (seal.c): better said now than after
+ * an hour of reading. Where the disk does not tell, writing will. */
+static sl_rc see_room(const struct sl_story *s, const struct sl_in *in, struct sl_err *err)
+{
+    const struct sl_os *os = sl_os_of(s->sl);
+    struct sl_os_space space = { 0 };
+    uint64_t bytes = in->bytes;
+
+    if (s->whom == SL_STORY_LOCKER)
+        return SL_OK;
+    for (size_t i = 0; i < s->count; i++) /* this one counts as empty yet */
+        bytes += s->files[i].bytes;
+    SL_AUTO_FD home = { os, os->open(os->self, SL_OS_CWD, s->root, O_RDONLY | O_DIRECTORY, 0, 0) };
+    if (home.fd < 0 || os->space(os->self, home.fd, &space) != 0 || bytes <= space.free_bytes)
+        return SL_OK;
+    return sl_fail(err, SL_E_SYSTEM,
+                   _("'%s' is too large: a statement is sealed in the home first, which takes %s, "
+                     "and %s are free\n  make room, or a smaller film; nothing was told"),
+                   in->shown.text, sl_amount_of(bytes).text, sl_amount_of(space.free_bytes).text);
+}
+
 /* Its hash stands in what is told; a film is read once more when it is sealed. */
 sl_rc sl_story_hash(struct sl_story *s, struct sl_story_file *f, struct sl_err *err)
 {
@@ -104,6 +127,7 @@ sl_rc sl_story_hash(struct sl_story *s, struct sl_story_file *f, struct sl_err *
     if (in.waits)
         return sl_fail(err, SL_E_USAGE, _("'%s' is no file"), in.shown.text);
     f->bytes = 0;
+    SL_TRY(see_room(s, &in, err));
     while (got > 0) {
         struct sl_progress p = { .task = "read", .done_bytes = f->bytes, .all_bytes = in.bytes };
         SL_TRY(sl_in_read(s->sl, &in, piece.at, PIECE_BYTES, &got, err));

@@ -11,7 +11,7 @@
 #include "record/sheets.h"
 
 #define MARK    "\xef\xbb\xbf"
-#define COLUMNS "number,date,until,solar_hijri,act,code,who,text,adds_to,files,sha256\r\n"
+#define COLUMNS "number,date,until,solar_hijri,act,code,who,text,adds_to,files,sha256,dated\r\n"
 
 static void put(struct sl_pen *p, const char *text)
 {
@@ -52,18 +52,19 @@ static void put_number(struct sl_pen *p, unsigned number)
     put(p, text);
 }
 
-static void put_files(struct sl_pen *p, const struct sl_record_line *line, unsigned number)
+static void put_files(struct sl_pen *p, const struct sl_sheets *s, unsigned number)
 {
+    const struct sl_record_line *line = s->items[number - 1].line;
     char text[64];
 
     put(p, "\"");
     for (size_t i = 0; i < line->file_count; i++) {
-        (void)snprintf(text, sizeof text, "%s%u/%.32s", i > 0 ? "|" : "", number,
-                       line->files[i].name);
+        (void)snprintf(text, sizeof text, "%s%s%u/%.32s", i > 0 ? "|" : "",
+                       SL_SHEET_FILES(s->court), number, line->files[i].name);
         put(p, text);
     }
     put(p, "\",\"");
-    for (size_t i = 0; i < line->file_count; i++) {
+    for (size_t i = 0; s->court && i < line->file_count; i++) {
         put(p, i > 0 ? "|" : "");
         put(p, line->files[i].sha256);
     }
@@ -92,10 +93,9 @@ sl_rc sl_sheet_table(const struct sl_sheets *s, struct sl_buf *out, struct sl_er
         put_cell(&p, s->court ? line->text : line->as.summary);
         put_number(&p, s->items[i].adds_to);
         put(&p, ",");
-        if (s->court)
-            put_files(&p, line, (unsigned)i + 1);
-        else
-            put(&p, ",");
+        put_files(&p, s, (unsigned)i + 1);
+        put(&p, ",");
+        put(&p, s->items[i].dated);
         put(&p, "\r\n");
     }
     return sl_pen_done(&p);

@@ -55,8 +55,12 @@ sl_rc sl_telling_say(struct sl *sl, struct sl_vault_open *o, const struct sl_jou
                      struct sl_err *err)
 {
     SL_AUTO_FREE(scribe) *b = NULL;
-    const struct whom whom = { .to = o->vault->lockers[locker].recipient };
+    struct whom whom = { 0 };
 
+    if (locker >= 0)
+        whom.to = o->vault->lockers[locker].recipient;
+    else
+        sl_age_identity_recipient(o->vault->person, &whom.to);
     SL_TRY(sl_scribe_open_by_day(sl, o->home, o->vault, j, &b, err));
     SL_TRY(say(b, &whom, words, count, text, err));
     SL_TRY(sl_scribe_close(b, err));
@@ -257,6 +261,11 @@ sl_rc sl_story_tell(struct sl_story *s, struct sl_vault_open *o, struct sl_journ
     ret->waits = sl_scribe_arrived(b, NULL) != SL_OK;
     if (s->count == 0)
         return SL_OK;
+    if (s->text.len > 0 && !ret->waits) /* now: who is cut off in the next hours is told nothing */
+        sl_tell(s->sl, SL_SAY_INFO,
+                _("the text is safe; should its files not get through, add them again with: "
+                  "--about %s"),
+                s->id);
     sl_rc rc = send_files(s, o, &why);
     if (rc == SL_OK) {
         ret->files = (unsigned)s->count;

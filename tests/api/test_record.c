@@ -115,7 +115,7 @@ static bool has_words(const struct world *w, const char *folder, const char *wor
 {
     char command[FOLDER_TEXT * 5];
 
-    (void)snprintf(command, sizeof command, "grep -rqaF -- '%s' '%s'", words,
+    (void)snprintf(command, sizeof command, "grep -rqaF -- '%.200s' '%s'", words,
                    world_path(w, folder));
     return system(command) == 0; /* NOLINT(cert-env33-c): as a person types it */
 }
@@ -261,6 +261,55 @@ static void without_a_line__it_waits_and_is_sent_later(void)
     world_end(&w);
 }
 
+struct attempt {
+    struct world *w;
+    uint64_t at;
+};
+
+static void dying(void *who)
+{
+    static struct world_os os;
+    const struct attempt *a = who;
+    const char *const files[] = { world_path(a->w, "told.txt"), world_path(a->w, "Ana.jpg") };
+    const struct sl_record_add job = {
+        .at = world_at(a->w, "on-set"), .locker = "sound", .files = files, .file_count = 2
+    };
+    struct sl_record_added told;
+
+    (void)world_os_start(&os);
+    os.dies_at = a->at;
+    os.chosen = FAULT_BIT(CALL_PWRITEV) | FAULT_BIT(CALL_WRITE);
+    struct sl *sl = world_start(a->w, &os.fault.os);
+    CHECK_EQ(world_finish(a->w, sl, sl_record_tell(sl, &job, note_told, &told, &a->w->err)), SL_OK);
+    CHECK(world_said(a->w, "--about"));
+}
+
+/* Abroad there is nothing, or the whole text; and the machine goes on telling. */
+static void killed_at_any_write__no_word_is_left(void)
+{
+    struct sl_record_added told;
+    struct heard h;
+    struct world w;
+    struct attempt a = { &w, 1 };
+    unsigned without_file = 0;
+
+    begin(&w);
+    write_text(&w, "Ana.jpg", "a face");
+    world_freeze(&w);
+    for (; world_apart(dying, &a) == WORLD_KILLED; a.at += CHECK_SPARSE) {
+        const char *const files[] = { world_path(&w, "told.txt") };
+        CHECK(!has_words(&w, "on-set", "my mother") && !has_words(&w, "on-set", "Ana.jpg") &&
+              !has_words(&w, "on-set", "a face"));
+        CHECK_EQ(list(&w, "abroad", &h), SL_OK);
+        CHECK(h.count == 0 || (h.count == 1 && strcmp(h.text, WORDS) == 0));
+        without_file += h.count == 1 && !h.there ? 1 : 0;
+        CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
+        world_thaw(&w);
+    }
+    CHECK(without_file > 0 && list(&w, "abroad", &h) == SL_OK && h.there);
+    world_end(&w);
+}
+
 /* ---- sorted ---- */
 
 static void sorting__replaces_what_was_said_on_the_same_day(void)
@@ -315,7 +364,7 @@ static sl_rc hand_out(struct world *w, const char *id, bool court, const char *o
     return world_finish(w, sl, sl_record_hand_out(sl, &job, ret, &w->err));
 }
 
-#define NEIGHBOURS 6u
+#define NEIGHBOURS 40u
 
 /* One of several is allowed to a court, another one to a fund: neither export knows of the rest. */
 static void an_export__betrays_no_neighbour(void)
@@ -331,8 +380,8 @@ static void an_export__betrays_no_neighbour(void)
         write_text(&w, "told.txt", text);
         const char *const files[] = { world_path(&w, "told.txt") };
         CHECK_EQ(tell(&w, "on-set", files, 1, &told[i]), SL_OK);
-        (void)snprintf(summary, sizeof summary, "summary %u", i);
-        (void)snprintf(who, sizeof who, "alias%u", i);
+        (void)snprintf(summary, sizeof summary, "summary %u.", i);
+        (void)snprintf(who, sizeof who, "alias%u.", i);
         struct sl_record_sorted as = sorted_as(summary, "self",
                                                i == 2   ? "court"
                                                : i == 4 ? "fund"
@@ -347,9 +396,9 @@ static void an_export__betrays_no_neighbour(void)
     CHECK(!has_words(&w, "fund", "secret")); /* a fund gets no word of the author's */
     for (unsigned i = 0; i < NEIGHBOURS; i++) {
         char summary[32], who[32], secret[32];
-        (void)snprintf(secret, sizeof secret, "secret %u", i);
-        (void)snprintf(summary, sizeof summary, "summary %u", i);
-        (void)snprintf(who, sizeof who, "alias%u", i);
+        (void)snprintf(secret, sizeof secret, "secret %u of", i);
+        (void)snprintf(summary, sizeof summary, "summary %u.", i);
+        (void)snprintf(who, sizeof who, "alias%u.", i);
         CHECK(has_words(&w, "court", secret) == (i == 2));
         CHECK(has_words(&w, "court", who) == (i == 2) && has_words(&w, "fund", who) == (i == 4));
         CHECK(!has_words(&w, "court", summary) && has_words(&w, "fund", summary) == (i == 4));
@@ -375,6 +424,40 @@ static void nothing__leaves_without_its_authors_word(void)
     CHECK_EQ(sort(&w, told.id, sorted_as("x", "self", "")), SL_OK); /* taken back */
     CHECK_EQ(hand_out(&w, told.id, false, "out", &got), SL_E_REFUSED);
     CHECK(!world_is_there(&w, "out"));
+    world_end(&w);
+}
+
+/* While one is still asked questions, another hears the author take a permission back. */
+static sl_rc fill_slowly(void *who, const struct sl_record_line *line, struct sl_record_sorted *as,
+                         struct sl_err *err)
+{
+    (void)err;
+    CHECK_EQ(sort(who, line->id, sorted_as("x", "self", "fund")), SL_OK);
+    *as = sorted_as("y", "self", "court,fund");
+    return SL_OK;
+}
+
+/* TELL-7. Which of the two is shown is drawn, so it is tried several times. */
+static void two_that_sort_at_once__allow_what_both_do(void)
+{
+    struct sl_record_exported got;
+    struct sl_record_added told;
+    struct heard h;
+    struct world w;
+
+    begin(&w);
+    const char *const files[] = { world_path(&w, "told.txt") };
+    CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
+    for (unsigned i = 0; i < 8; i++) {
+        struct sl *sl = world_start(&w, NULL);
+        const struct sl_home_at at = world_at(&w, "abroad");
+        sl_rc rc = sl_record_sort(sl, &at, told.id, fill_slowly, &w, &w.err);
+        CHECK_EQ(world_finish(&w, sl, rc), SL_OK);
+        CHECK(list(&w, "abroad", &h) == SL_OK && strcmp(h.may, "fund") == 0);
+        CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_E_REFUSED);
+    }
+    CHECK_EQ(sort(&w, told.id, sorted_as("z", "self", "court")), SL_OK); /* who knows both */
+    CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_OK);
     world_end(&w);
 }
 
@@ -477,10 +560,12 @@ int main(void)
         CASE(a_text_that_is_none__goes_as_a_file),
         CASE(nothing__is_told_where_one_file_is_wrong),
         CASE(without_a_line__it_waits_and_is_sent_later),
+        CASE(killed_at_any_write__no_word_is_left),
         CASE(sorting__replaces_what_was_said_on_the_same_day),
         CASE(nobody__may_see_what_nobody_has_asked_about),
         CASE(an_export__betrays_no_neighbour),
         CASE(nothing__leaves_without_its_authors_word),
+        CASE(two_that_sort_at_once__allow_what_both_do),
         CASE(a_planted_text__is_no_formula_and_no_markup),
         CASE(a_seized_kit__cannot_have_a_text_shown),
         CASE(what_nobody_knows__is_shown),

@@ -7,7 +7,8 @@ usage: authority.py FOLDER NAME[=FAULT]...
 FOLDER gets the root of all of them (root.pem) and, once they listen, `authorities`: a line for each
 as the home of somebody who dates has it. FAULT is imprint (another hash is signed), nonce (an old
 reply comes again), stranger (its root is not in root.pem), status, large (10 MB), silent.
-Ends when standard input does.
+Where somebody writes a number into FOLDER/NAME/day, its clock is so many days ahead, by later.so
+beside FOLDER (tests/story/calendar.sh). Ends when standard input does.
 """
 import http.server
 import os
@@ -71,15 +72,20 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     home = pathlib.Path()
     fault = ""
-    last = b""
 
     def reply(self, query: bytes) -> bytes:
         """What openssl signs for this query."""
         if self.fault == "imprint":
             query = openssl("ts", "-query", "-digest", "00" * 32, "-sha256", "-cert")
+        if self.fault == "nonce":  # the same hash, as somebody asked for it before
+            at = query.index(b"\x04\x20") + 2
+            query = openssl("ts", "-query", "-digest", query[at:at + 32].hex(), "-sha256", "-cert")
         (self.home / "query").write_bytes(query)
+        env, day = dict(os.environ), self.home / "day"
+        if day.exists():
+            env |= {"DAY": day.read_text(), "LD_PRELOAD": str(self.home.parents[1] / "later.so")}
         return openssl("ts", "-reply", "-config", f"{self.home}/ca.cnf", "-section", "t",
-                       "-queryfile", f"{self.home}/query")
+                       "-queryfile", f"{self.home}/query", env=env)
 
     def do_POST(self) -> None:  # pylint: disable=invalid-name
         """Sign, or do what the fault says."""
@@ -87,8 +93,6 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.fault == "silent":
             time.sleep(3600)
         body = b"x" * 10_000_000 if self.fault == "large" else self.reply(query)
-        if self.fault == "nonce":
-            body = type(self).last = type(self).last or body
         self.send_response(500 if self.fault == "status" else 200)
         self.send_header("Content-Type", "application/timestamp-reply")
         self.send_header("Content-Length", str(len(body)))

@@ -4,9 +4,11 @@
 # No word of it stays where it was told. A friend abroad sorts it, authorities date it, and a court
 # that has only openssl finds it unaltered; what its author has not allowed stays with the friend.
 # And who is later forced to deny it has said so before: two trustees open that statement alone.
+# tests/page/test_year.py plays all of that by the calendar, and with a browser.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/calendar.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 command -v openssl >/dev/null || no_story "no openssl here"
 
@@ -59,6 +61,21 @@ as_letters() { # pasted into a mail, with what mail adds
         abroad record add - && is "$(known text 'A short')" 'A short one.'
 }
 that "from_the_page__as_letters_in_a_mail" as_letters
+two_in_a_chat() { # as a messenger saves it, with CRLF
+    for who in Laleh Nima; do
+        printf '%s here.' "$who" >text.txt && tar --format=ustar -cf short.tar text.txt &&
+            echo "[14.05.26, 10:02] $who:" && "$SAFELIGHT" seal --armor -r "$recipient" short.tar
+    done | sed 's/$/\r/' >chat.txt
+    abroad record add chat.txt &&
+        is "$(known text Laleh) $(known text Nima)" "Laleh here. Nima here."
+}
+that "two_letters_in_one_chat__are_two_texts" two_in_a_chat
+pasted() { # from a chat, with a mark that turns a line around, and saved by Notepad
+    printf '\357\273\277From a chat.\r\n\342\200\256gpj.exe\r\n' |
+        iconv -f UTF-8 -t UTF-16LE >pasted.txt && fails 0 "U+202E, in line 2" kit add pasted.txt &&
+        is "$(known text From | tr '\n' ' ')" "From a chat. gpj.exe "
+}
+that "a_pasted_text__loses_what_cannot_be_seen" pasted
 "$SAFELIGHT" seal -r "$(as eve --json person new --name Eve --out eve.card --no-passphrase |
     sed 's/.*"recipient":"\([^"]*\)".*/\1/')" page.tar -o other.age
 that "what_is_for_others__is_said" fails 5 "sealed for another locker" abroad record add other.age
@@ -72,6 +89,12 @@ sorted() {
         is "$(known date They) $(known act They) $(known may They)" "2026-05-14 threat-family court"
 }
 that "abroad__sorted_by_answers" sorted
+with_its_files() {
+    memo=$(known id چه)
+    at_terminal '?' '?' 1 '?' Visited. 1 3 1 -- ../abroad record sort "$memo" >.said &&
+        is "$(known may چه)" court,fund,files
+}
+that "  and_of_files_their_author_is_asked_besides" with_its_files
 that "not_asked__not_shown" fails 5 "has not said that a fund may see it" \
     abroad record export "$id" --for fund --out fund
 
@@ -88,13 +111,35 @@ authorities() { # NAME[=FAULT]...
     return 1
 }
 that "authorities__that_lie_in_every_way" authorities liar=imprint odd=stranger off=status \
-    huge=large
+    huge=large old=nonce mute=silent
 that "  date_nothing" fails 6 "nothing is dated" abroad record date
 that "one_authority__alone" authorities berg liar=imprint
 that "  counts_with_a_second" fails 6 "counts with a second" abroad record date # DATED-5
 that "  and_is_no_date" test "$(known dated They)" = 0
 that "two_authorities" authorities berg tal
-that "  date_all_of_it" says "dated: " abroad record date
+# as Notepad saves it
+{ printf '\357\273\277' && sed 's/ /\t/; s/$/\r/' tsa/authorities; } >abroad/authorities
+that "  and_two_clocks" calendar
+in_days() { # DAYS HOME WORD...: on a machine whose clock is so far ahead
+    days=$1 home=$2
+    shift 2
+    DAY=$days LD_PRELOAD=$work/later.so "$SAFELIGHT" --home "$work/$home" "$@"
+}
+echo 400 >tsa/tal/day # DATED-6
+that "one_that_is_a_year_ahead__does_not_count" fails 6 "'tal' does not count" abroad record date
+that "  nor_one_that_is_behind" fails 6 "'berg' does not count" in_days 400 abroad record date
+rm tsa/tal/day
+printf 'Last year.' >last.txt
+that "a_kit_whose_clock_is_set_back__tells" in_days -365 set/home record add last.txt \
+    --kit spare.kit
+that "where_this_machine_is_wrong__they_date_all_of_it" fails 0 "set its clock" \
+    in_days 30 abroad record date
+by_their_clock() {
+    dated=$(known dated Last) now=$(date +%s)
+    [ "$dated" -le "$now" ] && [ "$dated" -gt $((now - 86400)) ] &&
+        [ "$(known day Last)" != "$(known day They)" ]
+}
+that "  by_their_clock,_whatever_a_text_claims" by_their_clock
 that "  once" says "has a date" abroad record date
 that "  and_it_is_shown" test "$(known dated They)" -gt 1700000000
 exec 9>&-
@@ -124,15 +169,72 @@ altered() { # one bit of each file that is checked
     [ "$(wc -l <.files)" -gt 8 ]
 }
 that "  and_notices_any_bit" altered
+forged() { # COMMAND: somebody does this in a copy
+    rm -rf other && cp -r court other && (cd other && eval "$1") && fails 1 WRONG checks other
+}
+that "  a_text_that_was_added" forged 'mkdir 9 && echo "I confess." >9/text.txt'
+that "  a_text_without_its_proof" forged 'rm 1/text.bin && echo "I confess." >1/text.txt'
+that "  a_file_that_was_taken_out" forged 'rm ./*/1.ogg'
+that "  a_folder_with_nothing_in_it" forged 'rm -r [0-9]*'
+one_signature_twice() {
+    rm -rf other && cp -r court other && cp other/dates/1/1.tsr other/dates/1/2.tsr &&
+        says "one authority alone" checks other
+}
+that "  and_one_authority_that_stands_there_twice" one_signature_twice
+from_the_project() { env ROOTS=tsa/root.pem sh "$SL_SOURCE/src/record/check.sh" court; }
+that "the_projects_own_script__checks_a_folder" from_the_project
+that "  in_23_lines" is "$(wc -l <court/check.sh)" 23
+for_a_lawyer() { # a second export: sealed, and the same
+    abroad record export --for court --to eve.card --out case.age &&
+        "$SAFELIGHT" unseal -i homes/eve/identity.txt case.age -o case.tar && mkdir lawyer &&
+        tar -C lawyer -xf case.tar &&
+        diff -r court lawyer
+}
+that "for_a_lawyer__one_sealed_file_has_the_same" for_a_lawyer
+undated() {
+    printf 'Today.' >today.txt && abroad record add today.txt &&
+        abroad record sort "$(known id Today)" --heard self --may court &&
+        fails 0 "1 in it without a date" abroad record export --for court --out early
+}
+that "what_has_no_date__is_said_by_the_export" undated
+
+# --- a film of 20 GB
+peak() { # MIB: KiB of memory that it takes to tell a film of so many
+    truncate -s "$1M" film.mp4 && python3 -c '
+import resource, subprocess, sys
+subprocess.run(sys.argv[1:], check=True, stdout=sys.stderr)
+print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)' \
+        "$SAFELIGHT" --home "$work/set/home" --low-memory record add film.mp4 --kit spare.kit
+}
+flat() { small=$(peak 64) && large=$(peak 256) && [ "$large" -lt $((small + 65536)) ]; }
+that "a_film__flows_by" flat
+no_room() { # 20 GB more than the disk has; nothing of it is read
+    truncate -s $(($(df -k --output=avail . | tail -n 1) + 20000000))K film.mp4 &&
+        fails 1 "is too large" abroad record add film.mp4 --for eve.card
+}
+that "  and_as_a_statement_is_refused_where_it_has_no_room" no_room
+rm film.mp4
+
+# --- planted with a kit that was seized, and taken back
+taken_back() {
+    abroad kit notes --out lost.kit --name lost --new-no-passphrase && abroad kit revoke lost &&
+        printf 'Planted.' >planted.txt &&
+        in_days -365 police record add planted.txt --kit lost.kit &&
+        abroad record sort "$(known id Planted)" --heard self --may court &&
+        abroad record export --for court --out later && ! grep -rqa Planted later
+}
+that "what_a_revoked_kit_tells__is_in_no_export" taken_back
 
 # --- said before: March, and June
 said_before() { # by whom the film has trustees; nobody but them opens it
     rm -rf keepers homes && production && authorities berg tal &&
         cp abroad/authorities homes/maker && cp abroad/authorities homes/ed &&
         printf 'I take part freely.' >said.txt &&
-        as maker record add said.txt --for trustees --to sound
+        ! at_terminal no -- maker record add said.txt --for trustees --to sound >.said &&
+        grep -q "The safest" .said &&
+        at_terminal yes -- maker record add said.txt --for trustees --to sound
 }
-that "a_statement_for_trustees__in_march" said_before
+that "a_statement_for_trustees__in_march,_after_a_yes" said_before
 that "  dated_while_nobody_reads_it" says "dated: 1" as maker record date
 exec 9>&-
 that "  nor_does_the_editor" says "can be opened by its trustees" as ed record list
@@ -153,5 +255,15 @@ that "a_court__finds_it_older_than_the_denial" in_court
 for at in 0 40 100 300 370; do
     rm -rf other && cp -r june other && flip other/1/text.entry $at
     that "  but_not_with_byte_${at}_altered" fails 1 WRONG checks other
+done
+
+fits_a_sheet() { # A4 has 72 lines of 110 letters, at 9 points
+    python3 -c '
+import sys, textwrap
+lines = open(sys.argv[1], encoding="utf-8")
+sys.exit(sum(len(textwrap.wrap(line, 110)) or 1 for line in lines) > 72)' "$SL_SOURCE/docs/$1.md"
+}
+for sheet in record statement fa/record fa/statement; do
+    that "$sheet.md__fits_a_sheet" fits_a_sheet $sheet
 done
 the_end

@@ -8,6 +8,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/calendar.sh"
 . "$SL_SOURCE/tests/story/page.sh"
 for tool in cc ssh-keygen python3; do command -v $tool >/dev/null || no_story "no $tool here"; done
 
@@ -44,20 +45,7 @@ $(sheet 'no .OBJECTION' 'A text' | grep '^grep')"
 stays() { ! is_withdrawn && is_theirs "$1"; }
 
 # --- the people, on day $day by the clock of their program
-cat >later.c <<'END'
-#include <stdlib.h>
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
-int clock_gettime(clockid_t clock, struct timespec *ret)
-{
-    long failed = syscall(SYS_clock_gettime, clock, ret);
-    if (failed == 0 && clock == CLOCK_REALTIME)
-        ret->tv_sec += 86400 * atol(getenv("DAY"));
-    return (int)failed;
-}
-END
-that "the_story__has_a_calendar" cc -D_GNU_SOURCE -shared -fPIC -o later.so later.c
+that "the_story__has_a_calendar" calendar
 day=0
 as() {
     who=$1
