@@ -160,6 +160,10 @@ def a_fund_gets_summaries_and_copies(year: Year) -> Iterator[str]:
                 if any(words.encode() in data for data in files.values()))
     yield from (f"not said: {words}" for words in ("a PDF keeps more", "stay here", "Faces")
                 if words not in " ".join((done.stdout + done.stderr).split()))
+    year.write("IMG_0001.HEIC", "\0\0\0\x18ftypheic\0\0\0\0mif1heic")
+    done = year.says("ed", "scrub", "IMG_0001.HEIC", "--out", "heic", code=2)
+    if "heif-convert" not in done.stdout + done.stderr or (year.top / "heic").exists():
+        yield "a telephone's HEIC: nobody says what to do"
 
 
 def who_kept_hers_shows_it_herself(year: Year) -> Iterator[str]:
