@@ -5,9 +5,9 @@
  * have the right names and lengths, and are holes. What a keeper that is no folder stores lies
  * under its name here.
  *
- * usage: rolls KIT FIRST COUNT PARTS PACKS [hollow]    KIT: without a passphrase. Rolls are called R
- * and their number; each has so many parts, and each part so many packs. hollow: entries are holes,
- * too, at all keepers but the first. That takes a fifth of the disk, and `ls` reads no others.
+ * usage: rolls KIT FIRST COUNT PARTS PACKS [hollow]    KIT: without a passphrase. Rolls are called
+ * R and their number; each has so many parts, and each part so many packs. hollow: entries are
+ * holes, too, at all keepers but the first. That takes a fifth of the disk; `ls` reads no others.
  */
 #include <stdio.h>
 #include <stdlib.h>

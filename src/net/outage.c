@@ -38,9 +38,9 @@ void sl_net_outlast(const struct sl_net *n, int fd, uint64_t since_ns)
     (void)setsockopt(fd, IPPROTO_TCP, TCP_RTO_MAX_MS, &most_ms, sizeof most_ms);
 }
 
-/* Debian's usual way, cubic, takes each lost packet for a full line, and fills less than half of one
- * that loses one in twenty. Anybody may ask for BBR once its module is loaded, which our package
- * sees to. Not before the connection stands: a route's own choice would replace it. */
+/* Debian's usual way, cubic, takes each lost packet for a full line, and fills less than half of
+ * one that loses one in twenty. Anybody may ask for BBR once its module is loaded, which our
+ * package sees to. Not before the connection stands: a route's own choice would replace it. */
 void sl_net_despite_loss(int fd)
 {
     static const char way[] = "bbr";
