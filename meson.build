@@ -46,6 +46,7 @@ outside = {                                     # room -> the outside libraries 
   'flow': [dependency('threads')],
   'format': [dependency('libzstd')],
   'card': [dependency('libxxhash')],
+  'report': [dependency('zlib')],
   'shard': [dependency('libisal')],
   'mount': [dependency('fuse3', version: '>=3.10', static: true)], # as text's: they changed its name
 }

@@ -193,6 +193,8 @@ struct sl_mhl_wish {
 struct sl_report_wish {
     const char *dir;         /* a folder for a copy at hand, with the verdict; NULL: none */
     const char *host, *from; /* the machine; where the card was */
+    bool pictures;           /* the copy has them, as the report in the vault does */
+    bool all_clips;          /* wait until each was looked into, however long that takes */
 };
 
 /* Clearing: zeros over all of a card whose film is safe, so that nothing can be found on it any

@@ -11,13 +11,14 @@
 struct sl_report_get {
     struct sl_home_at at;
     const char *roll; /* "camera/A001" */
-    const char *kind; /* "html", "csv", "json"; NULL: all with `out`, else "html" */
+    const char *kind; /* "html", "csv", "json", "xlsx"; NULL: all with `out`, else "html" */
     const char *out;  /* folder; NULL: standard output gets one kind */
     bool one_thread;
+    bool pictures; /* the page keeps those of its clips */
 };
 struct sl_report_got {
     unsigned count; /* files written */
-    char files[3][4097];
+    char files[4][4097];
     struct sl_verdict verdict; /* that stands in them */
 };
 /* Take the report of a roll out of the vault and put in the verdict as `status ROLL` has it now. A

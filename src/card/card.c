@@ -158,6 +158,14 @@ int sl_card_reach(struct sl_card *card, struct sl_view path, int flags)
     return open_quietly(card, dir.fd >= 0 ? dir.fd : card->root.fd, rest, flags, STAY_INSIDE);
 }
 
+void sl_card_guest(struct sl_card *card, bool comes)
+{
+    if (comes)
+        card->guests++;
+    else
+        card->guests--;
+}
+
 struct sl_card_stamp sl_card_stamp_of(const struct sl_card *card, const struct stat *st)
 {
     return (struct sl_card_stamp){

@@ -77,6 +77,10 @@ const char *sl_card_remark(const struct sl_card *card);
  * with errno. */
 int sl_card_reach(struct sl_card *card, struct sl_view path, int flags);
 
+/* A program of ours begins or ends to read a file of the card, through the page cache. What it has
+ * in hand must not make the second reading look like one from memory: that waits for it. */
+void sl_card_guest(struct sl_card *card, bool comes);
+
 /* ---- the walk ---- */
 
 enum sl_card_type {

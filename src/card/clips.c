@@ -12,18 +12,22 @@
 
 #include "card/makers.h"
 
-#define STARS 3u
+#define STARS      3u
+#define USUAL_PATH 128u /* bytes, at most */
 
 struct seen_file {
     char *path;
     uint64_t bytes;
     size_t stem; /* of the path, before its ending */
-    bool is_clip;
+    bool is_clip, is_sound;
 };
 
 struct sl_clips_seen {
     struct seen_file *files;
     size_t count, room;
+    bool with_sound;
+    size_t most, path_bytes;
+    uint64_t beyond;
     struct sl_err why; /* the first failure */
 };
 
@@ -39,6 +43,7 @@ static const char *const CLIPS[] = { "MP4", "MOV", "MXF", "MTS",  "M2TS", "M2T",
                                      "M4V", "MKV", "MPG", "INSV", "360",  "R3D", "BRAW",
                                      "CRM", "NEV", "3GP", "WEBM", "CINE" };
 static const char *const COPIES[] = { "LRV", "LRF" };
+static const char *const SOUNDS[] = { "WAV", "BWF" };
 
 static bool is_one_of(const char *ending, const char *const *all, size_t count)
 {
@@ -58,13 +63,20 @@ void sl_clips_see(void *seen, const struct sl_card_item *item)
         item->stamp.size == 0 || s->why.rc != SL_OK)
         return;
     bool clip = is_one_of(dot + 1, CLIPS, sizeof CLIPS / sizeof *CLIPS);
-    if (!clip && !is_one_of(dot + 1, COPIES, sizeof COPIES / sizeof *COPIES))
+    bool sound = s->with_sound && is_one_of(dot + 1, SOUNDS, sizeof SOUNDS / sizeof *SOUNDS);
+    if (!clip && !sound && !is_one_of(dot + 1, COPIES, sizeof COPIES / sizeof *COPIES))
         return;
+    if (s->with_sound && (s->count >= s->most || s->path_bytes >= s->most * USUAL_PATH)) {
+        s->beyond += clip || sound ? 1 : 0;
+        return;
+    }
+    s->path_bytes += item->path_bytes;
     void *at = s->files;
     if (sl_grow(&at, s->count, &s->room, sizeof *s->files, &s->why) != SL_OK)
         return;
     s->files = at;
-    struct seen_file f = { strdup(item->path), item->stamp.size, (size_t)(dot - item->path), clip };
+    struct seen_file f = { strdup(item->path), item->stamp.size, (size_t)(dot - item->path), clip,
+                           sound };
     if (sl_have(f.path, &s->why) == SL_OK)
         s->files[s->count++] = f;
 }
@@ -76,6 +88,12 @@ sl_rc sl_clips_seen_new(struct sl_clips_seen **ret, struct sl_err *err)
     SL_TRY(sl_have(s, err));
     *ret = SL_TAKE(s);
     return SL_OK;
+}
+
+void sl_clips_with_sound(struct sl_clips_seen *s, size_t most)
+{
+    s->with_sound = true;
+    s->most = most;
 }
 
 void sl_clips_seen_free(struct sl_clips_seen *s)
@@ -269,7 +287,7 @@ static sl_rc list(const struct pairing *p, const bool *copies, struct sl_clips *
 {
     for (size_t i = 0; i < p->count; i++) {
         const struct seen_file *f = p->sorted[i], *copy = p->copy[i];
-        if (!f->is_clip || copies[i])
+        if ((!f->is_clip && !f->is_sound) || copies[i])
             continue;
         struct sl_clip *c = &ret->at[ret->count++];
         *c = (struct sl_clip){ .path = strdup(f->path),
@@ -294,7 +312,7 @@ sl_rc sl_clips_find(const struct sl_clips_seen *s, struct sl_clips *ret, struct 
     bool *copies = calloc(s->count + 1, sizeof *copies);
     sl_rc rc = s->why.rc;
 
-    *ret = (struct sl_clips){ .at = calloc(s->count + 1, sizeof *ret->at) };
+    *ret = (struct sl_clips){ .at = calloc(s->count + 1, sizeof *ret->at), .beyond = s->beyond };
     if (rc != SL_OK)
         rc = sl_fail(err, rc, "%s", s->why.text);
     else if (p.sorted == NULL || p.copy == NULL || copies == NULL || ret->at == NULL)

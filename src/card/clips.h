@@ -23,6 +23,7 @@ struct sl_clip {
 struct sl_clips {
     struct sl_clip *at; /* in the order of their paths */
     size_t count;
+    uint64_t beyond; /* further ones, where there is a limit */
 };
 void sl_clips_clear(struct sl_clips *c);
 
@@ -31,6 +32,9 @@ struct sl_clips_seen;
 sl_rc sl_clips_seen_new(struct sl_clips_seen **ret, struct sl_err *err);
 void sl_clips_seen_free(struct sl_clips_seen *s);
 SL_OWNED(clips_seen)
+/* Before the walk: a recorder's files count as clips, too; and only the first `most` files are
+ * remembered, fewer where their paths are very long. */
+void sl_clips_with_sound(struct sl_clips_seen *s, size_t most);
 /* Fits struct sl_card_seer. Never fails; sl_clips_find() tells of it. */
 void sl_clips_see(void *seen, const struct sl_card_item *item);
 /* The caller clears *ret. */

@@ -28,6 +28,7 @@ struct sl_card {
     bool goes_past;                    /* sl_card_go_past() */
     bool keeps_atime;                  /* the mount changes no access times */
     atomic_bool atime_may_move;        /* O_NOATIME was refused where it would have been needed */
+    atomic_uint guests;                /* sl_card_guest() */
     char disk[SL_OS_DISK_TEXT];        /* as it was when it was opened */
     const struct sl_card_given *given; /* sl_card_give(); borrowed */
     size_t given_count;

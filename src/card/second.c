@@ -14,6 +14,8 @@
 #include "card/inside.h"
 
 #define FOLIO_BYTES (2u << 20) /* the largest piece in which the kernel keeps pages */
+#define GUEST_MS    20u
+#define GUEST_TRIES 250u /* the slowest card has given what a guest asked for by then */
 
 struct sl_second {
     struct sl_card *card;
@@ -134,6 +136,10 @@ static bool forgotten(struct sl_second *s, uint64_t at, size_t count)
     int stays = forget(s, at, count);
     if (stays != 1 || s->direct || s->weakest == SL_PAST_CACHE)
         return stays == 0;
+    for (unsigned i = 0; i < GUEST_TRIES && stays == 1 && s->card->guests > 0; i++) {
+        os->sleep_ms(os->self, GUEST_MS);
+        stays = forget(s, at, count);
+    }
     (void)os->fsync(os->self, s->file.fd);
     for (unsigned i = 0; i < SL_OS_FORGET_TRIES && stays == 1; i++) {
         os->sleep_ms(os->self, 4u << i);

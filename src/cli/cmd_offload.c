@@ -80,6 +80,8 @@ const char *sl_cli_offload_page(void)
              "\n"
              "A report goes into the vault with it, as silent (see safelight-report):\n"
              "      --report DIR           a copy with the verdict into this folder as well\n"
+             "      --report-pictures      with the pictures of its clips: they show faces\n"
+             "      --report-all-clips     wait until every clip was looked into\n"
              "      --report-host TEXT     by your own wish it names the machine,\n"
              "      --report-from TEXT     and says where the card was\n");
 }
@@ -525,6 +527,8 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
         { "mhl-hostname", .word = &job->mhl.hostname },
         { "mhl-comment", .word = &job->mhl.comment },
         { "report", .word = &job->report.dir },
+        { "report-pictures", .yes = &job->report.pictures },
+        { "report-all-clips", .yes = &job->report.all_clips },
         { "report-host", .word = &job->report.host },
         { "report-from", .word = &job->report.from },
         { 0 },

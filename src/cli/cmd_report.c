@@ -9,15 +9,17 @@ const char *sl_cli_report_page(void)
 {
     return _("the report of a roll, out of the vault\n"
              "\n"
-             "usage: safelight report ROLL [--out DIR] [--kind KIND]\n"
+             "usage: safelight report ROLL [--out DIR] [--kind KIND] [--report-pictures]\n"
              "\n"
-             "Says what was on the card of ROLL (A001 or camera/A001): files, sizes, times,\n"
-             "hashes, whose card it was, and the keepers it went to. At its top stands the\n"
-             "verdict, as safelight status ROLL has it now. The page goes to standard output,\n"
-             "or all three kinds to DIR, where nothing is overwritten.\n"
+             "Says what was on the card of ROLL (A001 or camera/A001): clips, files, sizes,\n"
+             "times, hashes, whose card it was, and the keepers it went to. At its top stands\n"
+             "the verdict, as safelight status ROLL has it now. The page goes to standard\n"
+             "output, or all four kinds to DIR, where nothing is overwritten.\n"
              "\n"
-             "      --out DIR     the folder that gets A001.html, A001.csv and A001.json\n"
-             "      --kind KIND   only this one: html, csv or json\n");
+             "      --out DIR          the folder that gets A001.html, .csv, .json and .xlsx\n"
+             "      --kind KIND        only this one: html (to read and print), xlsx (for a\n"
+             "                         spreadsheet), csv or json\n"
+             "      --report-pictures  with the pictures of its clips: they show faces\n");
 }
 
 static void show(struct sl_cli *c, const struct sl_report_got *got)
@@ -45,6 +47,7 @@ sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
     const struct sl_cli_option own[] = {
         { "out", .word = &job.out },
         { "kind", .word = &job.kind },
+        { "report-pictures", .yes = &job.pictures },
         { 0 },
     };
 

@@ -13,7 +13,8 @@
 #define SL_CAGE_CLIP "/in"
 
 /* Containers of cameras. Lists of other files and addresses are none of them. */
-#define SL_MEDIA_FORMATS "-format_whitelist", "mov,mxf,mpegts,mpeg,avi,matroska"
+#define SL_MEDIA_CAMERAS "mov,mxf,mpegts,mpeg,avi,matroska"
+#define SL_MEDIA_FORMATS "-format_whitelist", SL_MEDIA_CAMERAS
 
 enum sl_cage_trouble {
     SL_CAGE_WORKS,

@@ -3,11 +3,13 @@
  * What a clip is, by ffprobe's word: lines of "name=value", one stream after the other, then the
  * file. See media.h.
  */
+#include <stdio.h>
 #include <string.h>
 
 #include "base/own.h"
 #include "base/say.h"
 #include "media/cage.h"
+#include "media/glance.h"
 #include "media/inside.h"
 #include "media/media.h"
 
@@ -20,6 +22,7 @@ struct stream { /* the one whose lines are read */
     bool again; /* a transport stream tells of each in its programme, too */
     struct sl_view codec, rate, base;
     uint64_t width, height, frames, ticks;
+    uint64_t samples_a_second;
 };
 
 /* ---- what it wrote ---- */
@@ -78,12 +81,23 @@ static bool is_one_over(struct sl_view base, struct sl_view rate)
     return number(over) > 0 && number(over) == number(rate) && number(base) == number(by);
 }
 
+/* A recorder counts samples since midnight. How many frames a second has it does not say there. */
+static void copy_sound_begins(uint64_t samples, uint64_t a_second, char ret[SL_MEDIA_WORD])
+{
+    if (samples == UINT64_MAX || a_second == 0)
+        return;
+    unsigned s = (unsigned)(samples / a_second % 86400);
+    (void)snprintf(ret, SL_MEDIA_WORD, "%02u:%02u:%02u", s / 3600, s / 60 % 60, s % 60);
+}
+
 /* Its first film is the clip's. */
 static void end_stream(const struct stream *s, struct sl_media_look *ret)
 {
     if (s->again)
         return;
-    ret->sounds += s->sound ? 1 : 0;
+    if (s->sound && ret->sounds++ == 0)
+        copy_word(s->codec, ret->sound_codec);
+    ret->unknown_film |= s->film && !s->cover && s->codec.len == 0;
     if (!s->film || s->cover || ret->film || s->codec.len == 0 || s->width == 0 || s->height == 0 ||
         s->width > UINT16_MAX || s->height > UINT16_MAX)
         return;
@@ -122,6 +136,10 @@ static void read_line(struct sl_view name, struct sl_view value, struct stream *
         s->frames = number(value) > s->frames ? number(value) : s->frames;
     else if (sl_view_is(name, "TAG:timecode"))
         copy_timecode(value, ret->timecode);
+    else if (sl_view_is(name, "sample_rate"))
+        s->samples_a_second = number(value);
+    else if (sl_view_is(name, "TAG:time_reference")) /* of the file: behind its last stream */
+        copy_sound_begins(sl_view_number(value), s->samples_a_second, ret->sound_begins);
     else if (sl_view_is(name, "duration"))
         ret->duration_ms = milliseconds(value);
 }
@@ -171,24 +189,41 @@ sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char
                                           : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
 }
 
-sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int clip,
-                    struct sl_media_look *ret, struct sl_err *err)
+static sl_rc ask_what(const struct sl_os *os, const struct sl_voice *voice, int clip,
+                      const char *formats, struct sl_media_look *ret, struct sl_err *err)
 {
     static const char entries[] =
         "stream=index,codec_name,codec_type,width,height,r_frame_rate,time_base,duration_ts,"
-        "nb_frames:stream_tags=timecode:stream_disposition=attached_pic:"
-        "format=duration:format_tags=timecode";
-    static const char *const what[] = { "-v",
-                                        "quiet",
-                                        "-protocol_whitelist",
-                                        "file",
-                                        SL_MEDIA_FORMATS,
-                                        "-show_entries",
-                                        entries,
-                                        "-of",
-                                        "default=nw=1",
-                                        SL_CAGE_CLIP,
-                                        NULL };
+        "nb_frames,sample_rate:stream_tags=timecode:stream_disposition=attached_pic:"
+        "format=duration:format_tags=timecode,time_reference";
+    const char *const what[] = { "-v",
+                                 "quiet",
+                                 "-protocol_whitelist",
+                                 "file",
+                                 "-format_whitelist",
+                                 formats,
+                                 "-show_entries",
+                                 entries,
+                                 "-of",
+                                 "default=nw=1",
+                                 SL_CAGE_CLIP,
+                                 NULL };
+    SL_AUTO_CLEAR(buf) told = sl_buf_upto(SL_MEDIA_TOLD_MAX);
+
+    SL_TRY(media_ask(os, voice, "ffprobe", clip, what, &told, err));
+    sl_media_read(sl_buf_view(&told), ret);
+    return SL_OK;
+}
+
+sl_rc sl_media_glance(const struct sl_os *os, const struct sl_voice *voice, int clip,
+                      struct sl_media_look *ret, struct sl_err *err)
+{
+    return ask_what(os, voice, clip, SL_MEDIA_CAMERAS ",wav", ret, err);
+}
+
+sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int clip,
+                    struct sl_media_look *ret, struct sl_err *err)
+{
     static const char *const count[] = {
         "-v",
         "quiet",
@@ -205,11 +240,10 @@ sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int cl
         SL_CAGE_CLIP,
         NULL
     };
-    SL_AUTO_CLEAR(buf) told = sl_buf_upto(SL_MEDIA_TOLD_MAX), counted = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(buf) counted = sl_buf_upto(4096);
     struct sl_media_look look, pictures;
 
-    SL_TRY(media_ask(os, voice, "ffprobe", clip, what, &told, err));
-    sl_media_read(sl_buf_view(&told), &look);
+    SL_TRY(ask_what(os, voice, clip, SL_MEDIA_CAMERAS, &look, err));
     if (look.film && look.frames == 0) {
         SL_TRY(media_ask(os, voice, "ffprobe", clip, count, &counted, err));
         sl_media_read(sl_buf_view(&counted), &pictures);

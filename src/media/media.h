@@ -20,6 +20,9 @@ struct sl_media_look {
     uint64_t duration_ms;         /* 0: likewise */
     unsigned sounds;              /* tracks */
     char timecode[SL_MEDIA_WORD]; /* "01:02:03:04", with ';' where frames are dropped; or "" */
+    bool unknown_film;            /* it has pictures that nothing here knows */
+    char sound_codec[SL_MEDIA_WORD];  /* of the first track */
+    char sound_begins[SL_MEDIA_WORD]; /* "12:40:44", by a recorder's clock; or "" */
 };
 
 /* `clip` is an open file, O_PATH is enough. SL_E_BROKEN: nothing here can read it. SL_E_CANCELLED

@@ -50,6 +50,26 @@ bool sl_made_next(struct offload *o)
     return true;
 }
 
+bool sl_made_keeps_part(const struct offload *o)
+{
+    const struct reader *r = &o->reader;
+
+    return r->at_made != NULL && r->at_made->varies && r->plan->pack_count < SL_PART_PACKS_MAX;
+}
+
+bool sl_made_wants_part(const struct offload *o)
+{
+    const struct reader *r = &o->reader;
+
+    if (!r->card_read || r->made.next == r->made.count || r->plan->pack_count == 0)
+        return false;
+    const struct made *m = &r->made.at[r->made.next];
+    return m->varies &&
+           r->plan->pack_count + 2 +
+                   sl_scratch_bytes(m->text) / sl_pack_content_bytes(o->in->vault->need) >
+               SL_PART_PACKS_MAX;
+}
+
 void sl_made_describe(const struct made *m, struct sl_manifest_line *line)
 {
     (void)snprintf(line->made, sizeof line->made, "%s", m->word);

@@ -8,7 +8,8 @@
  * Who makes one names it with sl_made_add() before the end of the walk, writes into its text as
  * read.c and resume.c come to each item (where they tell lists.h), and ends it after the last.
  * The same card, the time at which the roll was begun and the same version of this program give
- * the same bytes, so that a killed run goes on in the middle of one.
+ * the same bytes, so that a killed run goes on in the middle of one. One that cannot promise this
+ * says that it `varies`: it is kept within one part, and a later run does not compare it.
  */
 #pragma once
 
@@ -26,6 +27,7 @@ struct made {
     char path[2 * SL_NAME_MAX + 2];
     struct sl_scratch *text; /* NULL: a folder, or: */
     struct rescue *rescue;   /* what there is of a file that cannot be read whole (bad.h) */
+    bool varies;
     /* Of a chain of generations: */
     struct sl_manifest_head head;
     bool replaces; /* the card's, of which this is the hash */
@@ -43,6 +45,10 @@ sl_rc sl_made_add(struct offload *o, const char *word, const char *path, bool fo
                   struct made **ret, struct sl_err *err);
 /* Make the next of them the reader's item; false after the last. */
 bool sl_made_next(struct offload *o);
+/* The reader is within a file that varies, and its part has room for more: that must not end. */
+bool sl_made_keeps_part(const struct offload *o);
+/* The next file varies, and this part has no room for all of it: it should begin another. */
+bool sl_made_wants_part(const struct offload *o);
 /* What its line says beside what every line does. */
 void sl_made_describe(const struct made *m, struct sl_manifest_line *line);
 /* As sl_reading_next(), from a text. */

@@ -421,6 +421,7 @@ static sl_rc know_card(struct offload *o, struct sl_err *err)
 
     SL_TRY(find_place(o->os, o->card, &o->lies, err));
     SL_TRY(sl_maker_new(&maker, err));
+    SL_TRY(sl_reports_prepare(o, err));
     struct seeing seeing = { o, maker };
     SL_TRY(sl_card_identify(o->card, &(struct sl_card_seer){ see, &seeing }, &o->identity, err));
     if (t->files == 0 && t->fillers > 0)
@@ -486,6 +487,7 @@ static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err
 static void clear(struct offload *o)
 {
     sl_sending_free(o->sending);
+    sl_glances_free(o->reports.glances);
     sl_offload_drop_plans(o);
     sl_reader_clear(o);
     sl_mhl_places_clear(&o->lists.places);

@@ -33,6 +33,8 @@ void sl_reader_digest_item(const struct offload *o, const uint8_t sha256[SL_SHA2
 
     if (o->state.steady && item->of_system)
         return;
+    if (o->reader.at_made != NULL && o->reader.at_made->varies)
+        return;
     if (o->state.steady) {
         stamp.mtime_s = item->type == SL_CARD_FILE ? stamp.mtime_s : 0;
         stamp.mtime_ns = 0;
@@ -339,7 +341,7 @@ static sl_rc fill(struct offload *o, struct sl_line *line, bool *passed, struct 
     struct reader *r = &o->reader;
 
     if (!r->in_file) {
-        if (manifest_is_long(r) || sl_part_is_over(o)) {
+        if (manifest_is_long(r) || sl_part_is_over(o) || sl_made_wants_part(o)) {
             *passed = true;
             return cut_part(o, line, err);
         }
@@ -359,7 +361,7 @@ static sl_rc fill(struct offload *o, struct sl_line *line, bool *passed, struct 
     if (sl_pack_room(r->flight->pack) > 0)
         return read_piece(o, err);
     *passed = true;
-    if (long_enough(o) || manifest_is_long(r) || fills_a_slip(r))
+    if (!sl_made_keeps_part(o) && (long_enough(o) || manifest_is_long(r) || fills_a_slip(r)))
         return cut_part(o, line, err);
     return sl_part_pass(o, line, err);
 }

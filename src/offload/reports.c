@@ -18,10 +18,21 @@
 
 /* ---- before the reading ---- */
 
+sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err)
+{
+    const struct sl_offload_in *in = o->in;
+
+    return in->dry_run || in->copies != NULL || in->given_count > 0
+               ? SL_OK
+               : sl_glances_new(in, o->card, &o->reports.glances, err);
+}
+
 void sl_reports_see(struct offload *o, const struct sl_card_item *item)
 {
     const size_t len = strlen(FOLDER);
 
+    if (o->reports.glances != NULL)
+        sl_glances_see(o->reports.glances, item);
     if (item->path_bytes < len || item->path_bytes >= len + NAMES ||
         strncasecmp(item->path, FOLDER, len) != 0)
         return;
@@ -79,7 +90,8 @@ static sl_rc begin(struct offload *o, struct sl_err *err)
 {
     struct reports *r = &o->reports;
     struct sl_report_sink sinks[SL_REPORT_KINDS];
-    const char *remarks[SL_MAKER_REMARKS_MAX], *keepers[SL_KEEPERS_MAX];
+    const char *remarks[SL_MAKER_REMARKS_MAX + 1], *keepers[SL_KEEPERS_MAX];
+    char beyond[SL_REASON_TEXT];
     struct sl_report_facts facts = { .locker = o->in->vault->lockers[o->in->locker].alias,
                                      .roll = o->in->roll,
                                      .card_type = r->card.id,
@@ -102,6 +114,8 @@ static sl_rc begin(struct offload *o, struct sl_err *err)
 
     for (unsigned i = 0; i < r->card.remark_count; i++)
         remarks[i] = r->card.remarks[i];
+    if (r->later != NULL && sl_reports_beyond(o, beyond))
+        remarks[facts.remark_count++] = beyond;
     for (size_t i = 0; i < o->seat_count; i++)
         keepers[i] = o->seats[i].info->alias;
     for (unsigned k = 0; k < SL_REPORT_KINDS; k++)
@@ -111,51 +125,137 @@ static sl_rc begin(struct offload *o, struct sl_err *err)
 
 sl_rc sl_reports_begin(struct offload *o, struct sl_err *err)
 {
-    bool named = false;
+    struct reports *r = &o->reports;
+    bool named = false, clips = false;
 
     if ((o->state.whole && o->in->taker == NULL) || o->in->copies != NULL)
         return SL_OK;
     SL_TRY(name_files(o, &named, err));
     if (!named)
         return SL_OK;
+    if (r->glances != NULL)
+        SL_TRY(sl_glances_begin(r->glances, &clips, err));
+    for (unsigned k = 0; k < SL_REPORT_KINDS; k++)
+        r->texts[k]->varies = clips;
+    if (clips)
+        return sl_scratch_new(o->in->home, o->in->vault, &r->later, err);
     locale_t before = sl_words_of_source();
     sl_rc rc = begin(o, err);
     sl_words_back(before);
     return rc;
 }
 
+/* What the reading has found of an item. Where it waits, its path stands behind it. */
+struct found {
+    struct sl_card_stamp stamp;
+    size_t path_bytes;
+    bool folder;
+    struct sl_content_digest digest;
+    uint8_t c4[SL_HASH_BYTES_MAX];
+};
+
+static sl_rc add(struct offload *o, const struct found *f, const char *path, struct sl_err *err)
+{
+    char sha256[2 * SL_SHA256_BYTES + 1] = { 0 }, xxh128[SL_HASH_TEXT_ROOM], c4[SL_HASH_TEXT_ROOM];
+    const char *const hashes[] = { sha256, xxh128, c4 };
+    const struct sl_glance *glance =
+        o->reports.later != NULL && !f->folder ? sl_glances_find(o->reports.glances, path) : NULL;
+    struct sl_report_clip clip;
+    const struct sl_report_item told = { .folder = f->folder,
+                                         .path = { (const uint8_t *)path, f->path_bytes },
+                                         .mtime_s = f->stamp.mtime_s,
+                                         .mtime_ns = f->stamp.mtime_ns,
+                                         .size = f->stamp.size,
+                                         .hashes = hashes,
+                                         .clip = glance != NULL ? &clip : NULL };
+
+    if (glance != NULL)
+        clip = sl_reports_clip(o, glance);
+    if (!f->folder) {
+        sl_hex_write((struct sl_view){ f->digest.sha256, sizeof f->digest.sha256 }, sha256);
+        sl_hash_text(SL_HASH_XXH128, f->digest.xxh128, xxh128);
+    }
+    if (!f->folder && o->in->mhl.c4)
+        sl_hash_text(SL_HASH_C4, f->c4, c4);
+    return sl_report_add(o->reports.report, &told, err);
+}
+
 sl_rc sl_reports_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err)
 {
     const struct sl_card_item *item = o->reader.item;
-    char sha256[2 * SL_SHA256_BYTES + 1] = { 0 }, xxh128[SL_HASH_TEXT_ROOM], c4[SL_HASH_TEXT_ROOM];
-    const char *const hashes[] = { sha256, xxh128, c4 };
+    struct reports *r = &o->reports;
+    struct found f = { .stamp = item->stamp, .path_bytes = item->path_bytes, .folder = d == NULL };
 
-    if (o->reports.report == NULL || o->reader.at_made != NULL)
+    if (r->texts[0] == NULL || o->reader.at_made != NULL)
         return SL_OK;
-    struct sl_report_item told = { .folder = d == NULL,
-                                   .path = sl_card_path(item),
-                                   .mtime_s = item->stamp.mtime_s,
-                                   .mtime_ns = item->stamp.mtime_ns,
-                                   .size = item->stamp.size,
-                                   .hashes = hashes };
-    if (d != NULL) {
-        sl_hex_write((struct sl_view){ d->sha256, sizeof d->sha256 }, sha256);
-        sl_hash_text(SL_HASH_XXH128, d->xxh128, xxh128);
-    }
+    if (d != NULL)
+        f.digest = *d;
     if (d != NULL && o->in->mhl.c4)
-        sl_hash_text(SL_HASH_C4, o->lists.ended.at[SL_HASH_C4], c4);
+        memcpy(f.c4, o->lists.ended.at[SL_HASH_C4], sizeof f.c4);
+    if (r->later != NULL) {
+        if (sl_bad_any(o))
+            sl_glances_spare_card(r->glances);
+        SL_TRY(sl_scratch_put(r->later, (struct sl_view){ (const uint8_t *)&f, sizeof f }, err));
+        return sl_scratch_put(r->later, sl_card_path(item), err);
+    }
     locale_t before = sl_words_of_source();
-    sl_rc rc = sl_report_add(o->reports.report, &told, err);
+    sl_rc rc = add(o, &f, item->path, err);
     sl_words_back(before);
+    return rc;
+}
+
+/* Items that have waited, as many as are whole in these bytes; *used: how many bytes they were. */
+static sl_rc add_waiting(struct offload *o, struct sl_view some, size_t *used, struct sl_err *err)
+{
+    char path[SL_PATH_MAX + 1];
+    struct found f;
+
+    for (*used = 0; some.len - *used >= sizeof f; *used += sizeof f + f.path_bytes) {
+        memcpy(&f, some.at + *used, sizeof f);
+        if (some.len - *used - sizeof f < f.path_bytes)
+            break;
+        memcpy(path, some.at + *used + sizeof f, f.path_bytes);
+        path[f.path_bytes] = '\0';
+        SL_TRY(add(o, &f, path, err));
+    }
+    return SL_OK;
+}
+
+/* Clips stand above files, and each file says what its clip is: all of that is known only now. */
+static sl_rc write_later(struct offload *o, struct sl_err *err)
+{
+    const uint64_t all = sl_scratch_bytes(o->reports.later);
+    uint8_t piece[PIECE_BYTES];
+    size_t used = 0;
+
+    SL_TRY(begin(o, err));
+    sl_rc rc = sl_reports_show_clips(o, err);
+    for (uint64_t at = 0; rc == SL_OK && at < all; at += used) {
+        size_t now = all - at < sizeof piece ? (size_t)(all - at) : sizeof piece;
+        rc = sl_scratch_read(o->reports.later, at, piece, now, err);
+        if (rc == SL_OK)
+            rc = add_waiting(o, (struct sl_view){ piece, now }, &used, err);
+    }
+    sl_wipe(piece, sizeof piece);
     return rc;
 }
 
 sl_rc sl_reports_end(struct offload *o, struct sl_err *err)
 {
-    if (o->reports.report == NULL)
+    struct reports *r = &o->reports;
+
+    if (r->texts[0] == NULL)
         return SL_OK;
+    if (r->later != NULL) {
+        if (sl_bad_any(o))
+            sl_glances_spare_card(r->glances);
+        sl_glances_end(r->glances);
+        SL_TRY(sl_voice_go_on(o->in->voice, err)); /* the next run looks at the rest */
+    }
     locale_t before = sl_words_of_source();
-    sl_rc rc = sl_report_end(o->reports.report, err);
+    sl_rc rc = r->later != NULL ? write_later(o, err) : SL_OK;
+    if (rc == SL_OK)
+        rc = sl_report_end(r->report, err);
     sl_words_back(before);
     return rc;
 }
@@ -163,6 +263,7 @@ sl_rc sl_reports_end(struct offload *o, struct sl_err *err)
 void sl_reports_stop(struct offload *o)
 {
     sl_report_free(SL_TAKE(o->reports.report));
+    sl_scratch_free(SL_TAKE(o->reports.later));
     memset(o->reports.texts, 0, sizeof o->reports.texts);
 }
 
@@ -201,6 +302,8 @@ void sl_reports_give(const struct offload *o, const struct sl_verdict *v)
     struct sl_err why = { 0 };
     char text[600];
 
+    if (o->reports.later != NULL && o->reports.report != NULL)
+        sl_reports_say_clips(o);
     if (o->in->taker == NULL || o->reports.report == NULL)
         return;
     for (unsigned i = 0; i < o->maker.remark_count; i++) /* as the verdict has them */

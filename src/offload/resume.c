@@ -141,7 +141,8 @@ static sl_rc walk_again(struct offload *o, bool *agrees, struct sl_err *err)
     }
     if (o->state.offset > 0) {
         SL_TRY(sl_reader_next(o, &more, err));
-        if (!more || r->item->type != SL_CARD_FILE || r->item->stamp.size < o->state.offset)
+        if (!more || r->item->type != SL_CARD_FILE || r->item->stamp.size < o->state.offset ||
+            (r->at_made != NULL && r->at_made->varies))
             return SL_OK;
         struct sl_err why = { 0 };
         if (again_cut(o, &so_far, &why) != SL_OK)

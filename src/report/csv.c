@@ -15,10 +15,12 @@
 #include "base/utf8.h"
 #include "report/inside.h"
 
-#define MARK    "\xef\xbb\xbf" /* without it Excel reads the machine's code page */
-#define COLUMNS "name,name64,type,bytes,mtime"
-#define LINE    "\r\n"
-#define BENEATH "./" /* before every path: no formula, no number, no date begins so */
+#define MARK     REPORT_CSV_MARK
+#define COLUMNS  "name,name64,type,bytes,mtime"
+#define OF_CLIPS ",duration_ms,timecode,codec,width,height,look" /* behind the hashes */
+#define NO_CLIP  ",,,,,,"
+#define LINE     "\r\n"
+#define BENEATH  "./" /* before every path: no formula, no number, no date begins so */
 
 static void put_quoted(struct report_pen *p, const char *before, struct sl_view text)
 {
@@ -40,7 +42,7 @@ static void put_quoted(struct report_pen *p, const char *before, struct sl_view 
 
 struct table {
     struct report_pen *p;
-    size_t hash_count;
+    size_t further; /* columns behind those that every table has */
 };
 
 static void put_text(const struct table *t, const char *type, const char *text)
@@ -52,7 +54,7 @@ static void put_text(const struct table *t, const char *type, const char *text)
     report_put(t->p, ",,");
     report_put(t->p, type);
     report_put(t->p, ",,");
-    for (size_t i = 0; i < t->hash_count; i++)
+    for (size_t i = 0; i < t->further; i++)
         report_put(t->p, ",");
     report_put(t->p, LINE);
 }
@@ -84,14 +86,14 @@ static struct report_when iso_time(int64_t seconds, uint32_t ns)
 
 static void put_head(struct report_pen *p, const struct sl_report_facts *f)
 {
-    const struct table t = { p, f->hash_count };
+    const struct table t = { p, f->hash_count + sizeof NO_CLIP - 1 };
 
     report_put(p, MARK COLUMNS);
     for (size_t i = 0; i < f->hash_count; i++) {
         report_put(p, ",");
         report_put(p, f->hashes[i]);
     }
-    report_put(p, LINE);
+    report_put(p, OF_CLIPS LINE);
     put_text(&t, "locker", f->locker);
     put_text(&t, "roll", f->roll);
     put_text(&t, "begun", iso_time(f->begun_s, 0).text);
@@ -133,6 +135,33 @@ static void put_path(struct report_pen *p, struct sl_view path)
     report_bytes(p, (struct sl_view){ (const uint8_t *)text, SL_BASE64_PADDED(before + path.len) });
 }
 
+static void put_known(struct report_pen *p, uint64_t number)
+{
+    report_put(p, ",");
+    if (number > 0)
+        report_number(p, number);
+}
+
+/* The clip's own words stand in no first column: they are cut to what can begin no formula, and
+ * end no cell. A ';' in a timecode has two digits behind it. */
+static void put_word(struct report_pen *p, const char *word, const char *letters)
+{
+    report_put(p, ",");
+    if (word[0] != '\0')
+        put_quoted(p, "", (struct sl_view){ (const uint8_t *)word, strspn(word, letters) });
+}
+
+static void put_clip(struct report_pen *p, const struct sl_report_clip *c)
+{
+    put_known(p, c->duration_ms);
+    put_word(p, c->timecode, "0123456789:;");
+    put_word(p, c->codec, "abcdefghijklmnopqrstuvwxyz0123456789_");
+    put_known(p, c->width);
+    put_known(p, c->height);
+    report_put(p, ",");
+    report_put(p, c->look);
+}
+
 static void put_item(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
 {
     put_path(p, i->path);
@@ -146,6 +175,10 @@ static void put_item(struct report_pen *p, struct report_place *at, const struct
         if (!i->folder && i->hashes[k] != NULL)
             report_put(p, i->hashes[k]);
     }
+    if (i->clip != NULL)
+        put_clip(p, i->clip);
+    else
+        report_put(p, NO_CLIP);
     report_put(p, LINE);
 }
 
@@ -168,7 +201,7 @@ static size_t verdict_at(struct sl_view head)
     return (size_t)(end - head.at) + sizeof LINE - 1;
 }
 
-static size_t count_hashes(struct sl_view head)
+static size_t count_further(struct sl_view head)
 {
     const size_t end = verdict_at(head);
     size_t count = 0;
@@ -181,7 +214,7 @@ static size_t count_hashes(struct sl_view head)
 static void put_verdict(struct report_pen *p, struct sl_view head,
                         const struct sl_report_verdict *said)
 {
-    const struct table t = { p, count_hashes(head) };
+    const struct table t = { p, count_further(head) };
     const struct sl_verdict *v = said->verdict;
 
     if (v->number[0] != '\0')

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The report as one page, for people: what was taken, whose card, when, and every file. See
- * report.h. No script, no address, no picture: it can be opened anywhere, and asks nothing of
- * anybody.
+ * report.h. No script and no address: it can be opened anywhere, and asks nothing of anybody.
  *
  * Every name is isolated (<bdi>), so that one written from right to left leaves what stands around
  * it in place; what cannot be seen in it stands as a code (sl_plain()), in a colour of its own.
@@ -30,7 +29,7 @@ static void put_style(struct report_pen *p)
     sl_sha256_of(sl_view_of(report_style), hash);
     (void)sl_base64_write_padded((struct sl_view){ hash, sizeof hash }, text);
     report_put(p, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
-                  "base-uri 'none'; form-action 'none'; style-src 'sha256-");
+                  "base-uri 'none'; form-action 'none'; img-src data:; style-src 'sha256-");
     report_put(p, text);
     report_put(p, "'\">\n<meta name=\"viewport\" content=\"width=device-width\">\n<style>");
     report_put(p, report_style);
@@ -108,8 +107,9 @@ static void put_remarks(struct report_pen *p, const struct sl_report_facts *f)
     report_put(p, "</ul>\n</section>\n");
 }
 
-static void put_columns(struct report_pen *p)
+static void put_columns(struct report_pen *p, const struct report_place *at)
 {
+    report_html_clips_end(p, at);
     report_html_between(p, "<section>\n<h2>", _("What was on it"), "</h2>\n<table>\n<thead><tr>");
     report_html_between(p, "<th scope=\"col\">", _("name"), "</th>");
     report_html_between(p, "<th scope=\"col\">", _("size"), "</th>");
@@ -132,19 +132,18 @@ static void put_head(struct report_pen *p, const struct sl_report_facts *f)
     put_sums(p, f);
     put_facts(p, f);
     put_remarks(p, f);
-    put_columns(p);
 }
 
 /* ---- the card ---- */
 
-static struct sl_view folder_of(struct sl_view path)
+struct sl_view report_folder_of(struct sl_view path)
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
 
     return (struct sl_view){ path.at, slash != NULL ? (size_t)(slash - path.at) : 0 };
 }
 
-static void put_path(struct report_pen *p, struct report_place *at, struct sl_view path)
+void report_html_folder(struct report_pen *p, struct report_place *at, struct sl_view path)
 {
     if (path.len == 0) {
         report_html_sentence(p, _("top of the card"));
@@ -173,7 +172,7 @@ static void begin_folder(struct report_pen *p, struct report_place *at, struct s
 {
     report_put(p, at->in_folder ? "</tbody>\n<tbody>\n" : "<tbody>\n");
     report_put(p, "<tr><th colspan=\"2\" scope=\"rowgroup\">");
-    put_path(p, at, path);
+    report_html_folder(p, at, path);
     report_put(p, "</th>");
     put_cell(p, time);
     report_put(p, "</tr>\n");
@@ -203,7 +202,7 @@ static void put_hashes(struct report_pen *p, const struct report_place *at,
 
 static void put_file(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
 {
-    const struct sl_view folder = folder_of(i->path);
+    const struct sl_view folder = report_folder_of(i->path);
     const size_t skip = folder.len > 0 ? folder.len + 1 : 0;
 
     if (!at->in_folder || folder.len != at->folder.len ||
@@ -220,6 +219,8 @@ static void put_file(struct report_pen *p, struct report_place *at, const struct
 
 static void put_item(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
 {
+    if (at->items == 0)
+        put_columns(p, at);
     if (!i->folder)
         put_file(p, at, i);
     else if (i->path.len != 1 || i->path.at[0] != '.') /* the card's own time is its mount's */
@@ -228,6 +229,8 @@ static void put_item(struct report_pen *p, struct report_place *at, const struct
 
 static void put_end(struct report_pen *p, struct report_place *at)
 {
+    if (at->items == 0)
+        put_columns(p, at);
     report_put(p, at->in_folder ? "</tbody>\n" : "");
     report_put(p, "</table>\n</section>\n<footer>\n");
     if (at->coded)

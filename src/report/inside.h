@@ -34,6 +34,8 @@ struct report_place {
     size_t hash_count;
     uint64_t items;       /* written so far */
     struct sl_buf folder; /* whose files are being listed */
+    uint64_t clips;       /* shown so far */
+    bool pictures;        /* one of them has one */
     bool in_folder;
     bool coded; /* a name had characters that cannot be seen */
 };
@@ -54,6 +56,16 @@ extern const struct report_form report_html, report_csv, report_json;
 /* Whether the report itself has this remark of the verdict. */
 bool report_has_said(const struct sl_report_verdict *said, const char *remark);
 
+/* Without it Excel reads a table in the machine's code page. */
+#define REPORT_CSV_MARK "\xef\xbb\xbf"
+
+/* A picture of the page begins so, and ends with the next '>'. Nothing else in it does: every '<'
+ * of a name is escaped. */
+#define REPORT_PICTURE "<img"
+void report_html_clip(struct report_pen *p, struct report_place *at, const struct sl_report_clip *c,
+                      struct sl_view jpeg);
+void report_html_clips_end(struct report_pen *p, const struct report_place *at);
+
 /* The style sheet of the page. */
 extern const char report_style[];
 
@@ -63,3 +75,6 @@ void report_html_between(struct report_pen *p, const char *before, const char *s
                          const char *after);
 /* One component of a path, of any bytes, isolated from what is written around it. */
 void report_html_name(struct report_pen *p, struct report_place *at, struct sl_view name);
+/* The folder that a path lies in, empty at the top of the card; and that in the page. */
+struct sl_view report_folder_of(struct sl_view path);
+void report_html_folder(struct report_pen *p, struct report_place *at, struct sl_view path);

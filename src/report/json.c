@@ -70,6 +70,25 @@ static void put_head(struct report_pen *p, const struct sl_report_facts *f)
     reopen(p, "]}\n");
 }
 
+static void put_clip(struct sl_json_pen *j, const struct sl_report_clip *c)
+{
+    sl_json_object(j, "clip");
+    sl_json_word(j, "look", c->look);
+    if (c->why != NULL)
+        put_said(j, "why", c->why);
+    if (c->duration_ms > 0)
+        sl_json_u64(j, "duration_ms", c->duration_ms);
+    if (c->timecode[0] != '\0')
+        sl_json_word(j, "timecode", c->timecode);
+    if (c->codec[0] != '\0')
+        sl_json_word(j, "codec", c->codec);
+    if (c->width > 0) {
+        sl_json_u64(j, "width", c->width);
+        sl_json_u64(j, "height", c->height);
+    }
+    sl_json_end(j);
+}
+
 static void put_item(struct report_pen *p, struct report_place *at, const struct sl_report_item *i)
 {
     report_put(p, at->items > 0 ? ",\n" : "\n");
@@ -88,6 +107,8 @@ static void put_item(struct report_pen *p, struct report_place *at, const struct
     for (size_t k = 0; !i->folder && k < at->hash_count; k++)
         if (i->hashes[k] != NULL)
             sl_json_word(&j, at->hashes[k], i->hashes[k]);
+    if (i->clip != NULL)
+        put_clip(&j, i->clip);
     sl_json_end(&j);
     p->rc = sl_json_finish(&j);
     reopen(p, "\n");

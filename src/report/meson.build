@@ -1,1 +1,2 @@
-sources = files('copy.c', 'csv.c', 'html.c', 'html_text.c', 'json.c', 'report.c', 'style.c')
+sources = files('copy.c', 'csv.c', 'html.c', 'html_clips.c', 'html_text.c', 'json.c', 'report.c',
+                'style.c', 'workbook.c', 'zip.c')

@@ -132,6 +132,19 @@ void sl_report_free(struct sl_report *r)
     free(r);
 }
 
+sl_rc sl_report_show(struct sl_report *r, const struct sl_report_clip *clip, struct sl_view jpeg,
+                     struct sl_err *err)
+{
+    struct report_pen p = { &r->waiting[SL_REPORT_HTML], err, SL_OK };
+
+    assert(r->at[SL_REPORT_HTML].items == 0);
+    if (r->sinks[SL_REPORT_HTML].put == NULL)
+        return SL_OK;
+    report_html_clip(&p, &r->at[SL_REPORT_HTML], clip, jpeg);
+    SL_TRY(p.rc);
+    return drain(r, SL_REPORT_HTML, PIECE_BYTES, err);
+}
+
 sl_rc sl_report_add(struct sl_report *r, const struct sl_report_item *item, struct sl_err *err)
 {
     assert(item->path.len > 0 && item->path.len <= SL_PATH_MAX);

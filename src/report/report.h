@@ -46,6 +46,16 @@ struct sl_report_facts {
     const char *host, *from;
 };
 
+/* What is known of a clip. Where something is not, it is 0 or "". */
+struct sl_report_clip {
+    struct sl_view path; /* as an item's */
+    const char *look;    /* what came of looking into it, for programs: letters and '-' */
+    const char *why;     /* for people: why it has no picture; NULL: it has one */
+    uint64_t duration_ms;
+    const char *timecode, *codec; /* printable ASCII, by the clip's own word */
+    uint32_t width, height;
+};
+
 /* A folder or file of the card, in the order of the walk (card/card.h): "." first. */
 struct sl_report_item {
     bool folder;
@@ -55,9 +65,10 @@ struct sl_report_item {
     /* Files only: */
     uint64_t size;
     const char *const *hashes; /* as text, in the order of the facts'; NULL for one it has not */
+    const struct sl_report_clip *clip; /* NULL: it is none */
 };
 
-/* Takes the text of one kind, in order. The first piece is all that stands before the first file:
+/* Takes the text of one kind, in order. The first piece is all that stands before clips and files:
  * a `head` for sl_report_put_verdict(). */
 struct sl_report_sink {
     void *who;
@@ -75,6 +86,10 @@ sl_rc sl_report_new(const struct sl_report_facts *facts,
 void sl_report_free(struct sl_report *r);
 SL_OWNED(report)
 
+/* Before the first item: one more clip for the page, with its picture, a JPEG of 64 KiB at most;
+ * empty where it has none. */
+sl_rc sl_report_show(struct sl_report *r, const struct sl_report_clip *clip, struct sl_view jpeg,
+                     struct sl_err *err);
 /* One more folder or file, in all kinds. After a failure the report can only be freed. */
 sl_rc sl_report_add(struct sl_report *r, const struct sl_report_item *item, struct sl_err *err);
 /* The last piece of each kind. */
@@ -108,6 +123,7 @@ struct sl_report_taker {
     void *who;
     sl_rc (*put)(void *who, enum sl_report_kind kind, struct sl_view text, struct sl_err *err);
     sl_rc (*end)(void *who, enum sl_report_kind kind, struct sl_err *err);
+    bool pictures; /* else the page comes without them */
 };
 
 /* One report on its way out, which gets the verdict as it passes. `said` and `to` outlive it. */
@@ -117,6 +133,7 @@ struct sl_report_copy {
     const struct sl_report_taker *to;
     struct sl_buf head; /* until there is enough of it to find the verdict's place */
     bool begun;
+    size_t picture; /* so many bytes of a picture's beginning have passed, and are held back */
 };
 struct sl_report_copy sl_report_copy_of(enum sl_report_kind kind,
                                         const struct sl_report_verdict *said,

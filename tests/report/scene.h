@@ -48,11 +48,11 @@ static const struct sl_report_facts scene_facts = {
 
 #define FOLDER(name, at)                                                                           \
     {                                                                                              \
-        true, S(name), at, 0, 0, NULL                                                              \
+        true, S(name), at, 0, 0, NULL, NULL                                                        \
     }
 #define FILE_OF(name, at, ns, size)                                                                \
     {                                                                                              \
-        false, S(name), at, ns, size, scene_sums                                                   \
+        false, S(name), at, ns, size, scene_sums, NULL                                             \
     }
 
 /* In the order of a walk. */

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * What the glances at a card's clips (glances.h) have given, in words: for the report, and for
+ * whoever sits at the offload. See reports.h.
+ */
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "base/say.h"
+#include "offload/glances.h"
+#include "offload/inside.h"
+
+#define NAMED 5u
+
+/* For programs: docs/report.md. */
+static const char *const WORDS[SL_GLANCE_ENDS] = {
+    [SL_GLANCE_LATE] = "late",       [SL_GLANCE_PICTURE] = "picture",
+    [SL_GLANCE_SOUND] = "sound",     [SL_GLANCE_NO_PICTURE] = "no-picture",
+    [SL_GLANCE_NO_ROOM] = "no-room", [SL_GLANCE_FOREIGN] = "foreign",
+    [SL_GLANCE_BROKEN] = "broken",   [SL_GLANCE_HANGS] = "hangs",
+    [SL_GLANCE_UNREAD] = "unread",   [SL_GLANCE_NO_CAGE] = "no-cage",
+};
+
+/* Why it has no picture; NULL: it has one. */
+static const char *why_of(enum sl_glance_end end, enum sl_cage_trouble cage)
+{
+    switch (end) {
+    case SL_GLANCE_LATE: return _("the card was read before its turn was over");
+    case SL_GLANCE_SOUND: return _("it is sound only");
+    case SL_GLANCE_NO_PICTURE: return _("ffmpeg cannot decode its film");
+    case SL_GLANCE_NO_ROOM: return _("there is no room for more pictures");
+    case SL_GLANCE_FOREIGN: return _("it is in a maker's own format, or damaged");
+    case SL_GLANCE_BROKEN: return _("ffmpeg cannot read it; it may be damaged");
+    case SL_GLANCE_HANGS: return _("ffmpeg did not get on with it, and was ended");
+    case SL_GLANCE_UNREAD: return _("the card could not be read everywhere");
+    case SL_GLANCE_NO_CAGE: return sl_cage_words(cage);
+    case SL_GLANCE_PICTURE:
+    case SL_GLANCE_ENDS: break;
+    }
+    return NULL;
+}
+
+struct sl_report_clip sl_reports_clip(const struct offload *o, const struct sl_glance *c)
+{
+    const struct sl_media_look *l = &c->look;
+    const bool sound = c->end == SL_GLANCE_SOUND;
+
+    return (struct sl_report_clip){
+        .path = sl_view_of(c->path),
+        .look = WORDS[c->end],
+        .why = why_of(c->end, sl_glances_all(o->reports.glances).cage),
+        .duration_ms = l->duration_ms,
+        .timecode = sound && l->timecode[0] == '\0' ? l->sound_begins : l->timecode,
+        .codec = sound ? l->sound_codec : l->codec,
+        .width = l->width,
+        .height = l->height,
+    };
+}
+
+sl_rc sl_reports_show_clips(struct offload *o, struct sl_err *err)
+{
+    const struct sl_glanced all = sl_glances_all(o->reports.glances);
+    uint8_t jpeg[SL_STILL_BYTES_MAX];
+    sl_rc rc = SL_OK;
+
+    for (size_t i = 0; i < all.count && rc == SL_OK; i++) {
+        const struct sl_report_clip clip = sl_reports_clip(o, &all.at[i]);
+        rc = sl_glances_picture(o->reports.glances, &all.at[i], jpeg, err);
+        if (rc == SL_OK)
+            rc = sl_report_show(o->reports.report, &clip,
+                                (struct sl_view){ jpeg, all.at[i].picture_bytes }, err);
+    }
+    sl_wipe(jpeg, sizeof jpeg);
+    return rc;
+}
+
+bool sl_reports_beyond(const struct offload *o, char ret[SL_REASON_TEXT])
+{
+    const struct sl_glanced all = sl_glances_all(o->reports.glances);
+
+    (void)snprintf(ret, SL_REASON_TEXT,
+                   _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
+                   all.beyond, all.count + all.beyond,
+                   all.count == 0 ? _("with --low-memory no clip is looked into")
+                                  : _("there is no room for more pictures"));
+    return all.beyond > 0;
+}
+
+static void say(const struct offload *o, enum sl_level level, const char *text)
+{
+    o->in->voice->say(o->in->voice->who, level, text);
+}
+
+/* What may be wrong with a clip is said by its name, while the scene can be shot again; all else
+ * once. Of sound nobody expects a picture. */
+void sl_reports_say_clips(const struct offload *o)
+{
+    const struct sl_glanced all = sl_glances_all(o->reports.glances);
+    uint64_t counts[SL_GLANCE_ENDS] = { 0 };
+    char shown[300], text[SL_REASON_TEXT + sizeof shown];
+    unsigned named = 0;
+
+    for (size_t i = 0; i < all.count; i++) {
+        const enum sl_glance_end end = all.at[i].end;
+        if ((end != SL_GLANCE_BROKEN && end != SL_GLANCE_HANGS) || named++ >= NAMED) {
+            counts[end]++;
+            continue;
+        }
+        (void)snprintf(text, sizeof text, _("no picture of '%s' in the report: %s"),
+                       sl_plain(sl_view_of(all.at[i].path), shown, sizeof shown),
+                       why_of(end, all.cage));
+        say(o, SL_SAY_WARNING, text);
+    }
+    counts[SL_GLANCE_PICTURE] = counts[SL_GLANCE_SOUND] = 0;
+    for (unsigned end = 0; end < SL_GLANCE_ENDS; end++) {
+        if (counts[end] == 0)
+            continue;
+        (void)snprintf(text, sizeof text,
+                       _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
+                       counts[end], all.count + all.beyond,
+                       end == SL_GLANCE_LATE
+                           ? _("the card was read first; --report-all-clips would wait for them")
+                           : why_of(end, all.cage));
+        say(o, SL_SAY_INFO, text);
+    }
+    if (sl_reports_beyond(o, text))
+        say(o, SL_SAY_INFO, text);
+}
