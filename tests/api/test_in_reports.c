@@ -111,6 +111,16 @@ static void reader_agrees(const struct world *w, const char *folder, const char 
              0);
 }
 
+static void workbook_agrees(const struct world *w, const char *name)
+{
+    const char *source = getenv("SL_SOURCE");
+    char tool[4096];
+
+    (void)snprintf(tool, sizeof tool, "%s/tests/report/read_workbook.py",
+                   source != NULL ? source : ".");
+    CHECK_EQ(scene_run((const char *const[]){ "python3", tool, world_path(w, name), NULL }), 0);
+}
+
 static void report__is_the_same_at_hand_and_in_the_vault_but_for_the_verdict(void)
 {
     struct sl_report_got got;
@@ -126,7 +136,7 @@ static void report__is_the_same_at_hand_and_in_the_vault_but_for_the_verdict(voi
     CHECK(world_same(&w, "card", "back")); /* MANIFEST-25 */
     take_plain(&w, "safelight-report~");   /* the card has a folder of that name */
     CHECK_EQ(fetch(&w, "camera/A001", "out", &got), SL_OK);
-    CHECK(got.count == 3 && got.verdict.safe);
+    CHECK(got.count == 4 && got.verdict.safe);
     for (size_t k = 0; k < 3; k++) {
         struct sl_view plain = text_of(&w, "plain/safelight-report~", "A001", KINDS[k]);
         struct sl_view hand = text_of(&w, "hand", "A001", KINDS[k]);
@@ -142,6 +152,8 @@ static void report__is_the_same_at_hand_and_in_the_vault_but_for_the_verdict(voi
     reader_agrees(&w, "plain/safelight-report~", "A001");
     reader_agrees(&w, "hand", "A001");
     reader_agrees(&w, "out", "A001");
+    workbook_agrees(&w, "hand/A001");
+    workbook_agrees(&w, "out/A001");
     CHECK_EQ(fetch(&w, "camera/A002", "out", &got), SL_E_MISSING);
     CHECK_EQ(fetch(&w, "camera", "out", &got), SL_E_USAGE);
     world_end(&w);
@@ -166,7 +178,7 @@ static void report__writes_over_nothing_and_not_onto_the_card(void)
     struct sl_view first = text_of(&w, "hand", "A001", "json");
     struct sl_view second = text_of(&w, "hand", "A001 (2)", "json");
     CHECK(has(first, "\"safe\":false") && has(second, "\"safe\":true"));
-    CHECK_EQ(folder_names(world_path(&w, "hand")), 6);
+    CHECK_EQ(folder_names(world_path(&w, "hand")), 8);
     free((void *)(uintptr_t)first.at);
     free((void *)(uintptr_t)second.at);
     world_end(&w);

@@ -1,1 +1,2 @@
-unit_tests = ['report']
+unit_tests = ['pictures', 'report']
+fuzzers = ['table']

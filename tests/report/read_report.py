@@ -26,7 +26,7 @@ VOID = {"meta", "wbr"}
 ALLOWED = VOID | {"html", "head", "title", "style", "body", "main", "header", "footer", "section",
                   "p", "h1", "h2", "h3", "ul", "li", "b", "i", "dl", "dt", "dd", "bdi", "span",
                   "table", "thead", "tbody", "tr", "th", "td"}
-NO_SUMS = {"type", "path", "path64", "bytes", "mtime"}
+NO_SUMS = {"type", "path", "path64", "bytes", "mtime", "clip"}
 bad = []
 
 

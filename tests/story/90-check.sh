@@ -64,7 +64,8 @@ report() { # one kind to standard output, all of them into a folder
 report, out = json.load(open(".json")), json.load(open(".out"))
 assert report["verdict"]["safe"] and len(report["verdict"]["proved_keepers"]) == 5, report
 assert out["safe"] and out["sentence"] == report["verdict"]["sentence"], out
-assert [f["path"] for f in out["files"]] == ["reports/A001." + k for k in ("html", "csv", "json")]
+kinds = ("html", "csv", "json", "xlsx")
+assert [f["path"] for f in out["files"]] == ["reports/A001." + k for k in kinds]
 assert json.load(open("reports/A001.json")) == report'
 }
 command -v python3 >/dev/null && that "report__has_the_verdict" report

@@ -29,6 +29,7 @@ foreach story, suites : {
   '57-the-record': ['story', 'once'],
   '58-one-clip': ['story', 'once'],
   '59-proxies': ['story', 'once'],
+  '59-report': ['story', 'once'],
   '59-small-copies': ['story', 'once'],
   '59-bad-line': ['story', 'once'],
   '59-look': ['root'],

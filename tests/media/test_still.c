@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * What is believed of a picture that comes out of the cage, and of what a recorder's file says.
+ * Real clips are looked into by tests/story/59-report.sh.
+ */
+#include "base/own.h"
+#include "check.h"
+#include "media/glance.h"
+
+#define V(text) ((struct sl_view){ (const uint8_t *)(text), sizeof(text) - 1 })
+
+#define BEGIN  "\xff\xd8"
+#define NOTES  "\xff\xe1\x00\x05GPS\xff\xfe\x00\x06name"
+#define TABLES "\xff\xdb\x00\x03q\xff\xc4\x00\x03h"
+#define FRAME  "\xff\xc0\x00\x07\x08\x00\xb4\x01\x40"
+#define SCAN   "\xff\xda\x00\x03sxy\xff\x00z"
+#define END    "\xff\xd9"
+
+static void still__keeps_the_picture_and_no_notes(void)
+{
+    const struct sl_view want = V(BEGIN TABLES FRAME SCAN END);
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_STILL_BYTES_MAX);
+
+    CHECK_EQ(sl_still_read(V(BEGIN NOTES TABLES FRAME SCAN END), &out, NULL), SL_OK);
+    CHECK(out.len == want.len && memcmp(out.at, want.at, want.len) == 0);
+}
+
+static void still__refuses_all_else(void)
+{
+    const struct sl_view whole = V(BEGIN NOTES TABLES FRAME SCAN END);
+    const struct sl_view others[] = {
+        V("<svg onload=x>"),
+        V(BEGIN TABLES FRAME SCAN END "behind it"),
+        V(BEGIN TABLES FRAME SCAN SCAN END),
+        V(BEGIN TABLES FRAME FRAME SCAN END),
+        V(BEGIN TABLES SCAN END),
+        V(BEGIN TABLES "\xff\xc0\x00\x07\x08\x00\xb5\x01\x40" SCAN END), /* too high */
+        V(BEGIN TABLES "\xff\xc0\x00\x07\x08\x00\xb4\x01\x41" SCAN END), /* too wide */
+        V(BEGIN TABLES "\xff\xc2\x00\x07\x08\x00\xb4\x01\x40" SCAN END), /* progressive */
+        V(BEGIN "\xff\xdb\x00\x01" FRAME SCAN END),
+    };
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_STILL_BYTES_MAX);
+
+    for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+        CHECK_EQ(sl_still_read(others[i], &out, NULL), SL_E_BROKEN);
+    for (size_t len = 0; len < whole.len; len++)
+        CHECK_EQ(sl_still_read((struct sl_view){ whole.at, len }, &out, NULL), SL_E_BROKEN);
+    CHECK_EQ(out.len, 0);
+}
+
+static void sound__begins_by_the_recorders_clock(void)
+{
+    struct sl_media_look l;
+
+    sl_media_read(V("index=0\ncodec_name=pcm_s24le\ncodec_type=audio\nsample_rate=48000\n"
+                    "duration=5.004979\nTAG:time_reference=2190940753\n"),
+                  &l);
+    CHECK(!l.film && strcmp(l.sound_codec, "pcm_s24le") == 0);
+    CHECK(strcmp(l.sound_begins, "12:40:44") == 0);
+    sl_media_read(V("index=0\ncodec_type=audio\nsample_rate=0\nTAG:time_reference=1\n"), &l);
+    CHECK(l.sound_begins[0] == '\0');
+}
+
+/* A raw format in a container that ffmpeg knows is no "sound only". */
+static void film__that_nothing_knows_is_told(void)
+{
+    struct sl_media_look l;
+
+    sl_media_read(V("index=0\ncodec_name=unknown\ncodec_type=video\nwidth=6144\nheight=3456\n"
+                    "index=1\ncodec_name=pcm_s24le\ncodec_type=audio\n"),
+                  &l);
+    CHECK(!l.film && l.unknown_film && l.sounds == 1);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(still__keeps_the_picture_and_no_notes),
+        CASE(still__refuses_all_else),
+        CASE(sound__begins_by_the_recorders_clock),
+        CASE(film__that_nothing_knows_is_told),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}

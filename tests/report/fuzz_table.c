@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Fuzz target: any bytes as a report on its way out of the vault, in two pieces: as the table that
+ * becomes a workbook, and as the page that loses its pictures.
+ */
+#include <stdlib.h>
+
+#include "fuzz/fuzz.h"
+#include "report/workbook.h"
+
+static sl_rc take(void *who, struct sl_view text, struct sl_err *err)
+{
+    return sl_buf_put(who, text, err);
+}
+
+static sl_rc take_page(void *who, enum sl_report_kind, struct sl_view text, struct sl_err *err)
+{
+    return take(who, text, err);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SIZE_MAX / 2);
+    SL_AUTO_FREE(workbook) *book = NULL;
+    const struct sl_report_taker to = { .who = &out, .put = take_page };
+    struct sl_report_copy page = sl_report_copy_of(SL_REPORT_HTML, NULL, &to);
+
+    if (size == 0)
+        return 0;
+    const struct sl_view one = { data, size / 2 }, two = { data + size / 2, size - size / 2 };
+    page.begun = true; /* it has its verdict */
+    if (sl_report_copy_put(&page, one, NULL) != SL_OK ||
+        sl_report_copy_put(&page, two, NULL) != SL_OK || out.len > size)
+        abort();
+    sl_report_copy_clear(&page);
+    if (sl_workbook_new(&(struct sl_report_sink){ &out, take }, &book, NULL) != SL_OK ||
+        sl_workbook_put(book, one, NULL) != SL_OK || sl_workbook_put(book, two, NULL) != SL_OK)
+        abort();
+    (void)sl_workbook_end(book, NULL);
+    return 0;
+}

@@ -1,0 +1,113 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: the report in the vault shows each clip and says what it is; a copy has no
+# picture unless somebody asks; and whatever befalls a clip in the cage, the card is safe to format.
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+for tool in ffmpeg ffprobe bwrap python3; do
+    command -v $tool >.said || no_story "$tool is not installed"
+done
+bwrap --unshare-all --ro-bind / / true 2>.said || no_story "nobody may make a cage here"
+
+mkdir -p card/CLIP card/SUB two noise hand asked out tmp watch hang shut bare
+export TMPDIR="$work/tmp"
+# Red for a second, then blue: its middle is blue.
+ffmpeg -v error -f lavfi -i "color=red:s=640x360:r=25:d=1[a];color=blue:s=640x360:r=25:d=3[b];
+    [a][b]concat" -timecode 10:20:30:04 -c:v mpeg4 -g 10 card/CLIP/C0001.MP4
+ffmpeg -v error -f lavfi -i color=lime:s=720x576:r=25:d=0.4 -aspect 16:9 -timecode 01:00:00:00 \
+    -c:v mpeg2video "card/=1+1;_x0041_ نما.MXF"
+ffmpeg -v error -f lavfi -i sine=d=2:r=48000 -write_bext 1 -metadata time_reference=175680000 \
+    card/take.WAV
+head -c 2000 card/CLIP/C0001.MP4 >card/CLIP/C0002.MP4
+cp card/CLIP/C0001.MP4 card/SUB/C0001S03.MP4
+cp card/CLIP/C0001.MP4 two/a.MP4
+cp card/CLIP/C0001.MP4 two/b.MP4
+cp card/CLIP/C0001.MP4 noise/film.bin
+clip noise/A001.MXF 1
+
+# What stands in the cage's place: one that notes its start, one that never ends with the clip
+# a.MP4, and one that this system forbids.
+cage() { printf '#!/bin/sh\n%s\nexec %s "$@"\n' "$2" "$(command -v bwrap)" >"$1/bwrap"; }
+cage watch "echo >>$work/started"
+cage hang "[ /proc/self/fd/3 -ef $work/two/a.MP4 ] && exec sleep 3000"
+cage shut "exit 1"
+chmod +x ./*/bwrap
+with() { # PATH CARD ROLL OPTION...
+    path=$1 card=$2 roll=$3
+    shift 3
+    leaves 0 env PATH="$path" "$SAFELIGHT" --home "$work/on-set" offload "$card" --to camera \
+        --roll "$roll" "$@" && heard "safe to format: $roll"
+}
+looks() { # REPORT: a line for each clip
+    python3 -c 'import json, sys
+for entry in json.load(open(sys.argv[1]))["entries"]:
+    if "clip" in entry:
+        print(entry["path"][-8:], *(v for k, v in entry["clip"].items() if k != "why"))' "$1.json"
+}
+pictures() { # PAGE: size and strongest colour of each
+    python3 -c 'import base64, re, subprocess, sys
+for text in re.findall("<img src=.data:image/jpeg;base64,([^\"]*)", open(sys.argv[1]).read()):
+    seen = subprocess.run("ffmpeg -v error -i - -f image2pipe -c:v ppm -".split(), check=True,
+                          input=base64.b64decode(text, validate=True), capture_output=True).stdout
+    print(seen.split(b"\n")[1].decode(), "rgb"[seen[-3:].index(max(seen[-3:]))])' "$1"
+}
+both="320 180 g
+320 180 b"
+
+that "the_story__has_a_production" found 2 1
+that "offload__looks_into_the_clips" with "$PATH" card A001 --report hand --report-all-clips
+that "offload__names_the_broken_one" heard "no picture of 'CLIP/C0002.MP4' in the report: ffmpeg"
+that "report__says_what_each_is" is "$(looks hand/A001)" " نما.MXF picture 400 01:00:00:00 mpeg2video 720 576
+0001.MP4 picture 4000 10:20:30:04 mpeg4 640 360
+0002.MP4 broken
+take.WAV sound 2000 01:01:00 pcm_s16le"
+page() {
+    for fact in 0:00:04.00 10:20:30:04 mpeg4 '640 × 360' 'it is sound only' 'may be damaged'; do
+        grep -qF "$fact" hand/A001.html || return 1
+    done
+    grep -q ',4000,"10:20:30:04","mpeg4",640,360,picture' hand/A001.csv
+}
+that "page_and_table__say_it_too" page
+that "workbook__says_what_the_table_says" \
+    python3 "$SL_SOURCE/tests/report/read_workbook.py" hand/A001
+no_picture() { ! LC_ALL=C grep -rlaP 'data:image|\xff\xd8\xff[\xdb\xe0\xfe]\x00[\x10\x43\x84]' "$@"; }
+that "this_machine__has_no_picture" no_picture hand on-set tmp .person
+that "the_card__comes_back_as_it_was" comes_back card back
+
+in_vault() {
+    abroad restore camera/A001/safelight-report vault &&
+        is "$(pictures vault/safelight-report/A001.html)" "$both"
+}
+that "the_vault__has_a_picture_from_the_middle_of_each" in_vault
+copies() {
+    abroad report A001 --out out && abroad report A001 >out/piped && no_picture out &&
+        abroad report A001 --kind xlsx | cmp - out/A001.xlsx &&
+        abroad report A001 --report-pictures >with.html && is "$(pictures with.html)" "$both"
+}
+that "report__has_them_only_where_asked" copies
+again() {
+    with "$PATH" card A001 --report asked --report-pictures --report-all-clips &&
+        is "$(pictures asked/A001.html)" "$both"
+}
+that "offload__of_the_same_card_gives_them_where_asked" again
+exits 2 "pictures__want_a_copy" on_set offload card --to camera --roll X --report-pictures
+exits 2 "pictures__want_the_page" abroad report A001 --kind csv --report-pictures
+
+no_program() { with "$work/watch:$PATH" "$@" && [ ! -e started ]; }
+that "files_that_are_no_clips__start_no_program" no_program noise B001 --report-all-clips
+that "... and that is said" heard "1 of 1: it is in a maker's own format, or damaged"
+that "low_memory__starts_no_program" no_program two B002 --low-memory
+that "... and says so" heard "2 of 2: with --low-memory no clip is looked into"
+two_each() { with "$work/watch:$PATH" two B003 --report-all-clips && is "$(wc -l <started)" 4; }
+that "a_clip__starts_two" two_each
+that "a_clip_that_hangs__does_not_keep_the_verdict" with "$work/hang:$PATH" two C001
+that "... and that is said" heard "of 2: the card was read first"
+that "without_bwrap__the_card_is_safe" with "$work/bare" two C002 --report-all-clips
+that "... and that is said" heard "2 of 2: bwrap is not installed"
+that "without_a_cage__the_card_is_safe" with "$work/shut:$PATH" two C003 --report hand --report-all-clips
+that "... and the report says why" grep -q "No picture: this system does not let" hand/C003.html
+cage shut 'case "$*" in */usr/bin/ff*) exit 127 ;; esac'
+that "without_ffmpeg__the_card_is_safe" with "$work/shut:$PATH" two C004 --report-all-clips
+that "... and that is said" heard "2 of 2: ffmpeg is not installed"
+
+the_end
