@@ -26,9 +26,9 @@ struct sl_glances {
     struct sl_card *card;
     struct sl_clips_seen *seen; /* until it begins */
     struct sl_clips clips;
-    struct sl_glance *all; /* each belongs to the hand that took it */
-    uint64_t began_ns;
-    bool spares; /* the card */
+    struct sl_glance *all;         /* each belongs to the hand that took it */
+    uint64_t began_ns, most_bytes; /* of all pictures */
+    bool spares;                   /* the card */
     struct sl_crew *hand;
     struct sl_gate *gate;
     /* The gate's: */
@@ -99,7 +99,7 @@ static enum sl_glance_end keep_picture(struct sl_glances *g, struct sl_glance *c
 {
     sl_gate_lock(g->gate);
     c->picture_at = sl_scratch_bytes(g->pictures);
-    g->full = g->full || c->picture_at + jpeg.len > PICTURES_BYTES ||
+    g->full = g->full || c->picture_at + jpeg.len > g->most_bytes ||
               sl_scratch_put(g->pictures, jpeg, NULL) != SL_OK;
     c->picture_bytes = g->full ? 0 : jpeg.len;
     sl_gate_unlock(g->gate);
@@ -197,6 +197,20 @@ void sl_glances_see(struct sl_glances *g, const struct sl_card_item *item)
     sl_clips_see(g->seen, item);
 }
 
+/* A home that is nearly full has room for no more than stays in memory, here and in the report:
+ * what it has left is the roll's. */
+static uint64_t room_for_pictures(const struct sl_glances *g)
+{
+    const struct sl_os *os = g->in->os;
+    SL_AUTO_FD dir = { os, -1 };
+    struct sl_os_space space = { 0 };
+
+    if (sl_home_folder(g->in->home, g->in->vault, "state", &dir.fd, NULL) == SL_OK)
+        (void)os->space(os->self, dir.fd, &space);
+    return space.free_bytes >= UINT64_C(8) * PICTURES_BYTES ? PICTURES_BYTES
+                                                            : SL_SCRATCH_HELD_BYTES / 2;
+}
+
 static sl_rc list_clips(struct sl_glances *g, struct sl_err *err)
 {
     SL_AUTO_FREE(clips_seen) *seen = SL_TAKE(g->seen);
@@ -206,6 +220,7 @@ static sl_rc list_clips(struct sl_glances *g, struct sl_err *err)
     SL_TRY(sl_have(g->all, err));
     for (size_t i = 0; i < g->clips.count; i++)
         g->all[i].path = g->clips.at[i].path;
+    g->most_bytes = g->clips.count > 0 ? room_for_pictures(g) : 0;
     return sl_scratch_new(g->in->home, g->in->vault, &g->pictures, err);
 }
 

@@ -53,7 +53,7 @@ static void offload__goes_on_behind_a_report_that_would_be_another_now(void)
         world_thaw(&w);
         ended = world_apart(dying, &a);
         CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
-        CHECK(!world_said(&w, "afresh"));
+        CHECK(strstr(w.heard, "afresh") == NULL);
         CHECK_EQ(world_restore(&w, NULL, "camera/A001/safelight-report", "back", NULL), SL_OK);
         mixed += file_has(&w, "back/safelight-report/A001.html", "--low-memory") &&
                  file_has(&w, "back/safelight-report/A001.json", "\"foreign\"");
