@@ -57,7 +57,8 @@ both="320 180 g
 that "the_story__has_a_production" found 2 1
 that "offload__looks_into_the_clips" with "$PATH" card A001 --report hand --report-all-clips
 that "offload__names_the_broken_one" heard "no picture of 'CLIP/C0002.MP4' in the report: ffmpeg"
-that "report__says_what_each_is" is "$(looks hand/A001)" " نما.MXF picture 400 01:00:00:00 mpeg2video 720 576
+that "report__says_what_each_is" is "$(looks hand/A001)" \
+    " نما.MXF picture 400 01:00:00:00 mpeg2video 720 576
 0001.MP4 picture 4000 10:20:30:04 mpeg4 640 360
 0002.MP4 broken
 take.WAV sound 2000 01:01:00 pcm_s16le"
@@ -70,7 +71,9 @@ page() {
 that "page_and_table__say_it_too" page
 that "workbook__says_what_the_table_says" \
     python3 "$SL_SOURCE/tests/report/read_workbook.py" hand/A001
-no_picture() { ! LC_ALL=C grep -rlaP 'data:image|\xff\xd8\xff[\xdb\xe0\xfe]\x00[\x10\x43\x84]' "$@"; }
+no_picture() { # in a page, or as ffmpeg or the report begins a JPEG
+    ! LC_ALL=C grep -rlaP 'data:image|\xff\xd8\xff(\xdb\x00\x43\x00|\xe0\x00\x10JFIF)' "$@"
+}
 that "this_machine__has_no_picture" no_picture hand on-set tmp .person
 that "the_card__comes_back_as_it_was" comes_back card back
 
@@ -104,7 +107,8 @@ that "a_clip_that_hangs__does_not_keep_the_verdict" with "$work/hang:$PATH" two 
 that "... and that is said" heard "of 2: the card was read first"
 that "without_bwrap__the_card_is_safe" with "$work/bare" two C002 --report-all-clips
 that "... and that is said" heard "2 of 2: bwrap is not installed"
-that "without_a_cage__the_card_is_safe" with "$work/shut:$PATH" two C003 --report hand --report-all-clips
+that "without_a_cage__the_card_is_safe" with "$work/shut:$PATH" two C003 --report hand \
+    --report-all-clips
 that "... and the report says why" grep -q "No picture: this system does not let" hand/C003.html
 cage shut 'case "$*" in */usr/bin/ff*) exit 127 ;; esac'
 that "without_ffmpeg__the_card_is_safe" with "$work/shut:$PATH" two C004 --report-all-clips
