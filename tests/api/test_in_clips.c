@@ -62,12 +62,12 @@ static void offload__goes_on_behind_a_report_that_would_be_another_now(void)
     world_end(&w);
 }
 
-/* Its table and its object are each larger than a pack; nothing else is in more than one. */
+/* Its table and its object are each larger than a pack; without the clip, parts end within them. */
 static void report__of_clips_is_not_cut_by_the_end_of_a_part(void)
 {
     static struct world_os os;
     char path[3300] = "card";
-    struct sl_verdict v;
+    struct sl_verdict v, plain;
     struct world w;
 
     world_new(&w, 2, 1);
@@ -85,7 +85,7 @@ static void report__of_clips_is_not_cut_by_the_end_of_a_part(void)
         if (end != NULL)
             *end = '/';
     }
-    for (unsigned i = 0; i < 2800; i++) {
+    for (unsigned i = 0; i < 1500; i++) {
         (void)snprintf(path + 3004, 16, "/%u", i);
         world_must(close(openat(dir, path + 5, O_WRONLY | O_CREAT | O_CLOEXEC, 0600)) == 0, "file");
     }
@@ -93,27 +93,35 @@ static void report__of_clips_is_not_cut_by_the_end_of_a_part(void)
     (void)world_os_start(&os);
     os.jump_ns = MINUTE_NS;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
-    CHECK(v.packs >= v.parts + 2);
+    world_must(rename(world_path(&w, "card/C0001.MP4"), world_path(&w, "card/C0001.TXT")) == 0,
+               "no clip");
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &plain), SL_OK);
+    CHECK(v.packs == plain.packs && v.parts < plain.parts);
     world_end(&w);
 }
 
+static atomic_uint_fast64_t slept_ns;
+
+/* A program that says nothing, and then a minute has gone by. */
 static int start_sleeper(void *, const struct sl_os_start *how, struct sl_os_child *ret)
 {
     static const char *const sleeps[] = { "sleep", "3000", NULL };
     struct sl_os_start other = *how;
 
     other.argv = sleeps;
+    slept_ns += MINUTE_NS;
     return sl_os_real()->start(NULL, &other, ret);
 }
 
 static uint64_t hurried_ns(void *)
 {
-    return sl_os_real()->monotonic_ns(NULL) * 50;
+    return sl_os_real()->monotonic_ns(NULL) + slept_ns;
 }
 
 static void clip__that_hangs_its_decoder_is_named_and_saved(void)
 {
-    struct sl_os os = *sl_os_real();
+    static struct world_os disk;
+    struct sl_os os = *world_os_start(&disk);
     struct world w;
 
     os.start = start_sleeper;
