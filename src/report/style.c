@@ -60,7 +60,7 @@ const char report_style[] =
     ":root{--ink:#000;--soft:#444;--line:#bbb;--paper:#fff;"
     "--lamp:#8c1d18;--yes:#14502a}body{font-size:9.5pt;border:0}main{max-width:none;padding:0}"
     "h1{font-size:24pt}.sum td{font-size:6.8pt}tr{break-inside:avoid}"
-    ".clips{display:block}.clips img{background:none}"
+    ".clips{display:block;orphans:1;widows:1}.clips img{background:none}"
     ".clips li{display:inline-block;vertical-align:top;width:23%;margin-inline-end:1.2%;"
     "margin-block-end:4mm}"
     "h2,tbody th,.file{break-after:avoid}}";
