@@ -85,9 +85,11 @@ static bool is_small(struct sl_cur frame)
 /* No marker stands in it but the last. */
 static bool is_one_scan(struct sl_cur c)
 {
-    while (c.left > 2)
-        if (sl_cur_u8(&c) == 0xff && sl_cur_u8(&c) != 0)
+    while (c.left > 2) {
+        const bool marks = sl_cur_u8(&c) == 0xff;
+        if (marks && sl_cur_u8(&c) != 0)
             return false;
+    }
     return high_first(&c) == END && sl_cur_done(&c);
 }
 
