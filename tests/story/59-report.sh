@@ -114,4 +114,16 @@ cage shut 'case "$*" in */usr/bin/ff*) exit 127 ;; esac'
 that "without_ffmpeg__the_card_is_safe" with "$work/shut:$PATH" two C004 --report-all-clips
 that "... and that is said" heard "2 of 2: ffmpeg is not installed"
 
+# Something happens while a clip is in the cage; then the same line again.
+cp -a two pulled
+befalls() { # WHAT ROLL
+    cage shut "$1"
+    ! with "$work/shut:$PATH" pulled "$2" --report-all-clips && ! heard "safe to format: " &&
+        cp -a two/. pulled && with "$PATH" pulled "$2" --report-all-clips &&
+        no_picture on-set tmp
+}
+that "a_card_that_is_pulled__is_not_safe_until_it_is_back" befalls "rm -f $work/pulled/*" D001
+that "a_killed_offload__leaves_no_picture_and_goes_on" befalls "kill -KILL \$PPID; exit" D002
+that "... and all of it comes back" comes_back pulled back-D002 D002
+
 the_end
