@@ -27,9 +27,8 @@ const char *sl_cli_offload_page(void)
              "Without words, at a terminal, it takes all cards that are plugged in, the only\n"
              "locker, and where this machine knows no production the kit in its home or on a\n"
              "stick; of several it asks which. It asks for the name of each roll: Enter takes\n"
-             "the one that it proposes, or goes on with the one that the card has here\n"
-             "already. Where a card is in that was left out (-), the last line says where the\n"
-             "others are.\n"
+             "the one that it proposes, or goes on with the one that the card has here. Where\n"
+             "a card is in that was left out (-), the last line says where the others are.\n"
              "\n"
              "Reads the folder CARD twice, seals it to LOCKER, spreads it over the keepers and\n"
              "has them prove what they hold. The last line is the order: \"safe to format\" or\n"
@@ -47,8 +46,7 @@ const char *sl_cli_offload_page(void)
              "\n"
              "Several cards queue: say --roll once for each, in their order. Each gets its own\n"
              "verdict as soon as it is there, and one that fails holds up no other. The last\n"
-             "line is for all: safe only when every one is. The exit code is that of the\n"
-             "gravest.\n"
+             "line is safe only when every one is. The exit code is that of the gravest.\n"
              "\n"
              "Ctrl-C stops within seconds and says what is kept. SIGUSR1 asks how far it is.\n"
              "\n"
@@ -80,6 +78,8 @@ const char *sl_cli_offload_page(void)
              "\n"
              "A report goes into the vault with it, as silent (see safelight-report):\n"
              "      --report DIR           a copy with the verdict into this folder as well\n"
+             "      --report-pictures      with the pictures of its clips: they show faces\n"
+             "      --report-all-clips     wait until every clip was looked into\n"
              "      --report-host TEXT     by your own wish it names the machine,\n"
              "      --report-from TEXT     and says where the card was\n");
 }
@@ -525,6 +525,8 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
         { "mhl-hostname", .word = &job->mhl.hostname },
         { "mhl-comment", .word = &job->mhl.comment },
         { "report", .word = &job->report.dir },
+        { "report-pictures", .yes = &job->report.pictures },
+        { "report-all-clips", .yes = &job->report.all_clips },
         { "report-host", .word = &job->report.host },
         { "report-from", .word = &job->report.from },
         { 0 },
