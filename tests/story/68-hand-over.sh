@@ -26,6 +26,7 @@ hand_over() { # WHAT FILE [OPTION...]
 # --- to him alone
 that "hand_over__can_be_tried" says "would seal" hand_over "camera/A001/$clip" clip.age --dry-run
 that "  and_wrote_nothing_then" test ! -e clip.age
+: >before # or it would be in its own list only now and then
 find . ! -path './abroad*' ! -path './.*' | sort >before
 that "hand_over__seals_a_clip" says "is sealed for 'Reza'" hand_over "camera/A001/$clip" clip.age
 only_that() { find . ! -path './abroad*' ! -path './.*' | sort | comm -13 before - >.new &&
