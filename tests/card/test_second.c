@@ -157,6 +157,40 @@ static void second__waits_for_what_is_still_being_written(void)
     scene_end();
 }
 
+static void no_sleep(void *self, unsigned ms)
+{
+    (void)self;
+    (void)ms;
+}
+
+/* Pages that ffmpeg has in hand stay longer than others are waited for. */
+static void second__waits_for_a_guest_and_not_for_ever(void)
+{
+    static const struct {
+        bool guest;
+        unsigned late;
+        enum sl_past way;
+    } rows[] = { { true, 100, SL_PAST_FORGOTTEN },
+                 { false, 100, SL_PAST_CACHE },
+                 { true, 100000, SL_PAST_CACHE } };
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct spoilt_os s;
+        SL_AUTO_FREE(card) *card = NULL;
+        SL_AUTO_FREE(second) *second = NULL;
+        struct sl_err err = { 0 };
+        open_cached(&s, &card, &second);
+        s.os.sleep_ms = no_sleep;
+        s.forget_gives = 0;
+        s.forget_late = rows[i].late;
+        if (rows[i].guest)
+            sl_card_guest(card, true);
+        CHECK_EQ(read_range(second, "clip", 0, 100, &err), SL_OK);
+        CHECK_EQ(sl_second_weakest(second), rows[i].way);
+        scene_end();
+    }
+}
+
 /* The real thing: a file that the first reading has just pulled into memory. */
 static void second__really_forgets_what_was_just_read(void)
 {
@@ -381,6 +415,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(second__gives_the_same_bytes_by_every_way),
+        CASE(second__waits_for_a_guest_and_not_for_ever),
         CASE(second__shows_each_range_gone_before_it_reads_it),
         CASE(second__waits_for_what_is_still_being_written),
         CASE(second__really_forgets_what_was_just_read),

@@ -13,8 +13,11 @@ clip card/XDROOT/Clip/A001C009.MXF 180
 killed() {
     after=$1 signal=$2
     shift 2
+    rm -f .heard
     "$@" >.heard 2>&1 </dev/null &
     child=$!
+    # A program hears a signal only once it has started, which takes long on a busy machine.
+    until [ "$signal" = KILL ] || [ -s .heard ] || ! kill -0 $child 2>/dev/null; do sleep 0.05; done
     sleep "$after"
     kill "-$signal" $child 2>/dev/null
     wait $child 2>/dev/null
