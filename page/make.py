@@ -5,8 +5,8 @@
 usage: make.py SOURCES OUT-FOLDER [PO-FOLDER]
 
 SOURCES holds the libraries' sources, as page/build fetches them; nothing is fetched here. What is
-between two @ in a page's HTML is filled in; @VOICE.txt@ stays for `safelight voice`, and @age1...@
-for `safelight record page`.
+between two @ in a page's HTML is filled in; @VOICE.txt@ stays for `safelight voice`, @age1...@
+for `safelight record page`, and @LETTER.txt@ for `safelight letter make`.
 """
 import base64
 import gettext
@@ -41,6 +41,9 @@ PAGES = {
                            ["common/forms.css", "trustee/trustee.css"], []),
     "tell.html": Page("tell", "page_seal", ["common/seal.js", "common/hand_on.js", "tell/tell.js"],
                       ["common/forms.css", "tell/tell.css"], []),
+    "letter.html": Page("letter", "page_letter", ["common/seal.js", "common/hand_on.js",
+                                                  "letter/letter.js"],
+                        ["common/forms.css", "letter/letter.css"], []),
 }
 COMMON = ["common/crypto.c", "common/page.c"]  # in every page
 # What any page may need; the linker takes what it does need.
@@ -54,12 +57,13 @@ ROOMS = [
     "format/bodies.c", "format/deeds.c", "format/founding.c", "format/invitation.c",
     "format/name.c", "format/pen.c", "format/person.c", "format/record.c", "format/speech.c",
     "home/person.c", "home/sealed.c", "home/strength.c", "home/vault.c", "people/believed.c",
-    "people/invited.c", "people/letters.c", "people/makers.c", "people/people.c",
-    "people/trustee_voice.c", "quorum/answer.c", "quorum/block.c", "quorum/deal.c",
-    "quorum/gathering.c", "quorum/locker.c", "quorum/order.c", "quorum/post.c", "quorum/proof.c",
-    "quorum/request.c", "text/letter.c", "text/points.c", "text/saved.c", "text/signature.c",
-    "text/spelling.c", "text/typed.c", "voice/file.c", "voice/found.c", "voice/key.c",
-    "voice/letter.c", "voice/release.c", "voice/verdict.c", "voice/weigh.c", "voice/withdrawal.c",
+    "people/invited.c", "people/joint_trustee.c", "people/letters.c", "people/makers.c",
+    "people/people.c", "people/trustee_voice.c", "quorum/answer.c", "quorum/block.c",
+    "quorum/deal.c", "quorum/gathering.c", "quorum/locker.c", "quorum/order.c", "quorum/post.c",
+    "quorum/proof.c", "quorum/request.c", "text/letter.c", "text/points.c", "text/saved.c",
+    "text/signature.c", "text/spelling.c", "text/typed.c", "voice/file.c", "voice/found.c",
+    "voice/joint.c", "voice/key.c", "voice/letter.c", "voice/release.c", "voice/verdict.c",
+    "voice/weigh.c", "voice/withdrawal.c",
 ]
 # Everything is made small; but films go through these, and passphrases through the last.
 FAST = [

@@ -9,7 +9,7 @@ import pathlib
 import sys
 
 # What the program fills in.
-PLACES = {"voice.html": b"@VOICE.txt@", "tell.html": b"@age1...@"}
+PLACES = {"voice.html": b"@VOICE.txt@", "tell.html": b"@age1...@", "letter.html": b"@LETTER.txt@"}
 
 
 def literal(text: bytes) -> str:
@@ -34,10 +34,12 @@ def main() -> None:
     folder, out = map(pathlib.Path, sys.argv[1:])
     head, tail = read(folder / "voice.html")
     before, behind = read(folder / "tell.html")
+    above, below = read(folder / "letter.html")
     [trustee] = read(folder / "safelight.html")
     text = '#include "voice/page.h"\n'
     for name, piece in (("voice_page_head", head), ("voice_page_tail", tail),
                         ("tell_page_head", before), ("tell_page_tail", behind),
+                        ("letter_page_head", above), ("letter_page_tail", below),
                         ("trustee_page", trustee)):
         text += f"\nconst char sl_{name}[] =\n{literal(piece)};\n"
     if not out.exists() or out.read_text("ascii") != text:

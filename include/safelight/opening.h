@@ -159,6 +159,9 @@ struct sl_answer_job {
      * its files, and no others. NULL: nothing is compared. */
     const char *watched;
     sl_order_each *confirm_order; /* the same where `id` names an order (order.h) */
+    /* The locker of a joint letter (joint.h): a folder with its sealed names. Without one, or with
+     * too few in it, that locker gets no yes. */
+    const char *names;
 };
 /* SL_E_REFUSED: expired, for another production, of somebody who may not ask, or the locker's proof
  * does not hold. */

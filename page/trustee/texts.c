@@ -4,12 +4,14 @@
  * people/trustee_texts.c for a text that came by hand.
  */
 #include "base/say.h"
+#include "people/joint_trustee.h"
 #include "people/letters.h"
 #include "people/makers.h"
 #include "quorum/order.h"
 #include "quorum/post.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
+#include "voice/joint.h"
 #include "voice/release.h"
 #include "voice/withdrawal.h"
 
@@ -86,6 +88,9 @@ PAGE_CALL(page_text)
     if (rc == SL_OK)
         rc = judge_text(text, &kind, NULL);
     if (!trustee_right(rc, "not-text"))
+        return;
+    if (!trustee_right(sl_joint_may_sign(at_work.vault, text, NULL),
+                       sl_promise_line(text) > 0 ? "other-key" : "bad-list"))
         return;
     sl_voice_digits(text, digits);
     page_tell_text("digits", digits);

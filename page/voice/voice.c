@@ -12,6 +12,7 @@
 #include "common/page.h"
 #include "text/text.h"
 #include "voice/given.h"
+#include "voice/joint.h"
 
 /* ---- whose page this is ---- */
 
@@ -54,6 +55,31 @@ static void tell_signatures(const struct sl_weighed *w)
     }
 }
 
+/* Nobody here works out a hash: a joint letter and its list show the same digits. */
+static void tell_joint(struct sl_view letter)
+{
+    struct sl_promise promise;
+    struct sl_joint_list list;
+    char text[SL_WEIGHED_TEXT], digits[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = "";
+
+    if (sl_promise_read(letter, &promise)) {
+        sl_sha256_of(letter, list.letter);
+        (void)snprintf(
+            text, sizeof text,
+            _("A joint letter, to be printed with %u names or more. Its list has to show "
+              "the same digits:"),
+            promise.names);
+    } else if (sl_joint_list_read(letter, &list, NULL) == SL_OK) {
+        (void)snprintf(text, sizeof text, _("%u names, under the letter that shows these digits:"),
+                       list.names);
+    } else {
+        return;
+    }
+    sl_hex_write((struct sl_view){ list.letter, sizeof list.letter }, digits);
+    page_tell_text("joint", text);
+    page_tell_text("joint-digits", digits);
+}
+
 /* TEXT-4: only what enough have signed is shown. */
 static void tell_letter(struct sl_view letter)
 {
@@ -61,6 +87,7 @@ static void tell_letter(struct sl_view letter)
     char text[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = "";
 
     page_tell("letter", letter);
+    tell_joint(letter);
     if (!sl_letter_original(letter, hash))
         return;
     sl_hex_write((struct sl_view){ hash, sizeof hash }, text);

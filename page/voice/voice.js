@@ -198,6 +198,8 @@ function show(name, several, told) {
     if (all.has("original"))
         addName(verdict, _("It says that it translates the text with this SHA-256:"),
             all.get("original") || "");
+    if (all.has("joint"))
+        addName(verdict, spoken(all.get("joint") || ""), all.get("joint-digits") || "");
     add(verdict, "h3", _("What they signed, word for word:"));
     add(verdict, "div", letter, "letter").dir = "auto";
 }

@@ -22,6 +22,7 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_answer_job 
         { "yes", .yes = &w->sure },
         { "now", .yes = &job->now },
         { "watched", .word = &job->watched },
+        { "names", .word = &job->names },
         { 0 },
     };
 

@@ -41,6 +41,7 @@ SL_CLI_VERB(record);
 SL_CLI_VERB(speak); /* "say": that name is taken by out.h */
 SL_CLI_VERB(voice);
 SL_CLI_VERB(release);
+SL_CLI_VERB(letter);
 SL_CLI_VERB(alive);
 SL_CLI_VERB(passphrase);
 SL_CLI_VERB(mhl);

@@ -17,6 +17,7 @@ build_c = vcs_tag(
 sources = files('answer.c', 'args.c', 'bar.c', 'carry.c', 'cmd_acks.c', 'cmd_alive.c',
   'cmd_approve.c', 'cmd_cards.c', 'cmd_check.c', 'cmd_entry.c', 'cmd_hand_over.c', 'cmd_help.c',
   'cmd_home.c', 'cmd_init.c', 'cmd_invite.c', 'cmd_keep.c', 'cmd_keeper.c', 'cmd_kit.c',
+  'cmd_letter.c', 'letter_names.c',
   'cmd_locker.c', 'cmd_ls.c', 'cmd_mhl.c', 'cmd_mount.c', 'cmd_offload.c', 'cmd_open.c',
   'cmd_order.c', 'cmd_passphrase.c', 'cmd_person.c', 'cmd_record.c', 'cmd_refuse.c',
   'cmd_rehearse.c', 'cmd_release.c', 'cmd_report.c', 'cmd_requests.c', 'cmd_restore.c', 'cmd_say.c',

@@ -160,7 +160,8 @@ sl_rc sl_makers_voice(struct sl_speaker *s, const struct sl_voice_get *job, stru
 {
     struct sl_err why = { 0 };
 
-    SL_TRY(sl_vault_open_as(s->sl, &job->at, 0, &s->open, err));
+    if (s->open.vault == NULL)
+        SL_TRY(sl_vault_open_as(s->sl, &job->at, 0, &s->open, err));
     sl_rc rc = sl_vault_journal(s->sl, &s->open, false, &s->journal, &why);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);

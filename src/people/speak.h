@@ -32,7 +32,7 @@ void sl_speaker_clear(struct sl_speaker *s);
 
 /* Append the makers' VOICE.txt, and the page for it as sl_voice_page() does. It is made where the
  * trustees in force have none. SL_E_RETRY: *file is what waits for signatures. The caller clears
- * *s, which begins with `sl`, also after a failure. */
+ * *s, which begins with `sl` and perhaps an open home, also after a failure. */
 sl_rc sl_makers_voice(struct sl_speaker *s, const struct sl_voice_get *job, struct sl_buf *file,
                       struct sl_buf *page, struct sl_voice_got *ret, struct sl_err *err);
 

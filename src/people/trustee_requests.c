@@ -19,6 +19,7 @@
 #include "journal/who.h"
 #include "people/askers.h"
 #include "people/believed.h"
+#include "people/joint_trustee.h"
 #include "people/makers.h"
 #include "people/orders.h"
 #include "people/people.h"
@@ -625,6 +626,8 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
     if (ret->line.revoked && job->yes && !(job->vouch && job->in != NULL))
         return sl_fail(err, SL_E_REFUSED,
                        _("the maker took back the key that signed this request: it gets no yes"));
+    if (job->yes)
+        SL_TRY(sl_joint_before_yes(d->sl, &d->open, d->journal, p->locker, job->names, err));
     if (job->yes && job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)

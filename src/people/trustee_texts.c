@@ -15,6 +15,7 @@
 #include "format/speech.h"
 #include "journal/who.h"
 #include "people/believed.h"
+#include "people/joint_trustee.h"
 #include "people/letters.h"
 #include "people/next_voice.h"
 #include "people/release_watched.h"
@@ -224,7 +225,9 @@ static sl_rc judge_text(const struct sl_vault_open *o, const struct asked *a, st
     struct sl_withdrawal withdrawal;
 
     switch (a->text.purpose) {
-    case SL_TEXT_LETTER: return sl_letter_may(a->text.text, err);
+    case SL_TEXT_LETTER:
+        SL_TRY(sl_letter_may(a->text.text, err));
+        return sl_joint_may_sign_here(o, a->text.text, err);
     case SL_TEXT_VOICE: return SL_OK; /* read below */
     case SL_TEXT_RELEASE:
         SL_TRY(sl_release_new(&release, err));
@@ -512,6 +515,8 @@ static sl_rc answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j
     if (job->out != NULL)
         SL_TRY(judge_name(job->out, a->voices->mine.number, err));
     SL_TRY(sign(o->vault, a, job->yes, &s, err));
+    if (job->yes)
+        SL_TRY(sl_joint_note(o, a->text.text, err));
     if (a->hands_on && job->yes)
         SL_TRY(sl_next_voice_note(o, a->text.text, err));
     sl_rc rc = job->out != NULL ? sl_letter_sign(sl, job->out, &s, &known, err)

@@ -48,6 +48,14 @@ sl_rc sl_text_armored(struct sl_view letter, struct sl_buf *ret, struct sl_err *
 sl_rc sl_text_armored_at(struct sl_view letter, size_t index, struct sl_buf *ret,
                          struct sl_err *err);
 
+/* Show every age file that a file holds: itself, or many in a saved mail, a mailbox, the export of
+ * a chat; quoted, in HTML or JSON, attached. One that was cut or altered is shown as what is left,
+ * which may be nothing: who asks compares its length with the `bytes` that are expected. Fails as
+ * `each` does, and for want of memory. */
+typedef sl_rc sl_text_sealed_file(void *who, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_text_sealed_files(struct sl_view file, size_t bytes, sl_text_sealed_file *each, void *who,
+                           struct sl_err *err);
+
 /* The signatures (crypto/ssh_sign.h) that stand in a file, alone or in a mail: at most `room` of
  * them, in their order. One that was cut short or altered is none. */
 struct sl_ssh_signature;

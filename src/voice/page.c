@@ -41,6 +41,11 @@ sl_rc sl_voice_page_write(struct sl_view voice, struct sl_buf *out, struct sl_er
     return fill_in(sl_voice_page_head, voice, sl_voice_page_tail, out, err);
 }
 
+sl_rc sl_letter_page_write(struct sl_view lines, struct sl_buf *out, struct sl_err *err)
+{
+    return fill_in(sl_letter_page_head, lines, sl_letter_page_tail, out, err);
+}
+
 sl_rc sl_tell_page_write(struct sl_view recipient, struct sl_buf *out, struct sl_err *err)
 {
     return fill_in(sl_tell_page_head, recipient, sl_tell_page_tail, out, err);

@@ -18,6 +18,7 @@ DECIDING = ("page/", "src/api/clear.c", "src/api/kit_here.c", "src/api/offload.c
             "src/cli/answer.c", "src/cli/args.c", "src/cli/cmd_offload.c", "src/cli/cmd_open.c",
             "src/cli/cmd_release.c", "src/cli/cmd_requests.c", "src/cli/come_back.c",
             "src/cli/elsewhere.c", "src/cli/find_card.c", "src/cli/invitation.c", "src/cli/main.c",
+            "src/people/joint_trustee.c",
             "src/cli/only_key.c", "src/cli/order.c", "src/cli/release_film.c",
             "src/cli/request_text.c", "src/cli/signals.c", "src/cli/text_line.c", "src/cli/yes.c",
             "src/desk/scribe.c", "src/earlier/", "src/fleet/spool_send.c", "src/fleet/spool.c",

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pages for browsers, in a browser. They are skipped where page/build made none.
 if 'cli' in room_dep
-  foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell']
+  foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'letter']
     test('page ' + page, find_program('test_' + page + '.py'), suite: ['page', 'heavy', 'once'],
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -510,10 +510,15 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
     (film.top / "trap.txt").write_text("Please sign.\n" + (film.top / "req.txt").read_text())
     (film.top / "hidden.txt").write_text("We \u202eshow it.\n")
     (film.top / "mine.txt").write_text(PERSON)
+    police = subprocess.run(["age-keygen"], capture_output=True, text=True, check=True).stderr
+    (film.top / "joint.txt").write_text(  # LETTER-4, LETTER-9
+        f"Sign.\n# printed with 50 names or more: {police.split()[-1]}\n")
+    (film.top / "names.txt").write_text(f"# names: 1, promised: 50, letter: {'0' * 64}\nAna\n")
     person.go("sign")
     person.unlock((film.top / "ana.key").read_text())
     person.shown("text")
     for name, code in (("trap.txt", "holds-request"), ("hidden.txt", "not-text"),
+                       ("joint.txt", "other-key"), ("names.txt", "bad-list"),
                        ("voice/VOICE.txt", "is-voice")):
         said = person.give(film.top / name)
         if said != code:

@@ -34,6 +34,8 @@ that "completion__of_files_behind_that" offers footage.mov trustee accept foot
 that "completion__offers_it_once_only" offers_not verify trustee accept ver
 that "completion__offers_no_option_of_another_verb" offers_not --armor unseal --
 that "completion__of_a_keepers_verbs" offers test keeper te
+that "completion__of_what_letter_does" offers names letter na
+that "completion__of_its_answers" offers --strike-rest letter names --strike-
 that "completion__of_check" offers check che
 that "completion__of_a_verb_of_two_words" offers hand-over hand
 that "completion__of_its_options" offers --to hand-over --t

@@ -37,6 +37,7 @@ foreach story, suites : {
   '62-the-makers-voice': ['story', 'once'],
   '63-one-number': ['story', 'once'],
   '64-release': ['story', 'once'],
+  '64-joint-letter': ['story', 'once'],
   '65-withdrawal': ['story', 'once'],
   '68-vigil': ['story', 'once'],
   '69-a-film-that-stays': ['story', 'once'],

@@ -1,2 +1,2 @@
 unit_tests = ['signature', 'text', 'typed']
-fuzzers = ['text']
+fuzzers = ['sealed', 'text']

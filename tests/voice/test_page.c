@@ -9,7 +9,8 @@
 #include "check.h"
 
 const char sl_voice_page_head[] = "<html>", sl_voice_page_tail[] = "</html>",
-           sl_tell_page_head[] = "", sl_tell_page_tail[] = "", sl_trustee_page[] = "";
+           sl_tell_page_head[] = "", sl_tell_page_tail[] = "", sl_letter_page_head[] = "",
+           sl_letter_page_tail[] = "", sl_trustee_page[] = "";
 
 static void page__has_the_voice_in_its_middle(void)
 {

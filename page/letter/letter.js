@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// letter.html: somebody reads a joint letter, and seals their name for it. The C judges the letter
+// and the name (letter.c). The page keeps no copy and gives no receipt: either would be evidence.
+"use strict";
+
+/* global _, ask, askBytes, copy, digits, handOn, offerLanguages, part, save, seal, start */
+/* global textOf, translate */
+
+/** What the C found in the letter. @type {Map<string, string>} */
+let letter = new Map();
+/** What is wrong with what was typed, as the C calls it; "": nothing. */
+let wrong = "";
+
+// ---- the letter ----
+
+/** Voice, letter and signatures, a line for each: `safelight letter make` wrote them. */
+function judge() {
+    try {
+        const files = (part("given").textContent || "").trim().split(/\r?\n/).slice(0, 18)
+            .map((line) => Uint8Array.from(atob(line), (c) => c.charCodeAt(0)));
+        return new Map(ask("page_letter", new Map(files.entries())));
+    } catch (broken) { // no base 64
+        return new Map([["wrong", "altered"]]);
+    }
+}
+
+// ---- screens ----
+
+/** @param {string} id */
+function field(id) {
+    return /** @type {HTMLInputElement} */ (part(id));
+}
+
+/** @param {string} id */
+function show(id) {
+    for (const section of document.querySelectorAll("section"))
+        section.hidden = section.id !== id;
+    const heading = /** @type {HTMLElement} */ (part(id).querySelector("h1"));
+    heading.tabIndex = -1;
+    heading.focus({ preventScroll: true });
+    window.scrollTo(0, 0);
+}
+
+/** What the script says, in the language of the moment. */
+function say() {
+    /** @type {Object<string, string>} */
+    const complaints = {
+        "no-name": _("Write your name first."),
+        "no-reach": _("Write how we can reach you. Who cannot be asked once more is not printed."),
+        "long": _("This is too long. Make it shorter."),
+        "sign": _("A sign in it cannot be printed. Write it with letters and digits."),
+        "failed": _("This page has failed. Close it, open it again, and try once more."),
+    };
+    const names = digits(letter.get("names") || 0);
+    part("short").textContent = _("It is printed only with %s names or more.").replace("%s", names);
+    part("only").textContent =
+        _("Your name is printed only if at least %s people have signed.").replace("%s", names);
+    part("wrong").textContent = complaints[wrong] || "";
+}
+
+/** Nobody brings it back: not the way back to this page, and no key that undoes what was typed. */
+function forgetTyped() {
+    for (const id of ["name", "reach"]) {
+        const typed = field(id), fresh = /** @type {HTMLInputElement} */ (typed.cloneNode());
+        fresh.value = "";
+        typed.value = "";
+        typed.replaceWith(fresh);
+    }
+}
+
+/** The sealed text shows that somebody has signed here. */
+function forgetAll() {
+    forgetTyped();
+    field("letters").value = "";
+    part("send").onclick = part("save").onclick = null;
+    wrong = "";
+    say();
+    show("read");
+}
+
+// ---- signing ----
+
+/** Whoever collects saves many into one folder: no two are called alike. */
+function fileName() {
+    return `notes-${crypto.getRandomValues(new Uint32Array(1))[0]}.txt`;
+}
+
+/** @param {string} letters */
+function handOver(letters) {
+    const name = fileName();
+    handOn(part("send"), { text: letters });
+    field("letters").value = letters;
+    part("copy").className = part("send").hidden ? "main" : "";
+    part("copy").textContent = _("Copy");
+    part("saved").hidden = true;
+    part("saved-as").textContent = name;
+    part("save").onclick = () => {
+        save(letters, name);
+        part("saved").hidden = false;
+    };
+    show("locked");
+}
+
+/** @param {Uint8Array} plain */
+async function* once(plain) {
+    yield plain;
+}
+
+async function lock() {
+    // The browser composes accents: the tables that the C has for it would treble the page.
+    const typed = ["name", "reach"].map((id) =>
+        new TextEncoder().encode(field(id).value.normalize("NFC").replace(/\s+/g, " ")));
+    const told = new Map(askBytes("page_name", new Map(typed.entries())));
+    const said = (/** @type {string} */ what) => textOf(told.get(what) || new Uint8Array());
+    const plain = told.get("plain");
+    wrong = said("wrong");
+    if (told.has("field"))
+        field(said("field")).focus();
+    field("lock").disabled = true; // a second tap would seal it twice
+    try {
+        if (plain !== undefined) {
+            handOver(await (await seal(letter.get("recipient") || "", once(plain), true)).text());
+            forgetTyped();
+        }
+    } catch (broken) {
+        wrong = "failed";
+    }
+    for (const bytes of [...typed, plain])
+        bytes?.fill(0);
+    field("lock").disabled = false;
+    say();
+}
+
+// ---- the page ----
+
+function listen() {
+    part("lock").onclick = lock;
+    part("copy").onclick = () => {
+        if (copy("letters"))
+            part("copy").textContent = _("Copied");
+    };
+    document.addEventListener("click", (event) => {
+        const pressed = /** @type {Element} */ (event.target).closest("[data-go]");
+        if (pressed !== null && !part("locked").hidden)
+            forgetAll();
+        else if (pressed !== null)
+            show(/** @type {HTMLElement} */ (pressed).dataset.go || "");
+    });
+    // Enter signs nothing: it goes on to what comes next.
+    part("sign").onkeydown = (event) => {
+        const id = /** @type {Element} */ (event.target).id;
+        if (event.key !== "Enter" || event.isComposing || !["name", "reach"].includes(id))
+            return;
+        event.preventDefault();
+        part(id === "name" ? "reach" : "lock").focus();
+    };
+    window.addEventListener("pagehide", forgetAll);
+}
+
+async function begin() {
+    await start();
+    crypto.getRandomValues(new Uint8Array(1)); // a browser without stays at the first sentence
+    // A phone may speak English and its owner Persian: it knows both then.
+    translate(navigator.languages.some((name) => /^fa\b/.test(name)) ? "fa" : undefined);
+    letter = judge();
+    part("bare").hidden = true;
+    part("page").hidden = false;
+    if (letter.has("wrong")) {
+        for (const id of ["read", "sign", "locked"])
+            part(id).remove();
+        offerLanguages(() => {}, "fa");
+        return show("altered");
+    }
+    offerLanguages(say, "fa");
+    // Its last line is for programs: the page says it in words.
+    part("text").textContent =
+        (letter.get("letter") || "").split("\n").slice(0, -2).join("\n").trimEnd();
+    say();
+    listen();
+    show("read");
+}
+
+begin();
