@@ -163,7 +163,7 @@ by_hand() {
     as maker open names --again --reason "by hand" --out request.txt && mv keepers away || return 1
     fails 5 "promised 50" as bo approve --in request.txt --out answer.txt --vouch --yes --names in
     so=$?
-    mv away keepers && [ ! -e answer.txt ] && return $so
+    mv away keepers && [ ! -e answer.txt ] && return "$so"
 }
 that "approve__knows_the_number_without_any_keeper" by_hand
 that "refuse__counts_nothing" as cy refuse "$request"

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os.h"
+#include "crypto/secret.h"
 #include "fuzz/fuzz.h"
 #include "voice/twins.h"
 
@@ -31,7 +33,11 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_promise promise;
     struct sl_joint_list list;
     struct sl_err err;
+    static bool started; /* traits are hashes */
 
+    if (!started && sl_crypto_start(sl_os_real(), NULL) != SL_OK)
+        abort();
+    started = true;
     if (sl_promise_read(in, &promise) &&
         (sl_promise_line(in) == 0 || sl_promise_write(&promise, &line, &err) != SL_OK ||
          line.len > size || memcmp(line.at, data + size - line.len, line.len) != 0))
