@@ -42,16 +42,17 @@ writes_pages() {
         safelight --home ana voice --mine --out paper && grep -q libsodium paper/voice.html
 }
 that "package__has_both_pages_for_browsers" writes_pages
-writes_letter() ( # founded with two trustees, who sign it
+writes_letter() ( # founded with three trustees, who sign it
     mkdir joint joint/1 joint/2 && cd joint && echo "Let them work." >appeal.txt || exit 1
-    for who in bo cy; do
+    for who in bo cy dee; do
         safelight --home "$who" trustee new --name "$who" --out "$who.card" --no-passphrase
     done
-    safelight --home maker init appeal --quorum 2 --trustee bo.card --trustee cy.card --need 1 \
-        --keeper "a=$PWD/1,device=a" --keeper "b=$PWD/2,device=b" --locker names --no-passphrase
-    for who in bo cy; do safelight --home "$who" trustee accept "$who.invite"; done
+    safelight --home maker init appeal --quorum 2 --trustee bo.card --trustee cy.card \
+        --trustee dee.card --keeper "a=$PWD/1,device=a" --keeper "b=$PWD/2,device=b" --need 1 \
+        --locker names --no-passphrase
+    for who in bo cy dee; do safelight --home "$who" trustee accept "$who.invite"; done
     safelight --home maker letter make appeal.txt --at 50 --out out
-    for who in bo cy; do
+    for who in bo cy dee; do
         safelight --home "$who" approve "$(sha256sum out/LETTER.txt | cut -c-12)" --yes
     done
     safelight --home maker letter make appeal.txt --at 50 --out out &&
