@@ -125,5 +125,6 @@ void sl_child_clear(struct sl_child *c)
     }
     close_end(c->os, &c->is.in);
     close_end(c->os, &c->is.out);
+    close_end(c->os, &c->is.said);
     *c = (struct sl_child){ 0 };
 }

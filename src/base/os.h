@@ -30,7 +30,7 @@
 #define SL_OS_DISK_TEXT 160u /* the names of the disks beneath a file, with NUL */
 
 struct sl_os_space { /* of the file system that holds a folder */
-    uint64_t free_bytes;
+    uint64_t free_bytes, all_bytes;
     uint64_t free_files;
     /* FAT and exFAT, else 0: each of them belongs to a file or folder, but for exFAT's letters. */
     uint64_t used_bytes;
@@ -76,13 +76,14 @@ struct sl_os_start {         /* a program, and what it is given */
     const char *const *argv; /* PATH is searched for argv[0] */
     bool in, out;            /* a pipe to its stdin, from its stdout; else /dev/null */
     bool quiet;              /* its stderr is /dev/null, too */
+    bool says;               /* ... or a pipe of its own */
     bool passes;             /* it has `pass` as descriptor 3, and no other of ours */
     int pass;
 };
 
 struct sl_os_child { /* one that was started */
     int id;
-    int in, out; /* our ends of its pipes, or -1: whoever started it closes them */
+    int in, out, said; /* our ends of its pipes, or -1: whoever started it closes them */
 };
 
 #define SL_OS_FOR_EVER UINT32_MAX
@@ -154,6 +155,8 @@ struct sl_os {
     int (*wait)(void *self, int child, unsigned ms);
     /* End it at once, and all of its group. It is still to be waited for. */
     int (*kill)(void *self, int child);
+    /* Ask it to stop, as Ctrl-C does. */
+    int (*interrupt)(void *self, int child);
     /* Show `prompt` on the terminal and read one line without echo into `to` (the newline is not
      * kept). Returns its length; -1 with ENXIO where there is no terminal, EINTR when a signal
      * came (echo is on again), EMSGSIZE for a line longer than `room`. */

@@ -127,7 +127,7 @@ static void close_both(const int ends[2])
 }
 
 /* A descriptor that is 3 already would stay marked to be closed: it goes by way of another. */
-static int start_with(const struct sl_os_start *how, int in, int out, pid_t *pid)
+static int start_with(const struct sl_os_start *how, int in, int out, int said, pid_t *pid)
 {
     posix_spawn_file_actions_t files;
     posix_spawnattr_t attributes;
@@ -142,7 +142,7 @@ static int start_with(const struct sl_os_start *how, int in, int out, pid_t *pid
         rc = lead(&attributes);
         rc = rc == 0 ? give(&files, in, 0) : rc;
         rc = rc == 0 ? give(&files, out, 1) : rc;
-        rc = rc == 0 && how->quiet ? give(&files, -1, 2) : rc;
+        rc = rc == 0 && (how->quiet || how->says) ? give(&files, said, 2) : rc;
         rc = rc == 0 && pass >= 0 ? give(&files, pass, PASSED) : rc;
         /* Whoever started us may have left something open, such as a file with a passphrase. */
         rc = rc == 0 ? posix_spawn_file_actions_addclosefrom_np(&files, PASSED + (pass >= 0)) : rc;
@@ -172,21 +172,24 @@ static int pipe_above(int ends[2])
 
 int sl_programs_start(void *, const struct sl_os_start *how, struct sl_os_child *ret)
 {
-    int in[2] = { -1, -1 }, out[2] = { -1, -1 }, rc = 0;
+    int in[2] = { -1, -1 }, out[2] = { -1, -1 }, said[2] = { -1, -1 }, rc = 0;
     pid_t pid = 0;
 
-    if ((how->in && pipe_above(in) != 0) || (how->out && pipe_above(out) != 0))
+    if ((how->in && pipe_above(in) != 0) || (how->out && pipe_above(out) != 0) ||
+        (how->says && pipe_above(said) != 0))
         rc = errno;
     if (rc == 0)
-        rc = start_with(how, in[0], out[1], &pid);
+        rc = start_with(how, in[0], out[1], said[1], &pid);
     if (rc != 0) {
         close_both(in);
         close_both(out);
+        close_both(said);
         errno = rc;
         return -1;
     }
     close_both((const int[2]){ in[0], out[1] });
-    *ret = (struct sl_os_child){ .id = pid, .in = in[1], .out = out[0] };
+    close_both((const int[2]){ said[1], -1 });
+    *ret = (struct sl_os_child){ .id = pid, .in = in[1], .out = out[0], .said = said[0] };
     return 0;
 }
 
@@ -209,4 +212,9 @@ int sl_programs_wait(void *, int child, unsigned ms)
 int sl_programs_kill(void *, int child)
 {
     return child > 1 ? kill(-child, SIGKILL) : -1;
+}
+
+int sl_programs_interrupt(void *, int child)
+{
+    return child > 1 ? kill(child, SIGINT) : -1;
 }

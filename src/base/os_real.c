@@ -293,6 +293,7 @@ static int real_space(void *, int fd, struct sl_os_space *ret)
     sl_beneath_file(fd, &beneath);
     *ret = (struct sl_os_space){
         .free_bytes = (uint64_t)v.f_bavail * v.f_frsize,
+        .all_bytes = (uint64_t)v.f_blocks * v.f_frsize,
         .free_files = v.f_files > 0 ? v.f_favail : UINT64_MAX,
         .in_memory = beneath.in_memory,
         .cached_below = beneath.cached,
@@ -561,6 +562,7 @@ const struct sl_os *sl_os_real(void)
         .start = sl_programs_start,
         .wait = sl_programs_wait,
         .kill = sl_programs_kill,
+        .interrupt = sl_programs_interrupt,
         .ask = real_ask,
         .ready = real_ready,
         .no_dumps = real_no_dumps,

@@ -109,6 +109,22 @@ static void wait__does_not_wait_for_ever(void)
     CHECK_EQ(sl_child_wait(&c, SL_OS_FOR_EVER), 128 + SIGKILL);
 }
 
+static void start__keeps_what_is_said_apart__and_interrupt_is_ctrl_c(void)
+{
+    const struct sl_os_start how = { .argv = SHELL("echo a; echo b >&2; exec sleep 60"),
+                                     .out = true,
+                                     .says = true };
+    SL_AUTO_CHILD c = { 0 };
+    char out[2] = "", said[2] = "";
+
+    CHECK_EQ(sl_child_start(os, &how, &c), 0);
+    CHECK_EQ(os->read(os->self, c.is.said, said, 1), 1);
+    CHECK_EQ(os->read(os->self, c.is.out, out, 1), 1);
+    CHECK(out[0] == 'a' && said[0] == 'b');
+    CHECK_EQ(os->interrupt(os->self, c.is.id), 0);
+    CHECK_EQ(sl_child_wait(&c, SL_OS_FOR_EVER), 128 + SIGINT);
+}
+
 /* What a shell started holds the pipe open for as long as it lives. */
 static void clear__ends_all_that_it_started(void)
 {
@@ -159,6 +175,7 @@ int main(void)
         CASE(start__passes_one_descriptor_as_the_third),
         CASE(start__says_what_is_not_there),
         CASE(wait__does_not_wait_for_ever),
+        CASE(start__keeps_what_is_said_apart__and_interrupt_is_ctrl_c),
         CASE(clear__ends_all_that_it_started),
         CASE(start__gives_signals_their_own_meaning),
         CASE(start__can_fail_in_tests),
