@@ -94,6 +94,16 @@ void httpd_address_text(const struct sockaddr_storage *at, unsigned port,
                    port);
 }
 
+unsigned httpd_address_loop_port(const struct sockaddr *at)
+{
+    struct sockaddr_in four;
+
+    if (at == NULL || at->sa_family != AF_INET)
+        return 0;
+    memcpy(&four, at, sizeof four);
+    return ntohl(four.sin_addr.s_addr) == INADDR_LOOPBACK ? ntohs(four.sin_port) : 0;
+}
+
 /* Whoever calls an address of this machine from this machine shows that same address. */
 bool httpd_address_local(const struct sockaddr *at, const struct sockaddr_storage *own)
 {

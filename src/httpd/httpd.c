@@ -4,6 +4,7 @@
  */
 #include "httpd/httpd.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <microhttpd.h>
 #include <netinet/in.h>
@@ -150,6 +151,9 @@ static void read_head(struct MHD_Connection *c, const struct asked *a, const cha
     if (shown != NULL && strncasecmp(shown, BEARER, strlen(BEARER)) == 0)
         q->token = view_of(shown + strlen(BEARER));
     q->range = view_of(header(c, MHD_HTTP_HEADER_RANGE));
+    q->host = view_of(header(c, MHD_HTTP_HEADER_HOST));
+    q->origin = view_of(header(c, MHD_HTTP_HEADER_ORIGIN));
+    q->port = info != NULL ? httpd_address_loop_port(info->client_addr) : 0;
     q->framed = length != NULL || coded != NULL;
     q->has_length = length != NULL && coded == NULL;
     q->length = q->has_length ? read_length(length) : 0;
@@ -176,6 +180,7 @@ static bool fill_headers(struct MHD_Response *r, const struct sl_httpd_reply *p)
 {
     static const char policy[] = "default-src 'none'; style-src 'unsafe-inline'; "
                                  "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+    const char *usual = p->secure_page ? policy : "default-src 'none'";
     char retry[16] = "";
 
     if (p->bare)
@@ -185,11 +190,12 @@ static bool fill_headers(struct MHD_Response *r, const struct sl_httpd_reply *p)
     return set(r, MHD_HTTP_HEADER_CONTENT_TYPE, p->type != NULL ? p->type : "text/plain") &&
            set(r, MHD_HTTP_HEADER_ALLOW, p->allow) && set(r, MHD_HTTP_HEADER_RETRY_AFTER, retry) &&
            set(r, MHD_HTTP_HEADER_CONTENT_RANGE, p->range) &&
+           set(r, MHD_HTTP_HEADER_ACCEPT_RANGES, p->seeks ? "bytes" : NULL) &&
            set(r, MHD_HTTP_HEADER_CACHE_CONTROL, "no-store") &&
            set(r, "X-Content-Type-Options", "nosniff") &&
            set(r, "Referrer-Policy", "no-referrer") &&
            set(r, MHD_HTTP_HEADER_WWW_AUTHENTICATE, p->status == 401 ? "Bearer" : NULL) &&
-           set(r, "Content-Security-Policy", p->secure_page ? policy : "default-src 'none'");
+           set(r, "Content-Security-Policy", p->policy != NULL ? p->policy : usual);
 }
 
 static enum MHD_Result answer(struct MHD_Connection *c, struct asked *a, bool close_after)
@@ -280,7 +286,7 @@ static void say_nothing(void *who, const char *fmt, va_list ap)
 static struct MHD_Daemon *start(struct sl_httpd *h, const char *pem)
 {
     unsigned flags = MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_THREAD_PER_CONNECTION |
-                     MHD_USE_POLL | MHD_USE_TLS | MHD_USE_ERROR_LOG;
+                     MHD_USE_POLL | MHD_USE_ERROR_LOG | (pem != NULL ? MHD_USE_TLS : 0);
     static const struct sockaddr_in6 every = { .sin6_family = AF_INET6 };
 
     if (h->at.ss_family == AF_INET6) {
@@ -291,14 +297,14 @@ static struct MHD_Daemon *start(struct sl_httpd *h, const char *pem)
     }
     return MHD_start_daemon(
         flags, 0, NULL, NULL, on_request, h, MHD_OPTION_EXTERNAL_LOGGER, say_nothing, NULL,
-        MHD_OPTION_SOCK_ADDR, (struct sockaddr *)&h->at, MHD_OPTION_HTTPS_MEM_KEY, pem,
-        MHD_OPTION_HTTPS_MEM_CERT, pem, MHD_OPTION_HTTPS_PRIORITIES, TLS,
-        MHD_OPTION_CONNECTION_LIMIT, SL_HTTPD_CONNECTIONS, MHD_OPTION_PER_IP_CONNECTION_LIMIT,
-        SL_HTTPD_EACH, MHD_OPTION_CONNECTION_TIMEOUT, SL_HTTPD_SILENCE_S,
-        MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)SL_HTTPD_HEAD_BYTES,
-        MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
-        on_connection, h, MHD_OPTION_URI_LOG_CALLBACK, on_target, h, MHD_OPTION_NOTIFY_COMPLETED,
-        on_end, h, MHD_OPTION_END);
+        MHD_OPTION_SOCK_ADDR, (struct sockaddr *)&h->at, MHD_OPTION_CONNECTION_LIMIT,
+        SL_HTTPD_CONNECTIONS, MHD_OPTION_PER_IP_CONNECTION_LIMIT, SL_HTTPD_EACH,
+        MHD_OPTION_CONNECTION_TIMEOUT, SL_HTTPD_SILENCE_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT,
+        (size_t)SL_HTTPD_HEAD_BYTES, MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES,
+        MHD_OPTION_NOTIFY_CONNECTION, on_connection, h, MHD_OPTION_URI_LOG_CALLBACK, on_target, h,
+        MHD_OPTION_NOTIFY_COMPLETED, on_end, h, /* without a certificate the list ends here */
+        pem != NULL ? MHD_OPTION_HTTPS_MEM_KEY : MHD_OPTION_END, pem, MHD_OPTION_HTTPS_MEM_CERT,
+        pem, MHD_OPTION_HTTPS_PRIORITIES, TLS, MHD_OPTION_END);
 }
 
 sl_rc sl_httpd_new(const struct sl_os *os, const char *listen, struct sl_view pem,
@@ -312,6 +318,7 @@ sl_rc sl_httpd_new(const struct sl_os *os, const char *listen, struct sl_view pe
     h->handler = *handler;
     atomic_flag_clear(&h->watch.latch.taken);
     SL_TRY(httpd_address_read(listen, &h->at, err));
+    assert(pem.at != NULL || strncmp(listen, "127.0.0.1:", strlen("127.0.0.1:")) == 0);
     errno = 0;
     h->daemon = start(h, (const char *)pem.at);
     if (h->daemon == NULL && errno != 0)

@@ -44,5 +44,7 @@ sl_rc httpd_address_read(const char *listen, struct sockaddr_storage *ret, struc
 struct httpd_ip httpd_address_ip(const struct sockaddr *at);
 void httpd_address_text(const struct sockaddr_storage *at, unsigned port,
                         char ret[SL_HTTPD_LISTEN_TEXT]);
+/* The port of `at` where that is 127.0.0.1; else 0. */
+unsigned httpd_address_loop_port(const struct sockaddr *at);
 /* Does `at` call from this machine, which listens at `own`? */
 bool httpd_address_local(const struct sockaddr *at, const struct sockaddr_storage *own);

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('address.c', 'httpd.c', 'watch.c')
+sources = files('address.c', 'httpd.c', 'owner.c', 'watch.c')
