@@ -114,6 +114,9 @@ if 'cli' in room_dep
     dependencies: room_dep['cli'], install: true)
   subdir('docs/man')
   install_data('data/desktop/safelight.desktop', install_dir: get_option('datadir') / 'applications')
+  install_data('data/desktop/safelight.xml', install_dir: get_option('datadir') / 'mime/packages')
+  install_data('data/desktop/safelight.svg',
+    install_dir: get_option('datadir') / 'icons/hicolor/scalable/apps')
   install_data('data/completion/safelight.bash', rename: 'safelight',
     install_dir: get_option('datadir') / 'bash-completion/completions')
   configure_file(input: 'data/systemd/safelight-keep.service.in', output: 'safelight-keep.service',

@@ -24,6 +24,7 @@ struct sl_plugged {
     char disk[160];      /* the physical disks beneath, "sdb"; "": nobody knows */
     char trouble[480];   /* why it could not be read to the end; "" */
     bool half_cleared;   /* clearing it was interrupted: film can still be found on it */
+    uint64_t all_bytes;  /* its size */
 };
 typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl_err *err);
 /* Show everything that is mounted beneath /media, /run/media and /mnt, but for what other machines

@@ -188,6 +188,7 @@ static sl_rc show_one(void *who, const char *folder, struct sl_err *err)
         if (!is_new(l, top) || os->space(os->self, top, &space) != 0)
             return SL_OK;
         one.free_bytes = space.free_bytes;
+        one.all_bytes = space.all_bytes;
         (void)os->disk(os->self, top, one.disk);
         one.keepers = count_keepers(os, card, ".", true);
         rc = one.keepers > 0 ? SL_OK : look_at(l->sl, card, &one, &why);

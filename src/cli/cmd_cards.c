@@ -59,6 +59,8 @@ static void write_json(struct sl_json_pen *pen, const struct sl_plugged *p)
     }
     sl_json_u64(pen, "keepers", p->keepers);
     sl_json_u64(pen, "free_bytes", p->free_bytes);
+    sl_json_u64(pen, "all_bytes", p->all_bytes);
+    sl_cli_pen_say(pen, "disk", p->disk);
     sl_json_bool(pen, "half_cleared", p->half_cleared);
     if (p->trouble[0] != '\0')
         sl_cli_pen_say(pen, "trouble", p->trouble);

@@ -9,7 +9,7 @@ const char *sl_cli_locker_page(void)
 {
     return _("list lockers, grant one that is open, close one\n"
              "\n"
-             "usage: safelight locker list\n"
+             "usage: safelight locker list [--kit FILE]\n"
              "       safelight locker grant LOCKER [ALIAS=]CARD\n"
              "       safelight locker close LOCKER\n"
              "\n"
@@ -17,7 +17,9 @@ const char *sl_cli_locker_page(void)
              "person who was invited before; they read it from then on, and that cannot be\n"
              "taken back. close forgets the key of a locker on this machine, and what was\n"
              "asked for it: the locker stays shut here until `safelight open`. It says where\n"
-             "the journal still holds a key for whoever takes this home.\n");
+             "the journal still holds a key for whoever takes this home.\n"
+             "\n"
+             "      --kit FILE  list: the lockers that this kit writes to\n");
 }
 
 enum { WHAT_LIST, WHAT_GRANT, WHAT_CLOSE };
@@ -139,10 +141,12 @@ static sl_rc close_one(struct sl_cli *c, struct sl_json_pen *pen, const char *lo
 sl_rc sl_cli_locker(struct sl_cli *c, struct sl_err *err)
 {
     const char *words[2] = { NULL, NULL };
+    const struct sl_cli_option own[] = { { "kit", .word = &c->at.kit }, { 0 } };
     unsigned what = WHAT_LIST;
 
-    SL_TRY(sl_cli_read(c, NULL, err));
+    SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_which(c, WHAT, &what, err));
+    SL_TRY(sl_cli_fits(c->at.kit != NULL, what == WHAT_LIST, "--kit", WHAT[what], err));
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "locker", WHAT[what]);
     if (what == WHAT_GRANT) {
         SL_TRY(sl_cli_words(c, 2, 2, "LOCKER CARD", words, err));

@@ -19,6 +19,7 @@ static const struct sl_cli_verb VERBS[] = {
     { "invite", SL_CLI_PEOPLE, OF(invite) },
     { "kit", SL_CLI_PEOPLE, OF(kit) },
     { "home", SL_CLI_PEOPLE, OF(home) },
+    { "web", SL_CLI_ON_SET, OF(web) },
     { "cards", SL_CLI_ON_SET, OF(cards) },
     { "offload", SL_CLI_ON_SET, OF(offload) },
     { "send", SL_CLI_ON_SET, OF(send) },

@@ -13,7 +13,8 @@ import sys
 
 POT, SOURCE = sys.argv[1], pathlib.Path(sys.argv[2])
 # Who decides by them: whoever formats a card, a trustee, whoever shows a film.
-DECIDING = ("page/", "src/api/clear.c", "src/api/kit_here.c", "src/api/offload.c", "src/api/send.c",
+DECIDING = ("page/", "src/web/", "src/cli/cmd_web.c",
+            "src/api/clear.c", "src/api/kit_here.c", "src/api/offload.c", "src/api/send.c",
             "src/base/amount.c", "src/base/fields.c", "src/base/order.c", "src/card/", "src/clear/",
             "src/cli/answer.c", "src/cli/args.c", "src/cli/cmd_offload.c", "src/cli/cmd_open.c",
             "src/cli/cmd_release.c", "src/cli/cmd_requests.c", "src/cli/come_back.c",

@@ -1,0 +1,372 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The first evening: the questions that `safelight init` asks at a terminal (src/cli/plan.c and
+// carry.c), one a screen. Nothing is written before the last yes. Trustees and keepers far away
+// are for the terminal.
+"use strict";
+
+/* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, draw, field, form, go,
+   heading, held, isKnown, keyOf, lookAround, make, moment, named, noAlias, onSet, picture, post,
+   question, readers, run, say, shelfOf, soft, submit, trouble, typed, unlock, warning, within,
+   world, writing, wrong */
+/* exported carryOn, firstEvening */
+
+const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
+const HOME_BYTES = 8e6;
+
+/**
+ * The answers so far.
+ * @typedef {{stick: Told, second: Told | undefined, keepers: Told[], names: string[],
+ *   lost: number, name: string, film: string, laptop: string}} Plan
+ */
+/** @typedef {(plan: Plan) => Promise<number> | undefined} Step 1: on; -1: back; nothing: no need */
+
+/** @param {(answer: any) => void} done */
+function back(done) {
+    return button("back", _("Back"), () => done(-1), "link");
+}
+
+/** @param {(Told | undefined)[]} but */
+function roomy(...but) {
+    return blankDisks().filter((disk) => disk.free_bytes >= KEEPER_BYTES &&
+        but.every((other) => other?.path !== disk.path));
+}
+
+/** Who takes a disk must not have both film and key. */
+function sticks() {
+    return blankDisks().filter((disk) => disk.keepers === 0 && disk.free_bytes >= HOME_BYTES &&
+        !readers().some((key) => key.disk?.path === disk.path));
+}
+
+/** @param {Told} disk */
+function diskNote(disk) {
+    return (disk.card && _("a card: left alone")) ||
+        (disk.trouble && say(_("%s cannot be read."), disk.name)) ||
+        (disk.keepers > 0 && _("keeps a film already")) ||
+        (readers().some((key) => key.disk?.path === disk.path) && _("has a key already")) ||
+        (disk.free_bytes < KEEPER_BYTES && _("too small for film"));
+}
+
+/**
+ * @param {Told} disk
+ * @param {(Told | undefined)[]} others
+ */
+function looksLike(disk, others) {
+    return others.some((one) => one && one.path !== disk.path && one.disk === disk.disk);
+}
+
+// ---- the questions ----
+
+/** @type {Step} */
+function askDisks() {
+    const enough = () => sticks().some((disk) => roomy(disk).length >= 2);
+    return question("disks", (done) => [heading(_("Plug in the disks that shall keep the film")),
+        big(_("Three at least: two or more for the film, and one for its key.")),
+        soft(_("What lies on them already stays as it is.")),
+        shelfOf(world.disks.map((disk) => picture(disk, diskNote(disk)))),
+        enough() ? button("on", _("These are all"), () => done(1), "main")
+            : warning(_("Plug in one more. For the key a small stick will do.")),
+        soft(_("For trustees, or keepers far away, use the terminal: safelight init"))]);
+}
+
+/** @type {Step} */
+function askStick(plan) {
+    return question("stick", (done) => [heading(_("Which one goes away with the key?")),
+        big(_("Only the key opens the film. It does not stay with this laptop."), " ",
+            _("Click on one.")),
+        shelfOf(sticks().filter((disk) => roomy(disk).length >= 2).map((disk) => picture(disk, "", {
+            onclick: () => done(Object.assign(plan, { stick: disk, second: undefined }) && 1),
+        }))), back(done)]);
+}
+
+/** @type {Step} */
+function askSecond(plan) {
+    const some = () => sticks().filter((disk) => disk.path !== plan.stick.path &&
+        roomy(plan.stick, disk).length >= 2);
+    const choose = (/** @type {Told | undefined} */ second) => Object.assign(plan, { second }) && 1;
+    return some().length === 0 ? undefined : question("second", (done) => [
+        heading(_("Where does the second copy of the key go?")),
+        big(_("If the only key is lost, so is the film.")),
+        shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(choose(disk)) }))),
+        button("later", _("On none of these"), () => done(choose(undefined))), back(done)]);
+}
+
+/** @type {Step} */
+function askKeepers(plan) {
+    const all = roomy(plan.stick, plan.second);
+    plan.keepers = all.filter((disk) => disk.keepers === 0);
+    const turn = (/** @type {Told} */ disk) => {
+        plan.keepers = all.filter((one) => plan.keepers.includes(one) !== (one === disk));
+        draw();
+    };
+    return all.length === 2 && plan.keepers.length === 2 ? undefined
+        : question("keepers", (done) => [heading(_("Which disks keep the film?")),
+            big(_("Two at least. Click on a disk to take it or to leave it out.")),
+            shelfOf(all.map((disk) => picture(disk, plan.keepers.includes(disk)
+                ? _("keeps the film") : diskNote(disk) || _("left out"),
+            { onclick: () => turn(disk), "aria-pressed": String(plan.keepers.includes(disk)) }))),
+            plan.keepers.length >= 2 && button("on", _("Go on"), () => done(1), "main"),
+            back(done)]);
+}
+
+/**
+ * Where the machine cannot tell two apart nothing is proposed: a click vouches for nothing.
+ * @type {Step}
+ */
+function askNames(plan) {
+    const unsure = plan.keepers.map((disk) => looksLike(disk, plan.keepers));
+    let problem = () => "";
+    return question("names", (done) => [form("names", () => {
+        plan.names = plan.keepers.map((disk, i) => alias(typed("keeper-" + i)));
+        if (!plan.names.includes("") && new Set(plan.names).size === plan.names.length)
+            return done(1);
+        problem = plan.names.includes("") ? noAlias : () => _("Give each disk a name of its own.");
+        return draw();
+    }, heading(_("What is written on each disk?")),
+    unsure.includes(true) && warning([_("This laptop cannot tell some of them apart."), " ",
+        _("If they are parts of one disk, go back: they would be lost together.")]),
+    wrong(problem()),
+    shelfOf(plan.keepers.map((disk, i) => make("div", {}, picture(disk), field("keeper-" + i,
+        say(_("Name of %s"), disk.name), { value: unsure[i] ? "" : alias(disk.name) })))),
+    submit(_("Go on")), back(done))]);
+}
+
+/** @type {Step} */
+function askLost(plan) {
+    const all = plan.keepers.length, usual = Math.floor((all - 1) / 2);
+    const room = (/** @type {number} */ lost) =>
+        (all - lost) * Math.min(...plan.keepers.map((disk) => disk.free_bytes));
+    plan.lost = 1;
+    return all === 2 ? undefined : question("lost", (done) => [
+        heading(_("How many of the disks may be lost?")),
+        big(_("The more may be lost, the less film fits on them.")),
+        Array.from({ length: all - 1 }, (unused, i) => i + 1).map((lost) => make("p", {},
+            button("lost-" + lost, say(_("%s of %s: room for %s of film"), lost, all,
+                amount(room(lost))), () => done(Object.assign(plan, { lost }) && 1),
+            lost === usual ? "main" : ""))), back(done)]);
+}
+
+/** @type {Step} */
+function askName(plan) {
+    let problem = () => "";
+    return question("name", (done) => [form("production", () => {
+        plan.name = alias(typed("name"));
+        const taken = world.keys.some((key) => [plan.name, plan.name + ".kit"].includes(key.name));
+        if (plan.name !== "" && !taken)
+            return done(1);
+        problem = taken ? () => _("Another production has this name.") : noAlias;
+        return draw();
+    }, heading(_("What shall the production be called?")), wrong(problem()),
+    field("name", _("Whoever takes this laptop can read the name. A dull one is best."),
+        { value: plan.name || "film" }), submit(_("Go on")), back(done))]);
+}
+
+/**
+ * @param {string} name of the screen
+ * @param {View} what it is for
+ * @param {string} [other] that it must not be
+ * @returns {Promise<string | number>} -1: back
+ */
+async function newPassphrase(name, what, other) {
+    const { drawn } = answerOf((await within(post("/passphrase", {}))).text);
+    let problem = () => "";
+    return question(name, (done) => [form(name, async () => {
+        const chosen = typed("first"), twice = typed("twice");
+        const { weak } = answerOf((await within(post("/passphrase", {}, chosen))).text);
+        if (chosen !== twice)
+            problem = () => _("The two differ. Type them again.");
+        else if (chosen === other)
+            problem = () => _("That is the passphrase of the film. Choose another one.");
+        else if (weak !== false)
+            problem = () => _("That one would be guessed. Take the six words.");
+        else
+            return done(chosen);
+        return draw();
+    }, what(), make("p paper", { lang: "en", dir: "ltr" }, drawn), wrong(problem()),
+    field("first", _("Type these six words from your paper, or a passphrase of your own"),
+        { type: "password", required: true, maxlength: 200 }),
+    field("twice", _("Once more"), { type: "password", required: true, maxlength: 200 }),
+    submit(_("Go on")), back(done))]);
+}
+
+/** @type {Step} */
+async function askFilm(plan) {
+    const chosen = await newPassphrase("film-passphrase", () => [
+        heading(_("Write down the passphrase of the film")),
+        big(_("It opens the film. Keep that paper away from laptop and key."))]);
+    return typeof chosen === "number" ? chosen : Object.assign(plan, { film: chosen }) && 1;
+}
+
+/** @param {string} film */
+function laptopPassphrase(film) {
+    return newPassphrase("laptop-passphrase", () => [
+        heading(_("Write down the passphrase of the kit")),
+        big(_("The kit stays on this laptop. It brings cards to safety, and opens no film.")),
+    ], film);
+}
+
+/** @type {Step} */
+async function askLaptop(plan) {
+    const chosen = await laptopPassphrase(plan.film);
+    return typeof chosen === "number" ? chosen : Object.assign(plan, { laptop: chosen }) && 1;
+}
+
+/** @type {Step} */
+function askLastYes(plan) {
+    const keys = plan.second ? [plan.stick, plan.second] : [plan.stick];
+    return question("last-yes", (done) => [
+        heading(say(_("Shall the production “%s” be made like this?"), plan.name)),
+        shelfOf(plan.keepers.map((disk, i) =>
+            picture(disk, [named(plan.names[i]), ": ", _("keeps the film")])),
+        keys.map((disk) => picture(disk, _("goes away with the key")))),
+        big(say(_("Of the %s disks with the film, %s may be lost."), plan.keepers.length,
+            plan.lost)),
+        keys.some((disk) => looksLike(disk, [...plan.keepers, ...keys])) &&
+            warning(_("A key may lie on a part of another disk here. Make sure that it does not.")),
+        soft(_("Nothing is written yet.")),
+        button("yes", _("Yes, make it"), () => done(1), "main"), back(done)]);
+}
+
+// ---- the deeds ----
+
+/**
+ * Without a second stick: a way back at the keepers, and words that are typed from their paper.
+ * @param {Told} home
+ * @returns {Promise<boolean>} the paper is right
+ */
+async function wordsOnPaper(home) {
+    moment();
+    const left = await run("way-back", {}, home);
+    const answer = left.exit === 0 ? await run("words", {}, home) : left;
+    if (answer.exit !== 0)
+        return trouble(() => _("The key has no copy yet"), answer).then(() => false);
+    for (let mistaken = false; ; mistaken = true) {
+        if (await question("words", (done) => [heading(_("Write these 24 words on paper")),
+            wrong(mistaken && _("Your paper has a mistake. Compare it word by word.")),
+            big(_("With one of the disks they bring the key back. By hand only: no photograph.")),
+            make("ol paper words", { lang: "en", dir: "ltr" },
+                answer.words.map((/** @type {Told} */ one) => make("li", {}, one.word))),
+            button("on", _("They are on paper"), done, "main"), back(done)]) === -1)
+            return false;
+        const paper = await question("test-words", (done) => [form("test-words",
+            () => done(typed("paper")), heading(_("Now type them from your paper")),
+            field("paper", _("All 24, in their order"), { rows: 5, required: true, dir: "ltr" }),
+            submit(_("Go on")))]);
+        moment();
+        if ((await run("test-words", {}, home, [paper.trim().replace(/\s+/g, " ")])).right)
+            return true;
+    }
+}
+
+/**
+ * @param {Told} home
+ * @param {Told | undefined} chosen
+ * @returns {Promise<Told | undefined>} the disk with the copy; nothing: it is on paper
+ */
+async function secondKey(home, chosen) {
+    const some = () => sticks().filter((disk) => isKnown() && disk.path !== home.disk?.path);
+    for (let to = chosen; ; to = undefined) {
+        to = to || await question("copy", (done) => [
+            heading(some().length > 0 ? _("Where does the second copy of the key go?")
+                : _("Plug in a second stick for a copy of the key")),
+            big(_("If the only key is lost, so is the film."), " ", _("Leave the first one in.")),
+            shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(disk) }))),
+            some().some((disk) => looksLike(disk, [home.disk])) && warning(
+                _("A key may lie on a part of another disk here. Make sure that it does not.")),
+            button("paper", _("I have no stick: 24 words on paper instead"), () => done())]);
+        if (to === undefined && await wordsOnPaper(home))
+            return undefined;
+        if (to === undefined)
+            continue;
+        moment();
+        const answer = await run("copy", { disk: to.path }, home, [home.passphrase]);
+        if (answer.exit === 0)
+            return to;
+        await trouble(() => _("The key has no copy yet"), answer);
+    }
+}
+
+/**
+ * @param {Told} home
+ * @param {string} passphrase of the kit
+ * @param {(Told | undefined)[]} carried
+ */
+async function leaveKit(home, passphrase, carried) {
+    const lockers = (home.lockers || []).map((/** @type {Told} */ one) => one.locker);
+    const locker = lockers.length === 0 || lockers.includes("camera") ? "camera" : lockers[0];
+    for (;;) {
+        moment();
+        const made = await run("kit", { name: home.paths.production, locker: bytesOf(locker) },
+            home, [passphrase]);
+        if (made.exit === 0) {
+            const kit = keyOf({ kit: made.out, kit64: made.out64 });
+            held.clear(); // the passphrase of the film does not stay on set
+            writing.key = { ...kit, passphrase, lockers: [{ locker }] };
+            break;
+        }
+        await trouble(() => _("This laptop has no kit yet"), made);
+    }
+    await within(lookAround());
+    await question("founded", (done) => [heading(_("Now carry the key away")),
+        big(_("Each copy goes to another place. One of them is enough to open the film.")),
+        shelfOf(carried.map((disk) => disk && picture(disk, _("goes away with the key")))),
+        soft(_("This laptop can now bring cards to safety, and can read none of them.")),
+        button("on", _("On to the first card"), done, "main")]);
+    go(onSet);
+}
+
+/**
+ * A production whose key is plugged in, and of which this machine has no kit: the first evening
+ * broke off, or this is a second laptop.
+ * @param {Told} key
+ */
+async function carryOn(key) {
+    const home = await unlock(key);
+    if (home === undefined)
+        return go(onSet);
+    const status = await run("status", {}, home);
+    const second = status.only_key === "no" ? undefined : await secondKey(home, undefined);
+    const passphrase = await laptopPassphrase(home.passphrase);
+    return typeof passphrase === "number" ? go(onSet)
+        : leaveKit(home, passphrase, [home.disk, second]);
+}
+
+/** @param {Plan} plan */
+function found(plan) {
+    /** @type {Object<string, string>} */
+    const paths = {
+        disk: plan.stick.path, name: bytesOf(plan.name),
+        need: String(plan.keepers.length - plan.lost),
+    };
+    plan.keepers.forEach((disk, i) => {
+        paths["keeper" + i] = bytesOf(plan.names[i]);
+        paths["disk" + i] = disk.path;
+        if (looksLike(disk, plan.keepers))
+            paths["device" + i] = bytesOf(plan.names[i]);
+    });
+    moment(() => _("Leave all disks plugged in"));
+    return run("init", paths, { passphrase: plan.film });
+}
+
+async function firstEvening() {
+    const steps = [askDisks, askStick, askSecond, askKeepers, askNames, askLost, askName, askFilm,
+        askLaptop, askLastYes];
+    const plan = /** @type {Plan} */ ({});
+    for (let at = 0, way = 1; ; at += way) {
+        if (at < steps.length) {
+            way = await steps[at](plan) || way;
+            continue;
+        }
+        const answer = await found(plan);
+        if (answer.exit === 0)
+            break;
+        await trouble(() => _("The production was not made"), answer);
+        way = -1;
+    }
+    await within(lookAround()); // some disks keep a film now, and get no key
+    const home = {
+        passphrase: plan.film, disk: plan.stick,
+        paths: { home: plan.stick.path + "/safelight", production: bytesOf(plan.name) },
+    };
+    await leaveKit(home, plan.laptop, [plan.stick, await secondKey(home, plan.second)]);
+}

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Film that leaves the vault: a roll saved to a disk, a clip sealed for one person. Both go on when
+// the window is closed.
+"use strict";
+
+/* global _, amount, back, bar, begin, big, blankDisks, button, bytesOf, field, form, heading, hear,
+   itSaid, make, moment, named, nameOf, pathOf, picture, post, progressOf, question, run, say,
+   shelfOf, sixNumbers, stopButton, submit, timeLeft, trouble, typed, warning, whatFailed, within,
+   world, wrong */
+/* exported givingAbove, saveRoll, sealClip */
+
+const CARD_BYTES = 16000; // of a person's card, with a mail around it
+
+/** Neither on a card, nor beside the film's own shards. */
+function plainDisks() {
+    return blankDisks().filter((disk) => disk.keepers === 0);
+}
+
+/**
+ * @param {Promise<Told>} begun
+ */
+async function handOff(begun) {
+    const answer = await within(begun);
+    await (answer.run ? within(hear()) : trouble(() => _("It was not saved"), answer));
+}
+
+/**
+ * @param {Told} roll
+ * @param {Told} key
+ */
+async function saveRoll(roll, key) {
+    const disk = await question("save", (done) => [heading(plainDisks().length > 0
+        ? say(_("On which disk shall %s be saved?"), roll.name) : _("Plug in a disk for it")),
+    big(say(_("It needs %s."), amount(roll.bytes))),
+    warning(_("There the film lies open: whoever takes that disk can watch it.")),
+    shelfOf(plainDisks().map((one) => one.free_bytes < roll.bytes
+        ? picture(one, _("too small for film")) : picture(one, "", { onclick: () => done(one) }))),
+    back(done)]);
+    if (disk !== -1)
+        await handOff(begin("restore",
+            { what: roll.path, disk: disk.path, name: bytesOf(roll.name) }, key));
+}
+
+/**
+ * @param {Told | undefined} refused what the command said of the one before
+ * @returns {Promise<string | number>} its text; -1: back
+ */
+function askCard(refused) {
+    return question("whose-card", (done) => [form("whose-card", () => done(typed("card")),
+        heading(_("For whom is it?")),
+        big(_("You need the card that this person made in safelight.html, and sent you.")),
+        refused && [wrong(_("That is no card of a person. Ask them to send it again.")),
+            itSaid([refused.error?.split("\n")[0]])],
+        field("card-file", _("Choose its file"), {
+            type: "file", onchange: async (/** @type {any} */ event) => {
+                const bytes = new Uint8Array(await event.target.files[0].slice(0, CARD_BYTES)
+                    .arrayBuffer());
+                const wide = bytes[0] === 255 ? "utf-16le" : bytes[0] === 254 && "utf-16be";
+                done(new TextDecoder(wide || "utf-8").decode(bytes).replace(/\0/g, ""));
+            },
+        }), field("card", _("Or paste its text"), { rows: 4, required: true, dir: "ltr" }),
+        submit(_("Go on")), back(done))]);
+}
+
+/**
+ * The file's name says when it was made, and nothing of the film.
+ * @param {Told} clip
+ * @param {Told} key
+ */
+async function sealClip(clip, key) {
+    const name = new Date().toISOString().replace(/\D/g, "").slice(0, 14) + ".age";
+    const some = () => world.person || plainDisks()[0]?.path || "";
+    let tried, text;
+    do {
+        text = await askCard(tried);
+        if (typeof text === "number")
+            return;
+        moment();
+        tried = await run("try-seal", { what: clip.path, text, place: some(), name }, key);
+    } while (tried.exit === 2 || tried.exit === 4);
+    const whose = tried;
+    if (whose.exit !== 0)
+        return trouble(() => _("It was not saved"), whose);
+    if (await question("compare", (done) => [heading(say(_("Call %s"), whose.name)),
+        big(_("Have them read out the six numbers of their card. Are they these?")),
+        sixNumbers(whose), button("yes", _("Yes, the same"), done, "main"),
+        button("no", _("No: seal nothing"), () => done(-1))]) === -1)
+        return;
+    const place = await question("seal", (done) => [heading(_("Where shall the sealed clip go?")),
+        big(say(_("Only %s can open it. Send it by any way."), whose.name)),
+        !whose.page_opens &&
+            warning(_("It is too large for a browser: they need the program age.")),
+        world.person && button("here", _("Into my home folder"), () => done(world.person), "main"),
+        shelfOf(plainDisks().map((one) => picture(one, "", { onclick: () => done(one.path) }))),
+        back(done)]);
+    if (place !== -1)
+        await handOff(begin("seal", { what: clip.path, text, place, name }, key));
+}
+
+/** What is being saved or sealed, or was, until somebody has read that. */
+function givingAbove() {
+    return world.runs.filter((one) => ["restore", "seal"].includes(one.errand)).map((one) => {
+        const answer = world.answers.get(one.run), at = progressOf(one);
+        const name = nameOf(pathOf(one, "name")), id = "run-" + one.run;
+        if (answer === undefined)
+            return make("section box", { id }, heading(say(_("%s is being saved"), name)),
+                bar(named(name), at.done_bytes || 0, at.all_bytes || 0, timeLeft(at)),
+                stopButton(one));
+        const where = answer.dest ?? answer.out ?? "";
+        return make("section box", { id }, answer.exit !== 0
+            ? [heading(say(_("%s is not saved"), name)),
+                one.stopped ? big(_("You have stopped it.")) : whatFailed(answer)]
+            : [heading(say(one.errand === "seal" ? _("%s is sealed") : _("%s is saved"), name)),
+                big(_("Every byte is as it was on the card. It lies here:")),
+                make("p paper", { dir: "ltr" }, named(where))],
+        button("read", _("Good"), () => post("/forget", { run: one.run }).then(hear)));
+    });
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What one raid would cost, a line a raid, as `status` says it; and the pages for other people.
+"use strict";
+
+/* global _, answerOf, begin, big, button, bytesOf, chooseKey, draw, ending, go, heading, held,
+   itSaid, listed, make, moment, named, noKit, post, readers, run, say, show, soft, trouble,
+   warning, whatFailed, within, writers, writing */
+/* exported forOthers, oneRaid */
+
+/** A kit will do for both. What is unlocked already is taken without a question. */
+async function anyKey() {
+    const open = readers().map((key) => held.get(key.id)).find(Boolean) || writing.key;
+    return open || chooseKey(() => [...new Set([...writers(), ...readers()])], "no-kit", noKit);
+}
+
+/** @param {Told} raid */
+function raidName(raid) {
+    if (raid.what === "machine")
+        return _("This laptop, and what is plugged into it");
+    if (raid.what === "country")
+        return say(_("Everything in %s"), raid.name);
+    return say(raid.what === "operator" ? _("Everything at %s") : _("The disk %s"), raid.name);
+}
+
+/**
+ * @param {Told} raid
+ * @param {Told} status
+ */
+function raidLine(raid, status) {
+    const all = status.keepers.filter((/** @type {Told} */ one) => !one.lost).length;
+    return make(raid.suffice ? "div raid" : "div tape", {},
+        make("p", {}, make("b", {}, raidName(raid)), ": ",
+            raid.suffice ? _("the film is not lost.") : _("the film would be lost.")),
+        make("p", {}, raid.keepers.length > 0 && [say(_("Gone: %s."), listed(raid.keepers)), " "],
+            say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
+        !raid.suffice && make("p", {}, raid.what === "machine"
+            ? _("Take a disk to another place, or add a keeper elsewhere.")
+            : _("Add a keeper elsewhere.")));
+}
+
+async function oneRaid() {
+    const key = await anyKey();
+    moment();
+    const status = await run("status", {}, key);
+    if (status.exit !== 0) {
+        await trouble(() => _("What would one raid cost?"), status);
+        return go(oneRaid);
+    }
+    const away = status.keepers.filter((/** @type {Told} */ one) => one.away && !one.lost)
+        .map((/** @type {Told} */ one) => one.name);
+    const raids = [...status.raids].sort((a, b) => a.suffice - b.suffice).filter((raid, i, all) =>
+        raid.what === "machine" || // the others once, though a disk may be all of its country
+        all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
+    return show("raid", () => [heading(_("What would one raid cost?")),
+        away.length > 0 && warning([say(_("Out of reach: %s."), listed(away)), " ",
+            _("Who is out of reach is not counted below.")]),
+        status.only_key === "yes" && make("div tape", {}, make("p", {},
+            _("The key has no copy yet"), ". ", _("If the only key is lost, so is the film."))),
+        raids.map((raid) => raidLine(raid, status)),
+        button("again", _("Look again"), () => go(oneRaid))]);
+}
+
+// ---- for others ----
+
+/**
+ * Have a page written, and give the link that opens it.
+ * @param {Parameters<typeof begin>} what
+ * @returns {Promise<Told>} with `address`, or with what failed
+ */
+async function pageFor(...what) {
+    const begun = await within(begin(...what));
+    const answer = await within(ending(begun));
+    const { ticket } = answerOf((await within(post("/ticket", { run: begun.run }))).text);
+    return { ...answer, address: ticket && "/ticket/" + ticket };
+}
+
+/**
+ * @param {Told} page
+ * @param {string} file
+ */
+function links(page, file) {
+    return !page.address ? whatFailed(page) : [
+        make("a button", { href: page.address, target: "_blank", rel: "noopener" },
+            say(_("Open %s"), file)),
+        make("a button", { href: page.address, download: file }, _("Save it, to hand it on")),
+        soft(say(_("Its digits, to be read aloud: %s"), page.digits))];
+}
+
+/** @param {Told} [key] for whose locker tell.html seals */
+async function forOthers(key = writing.key || [...held.values()][0]) {
+    moment();
+    const trustee = await pageFor("trustee-page", {});
+    const lockers = (key?.lockers || []).map((/** @type {Told} */ one) => one.locker);
+    /** @type {Told | undefined} */
+    let tell;
+    const write = async (/** @type {string} */ locker) => {
+        tell = await pageFor("tell-page", { locker: bytesOf(locker) }, key);
+        draw();
+    };
+    if (lockers.length === 1 || lockers.includes("notes"))
+        await write(lockers.length === 1 ? lockers[0] : "notes");
+    show("others", () => [heading(_("Pages for other people")),
+        big(_("Each is one file. It opens in any browser, and needs no Safelight.")),
+        make("div box", {}, heading(_("For a trustee, and for who gets a sealed clip")),
+            links(trustee, "safelight.html")),
+        make("div box", {}, heading(_("For somebody who tells what happened")),
+            tell ? [links(tell, "tell.html"), soft(_("Sealed for:"), " ", named(tell.locker || "")),
+                tell.doubt && itSaid([tell.doubt])]
+                : key ? lockers.map((/** @type {string} */ locker) => button("locker-" + locker,
+                    [_("Sealed for:"), " ", named(locker)], () => write(locker)))
+                    : button("unlock", _("Go on"), () => anyKey().then(forOthers)))]);
+}

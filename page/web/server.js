@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the window asks its server (src/web/), and what it has heard. Its key is in this script's
+// memory and nowhere else. A path may be any bytes: it is a string of them here, and travels in
+// base 64.
+"use strict";
+
+/* global draw, keyOf, leftAlone, stage, textOf, theEnd */
+/* exported hear, isKnown, progressOf, run */
+
+/** @typedef {Object<string, any>} Told an object of --json (docs/json.md), or of the server */
+
+const world = {
+    key: "", session: 0, plugs: -1, windows: 1, person: "", touched: false, ended: false,
+    runs: /** @type {Told[]} */ ([]), // those that every window sees
+    answers: /** @type {Map<number, Told>} */ (new Map()), // of those that have ended
+    disks: /** @type {Told[]} */ ([]), // as `cards` says them
+    keys: /** @type {Told[]} */ ([]), // kits and homes
+};
+
+/** @param {string} text */
+function bytesOf(text) {
+    return String.fromCharCode(...new TextEncoder().encode(text));
+}
+
+/**
+ * @param {Told} told
+ * @param {string} key
+ */
+function pathOf(told, key) {
+    return told[key + "64"] === undefined ? bytesOf(told[key] || "") : atob(told[key + "64"]);
+}
+
+/**
+ * The last part of a path, for people.
+ * @param {string} path
+ */
+function nameOf(path) {
+    return textOf(Uint8Array.from(path.slice(path.lastIndexOf("/") + 1), (c) => c.charCodeAt(0)));
+}
+
+/** @param {number} ms */
+function pause(ms) {
+    return new Promise((done) => setTimeout(done, ms));
+}
+
+/**
+ * For a journey that was left: nothing more happens in it, and what it held is let go.
+ * @returns {Promise<any>}
+ */
+function never() {
+    return new Promise(() => {});
+}
+
+/**
+ * Once the server was missed nothing is sent any more: somebody else may have its port by then.
+ * @param {string} route
+ * @param {Told} fields
+ * @param {string} [input] for the command
+ * @returns {Promise<{status: number, text: string}>}
+ */
+async function post(route, fields, input = "") {
+    try {
+        if (world.ended)
+            return never();
+        const reply = await fetch(route, {
+            method: "POST", headers: { Authorization: "Bearer " + world.key },
+            body: JSON.stringify(fields) + "\n" + input, keepalive: route === "/leave",
+        });
+        if (reply.status !== 401)
+            return { status: reply.status, text: await reply.text() };
+        theEnd("used");
+    } catch (away) {
+        theEnd("ended");
+    }
+    return never();
+}
+
+/**
+ * What was killed has said nothing, or half of it.
+ * @param {string} text
+ * @returns {Told}
+ */
+function answerOf(text) {
+    try {
+        return { exit: -1, ...JSON.parse(text) };
+    } catch (broken) {
+        return { exit: -1 };
+    }
+}
+
+/**
+ * Have an errand of src/web/errands.c begun.
+ * @param {string} errand
+ * @param {Object<string, string>} paths and names, as bytes; `text` is text
+ * @param {Told} [key] a kit or a home, with its passphrase
+ * @param {string[]} [lines] what the command reads after that
+ * @returns {Promise<Told>} `run`; or `exit` and `status`, where it was not
+ */
+async function begin(errand, paths, key = {}, lines = []) {
+    /** @type {Told} */
+    const fields = { errand, session: world.session };
+    for (const [name, value] of Object.entries({ ...key.paths, ...paths }))
+        fields[name] = name === "text" ? value : btoa(value);
+    const input = [key.passphrase, ...lines].filter(Boolean).map((line) => line + "\n").join("");
+    const { status, text } = await post("/run", fields, input);
+    return status === 200 ? JSON.parse(text) : { exit: -1, status };
+}
+
+/** @param {Told} begun */
+async function ending(begun) {
+    for (let ms = 20; begun.run; ms = Math.min(ms * 2, 250)) {
+        await pause(ms);
+        const { status, text } = await post("/answer", { run: begun.run });
+        if (status !== 202)
+            return answerOf(text);
+    }
+    return begun;
+}
+
+/**
+ * What is waited for in a journey.
+ * @template T
+ * @param {Promise<T>} promised
+ * @returns {Promise<T>}
+ */
+async function within(promised) {
+    const journey = stage.journey;
+    const kept = await promised;
+    return journey === stage.journey ? kept : never();
+}
+
+/**
+ * An errand from its beginning to its answer.
+ * @param {Parameters<typeof begin>} what
+ */
+function run(...what) {
+    return within(begin(...what).then(ending));
+}
+
+/** A card is walked through for this, so it is done only when something was plugged or pulled. */
+async function lookAround() {
+    const plugs = world.plugs;
+    const cards = await ending(await begin("cards", {}));
+    const found = answerOf((await post("/keys", {})).text);
+    if (plugs === world.plugs)
+        noteAround(cards, found);
+}
+
+/**
+ * @param {Told} cards
+ * @param {Told} found
+ */
+function noteAround(cards, found) {
+    looked = world.plugs;
+    if (cards.status === 410) // a session has just ended
+        world.plugs = -1;
+    world.disks = (cards.plugged || []).map((/** @type {Told} */ disk) =>
+        ({ ...disk, path: pathOf(disk, "folder"), name: nameOf(pathOf(disk, "folder")) }));
+    world.person = pathOf(found, "person");
+    world.keys = (found.keys || []).map(keyOf);
+    draw();
+}
+
+/** Of which `plugs` the disks are. */
+let looked = -2;
+
+/** Whether disks and keys are those that are plugged in now. */
+function isKnown() {
+    return looked === world.plugs;
+}
+
+let asked = 0, heard = 0;
+
+/** Ask how things stand. */
+async function hear() {
+    const touched = world.touched || [...document.querySelectorAll("video")].some((video) =>
+        !video.paused && !video.ended && video.readyState > 2);
+    const turn = ++asked;
+    world.touched = false;
+    const state = answerOf((await post("/state", { touched })).text);
+    if (state.session === undefined || turn < heard)
+        return;
+    heard = turn;
+    const alone = world.session !== 0 && state.session !== world.session;
+    const plugged = state.plugs !== world.plugs;
+    Object.assign(world, { session: state.session, plugs: state.plugs, windows: state.windows,
+        runs: state.runs.sort((/** @type {Told} */ a, /** @type {Told} */ b) => a.run - b.run) });
+    if (alone)
+        leftAlone();
+    if (plugged)
+        lookAround();
+    for (const one of world.runs)
+        if (one.ended && !world.answers.has(one.run)) {
+            const { status, text } = await post("/answer", { run: one.run });
+            if (status === 200 && state.session === world.session)
+                world.answers.set(one.run, answerOf(text));
+        }
+    draw();
+}
+
+/**
+ * The newest line of a run's progress.
+ * @param {Told} one
+ */
+function progressOf(one) {
+    return answerOf(one.progress || "");
+}

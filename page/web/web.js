@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The window of `safelight web`: its ways, its beginning, and its two ends. It judges nothing: it
+// has the command run, and shows what that said.
+"use strict";
+
+/* global _, big, button, draw, firstEvening, follow, forOthers, heading, hear, held, leaveFilm,
+   make, moment, offerLanguages, oneRaid, onSet, part, pause, post, show, stage, theFilm, translate,
+   world, writing */
+/* exported leftAlone, theEnd */
+
+const HEAR_MS = 400;
+
+/** @type {() => any} */
+let way = onSet;
+
+function drawWays() {
+    /** @type {[() => any, string][]} */
+    const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [oneRaid, _("One raid")],
+        [forOthers, _("For others")], [firstEvening, _("New production")]];
+    follow(part("ways"), make("nav", {}, !world.ended && ways.map(([to, words]) => make("button", {
+        type: "button", "data-does": to.name, "aria-current": to === way && "page",
+        onclick: () => go(to),
+    }, words))));
+}
+
+/**
+ * Leave one journey, and begin another.
+ * @param {(key?: Told) => any} to
+ * @param {Told} [key]
+ */
+function go(to, key) {
+    stage.journey++;
+    stage.above = () => [];
+    leaveFilm();
+    way = to;
+    drawWays();
+    moment();
+    to(key);
+}
+
+function forgetAll() {
+    held.clear();
+    world.answers.clear();
+    writing.cards.clear();
+    writing.names.clear();
+    Object.assign(writing, { key: undefined, status: {} });
+}
+
+/** The server says that the session has ended. */
+function leftAlone() {
+    forgetAll();
+    go(() => show("alone", () => [heading(_("Nobody was here, so it is locked")),
+        big(_("Nothing is lost. The passphrase opens it again.")),
+        button("on", _("Go on"), () => go(onSet), "main")]));
+}
+
+/** @param {"used" | "ended"} why */
+function theEnd(why) {
+    if (world.ended)
+        return;
+    Object.assign(world, { ended: true, runs: [] });
+    forgetAll();
+    go(() => show(why, () => [heading(_("Close this window, and start Safelight again")),
+        big(why === "used" ? _("A window can be opened only once.")
+            : _("The program behind this window has ended.")),
+        big(_("Format no card until the new window says so."))]));
+}
+
+async function main() {
+    translate();
+    offerLanguages(() => {
+        drawWays();
+        draw();
+    });
+    for (const event of ["pointerdown", "keydown"])
+        document.addEventListener(event, () => Object.assign(world, { touched: true }), true);
+    world.key = location.hash.slice(1);
+    history.replaceState(null, "", "/");
+    world.key = (await post("/enter", {})).text;
+    window.addEventListener("pagehide", () => post("/leave", {}));
+    await hear();
+    go(onSet);
+    for (;;) {
+        await pause(HEAR_MS);
+        await hear();
+    }
+}
+
+main();

@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A laptop for the tests of `safelight web`: a person's folder, one in memory, and disks that are
+plugged in, which are folders mounted for this test alone. And what runs its cases, and prints TAP.
+"""
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import random
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import traceback
+from typing import Any, Callable, Sequence
+
+SAFELIGHT = os.environ["SAFELIGHT"]
+PATIENCE = 180  # seconds, on a machine that has other things to do
+
+
+class Skip(Exception):
+    """A case cannot run on this machine."""
+
+
+def until(what: Callable[[], Any], told: Callable[[], Any] = str) -> Any:
+    """Wait until it is so."""
+    end = time.monotonic() + PATIENCE
+    while not (found := what()):
+        assert time.monotonic() < end, f"it did not come: {told()}"
+        time.sleep(0.05)
+    return found
+
+
+class Laptop:
+    """One with nothing on it."""
+
+    def __init__(self, top: pathlib.Path) -> None:
+        self.top, self.person, self.memory = top, top / "person", top / "m"
+        self.home = self.person / ".local/share/safelight"
+        self.place = self.memory / f"safelight-{os.geteuid()}"
+        for folder in (self.person, self.memory, top / "tmp", top / "bin"):
+            folder.mkdir()
+        self.mounted: list[str] = []
+        self.started: list[subprocess.Popen[str]] = []
+        self.mount("-t", "tmpfs", "-o", "mode=755", "none", str(self.memory))
+        self.env = {"HOME": str(self.person), "XDG_RUNTIME_DIR": str(self.memory), "DISPLAY": ":77",
+                    "TMPDIR": str(top / "tmp"), "PATH": f"{top}/bin:/usr/bin:/bin",
+                    "LANG": "C.UTF-8"}
+
+    def mount(self, *words: str) -> None:
+        """Until the case is over."""
+        subprocess.run(["mount", *words], check=True)
+        self.mounted.append(words[-1])
+
+    def plug(self, name: str, folder: str = "") -> str:
+        """Plug a disk in, which shows itself by that name."""
+        where = pathlib.Path("/media/mina", name)
+        for one in (where, self.top / (folder or name)):
+            one.mkdir(parents=True, exist_ok=True)
+        self.mount("--bind", str(self.top / (folder or name)), str(where))
+        return str(where)
+
+    def pull(self, name: str) -> None:
+        """Without asking."""
+        subprocess.run(["umount", "-l", f"/media/mina/{name}"], check=True)
+        self.mounted.remove(f"/media/mina/{name}")
+
+    def card(self, name: str, reel: str, size: int = 300_000) -> pathlib.Path:
+        """A card with one clip, which is returned."""
+        clip = self.top / name / f"PRIVATE/M4ROOT/CLIP/{reel}C001_260120DB.MP4"
+        clip.parent.mkdir(parents=True, exist_ok=True)
+        clip.write_bytes(random.Random(reel).randbytes(size))
+        return clip
+
+    def say(self, who: str, *words: Any, exits: int = 0) -> dict[str, Any]:
+        """The command, in somebody's home; "" is this laptop's own."""
+        done = subprocess.run([SAFELIGHT, "--json", "--home", self.top / who if who else self.home,
+                               *words], env=self.env, cwd=self.top, capture_output=True, text=True,
+                              stdin=subprocess.DEVNULL, check=False)
+        assert done.returncode == exits, done.stdout + done.stderr
+        told: dict[str, Any] = json.loads(done.stdout)
+        return told
+
+    def found(self, who: str = "maker", *more: str) -> None:
+        """A production of five keepers, any three of which suffice."""
+        keepers = []
+        for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon")[:5 - more.count("--keeper")]:
+            (self.top / city).mkdir()
+            land = {"Paris": "France", "Lyon": "France"}.get(city, city + "land")
+            keepers += ["--keeper", f"{city}={self.top / city},device={city},country={land}"]
+        self.say(who, "init", "film", *keepers, "--need", "3", "--locker", "camera",
+                 "--no-passphrase", *more)
+
+    def kit(self, passphrase: str = "") -> pathlib.Path:
+        """One in this laptop's home."""
+        self.home.mkdir(parents=True, mode=0o700)
+        (self.top / "words").write_text(passphrase)
+        self.say("maker", "kit", "camera", "--out", self.home / "film.kit", "--low-memory",
+                 "--new-passphrase-file=words" if passphrase else "--new-no-passphrase")
+        (self.top / "words").unlink()
+        return self.home / "film.kit"
+
+    def gate(self) -> list[str]:
+        """Words by which a run stands still at its passphrase while the file `shut` is there."""
+        return ["--passphrase-command", f"while [ -e {self.top}/shut ]; do sleep 0.1; done; echo x"]
+
+    def start(self, *words: Any, **env: str) -> subprocess.Popen[str]:
+        """The command, beside the test."""
+        self.started.append(subprocess.Popen(
+            [SAFELIGHT, *words], env={**self.env, **env}, cwd=self.top, stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        return self.started[-1]
+
+    def close(self) -> None:
+        """End what was started, and pull what was plugged in."""
+        (self.top / "shut").unlink(missing_ok=True)
+        for process in reversed(self.started):
+            process.send_signal(signal.SIGCONT)
+            process.terminate()
+            process.wait(PATIENCE)
+        for where in reversed(self.mounted):
+            subprocess.run(["umount", "-l", where], check=False)
+
+
+def run_cases(name: str, cases: Sequence[Callable[[Laptop], None]]) -> int:
+    """Each on a laptop of its own; those that the command line names, or all."""
+    if "SL_OWN_MOUNTS" not in os.environ:
+        if subprocess.run(["unshare", "-m", "true"], capture_output=True, check=False).returncode:
+            print("1..0 # SKIP this machine lets nobody mount a folder for a test")
+            return 0
+        os.execvpe("unshare", ["unshare", "-m", sys.executable, "-B", *sys.argv],
+                   {**os.environ, "SL_OWN_MOUNTS": "1"})
+    for top in filter(os.path.isdir, ("/media", "/run/media", "/mnt")):
+        subprocess.run(["mount", "-t", "tmpfs", "none", top], check=True)
+    chosen = [case for case in cases if case.__name__ in sys.argv or len(sys.argv) == 1]
+    failed = 0
+    for number, case in enumerate(chosen, 1):
+        folder = pathlib.Path(tempfile.mkdtemp(prefix="w", dir="/var/tmp"))  # a disk; a short name
+        folder.chmod(0o755)
+        laptop, end, well = Laptop(folder), "", "ok"
+        try:
+            case(laptop)
+        except Skip as why:
+            end = f" # SKIP {why}"
+        except Exception:
+            print("# " + traceback.format_exc().replace("\n", "\n# "))
+            well, failed = "not ok", failed + 1
+        finally:
+            laptop.close()
+            shutil.rmtree(folder, ignore_errors=True)
+        print(f"{well} {number} - {name}__{case.__name__}{end}", flush=True)
+    print(f"1..{len(chosen)}")
+    return 1 if failed else 0

@@ -1,0 +1,271 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The film in the window of `safelight web`, in a real Chromium. Prints TAP.
+
+usage: test_web_film.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE; it needs ffmpeg
+"""
+from __future__ import annotations
+
+import contextlib
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+from typing import Iterator
+
+from laptop import PATIENCE, Laptop, Skip, run_cases, until
+from window import Window, axe_finds_nothing_on_any_screen
+from window import every_screen_fits_and_speaks_every_language
+
+VIDEO = "document.querySelector('video')"
+PLAIN = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-g", "25"]
+ODD = "<img src=x onerror=alert(1)>.MOV"
+
+
+def shoot(laptop: Laptop, name: str, seconds: int, *how: str) -> pathlib.Path:
+    """A real clip on the card."""
+    if not shutil.which("ffmpeg") or not os.access("/dev/fuse", os.W_OK):
+        raise Skip("no ffmpeg is here, or no FUSE")
+    clip = laptop.top / "CARD/PRIVATE/M4ROOT" / name
+    clip.parent.mkdir(parents=True, exist_ok=True)
+    subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", f"testsrc2=s=320x180:d={seconds}",
+                    *how, clip], check=True)
+    return clip
+
+
+def the_film(laptop: Laptop, *words: str) -> Window:
+    """A window that shows the card as a roll."""
+    laptop.found("")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
+    window = Window(laptop, *words)
+    window.click("theFilm")
+    window.has("[data-does=clip]")
+    return window
+
+
+def plays(window: Window, beyond: float) -> None:
+    """Wait until pictures come from there on."""
+    until(lambda: window.run(f"{VIDEO}?.currentTime > {beyond} && {VIDEO}.videoWidth === 320 && "
+                             f"!{VIDEO}.seeking"), window.text)
+
+
+def family(pid: int) -> Iterator[int]:
+    """A process, and all that it has started."""
+    yield pid
+    for task in pathlib.Path(f"/proc/{pid}/task").glob("*/children"):
+        with contextlib.suppress(OSError):
+            for child in task.read_text().split():
+                yield from family(int(child))
+
+
+def in_memory(file: pathlib.Path) -> bool:
+    """Whether what it lies on is no disk; the mount is where the film is read from."""
+    kind = subprocess.run(["stat", "-f", "-c", "%T", file], capture_output=True, text=True,
+                          check=False).stdout.strip()
+    return kind in ("tmpfs", "fuseblk", "fuse", "proc", "sysfs")
+
+
+def holding(canary: re.Pattern[bytes], files: Iterator[pathlib.Path]) -> list[pathlib.Path]:
+    """Those of them that have a piece of it."""
+    found = []
+    for file in files:
+        with contextlib.suppress(OSError):
+            if file.is_file() and canary.search(file.read_bytes()):
+                found.append(file)
+    return found
+
+
+def written_by(pid: int) -> Iterator[pathlib.Path]:
+    """What a process and its children have open to write on a disk, or have deleted there."""
+    for one in family(pid):
+        with contextlib.suppress(OSError):
+            for file in pathlib.Path(f"/proc/{one}/fd").iterdir():
+                with contextlib.suppress(OSError):
+                    wanted = file.lstat().st_mode & 0o200 or "(deleted)" in os.readlink(file)
+                    if wanted and file.is_file() and not in_memory(file):
+                        yield file
+
+
+def a_clip_plays_and_seeks_and_stays_nowhere(laptop: Laptop) -> None:
+    """With two keepers gone. Its bytes are the canary."""
+    clip = shoot(laptop, "CLIP/C0001.MP4", 20, "-vf", "noise=alls=40:allf=t", *PLAIN, "-qp", "8")
+    film = clip.read_bytes()
+    canary = re.compile(b"|".join(re.escape(film[at:at + 24])
+                                  for at in range(5000, len(film) - 20000, len(film) // 40)))
+    laptop.found("")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
+    for city in ("Paris", "Oslo"):
+        shutil.rmtree(laptop.top / city)
+    window = Window(laptop)
+    window.click("theFilm")
+    window.click("clip")
+    plays(window, 0.2)
+    for second in (16, 6):
+        window.run(f"{VIDEO}.pause(); {VIDEO}.currentTime = {second}")
+        plays(window, second - 0.1)
+        assert window.run(f"{VIDEO}.currentTime") == second
+        window.run(f"{VIDEO}.play()")
+        plays(window, second + 0.2)
+    window.run(f"{VIDEO}.pause()")
+    window.look("film")
+    with clip.open("rb") as deleted:  # that the search would find one
+        clip.unlink()
+        assert holding(canary, written_by(os.getpid())) == [
+            pathlib.Path(f"/proc/{os.getpid()}/fd/{deleted.fileno()}")]
+    key = window.run("world.key")
+    for one in family(window.verb.pid):
+        with contextlib.suppress(OSError):
+            words = pathlib.Path(f"/proc/{one}/cmdline").read_text()
+            assert key not in words and not re.search("#[0-9a-f]{32}", words), words
+    window.close()
+    assert window.verb.wait(PATIENCE) == 0
+    assert holding(canary, laptop.top.rglob("*")) == []
+    assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+    assert os.listdir(laptop.top / "tmp") == []
+
+
+def a_clip_that_no_browser_plays(laptop: Laptop) -> None:
+    """Its small copy plays, where there is one. And one that cannot be had is told from it."""
+    shoot(laptop, "CLIP/C0001.MOV", 1, "-f", "lavfi", "-i", "sine=d=1", "-c:v", "prores",
+          "-c:a", "aac")
+    shoot(laptop, "SUB/C0001S03.MP4", 2, *PLAIN)
+    shoot(laptop, "CLIP/" + ODD, 1, "-c:v", "prores")
+    window = the_film(laptop)
+    assert window.count("[data-does=clip]") == 2 and ODD in window.text()
+    window.click("[data-does=clip]:nth-child(1)")
+    window.reads("No browser plays this clip.")
+    assert window.count("main img") == 0
+    window.look("unplayed")
+    window.click("[data-does=clip]:nth-child(2)")
+    window.reads("This is its small copy.")
+    plays(window, 0.2)
+    window.click("theFilm")
+    window.reads("Click on a clip")
+    until(lambda: list(laptop.place.glob(f"film-{window.run('watching.mount.run')}/camera")))
+    for city in ("Paris", "Oslo", "Berlin"):
+        shutil.rmtree(laptop.top / city)
+    window.click("clip")
+    window.reads("Too few keepers answer.")
+    window.look("unfetched")
+
+
+def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
+    """Both are the card's own bytes."""
+    clip = shoot(laptop, "CLIP/C0001.MP4", 1, *PLAIN)
+    laptop.mount("--bind", "/dev/null", "/dev/fuse")
+    window = the_film(laptop)
+    window.click("clip")
+    window.reads("it lacks FUSE")
+    window.look("no-fuse")
+    window.click("save")
+    window.reads("Plug in a disk for it")
+    laptop.plug("EDIT")
+    window.has("[data-does=disk-EDIT]")
+    window.look("save")
+    window.click("disk-EDIT")
+    window.reads("A001 is saved")
+    window.look("saved")
+    assert next(laptop.top.glob("EDIT/A001/**/C0001.MP4")).read_bytes() == clip.read_bytes()
+    window.click("read")
+    until(lambda: "is saved" not in window.text())
+    card = laptop.say("ana", "person", "new", "--name", "Ana", "--out", "ana.card",
+                      "--no-passphrase")
+    window.click("seal")
+    window.answer("whose-card", card="Dear Reza")
+    window.reads("That is no card of a person.")
+    window.look("whose-card")
+    window.choose("#card-file", [laptop.top / "ana.card"])
+    window.reads("Call Ana", "h1")
+    assert re.findall("[a-z]+", window.text(".paper")) == card["words"].split()
+    window.look("compare")
+    window.click("yes")
+    window.has("#at-seal")
+    window.look("seal")
+    window.click("here")
+    window.reads("C0001.MP4 is sealed")
+    laptop.say("ana", "unseal", "-i", "ana/identity.txt", "-o", "opened",
+               next(laptop.person.glob("*.age")))
+    assert (laptop.top / "opened").read_bytes() == clip.read_bytes()
+
+
+def a_locker_is_asked_for(laptop: Laptop) -> None:
+    """Two trustees say yes, and its rolls are there; that of a revoked kit is marked."""
+    trustees = []
+    for who in ("ana", "bo", "cy"):
+        laptop.say(who, "trustee", "new", "--name", who, "--out", f"{who}.card", "--no-passphrase")
+        trustees += ["--trustee", f"{who}.card"]
+    laptop.found("", *trustees, "--quorum", "2", "--locker", "sound")
+    for who in ("ana", "bo"):
+        laptop.say(who, "trustee", "accept", f"{who}.invite")
+    laptop.say("", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
+    for roll in ("A001", "A002"):
+        laptop.card(roll, roll)
+        laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll)
+        if roll == "A001":
+            laptop.say("", "kit", "revoke", "cam")
+    window = Window(laptop)
+    window.click("theFilm")
+    window.reads("Why do you need it?")
+    window.look("shut")
+    window.answer("film", reason="برای تدوین")
+    window.reads("It opens when 2 more have said yes.")
+    [request] = laptop.say("ana", "requests")["requests"]
+    assert request["reason"] == "برای تدوین"
+    assert re.findall("[a-z]+", window.text(".paper")) == request["words"].split()
+    laptop.say("ana", "approve", request["request"], "--yes")
+    window.click("again")
+    window.reads("One more yes opens it.")
+    assert "ana: has said yes" in window.text() and "bo: no answer yet" in window.text()
+    window.look("asked")
+    laptop.say("bo", "approve", request["request"], "--yes")
+    window.click("again")
+    window.reads("A001C001_260120DB.MP4")
+    window.click("roll-A002")
+    window.reads("This roll came with a kit that was revoked.")
+    window.look("revoked")
+
+
+def one_raid_and_the_pages_for_others(laptop: Laptop) -> None:
+    """With a kit, which shows no film until a stick with the key is plugged in."""
+    laptop.found()
+    laptop.kit()
+    window = Window(laptop)
+    window.reads("Put a card")
+    window.click("theFilm")
+    window.reads("Plug in the stick with the key of the film", "h1")
+    window.look("no-reader")
+    laptop.plug("KEY", "maker")
+    window.reads("No roll has arrived yet", "h1")
+    shutil.rmtree(laptop.top / "Oslo")
+    window.click("oneRaid")
+    window.reads("Everything in France: the film would be lost.")
+    window.reads("The disk Berlin: the film is not lost.")
+    window.reads("Out of reach: Oslo.")
+    window.look("raid")
+    window.click("forOthers")
+    window.has("#at-others")
+    window.look("others")
+    if not pathlib.Path(os.environ["SL_SOURCE"], "build-page", "tell.html").exists():
+        raise Skip("no pages were built (page/build)")
+    laptop.say("maker", "trustee", "page", "--out", "0.html")
+    laptop.say("maker", "record", "page", "--out", "1.html")
+    links = window.run("[...document.querySelectorAll('a[target]')].map((one) => one.href)")
+    assert len(links) == 2
+    for number, link in enumerate(links):
+        page = window.run(f"fetch('{link}').then((reply) => reply.text())")
+        assert page == (laptop.top / f"{number}.html").read_text("utf-8")
+    window.click("[target]")
+    tab = until(lambda: [one for one in window.call("Target.getTargets")["targetInfos"]
+                         if one["url"] == links[0]])[0]["targetId"]
+    window.session = window.call("Target.attachToTarget", targetId=tab, flatten=True)["sessionId"]
+    window.has("#start:not([hidden])")
+
+
+if __name__ == "__main__":
+    sys.exit(run_cases("window", [
+        a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
+        without_fuse_a_roll_is_saved_and_a_clip_sealed, a_locker_is_asked_for,
+        one_raid_and_the_pages_for_others, every_screen_fits_and_speaks_every_language,
+        axe_finds_nothing_on_any_screen]))

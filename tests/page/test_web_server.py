@@ -1,0 +1,325 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whom the server of `safelight web` answers, what it lets a window have done, and what the verb
+says where it cannot begin. No browser takes part. Prints TAP.
+
+usage: test_web_server.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import base64
+import ctypes.util
+import http.client
+import json
+import os
+import pathlib
+import shutil
+import signal
+import socket
+import subprocess
+import sys
+import time
+from typing import Any
+
+from laptop import PATIENCE, SAFELIGHT, Laptop, Skip, run_cases, until
+
+ROUTES = ["/state", "/run", "/answer", "/stop", "/forget", "/keys", "/ticket", "/passphrase",
+          "/leave"]
+STRANGER = """import http.client, os, sys
+port, token, place = sys.argv[1:]
+for method, target in (("GET", "/"), ("POST", "/enter"), ("POST", "/state")):
+    to = http.client.HTTPConnection("127.0.0.1", int(port))
+    to.request(method, target, "{}", {"Authorization": "Bearer " + token})
+    reply = to.getresponse()
+    print(reply.status, len(reply.read()))
+print(os.access(place, os.R_OK), os.access(place, os.X_OK))
+"""
+DESKTOP = """import ctypes as c, sys
+gio = c.CDLL("libgio-2.0.so.0")
+def call(name, gives, *words):
+    getattr(gio, name).restype = gives
+    return getattr(gio, name)(*words)
+def texts(name, of):
+    found = call(name, c.POINTER(c.c_char_p), c.c_void_p(of))
+    return {found[i] for i in range(next(i for i in range(99) if not found[i]))}
+entry = call("g_desktop_app_info_new_from_filename", c.c_void_p, sys.argv[1].encode())
+print(call("g_app_info_get_commandline", c.c_char_p, c.c_void_p(entry)).decode())
+opens = texts("g_app_info_get_supported_types", entry)
+print(call("g_content_type_guess", c.c_char_p, b"cam.kit", None, c.c_size_t(0), None) in opens, *(
+    bool(opens & texts("g_content_type_guess_for_tree",
+                       call("g_file_new_for_path", c.c_void_p, at)))
+    for at in (b"SONY", b"CANON", b"bin")))
+"""
+
+
+class Caller:
+    """What a window's script is to the server."""
+
+    def __init__(self, laptop: Laptop, *words: str, enter: bool = True) -> None:
+        self.verb = laptop.start("web", "--print", *words)
+        assert self.verb.stdout is not None
+        address, self.token = self.verb.stdout.readline().strip().split("/#")
+        self.port = int(address.split(":")[2])
+        self.key = self.ask("POST", "/enter", self.token)[1].decode() if enter else ""
+        self.headers: Any = None
+
+    def ask(self, method: str, target: str, key: str = "", body: str = "{}",
+            **headers: str) -> tuple[int, bytes]:
+        """One request."""
+        to = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
+        to.request(method, target, body.encode() if method == "POST" else None,
+                   {"Authorization": f"Bearer {key}", **headers})
+        reply = to.getresponse()
+        self.headers = reply.headers
+        return reply.status, reply.read()
+
+    def post(self, route: str, lines: str = "", **fields: Any) -> tuple[int, Any]:
+        """With the window's key."""
+        status, body = self.ask("POST", route, self.key, json.dumps(fields) + "\n" + lines)
+        return status, json.loads(body or "{}")
+
+    def begin(self, errand: str, lines: str = "", **paths: Any) -> tuple[int, Any]:
+        """An errand."""
+        coded = {name: base64.b64encode(os.fsencode(path)).decode() for name, path in paths.items()}
+        return self.post("/run", lines, errand=errand, **coded,
+                         session=self.post("/state", touched=True)[1]["session"])
+
+    def answer(self, begun: tuple[int, Any]) -> Any:
+        """What the command has said."""
+        assert begun[0] == 200, begun
+        return until(lambda: self.post("/answer", run=begun[1]["run"])[1])
+
+    def ticket(self, mount: int, path: str) -> tuple[int, Any]:
+        """Once the mount is there."""
+        def ask() -> Any:
+            got = self.post("/ticket", run=mount, path=base64.b64encode(path.encode()).decode())
+            return got[0] != 202 and got
+        got: tuple[int, Any] = until(ask)
+        return got
+
+
+def the_start_token_works_once(laptop: Laptop) -> None:
+    """And is no key itself; nor is a key a start token."""
+    one = Caller(laptop, enter=False)
+    assert one.ask("POST", "/state", one.token)[0] == 401
+    assert one.ask("POST", "/enter", "0" * 32)[0] == one.ask("POST", "/enter", "../turn")[0] == 401
+    status, key = one.ask("POST", "/enter", one.token)
+    assert status == 200 and len(key) == 32 and "Set-Cookie" not in one.headers
+    assert one.ask("POST", "/enter", one.token) == (401, b"")
+    assert one.ask("POST", "/enter", key.decode())[0] == 401
+    assert one.ask("POST", "/state", key.decode())[0] == 200
+
+
+def every_route_wants_key_host_and_origin(laptop: Laptop) -> None:
+    """A token that came with the wrong ones is not used up."""
+    one, two = Caller(laptop), Caller(laptop, enter=False)
+    assert two.port == one.port and two.verb.wait(PATIENCE) == 0
+    for method, target, key in [("GET", "/", ""), ("POST", "/enter", two.token),
+                                *(("POST", route, one.key) for route in ROUTES)]:
+        for host in (f"localhost:{one.port}", f"evil.example:{one.port}", "127.0.0.1", ""):
+            assert one.ask(method, target, key, Host=host) == (421, b""), (target, host)
+        for origin in ("null", "http://evil.example", "http://127.0.0.1:1"):
+            assert one.ask(method, target, key, Origin=origin) == (403, b""), (target, origin)
+    for route in ROUTES:
+        for key in ("", "0" * 32, one.key[:-1], one.key + "0"):
+            assert one.ask("POST", route, key) == (401, b""), route
+    assert one.ask("POST", "/enter", two.token, Origin=f"http://127.0.0.1:{one.port}")[0] == 200
+    assert one.ask("OPTIONS", "/run")[0] == 405 and one.ask("GET", "/state", one.key)[0] == 404
+    assert one.ask("POST", "/run", one.key, "x" * 65537)[0] == 413
+    assert one.ask("POST", "/run", one.key, "[1]")[0] == 400
+    assert one.ask("GET", "/")[0] == 200
+    for rule in ("default-src 'none'", "frame-ancestors 'none'", "require-trusted-types-for"):
+        assert rule in one.headers["Content-Security-Policy"]
+
+
+def another_user_gets_nothing(laptop: Laptop) -> None:
+    """Not even with a token or a key."""
+    if os.geteuid() != 0:
+        raise Skip("only root can be somebody else")
+    one, two = Caller(laptop), Caller(laptop, enter=False)
+    for secret in (one.key, two.token):
+        said = subprocess.run([sys.executable, "-c", STRANGER, str(one.port), secret, laptop.place],
+                              user=65534, group=65534, extra_groups=[], capture_output=True,
+                              text=True, check=True).stdout
+        assert said == "403 0\n" * 3 + "False False\n", said
+    assert one.ask("POST", "/enter", two.token)[0] == 200
+
+
+def a_window_has_only_errands_done(laptop: Laptop) -> None:
+    """With what is plugged in; and what it fills in is never an option, nor seen by a shell."""
+    laptop.found()
+    kit = laptop.kit()
+    laptop.card("CARD", "A001")
+    card, one = laptop.plug("CARD"), Caller(laptop)
+    good = {"kit": kit, "disk": card, "roll": "A001", "locker": "camera"}
+    for wrong in ({"disk": "/etc"}, {"disk": card + "/.."}, {"disk": "--clear"}, {"roll": ""},
+                  {"roll": "a\0b"}, {"kit": "/etc/passwd"}, {"kit": f"{laptop.home}/../x.kit"},
+                  {"kit": f"{card}/../../../etc/passwd"}):
+        assert one.begin("offload", "", **{**good, **wrong})[0] == 400, wrong
+    assert one.begin("unseal", kit=kit)[0] == 400
+    assert one.begin("restore", kit=kit, what="camera", disk=card, name="../x")[0] == 400
+    assert one.answer(one.begin("offload", "", **{**good, "roll": "--clear"}))["code"] == "usage"
+    assert one.answer(one.begin("offload", "", **{**good, "roll": "$(id>x);`id>x`"}))["safe"]
+    assert not (laptop.top / "x").exists()
+
+
+def a_passphrase_passes_through(laptop: Laptop) -> None:
+    """The server has none for the next run, and has written and said nothing."""
+    words = "lantern oboe quiver marble"
+    laptop.found()
+    kit, one = laptop.kit(words), Caller(laptop)
+    assert one.answer(one.begin("unlock", "other words\n", kit=kit))["code"] == "refused"
+    assert one.answer(one.begin("unlock", words + "\n", kit=kit))["lockers"][0]["state"] == "shut"
+    assert one.answer(one.begin("unlock", kit=kit))["code"] == "usage"
+    one.verb.send_signal(signal.SIGSTOP)  # else memory is given back while it is read
+    os.waitpid(one.verb.pid, os.WUNTRACED)
+    with open(f"/proc/{one.verb.pid}/mem", "rb", 0) as memory:
+        for line in pathlib.Path(f"/proc/{one.verb.pid}/maps").read_text().splitlines():
+            start, end = (int(at, 16) for at in line.split()[0].split("-"))
+            if line.split()[1].startswith("rw"):
+                assert words.encode() not in os.pread(memory.fileno(), end - start, start), line
+    one.verb.send_signal(signal.SIGCONT)
+    one.post("/leave")
+    out, said = one.verb.communicate(timeout=PATIENCE)
+    assert one.verb.returncode == 0 and out == "" and said.count("\n") == 1, said
+    assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+
+
+def a_ticket_is_for_one_clip_and_one_session(laptop: Laptop) -> None:
+    """The mount ends with the session, too."""
+    if not os.access("/dev/fuse", os.W_OK):
+        raise Skip("this system has no FUSE")
+    laptop.found("")
+    clip = laptop.card("CARD", "A001")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
+    one = Caller(laptop, "--alone", "600")
+    other, path = Caller(laptop), f"camera/A001/PRIVATE/M4ROOT/CLIP/{clip.name}"
+    mount = one.begin("mount", home=laptop.home, production="film")[1]["run"]
+    address = "/ticket/" + one.ticket(mount, path)[1]["ticket"]
+    assert one.ask("GET", address) == (200, clip.read_bytes())
+    assert one.ask("GET", address, Range="bytes=299990-") == (206, clip.read_bytes()[-10:])
+    assert one.headers["Content-Range"] == "bytes 299990-299999/300000"
+    assert one.ask("GET", address, Range="bytes=300000-") == (416, b"")
+    assert one.ask("GET", address[:-1])[0] == one.ask("GET", "/ticket/" + one.key)[0] == 404
+    assert [one.ticket(mount, to)[0] for to in ("../serves", "camera", "no")] == [400, 404, 404]
+    assert other.ticket(mount, path)[0] == 410
+    one.post("/leave")
+    until(lambda: other.ask("GET", address)[0] == 404 and not list(laptop.place.glob("film-*")))
+    other.post("/leave")
+    assert one.verb.wait(PATIENCE) == 0
+    one = Caller(laptop, "--alone", "4")
+    mount = one.begin("mount", home=laptop.home, production="film")[1]["run"]
+    until(lambda: one.post("/state")[1]["session"] > 1)
+    until(lambda: not list(laptop.place.glob("film-*")))
+    assert one.ticket(mount, path)[0] == 410
+    assert one.post("/run", errand="cards", session=1)[0] == 410
+
+
+def no_session_ends_while_a_card_is_read(laptop: Laptop) -> None:
+    """Afterwards it does, and the verdict is seen with the passphrase only."""
+    laptop.found()
+    kit = laptop.kit("x")
+    laptop.card("CARD", "A001")
+    job = {"kit": kit, "disk": laptop.plug("CARD"), "roll": "A001", "locker": "camera"}
+    (laptop.top / "shut").touch()
+    one = Caller(laptop, "--alone", "2", *laptop.gate())
+    until(lambda: one.begin("offload", "", **job)[0] == 200)
+    session = one.post("/state")[1]["session"]
+    assert one.begin("offload", "", **job)[0] == 409
+    time.sleep(5)  # nothing is to happen
+    state = one.post("/state")[1]
+    assert state["session"] == session and not state["runs"][0]["ended"]
+    (laptop.top / "shut").unlink()
+    until(lambda: one.post("/state")[1]["session"] > session)
+    assert one.post("/state")[1]["runs"] == []
+    assert one.post("/answer", run=state["runs"][0]["run"])[0] == 404
+
+    def unlocked() -> Any:
+        begun = one.begin("unlock", kit=kit)[1]
+        until(lambda: one.post("/state", touched=True) and one.post("/answer", **begun)[0] != 202)
+        return one.post("/answer", run=state["runs"][0]["run"])[1]
+    assert until(unlocked)["safe"]
+
+
+def says_why_it_cannot_begin(laptop: Laptop) -> None:
+    """Each in a sentence of its own, with what to do; on the desktop too."""
+    def fails(code: int, why: str, what: str, *words: str, **env: str) -> None:
+        verb = laptop.start("web", *words, **env)
+        said = verb.communicate(timeout=PATIENCE)[1]
+        assert verb.returncode == code and why in said and what in said, (verb.returncode, said)
+
+    told = laptop.top / "bin/notify-send"
+    told.write_text(f'#!/bin/sh\necho "$@" >{laptop.top}/told\n')
+    told.chmod(0o755)
+    fails(3, "there is no screen", "safelight offload", DISPLAY="")
+    fails(3, "there is no browser", "apt install chromium", PATH=str(told.parent))
+    assert "there is no browser" in (laptop.top / "told").read_text()
+    (told.parent / "chromium").symlink_to("/bin/false")
+    fails(1, "ended before it showed the window", "--print")
+    with socket.create_server(("127.0.0.1", 0)) as taken:
+        fails(1, "is taken", "leave out --port", "--port", str(taken.getsockname()[1]))
+    fails(5, "is no folder in memory", "XDG_RUNTIME_DIR", XDG_RUNTIME_DIR=str(laptop.top))
+    fails(3, "'no.kit' is neither a kit nor a card", "", "no.kit")
+    fails(2, "--print", "--json", "--print", "--json")
+    assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+    laptop.place.chmod(0o755)
+    fails(5, "is not yours alone", "remove it")
+
+
+def ends_in_order(laptop: Laptop) -> None:
+    """Told to stop, it stops its card. What a killed one left, the next one takes away."""
+    laptop.found("")
+    killed = Caller(laptop)
+    if os.access("/dev/fuse", os.W_OK):
+        killed.ticket(killed.begin("mount", home=laptop.home, production="film")[1]["run"], "x")
+    unused = Caller(laptop, enter=False)
+    killed.verb.kill()
+    killed.verb.wait()
+    one = Caller(laptop)
+    assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+    assert one.ask("POST", "/enter", unused.token)[0] == 401
+    one.begin("mount", home=laptop.home, production="film")
+    one.verb.terminate()
+    assert one.verb.wait(PATIENCE) == 0 and sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+
+
+def firefox_will_do(laptop: Laptop) -> None:
+    """It comes with its token, and when it has ended nothing of it is left."""
+    firefox = shutil.which("firefox-esr")
+    if firefox is None:
+        raise Skip("no firefox-esr is here")
+    (laptop.top / "bin/env").symlink_to("/usr/bin/env")
+    (laptop.top / "bin/firefox-esr").write_text(
+        f"#!/bin/sh\nunset DISPLAY\necho $$ >{laptop.top}/pid\n"
+        f'PATH=/usr/bin:/bin exec {firefox} --headless "$@"\n')
+    (laptop.top / "bin/firefox-esr").chmod(0o755)
+    verb = laptop.start("web", PATH=str(laptop.top / "bin"))
+    until(lambda: (laptop.top / "pid").exists() and not list(laptop.place.glob("enter-*")))
+    os.kill(int((laptop.top / "pid").read_text()), signal.SIGKILL)
+    assert verb.wait(PATIENCE) == 0 and sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+
+
+def the_desktop_offers_it_for_kits_and_cards(laptop: Laptop) -> None:
+    """As GLib tells them, by which Debian's desktops go."""
+    if not shutil.which("update-mime-database") or not ctypes.util.find_library("gio-2.0"):
+        raise Skip("no desktop's libraries are here")
+    ours, data = pathlib.Path(os.environ["SL_SOURCE"], "data/desktop"), laptop.top / "data"
+    (data / "mime/packages").mkdir(parents=True)
+    shutil.copy(ours / "safelight.xml", data / "mime/packages")
+    subprocess.run(["update-mime-database", data / "mime"], capture_output=True, check=True)
+    (laptop.top / "bin/safelight").symlink_to(SAFELIGHT)
+    laptop.card("SONY", "A001")
+    (laptop.top / "CANON/DCIM/100CANON").mkdir(parents=True)
+    said = subprocess.run([sys.executable, "-c", DESKTOP, ours / "safelight.desktop"],
+                          env={**laptop.env, "XDG_DATA_HOME": str(data)}, cwd=laptop.top,
+                          capture_output=True, text=True, check=True).stdout
+    assert said == "safelight web %f\nTrue True True False\n", said
+
+
+if __name__ == "__main__":
+    sys.exit(run_cases("web", [
+        the_start_token_works_once, every_route_wants_key_host_and_origin,
+        another_user_gets_nothing, a_window_has_only_errands_done, a_passphrase_passes_through,
+        a_ticket_is_for_one_clip_and_one_session, no_session_ends_while_a_card_is_read,
+        says_why_it_cannot_begin, ends_in_order, firefox_will_do,
+        the_desktop_offers_it_for_kits_and_cards]))

@@ -1,0 +1,162 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The window that `safelight web` opens by itself: the Chromium that it finds is the real one, with
+its own words and a few more, by which it needs no screen and is told what to do (browser.py).
+
+With SL_PICTURES=FOLDER every screen that is looked at is left there as a picture.
+"""
+from __future__ import annotations
+
+import base64
+import json
+import os
+import pathlib
+import shutil
+from typing import Any
+
+from browser import Browser
+from laptop import Laptop, Skip, until
+
+AXE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "axe.min.js")  # tools/axe.sh
+LOOKED: dict[str, list[str]] = {}  # by screen: what is wrong with it
+AXED: dict[str, list[str]] = {}  # ... and what axe-core has found
+# Sentences of ours that have stayed English: names, and what the command said, are marked.
+ENGLISH = r"""[...document.querySelectorAll("body *:not(script, option)")]
+    .filter((one) => !one.closest("bdi, [lang=en]")).flatMap((one) => [...one.childNodes])
+    .map((node) => node.nodeValue || "").filter((text) => /[A-Za-z]{2} [a-z]{2,} /.test(text))"""
+WATCH = """window.seen = new Set(); setInterval(() => {
+    for (const one of document.querySelectorAll("h1, .order")) seen.add(one.textContent);
+    if (document.querySelector(".safe")) seen.add("green");
+}, 100)"""
+
+
+class Window(Browser):
+    """One click on the icon."""
+
+    def __init__(self, laptop: Laptop, *words: Any) -> None:
+        chromium = shutil.which("chromium")
+        if chromium is None:
+            raise Skip("no chromium is here")
+        pipes = [laptop.top / f"{way}-{len(laptop.started)}" for way in ("to", "back")]
+        for pipe in pipes:
+            os.mkfifo(pipe)
+        (laptop.top / "bin/chromium").write_text(
+            f"#!/bin/sh\nunset DISPLAY\nexec {chromium} --headless --no-sandbox --disable-gpu "
+            "--autoplay-policy=no-user-gesture-required --remote-debugging-pipe "
+            f'"$@" 3<{pipes[0]} 4>{pipes[1]}\n')
+        (laptop.top / "bin/chromium").chmod(0o755)
+        self.to = os.open(pipes[0], os.O_RDWR)
+        self.verb = laptop.start("web", *words)
+        self.back = os.open(pipes[1], os.O_RDONLY)
+        self.rest, self.number, self.session = b"", 0, ""
+        self.requests: list[str] = []
+        self.complaints: list[str] = []
+        page = until(lambda: [one for one in self.call("Target.getTargets")["targetInfos"]
+                              if one["url"].startswith("http://127.0.0.1")])[0]["targetId"]
+        self.session = self.call("Target.attachToTarget", targetId=page, flatten=True)["sessionId"]
+        for part in ("Page", "Network", "Runtime", "Log"):
+            self.call(f"{part}.enable")
+        self.size(1300)
+        self.has("main h1")
+
+    def close(self) -> None:
+        """As a person closes it."""
+        self.session = ""
+        self.call("Browser.close")
+
+    def size(self, width: int, height: int = 900) -> None:
+        """A window of a laptop, however narrow."""
+        self.call("Emulation.setDeviceMetricsOverride", width=width, height=height,
+                  deviceScaleFactor=1, mobile=False)
+
+    def picture(self, out: pathlib.Path) -> None:
+        """All of the page, in a window as high: beyond it Chromium draws Persian out of place."""
+        self.size(self.run("innerWidth"), self.run("document.documentElement.offsetHeight"))
+        out.write_bytes(base64.b64decode(self.call("Page.captureScreenshot")["data"]))
+        self.size(self.run("innerWidth"))
+
+    def text(self, what: str = "main") -> str:
+        """What stands there."""
+        return str(self.run(f"document.querySelector({json.dumps(what)})?.innerText || ''"))
+
+    def count(self, what: str) -> int:
+        """How many of them there are."""
+        return int(self.run(f"document.querySelectorAll({json.dumps(what)}).length"))
+
+    def has(self, what: str, count: int = 1) -> None:
+        """Wait until there are so many."""
+        until(lambda: self.count(what) >= count, lambda: (what, self.text(), self.complaints))
+
+    def reads(self, words: str, where: str = "main") -> None:
+        """Wait until that stands there."""
+        until(lambda: words in self.text(where), lambda: (words, self.text(), self.complaints))
+
+    def click(self, what: str) -> None:
+        """With the mouse; a bare word is what a button does."""
+        what = what if what[0] in "#.[" else f'[data-does="{what}"]'
+        self.has(what)
+        x, y = self.run(f"""(() => {{ const one = document.querySelector({json.dumps(what)});
+            one.scrollIntoView({{ block: "center" }}); const box = one.getBoundingClientRect();
+            return [box.x + box.width / 2, box.y + box.height / 2]; }})()""")
+        for how in ("mousePressed", "mouseReleased"):
+            self.call("Input.dispatchMouseEvent", type=how, x=x, y=y, button="left", clickCount=1)
+
+    def answer(self, screen: str, **fields: str) -> None:
+        """Fill in the fields of a screen, and go on."""
+        self.has(f"#at-{screen}")
+        for name, text in fields.items():
+            field = "#" + name.replace("_", "-")
+            self.run(f"document.querySelector('{field}').select()")
+            self.write(field, text)
+        self.click("[type=submit]")
+
+    def watch(self) -> None:
+        """Look at the headings every 100 ms from now on."""
+        self.run(WATCH)
+
+    def seen(self) -> list[str]:
+        """All that they have said, up to a look from now; and "green" where anything was."""
+        return list(self.run("new Promise((done) => setTimeout(() => done([...seen]), 110))"))
+
+    def speak(self, language: str) -> None:
+        """Choose a language."""
+        self.run(f"part('languages').value = '{language}'; part('languages').onchange()")
+
+    def look(self, screen: str) -> None:
+        """At this screen, narrow and wide, in every language."""
+        if AXE.exists() and self.run("typeof axe") == "undefined":
+            self.run(AXE.read_text("utf-8"))
+        wrong = LOOKED.setdefault(screen, [])
+        for language in ("fa", "ar", "fr", "en"):
+            self.speak(language)
+            if language in ("fa", "ar"):
+                wrong += [f"{language}: {text}" for text in self.run(ENGLISH)]
+                assert self.run("document.dir") == "rtl"
+            for width in (390, 1300):
+                self.size(width)
+                if self.run("((page) => page.scrollWidth > page.clientWidth)"
+                            "(document.documentElement)"):
+                    wrong.append(f"{language}: wider than {width}")
+                if AXE.exists():
+                    AXED.setdefault(screen, []).extend(self.run(
+                        "axe.run({ resultTypes: ['violations'], preload: false }).then((got) => "
+                        f"got.violations.map((one) => '{language} {width} ' + one.id + ' ' + "
+                        "one.nodes[0].html))"))
+                if "SL_PICTURES" in os.environ:
+                    self.picture(pathlib.Path(os.environ["SL_PICTURES"],
+                                              f"{screen}-{language}-{width}.png"))
+        wrong += [one for one in self.complaints if "Failed to load resource" not in one]
+
+
+def every_screen_fits_and_speaks_every_language(_: Laptop) -> None:
+    """Of those that were looked at before."""
+    if not LOOKED:
+        raise Skip("no screen was shown")
+    print("# screens:", *LOOKED)
+    assert not any(LOOKED.values()), {name: what for name, what in LOOKED.items() if what}
+
+
+def axe_finds_nothing_on_any_screen(_: Laptop) -> None:
+    """At 390 and 1300 pixels, in four languages."""
+    if not AXED:
+        raise Skip("no axe-core is here (tools/axe.sh), or no screen was shown")
+    assert not any(AXED.values()), {name: what[:4] for name, what in AXED.items() if what}
