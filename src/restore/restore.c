@@ -329,7 +329,8 @@ static void make_cargoes(struct restore *r, uint64_t packs, size_t *rooms)
     size_t content = sl_pack_content_bytes(r->need_max), least = (need + 1) * SL_FULL_BYTES;
 
     r->content_count = contents_wanted(r->in->vault);
-    while (r->content_count > 1 && r->content_count * content + least > budget)
+    while (r->content_count > 1 &&
+           (r->content_count > packs || r->content_count * content + least > budget))
         r->content_count--;
     size_t used = r->content_count * content + least;
     *rooms = need + 1 + (budget > used ? (budget - used) / SL_FULL_BYTES : 0);
