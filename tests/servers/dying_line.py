@@ -63,7 +63,7 @@ def listen() -> None:
     (DIR / "port.new").rename(DIR / "port")
     while True:
         near, _ = server.accept()
-        if turned_away < 2:
+        if turned_away < 2 and (DIR / "most").exists():
             turned_away += 1
             near.close()
         else:

@@ -66,5 +66,6 @@ that "send__brings_more_after_that" killed
 that "send__brings_more_after_that_too" killed
 that "send__goes_on_until_nothing_waits" on_set send --stay
 that "the_keeper__has_all_of_it" test "$(there)" -ge $((probes + 6))
+rm line/most # an offload does not wait for a line that dies under its last words
 that "offload__is_safe_after_that" offload card
 the_end
