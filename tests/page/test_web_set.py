@@ -56,7 +56,8 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     laptop.card("CARD", "A002")
     laptop.plug("CARD")
     window.reads("Clips: 2")
-    assert window.count(".safe") == 0 and "What was shot since is not" in window.text()
+    window.reads("What was shot since is not")  # the list of cards may come a moment before
+    assert window.count(".safe") == 0
     window.look("next-card")
     assert all(one.startswith(("http://127.0.0.1:", "data:")) for one in window.requests)
     window.close()
