@@ -35,7 +35,7 @@ endif
 outside = {                                     # room -> the outside libraries it alone gets
   'base': [],
   'crypto': [dependency('libsodium', version: '>=1.0.18'), dependency('libcrypto', version: '>=3.0'),
-             dependency('libssl', version: '>=3.0')],
+             dependency('libssl', version: '>=3.0'), dependency('libgcrypt', version: '>=1.10')],
   # Linked in, where there is a static one: no two releases of Debian have the same shared one.
   'text': [dependency('libutf8proc', static: true)],
   'json': [dependency('jansson')],

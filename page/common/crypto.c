@@ -140,6 +140,11 @@ sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err)
     return SL_OK;
 }
 
+sl_rc sl_aead_new_for_chunks(struct sl_aead **ret, struct sl_err *err)
+{
+    return sl_aead_new(ret, err);
+}
+
 void sl_aead_key(struct sl_aead *a, const uint8_t key[SL_AEAD_KEY_BYTES])
 {
     memcpy(a->key, key, sizeof a->key);

@@ -5,6 +5,7 @@ fill = configuration_data({
   'COMPILER': cc.get_id() + ' ' + cc.version(),
   'SODIUM': dependency('libsodium').version(),
   'OPENSSL': dependency('libcrypto').version(),
+  'GCRYPT': dependency('libgcrypt').version(),
   'ZSTD': dependency('libzstd').version(),
   'ISAL': dependency('libisal').version(),
   'LOCALE_DIR': get_option('prefix') / get_option('localedir'),

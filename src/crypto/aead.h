@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * ChaCha20-Poly1305 (RFC 8439) by OpenSSL: one context per worker, keyed once and used for many
+ * ChaCha20-Poly1305 (RFC 8439): one context per worker, keyed once and used for many
  * chunks. Serves the payload of age files and the tags of shards.
  */
 #pragma once
@@ -16,6 +16,9 @@ struct sl_aead;
 
 /* The caller owns *ret. SL_E_SYSTEM when memory runs out. */
 sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err);
+/* The same, for many messages of 64 KiB without associated data: some processors do these faster by
+ * another library. */
+sl_rc sl_aead_new_for_chunks(struct sl_aead **ret, struct sl_err *err);
 void sl_aead_key(struct sl_aead *a, const uint8_t key[SL_AEAD_KEY_BYTES]);
 void sl_aead_free(struct sl_aead *a); /* wipes its copy of the key */
 SL_OWNED(aead)

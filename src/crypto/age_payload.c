@@ -23,7 +23,7 @@ sl_rc sl_age_payload_new(const struct sl_age_key *key, const uint8_t nonce[SL_AG
 
     if (p == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for a cipher"));
-    SL_TRY(sl_aead_new(&p->aead, err));
+    SL_TRY(sl_aead_new_for_chunks(&p->aead, err));
     sl_hkdf_sha256(sl_secret_expose(key->bytes), (struct sl_view){ nonce, SL_AGE_NONCE_BYTES },
                    (struct sl_view){ info, sizeof info }, payload_key, sizeof payload_key);
     sl_aead_key(p->aead, payload_key);

@@ -6,12 +6,13 @@
 #include "crypto/derive.h"
 
 #include <assert.h>
+#include <gcrypt.h>
 #include <openssl/core_names.h>
 #include <openssl/evp.h>
 #include <openssl/kdf.h>
 #include <openssl/params.h>
-#include <sodium.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/say.h"
 #include "crypto/inside.h"
@@ -116,45 +117,42 @@ void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const str
     EVP_MAC_CTX_free(ctx);
 }
 
-/* libsodium's, because its state can be copied: OpenSSL takes and wipes locked memory twice for
- * each text, which costs more than the hashing, and for which all threads queue. */
-struct mac_states {
-    crypto_auth_hmacsha256_state keyed, running;
-};
-
+/* libgcrypt's. OpenSSL takes and wipes locked memory twice for each text, which costs more than the
+ * hashing, and for which all threads queue; libsodium does not use a processor's SHA instructions.
+ */
 struct sl_mac {
-    struct sl_secret *guarded;
-    struct mac_states *is; /* in there */
+    gcry_md_hd_t keyed;
 };
 
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *m = calloc(1, sizeof *m);
+    SL_KEYING;
 
-    SL_TRY(sl_have(m, err));
-    SL_TRY(sl_secret_blank(sizeof *m->is, &m->guarded, err));
-    m->is = (void *)sl_secret_fill(m->guarded); /* it ends with a page, so it is aligned */
+    if (m == NULL || gcry_md_open(&m->keyed, GCRY_MD_SHA256, GCRY_MD_FLAG_HMAC) != 0)
+        return sl_fail_memory(err);
     *ret = SL_TAKE(m);
     return SL_OK;
 }
 
 void sl_mac_take(struct sl_mac *m, struct sl_view key)
 {
-    (void)crypto_auth_hmacsha256_init(&m->is->keyed, not_null(key).at, key.len);
+    SL_KEYING;
+    sl_crypto_must(gcry_md_setkey(m->keyed, not_null(key).at, key.len) == 0);
 }
 
 void sl_mac_of(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES])
 {
-    m->is->running = m->is->keyed;
-    (void)crypto_auth_hmacsha256_update(&m->is->running, not_null(in).at, in.len);
-    (void)crypto_auth_hmacsha256_final(&m->is->running, ret);
+    gcry_md_write(m->keyed, not_null(in).at, in.len);
+    memcpy(ret, gcry_md_read(m->keyed, GCRY_MD_SHA256), SL_SHA256_BYTES);
+    gcry_md_reset(m->keyed);
 }
 
 void sl_mac_free(struct sl_mac *m)
 {
     if (m == NULL)
         return;
-    sl_secret_free(m->guarded);
+    gcry_md_close(m->keyed); /* wipes */
     free(m);
 }
 

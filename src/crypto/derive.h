@@ -28,7 +28,7 @@ void sl_sha256_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_
 /* HMAC-SHA-256 of `in` under `key`. */
 void sl_hmac_sha256(struct sl_view key, struct sl_view in, uint8_t ret[SL_SHA256_BYTES]);
 
-/* The same of many short texts: a quarter as dear with the last key. It holds what was made of the
+/* The same of many short texts: far cheaper with the last key. It holds what was made of the
  * key until it is freed. One thread's own; the caller owns *ret. */
 struct sl_mac;
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err);

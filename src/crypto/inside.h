@@ -38,7 +38,7 @@ const struct sl_crypto_parts *sl_crypto_parts(void);
  * A killed run goes on later; a run with a wrong digest would not. */
 void sl_crypto_must(bool done);
 
-/* From here to the end of the block OpenSSL's memory is locked: it puts a key there (at_work.c). */
+/* To the end of the block, libraries get locked memory: they put a key there (at_work.c). */
 #define SL_KEYING                                                                                  \
     __attribute__((cleanup(sl_keying_ends), unused)) const bool keying_ = sl_keying_began()
 void sl_keying_begins(void);
@@ -48,6 +48,7 @@ static inline bool sl_keying_began(void)
     sl_keying_begins();
     return true;
 }
+void sl_keying_for_gcrypt(void); /* once, before its first use */
 void sl_secret_not_locked(void); /* people are told once: sl_secret_is_locked() */
 
 /* ---- signatures and X25519 without our own framing (for vectors) ---- */

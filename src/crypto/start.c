@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Before anything else: libsodium draws its random bytes through the seam, OpenSSL reads no
- * configuration file and hands out the four algorithms this room uses.
+ * configuration file and hands out the four algorithms this room uses, libgcrypt gets our memory.
  */
 #include <assert.h>
+#include <gcrypt.h>
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/kdf.h>
@@ -47,6 +48,22 @@ static randombytes_implementation seam = {
     .buf = seam_bytes,
 };
 
+/* A system's FIPS mode would take ChaCha20 away. A program that has this library inside, and began
+ * libgcrypt itself, keeps it as it is: then its keys are not in our locked memory. */
+static sl_rc start_gcrypt(struct sl_err *err)
+{
+    if (gcry_control(GCRYCTL_ANY_INITIALIZATION_P) != 0) {
+        sl_secret_not_locked();
+    } else {
+        (void)gcry_control(GCRYCTL_NO_FIPS_MODE);
+        sl_keying_for_gcrypt();
+    }
+    if (gcry_check_version("1.10.0") == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("libgcrypt refuses to start"));
+    (void)gcry_control(GCRYCTL_INITIALIZATION_FINISHED);
+    return SL_OK;
+}
+
 static sl_rc fetch_parts(struct sl_err *err)
 {
     if (parts.hkdf != NULL)
@@ -79,6 +96,8 @@ sl_rc sl_crypto_start(const struct sl_os *os, struct sl_err *err)
         return sl_fail(err, SL_E_SYSTEM, _("libsodium refuses our source of random bytes"));
     if (sodium_init() < 0)
         return sl_fail(err, SL_E_SYSTEM, _("libsodium refuses to start"));
+    if (first)
+        SL_TRY(start_gcrypt(err));
     return fetch_parts(err);
 }
 

@@ -3,7 +3,7 @@
  * ChaCha20-Poly1305: foreign vectors, all through one context that is keyed and used again and
  * again, as a worker does.
  */
-#include "crypto/aead.h"
+#include "crypto/aead_library.h"
 
 #include "foreign.h"
 #include "ready.h"
@@ -49,6 +49,8 @@ static void check_refused(struct sl_aead *a, struct foreign *f, const struct nam
                         sealed.len, foreign_hex(f, n->tag).at, back));
 }
 
+static const struct sl_aead_library *library; /* that is tried */
+
 static void check_file(const char *path, const struct names *n, size_t least)
 {
     SL_AUTO_FREE(aead) *a = NULL;
@@ -57,7 +59,7 @@ static void check_file(const char *path, const struct names *n, size_t least)
 
     if (!foreign_open(&f, path, "COUNT"))
         return check_skip(FOREIGN_NO_PYTHON);
-    CHECK_EQ(sl_aead_new(&a, NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
     while (foreign_next(&f)) {
         struct sl_view nonce = foreign_hex(&f, n->nonce);
         if (nonce.len != SL_AEAD_NONCE_BYTES)
@@ -72,20 +74,20 @@ static void check_file(const char *path, const struct names *n, size_t least)
     foreign_close(&f);
 }
 
-static void aead__agrees_with_boringssl(void)
+static void agrees_with_boringssl(void)
 {
     check_file(FOREIGN_PYTHON "ciphers/ChaCha20Poly1305/boringssl.txt",
                &(struct names){ "KEY", "NONCE", "AD", "IN", "CT", "TAG" }, 60);
 }
 
-static void aead__agrees_with_openssl(void)
+static void agrees_with_openssl(void)
 {
     check_file(FOREIGN_PYTHON "ciphers/ChaCha20Poly1305/openssl.txt",
                &(struct names){ "Key", "IV", "AAD", "Plaintext", "Ciphertext", "Tag" }, 1);
 }
 
 /* Longer than one step, at every length around the step: the same as when opened in place. */
-static void aead__seals_and_opens_in_place_across_its_steps(void)
+static void seals_and_opens_in_place_across_its_steps(void)
 {
     static const size_t lens[] = { 0, 1, 63, 64, 16384, 65535, 65536, 65537, 69999 };
     static const uint8_t key[SL_AEAD_KEY_BYTES] = { 1 };
@@ -96,7 +98,7 @@ static void aead__seals_and_opens_in_place_across_its_steps(void)
 
     for (size_t i = 0; i < LEN_MAX; i++)
         plain[i] = (uint8_t)(i * 31 + i / 256);
-    CHECK_EQ(sl_aead_new(&a, NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
     sl_aead_key(a, key);
     for (size_t i = 0; i < sizeof lens / sizeof *lens; i++) {
         struct sl_view more = { plain, lens[i] };
@@ -109,7 +111,7 @@ static void aead__seals_and_opens_in_place_across_its_steps(void)
     }
 }
 
-static void aead__tags_what_is_only_associated(void)
+static void tags_what_is_only_associated(void)
 {
     static const uint8_t key[SL_AEAD_KEY_BYTES] = { 7 };
     static const uint8_t nonce[SL_AEAD_NONCE_BYTES] = { 0 };
@@ -117,7 +119,7 @@ static void aead__tags_what_is_only_associated(void)
     SL_AUTO_FREE(aead) *a = NULL;
     uint8_t tag[SL_AEAD_TAG_BYTES], other[SL_AEAD_TAG_BYTES];
 
-    CHECK_EQ(sl_aead_new(&a, NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
     sl_aead_key(a, key);
     sl_aead_seal(a, nonce, (struct sl_view){ leaf, sizeof leaf }, NULL, 0, NULL, tag);
     CHECK(sl_aead_open(a, nonce, (struct sl_view){ leaf, sizeof leaf }, NULL, 0, tag, NULL));
@@ -127,11 +129,59 @@ static void aead__tags_what_is_only_associated(void)
     CHECK(!sl_aead_open(a, nonce, (struct sl_view){ leaf, sizeof leaf }, NULL, 0, tag, NULL));
 }
 
+static void try_library(const struct sl_aead_library *one)
+{
+    library = one;
+    agrees_with_boringssl();
+    agrees_with_openssl();
+    seals_and_opens_in_place_across_its_steps();
+    tags_what_is_only_associated();
+}
+
+static void aead__by_openssl_is_right(void)
+{
+    try_library(&sl_aead_openssl);
+}
+
+static void aead__by_libgcrypt_is_right(void)
+{
+    try_library(&sl_aead_gcrypt);
+}
+
+/* A film is sealed on one processor and opened on another. */
+static void libraries__open_what_the_other_sealed_and_nothing_altered(void)
+{
+    static uint8_t plain[LEN_MAX], sealed[LEN_MAX], back[LEN_MAX];
+    uint8_t key[SL_AEAD_KEY_BYTES], nonce[SL_AEAD_NONCE_BYTES] = { 0 }, tag[SL_AEAD_TAG_BYTES];
+    const struct sl_view none = { 0 };
+    struct sl_aead *both[2] = { NULL };
+
+    for (size_t i = 0; i < LEN_MAX; i++)
+        plain[i] = (uint8_t)(i * 131 + i / 256);
+    CHECK_EQ(sl_aead_new_by(&sl_aead_openssl, &both[0], NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_by(&sl_aead_gcrypt, &both[1], NULL), SL_OK);
+    for (size_t len = 1, turn = 0; len <= LEN_MAX; len += 1 + len / 64, turn++) {
+        struct sl_aead *seals = both[turn % 2], *opens = both[1 - turn % 2];
+        memcpy(key, plain + turn, sizeof key);
+        nonce[turn % sizeof nonce]++;
+        sl_aead_key(seals, key);
+        sl_aead_key(opens, key);
+        sl_aead_seal(seals, nonce, none, plain, len, sealed, tag);
+        sealed[len - 1] ^= 1;
+        CHECK(!sl_aead_open(opens, nonce, none, sealed, len, tag, back));
+        CHECK(back[0] == 0 && memcmp(back, back + 1, len - 1) == 0);
+        sealed[len - 1] ^= 1;
+        CHECK(sl_aead_open(opens, nonce, none, sealed, len, tag, back));
+        CHECK(memcmp(back, plain, len) == 0);
+    }
+    sl_aead_free(both[0]);
+    sl_aead_free(both[1]);
+}
+
 static const struct check_case cases[] = {
-    CASE(aead__agrees_with_boringssl),
-    CASE(aead__agrees_with_openssl),
-    CASE(aead__seals_and_opens_in_place_across_its_steps),
-    CASE(aead__tags_what_is_only_associated),
+    CASE(aead__by_openssl_is_right),
+    CASE(aead__by_libgcrypt_is_right),
+    CASE(libraries__open_what_the_other_sealed_and_nothing_altered),
 };
 
 READY_MAIN(cases)

@@ -4,6 +4,7 @@
  * The memory is read through /proc, as a debugger does.
  */
 #include "base/base64.h"
+#include "crypto/aead_library.h"
 #include "crypto/age.h"
 #include "crypto/derive.h"
 #include "crypto/inside.h"
@@ -163,18 +164,18 @@ static bool may_be_swapped(struct sl_view what)
     return found;
 }
 
-static void key__at_work_lies_in_locked_memory(void)
+static void lies_in_locked_memory(const struct sl_aead_library *library)
 {
     static const uint8_t nonce[SL_AEAD_NONCE_BYTES] = { 1 };
     struct sl_secret *key = NULL;
     struct sl_aead *a = NULL;
     struct sl_mac *m = NULL;
-    uint8_t text[64] = { 0 }, tag[SL_AEAD_TAG_BYTES], mac[SL_SHA256_BYTES];
+    uint8_t text[4096] = { 0 }, tag[SL_AEAD_TAG_BYTES], mac[SL_SHA256_BYTES];
 
     if (!can_look())
         return;
     CHECK_EQ(sl_secret_new(SL_AEAD_KEY_BYTES, &key, NULL), SL_OK);
-    CHECK_EQ(sl_aead_new(&a, NULL), SL_OK);
+    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
     CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
     sl_aead_key(a, sl_secret_expose(key).at);
     sl_aead_seal(a, nonce, (struct sl_view){ 0 }, text, sizeof text, text, tag);
@@ -196,12 +197,45 @@ static void key__at_work_lies_in_locked_memory(void)
     sl_secret_free(key);
 }
 
+static void key__at_work_lies_in_locked_memory(void)
+{
+    lies_in_locked_memory(&sl_aead_openssl);
+    lies_in_locked_memory(&sl_aead_gcrypt);
+}
+
+/* What stands for the key in HMAC, each byte with 0x36 or 0x5c, is as good as the key. */
+static void name_something(void *key)
+{
+    SL_AUTO_FREE(mac) *m = NULL;
+    uint8_t mac[SL_SHA256_BYTES];
+
+    CHECK_EQ(sl_mac_new(&m, NULL), SL_OK);
+    sl_mac_take(m, (struct sl_view){ key, SL_SHA256_BYTES });
+    sl_mac_of(m, text_view("a name"), mac);
+}
+
+static void mac__leaves_no_key(void)
+{
+    static const uint8_t pads[] = { 0, 0x36, 0x5c };
+    static uint8_t key[SL_SHA256_BYTES], padded[SL_SHA256_BYTES];
+
+    if (!can_look())
+        return;
+    sl_random(key, sizeof key);
+    for (size_t p = 0; p < sizeof pads; p++) {
+        for (size_t i = 0; i < sizeof key; i++)
+            padded[i] = key[i] ^ pads[p];
+        CHECK(!leaves((struct sl_view){ padded, sizeof padded }, name_something, key));
+    }
+}
+
 static const struct check_case cases[] = {
     CASE(key__that_is_not_wiped_is_found),
     CASE(header__that_was_opened_leaves_no_key),
     CASE(payload__leaves_no_key),
     CASE(identity__that_is_freed_leaves_no_key),
     CASE(key__at_work_lies_in_locked_memory),
+    CASE(mac__leaves_no_key),
 };
 
 READY_MAIN(cases)

@@ -9,16 +9,18 @@ if [ "$(uname -m)" != x86_64 ] || ! command -v qemu-x86_64 >/dev/null; then
     echo "1..0 # SKIP this takes a PC with qemu-user"
     exit 0
 fi
-here=$("$1") && [ -n "$here" ] || exit 1
+here=$("$1" | sed -n 1p) && [ -n "$here" ] || exit 1
 number=0
 fail=0
 # SSE2 alone; SSE4.2 without AVX, as a Celeron of 2015; AVX; AVX2 without SHA, as a Core of 2015.
-for processor in Opteron_G1 Westmere SandyBridge Haswell; do
+for row in Opteron_G1:OpenSSL Westmere:OpenSSL SandyBridge:OpenSSL Haswell:libgcrypt; do
+    processor=${row%:*}
+    wanted=$(printf '%s\n%s' "$here" "${row#*:}")
     number=$((number + 1))
-    if there=$(qemu-x86_64 -cpu "$processor" "$1" 2>/dev/null) && [ "$there" = "$here" ]; then
+    if there=$(qemu-x86_64 -cpu "$processor" "$1" 2>/dev/null) && [ "$there" = "$wanted" ]; then
         echo "ok $number - bytes__are_the_same_on_$processor"
     else
-        printf '# here:  %s\n# there: %s\n' "$here" "$there"
+        printf '# here:  %s\n# there: %s\n' "$wanted" "$there"
         echo "not ok $number - bytes__are_the_same_on_$processor"
         fail=1
     fi

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Everything that chooses its instructions by the processor, over the same bytes: both hashes,
- * cipher, tag and code. Prints one line of what came out, for test_processors.sh to compare.
+ * cipher, tag, names and code. Prints one line of what came out, for test_processors.sh to compare,
+ * and one with the library that seals footage here.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,7 +10,8 @@
 
 #include "base/os.h"
 #include "card/content_hash.h"
-#include "crypto/aead.h"
+#include "crypto/aead_library.h"
+#include "crypto/derive.h"
 #include "shard/shard.h"
 
 #define BYTES 70001u /* no multiple of any vector, so that the tails are run, too */
@@ -36,6 +38,8 @@ int main(void)
     SL_AUTO_FREE(aead) *aead = NULL;
     SL_AUTO_FREE(code) *code = NULL;
     SL_AUTO_FREE(code) *back = NULL;
+    SL_AUTO_FREE(aead) *chunks = NULL;
+    SL_AUTO_FREE(mac) *names = NULL;
     struct sl_content_digest digest;
     uint8_t tags[3][SL_AEAD_TAG_BYTES];
 
@@ -43,11 +47,13 @@ int main(void)
          sl_content_hash_new(&hash, NULL) == SL_OK &&
          sl_code_new(3, NULL, more, 2, &code, NULL) == SL_OK &&
          sl_code_new(3, left, first, 2, &back, NULL) == SL_OK);
+    must(sl_aead_new_for_chunks(&chunks, NULL) == SL_OK && sl_mac_new(&names, NULL) == SL_OK);
     sl_aead_key(aead, key);
+    sl_aead_key(chunks, key);
     for (unsigned i = 0; i < 3; i++) {
         memset(slices[i], (int)i, BYTES);
-        sl_aead_seal(aead, nonce, (struct sl_view){ slices[i > 0 ? 0 : 4], BYTES }, slices[i],
-                     BYTES, slices[i], tags[i]);
+        sl_aead_seal(i > 0 ? chunks : aead, nonce, (struct sl_view){ slices[i > 0 ? 0 : 4], BYTES },
+                     slices[i], BYTES, slices[i], tags[i]);
         print(tags[i], sizeof tags[i]);
     }
     sl_code_run(code, (const uint8_t *[]){ slices[0], slices[1], slices[2] },
@@ -55,13 +61,16 @@ int main(void)
     sl_code_run(back, (const uint8_t *[]){ slices[2], slices[3], slices[4] },
                 (uint8_t *[]){ lost[0], lost[1] }, BYTES);
     must(memcmp(lost, slices, sizeof lost) == 0);
-    must(sl_aead_open(aead, nonce, (struct sl_view){ slices[0], BYTES }, lost[1], BYTES, tags[1],
+    must(sl_aead_open(chunks, nonce, (struct sl_view){ slices[0], BYTES }, lost[1], BYTES, tags[1],
                       lost[1]) &&
          lost[1][BYTES - 1] == 1);
     sl_content_hash_put(hash, (struct sl_view){ (const uint8_t *)slices, sizeof slices });
     sl_content_hash_now(hash, &digest);
     print(digest.sha256, sizeof digest.sha256);
     print(digest.xxh128, sizeof digest.xxh128);
-    printf("\n");
+    sl_mac_take(names, (struct sl_view){ key, sizeof key });
+    sl_mac_of(names, (struct sl_view){ slices[3], BYTES }, digest.sha256);
+    print(digest.sha256, sizeof digest.sha256);
+    printf("\n%s\n", sl_aead_library_for_chunks()->name);
     return EXIT_SUCCESS;
 }

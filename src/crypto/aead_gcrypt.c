@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * ChaCha20-Poly1305 by libgcrypt. The context is keyed once; each message sets only its nonce.
+ */
+#include <gcrypt.h>
+
+#include "crypto/aead_library.h"
+#include "crypto/inside.h"
+
+static void *begin(void)
+{
+    gcry_cipher_hd_t cipher = NULL;
+
+    return gcry_cipher_open(&cipher, GCRY_CIPHER_CHACHA20, GCRY_CIPHER_MODE_POLY1305, 0) == 0
+               ? cipher
+               : NULL;
+}
+
+static void end(void *context)
+{
+    gcry_cipher_close(context);
+}
+
+static void take_key(void *context, const uint8_t key[SL_AEAD_KEY_BYTES])
+{
+    sl_crypto_must(gcry_cipher_setkey(context, key, SL_AEAD_KEY_BYTES) == 0);
+}
+
+static void start(gcry_cipher_hd_t cipher, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                  struct sl_view more)
+{
+    sl_crypto_must(gcry_cipher_setiv(cipher, nonce, SL_AEAD_NONCE_BYTES) == 0 &&
+                   (more.len == 0 || gcry_cipher_authenticate(cipher, more.at, more.len) == 0));
+}
+
+static bool seal(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
+                 struct sl_view in, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+{
+    start(context, nonce, more);
+    return (in.len == 0 || gcry_cipher_encrypt(context, out, in.len, in.at, in.len) == 0) &&
+           gcry_cipher_gettag(context, tag, SL_AEAD_TAG_BYTES) == 0;
+}
+
+static bool unseal(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
+                   struct sl_view in, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES])
+{
+    start(context, nonce, more);
+    sl_crypto_must(in.len == 0 || gcry_cipher_decrypt(context, out, in.len, in.at, in.len) == 0);
+    return gcry_cipher_checktag(context, tag, SL_AEAD_TAG_BYTES) == 0;
+}
+
+const struct sl_aead_library sl_aead_gcrypt = { "libgcrypt", begin, end, take_key, seal, unseal };
