@@ -25,6 +25,7 @@ struct hand { /* one handle to one keeper */
 
 struct wish;
 struct lane {
+    const struct sl_gather *gather;
     struct wish *head;
     unsigned waiting, at_work;
     unsigned stuck;   /* under way, and nobody waits for them any more */

@@ -387,10 +387,8 @@ void sl_gather_done(struct sl_gather *g, struct sl_gathered *done)
         sl_gate_lock(g->gate);
     while (done->count > 0)
         g->rooms[g->room_count++] = done->object[--done->count];
-    if (g->gate != NULL) {
-        sl_gate_wake(g->gate);
+    if (g->gate != NULL)
         sl_gate_unlock(g->gate);
-    }
 }
 
 void sl_gather_turn(struct sl_gather *g, size_t turn)
@@ -399,7 +397,6 @@ void sl_gather_turn(struct sl_gather *g, size_t turn)
         return;
     sl_gate_lock(g->gate);
     g->turn = turn;
-    sl_gate_wake(g->gate);
     sl_gate_unlock(g->gate);
 }
 

@@ -29,19 +29,32 @@ static bool may_work(const struct sl_gather *g)
     return g->room_count > 0 && (most == 0 || g->at_work < most);
 }
 
-/* The first in the lane for which there is room. */
-static struct wish *take(const struct sl_gather *g, struct lane *lane)
+/* The first in the lane for which there is room, or NULL. */
+static struct wish *next_in(const struct lane *lane)
 {
-    struct wish **at = &lane->head, *w = NULL;
+    const struct sl_gather *g = lane->gather;
+    struct wish *w = lane->head;
 
-    while (*at != NULL && g->room_count <= g->in.kept && (*at)->what.pack.turn != g->turn)
+    while (w != NULL && g->room_count <= g->in.kept && w->what.pack.turn != g->turn)
+        w = w->next;
+    return may_work(g) ? w : NULL;
+}
+
+static bool needs_hand(const void *who)
+{
+    const struct lane *lane = who;
+
+    return lane->gather->quit || next_in(lane) != NULL;
+}
+
+static void take_out(struct lane *lane, const struct wish *w)
+{
+    struct wish **at = &lane->head;
+
+    while (*at != w)
         at = &(*at)->next;
-    w = may_work(g) ? *at : NULL;
-    if (w != NULL) {
-        *at = w->next;
-        lane->waiting--;
-    }
-    return w;
+    *at = w->next;
+    lane->waiting--;
 }
 
 static void give_room(struct sl_gather *g, uint8_t *room)
@@ -74,6 +87,7 @@ static void grant(struct sl_gather *g, struct hand *h, struct lane *lane, struct
     struct errand what = w->what;
     struct sl_said said;
 
+    take_out(lane, w);
     w->began = true;
     lane->at_work++;
     g->at_work++;
@@ -88,7 +102,6 @@ static void grant(struct sl_gather *g, struct hand *h, struct lane *lane, struct
     g->at_work--;
     w->said = said;
     settle(g, lane, w, room, ns);
-    sl_gate_wake(g->gate);
 }
 
 static void work(void *job, size_t number)
@@ -104,11 +117,11 @@ static void work(void *job, size_t number)
         __atomic_store_n(&g->down[place], true, __ATOMIC_RELAXED);
     sl_gate_lock(g->gate);
     while (!g->quit) {
-        struct wish *w = take(g, lane);
+        struct wish *w = next_in(lane);
         if (w != NULL)
             grant(g, &hand, lane, w);
         else
-            sl_gate_wait(g->gate, 0);
+            sl_gate_await(g->gate, needs_hand, lane, 0);
     }
     sl_gate_unlock(g->gate);
     sl_hand_clear(g, &hand, place);
@@ -141,8 +154,17 @@ static sl_rc ask(struct waiting *p, const struct errand *e, struct sl_err *err)
     lane->waiting++;
     p->at[p->count++] = w;
     p->open++;
-    sl_gate_wake(p->g->gate);
     return SL_OK;
+}
+
+static bool has_answer(const void *waiting)
+{
+    const struct waiting *p = waiting;
+
+    for (unsigned i = 0; i < p->count; i++)
+        if (p->at[i] != NULL && p->at[i]->said.over)
+            return true;
+    return false;
 }
 
 /* Take what was answered; shards into `ret` (NULL: only words) as long as it has too few. */
@@ -182,13 +204,8 @@ static void drop_rest(struct waiting *p)
             lane->stuck++;
             continue;
         }
-        struct wish **at = &lane->head;
-        while (!w->said.over && *at != w)
-            at = &(*at)->next;
-        if (!w->said.over) {
-            *at = w->next;
-            lane->waiting--;
-        }
+        if (!w->said.over)
+            take_out(lane, w);
         give_room(p->g, w->room);
         free(w);
     }
@@ -255,7 +272,7 @@ sl_rc sl_gather_any(struct sl_gather *g, const struct errand *from, unsigned cou
         }
         if (p.open == 0 || is_too_late(&p, from))
             break;
-        sl_gate_wait(g->gate, TICK_MS);
+        sl_gate_await(g->gate, has_answer, &p, TICK_MS);
         collect(&p, need, ret, ret->said);
         rc = sl_voice_go_on(g->in.voice, err);
     }
@@ -274,7 +291,7 @@ sl_rc sl_gather_each(struct sl_gather *g, const struct errand *from, unsigned co
     for (unsigned i = 0; i < count && rc == SL_OK; i++)
         rc = ask(&p, &from[i], err);
     while (p.open > 0) {
-        sl_gate_wait(g->gate, TICK_MS);
+        sl_gate_await(g->gate, has_answer, &p, TICK_MS);
         collect(&p, 0, NULL, said);
         if (rc == SL_OK)
             rc = sl_voice_go_on(g->in.voice, err);
@@ -294,13 +311,14 @@ static void leave(void *job)
     sl_way_hurry(&g->in.hands->way, true); /* nobody waits for what is under way */
     sl_gate_lock(g->gate);
     g->quit = true;
-    sl_gate_wake(g->gate);
     sl_gate_unlock(g->gate);
 }
 
 sl_rc sl_gather_start(struct sl_gather *g, struct sl_err *err)
 {
     SL_TRY(sl_gate_new(&g->gate, err));
+    for (size_t i = 0; i < g->vault->keeper_count; i++)
+        g->lanes[i].gather = g;
     return sl_crew_start(SL_GATHER_HANDS * g->vault->keeper_count, work, leave, g, &g->crew, err);
 }
 

@@ -16,22 +16,37 @@
 /* The system's 8 MiB for each of thirty threads are not there where addresses are limited. */
 #define STACK_BYTES ((size_t)2 << 20)
 
+struct waiter { /* in sl_gate_await() */
+    struct waiter *next;
+    bool (*ready)(const void *who);
+    const void *who;
+    pthread_cond_t call;
+    bool called;
+};
+
 struct sl_gate {
     pthread_mutex_t lock;
     pthread_cond_t moved;
+    struct waiter *waiters; /* who came last stands first: its memory is still in the cache */
 };
+
+static void make_cond(pthread_cond_t *ret)
+{
+    pthread_condattr_t how;
+
+    pthread_condattr_init(&how);
+    pthread_condattr_setclock(&how, CLOCK_MONOTONIC);
+    pthread_cond_init(ret, &how);
+    pthread_condattr_destroy(&how);
+}
 
 sl_rc sl_gate_new(struct sl_gate **ret, struct sl_err *err)
 {
     struct sl_gate *g = calloc(1, sizeof *g);
-    pthread_condattr_t how;
 
     SL_TRY(sl_have(g, err));
     pthread_mutex_init(&g->lock, NULL);
-    pthread_condattr_init(&how);
-    pthread_condattr_setclock(&how, CLOCK_MONOTONIC);
-    pthread_cond_init(&g->moved, &how);
-    pthread_condattr_destroy(&how);
+    make_cond(&g->moved);
     *ret = g;
     return SL_OK;
 }
@@ -45,6 +60,26 @@ void sl_gate_free(struct sl_gate *g)
     free(g);
 }
 
+/* Whether it is, or another who waits for the same. */
+static bool is_called(const struct sl_gate *g, const struct waiter *w)
+{
+    for (const struct waiter *other = g->waiters; other != NULL; other = other->next)
+        if (other->called && other->ready == w->ready && other->who == w->who)
+            return true;
+    return false;
+}
+
+/* Before the lock is given up. */
+static void call_waiters(struct sl_gate *g)
+{
+    for (struct waiter *w = g->waiters; w != NULL; w = w->next) {
+        if (!w->ready(w->who) || is_called(g, w))
+            continue;
+        w->called = true;
+        pthread_cond_signal(&w->call);
+    }
+}
+
 void sl_gate_lock(struct sl_gate *g)
 {
     pthread_mutex_lock(&g->lock);
@@ -52,6 +87,7 @@ void sl_gate_lock(struct sl_gate *g)
 
 void sl_gate_unlock(struct sl_gate *g)
 {
+    call_waiters(g);
     pthread_mutex_unlock(&g->lock);
 }
 
@@ -60,19 +96,41 @@ void sl_gate_wake(struct sl_gate *g)
     pthread_cond_broadcast(&g->moved);
 }
 
-void sl_gate_wait(struct sl_gate *g, unsigned ms)
+static void sleep_on(struct sl_gate *g, pthread_cond_t *cond, unsigned ms)
 {
     const struct sl_os *os = sl_os_real(); /* the kernel's own wait knows no other time */
     struct timespec until;
 
     if (ms == 0) {
-        pthread_cond_wait(&g->moved, &g->lock);
+        pthread_cond_wait(cond, &g->lock);
         return;
     }
     uint64_t ns = os->monotonic_ns(os->self) + ms * UINT64_C(1000000);
     until.tv_sec = (time_t)(ns / UINT64_C(1000000000));
     until.tv_nsec = (long)(ns % UINT64_C(1000000000));
-    pthread_cond_timedwait(&g->moved, &g->lock, &until);
+    pthread_cond_timedwait(cond, &g->lock, &until);
+}
+
+void sl_gate_wait(struct sl_gate *g, unsigned ms)
+{
+    call_waiters(g);
+    sleep_on(g, &g->moved, ms);
+}
+
+void sl_gate_await(struct sl_gate *g, bool (*ready)(const void *who), const void *who, unsigned ms)
+{
+    struct waiter me = { .next = g->waiters, .ready = ready, .who = who }, **at = &g->waiters;
+
+    if (ready(who))
+        return;
+    call_waiters(g);
+    make_cond(&me.call);
+    g->waiters = &me;
+    sleep_on(g, &me.call, ms);
+    while (*at != &me)
+        at = &(*at)->next;
+    *at = me.next;
+    pthread_cond_destroy(&me.call);
 }
 
 /* ---- the crew ---- */

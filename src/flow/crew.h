@@ -6,6 +6,7 @@
  */
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "base/err.h"
@@ -25,6 +26,13 @@ void sl_gate_wake(struct sl_gate *g);
 /* With the lock held: give it up, and take it again when something moved, or after `ms` (0: however
  * long it takes). May come back early. */
 void sl_gate_wait(struct sl_gate *g, unsigned ms);
+/* The same, but only until ready(who) holds, and with no need of sl_gate_wake(): whoever gives up
+ * the lock asks. So `ready` reads only what the gate guards. Of several who wait for the same, one
+ * is called, and the next when that one has had its turn.
+ *
+ * For where footage flows. A thread that is woken for nothing makes its core look busy; so the
+ * system puts the one with work behind another, while that core falls idle. */
+void sl_gate_await(struct sl_gate *g, bool (*ready)(const void *who), const void *who, unsigned ms);
 
 #define SL_CREW_MAX 104u
 struct sl_crew;

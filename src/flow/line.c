@@ -11,6 +11,8 @@
 #include "flow/crew.h"
 
 struct station { /* in front of a stage */
+    const struct shared *shared;
+    unsigned room;
     void *items[SL_LINE_WAITING_MAX];
     unsigned first, queued, feeders; /* feeders: workers of the stage before, still running */
 };
@@ -32,6 +34,20 @@ struct shared {
     struct sl_err first;
 };
 
+static bool takes(const void *station)
+{
+    const struct station *st = station;
+
+    return st->queued < st->room || st->shared->failed;
+}
+
+static bool gives(const void *station)
+{
+    const struct station *st = station;
+
+    return st->queued > 0 || st->feeders == 0 || st->shared->failed;
+}
+
 sl_rc sl_line_pass(struct sl_line *line, void *item, struct sl_err *err)
 {
     struct shared *s = line->shared;
@@ -42,12 +58,11 @@ sl_rc sl_line_pass(struct sl_line *line, void *item, struct sl_err *err)
         return s->stages[next.place].work(s->job, item, &next, err);
     struct station *st = &s->stations[next.place];
     sl_gate_lock(s->gate);
-    while (st->queued == s->stages[next.place].waiting && !s->failed)
-        sl_gate_wait(s->gate, 0);
+    while (!takes(st))
+        sl_gate_await(s->gate, takes, st, 0);
     bool failed = s->failed;
     if (!failed)
         st->items[(st->first + st->queued++) % SL_LINE_WAITING_MAX] = item;
-    sl_gate_wake(s->gate);
     sl_gate_unlock(s->gate);
     return failed ? sl_fail(err, SL_E_CANCELLED, _("stopped")) : SL_OK;
 }
@@ -59,13 +74,12 @@ static void *take(struct shared *s, size_t place)
     void *item = NULL;
 
     sl_gate_lock(s->gate);
-    while (st->queued == 0 && st->feeders > 0 && !s->failed)
-        sl_gate_wait(s->gate, 0);
+    while (!gives(st))
+        sl_gate_await(s->gate, gives, st, 0);
     if (st->queued > 0 && !s->failed) {
         item = st->items[st->first++ % SL_LINE_WAITING_MAX];
         st->queued--;
     }
-    sl_gate_wake(s->gate);
     sl_gate_unlock(s->gate);
     return item;
 }
@@ -76,7 +90,6 @@ static void fail_line(struct shared *s, const struct sl_err *err)
     if (!s->failed)
         s->first = *err;
     s->failed = true;
-    sl_gate_wake(s->gate);
     sl_gate_unlock(s->gate);
 }
 
@@ -117,7 +130,6 @@ static void work(void *shared, size_t number)
     sl_gate_lock(s->gate);
     if (seat.place + 1 < s->count)
         s->stations[seat.place + 1].feeders--;
-    sl_gate_wake(s->gate);
     sl_gate_unlock(s->gate);
 }
 
@@ -148,7 +160,9 @@ sl_rc sl_line_run(const struct sl_stage *stages, size_t count, bool one_thread, 
     assert(count > 0 && count <= SL_LINE_STAGES_MAX && stages[0].workers == 1);
     for (size_t i = 0; i < count; i++) {
         assert(stages[i].waiting <= SL_LINE_WAITING_MAX);
-        s.stations[i].feeders = i > 0 ? stages[i - 1].workers : 0;
+        s.stations[i] = (struct station){ .shared = &s,
+                                          .room = stages[i].waiting,
+                                          .feeders = i > 0 ? stages[i - 1].workers : 0 };
         workers += stages[i].workers;
     }
     SL_TRY(sl_gate_new(&s.gate, err));

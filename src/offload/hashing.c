@@ -19,6 +19,32 @@ static void hash(struct offload *o, const struct iovec *slots, size_t bytes)
     }
 }
 
+static bool needs_hand(const void *hashing)
+{
+    const struct hashing *h = hashing;
+
+    return h->done < h->posted || h->quit;
+}
+
+static bool has_room(const void *hashing)
+{
+    const struct hashing *h = hashing;
+
+    return h->posted - h->done < HASHING_PIECES;
+}
+
+struct until {
+    const struct hashing *h;
+    uint64_t count;
+};
+
+static bool is_hashed(const void *until)
+{
+    const struct until *u = until;
+
+    return u->h->done == u->h->posted || u->h->done >= u->count;
+}
+
 static void work(void *job, size_t number)
 {
     struct offload *o = job;
@@ -27,8 +53,8 @@ static void work(void *job, size_t number)
     (void)number;
     sl_gate_lock(h->gate);
     for (;;) {
-        while (h->done == h->posted && !h->quit)
-            sl_gate_wait(h->gate, 0);
+        while (!needs_hand(h))
+            sl_gate_await(h->gate, needs_hand, h, 0);
         if (h->done == h->posted)
             break;
         size_t at = h->done % HASHING_PIECES;
@@ -36,7 +62,6 @@ static void work(void *job, size_t number)
         hash(o, h->pieces[at].slots, h->pieces[at].bytes);
         sl_gate_lock(h->gate);
         h->done++;
-        sl_gate_wake(h->gate);
     }
     sl_gate_unlock(h->gate);
 }
@@ -47,7 +72,6 @@ static void leave(void *job)
 
     sl_gate_lock(o->hashing.gate);
     o->hashing.quit = true;
-    sl_gate_wake(o->hashing.gate);
     sl_gate_unlock(o->hashing.gate);
 }
 
@@ -61,8 +85,8 @@ static sl_rc hand_over(struct offload *o, const struct iovec *slots, size_t byte
     if (h->crew == NULL)
         SL_TRY(sl_crew_start(1, work, leave, o, &h->crew, err));
     sl_gate_lock(h->gate);
-    while (h->posted - h->done == HASHING_PIECES)
-        sl_gate_wait(h->gate, 0);
+    while (!has_room(h))
+        sl_gate_await(h->gate, has_room, h, 0);
     size_t at = h->posted % HASHING_PIECES, count = 0;
     for (size_t left = bytes; left > 0; count++) {
         h->pieces[at].slots[count] = slots[count];
@@ -70,7 +94,6 @@ static sl_rc hand_over(struct offload *o, const struct iovec *slots, size_t byte
     }
     h->pieces[at].bytes = bytes;
     h->posted++;
-    sl_gate_wake(h->gate);
     sl_gate_unlock(h->gate);
     return SL_OK;
 }
@@ -87,12 +110,13 @@ sl_rc sl_hashing_put(struct offload *o, const struct iovec *slots, size_t bytes,
 void sl_hashing_wait(struct offload *o, uint64_t count)
 {
     struct hashing *h = &o->hashing;
+    const struct until until = { h, count };
 
     if (h->gate == NULL)
         return;
     sl_gate_lock(h->gate);
-    while (h->done < h->posted && h->done < count)
-        sl_gate_wait(h->gate, 0);
+    while (!is_hashed(&until))
+        sl_gate_await(h->gate, is_hashed, &until, 0);
     sl_gate_unlock(h->gate);
 }
 

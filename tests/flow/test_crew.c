@@ -96,6 +96,79 @@ static void gate__lets_whoever_waits_go_by_itself(void)
     sl_crew_join(NULL);
 }
 
+/* ---- waiting for one thing ---- */
+
+#define ROUNDS 200u
+
+struct errands {
+    struct sl_gate *gate;
+    unsigned there, done, woken_for_nothing;
+    bool quit;
+};
+
+static bool has_errand(const void *who)
+{
+    const struct errands *e = who;
+
+    return e->there > 0 || e->quit;
+}
+
+static bool all_done(const void *who)
+{
+    return ((const struct errands *)who)->there == 0;
+}
+
+static void do_errands(void *who, size_t number)
+{
+    struct errands *e = who;
+
+    (void)number;
+    sl_gate_lock(e->gate);
+    while (!e->quit) {
+        sl_gate_await(e->gate, has_errand, e, 0);
+        e->woken_for_nothing += has_errand(e) ? 0 : 1;
+        e->done += e->there;
+        e->there = 0;
+    }
+    sl_gate_unlock(e->gate);
+}
+
+/* Nobody says that something moved, and in the end all leave, though only one is called. */
+static void await__calls_one_for_each_errand_and_all_in_the_end(void)
+{
+    struct errands e = { 0 };
+    struct sl_crew *crew = NULL;
+
+    CHECK_EQ(sl_gate_new(&e.gate, NULL), SL_OK);
+    CHECK_EQ(sl_crew_start(8, do_errands, NULL, &e, &crew, NULL), SL_OK);
+    sl_gate_lock(e.gate);
+    for (unsigned i = 0; i < ROUNDS; i++) {
+        e.there = 1;
+        sl_gate_wake(e.gate); /* is nothing to them */
+        while (!all_done(&e))
+            sl_gate_await(e.gate, all_done, &e, 0);
+    }
+    e.quit = true;
+    sl_gate_unlock(e.gate);
+    sl_crew_join(crew);
+    CHECK_EQ(e.done, ROUNDS);
+    CHECK(e.woken_for_nothing <= 8); /* a hand that starts may come before one that was called */
+    sl_gate_free(e.gate);
+}
+
+static void await__ends_with_its_time(void)
+{
+    struct errands e = { 0 };
+
+    CHECK_EQ(sl_gate_new(&e.gate, NULL), SL_OK);
+    sl_gate_lock(e.gate);
+    sl_gate_await(e.gate, has_errand, &e, 1);
+    CHECK(!has_errand(&e));
+    e.there = 1; /* who has gone is asked no more: a sanitizer would see it */
+    sl_gate_unlock(e.gate);
+    sl_gate_free(e.gate);
+}
+
 struct turns {
     atomic_uint seen[40];
 };
@@ -126,6 +199,8 @@ int main(void)
         CASE(crew__works_once_each_and_meets),
         CASE(crew__leaves_when_it_is_told_to),
         CASE(gate__lets_whoever_waits_go_by_itself),
+        CASE(await__calls_one_for_each_errand_and_all_in_the_end),
+        CASE(await__ends_with_its_time),
         CASE(each__does_every_number_once),
     };
 
