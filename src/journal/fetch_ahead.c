@@ -18,7 +18,7 @@
                                          /* to give, or the hands are there already */
 #define HANDS_MAX  64u
 #define MANY       8u
-#define STRIDE     8u /* hands hear of room for so many at once: each word wakes all of them */
+#define STRIDE     32u /* hands hear of room for so many at once: each word wakes all of them */
 #define NONE       SIZE_MAX
 
 struct slot {

@@ -17,6 +17,9 @@
 #include "journal/inside.h"
 #include "journal/seen.h"
 
+#define AT_ONCE          16u  /* names that are made before the first is looked for */
+#define ENTRY_MORE_BYTES 256u /* for each: in indices, and what is remembered of a part */
+
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
     sl_first_line(k->trouble, sizeof k->trouble, text);
@@ -150,6 +153,11 @@ sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct o
 
 /* ---- names ---- */
 
+static bool may_be_right(const struct listed *at)
+{
+    return at != NULL && at->state != LISTED_WRONG && !at->odd_size;
+}
+
 /* `names`: the session's, taken already; or NULL. */
 static struct listed *where(const struct sl_journal *j, struct sl_journal_keeper *k,
                             const struct sl_journal_entry *e, struct sl_mac *names)
@@ -164,7 +172,7 @@ static struct listed *where(const struct sl_journal *j, struct sl_journal_keeper
         else
             sl_object_of(key, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
         struct listed *at = sl_listing_find(k, o.name);
-        if (at != NULL && at->state != LISTED_WRONG && !at->odd_size)
+        if (may_be_right(at))
             return at;
         wrong = wrong == NULL ? at : wrong;
     }
@@ -249,7 +257,34 @@ static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *
     return rc;
 }
 
-/* Session by session: to take another key costs as much as a name. */
+/* At most AT_ONCE entries, of the session whose key `names` has. Nearly all stand under the name of
+ * the first attempt. */
+static void explain_some(struct sl_journal *j, struct sl_journal_keeper *k, const size_t *entries,
+                         size_t count, struct sl_mac *names)
+{
+    struct sl_object first[AT_ONCE];
+
+    for (size_t i = 0; i < count; i++)
+        __builtin_prefetch(&j->entries[entries[i]].number);
+    for (size_t i = 0; i < count; i++) {
+        sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, j->entries[entries[i]].number, 0, 0,
+                     &first[i]);
+        sl_fronts_foresee(&k->listing->fronts, k->listing->at, sizeof(struct listed),
+                          first[i].name);
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct listed *at = sl_listing_find(k, first[i].name);
+        if (!may_be_right(at))
+            at = where(j, k, &j->entries[entries[i]], names);
+        if (at == NULL)
+            continue;
+        at->entry = (uint32_t)entries[i] + 1;
+        if (at->state == LISTED_UNKNOWN && !at->doubted)
+            at->state = LISTED_PRESENT;
+    }
+}
+
+/* Session by session: to take another key costs as much as two names. */
 static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
@@ -260,14 +295,8 @@ static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct s
         size_t count = 0;
         const size_t *entries = sl_journal_entries_of(j, session, &count);
         sl_mac_take(names, sl_secret_expose(j->sessions[session].names.bytes));
-        for (size_t i = 0; i < count; i++) {
-            struct listed *at = where(j, k, &j->entries[entries[i]], names);
-            if (at == NULL)
-                continue;
-            at->entry = (uint32_t)entries[i] + 1;
-            if (at->state == LISTED_UNKNOWN && !at->doubted)
-                at->state = LISTED_PRESENT;
-        }
+        for (size_t i = 0; i < count; i += AT_ONCE)
+            explain_some(j, k, entries + i, count - i < AT_ONCE ? count - i : AT_ONCE, names);
     }
     return SL_OK;
 }
@@ -346,13 +375,13 @@ static struct listed **found_before(const struct sl_journal *j, const struct sl_
 
     for (size_t i = 0; found != NULL && i < k->listing->count; i++) {
         struct listed *at = &k->listing->at[i];
-        if (at->entry > 0 && at->state != LISTED_WRONG && !at->odd_size)
+        if (at->entry > 0 && may_be_right(at))
             found[at->entry - 1] = at;
     }
     return found;
 }
 
-static void compare_keeper(struct sl_journal *j, size_t place)
+static void compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *names)
 {
     struct sl_journal_keeper *k = &j->keepers[place];
     struct listed **found = found_before(j, k);
@@ -361,8 +390,10 @@ static void compare_keeper(struct sl_journal *j, size_t place)
         struct sl_journal_entry *e = &j->entries[i];
         const struct sl_journal_session *s = &j->sessions[e->session];
         struct listed *at = found != NULL ? found[i] : NULL;
-        if (at == NULL)
-            at = sl_journal_where(j, k, e);
+        if (at == NULL) {
+            sl_mac_take(names, sl_secret_expose(s->names.bytes));
+            at = where(j, k, e, names);
+        }
         bool known = s->role != 0; /* a stranger's word accuses nobody */
         if (at == NULL && !has_seat(&s->explained, &k->info->id))
             continue; /* added later: it was never given this one, unless care did */
@@ -381,6 +412,18 @@ static void compare_keeper(struct sl_journal *j, size_t place)
         k->foreign += k->listing->at[i].state == LISTED_WRONG ? 1 : 0;
     free(found);
     k->foreign -= k->lied; /* a name of ours with wrong bytes is a lie, not a foreign slip */
+}
+
+static sl_rc compare_keepers(struct sl_journal *j, struct sl_err *err)
+{
+    SL_AUTO_FREE(mac) *names = NULL;
+
+    SL_TRY(sl_mac_new(&names, err));
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (!j->keepers[i].away)
+            compare_keeper(j, i, names);
+    j->compared = true;
+    return SL_OK;
 }
 
 /* Of each entry one copy. */
@@ -490,10 +533,7 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     SL_TRY(sl_journal_judge(j, err));
     sl_journal_count_put_off(j);
     SL_TRY(sl_journal_compare_heads(j, err));
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (!j->keepers[i].away)
-            compare_keeper(j, i);
-    j->compared = true;
+    SL_TRY(compare_keepers(j, err));
     sl_journal_excuse(j);
     SL_TRY(sl_journal_limit(j, err));
     SL_TRY(sl_journal_sort_entries(j, err));
@@ -534,6 +574,16 @@ sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
                              struct sl_journal **ret, struct sl_err *err)
 {
     return load_at(home, v, false, true, patience, voice, ret, err);
+}
+
+size_t sl_journal_memory(const struct sl_journal *j)
+{
+    size_t bytes = j->entry_count * (sizeof *j->entries + ENTRY_MORE_BYTES) +
+                   j->session_count * sizeof *j->sessions;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        bytes += sl_journal_listed(j, i) * sizeof(struct listed);
+    return bytes;
 }
 
 void sl_journal_free(struct sl_journal *j)

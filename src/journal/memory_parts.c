@@ -33,6 +33,7 @@ struct sl_parts {
     struct of_locker {
         struct said *at; /* sorted by entry */
         size_t count, room;
+        struct sl_fronts fronts;
     } lockers[SL_LOCKERS_MAX];
 };
 
@@ -128,6 +129,7 @@ static void read_locker(struct sl_parts *p, int dir, int locker)
     if (file.fd >= 0 && (sl_sheet_open(os, file.fd, p->vault, locker, &sheet, NULL) != SL_OK ||
                          read_rows(l, sheet, NULL) != SL_OK))
         l->count = 0;
+    sl_fronts_of_sorted(&l->fronts, l->at, l->count, sizeof *l->at);
 }
 
 sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts **ret,
@@ -151,8 +153,10 @@ void sl_parts_free(struct sl_parts *p)
 {
     if (p == NULL)
         return;
-    for (size_t i = 0; i < SL_LOCKERS_MAX; i++)
+    for (size_t i = 0; i < SL_LOCKERS_MAX; i++) {
         free(p->lockers[i].at);
+        sl_fronts_clear(&p->lockers[i].fronts);
+    }
     free(p);
 }
 
@@ -160,10 +164,9 @@ static const struct said *find(const struct sl_parts *p, size_t locker,
                                const uint8_t hash[SL_SHA256_BYTES])
 {
     const struct of_locker *l = &p->lockers[locker];
-    struct said want;
+    const struct said *s = sl_fronts_find(&l->fronts, l->at, l->count, sizeof *l->at, hash);
 
-    memcpy(want.entry, hash, sizeof want.entry);
-    return l->count > 0 ? bsearch(&want, l->at, l->count, sizeof want, by_entry) : NULL;
+    return s != NULL && memcmp(s->entry, hash, sizeof s->entry) == 0 ? s : NULL;
 }
 
 bool sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],

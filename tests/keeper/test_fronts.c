@@ -41,7 +41,10 @@ static void holds(struct sl_fronts *f, size_t count, size_t same, uint8_t with)
     qsort(want, count, sizeof *want, by_name);
     sl_fronts_sort(f, rows, count, sizeof *rows);
     CHECK(memcmp(rows, want, count * sizeof *rows) == 0);
+    if (count % 2 == 0) /* the same comes of rows that are in order */
+        sl_fronts_of_sorted(f, rows, count, sizeof *rows);
     for (size_t i = 0; i < count; i++) {
+        sl_fronts_foresee(f, rows, sizeof *rows, want[i].name);
         const struct row *found = sl_fronts_find(f, rows, count, sizeof *rows, want[i].name);
         wrong += found == NULL || memcmp(found, &want[i], sizeof *found) != 0;
         want[i].name[SL_NAME_BYTES - 1] |= 1;
