@@ -12,7 +12,7 @@
 #include "keeper/disks.h"
 
 #define CARE_WORKERS_MAX 5u
-#define MEMORY_BYTES     (150u << 20) /* for hands; with --low-memory: */
+#define MEMORY_BYTES     (104u << 20) /* of 128 MiB: hands and journal; with --low-memory: */
 #define MEMORY_LOW_BYTES (40u << 20)
 
 struct look { /* one pack */

@@ -50,11 +50,19 @@ static void look_at_keepers(struct care *c)
     }
 }
 
+static size_t memory_of(const struct care *c)
+{
+    size_t taken = sl_journal_memory(c->in->journal);
+
+    return c->in->low_memory || taken > MEMORY_BYTES - MEMORY_LOW_BYTES ? MEMORY_LOW_BYTES
+                                                                        : MEMORY_BYTES - taken;
+}
+
 /* A pack at a time holds k shards that were read, and as many as are made of them to be proved side
  * by side; what the budget leaves is for shards that nobody waits for any more, and for proofs. */
 static void share_memory(struct care *c)
 {
-    size_t all = (c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES) / SL_FULL_BYTES;
+    size_t all = memory_of(c) / SL_FULL_BYTES;
     size_t n = c->in->vault->keeper_count, k = 1, most = c->in->vault->net.connections;
 
     for (size_t i = 0; i < c->in->journal->session_count; i++)
@@ -63,7 +71,7 @@ static void share_memory(struct care *c)
     c->made = c->filled != NULL || n <= k ? 1 : n - k;
     if (k + c->made >= all)
         c->made = all > k + 2 ? all - k - 1 : 1;
-    c->workers = all > k + c->made ? (all - 1) / (k + c->made) : 1;
+    c->workers = all > n + k + c->made ? (all - n) / (k + c->made) : 1; /* a proof by each */
     if (c->workers > CARE_WORKERS_MAX)
         c->workers = CARE_WORKERS_MAX;
     if (c->in->one_thread || (most > 0 && most < c->workers))

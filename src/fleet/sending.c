@@ -17,7 +17,7 @@
 #define GRACE_MS    5000u        /* for slips to be safe, when somebody said stop */
 #define SCRATCH     (2u << 20)   /* that a lane reads back at once: half a shard, ... */
 #define SCRATCH_LOW (256u << 10) /* ... or this, with --low-memory */
-#define SCRATCH_ALL (28u << 20)  /* of all lanes together: with more keepers each reads less */
+#define SCRATCH_ALL (10u << 20)  /* of all lanes together: with more keepers each reads less */
 
 /* ---- parcels ---- */
 
@@ -190,6 +190,20 @@ static void probe(struct sl_sending *s, struct lane *l)
     sl_spool_line_clear(&l->line); /* what was under way when it went is the oldest again */
 }
 
+struct lane_of {
+    const struct sl_sending *s;
+    const struct lane *l;
+};
+
+static bool needs_hand(const void *lane)
+{
+    const struct sl_sending *s = ((const struct lane_of *)lane)->s;
+    const struct lane *l = ((const struct lane_of *)lane)->l;
+
+    return s->quit || l->queue.head != NULL || l->now.state == SL_LANE_AWAY ||
+           (l->waits != NOTHING_WAITS && s->room_count > 0);
+}
+
 static void lane_work(struct sl_sending *s, struct lane *l)
 {
     while (!s->quit) {
@@ -197,13 +211,15 @@ static void lane_work(struct sl_sending *s, struct lane *l)
         bool away = l->now.state == SL_LANE_AWAY;
         if (p != NULL) {
             carry(s, l, p);
-        } else if (l->waits != NOTHING_WAITS && !away && s->room_count > 0) {
+        } else if (away) {
+            sl_gate_wait(s->in.gate, probe_ms(s, l));
+            probe(s, l);
+        } else if (l->waits != NOTHING_WAITS && s->room_count > 0) {
             uint8_t *room = take_room(s);
             sl_lane_push(s, l, room);
             give_room(s, room);
         } else {
-            sl_gate_wait(s->in.gate, away ? probe_ms(s, l) : 0);
-            probe(s, l);
+            sl_gate_await(s->in.gate, needs_hand, &(struct lane_of){ s, l }, 0);
         }
     }
 }

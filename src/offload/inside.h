@@ -40,9 +40,9 @@
 #include "shard/shard.h"
 #include "verdict/verdict.h"
 
-#define FLIGHTS_MAX      3u           /* one is read, one sealed or checked, one sent */
-#define MEMORY_BYTES     (144u << 20) /* for flights; the rest of 256 MiB is buffers and threads */
-#define MEMORY_LOW_BYTES (34u << 20)  /* with --low-memory, of 64 MiB */
+#define FLIGHTS_MAX      3u          /* one is read, one sealed or checked, one sent */
+#define MEMORY_BYTES     (88u << 20) /* of 128 MiB: flights and rooms; the rest is buffers */
+#define MEMORY_LOW_BYTES (34u << 20) /* with --low-memory, of 64 MiB */
 #define SEAL_WORKERS     2u
 #define CHECK_WORKERS    2u
 #define SKIPPED_SHOWN    8u

@@ -21,10 +21,14 @@
 #include "shard/shard.h"
 
 #define CARGOES_MAX       8u /* with any 3 of 5 that many keep far lines busy */
-#define CONTENTS_MAX      3u /* one is opened, one written, one hashed */
-#define MEMORY_BYTES      (112u << 20)
-#define FETCH_WORKERS     CARGOES_MAX /* each waits for one pack; lanes do the fetching */
-#define LOOK_MS           50u         /* whether the line has failed */
+#define CONTENTS_FAR      2u
+#define CONTENTS_STAGES   3u           /* one is opened, one written, one hashed */
+#define CONTENTS_MAX      4u           /* with one more than stages, a core seldom runs dry */
+#define PACKS_NEAR        3u           /* whose shards disks are asked for at a time */
+#define MEMORY_BYTES      (112u << 20) /* of 128 MiB: packs, shards, journal and hands */
+#define KEEPER_BYTES      (1u << 20)   /* its hands, and what they speak with */
+#define FETCH_WORKERS     CARGOES_MAX  /* each waits for one pack; lanes do the fetching */
+#define LOOK_MS           50u          /* whether the line has failed */
 #define FAILURES_SHOWN    20u
 /* Some 700,000 folders of usual names; what a hostile roll may make us remember. */
 #define FOLDERS_BYTES_MAX (64u << 20)

@@ -22,13 +22,27 @@
 #include "home/lost.h"
 #include "restore/inside.h"
 
+struct turn {
+    const struct restore *r;
+    size_t stop, count;
+};
+
+static bool has_come(const void *turn)
+{
+    const struct turn *t = turn;
+
+    return t->stop - t->r->landed < t->count;
+}
+
 sl_rc sl_restore_await(struct restore *r, size_t stop, size_t count, struct sl_line *line,
                        struct sl_err *err)
 {
+    const struct turn turn = { r, stop, count };
+
     sl_gate_lock(r->gate);
-    while (stop - r->landed >= count && !sl_line_failed(line))
-        sl_gate_wait(r->gate, LOOK_MS);
-    bool mine = stop - r->landed < count;
+    while (!has_come(&turn) && !sl_line_failed(line))
+        sl_gate_await(r->gate, has_come, &turn, LOOK_MS);
+    bool mine = has_come(&turn);
     sl_gate_unlock(r->gate);
     return mine ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
@@ -60,7 +74,6 @@ void sl_restore_land(struct restore *r)
 {
     sl_gate_lock(r->gate);
     r->landed++;
-    sl_gate_wake(r->gate);
     sl_gate_unlock(r->gate);
     sl_gather_turn(r->gather, r->landed); /* the last stage alone moves it */
 }
@@ -311,13 +324,34 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
 
 /* ---- set-up and end ---- */
 
-/* Far lines are slower than any stage, and need the memory for shards on their way. */
-static size_t contents_wanted(const struct sl_vault *v)
+static bool has_far_keeper(const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
         if (sl_keeper_is_dialled(v->keepers[i].url))
-            return CONTENTS_MAX - 1;
-    return CONTENTS_MAX;
+            return true;
+    return false;
+}
+
+static size_t memory_of(const struct restore *r)
+{
+    size_t taken = sl_journal_memory(r->in->journal) + r->in->vault->keeper_count * KEEPER_BYTES;
+
+    return r->in->low_memory || taken > MEMORY_BYTES ? 0 : MEMORY_BYTES - taken;
+}
+
+/* As many open packs as leave room for the shards of one more; far lines are slower than any stage,
+ * and need the memory for shards on their way. */
+static size_t contents_in(const struct restore *r, size_t budget, bool far, uint64_t packs)
+{
+    size_t count = far ? CONTENTS_FAR : CONTENTS_MAX, need = r->need_max;
+
+    for (; count > 1; count--) {
+        size_t rooms = (count > CONTENTS_STAGES ? PACKS_NEAR : 1) * need + 1;
+        if (count <= packs &&
+            count * sl_pack_content_bytes(r->need_max) + rooms * SL_FULL_BYTES <= budget)
+            break;
+    }
+    return count;
 }
 
 /* Content that is open, and rooms for shards in what that leaves; at least for one pack, and for no
@@ -325,18 +359,19 @@ static size_t contents_wanted(const struct sl_vault *v)
  * turn comes. */
 static void make_cargoes(struct restore *r, uint64_t packs, size_t *rooms)
 {
-    size_t budget = r->in->low_memory ? 0 : MEMORY_BYTES, need = r->need_max;
-    size_t content = sl_pack_content_bytes(r->need_max), least = (need + 1) * SL_FULL_BYTES;
+    size_t budget = memory_of(r), need = r->need_max;
+    bool far = has_far_keeper(r->in->vault);
 
-    r->content_count = contents_wanted(r->in->vault);
-    while (r->content_count > 1 &&
-           (r->content_count > packs || r->content_count * content + least > budget))
-        r->content_count--;
-    size_t used = r->content_count * content + least;
+    r->content_count = contents_in(r, budget, far, packs);
+    size_t used =
+        r->content_count * sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES;
     *rooms = need + 1 + (budget > used ? (budget - used) / SL_FULL_BYTES : 0);
-    if (packs <= *rooms / need)
-        *rooms = (packs > 0 ? packs : 1) * need + 1;
+    uint64_t ahead = far || packs < PACKS_NEAR ? packs : PACKS_NEAR;
+    if (ahead <= *rooms / need)
+        *rooms = (ahead > 0 ? ahead : 1) * need + 1;
     r->cargo_count = *rooms / need + 1 < CARGOES_MAX ? *rooms / need + 1 : CARGOES_MAX;
+    if (r->cargo_count < r->content_count)
+        r->cargo_count = r->content_count;
 }
 
 sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)

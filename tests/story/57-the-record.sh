@@ -200,10 +200,7 @@ that "what_has_no_date__is_said_by_the_export" undated
 
 # --- a film of 20 GB
 peak() { # MIB: KiB of memory that it takes to tell a film of so many
-    truncate -s "$1M" film.mp4 && python3 -c '
-import resource, subprocess, sys
-subprocess.run(sys.argv[1:], check=True, stdout=sys.stderr)
-print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)' \
+    truncate -s "$1M" film.mp4 && most_memory \
         "$SAFELIGHT" --home "$work/set/home" --low-memory record add film.mp4 --kit spare.kit
 }
 flat() { small=$(peak 64) && large=$(peak 256) && [ "$large" -lt $((small + 65536)) ]; }

@@ -19,6 +19,7 @@ foreach story, suites : {
   '46-read-once': ['story', 'once'],
   '47-watching': ['story', 'once'],
   '48-few-addresses': ['story', 'once'],
+  '49-little-memory': ['story', 'once'],
   '50-media': ['story', 'once'],
   '51-cards': ['story', 'once'],
   '52-exfat': ['root'],

@@ -41,6 +41,14 @@ says() {
     }
 }
 
+# most_memory PROGRAM...: it leaves with 0; prints the KiB that it took at most
+most_memory() {
+    python3 -c '
+import resource, subprocess, sys
+subprocess.run(sys.argv[1:], check=True, stdout=sys.stderr)
+print(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss)' "$@"
+}
+
 # tree DIR: all that has to come back: type, mode, time to the nanosecond, path, content
 tree() {
     (cd "$1" && find . -printf '%y %m %T@ %P\n' | LC_ALL=C sort &&
