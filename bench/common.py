@@ -7,7 +7,7 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 MIB = 1 << 20
@@ -49,6 +49,19 @@ def timed(argv: Sequence[object], env: Mapping[str, str] | None = None,
                      f"{text[-2000:]}{trouble.read()[-2000:]}")
     return Cost(seconds, use.ru_maxrss / 1024, use.ru_utime + use.ru_stime, use.ru_utime,
                 int(counts[counts.index("rchar:") + 1]), text)
+
+
+def beside_work(job: Callable[[], Cost], cores: float) -> Cost:
+    """The job, while all cores compute for so many seconds together; until both are done. Where a
+    disk is a program on the same cores, as in a virtual machine, neither hides behind the other."""
+    count = os.cpu_count() or 1
+    spin = f"import time\nwhile time.process_time() < {cores / count}: sum(range(20000))"
+    begin = time.monotonic()
+    busy = [subprocess.Popen([sys.executable, "-c", spin]) for _ in range(count)]
+    cost = job()
+    for one in busy:
+        one.wait()
+    return cost._replace(seconds=time.monotonic() - begin)
 
 
 def fill(path: pathlib.Path, size: int, source: str = "/dev/urandom") -> None:

@@ -8,6 +8,8 @@ bench/habits builds and calls this; needs root to drop caches.
   rsync   rsync -a to two folders, sha256sum of the card, sha256sum -c of both copies
   cp      cp -a to two folders, xxhsum of both copies, held against each other
   bare 3  what `any 3` asks of the disk, without computing anything (bench/bare.c)
+  busy 3  the same, while the cores are as busy as `any 3` kept them, and wait for nothing
+  busy 4  likewise for `any 4`
 
 Everything lies on one disk, the two copies and the five keepers alike: each byte that somebody
 writes or reads passes the same device. The card is there too, unless --card names another place.
@@ -20,6 +22,7 @@ host, and then the first writing to it costs two to four seconds a GiB: `cp`, wh
 with everything it copies, took 6 or 17 s, depending on who ran before.
 """
 import argparse
+import functools
 import mmap
 import os
 import pathlib
@@ -62,10 +65,16 @@ def use_memory(mib):
     size = min((3 * mib + 2048) * common.MIB, available() - 1024 * common.MIB)
     if size <= 0:
         return
-    with mmap.mmap(-1, size, mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS) as memory:
-        memory.madvise(mmap.MADV_HUGEPAGE)
-        for at in range(0, size, mmap.PAGESIZE):
-            memory[at] = 1
+    child = os.fork()  # else our peak of memory would count as that of whatever we start
+    if child == 0:
+        try:
+            memory = mmap.mmap(-1, size, mmap.MAP_PRIVATE | mmap.MAP_ANONYMOUS)
+            memory.madvise(mmap.MADV_HUGEPAGE)
+            for at in range(0, size, mmap.PAGESIZE):
+                memory[at] = 1
+        finally:
+            os._exit(0)
+    os.waitpid(child, 0)
 
 
 class Offload(run.Safelight):
@@ -83,7 +92,7 @@ class AsSafe(Offload):
 
 class Bare:
     """The reads and writes of an offload, without the offload."""
-    name = "bare 3"
+    name, need = "bare 3", Offload.need
 
     def __init__(self, program, at):
         self.program, self.at = program, at
@@ -93,7 +102,20 @@ class Bare:
 
     def store(self, card):
         clips = sorted(path for path in card.rglob("*") if path.is_file())
-        return common.timed([self.program, Offload.need, self.at, *clips])
+        return common.timed([self.program, self.need, self.at, *clips])
+
+
+class Busy(Bare):
+    """The bound of an offload: its disk and its computing side by side, neither waiting."""
+
+    def __init__(self, program: str, at: pathlib.Path, like: type[Offload],
+                 seen: dict[str, common.Cost]) -> None:
+        super().__init__(program, at)
+        self.name, self.need, self.like, self.seen = f"busy {like.need}", like.need, like, seen
+
+    def store(self, card: pathlib.Path) -> common.Cost:
+        return common.beside_work(functools.partial(super().store, card),
+                                  self.seen[self.like.name].own)
 
 
 class Habit:
@@ -143,7 +165,8 @@ def one_round(args, top, card, number):
     everybody = [Offload(args.safelight, work), AsSafe(args.safelight, work), Cp(work),
                  Bare(args.bare, work), *([Rsync(work)] if args.rsync else [])]
     turn = number % len(everybody)
-    for who in everybody[turn:] + everybody[:turn]:
+    bounds = [Busy(args.bare, work, like, seen) for like in (Offload, AsSafe)]
+    for who in everybody[turn:] + everybody[:turn] + bounds:
         who.prepare()
         drop_caches()
         use_memory(args.mib)

@@ -231,12 +231,20 @@ def bound(args, seen):
     return sum(cores for cores, _ in seen["stages"].values()) * args.mib / 1024 / os.cpu_count()
 
 
+def bound_back(args: argparse.Namespace, seen: dict[str, typing.Any]) -> float:
+    """The same of a restore. Of all shards it reads and checks as many as are needed, and writes as
+    much; one core hashes, file after file."""
+    stage = {name: cores * args.mib / 1024 for name, (cores, _) in seen["stages"].items()}
+    whole = sum(stage[name] for name in ("read", "decode", "open again", "SHA-256"))
+    some = (stage["tags"] + stage["write new files"]) * NEED / KEEPERS
+    return float(max((whole + some) / (os.cpu_count() or 1), stage["SHA-256"]))
+
+
 def ratios(args, rounds):
     """Medians of those within each round."""
     middle = lambda pick: statistics.median(map(pick, rounds))
     ours = lambda seen: seen["safelight", "store"]
     stages = lambda seen: sum(own for _, own in seen["stages"].values()) * args.mib / 1024
-    hashing = lambda seen: seen["stages"]["SHA-256"][0] * args.mib / 1024  # file after file
     yield Ratio(OWN, middle(lambda s: ours(s).own / stages(s)), 1.05, 1)
     yield Ratio("offload / bound", middle(lambda s: ours(s).seconds / bound(args, s)), 1.60, 1)
     yield Ratio("own seconds: offload with a kit / without trustees",
@@ -252,7 +260,7 @@ def ratios(args, rounds):
         theirs = lambda seen: seen["restic", "fetch"].seconds
         yield Ratio("restore / restic",
                     middle(lambda s: s["safelight", "fetch"].seconds / theirs(s)), 0.33,
-                    middle(lambda s: hashing(s) / theirs(s)))
+                    middle(lambda s: bound_back(args, s) / theirs(s)))
 
 
 def report_speed(args, rounds):

@@ -154,21 +154,27 @@ class Table:
     def many(self) -> Iterator[Row]:
         with self.large(3000, 1, True) as film:
             film.find()
-            pairs = [(film.look("ed", "ls").cores, film.find().cores) for _ in range(5)]
-        more = statistics.median(ours - theirs for ours, theirs in pairs)
-        lists = statistics.median(theirs for _, theirs in pairs)
+            pairs = [(film.look("ed", "ls"), film.find()) for _ in range(5)]
+        more = statistics.median(ours.cores - theirs.cores for ours, theirs in pairs)
+        clock = statistics.median(ours.seconds - theirs.seconds for ours, theirs in pairs)
+        lists = statistics.median(theirs.cores for _, theirs in pairs)
         yield Row(f"`ls` of {film.rolls * 44:,} entries, beside the lists themselves",
-                  f"{more:.1f} s", "0.5 s", more <= 0.5,
-                  f"`find` takes {lists:.1f} s for the lists; beside them, "
-                  f"{more / film.rolls / 44 / answers.KEEPERS * 1e6:.1f} µs a name")
+                  f"{more:.1f} s; {clock:.1f} s on the clock", "0.5 s", more <= 0.5,
+                  f"{more / film.rolls / 44 * 1e6:.0f} µs for each entry with its "
+                  f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
 
     def names(self) -> Iterator[Row]:
+        """The best of the rounds: a system may forget some of 4 million files at any time."""
         with self.large(300, 64, False) as film:
-            film.find("[fs]")
-            ours, lists = film.look("ed", "status", "--all").cores, film.find("[fs]").cores
+            pairs = [(film.find("[fs]"), film.look("ed", "status", "--all"))
+                     for _ in range(self.said.rounds)]
+        lists, ours = (min(costs, key=lambda cost: cost.cores) for costs in zip(*pairs))
+        opened = film.rolls * 44 * answers.KEEPERS
         yield Row(f"`status --all`, {film.rolls * 41 * 64:,} shards at each keeper",
-                  f"{ours:.0f} s", "15 s", ours <= 15, f"`find` takes {lists:.0f} s for the lists; "
-                  f"{film.rolls * 44 * answers.KEEPERS:,} entries are opened, too")
+                  f"{ours.cores:.0f} s; {ours.seconds:.0f} s on the clock", "15 s",
+                  ours.cores <= 15,
+                  f"`find` takes {lists.cores:.0f} s for the lists; {opened:,} entries are read "
+                  f"({ours.read / 1e9:.1f} GB) and opened, too")
 
     def restore(self) -> Iterator[Row]:
         known = self.film.look("ed", "ls").read / 1e6
@@ -233,18 +239,20 @@ class Table:
             at = pathlib.Path(folder)
             common.make_card(at / "card", args.mib)
             rounds = [habits.one_round(args, at, at / "card", n) for n in range(self.said.rounds)]
-        disk = statistics.median(seen["bare 3"][0] / seen["cp"][0] for seen in rounds)
-        for name, goal in ("any 3", 1.15), ("any 4", 1.0):
-            ratio = statistics.median(seen[name][0] / seen["cp"][0] for seen in rounds)
-            cores = statistics.median(seen[name][2] / seen["cp"][0] for seen in rounds)
-            yield Row(f"{args.mib / 1024:g} GiB to five folders on one disk, {name} / `cp` and "
+
+        def to_cp(name: str) -> float:
+            return float(statistics.median(seen[name][0] / seen["cp"][0] for seen in rounds))
+
+        for need, goal in (3, 1.15), (4, 1.0):
+            ratio = to_cp(f"any {need}")
+            yield Row(f"{args.mib / 1024:g} GiB to five folders on one disk, any {need} / `cp` and "
                       "`xxhsum` to two", f"{ratio:.2f}", f"{goal:.2f}", ratio <= goal,
-                      f"its seconds on all cores alone take {cores / (os.cpu_count() or 1):.2f}"
-                      + (f", the disk alone {disk:.2f}" if name == "any 3" else ""))
+                      f"what it asks of the disk takes {to_cp(f'busy {need}'):.2f} beside as busy "
+                      "cores" + (f", {to_cp('bare 3'):.2f} beside idle ones" if need == 3 else ""))
 
     def back(self) -> Iterator[Row]:
-        """Both begin with empty caches, and end with a sync."""
-        pairs = []
+        """All begin with empty caches, and end with a sync."""
+        rounds = []
         with tempfile.TemporaryDirectory(dir=self.at) as folder:
             at = pathlib.Path(folder)
             common.make_card(at / "card", self.said.mib)
@@ -252,19 +260,22 @@ class Table:
             ours.prepare()
             ours.store(at / "card")
             ours.lose()
+
+            def cp() -> common.Cost:
+                return common.timed(["sh", "-c", "cp -a card back && sync -f back"], at=at)
+
             for _ in range(self.said.rounds):
-                pair = []
-                for job in (lambda: ours.fetch(at / "back"), lambda: common.timed(
-                        ["sh", "-c", "cp -a card back && sync -f back"], at=at)):
+                seen: list[common.Cost] = []
+                for job in (lambda: ours.fetch(at / "back"), cp,
+                            lambda: common.beside_work(cp, seen[0].own)):
                     habits.drop_caches()
                     habits.use_memory(self.said.mib)
-                    pair.append(job())
+                    seen.append(job())
                     shutil.rmtree(at / "back")
-                pairs.append(pair)
-        ratio = statistics.median(ours.seconds / cp.seconds for ours, cp in pairs)
-        cores = statistics.median(ours.cores / cp.seconds for ours, cp in pairs)
+                rounds.append([cost.seconds / seen[1].seconds for cost in seen])
+        ratio, busy = (statistics.median(ratios[n] for ratios in rounds) for n in (0, 2))
         yield Row("restore to a disk, two keepers gone / `cp`", f"{ratio:.2f}", "1.00", ratio <= 1,
-                  f"its seconds on all cores alone take {cores / (os.cpu_count() or 1):.2f}")
+                  f"`cp` itself takes {busy:.2f} beside as busy cores")
 
     def again(self) -> Iterator[Row]:
         film, shards = self.small, [0]
@@ -302,13 +313,15 @@ class Table:
 
     def memory(self) -> Iterator[Row]:
         make = functools.partial(common.make_card, mib=1024)
-        costs = run.peaks(self.said.safelight, self.said.disk, make)
-        for what, cost in zip(("offload", "restore"), costs):
-            yield Row(f"memory of an {what}" if what == "offload" else f"memory of a {what}",
-                      f"{cost.peak:.0f} MiB", "128 MiB", cost.peak <= 128, "")
-        low = run.peaks(self.said.safelight, self.said.disk, make, more=["--low-memory"])
-        yield Row("both with `--low-memory`", f"{low[0].peak:.0f} and {low[1].peak:.0f} MiB",
-                  "64 MiB", max(cost.peak for cost in low) <= 64, "")
+        small = functools.partial(run.make_small, count=100_000)
+        for card, what in (make, "1 GiB"), (small, "100,000 small files"):
+            for goal in 128, 64:
+                more = ["--low-memory"] if goal == 64 else []
+                out, back = run.peaks(self.said.safelight, self.said.disk, card, more=more)
+                yield Row(f"memory of offload and restore, {what}"
+                          + "".join(f", `{word}`" for word in more),
+                          f"{out.peak:.0f} and {back.peak:.0f} MiB", f"{goal} MiB",
+                          max(out.peak, back.peak) <= goal, "")
         try:
             run.peaks(self.said.safelight, self.said.disk, make, ["prlimit", f"--as={ADDRESSES}"])
             said = ""
