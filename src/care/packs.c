@@ -52,10 +52,10 @@ static void look_at_keepers(struct care *c)
 
 static size_t memory_of(const struct care *c)
 {
+    size_t all = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
     size_t taken = sl_journal_memory(c->in->journal);
 
-    return c->in->low_memory || taken > MEMORY_BYTES - MEMORY_LOW_BYTES ? MEMORY_LOW_BYTES
-                                                                        : MEMORY_BYTES - taken;
+    return all > taken ? all - taken : 0;
 }
 
 /* A pack at a time holds k shards that were read, and as many as are made of them to be proved side
