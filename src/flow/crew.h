@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Threads: one job, several hands, each with a number of its own. They meet at a gate: one lock and
- * one word, "something moved". A line has a crew (line.h); so have lanes to keepers, which outlive
- * it and must not hold it back. Nothing else starts threads.
+ * a wait, for anything that moves or for one thing. A line has a crew (line.h); so have lanes to
+ * keepers, which outlive it and must not hold it back. Nothing else starts threads.
  */
 #pragma once
 
