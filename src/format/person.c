@@ -29,6 +29,17 @@ sl_rc sl_person_sign_key(const struct sl_age_identity *person, struct sl_sign_ke
     return SL_OK;
 }
 
+sl_rc sl_person_sign_public(const struct sl_age_identity *person, uint8_t ret[SL_SIGN_PUBLIC_BYTES],
+                            struct sl_err *err)
+{
+    struct sl_sign_key key = { 0 };
+
+    SL_TRY(sl_person_sign_key(person, &key, err));
+    sl_sign_key_public(&key, ret);
+    sl_secret_free(key.bytes);
+    return SL_OK;
+}
+
 /* PEOPLE-5: a terminal shows it as it stands. */
 static bool shows_as_it_stands(struct sl_view name)
 {

@@ -29,6 +29,10 @@ struct sl_person_card {
  * caller frees ret->bytes. */
 sl_rc sl_person_sign_key(const struct sl_age_identity *person, struct sl_sign_key *ret,
                          struct sl_err *err);
+/* Its public half, which says who a person is. Their recipient does not: X25519 passes over five
+ * bits of an identity, and all else that is made of it takes these too. */
+sl_rc sl_person_sign_public(const struct sl_age_identity *person, uint8_t ret[SL_SIGN_PUBLIC_BYTES],
+                            struct sl_err *err);
 /* Append the card of a person; `name` 1..SL_PERSON_NAME_MAX bytes, fit to be printed, else
  * SL_E_USAGE. */
 sl_rc sl_card_write(const char *name, const struct sl_age_identity *person, struct sl_buf *out,

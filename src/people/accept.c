@@ -114,14 +114,11 @@ static sl_rc open_file(struct accepting *a, struct sl_err *err)
 static sl_rc open_invitation(struct accepting *a, struct sl_accepted *ret, struct sl_err *err)
 {
     uint8_t mine[SL_SIGN_PUBLIC_BYTES];
-    struct sl_sign_key sign = { 0 };
 
     if (a->found == NULL)
         SL_TRY(open_file(a, err));
     SL_TRY(sl_invitation_read(sl_secret_expose(a->plain), &a->in, &a->founding, err));
-    SL_TRY(sl_person_sign_key(a->me.person, &sign, err));
-    sl_sign_key_public(&sign, mine);
-    sl_secret_free(sign.bytes);
+    SL_TRY(sl_person_sign_public(a->me.person, mine, err));
     if (!sl_same(mine, a->in.to, sizeof mine))
         return sl_fail(err, SL_E_REFUSED,
                        _("this invitation names another person than this home's"));

@@ -38,22 +38,16 @@ static void coming_clear(struct coming *c)
 
 /* ---- the home ---- */
 
-static bool is_same_person(const struct sl_age_identity *a, const struct sl_age_identity *b)
-{
-    struct sl_age_recipient ra, rb;
-
-    sl_age_identity_recipient(a, &ra);
-    sl_age_identity_recipient(b, &rb);
-    return memcmp(ra.point, rb.point, sizeof ra.point) == 0;
-}
-
 /* One home is one person: nobody's is written over. */
 static sl_rc is_own_home(struct coming *c, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *here = NULL;
+    uint8_t theirs[SL_SIGN_PUBLIC_BYTES], mine[SL_SIGN_PUBLIC_BYTES];
 
     SL_TRY(sl_home_person(c->home, &c->job->at.from, &c->me.words, &here, err));
-    if (is_same_person(here, c->me.person))
+    SL_TRY(sl_person_sign_public(here, theirs, err));
+    SL_TRY(sl_person_sign_public(c->me.person, mine, err));
+    if (sl_same(theirs, mine, sizeof mine)) /* WORDS-4 */
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("this home is another person's: nothing was changed\n"

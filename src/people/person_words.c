@@ -168,13 +168,13 @@ static sl_rc typing_new(struct sl_secret **room, struct typing **ret, struct sl_
 static bool is_card(struct typing *t, const struct sl_person_card *card)
 {
     SL_AUTO_FREE(age_identity) *person = NULL;
-    struct sl_age_recipient recipient;
+    uint8_t sign[SL_SIGN_PUBLIC_BYTES];
 
     if (!sl_paper_read(t->numbers, t->key) ||
-        sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, &person, NULL) != SL_OK)
+        sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, &person, NULL) != SL_OK ||
+        sl_person_sign_public(person, sign, NULL) != SL_OK)
         return false;
-    sl_age_identity_recipient(person, &recipient);
-    return memcmp(recipient.point, card->recipient.point, sizeof recipient.point) == 0;
+    return sl_same(sign, card->sign, sizeof sign); /* WORDS-4 */
 }
 
 static void swap(struct typing *t, unsigned a, unsigned b)

@@ -194,11 +194,8 @@ sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity 
 {
     __attribute__((cleanup(
         looking_clear))) struct looking l = { .sl = sl, .me = me, .each = each, .who = who };
-    struct sl_sign_key sign = { 0 };
 
-    SL_TRY(sl_person_sign_key(me, &sign, err));
-    sl_sign_key_public(&sign, l.sign);
-    sl_secret_free(sign.bytes);
+    SL_TRY(sl_person_sign_public(me, l.sign, err));
     for (unsigned n = 0; n < SL_WAYS_BACK_MAX; n++)
         SL_TRY(sl_way_back_keys(me, (uint8_t)n, &l.keys[n], err));
     l.slip = malloc(SL_SLIP_BYTES);

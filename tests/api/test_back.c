@@ -5,6 +5,7 @@
 #include <safelight/words.h>
 
 #include "api/crew_inside.h"
+#include "crypto/paper.h"
 #include "format/way_back.h"
 #include "people/way_back.h"
 
@@ -181,6 +182,60 @@ static void words__that_a_card_knows_are_put_right(void)
     CHECK_EQ(come_back(&c, "t1", said(&ana, 0, ""), NULL), SL_E_REFUSED);
     CHECK(world_said(&c.w, "another person's"));
     crew_end(&c);
+}
+
+/* X25519 passes over these five bits of a key: three of word 1, two of word 23. */
+static const struct {
+    unsigned word, byte;
+    uint8_t bits;
+} PASSED_OVER[] = { { 1, 0, 0x07 }, { 23, 31, 0xc0 } };
+
+static struct sl_key_words words_of_key(const uint8_t key[SL_AGE_X25519_BYTES])
+{
+    struct sl_key_words words;
+
+    sl_paper_write(key, words.number);
+    for (unsigned i = 0; i < SL_KEY_WORDS; i++)
+        (void)snprintf(words.word[i], sizeof words.word[i], "%s", sl_word(words.number[i] - 1));
+    return words;
+}
+
+/* Two lists that differ in one word, pass the check and have one recipient; the twin is tried
+ * first. */
+static void find_twins(size_t way, struct sl_key_words *own, struct sl_key_words *twin)
+{
+    uint8_t key[SL_AGE_X25519_BYTES] = { 0 };
+
+    for (uint32_t n = 0;; n++) {
+        memcpy(key + 8, &n, sizeof n);
+        key[PASSED_OVER[way].byte] = 0;
+        *twin = words_of_key(key);
+        key[PASSED_OVER[way].byte] = PASSED_OVER[way].bits;
+        *own = words_of_key(key);
+        if (own->number[SL_KEY_WORDS - 1] == twin->number[SL_KEY_WORDS - 1])
+            return;
+    }
+}
+
+/* WORDS-4 */
+static void words__of_the_same_recipient_are_not_the_same_person(void)
+{
+    for (size_t way = 0; way < sizeof PASSED_OVER / sizeof *PASSED_OVER; way++) {
+        struct sl_key_words own, twin;
+        struct crew c;
+
+        crew_bare(&c, 1, 1);
+        find_twins(way, &own, &twin);
+        CHECK_EQ(come_back(&c, "own", said(&own, 0, ""), NULL), SL_OK);
+        const char *card = crew_paper(&c, "own", "card");
+        CHECK_EQ(come_back(&c, "unread", said(&own, PASSED_OVER[way].word, "?"), card), SL_OK);
+        CHECK_EQ(test_words(&c, "unread", said(&own, 0, ""), NULL), SL_OK);
+        CHECK_EQ(come_back(&c, "miswritten", said(&twin, 0, ""), card), SL_OK);
+        CHECK_EQ(test_words(&c, "miswritten", said(&own, 0, ""), NULL), SL_OK);
+        crew_forget(&c, "own", "card");
+        CHECK_EQ(come_back(&c, "own", said(&twin, 0, ""), NULL), SL_E_REFUSED);
+        crew_end(&c);
+    }
 }
 
 /* ---- a way back ---- */
@@ -664,6 +719,7 @@ static const struct check_case cases[] = {
     CASE(words__that_are_wrong_are_named_by_their_place),
     CASE(words__at_a_terminal_are_asked_for_until_each_is_one),
     CASE(words__that_a_card_knows_are_put_right),
+    CASE(words__of_the_same_recipient_are_not_the_same_person),
     CASE(director__is_back_with_24_words_and_one_folder),
     CASE(editor_and_trustee__are_back_without_a_share),
     CASE(words__that_left_no_way_back_there_keep_nothing),
