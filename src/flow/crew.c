@@ -6,6 +6,7 @@
 
 #include <assert.h>
 #include <pthread.h>
+#include <sched.h>
 #include <stdbool.h>
 #include <stdlib.h>
 #include <time.h>
@@ -191,6 +192,16 @@ sl_rc sl_crew_start(size_t count, void (*work)(void *job, size_t number), void (
     }
     *ret = c;
     return SL_OK;
+}
+
+/* What the user chose for the whole program (chrt) holds. Refused, it is only slower. */
+void sl_crew_hand_computes(void)
+{
+    struct sched_param rank;
+    int policy = 0;
+
+    if (pthread_getschedparam(pthread_self(), &policy, &rank) == 0 && policy == SCHED_OTHER)
+        (void)pthread_setschedparam(pthread_self(), SCHED_BATCH, &rank);
 }
 
 void sl_crew_join(struct sl_crew *c)

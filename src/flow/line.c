@@ -126,6 +126,8 @@ static void work(void *shared, size_t number)
 
     while (seat.worker >= s->stages[seat.place].workers)
         seat.worker -= s->stages[seat.place++].workers;
+    if (!s->one_thread)
+        sl_crew_hand_computes();
     work_until_done(s, &seat);
     sl_gate_lock(s->gate);
     if (seat.place + 1 < s->count)

@@ -51,6 +51,7 @@ static void work(void *job, size_t number)
     struct hashing *h = &o->hashing;
 
     (void)number;
+    sl_crew_hand_computes();
     sl_gate_lock(h->gate);
     for (;;) {
         while (!needs_hand(h))
