@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What the benches have in common: a process and what it cost, cards to measure with, and memory
 that is there when somebody writes to it."""
+import contextlib
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
+import threading
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 MIB = 1 << 20
@@ -79,9 +82,28 @@ def make_card(card: pathlib.Path, mib: int) -> None:
              min(256, mib - number * 256) * MIB)
 
 
-def hold_memory(tmpfs: pathlib.Path, mib: int) -> None:
-    """The next who writes so much there finds memory that was in use a moment ago. A virtual
-    machine gives free memory back to its host, and the first writing to it again costs seconds a
-    GiB, whoever does it."""
-    fill(tmpfs / "held", mib * MIB, "/dev/zero")
-    (tmpfs / "held").unlink()
+@contextlib.contextmanager
+def held_memory(tmpfs: pathlib.Path, mib: int) -> Iterator[None]:
+    """Whoever writes so much there meanwhile finds memory that was in use a moment ago. A virtual
+    machine gives free memory back to its host within two seconds, and the first writing to it again
+    costs seconds a GiB, whoever does it. So it is held, and given up as it is needed."""
+    held, done = tmpfs / "held", threading.Event()
+    fill(held, mib * MIB, "/dev/zero")
+    wanted = shutil.disk_usage(tmpfs).free + 128 * MIB
+
+    def give_way() -> None:
+        while True:
+            lacking = wanted - shutil.disk_usage(tmpfs).free
+            if lacking > 0:
+                os.truncate(held, max(held.stat().st_size - lacking, 0) // (2 * MIB) * 2 * MIB)
+            if done.wait(0.04):
+                return
+
+    giver = threading.Thread(target=give_way)
+    giver.start()
+    try:
+        yield
+    finally:
+        done.set()
+        giver.join()
+        held.unlink()

@@ -6,6 +6,7 @@ the mount. Times are medians; ratios are medians of the ratios within each round
 processor stand for the stages, so that others at work here do not count.
 """
 import argparse
+import concurrent.futures
 import os
 import pathlib
 import shutil
@@ -18,6 +19,7 @@ import typing
 import common
 
 NEED, KEEPERS = 3, 5
+STAGES_MIB = 2560  # what two runs of stages.c write
 OWN = "own seconds: offload / the sum of its stages"
 
 
@@ -161,13 +163,17 @@ class Borg:
 # --- the rounds
 
 
-def stage_costs(program, clip, at):
-    at.mkdir()
-    text = subprocess.run([program, str(clip), str(at)], check=True, capture_output=True,
-                          text=True).stdout
-    shutil.rmtree(at)
-    return {name: (float(cores), float(own)) for name, cores, own in
-            (line.split("\t") for line in text.splitlines())}
+def stage_costs(program: str, clip: pathlib.Path,
+                at: pathlib.Path) -> dict[str, tuple[float, float]]:
+    """On two cores at once, as in an offload: they share memory, and may be halves of one."""
+    folders = [at / name for name in ("one", "other")]
+    for folder in folders:
+        folder.mkdir(parents=True)
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        said = list(pool.map(lambda folder: common.timed([program, clip, folder]).said, folders))
+    one, other = ([line.split("\t") for line in text.splitlines()] for text in said)
+    return {a[0]: ((float(a[1]) + float(b[1])) / 2, (float(a[2]) + float(b[2])) / 2)
+            for a, b in zip(one, other)}
 
 
 def one_round(args, top, card, number):
@@ -179,16 +185,17 @@ def one_round(args, top, card, number):
     if not args.no_peers:
         peers += [Restic(work / "restic"), Borg(work / "borg")]
     turn = number % len(peers)
-    common.hold_memory(top, 2 * args.mib)
-    seen = {"stages": stage_costs(args.stages, next(card.rglob("*.MXF")), top / "stages")}
+    with common.held_memory(top, STAGES_MIB):
+        seen = {"stages": stage_costs(args.stages, next(card.rglob("*.MXF")), work)}
+    shutil.rmtree(work)
     for peer in peers[turn:] + peers[:turn]:
         peer.prepare()
-        common.hold_memory(top, 2 * args.mib)
-        seen[peer.name, "store"] = peer.store(card)
+        with common.held_memory(top, 2 * args.mib):
+            seen[peer.name, "store"] = peer.store(card)
         if peer.name in ("safelight", "restic"):
             peer.lose()
-            common.hold_memory(top, args.mib)
-            seen[peer.name, "fetch"] = peer.fetch(work / "back")
+            with common.held_memory(top, args.mib):
+                seen[peer.name, "fetch"] = peer.fetch(work / "back")
             same_as(card, work / "back")
         shutil.rmtree(work)
     print(f"round {number + 1}: " + ", ".join(
@@ -209,7 +216,8 @@ def same_as(card, back):
 def speed(args):
     """What each of them cost, round by round."""
     top = pathlib.Path(tempfile.mkdtemp(prefix="safelight-bench-"))
-    subprocess.run(["mount", "-t", "tmpfs", "-o", f"huge=always,size={6 * args.mib + 1024}m",
+    room = 6 * args.mib + STAGES_MIB + 1024
+    subprocess.run(["mount", "-t", "tmpfs", "-o", f"huge=always,size={room}m",
                     "safelight-bench", str(top)], check=True)
     try:
         common.make_card(top / "card", args.mib)
@@ -224,6 +232,7 @@ class Ratio(typing.NamedTuple):
     value: float
     wanted: float
     least: float  # what it were if nothing but the stages took time
+    work: float = 1  # and if no core ever waited
 
 
 def bound(args, seen):
@@ -244,9 +253,14 @@ def ratios(args, rounds):
     """Medians of those within each round."""
     middle = lambda pick: statistics.median(map(pick, rounds))
     ours = lambda seen: seen["safelight", "store"]
+    work = lambda cost: cost.cores / os.cpu_count()
     stages = lambda seen: sum(own for _, own in seen["stages"].values()) * args.mib / 1024
     yield Ratio(OWN, middle(lambda s: ours(s).own / stages(s)), 1.05, 1)
-    yield Ratio("offload / bound", middle(lambda s: ours(s).seconds / bound(args, s)), 1.60, 1)
+    yield Ratio("offload / bound", middle(lambda s: ours(s).seconds / bound(args, s)), 1.10, 1,
+                middle(lambda s: work(ours(s)) / bound(args, s)))
+    back = lambda seen: seen["safelight", "fetch"]
+    yield Ratio("restore / bound", middle(lambda s: back(s).seconds / bound_back(args, s)), 1.10, 1,
+                middle(lambda s: work(back(s)) / bound_back(args, s)))
     yield Ratio("own seconds: offload with a kit / without trustees",
                 middle(lambda s: s["kit", "store"].own / ours(s).own), 1.02, 1)
     if args.before:
@@ -255,12 +269,13 @@ def ratios(args, rounds):
     for peer, wanted in () if args.no_peers else (("restic", 0.30), ("borg", 0.33)):
         yield Ratio(f"offload / {peer}",
                     middle(lambda s: ours(s).seconds / s[peer, "store"].seconds), wanted,
-                    middle(lambda s: bound(args, s) / s[peer, "store"].seconds))
+                    middle(lambda s: bound(args, s) / s[peer, "store"].seconds),
+                    middle(lambda s: work(ours(s)) / s[peer, "store"].seconds))
     if not args.no_peers:
         theirs = lambda seen: seen["restic", "fetch"].seconds
-        yield Ratio("restore / restic",
-                    middle(lambda s: s["safelight", "fetch"].seconds / theirs(s)), 0.33,
-                    middle(lambda s: bound_back(args, s) / theirs(s)))
+        yield Ratio("restore / restic", middle(lambda s: back(s).seconds / theirs(s)), 0.33,
+                    middle(lambda s: bound_back(args, s) / theirs(s)),
+                    middle(lambda s: work(back(s)) / theirs(s)))
 
 
 def report_speed(args, rounds):
@@ -283,9 +298,10 @@ def report_speed(args, rounds):
                   f"| {max(seen[key].peak for seen in rounds):.0f} |")
     print(f"| the bound (sum of the stages over {cores} cores) "
           f"| {middle(lambda seen: bound(args, seen)):.2f} | | | | |\n")
-    print("| ratio | is | wanted | the stages alone |\n|---|---|---|---|")
+    print("| ratio | is | wanted | the stages alone | all work |\n|---|---|---|---|---|")
     for r in ratios(args, rounds):
-        print(f"| {r.name} | {r.value:.2f} | at most {r.wanted:.2f} | {r.least:.2f} |")
+        print(f"| {r.name} | {r.value:.2f} | at most {r.wanted:.2f} | {r.least:.2f} "
+              f"| {r.work:.2f} |")
 
 
 def peaks(program, disk, make, inside=(), more=()):

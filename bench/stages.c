@@ -14,12 +14,10 @@
 #include <string.h>
 #include <sys/resource.h>
 
-#define XXH_INLINE_ALL
-#include <xxhash.h>
-
 #include "base/os.h"
 #include "card/card.h"
 #include "card/second.h"
+#include "card/xxh128.h"
 #include "crypto/aead.h"
 #include "crypto/age.h"
 #include "crypto/derive.h"
@@ -115,8 +113,12 @@ static volatile uint64_t kept; /* so that no result is thrown away by the compil
 
 static void stage_xxh128(struct world *w, unsigned pack, unsigned round)
 {
+    XXH3_state_t state;
+
     (void)round;
-    kept += XXH3_128bits(w->plain + pack * SPACING, PLAIN).low64;
+    (void)XXH3_128bits_reset(&state);
+    sl_xxh128_put(&state, (struct sl_view){ w->plain + pack * SPACING, PLAIN });
+    kept += XXH3_128bits_digest(&state).low64;
 }
 
 static void stage_seal(struct world *w, unsigned pack, unsigned round)

@@ -303,13 +303,15 @@ class Table:
         for r in run.ratios(*self.speed):
             if r.name in names:
                 yield Row(r.name, f"{r.value:.2f}", f"{r.wanted:.2f}", r.value <= r.wanted,
-                          f"the stages alone take {r.least:.2f}")
+                          f"the stages alone take {r.least:.2f}"
+                          + ("" if r.name == run.OWN else f", all its work {r.work:.2f}"))
 
     def own(self) -> Iterator[Row]:
         return self.ratios(run.OWN)
 
     def peers(self) -> Iterator[Row]:
-        return self.ratios("offload / restic", "offload / borg", "restore / restic")
+        return self.ratios("offload / restic", "offload / borg", "restore / restic",
+                           "offload / bound", "restore / bound")
 
     def memory(self) -> Iterator[Row]:
         make = functools.partial(common.make_card, mib=1024)
