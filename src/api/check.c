@@ -146,12 +146,13 @@ static bool is_worse(sl_rc a, sl_rc b)
 sl_rc sl_vault_recall(const struct sl_care_in *in, const struct sl_roll *roll,
                       struct sl_checked *ret, struct sl_err *err)
 {
+    const struct sl_inventory_room room = { .home = in->home, .vault = in->vault };
     struct sl_care_in knows = *in;
     struct sl_gap gap;
 
     for (size_t i = 0; i < in->journal->keeper_count; i++)
         if (!in->journal->keepers[i].away &&
-            (sl_restore_gaps(in->journal, i, roll, 1, &gap, NULL, NULL) != SL_OK ||
+            (sl_restore_gaps(in->journal, i, &room, roll, 1, &gap, NULL, NULL) != SL_OK ||
              gap.lacks + gap.unfilled + gap.cut > 0))
             knows.lacking |= 1u << i;
     return sl_care_recall(&knows, roll, ret, err);

@@ -17,8 +17,9 @@
 #include "fleet/ledger_proved.h"
 #include "restore/restore.h"
 
-#define LATER_MAX 64u /* rolls since a list: with more it is read again */
-#define KNOWN     (SL_AMONG(SL_HELD_TAKEN) | SL_AMONG(SL_HELD_LACKS))
+#define MEMORY_BYTES (104u << 20) /* of 128 MiB: journal and lists */
+#define LATER_MAX    64u          /* rolls since a list: with more it is read again */
+#define KNOWN        (SL_AMONG(SL_HELD_TAKEN) | SL_AMONG(SL_HELD_LACKS))
 
 /* ---- what the ledger knows ---- */
 
@@ -132,6 +133,7 @@ struct asking {
     struct sl_keeper_place *where;
     struct sl_roll *rolls; /* as in s->rolls; what they point to is the journal's */
     struct sl_pack_runs packs;
+    struct sl_inventory_room room; /* for each keeper's list */
     int64_t since[SL_KEEPERS_MAX];
     struct sl_gap *gaps[SL_KEEPERS_MAX]; /* of these rolls; NULL: it gave no list */
 };
@@ -156,7 +158,8 @@ static sl_rc ask(void *who, size_t place, unsigned hand, struct sl_err *err)
     }
     struct sl_gap *gaps = calloc(a->s->roll_count + 1, sizeof *gaps);
     SL_TRY(sl_have(gaps, err));
-    sl_rc rc = sl_restore_gaps(a->j, place, a->rolls, a->s->roll_count, gaps, &line->shards, err);
+    sl_rc rc = sl_restore_gaps(a->j, place, &a->room, a->rolls, a->s->roll_count, gaps,
+                               &line->shards, err);
     if (rc == SL_OK)
         a->gaps[place] = gaps;
     else
@@ -251,11 +254,20 @@ static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_
     return SL_OK;
 }
 
+/* Each name of a list is looked for: that is quicker in memory. */
+static struct sl_inventory_room room_of(const struct sl_vault_open *o, const struct sl_journal *j)
+{
+    size_t left = sl_journal_leaves(j, o->low_memory ? 0 : MEMORY_BYTES);
+
+    return (struct sl_inventory_room){ o->home, o->vault,
+                                       left / j->keeper_count / SL_INVENTORY_NAME };
+}
+
 sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
                        struct sl_status *s, struct sl_keeper_place where[SL_KEEPERS_MAX],
                        struct sl_err *err)
 {
-    struct asking a = { .j = j, .all = all, .s = s, .where = where };
+    struct asking a = { .j = j, .all = all, .s = s, .where = where, .room = room_of(o, j) };
 
     sl_rc rc = prepare(&a, err);
     if (rc == SL_OK)

@@ -10,9 +10,9 @@
 #include "base/amount.h"
 #include "base/say.h"
 #include "care/inside.h"
+#include "fleet/inventory.h"
 #include "fleet/ledger_proved.h"
 #include "fleet/put.h"
-#include "keeper/names.h"
 
 /* ---- packs ---- */
 
@@ -29,9 +29,10 @@ static bool has_it(struct care *c, struct hands *h, const struct look *l, uint8_
     struct sl_shard_id id = { &l->pack.tags, l->pack.number, number };
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
+        enum sl_stock stock = SL_STOCK_NONE;
         struct sl_object name;
         name_of(c, l, number, attempt, &name);
-        if (!sl_names_have(c->listed, name.name))
+        if (sl_inventory_find(c->listed, &name, &stock, NULL) != SL_OK || stock != SL_STOCK_WHOLE)
             continue;
         if (sl_keeper_get(h->keepers[c->fill_place], &name, 0, SL_FULL_BYTES, h->other, NULL) ==
                 SL_OK &&
@@ -190,7 +191,7 @@ static sl_rc run(struct care *c, struct sl_err *err)
     struct hands *h = &c->hands[0];
 
     SL_TRY(sl_care_reach(c, h, c->fill_place, err));
-    SL_TRY(sl_names_read(h->keepers[c->fill_place], SL_OBJECT_FULL, c->listed, NULL, err));
+    SL_TRY(sl_inventory_read(c->listed, h->keepers[c->fill_place], SL_OBJECT_FULL, err));
     SL_TRY(fill_entries(c, err));
     SL_TRY(all_packs(c, err));
     SL_TRY(sl_care_packs(c, err));
@@ -212,9 +213,11 @@ static sl_rc run(struct care *c, struct sl_err *err)
 sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, struct sl_filled *ret,
                    struct sl_err *err)
 {
-    struct care *c = calloc(1, sizeof *c);
-    struct sl_names listed = { 0 };
+    const struct sl_inventory_room room = { .home = in->home, .vault = in->vault };
+    SL_AUTO_FREE(inventory) *listed = NULL;
 
+    SL_TRY(sl_inventory_new(&room, &listed, err));
+    struct care *c = calloc(1, sizeof *c);
     SL_TRY(sl_have(c, err));
     c->task = "fill";
     c->work = fill_pack;
@@ -222,11 +225,10 @@ sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, stru
     c->fill_place = place;
     c->dry_run = dry_run;
     c->filled = ret;
-    c->listed = &listed;
+    c->listed = listed;
     sl_rc rc = sl_care_begin(c, in, err);
     if (rc == SL_OK)
         rc = run(c, err);
-    sl_names_clear(&listed);
     sl_care_end(c);
     free(c);
     return rc;

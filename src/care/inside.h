@@ -69,7 +69,7 @@ struct care { /* one run */
     struct sl_filled *filled; /* fill.c */
     size_t fill_place;
     bool dry_run;
-    struct sl_names *listed; /* fill.c: what the new keeper lists */
+    struct sl_inventory *listed; /* fill.c: what the new keeper lists */
 };
 
 /* All packs that a roll needs, also those whose part is gone. */

@@ -50,19 +50,12 @@ static void look_at_keepers(struct care *c)
     }
 }
 
-static size_t memory_of(const struct care *c)
-{
-    size_t all = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t taken = sl_journal_memory(c->in->journal);
-
-    return all > taken ? all - taken : 0;
-}
-
 /* A pack at a time holds k shards that were read, and as many as are made of them to be proved side
  * by side; what the budget leaves is for shards that nobody waits for any more, and for proofs. */
 static void share_memory(struct care *c)
 {
-    size_t all = memory_of(c) / SL_FULL_BYTES;
+    size_t budget = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
+    size_t all = sl_journal_leaves(c->in->journal, budget) / SL_FULL_BYTES;
     size_t n = c->in->vault->keeper_count, k = 1, most = c->in->vault->net.connections;
 
     for (size_t i = 0; i < c->in->journal->session_count; i++)

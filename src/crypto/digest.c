@@ -81,3 +81,12 @@ uint64_t sl_short_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in)
         ret = ret << 8 | out[i];
     return ret;
 }
+
+void sl_wide_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in,
+                  uint8_t ret[SL_WIDE_HASH_BYTES])
+{
+    static_assert(SL_WIDE_HASH_BYTES == crypto_shorthash_siphashx24_BYTES);
+    static const uint8_t nothing;
+
+    (void)crypto_shorthash_siphashx24(ret, in.len > 0 ? in.at : &nothing, in.len, key);
+}

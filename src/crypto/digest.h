@@ -29,3 +29,7 @@ void sl_digest_end(struct sl_digest *d, uint8_t ret[SL_DIGEST_BYTES_MAX]);
 /* SipHash-2-4: where a name stands in a table in memory. With a random key nobody who chooses the
  * names can make them meet. */
 uint64_t sl_short_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in);
+/* The same with 128 bits: it can stand for the name. */
+#define SL_WIDE_HASH_BYTES 16u
+void sl_wide_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in,
+                  uint8_t ret[SL_WIDE_HASH_BYTES]);

@@ -4,6 +4,7 @@ sources = files(
   'gather.c',
   'gather_lanes.c',
   'handles.c',
+  'inventory.c',
   'ledger.c',
   'ledger_old.c',
   'ledger_proved.c',

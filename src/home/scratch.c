@@ -64,25 +64,31 @@ static sl_rc no_room(struct sl_err *err)
 
 /* What a killed run left between two calls is in the way, and empty; another run may be between
  * them now, and needs the name no longer than we do. */
-static sl_rc open_file(struct sl_scratch *s, struct sl_err *err)
+sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, struct sl_err *err)
 {
-    const struct sl_os *os = s->os;
-    SL_AUTO_FD dir = { os, -1 };
+    const struct sl_os *os = sl_home_os(home);
+    SL_AUTO_FD dir = { os, -1 }, file = { os, -1 };
 
-    SL_TRY(sl_secret_new(SL_AEAD_KEY_BYTES, &s->key, err));
-    SL_TRY(sl_home_folder(s->home, s->vault, "state", &dir.fd, err));
-    for (unsigned i = 0; i < OPEN_TRIES && s->file.fd < 0; i++) {
+    SL_TRY(sl_home_folder(home, v, "state", &dir.fd, err));
+    for (unsigned i = 0; i < OPEN_TRIES && file.fd < 0; i++) {
         (void)os->unlinkat(os->self, dir.fd, NAME, 0);
-        s->file.fd =
-            os->open(os->self, dir.fd, NAME, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
-        if (s->file.fd < 0 && errno != EEXIST)
+        file.fd = os->open(os->self, dir.fd, NAME, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
+        if (file.fd < 0 && errno != EEXIST)
             break;
     }
-    if (s->file.fd < 0)
+    if (file.fd < 0)
         return no_room(err);
     if (os->unlinkat(os->self, dir.fd, NAME, 0) != 0 && errno != ENOENT)
         return no_room(err);
+    *ret = file.fd;
+    file.fd = -1;
     return SL_OK;
+}
+
+static sl_rc open_file(struct sl_scratch *s, struct sl_err *err)
+{
+    SL_TRY(sl_secret_new(SL_AEAD_KEY_BYTES, &s->key, err));
+    return sl_scratch_file(s->home, s->vault, &s->file.fd, err);
 }
 
 static void nonce_of(uint64_t chunk, uint8_t ret[SL_AEAD_NONCE_BYTES])

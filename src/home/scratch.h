@@ -15,6 +15,10 @@
 /* This much of the beginning, and all of the first piece, stays in memory. */
 #define SL_SCRATCH_HELD_BYTES (256u << 10)
 
+/* An empty file of the home that has no name, for whoever puts something aside that says nothing
+ * without a key in memory. The caller closes *ret. */
+sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, struct sl_err *err);
+
 struct sl_scratch;
 
 /* `home` and `v` must outlive it. The caller owns *ret. */

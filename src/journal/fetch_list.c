@@ -8,7 +8,6 @@
 
 #include "base/say.h"
 #include "journal/inside.h"
-#include "keeper/names.h"
 
 static sl_rc note_object(void *who, const struct sl_object *name, uint64_t bytes,
                          struct sl_err *err)

@@ -576,14 +576,14 @@ sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
     return load_at(home, v, false, true, patience, voice, ret, err);
 }
 
-size_t sl_journal_memory(const struct sl_journal *j)
+size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
 {
     size_t bytes = j->entry_count * (sizeof *j->entries + ENTRY_MORE_BYTES) +
                    j->session_count * sizeof *j->sessions;
 
     for (size_t i = 0; i < j->keeper_count; i++)
         bytes += sl_journal_listed(j, i) * sizeof(struct listed);
-    return bytes;
+    return budget > bytes ? budget - bytes : 0;
 }
 
 void sl_journal_free(struct sl_journal *j)

@@ -190,8 +190,8 @@ sl_rc sl_journal_load_at(struct sl_home *home, const struct sl_vault *v, bool th
 sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
                              enum sl_patience patience, const struct sl_voice *voice,
                              struct sl_journal **ret, struct sl_err *err);
-/* About so many bytes it takes, of what grows with a production. */
-size_t sl_journal_memory(const struct sl_journal *j);
+/* About so many of `budget` bytes are left beside what it takes, which grows with a production. */
+size_t sl_journal_leaves(const struct sl_journal *j, size_t budget);
 void sl_journal_free(struct sl_journal *j);
 SL_OWNED(journal)
 

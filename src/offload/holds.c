@@ -12,9 +12,10 @@
 #include <stdlib.h>
 
 #include "base/say.h"
+#include "fleet/inventory.h"
 #include "offload/inside.h"
 
-#define ASKED_AT_ONCE 3u /* keepers: a list of a million names takes 16 MiB */
+#define ASKED_AT_ONCE 3u /* keepers: each list takes memory, or room in the home */
 #define HANDS         8u /* for one that does not list: a far one takes a while for each answer */
 #define TRIES         2u /* of each question: thousands of them meet a bad moment */
 #define SILENCE_MS    10000u
@@ -30,7 +31,7 @@ struct holdings { /* what is known of one keeper */
     struct sl_keeper *keeper;
     const struct sl_keeper_info *info;
     bool lists;
-    struct sl_names shards, slips;
+    struct sl_inventory *shards, *slips;
     struct sl_spool *spool;
 };
 
@@ -51,10 +52,11 @@ static void name_all(const struct holdings *h, const struct given *g, uint64_t n
 
 static bool is_listed(const struct holdings *h, const struct sl_object o[SL_ATTEMPTS_MAX])
 {
-    const struct sl_names *listed = o[0].kind == SL_OBJECT_FULL ? &h->shards : &h->slips;
+    const struct sl_inventory *listed = o[0].kind == SL_OBJECT_FULL ? h->shards : h->slips;
+    enum sl_stock stock = SL_STOCK_NONE;
 
     for (uint32_t i = 0; i < SL_ATTEMPTS_MAX; i++)
-        if (sl_names_have(listed, o[i].name))
+        if (sl_inventory_find(listed, &o[i], &stock, NULL) == SL_OK && stock == SL_STOCK_WHOLE)
             return true;
     return false;
 }
@@ -203,10 +205,10 @@ static sl_rc find_sessions(const struct offload *o, size_t seat, const struct ho
 /* Whose list breaks off is asked for one object after the other. */
 static sl_rc read_lists(struct holdings *h, struct sl_err *err)
 {
-    sl_rc rc = sl_names_read(h->keeper, SL_OBJECT_FULL, &h->shards, NULL, err);
+    sl_rc rc = sl_inventory_read(h->shards, h->keeper, SL_OBJECT_FULL, err);
 
     if (rc == SL_OK)
-        rc = sl_names_read(h->keeper, SL_OBJECT_SLIP, &h->slips, NULL, err);
+        rc = sl_inventory_read(h->slips, h->keeper, SL_OBJECT_SLIP, err);
     h->lists = rc != SL_E_REFUSED;
     return rc == SL_E_RETRY || rc == SL_E_CANCELLED ? rc : SL_OK;
 }
@@ -216,23 +218,23 @@ static sl_rc ask(const struct asking *a, size_t seat, struct sl_err *err)
     const struct offload *o = a->o;
     SL_AUTO_FREE(keeper) *k = NULL;
     SL_AUTO_FREE(spool) *spool = NULL;
-    struct holdings h = { .info = o->seats[seat].info };
+    SL_AUTO_FREE(inventory) *shards = NULL, *slips = NULL;
+    const struct sl_inventory_room room = { .home = o->in->home, .vault = o->in->vault };
 
     if (sl_vault_reach(o->os, a->vault, o->seats[seat].lane.place, false, &k, err) != SL_OK)
         return SL_E_RETRY; /* no disk there, or another */
     SL_TRY(sl_spool_open(o->in->home, o->in->vault, &spool, err));
-    h.keeper = k;
-    h.spool = spool;
+    SL_TRY(sl_inventory_new(&room, &shards, err));
+    SL_TRY(sl_inventory_new(&room, &slips, err));
+    struct holdings h = {
+        .keeper = k, .info = o->seats[seat].info, .shards = shards, .slips = slips, .spool = spool
+    };
     sl_rc rc = read_lists(&h, err);
     if (!h.lists) { /* its hands have lines of their own */
         sl_keeper_free(k);
         h.keeper = k = NULL;
     }
-    if (rc == SL_OK)
-        rc = find_sessions(o, seat, &h, err);
-    sl_names_clear(&h.shards);
-    sl_names_clear(&h.slips);
-    return rc;
+    return rc == SL_OK ? find_sessions(o, seat, &h, err) : rc;
 }
 
 /* Who lacks something already, or proves nothing to this machine, does not count, whatever

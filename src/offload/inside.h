@@ -29,7 +29,6 @@
 #include "journal/write.h"
 #include "keeper/disks.h"
 #include "keeper/keeper.h"
-#include "keeper/names.h"
 #include "offload/bad.h"
 #include "offload/hashing.h"
 #include "offload/lists.h"

@@ -4,7 +4,6 @@
  * That it holds what it says is another matter (tags, proofs).
  */
 #include "fleet/gather.h"
-#include "keeper/names.h"
 #include "restore/restore.h"
 
 /* What one question costs, in names of a list. */
@@ -14,12 +13,10 @@
 struct shards { /* of a keeper: asked for one by one, until its list would have been cheaper */
     struct sl_keeper *keeper;
     uint64_t questions; /* that are left */
-    bool listed;
-    struct sl_names whole, cut;
+    const struct sl_inventory_room *room;
+    struct sl_inventory *listed;
     struct sl_mac *names; /* of the session at hand */
 };
-
-enum shard { SHARD_ABSENT, SHARD_CUT, SHARD_WHOLE };
 
 /* A keeper has one of each pack. */
 static uint64_t worth_asking(const struct sl_journal *j, size_t place)
@@ -31,7 +28,8 @@ static uint64_t worth_asking(const struct sl_journal *j, size_t place)
     return names / (sl_keeper_is_dialled(j->vault->keepers[place].url) ? COST_FAR : COST_NEAR);
 }
 
-static sl_rc ask(struct shards *s, const struct sl_object *o, enum shard *ret, struct sl_err *err)
+static sl_rc ask(struct shards *s, const struct sl_object *o, enum sl_stock *ret,
+                 struct sl_err *err)
 {
     struct sl_err why = { 0 };
     bool whole = false;
@@ -39,41 +37,39 @@ static sl_rc ask(struct shards *s, const struct sl_object *o, enum shard *ret, s
 
     s->questions--;
     SL_TRY(sl_keeper_holds(s->keeper, o, &whole, err));
-    *ret = SHARD_WHOLE;
+    *ret = SL_STOCK_WHOLE;
     if (whole)
         return SL_OK;
     sl_rc rc = sl_keeper_get(s->keeper, o, 0, 1, &byte, &why);
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_E_REFUSED)
         return sl_fail(err, rc, "%s", why.text);
-    *ret = rc == SL_OK || rc == SL_E_BROKEN ? SHARD_CUT : SHARD_ABSENT; /* or it may not look */
+    *ret = rc == SL_OK || rc == SL_E_BROKEN ? SL_STOCK_CUT : SL_STOCK_NONE; /* or it may not look */
     return SL_OK;
 }
 
 static sl_rc read_list(struct shards *s, struct sl_err *err)
 {
-    s->listed = true;
-    return sl_names_read(s->keeper, SL_OBJECT_FULL, &s->whole, &s->cut, err);
+    SL_TRY(sl_inventory_new(s->room, &s->listed, err));
+    return sl_inventory_read(s->listed, s->keeper, SL_OBJECT_FULL, err);
 }
 
-static sl_rc look(struct shards *s, const struct sl_object *o, enum shard *ret, struct sl_err *err)
+static sl_rc look(struct shards *s, const struct sl_object *o, enum sl_stock *ret,
+                  struct sl_err *err)
 {
     if (s->questions > 0)
         return ask(s, o, ret, err);
-    if (!s->listed)
+    if (s->listed == NULL)
         SL_TRY(read_list(s, err));
-    *ret = sl_names_have(&s->whole, o->name) ? SHARD_WHOLE
-           : sl_names_have(&s->cut, o->name) ? SHARD_CUT
-                                             : SHARD_ABSENT;
-    return SL_OK;
+    return sl_inventory_find(s->listed, o, ret, err);
 }
 
 /* The best of all attempts at one. */
 static sl_rc find(struct shards *all, const struct sl_id *keeper, uint8_t shard, uint64_t pack,
-                  enum shard *ret, struct sl_err *err)
+                  enum sl_stock *ret, struct sl_err *err)
 {
-    *ret = SHARD_ABSENT;
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && *ret != SHARD_WHOLE; attempt++) {
-        enum shard one = SHARD_ABSENT;
+    *ret = SL_STOCK_NONE;
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && *ret != SL_STOCK_WHOLE; attempt++) {
+        enum sl_stock one = SL_STOCK_NONE;
         struct sl_object o;
         sl_object_by(all->names, SL_OBJECT_FULL, keeper, pack, shard, attempt, &o);
         SL_TRY(look(all, &o, &one, err));
@@ -98,23 +94,24 @@ static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
         bool given = false, has = sl_shard_of(&s->explained, keeper, &shard, &given);
         sl_mac_take(all->names, sl_secret_expose(s->names.bytes));
         for (uint64_t p = 0; p < r->count; p++) {
-            enum shard there = SHARD_ABSENT;
+            enum sl_stock there = SL_STOCK_NONE;
             if (has)
                 SL_TRY(find(all, &keeper->id, shard, r->first + p, &there, err));
-            if (there == SHARD_CUT)
+            if (there == SL_STOCK_CUT)
                 ret->cut++;
-            else if (there == SHARD_ABSENT)
+            else if (there == SL_STOCK_NONE)
                 *(given ? &ret->lacks : &ret->unfilled) += 1;
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place, const struct sl_roll *rolls,
+sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
+                      const struct sl_inventory_room *room, const struct sl_roll *rolls,
                       size_t count, struct sl_gap *ret, uint64_t *listed, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
-    struct shards all = { .keeper = j->keepers[place].handle };
+    struct shards all = { .keeper = j->keepers[place].handle, .room = room };
     sl_rc rc = SL_OK;
 
     if (all.keeper == NULL) /* who was away is not waited for once more */
@@ -128,9 +125,8 @@ sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place, const struct sl_
     for (size_t i = 0; rc == SL_OK && i < count; i++)
         rc = count_lacking(j, &all, &j->vault->keepers[place], &rolls[i], &ret[i], err);
     if (rc == SL_OK && listed != NULL)
-        *listed = all.whole.count + all.cut.count;
-    sl_names_clear(&all.whole);
-    sl_names_clear(&all.cut);
+        *listed = sl_inventory_count(all.listed);
+    sl_inventory_free(all.listed);
     return rc;
 }
 

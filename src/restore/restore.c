@@ -230,6 +230,7 @@ static void look_at(void *job, size_t place)
 {
     struct restore *r = job;
     const struct sl_journal_keeper *k = &r->in->journal->keepers[place];
+    const struct sl_inventory_room room = { .home = r->in->home, .vault = r->in->vault };
     struct lacking *l = &r->lacking[place];
     struct sl_err why = { 0 };
     struct sl_gap gap = { 0 };
@@ -237,7 +238,7 @@ static void look_at(void *job, size_t place)
     l->away = k->away;
     if (k->away)
         return;
-    if (sl_restore_gaps(r->in->journal, place, r->in->roll, 1, &gap, NULL, &why) == SL_OK) {
+    if (sl_restore_gaps(r->in->journal, place, &room, r->in->roll, 1, &gap, NULL, &why) == SL_OK) {
         l->shards = gap.lacks;
         return;
     }
@@ -334,9 +335,9 @@ static bool has_far_keeper(const struct sl_vault *v)
 
 static size_t memory_of(const struct restore *r)
 {
-    size_t taken = sl_journal_memory(r->in->journal) + r->in->vault->keeper_count * KEEPER_BYTES;
+    size_t budget = MEMORY_BYTES - r->in->vault->keeper_count * KEEPER_BYTES;
 
-    return r->in->low_memory || taken > MEMORY_BYTES ? 0 : MEMORY_BYTES - taken;
+    return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);
 }
 
 /* As many open packs as leave room for the shards of one more; far lines are slower than any stage,

@@ -8,6 +8,7 @@
 
 #include "base/os.h"
 #include "base/voice.h"
+#include "fleet/inventory.h"
 #include "format/manifest.h"
 #include "home/home.h"
 #include "journal/load.h"
@@ -15,6 +16,7 @@
 struct sl_restore_in {
     const struct sl_os *os;
     const struct sl_voice *voice;
+    struct sl_home *home; /* where long lists are put aside; NULL: nowhere */
     const struct sl_vault *vault;
     struct sl_journal *journal; /* loaded thoroughly */
     const struct sl_roll *roll;
@@ -108,7 +110,7 @@ sl_rc sl_restore_open(const struct sl_restore_pack *p, const uint8_t *have,
 
 /* How many shards of each of `count` rolls keeper `place` of the vault does not say to have, into
  * ret[0..count); *listed (may be NULL): how many it lists of whatever roll. Without that a few are
- * asked for one by one, where the list is long. Asks through the
+ * asked for one by one, where the list is long; `room` is for that list. Asks through the
  * journal's handle, so for one keeper from one thread at a time. Fails where the keeper does not
  * answer; ret[] is then meaningless. */
 struct sl_gap {
@@ -116,7 +118,8 @@ struct sl_gap {
     uint64_t unfilled; /* that it was not: it was added later */
     uint64_t cut;      /* that it has with another length: it holds other bytes */
 };
-sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place, const struct sl_roll *rolls,
+sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
+                      const struct sl_inventory_room *room, const struct sl_roll *rolls,
                       size_t count, struct sl_gap *ret, uint64_t *listed, struct sl_err *err);
 
 /* Does it have its shard of one of these packs, whichever that is? True where there is no pack.

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['gather', 'ledger', 'old', 'places', 'ledger_proved', 'sending', 'spool', 'patience',
-  'turns', 'outlook']
+  'turns', 'outlook', 'inventory']
 unfilled = ['gather']
 fuzzers = ['old']

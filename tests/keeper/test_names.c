@@ -33,6 +33,11 @@ static struct sl_keeper *keeper_of(const char *kind)
     return k;
 }
 
+static sl_rc note(void *who, const struct sl_object *name, bool whole, struct sl_err *err)
+{
+    return sl_names_add((struct sl_names *)who + whole, name->name, err);
+}
+
 /* Such a server seemed to lack everything. What was cut is still told from what is whole. */
 static void names__are_known_where_a_list_says_no_lengths(void)
 {
@@ -40,20 +45,20 @@ static void names__are_known_where_a_list_says_no_lengths(void)
 
     for (unsigned cut = 0; cut < 2; cut++) {
         struct sl_object o = object_named(SL_OBJECT_SLIP, 906);
-        struct sl_names names = { 0 }, other = { 0 };
+        struct sl_names names[2] = { { 0 } };
         struct sl_err err = { 0 };
         SL_AUTO_FREE(keeper) *k = keeper_of(kinds[cut]);
         CHECK(k != NULL);
         if (k == NULL)
             continue;
         CHECK_EQ(object_put(k, &o, 0, &err), SL_OK);
-        CHECK_EQ(sl_names_read(k, SL_OBJECT_SLIP, &names, &other, &err), SL_OK);
+        CHECK_EQ(sl_names_each(k, SL_OBJECT_SLIP, note, names, &err), SL_OK);
         if (err.text[0] != '\0')
             printf("# %s\n", err.text);
-        CHECK_EQ(sl_names_have(&names, o.name), cut == 0);
-        CHECK_EQ(sl_names_have(&other, o.name), cut == 1);
-        sl_names_clear(&names);
-        sl_names_clear(&other);
+        CHECK_EQ(sl_names_have(&names[true], o.name), cut == 0);
+        CHECK_EQ(sl_names_have(&names[false], o.name), cut == 1);
+        sl_names_clear(&names[true]);
+        sl_names_clear(&names[false]);
     }
 }
 

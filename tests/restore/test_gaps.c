@@ -20,6 +20,7 @@ static void have_many(struct sl_journal *j)
 
 static void gaps__are_the_same_by_question_and_by_list(void)
 {
+    static const struct sl_inventory_room memory;
     static struct os_fault os;
     struct packs p;
 
@@ -39,7 +40,7 @@ static void gaps__are_the_same_by_question_and_by_list(void)
             have_many(j);
         for (unsigned place = 0; place < SEATS; place++) {
             struct sl_gap gap;
-            CHECK_EQ(sl_restore_gaps(j, place, &j->shut[0], 1, &gap, NULL, NULL), SL_OK);
+            CHECK_EQ(sl_restore_gaps(j, place, &memory, &j->shut[0], 1, &gap, NULL, NULL), SL_OK);
             CHECK_EQ(gap.lacks, want[place].lacks);
             CHECK_EQ(gap.cut, want[place].cut);
             CHECK_EQ(gap.unfilled, 0);
