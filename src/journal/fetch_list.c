@@ -100,7 +100,7 @@ static void take_place(struct sl_journal *j, size_t entry)
 
     while (j->places[p] != 0)
         p = (p + 1) & (j->place_room - 1);
-    j->places[p] = entry + 1;
+    j->places[p] = (uint32_t)entry + 1;
 }
 
 sl_rc sl_journal_index(struct sl_journal *j, struct sl_err *err)
@@ -115,9 +115,9 @@ sl_rc sl_journal_index_all(struct sl_journal *j, struct sl_err *err)
 {
     size_t room = 256;
 
-    while (room < j->entry_count * 4)
+    while (room <= j->entry_count * 2)
         room *= 2;
-    size_t *places = calloc(room, sizeof *places);
+    uint32_t *places = j->entry_count < UINT32_MAX / 2 ? calloc(room, sizeof *places) : NULL;
     SL_TRY(sl_have(places, err));
     free(j->places);
     j->places = places;

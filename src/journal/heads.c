@@ -295,6 +295,7 @@ void sl_journal_free_told(struct told *t)
     free(t->put_off);
     free(t->passed);
     sl_keyring_free(t->names);
+    sl_roll_names_clear(&t->roll_names);
     sl_orders_free(t->orders);
     free(t);
 }

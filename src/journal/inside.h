@@ -11,6 +11,7 @@
 #include "journal/memory.h"
 #include "journal/memory_parts.h"
 #include "journal/orders.h"
+#include "journal/roll_names.h"
 #include "journal/seen.h"
 #include "keeper/fronts.h"
 
@@ -106,9 +107,10 @@ struct told {
     uint64_t factors[2];
     size_t *places, place_room; /* open addressing over the session's bytes: its index + 1 */
     size_t *first_entry, *entries;
-    struct sl_orders *orders; /* orders.c */
-    struct put_off *put_off;  /* by session */
-    struct sl_head *passed;   /* what this load left out, for the next; rows as in flood_passed.c */
+    struct sl_roll_names roll_names; /* read.c */
+    struct sl_orders *orders;        /* orders.c */
+    struct put_off *put_off;         /* by session */
+    struct sl_head *passed; /* what this load left out, for the next; rows as in flood_passed.c */
     size_t put_off_count, put_off_room, passed_count, passed_room;
     size_t *verdicts, verdict_count; /* roll_shut.c: believed ones, by the last part they name */
     size_t author_count, author_room, taken_count, taken_room, kept_count, kept_room, list_count,

@@ -17,8 +17,8 @@
 #include "journal/inside.h"
 #include "journal/seen.h"
 
-#define AT_ONCE          16u  /* names that are made before the first is looked for */
-#define ENTRY_MORE_BYTES 256u /* for each: in indices, and what is remembered of a part */
+#define AT_ONCE          16u /* names that are made before the first is looked for */
+#define ENTRY_MORE_BYTES 96u /* for each: in indices */
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -123,7 +123,8 @@ static sl_rc add_entry(struct sl_journal *j, size_t session, const struct opened
                                   .claimed = s->record.claimed,
                                   .has_body = !sl_all_zero((struct sl_view){
                                       s->record.body, sizeof s->record.body }), /* SLIP-10 */
-                                  .locker = -1 };
+                                  .locker = -1,
+                                  .roll_name = "" };
 
     memcpy(e.hash, s->hash, sizeof e.hash);
     memcpy(e.previous, s->record.previous, sizeof e.previous);
@@ -556,8 +557,10 @@ static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorou
 
     sl_past_open(&past, home, v, thorough, voice);
     sl_rc rc = sl_journal_load_but(sl_home_os(home), v, &past, thorough, patience, voice, ret, err);
-    if (rc == SL_OK)
+    if (rc == SL_OK) {
         sl_past_keep(&past, home, *ret, voice);
+        sl_parts_free(SL_TAKE((*ret)->parts));
+    }
     sl_past_clear(&past);
     return rc;
 }

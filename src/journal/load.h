@@ -60,8 +60,8 @@ struct sl_journal_session {
 struct sl_journal_entry {
     size_t session; /* index */
     uint64_t number;
-    uint32_t kind;
     int64_t claimed;
+    uint32_t kind;
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t previous[SL_SHA256_BYTES];
     uint32_t held;   /* bit i: keeper i of the vault holds this slip (listed, or opened) */
@@ -76,20 +76,20 @@ struct sl_journal_entry {
                                          text */
     uint8_t to[SL_SIGN_PUBLIC_BYTES]; /* GRANT: signing key of whom it was granted to; REVOKED: of
                                          who is taken back; VOICE: the key that it names */
-    uint8_t trustee;                  /* VOICE, SAID: number of whose it is */
     uint32_t epoch;                   /* VOICE: of the quorum with that trustee */
+    uint8_t trustee;                  /* VOICE, SAID: number of whose it is */
     bool is_voice;                    /* TEXT: it is a VOICE.txt, which care can read */
     /* parts: */
     bool readable; /* this home opened the body */
-    int locker;    /* index in the vault, -1 unknown; of REQUEST and GRANT, too */
+    bool last;
+    int locker; /* index in the vault, -1 unknown; of REQUEST and GRANT, too */
     struct sl_id roll;
-    char roll_name[SL_ALIAS_MAX + 1];
+    const char *roll_name; /* the journal's; "" where it is not readable */
     uint64_t part, first_pack, pack_count, files, bytes;
     struct sl_remembered remembered;
-    size_t first_earlier, earlier_count; /* in the journal's list of what parts refer to */
     uint32_t proved;                     /* seats of the session */
+    size_t first_earlier, earlier_count; /* in the journal's list of what parts refer to */
     uint8_t after[SL_SHA256_BYTES];
-    bool last;
     /* verdicts: `roll` and `proved` as above; `after` is the last part's hash, `part` and
      * `pack_count` are how many the roll has */
     uint32_t verdict; /* SL_VERDICT_... */
@@ -159,11 +159,12 @@ struct sl_journal {
     size_t session_room, entry_room;
     bool compared; /* what keepers hold: `held` and `wrong` of entries */
     struct told *told;
-    size_t *places, place_room; /* open addressing over (session, number): index of entry + 1 */
+    uint32_t *places; /* open addressing over (session, number): index of entry + 1 */
+    size_t place_room;
     /* For journeys that go on from here, too: a thorough load reaches for some at far keepers. */
     struct sl_hands *hands;
     struct sl_memory *memory; /* what this home has read before; NULL: nothing */
-    struct sl_parts *parts;   /* and what parts of open lockers say; NULL: nothing */
+    struct sl_parts *parts;   /* and what parts of open lockers say, until all is loaded */
     /* Only what people say was asked for (sl_journal_load_people()): there are no rolls, and most
      * entries of kits are unread. */
     bool people;

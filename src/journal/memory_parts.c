@@ -24,12 +24,13 @@ struct said { /* by a part's body */
     bool last;
     struct sl_id roll;
     uint64_t part, files, bytes;
-    char name[SL_ALIAS_MAX + 1];
+    const char *name;
 };
 
 struct sl_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
+    struct sl_roll_names names;
     struct of_locker {
         struct said *at; /* sorted by entry */
         size_t count, room;
@@ -50,7 +51,7 @@ static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
 static sl_rc write_row(struct sl_sheet_out *out, const struct sl_journal_entry *e, bool other,
                        struct sl_err *err)
 {
-    uint8_t room[SL_SHA256_BYTES + sizeof e->roll_name + 64];
+    uint8_t room[SL_SHA256_BYTES + SL_ALIAS_MAX + 64];
     struct sl_buf bytes = sl_buf_fixed(room, sizeof room);
     struct sl_row row = { .kind = SL_ROW_PART };
     struct sl_pen p = sl_pen_to(&bytes, err);
@@ -70,7 +71,8 @@ static sl_rc write_row(struct sl_sheet_out *out, const struct sl_journal_entry *
     return sl_sheet_add(out, &row, (struct sl_view){ 0 }, NULL, err);
 }
 
-static sl_rc read_row(const struct sl_row *row, struct said *ret, struct sl_err *err)
+static sl_rc read_row(struct sl_parts *p, const struct sl_row *row, struct said *ret,
+                      struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(row->bytes);
 
@@ -87,8 +89,7 @@ static sl_rc read_row(const struct sl_row *row, struct said *ret, struct sl_err 
     struct sl_view name = sl_cur_take(&c, c.left);
     if (c.spoilt || sl_alias_check(name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
-    memcpy(ret->name, name.at, name.len);
-    return SL_OK;
+    return sl_roll_names_keep(&p->names, name, &ret->name, err);
 }
 
 /* ---- reading ---- */
@@ -99,7 +100,8 @@ static int by_entry(const void *a, const void *b)
                   SL_SHA256_BYTES);
 }
 
-static sl_rc read_rows(struct of_locker *l, struct sl_sheet *sheet, struct sl_err *err)
+static sl_rc read_rows(struct sl_parts *p, struct of_locker *l, struct sl_sheet *sheet,
+                       struct sl_err *err)
 {
     struct sl_row row;
 
@@ -110,7 +112,7 @@ static sl_rc read_rows(struct of_locker *l, struct sl_sheet *sheet, struct sl_er
             return SL_OK;
         SL_TRY(sl_grow(&at, l->count, &l->room, sizeof *l->at, err));
         l->at = at;
-        SL_TRY(read_row(&row, &l->at[l->count], err));
+        SL_TRY(read_row(p, &row, &l->at[l->count], err));
         if (l->count > 0 && by_entry(&l->at[l->count - 1], &l->at[l->count]) >= 0)
             return sl_fail(err, SL_E_BROKEN, _("its rows are not in order"));
         l->count++;
@@ -127,7 +129,7 @@ static void read_locker(struct sl_parts *p, int dir, int locker)
     name_of(p->vault, locker, name);
     SL_AUTO_FD file = { os, os->open(os->self, dir, name, O_RDONLY | O_NOFOLLOW, 0, 0) };
     if (file.fd >= 0 && (sl_sheet_open(os, file.fd, p->vault, locker, &sheet, NULL) != SL_OK ||
-                         read_rows(l, sheet, NULL) != SL_OK))
+                         read_rows(p, l, sheet, NULL) != SL_OK))
         l->count = 0;
     sl_fronts_of_sorted(&l->fronts, l->at, l->count, sizeof *l->at);
 }
@@ -157,6 +159,7 @@ void sl_parts_free(struct sl_parts *p)
         free(p->lockers[i].at);
         sl_fronts_clear(&p->lockers[i].fronts);
     }
+    sl_roll_names_clear(&p->names);
     free(p);
 }
 
@@ -170,10 +173,11 @@ static const struct said *find(const struct sl_parts *p, size_t locker,
 }
 
 bool sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                   struct sl_journal_entry *e)
+                   struct sl_journal_entry *e, const char **roll_name)
 {
     bool all = p != NULL;
 
+    *roll_name = "";
     for (size_t i = 0; p != NULL && i < p->vault->locker_count; i++) {
         if (p->vault->locker_identities[i] == NULL)
             continue;
@@ -189,7 +193,7 @@ bool sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES]
         e->files = s->files;
         e->bytes = s->bytes;
         memcpy(e->after, s->after, sizeof e->after);
-        memcpy(e->roll_name, s->name, sizeof s->name);
+        *roll_name = s->name;
         return true;
     }
     return all;

@@ -25,9 +25,9 @@ void sl_parts_free(struct sl_parts *p);
 SL_OWNED(parts)
 
 /* Fill in what the body of this part says, or that no locker opens it which is open here. False: it
- * has to be opened. `p` may be NULL. */
+ * has to be opened. *roll_name is borrowed from `p`, which may be NULL. */
 bool sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                   struct sl_journal_entry *e);
+                   struct sl_journal_entry *e, const char **roll_name);
 
 /* Keep what was learned, as far as its locker is still open. SL_OK where another command is at it:
  * this one's is learned again. */

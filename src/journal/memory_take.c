@@ -93,9 +93,10 @@ static sl_rc take_in(struct reading *r, const struct sl_row *row, const struct s
     struct opened_slip s = { .record = row->record, .session = k->explained, .heads = &h->at };
     struct sl_journal *j = r->j;
     struct sl_journal_entry said;
+    const char *name = NULL;
     size_t session = 0, entry = 0, before = j->entry_count;
 
-    if (r->opens && row->body.bytes > 0 && !sl_parts_tell(j->parts, row->key, &said) &&
+    if (r->opens && row->body.bytes > 0 && !sl_parts_tell(j->parts, row->key, &said, &name) &&
         sl_sheet_body(r->sheet, &row->body, &s.slip.body, &r->why) != SL_OK)
         return SL_OK;
     s.slip.care_body = row->bytes;

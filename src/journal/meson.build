@@ -25,6 +25,7 @@ sources = files(
   'orders.c',
   'people_only.c',
   'read.c',
+  'roll_names.c',
   'roll_number.c',
   'roll_packs.c',
   'roll_shut.c',

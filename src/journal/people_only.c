@@ -147,9 +147,11 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
             if (at->state != LISTED_NAMED)
                 continue;
             size_t entry = sl_journal_find(j, at->session, at->number);
-            const struct sl_journal_entry unread = {
-                .session = at->session, .number = at->number, .locker = -1, .unread = true
-            };
+            const struct sl_journal_entry unread = { .session = at->session,
+                                                     .number = at->number,
+                                                     .unread = true,
+                                                     .locker = -1,
+                                                     .roll_name = "" };
             if (entry == j->entry_count)
                 SL_TRY(sl_journal_append(j, &unread, err));
             at->state = LISTED_PRESENT;

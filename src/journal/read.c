@@ -114,9 +114,7 @@ static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker
     memcpy(e->after, part->after, sizeof e->after);
     if (sl_alias_check(part->roll_name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("a roll has a name that no roll can have"));
-    (void)snprintf(e->roll_name, sizeof e->roll_name, "%.*s", (int)part->roll_name.len,
-                   (const char *)part->roll_name.at);
-    return SL_OK;
+    return sl_roll_names_keep(&r->j->told->roll_names, part->roll_name, &e->roll_name, err);
 }
 
 static void wiped_clear(struct sl_buf *b)
@@ -147,10 +145,11 @@ static sl_rc read_part_body(struct reading *r, struct sl_err *err)
 {
     __attribute__((cleanup(wiped_clear))) struct sl_buf body = sl_buf_upto(SL_SLIP_BYTES);
     const struct sl_vault *v = r->j->vault;
+    const char *name = NULL;
     bool elsewhere = false;
 
-    if (sl_parts_tell(r->j->parts, r->e->hash, r->e))
-        return SL_OK;
+    if (sl_parts_tell(r->j->parts, r->e->hash, r->e, &name))
+        return sl_roll_names_keep(&r->j->told->roll_names, sl_view_of(name), &r->e->roll_name, err);
     for (size_t i = 0; i < v->locker_count; i++) {
         struct sl_part part;
         if (v->locker_identities[i] == NULL)

@@ -478,18 +478,24 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
 
 /* ---- what parts say ---- */
 
-/* What the locker's file says of each part is what the journal says, and of nothing else. */
-static void parts_are_known(const struct sl_journal *j, bool known)
+/* What the locker's file said of each part is what the journal says, and of nothing else. */
+static void parts_are_known(struct scene *s, bool known)
 {
+    SL_AUTO_FREE(parts) *parts = NULL;
+
+    CHECK_EQ(sl_parts_open(s->home, s->c.pen.vault, &parts, NULL), SL_OK);
+    SL_AUTO_FREE(journal) *j = look(s, false);
+    CHECK(s->said[0] == '\0'); /* a damaged one costs opening them again */
+    CHECK(j->parts == NULL);
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_journal_entry e = j->entries[i];
         e.readable = e.last = false;
-        e.roll_name[0] = '\0';
         e.part = e.files = 99;
-        bool told = sl_parts_tell(j->parts, e.hash, &e);
+        bool told = sl_parts_tell(parts, e.hash, &e, &e.roll_name);
         CHECK_EQ(told, known && e.kind == SL_ENTRY_PART);
         CHECK(!told || (same_entry(&e, &j->entries[i]) && e.files == j->entries[i].files));
     }
+    says_the_same(s, j);
 }
 
 static void parts__are_opened_once(void)
@@ -498,18 +504,12 @@ static void parts__are_opened_once(void)
     char name[64];
 
     scene_new(&s);
-    SL_AUTO_FREE(journal) *first = look(&s, false);
-    parts_are_known(first, false);
-    SL_AUTO_FREE(journal) *j = look(&s, false);
-    parts_are_known(j, true);
-    says_the_same(&s, j);
+    parts_are_known(&s, false);
+    parts_are_known(&s, true);
     for (unsigned how = 0; how < 6; how++) {
         CHECK_EQ(sheets(&s, "parts-", name), 1);
         damage(&s, name, how);
-        SL_AUTO_FREE(journal) *again = look(&s, false);
-        CHECK(s.said[0] == '\0'); /* it costs opening them again */
-        parts_are_known(again, false);
-        says_the_same(&s, again);
+        parts_are_known(&s, false);
     }
     struct sl_forgotten gone = { 0 }; /* before a border */
     CHECK_EQ(sl_memory_forget(s.home, s.c.pen.vault, &gone, NULL), SL_OK);
