@@ -13,6 +13,8 @@
 #include "base/say.h"
 #include "journal/inside.h"
 
+#define ROWS_MAX (2u * SL_SEEN_SESSIONS_MAX) /* at a time: a keeper may lie about all it lists */
+
 static struct listed *find(struct sl_journal_keeper *k, const struct sl_head *row)
 {
     return k->away ? NULL : sl_listing_find(k, row->session);
@@ -70,7 +72,7 @@ sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, str
 
     for (size_t i = 0; i < j->keeper_count; i++)
         most += j->keepers[i].away ? 0 : j->keepers[i].listing->count;
-    struct sl_seen s = { .rows = calloc(most, sizeof *s.rows) };
+    struct sl_seen s = { .rows = calloc(most < ROWS_MAX ? most : ROWS_MAX, sizeof *s.rows) };
     SL_TRY(sl_have(s.rows, err));
     for (size_t i = 0; i < before->count; i++)
         if (may_be_wrong(j, &before->rows[i]))
@@ -80,8 +82,10 @@ sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, str
         for (size_t n = 0; !j->keepers[i].away && n < l->count; n++) {
             if (!is_wrong(&l->at[n]))
                 continue;
+            if (s.count == ROWS_MAX)
+                tidy(&s);
             struct sl_head *row = &s.rows[s.count++];
-            row->number = 1;
+            *row = (struct sl_head){ .number = 1 };
             memcpy(row->session, l->at[n].name, SL_NAME_BYTES);
         }
     }
