@@ -62,6 +62,13 @@ class Row(NamedTuple):
     why: str  # it is missed
 
 
+def peak_row(of: str, *peaks: float, low: bool = False, why: str = "") -> Row:
+    goal = 64 if low else 128
+    return Row(f"memory of {of}" + (", `--low-memory`" if low else ""),
+               " and ".join(f"{peak:.0f}" for peak in peaks) + " MiB", f"{goal} MiB",
+               max(peaks) <= goal, why)
+
+
 class Away:
     """A film whose keepers are five daemons behind one line."""
 
@@ -155,6 +162,7 @@ class Table:
         with self.large(3000, 1, True) as film:
             film.find()
             pairs = [(film.look("ed", "ls"), film.find()) for _ in range(5)]
+            low = film.look("ed", "--low-memory", "ls")
         more = statistics.median(ours.cores - theirs.cores for ours, theirs in pairs)
         clock = statistics.median(ours.seconds - theirs.seconds for ours, theirs in pairs)
         lists = statistics.median(theirs.cores for _, theirs in pairs)
@@ -162,12 +170,17 @@ class Table:
                   f"{more:.1f} s; {clock:.1f} s on the clock", "0.5 s", more <= 0.5,
                   f"{more / film.rolls / 44 * 1e6:.0f} µs for each entry with its "
                   f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
+        yield peak_row("the same", max(ours.peak for ours, _ in pairs))
+        yield peak_row("the same", low.peak, low=True,
+                       why=f"the journal is held whole: {low.peak / film.rolls / 44 * 1024:.1f} "
+                           "KiB an entry")
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""
         with self.large(300, 64, False) as film:
             pairs = [(film.find("[fs]"), film.look("ed", "status", "--all"))
                      for _ in range(self.said.rounds)]
+            low = film.look("ed", "--low-memory", "status", "--all")
         lists, ours = (min(costs, key=lambda cost: cost.cores) for costs in zip(*pairs))
         opened = film.rolls * 44 * answers.KEEPERS
         yield Row(f"`status --all`, {film.rolls * 41 * 64:,} shards at each keeper",
@@ -175,6 +188,8 @@ class Table:
                   ours.cores <= 15,
                   f"`find` takes {lists.cores:.0f} s for the lists; {opened:,} entries are read "
                   f"({ours.read / 1e9:.1f} GB) and opened, too")
+        yield peak_row("the same", max(ours.peak for _, ours in pairs))
+        yield peak_row("the same", low.peak, low=True)
 
     def restore(self) -> Iterator[Row]:
         known = self.film.look("ed", "ls").read / 1e6
@@ -317,13 +332,9 @@ class Table:
         make = functools.partial(common.make_card, mib=1024)
         small = functools.partial(run.make_small, count=100_000)
         for card, what in (make, "1 GiB"), (small, "100,000 small files"):
-            for goal in 128, 64:
-                more = ["--low-memory"] if goal == 64 else []
+            for more in [], ["--low-memory"]:
                 out, back = run.peaks(self.said.safelight, self.said.disk, card, more=more)
-                yield Row(f"memory of offload and restore, {what}"
-                          + "".join(f", `{word}`" for word in more),
-                          f"{out.peak:.0f} and {back.peak:.0f} MiB", f"{goal} MiB",
-                          max(out.peak, back.peak) <= goal, "")
+                yield peak_row(f"offload and restore, {what}", out.peak, back.peak, low=bool(more))
         try:
             run.peaks(self.said.safelight, self.said.disk, make, ["prlimit", f"--as={ADDRESSES}"])
             said = ""
