@@ -4,6 +4,7 @@
  */
 #include "crypto/derive.h"
 
+#include "crypto/digest.h"
 #include "foreign.h"
 #include "ready.h"
 
@@ -148,11 +149,24 @@ static void hkdf__agrees_with_wycheproof(void)
     free(path);
 }
 
+/* The first two of its authors' vectors for 128 bits. */
+static void wide_hash__is_siphash(void)
+{
+    static const uint8_t key[] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15 };
+    uint8_t got[SL_WIDE_HASH_BYTES];
+
+    sl_wide_hash(key, (struct sl_view){ 0 }, got);
+    CHECK(is_hex(got, "a3817f04ba25a8e66df67214c7550293"));
+    sl_wide_hash(key, (struct sl_view){ key, 1 }, got);
+    CHECK(is_hex(got, "da87c1d86b99af44347659119b22fc45"));
+}
+
 static const struct check_case cases[] = {
     CASE(sha256__knows_abc_and_nothing), CASE(sha256__tells_the_digest_so_far_and_runs_on),
     CASE(hmac__knows_its_rfc),           CASE(hmac__takes_an_empty_key_and_message),
     CASE(hkdf__agrees_with_its_rfc),     CASE(hkdf__agrees_with_a_long_vector),
     CASE(hkdf__agrees_with_wycheproof),  CASE(mac__gives_what_hmac_gives_whichever_key_came_before),
+    CASE(wide_hash__is_siphash),
 };
 
 READY_MAIN(cases)

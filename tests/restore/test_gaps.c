@@ -50,10 +50,50 @@ static void gaps__are_the_same_by_question_and_by_list(void)
     packs_end(&p);
 }
 
+/* So many more names of one whole shard, in its folder. */
+static void give_more_names(const char *shard, unsigned count)
+{
+    const int folder = (int)(strlen(shard) - 8);
+    char path[FOLDER_TEXT * 3];
+
+    for (unsigned i = 0; i < count; i++) {
+        (void)snprintf(path, sizeof path, "%.*s%08x", folder, shard, i);
+        CHECK_EQ(link(shard, path), 0);
+    }
+}
+
+static void gaps__are_found_in_a_list_that_is_put_aside(void)
+{
+    static struct os_fault disk;
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_inventory_room room = { 0 };
+    uint64_t few = 0, listed = 0;
+    struct sl_gap gap;
+    struct packs p;
+
+    packs_new(&p, SL_VERDICT_ALL);
+    CHECK_EQ(unlink(packs_path(&p, 0, 1, 0)), 0);
+    CHECK_EQ(sl_journal_load(sl_os_real(), p.pen.vault, true, NULL, &j, NULL), SL_OK);
+    CHECK_EQ(sl_restore_gaps(j, 0, &room, &j->shut[0], 1, &gap, &few, NULL), SL_OK);
+    give_more_names(packs_path(&p, 0, 0, 0), SL_INVENTORY_LEAST);
+    os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_ERRNO, 0, 0);
+    CHECK_EQ(sl_home_open(&disk.os, folder_path(p.pen.dir, "home"), false, &room.home, NULL),
+             SL_OK);
+    room.vault = p.pen.vault;
+    CHECK_EQ(sl_restore_gaps(j, 0, &room, &j->shut[0], 1, &gap, &listed, NULL), SL_OK);
+    CHECK(atomic_load(&disk.calls) > 0);
+    CHECK_EQ(listed, few + SL_INVENTORY_LEAST);
+    CHECK_EQ(gap.lacks, 1);
+    CHECK_EQ(gap.cut, 0);
+    sl_home_free(room.home);
+    packs_end(&p);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(gaps__are_the_same_by_question_and_by_list),
+        CASE(gaps__are_found_in_a_list_that_is_put_aside),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);
