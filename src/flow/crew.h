@@ -46,8 +46,8 @@ sl_rc sl_crew_start(size_t count, void (*work)(void *job, size_t number), void (
  * SL_CREW_MAX allows; with one hand, or where no thread can be started, in the caller's own, in
  * order. Returns when all is done. */
 void sl_crew_each(size_t count, size_t hands, void (*each)(void *job, size_t number), void *job);
-/* Said by a hand of a crew that mostly computes: when it is woken it lets the one on its core go on.
- * Else each pack that is passed on breaks into the one hash that all wait for, and a core runs dry.
+/* Said by a hand that mostly computes: when it is woken, it lets the one on its core go on. Else
+ * each pack that is passed on breaks into the one hash that all wait for, and a core runs dry.
  * Hands that wait for disks and lines do not say it: they are to be quick. */
 void sl_crew_hand_computes(void);
 /* Wait until all have returned; NULL is nobody. */
