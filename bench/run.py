@@ -6,7 +6,6 @@ the mount. Times are medians; ratios are medians of the ratios within each round
 processor stand for the stages, so that others at work here do not count.
 """
 import argparse
-import concurrent.futures
 import os
 import pathlib
 import shutil
@@ -19,7 +18,7 @@ import typing
 import common
 
 NEED, KEEPERS = 3, 5
-STAGES_MIB = 2560  # what two runs of stages.c write
+STAGES_MIB = 1280  # what stages.c writes
 OWN = "own seconds: offload / the sum of its stages"
 
 
@@ -163,17 +162,13 @@ class Borg:
 # --- the rounds
 
 
-def stage_costs(program: str, clip: pathlib.Path,
-                at: pathlib.Path) -> dict[str, tuple[float, float]]:
-    """On two cores at once, as in an offload: they share memory, and may be halves of one."""
-    folders = [at / name for name in ("one", "other")]
-    for folder in folders:
-        folder.mkdir(parents=True)
-    with concurrent.futures.ThreadPoolExecutor() as pool:
-        said = list(pool.map(lambda folder: common.timed([program, clip, folder]).said, folders))
-    one, other = ([line.split("\t") for line in text.splitlines()] for text in said)
-    return {a[0]: ((float(a[1]) + float(b[1])) / 2, (float(a[2]) + float(b[2])) / 2)
-            for a, b in zip(one, other)}
+def stage_costs(program, clip, at):
+    at.mkdir()
+    text = subprocess.run([program, str(clip), str(at)], check=True, capture_output=True,
+                          text=True).stdout
+    shutil.rmtree(at)
+    return {name: (float(cores), float(own)) for name, cores, own in
+            (line.split("\t") for line in text.splitlines())}
 
 
 def one_round(args, top, card, number):
@@ -186,8 +181,7 @@ def one_round(args, top, card, number):
         peers += [Restic(work / "restic"), Borg(work / "borg")]
     turn = number % len(peers)
     with common.held_memory(top, STAGES_MIB):
-        seen = {"stages": stage_costs(args.stages, next(card.rglob("*.MXF")), work)}
-    shutil.rmtree(work)
+        seen = {"stages": stage_costs(args.stages, next(card.rglob("*.MXF")), top / "stages")}
     for peer in peers[turn:] + peers[:turn]:
         peer.prepare()
         with common.held_memory(top, 2 * args.mib):
