@@ -13,7 +13,8 @@
 #include "base/say.h"
 #include "journal/inside.h"
 
-#define ROWS_MAX (2u * SL_SEEN_SESSIONS_MAX) /* at a time: a keeper may lie about all it lists */
+/* At a time: a keeper may lie about all it lists. */
+#define ROWS_MAX ((size_t)2 * SL_SEEN_SESSIONS_MAX)
 
 static struct listed *find(struct sl_journal_keeper *k, const struct sl_head *row)
 {

@@ -45,8 +45,9 @@ sl_rc sl_roll_names_keep(struct sl_roll_names *n, struct sl_view name, const cha
         SL_TRY(grow(n, err));
     char **place = place_of(n, name);
     if (*place == NULL) {
-        *place = strndup((const char *)name.at, name.len);
+        *place = calloc(name.len + 1, 1);
         SL_TRY(sl_have(*place, err));
+        memcpy(*place, name.at, name.len);
         n->count++;
     }
     *ret = *place;
