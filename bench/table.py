@@ -121,7 +121,7 @@ class Table:
     @functools.cached_property
     def speed(self) -> tuple[Any, Any]:
         words = ["--safelight", self.said.safelight, "--stages", self.said.stages, "--mib",
-                 str(self.said.mib), "--rounds", str(self.said.rounds)]
+                 str(self.said.mib), "--rounds", str(self.said.peer_rounds)]
         args = run.words(words + ([] if "peers" in self.said.lines else ["--no-peers"]))
         return args, run.speed(args)
 
@@ -364,6 +364,7 @@ def words() -> argparse.Namespace:
     p.add_argument("--lines-mib", type=int, default=740, help="footage restored over far lines")
     p.add_argument("--shrink", type=int, default=1, help="many, names: so many times fewer rolls")
     p.add_argument("--rounds", type=int, default=3)
+    p.add_argument("--peer-rounds", type=int, default=7, help="of own and peers, which are short")
     p.add_argument("--disk", default="/var/tmp", help="for all but the peers and what is far")
     p.add_argument("lines", nargs="*", metavar="LINE", default=LINES, help="all, if none is named")
     said = p.parse_args()
