@@ -66,9 +66,10 @@ class Film:
         return self.run(who, *verb)
 
     def find(self, kinds: str = "s") -> common.Cost:
-        """What another program needs for the names and lengths that an answer has listed."""
+        """What another program needs for the names and lengths that an answer has listed. They
+        are not read here: our own peak of memory would count as that of whatever we start later."""
         return common.timed(["find", *self.at.glob(f"keeper-*/*/{kinds}"), "-type", "f",
-                             "-printf", "%s"], at=self.at)
+                             "-fprintf", "/dev/null", "%s"], at=self.at)
 
     def restore(self) -> common.Cost:
         back = self.at / "back"

@@ -171,9 +171,7 @@ class Table:
                   f"{more / film.rolls / 44 * 1e6:.0f} µs for each entry with its "
                   f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
         yield peak_row("the same", max(ours.peak for ours, _ in pairs))
-        yield peak_row("the same", low.peak, low=True,
-                       why=f"the journal is held whole: {low.peak / film.rolls / 44 * 1024:.1f} "
-                           "KiB an entry")
+        yield peak_row("the same", low.peak, low=True, why="the journal is held whole")
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""
