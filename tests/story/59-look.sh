@@ -23,6 +23,7 @@ trap leave EXIT
 # look_at [OPTION]...: mount, and wait until it can be looked into; what it says is in .look
 # shellcheck disable=SC2120 # `that` hands options on
 look_at() {
+    : >.look # the mount may empty it only after we have read what the last one said
     "$SAFELIGHT" --home "$work/abroad" "$@" mount "$work/look" >.look 2>&1 </dev/null &
     mounted=$!
     for _ in $(seq 300); do
