@@ -64,11 +64,32 @@ bool sl_cli_is_stopping(void)
     return atomic_load(&stopping);
 }
 
+/* `unless_ignored`: what whoever started us has had ignored stays so (nohup, a shell without jobs).
+ */
+static void catch_one(int number, void (*handler)(int), int flags, bool unless_ignored)
+{
+    struct sigaction old, act = { .sa_handler = handler, .sa_flags = flags };
+
+    (void)sigemptyset(&act.sa_mask);
+    if (!unless_ignored || sigaction(number, NULL, &old) != 0 || old.sa_handler != SIG_IGN)
+        (void)sigaction(number, &act, NULL);
+}
+
+/* A reader who takes nothing is not waited for. The signal has its usual end by now. */
+static void on_second_stop(int number)
+{
+    const struct sl_os *os = atomic_load(&machine);
+
+    if (os->ready(os->self, 2, true, 0) == 1)
+        write_ready(SL_CLI_READY_LAST);
+    (void)raise(number);
+}
+
 static void on_stop(int number)
 {
     int was = errno;
 
-    (void)number;
+    catch_one(number, on_second_stop, (int)SA_RESETHAND, false);
     sl_stop(atomic_load(&running));
     if (!atomic_exchange(&stopping, true))
         write_ready(SL_CLI_READY_STOPPING);
@@ -92,17 +113,6 @@ static void on_pause(int number)
     write_ready(SL_CLI_READY_PAUSE);
     (void)raise(SIGSTOP);
     errno = was;
-}
-
-/* `unless_ignored`: what whoever started us has had ignored stays so (nohup, a shell without jobs).
- */
-static void catch_one(int number, void (*handler)(int), int flags, bool unless_ignored)
-{
-    struct sigaction old, act = { .sa_handler = handler, .sa_flags = flags };
-
-    (void)sigemptyset(&act.sa_mask);
-    if (!unless_ignored || sigaction(number, NULL, &old) != 0 || old.sa_handler != SIG_IGN)
-        (void)sigaction(number, &act, NULL);
 }
 
 void sl_cli_signals(struct sl *sl, const struct sl_os *os)

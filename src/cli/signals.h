@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What a signal does: the first SIGINT, SIGTERM or SIGHUP asks to stop, a second one of its kind
- * ends the program at once; SIGUSR1 is answered with one line about where it is; SIGTSTP takes the
- * panel off the screen before the program pauses. A handler may only write what is ready: lines are
- * put here beforehand.
+ * ends the program at once, with a last line; SIGUSR1 is answered with one line about where it is;
+ * SIGTSTP takes the panel off the screen before the program pauses. A handler may only write what
+ * is ready: lines are put here beforehand.
  */
 #pragma once
 
@@ -15,6 +15,7 @@
 enum sl_cli_ready {
     SL_CLI_READY_WHERE,    /* the answer to SIGUSR1 */
     SL_CLI_READY_STOPPING, /* said when the first signal asks to stop; "" says nothing */
+    SL_CLI_READY_LAST,     /* said when a second one ends the program */
     SL_CLI_READY_PAUSE,    /* written before a pause */
     SL_CLI_READY_COUNT
 };

@@ -190,18 +190,23 @@ static void say_json_progress(struct sl_cli_out *o, const struct sl_progress *p,
         sl_cli_to_stderr(o, (const char *)line.at, line.len);
 }
 
-/* A second signal ends the program before anything more is said: the order stands there by then. */
+/* Either signal may be the last that is heard of the program, and a warning may come between them:
+ * both end with the order. */
 void sl_cli_ready_to_stop(struct sl_cli_out *o, const char *off)
 {
     struct sl_cli_order_shown order = { "" };
     char text[SL_CLI_READY_BYTES];
 
+    if (o->progress == SL_CLI_PROGRESS_JSON)
+        return;
     if (o->ordering && !o->json)
         order = sl_cli_order_shown(o, false, true);
+    const char *end = order.text[0] != '\0' ? "\n" : "";
     (void)snprintf(text, sizeof text, _("%ssafelight: stopping; a second time ends at once\n%s%s"),
-                   off, order.text, order.text[0] != '\0' ? "\n" : "");
-    if (o->progress != SL_CLI_PROGRESS_JSON)
-        sl_cli_ready(SL_CLI_READY_STOPPING, sl_view_of(o->quiet ? "" : text));
+                   off, order.text, end);
+    sl_cli_ready(SL_CLI_READY_STOPPING, sl_view_of(o->quiet ? "" : text));
+    (void)snprintf(text, sizeof text, "%s%s", order.text, end);
+    sl_cli_ready(SL_CLI_READY_LAST, sl_view_of(text));
 }
 
 /* What signals will write, should one come before the next time. */
