@@ -71,6 +71,16 @@ static int by_place(const void *a, const void *b)
     return x->number < y->number ? -1 : x->number > y->number;
 }
 
+static sl_rc id_of(const struct sl_journal *j, const struct sl_journal_entry *e,
+                   char ret[SL_ENTRY_ID_TEXT], struct sl_err *err)
+{
+    uint8_t hash[SL_SHA256_BYTES];
+
+    SL_TRY(sl_journal_hash(j, e, hash, err));
+    to_hex(hash, sizeof hash, ret);
+    return SL_OK;
+}
+
 static sl_rc tell_entry(const struct sl_journal *j, size_t entry, sl_entry_each *each, void *who,
                         struct sl_err *err)
 {
@@ -84,7 +94,7 @@ static sl_rc tell_entry(const struct sl_journal *j, size_t entry, sl_entry_each 
                                   .keepers = (unsigned)__builtin_popcount(e->held),
                                   .belief = e->belief };
 
-    to_hex(e->hash, sizeof e->hash, line.id);
+    SL_TRY(id_of(j, e, line.id, err));
     memcpy(line.session, s->explained.session, sizeof line.session);
     return each(who, &line, err);
 }
@@ -134,7 +144,7 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id,
             ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         char text[SL_ENTRY_ID_TEXT];
-        to_hex(j->entries[i].hash, sizeof j->entries[i].hash, text);
+        SL_TRY(id_of(j, &j->entries[i], text, err));
         if (strncmp(text, id, len) != 0)
             continue;
         *ret = &j->entries[i];

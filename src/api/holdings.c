@@ -49,7 +49,7 @@ static struct until *in_order(const struct sl_journal *j, size_t *count)
         if (r->part_count == 0)
             continue;
         at[*count].roll = r;
-        memcpy(at[(*count)++].last, j->entries[r->parts[r->part_count - 1]].hash, SL_SHA256_BYTES);
+        memcpy(at[(*count)++].last, r->last, SL_SHA256_BYTES);
     }
     if (at != NULL)
         qsort(at + 1, *count - 1, sizeof *at, by_beginning);
@@ -218,7 +218,7 @@ static sl_rc prepare(struct asking *a, struct sl_err *err)
         a->rolls[i] = i < j->roll_count ? j->rolls[i] : j->shut[i - j->roll_count];
         parts += a->rolls[i].part_count;
     }
-    size_t *all = calloc(parts + 1, sizeof *all);
+    uint32_t *all = calloc(parts + 1, sizeof *all);
     SL_TRY(sl_have(all, err));
     for (size_t i = 0; i < a->s->roll_count; i++) {
         memcpy(all + count, a->rolls[i].parts, a->rolls[i].part_count * sizeof *all);

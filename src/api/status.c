@@ -139,7 +139,7 @@ static unsigned count_requests(const struct sl_vault *v, struct sl_journal *j)
         for (size_t k = 0; k < j->entry_count && v->role == SL_ROLE_TRUSTEE; k++)
             answered |=
                 j->entries[k].kind == SL_ENTRY_ANSWER &&
-                sl_same(j->entries[k].request, e->request, sizeof e->request) &&
+                sl_same(j->entries[k].says->request, e->says->request, sizeof e->says->request) &&
                 sl_same(j->sessions[j->entries[k].session].explained.author, mine, sizeof mine);
         if (v->role == SL_ROLE_TRUSTEE && !answered && v->heirs.quorum_bytes > 0)
             answered = !is_for_me(j, e); /* the trustees before, or after, were asked */

@@ -513,9 +513,9 @@ static sl_rc weigh(struct sl *sl, const struct sl_vault_open *o, struct sl_wante
     struct sl_err why = { 0 };
     bool known = true;
 
-    if (r->whole && roll->part_count > 0) {
-        r->files = w->journal->entries[roll->parts[roll->part_count - 1]].files;
-        r->bytes = w->journal->entries[roll->parts[roll->part_count - 1]].bytes;
+    if (r->whole) {
+        r->files = roll->files;
+        r->bytes = roll->bytes;
     }
     if (!r->whole)
         SL_TRY(make_views(r, &known, err));

@@ -4,6 +4,7 @@
  */
 #include "base/pages.h"
 
+#include <malloc.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -25,4 +26,20 @@ void *sl_pages_new(size_t bytes)
     if (at != NULL && align == LARGE_PAGE) /* a wish: without them it is only slower */
         (void)madvise(at, (bytes + LARGE_PAGE / 2) / LARGE_PAGE * LARGE_PAGE, MADV_HUGEPAGE);
     return at;
+}
+
+/* Packs and shards go back to the system when they are freed. Else the heap keeps them, in holes
+ * that the next journey cannot use. */
+void sl_pages_thrift(bool little)
+{
+    const int large = little ? 128 << 10 : 2 << 20;
+
+    (void)mallopt(M_ARENA_MAX, 2); /* each takes 64 MiB of addresses, which may be limited */
+    (void)mallopt(M_MMAP_THRESHOLD, large);
+    (void)mallopt(M_TRIM_THRESHOLD, 2 * large); /* what glibc would choose with that */
+}
+
+void sl_pages_return(void)
+{
+    (void)malloc_trim(0);
 }

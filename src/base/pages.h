@@ -6,6 +6,7 @@
  */
 #pragma once
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -19,3 +20,9 @@ struct sl_pages { /* such memory, lent */
 /* `bytes` of memory, aligned to SL_PAGE_BYTES at least, in large pages where the system has some.
  * The caller gives it to free(). NULL when there is none. */
 void *sl_pages_new(size_t bytes);
+
+/* How the heap deals with the system from now on, for a program's main(). `little`: it gives back
+ * all that it can, and asks more often. */
+void sl_pages_thrift(bool little);
+/* After much was freed in small pieces: the system gets it back, for packs that need it. */
+void sl_pages_return(void);

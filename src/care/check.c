@@ -70,7 +70,7 @@ static sl_rc note_session(const struct sl_journal *j, size_t session, struct wan
                           struct sl_err *err)
 {
     size_t count = 0;
-    const size_t *entries = sl_journal_entries_of(j, session, &count);
+    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
 
     for (size_t i = 0; i < w->session_count; i++)
         if (w->sessions[i] == session)
@@ -81,18 +81,11 @@ static sl_rc note_session(const struct sl_journal *j, size_t session, struct wan
     return note_author(j, session, w, err);
 }
 
-static sl_rc note_earlier(const struct sl_journal *j, const struct sl_journal_entry *e,
-                          struct wanted *w, struct sl_err *err)
+static sl_rc note_earlier(void *w, const struct sl_journal *j, const struct sl_journal_entry *part,
+                          struct sl_err *err)
 {
-    for (size_t i = 0; i < e->earlier_count; i++) {
-        const struct sl_journal_entry *part =
-            sl_journal_part_of(j, j->earlier[e->first_earlier + i].entry);
-        if (part == NULL)
-            continue;
-        SL_TRY(note_entry(w, (size_t)(part - j->entries), err));
-        SL_TRY(note_author(j, part->session, w, err));
-    }
-    return SL_OK;
+    SL_TRY(note_entry(w, (size_t)(part - j->entries), err));
+    return note_author(j, part->session, w, err);
 }
 
 static int by_index(const void *a, const void *b)
@@ -111,7 +104,7 @@ static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll,
 
     for (size_t i = 0; i < roll->part_count; i++) {
         SL_TRY(note_session(j, j->entries[roll->parts[i]].session, w, err));
-        SL_TRY(note_earlier(j, &j->entries[roll->parts[i]], w, err));
+        SL_TRY(sl_journal_each_earlier(j, &j->entries[roll->parts[i]], note_earlier, w, NULL, err));
     }
     if (verdict != NULL)
         SL_TRY(note_session(j, verdict->session, w, err));
@@ -169,12 +162,9 @@ static void name_roll(const struct care *c, const struct sl_roll *roll, struct s
 {
     const struct sl_vault *v = c->in->vault;
 
-    const struct sl_journal_entry *last =
-        roll->part_count > 0 ? &c->in->journal->entries[roll->parts[roll->part_count - 1]] : NULL;
-
     ret->offloaded = roll->claimed;
-    ret->files = last != NULL ? last->files : 0;
-    ret->bytes = last != NULL ? last->bytes : 0;
+    ret->files = roll->files;
+    ret->bytes = roll->bytes;
     ret->readable = roll->locker >= 0;
     ret->whole = roll->whole;
     ret->packs = sl_care_wanted(c);
@@ -219,9 +209,7 @@ static void note_roll(const struct care *c, const struct sl_roll *roll)
             fresh.not_all |= 1u << i;
     }
     if (roll->part_count > 0)
-        sl_proved_roll_note(c->in->home, c->in->vault,
-                            c->in->journal->entries[roll->parts[roll->part_count - 1]].hash, &fresh,
-                            true);
+        sl_proved_roll_note(c->in->home, c->in->vault, roll->last, &fresh, true);
 }
 
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,

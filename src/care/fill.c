@@ -173,10 +173,11 @@ static sl_rc fill_entries(struct care *c, struct sl_err *err)
 static sl_rc all_packs(struct care *c, struct sl_err *err)
 {
     const struct sl_journal *j = c->in->journal;
-    size_t *parts = calloc(j->entry_count + 1, sizeof *parts), count = 0;
+    uint32_t *parts = calloc(j->entry_count + 1, sizeof *parts);
+    size_t count = 0;
 
     SL_TRY(sl_have(parts, err));
-    for (size_t i = 0; i < j->entry_count; i++)
+    for (uint32_t i = 0; i < j->entry_count; i++)
         if (j->entries[i].kind == SL_ENTRY_PART && j->entries[i].belief == SL_BELIEF_YES)
             parts[count++] = i;
     sl_rc rc = sl_journal_packs(j, parts, count, &c->packs, err);

@@ -13,7 +13,7 @@
 
 #define CARE_WORKERS_MAX 5u
 #define MEMORY_BYTES     (104u << 20) /* of 128 MiB: hands and journal; with --low-memory: */
-#define MEMORY_LOW_BYTES (40u << 20)
+#define MEMORY_LOW_BYTES (38u << 20)
 
 struct look { /* one pack */
     size_t session;

@@ -30,15 +30,12 @@ static uint32_t caught_up(const struct care *c, uint32_t all_but)
 
 static struct sl_proved_roll known_here(struct care *c, const struct sl_roll *roll)
 {
-    const struct sl_journal *j = c->in->journal;
-
     if (roll->part_count == 0)
         return (struct sl_proved_roll){ 0 };
-    const uint8_t *last = j->entries[roll->parts[roll->part_count - 1]].hash;
     if (!c->glances)
-        return sl_proved_roll(c->in->home, c->in->vault, last);
+        return sl_proved_roll(c->in->home, c->in->vault, roll->last);
     if (c->known_of != roll)
-        c->known = sl_proved_roll_before(c->in->home, c->in->vault, last);
+        c->known = sl_proved_roll_before(c->in->home, c->in->vault, roll->last);
     c->known_of = roll;
     return c->known;
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/pages.h"
 #include "base/say.h"
 #include "cli/cli.h"
 
@@ -126,7 +127,10 @@ static sl_rc take_common(struct sl_cli *c, int key, struct sl_err *err)
         c->at.from.fd = (int)fd;
         return SL_OK;
     case OPT_PASSPHRASE_COMMAND: c->at.from.command = optarg; return SL_OK;
-    case OPT_LOW_MEMORY: c->at.low_memory = true; return SL_OK;
+    case OPT_LOW_MEMORY:
+        c->at.low_memory = true;
+        sl_pages_thrift(true);
+        return SL_OK;
     case OPT_LIMIT_UP: return read_rate(optarg, "--limit-up", &c->at.up_bytes_s, err);
     case OPT_LIMIT_DOWN: return read_rate(optarg, "--limit-down", &c->at.down_bytes_s, err);
     case OPT_CONNECTIONS:

@@ -5,12 +5,12 @@
  */
 #include <errno.h>
 #include <fcntl.h>
-#include <malloc.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/pages.h"
 #include "base/say.h"
 #include "cli/cmd.h"
 #include "cli/elsewhere.h"
@@ -166,11 +166,7 @@ int main(int argc, char **argv)
     struct sl_cli c = { .argc = argc, .argv = argv };
     struct sl_err err = { 0 };
 
-    (void)mallopt(M_ARENA_MAX, 2); /* each takes 64 MiB of addresses, which may be limited */
-    /* Packs and shards go back to the system when they are freed. Else the heap keeps them, in
-     * holes that the next journey cannot use. */
-    (void)mallopt(M_MMAP_THRESHOLD, 2 << 20);
-    (void)mallopt(M_TRIM_THRESHOLD, 4 << 20); /* what glibc would choose with that */
+    sl_pages_thrift(false);
     fill_descriptors(os);
     sl_cli_tongue(os, argc > 0 ? argv[0] : "", asks_for(argc, argv, NULL, "--json"));
     (void)signal(SIGPIPE, SIG_IGN);

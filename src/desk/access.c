@@ -246,7 +246,7 @@ static int by_claim(const struct sl_journal_entry *a, const struct sl_journal_en
 {
     if (a->claimed != b->claimed)
         return a->claimed < b->claimed ? -1 : 1;
-    return memcmp(a->hash, b->hash, sizeof a->hash);
+    return memcmp(a->says->hash, b->says->hash, sizeof a->says->hash);
 }
 
 /* The next KEEPER entry after `last` in the order of what their authors claim, so that every home

@@ -18,8 +18,9 @@
 
 static bool is_later(const struct sl_journal_entry *a, const struct sl_journal_entry *b)
 {
-    return a->claimed != b->claimed ? a->claimed > b->claimed
-                                    : memcmp(a->hash, b->hash, sizeof a->hash) > 0;
+    return a->claimed != b->claimed
+               ? a->claimed > b->claimed
+               : memcmp(a->says->hash, b->says->hash, sizeof a->says->hash) > 0;
 }
 
 const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct sl_id *keeper,
@@ -134,8 +135,8 @@ static bool was_shown(const struct sl_vault_open *o, const char *name,
     SL_AUTO_FREE(secret) *hash = NULL;
 
     return sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, name, &hash, NULL) == SL_OK &&
-           sl_secret_expose(hash).len == sizeof said->hash &&
-           memcmp(sl_secret_expose(hash).at, said->hash, sizeof said->hash) == 0;
+           sl_secret_expose(hash).len == sizeof said->says->hash &&
+           memcmp(sl_secret_expose(hash).at, said->says->hash, sizeof said->says->hash) == 0;
 }
 
 /* Not called by this command: whoever holds the maker's key could have every home call an address
@@ -144,7 +145,7 @@ static void show(struct sl *sl, struct sl_vault_open *o, const char *name,
                  const struct sl_keeper_info *to, const struct sl_journal_entry *said, bool stays)
 {
     struct sl_err why = { 0 };
-    struct sl_view hash = { said->hash, sizeof said->hash };
+    struct sl_view hash = { said->says->hash, sizeof said->says->hash };
 
     if (stays)
         sl_tell(

@@ -57,7 +57,7 @@ static sl_rc know_requests(struct sl_journal *j, const struct sl_locker_info *l,
         SL_TRY(sl_journal_care(j, e, &care, err));
         if (sl_request_care_read(sl_buf_view(&care), &about, NULL) == SL_OK &&
             sl_id_same(&about.locker, &l->id) && about.epoch == l->epoch)
-            e->locker = locker;
+            e->locker = (int16_t)locker;
     }
     return SL_OK;
 }

@@ -155,6 +155,8 @@ sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struc
         return sl_fail(err, SL_E_USAGE, _("a kit is of one production: --kit or --production"));
     ret->kit = at->kit != NULL;
     SL_TRY(sl_home_open(sl_os_of(sl), path, ret->kit, &ret->home, err));
+    if (at->low_memory)
+        sl_home_rows_held(ret->home, SL_ROWS_HELD_LOW);
     SL_TRY(at->kit != NULL ? open_kit(sl, at, ret, err)
                            : open_known(at, words != NULL ? words : sl->words, ret, err));
     if (!ret->kit)
@@ -243,7 +245,8 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
         const struct sl_journal_entry *e = &j->entries[i];
         struct sl_err why = { 0 };
         if (e->kind != SL_ENTRY_GRANT || e->belief != SL_BELIEF_YES || e->locker < 0 ||
-            o->vault->locker_identities[e->locker] != NULL || !sl_same(e->to, mine, sizeof mine) ||
+            o->vault->locker_identities[e->locker] != NULL ||
+            !sl_same(e->says->to, mine, sizeof mine) ||
             sl_opened_is_closed(o->home, o->vault, e->locker))
             continue;
         sl_rc rc = take_grant(o, j, e, &why);

@@ -29,9 +29,10 @@ static sl_rc see_pack(void *who, const struct sl_proved_pack *p, struct sl_err *
 /* Packs of one part that follow one another. */
 static sl_rc prove_run(struct again *a, const struct sl_part_earlier *run, struct sl_err *err)
 {
-    const struct sl_journal_entry *e = sl_journal_part_of(a->journal, run->entry);
+    const struct sl_journal_entry *e = NULL;
     uint64_t packs[SL_PART_PACKS_MAX];
 
+    SL_TRY(sl_journal_part_of(a->journal, run->entry, &e, err));
     a->proved &= e != NULL && e->belief == SL_BELIEF_YES ? sl_prover_entry(a->prover, e) : 0;
     for (uint32_t done = 0, some = 0; done < run->pack_count && a->proved != 0; done += some) {
         uint64_t before = a->packs;
@@ -53,16 +54,16 @@ static const struct sl_roll *find_roll(const struct sl_journal *j, const struct 
     return NULL;
 }
 
-static uint64_t count_packs(const struct sl_journal *j, const struct sl_roll *roll)
+static sl_rc count_packs(const struct sl_journal *j, const struct sl_roll *roll, uint64_t *ret,
+                         struct sl_err *err)
 {
-    uint64_t count = 0;
-
     for (size_t i = 0; i < roll->part_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[roll->parts[i]];
-        for (size_t n = 0; n < e->earlier_count; n++)
-            count += j->earlier[e->first_earlier + n].pack_count;
+        struct sl_part_says says;
+        SL_TRY(sl_journal_part_says(j, &j->entries[roll->parts[i]], &says, err));
+        for (size_t n = 0; n < says.earlier_count; n++)
+            *ret += j->earlier[says.first_earlier + n].pack_count;
     }
-    return count;
+    return SL_OK;
 }
 
 static sl_rc prove_roll(const struct sl_earlier_in *in, struct sl_journal *j,
@@ -77,13 +78,16 @@ static sl_rc prove_roll(const struct sl_earlier_in *in, struct sl_journal *j,
                                      .low_memory = in->low_memory };
     SL_AUTO_FREE(prover) *prover = NULL; /* goes before what it borrows */
     struct again a = { .journal = j, .proved = UINT32_MAX };
+    uint64_t packs = 0;
 
-    SL_TRY(sl_prover_new(&care, "check", count_packs(j, roll), &prover, err));
+    SL_TRY(count_packs(j, roll, &packs, err));
+    SL_TRY(sl_prover_new(&care, "check", packs, &prover, err));
     a.prover = prover;
     for (size_t i = 0; i < roll->part_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[roll->parts[i]];
-        for (size_t n = 0; n < e->earlier_count && a.proved != 0; n++)
-            SL_TRY(prove_run(&a, &j->earlier[e->first_earlier + n], err));
+        struct sl_part_says says;
+        SL_TRY(sl_journal_part_says(j, &j->entries[roll->parts[i]], &says, err));
+        for (size_t n = 0; n < says.earlier_count && a.proved != 0; n++)
+            SL_TRY(prove_run(&a, &j->earlier[says.first_earlier + n], err));
     }
     *proved = a.proved;
     return SL_OK;

@@ -114,34 +114,42 @@ static sl_rc say_unknown(const struct finding *f, struct sl_err *why, struct sl_
     return SL_OK;
 }
 
-/* Which roll has this file of the card? NULL: that cannot be told. */
-static const struct sl_journal_entry *part_with(const struct finding *f,
-                                                const struct sl_earlier_file *file)
+/* The name of the roll that has this file of the card; NULL: that cannot be told. */
+static sl_rc roll_with(const struct finding *f, const struct sl_earlier_file *file,
+                       const char **ret, struct sl_err *err)
 {
-    if (file->count == 0)
-        return NULL;
-    return sl_journal_part_of(f->journal, f->parts[f->wanted[file->first].at.part]);
+    const struct sl_journal_entry *e = NULL;
+    struct sl_part_says says = { 0 };
+
+    if (file->count > 0)
+        SL_TRY(sl_journal_part_of(f->journal, f->parts[f->wanted[file->first].at.part], &e, err));
+    if (e != NULL)
+        SL_TRY(sl_journal_part_says(f->journal, e, &says, err));
+    *ret = says.body.roll_name;
+    return SL_OK;
 }
 
-static void know_names(const struct finding *f, struct sl_earlier *ret)
+static sl_rc know_names(const struct finding *f, struct sl_earlier *ret, struct sl_err *err)
 {
     const struct sl_earlier_in *in = f->in;
     const struct sl_journal *j = f->journal;
     const char *other = "";
 
     for (size_t i = 0; i < f->file_count; i++) {
-        const struct sl_journal_entry *e = part_with(f, &f->files[i]);
-        if (e != NULL && strcmp(e->roll_name, in->name) == 0)
-            return;
-        other = e != NULL ? e->roll_name : other;
+        const char *name = NULL;
+        SL_TRY(roll_with(f, &f->files[i], &name, err));
+        if (name != NULL && strcmp(name, in->name) == 0)
+            return SL_OK;
+        other = name != NULL ? name : other;
     }
     (void)snprintf(ret->other_name, sizeof ret->other_name, "%s", other);
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll *r = &j->rolls[i];
         ret->name_is_taken |= r->locker == in->locker && r->part_count > 0 &&
                               memcmp(&r->id, &in->roll, sizeof r->id) != 0 &&
-                              strcmp(j->entries[r->parts[0]].roll_name, in->name) == 0;
+                              strcmp(r->given_name, in->name) == 0;
     }
+    return SL_OK;
 }
 
 static sl_rc find_files(struct finding *f, struct sl_earlier *ret, struct sl_err *err)
@@ -158,7 +166,7 @@ static sl_rc find_files(struct finding *f, struct sl_earlier *ret, struct sl_err
         return say_unknown(f, &why, err);
     if (f->known_count > 0)
         SL_TRY(sl_earlier_match(f, err));
-    know_names(f, ret);
+    SL_TRY(know_names(f, ret, err));
     if (f->file_count == 0)
         return SL_OK;
     if (sl_earlier_prove(f, &proved, &why) != SL_OK)

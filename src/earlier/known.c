@@ -230,7 +230,7 @@ static sl_rc read_roll(struct finding *f, const struct sl_roll *roll, struct sl_
 /* All of the roll is shorter than any file of the card that is looked for. */
 static bool is_too_short(const struct finding *f, const struct sl_roll *r)
 {
-    return r->whole && f->journal->entries[r->parts[r->part_count - 1]].bytes < f->sizes[0].size;
+    return r->whole && r->bytes < f->sizes[0].size;
 }
 
 sl_rc sl_earlier_known(struct finding *f, struct sl_err *err)

@@ -116,9 +116,10 @@ static sl_rc prove_part(struct opening *o, struct sl_prover *prover, struct sl_e
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
     struct finding *f = o->f;
     uint32_t part = f->wanted[o->order[0]].at.part;
-    const struct sl_journal_entry *e = sl_journal_part_of(f->journal, f->parts[part]);
+    const struct sl_journal_entry *e = NULL;
     struct sl_tag_key tags = { 0 };
 
+    SL_TRY(sl_journal_part_of(f->journal, f->parts[part], &e, err));
     if (e == NULL || e->belief != SL_BELIEF_YES)
         return SL_OK;
     sl_rc rc = sl_journal_part(f->journal, e, &body, &tags, NULL);

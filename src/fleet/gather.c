@@ -13,8 +13,8 @@
 #include "crypto/keyring.h"
 #include "fleet/errand.h"
 
-bool sl_shard_of(const struct sl_session *s, const struct sl_keeper_info *keeper, uint8_t *ret,
-                 bool *given)
+bool sl_shard_of(const struct sl_session_brief *s, const struct sl_keeper_info *keeper,
+                 uint8_t *ret, bool *given)
 {
     bool taken = false;
 

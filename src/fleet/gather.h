@@ -20,8 +20,8 @@
 /* Which shard of every pack of a session this keeper has: its seat's, or, of one that was added
  * later and filled by care, its own number. *given: it has a seat. False: another keeper has that
  * number in this session. */
-bool sl_shard_of(const struct sl_session *s, const struct sl_keeper_info *keeper, uint8_t *ret,
-                 bool *given);
+bool sl_shard_of(const struct sl_session_brief *s, const struct sl_keeper_info *keeper,
+                 uint8_t *ret, bool *given);
 
 /* The first line of a failure, where nothing was noted yet. */
 void sl_first_line(char *ret, size_t room, const char *text);
@@ -58,7 +58,7 @@ sl_rc sl_gather_keep(struct sl_gather *g, struct sl_tag_key own, struct sl_tag_k
                      struct sl_err *err);
 
 struct sl_pack_at { /* a pack, to whoever fetches it; what it points at outlives the gathering */
-    const struct sl_session *session; /* how many shards suffice, and who has which */
+    const struct sl_session_brief *session; /* how many shards suffice, and who has which */
     const struct sl_name_key *names;
     struct sl_tag_key tags; /* borrowed: sl_gather_keep() */
     uint64_t number;

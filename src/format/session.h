@@ -33,6 +33,12 @@ struct sl_session {
     uint8_t certificate[SL_SIGNATURE_BYTES]; /* by the author, over everything above */
 };
 
+struct sl_session_brief { /* for whoever keeps thousands: no keys, and only the seats there are */
+    uint8_t session[SL_SESSION_BYTES], author[SL_SIGN_PUBLIC_BYTES];
+    uint8_t need, seat_count;
+    struct sl_seat *seats;
+};
+
 /* Bit i for each of `count` seats, none for those that do not exist (PART-17). */
 static inline uint32_t sl_seats_all(size_t count)
 {

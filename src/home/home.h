@@ -110,6 +110,12 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
 void sl_home_free(struct sl_home *h);
 SL_OWNED(home)
 
+/* Of rows that grow with a production (rows.h), so many bytes stay in memory from here on. A home
+ * begins with SL_ROWS_HELD: room for what the parts of 100 TB say. */
+#define SL_ROWS_HELD     (25u << 20)
+#define SL_ROWS_HELD_LOW (256u << 10)
+void sl_home_rows_held(struct sl_home *h, size_t bytes);
+
 /* Load the production `alias` (NULL: the only one; SL_E_USAGE lists them if there are several).
  * The passphrase is asked for where the vault has one, and handed on in *words (NULL where there
  * is none; `words` itself may be NULL). The caller owns *ret and *words. */

@@ -12,6 +12,7 @@ sources = files(
   'person.c',
   'reach.c',
   'reseal.c',
+  'rows.c',
   'scratch.c',
   'sealed.c',
   'share.c',

@@ -14,7 +14,7 @@
 #include "base/say.h"
 #include "crypto/aead.h"
 
-#define CHUNK_BYTES  (64u << 10)
+#define CHUNK_BYTES  (64u << 10) /* at most */
 #define SEALED_BYTES (CHUNK_BYTES + SL_AEAD_TAG_BYTES)
 #define NAME         "scratch"
 #define OPEN_TRIES   16u
@@ -27,20 +27,32 @@ struct sl_scratch {
     struct sl_secret *key;
     struct sl_buf front, tail; /* the beginning; what fills no chunk yet */
     size_t first_bytes;        /* of the first piece */
+    bool holds_front;
+    size_t chunk_bytes;
     uint64_t chunks;
 };
 
-sl_rc sl_scratch_new(struct sl_home *home, const struct sl_vault *v, struct sl_scratch **ret,
-                     struct sl_err *err)
+sl_rc sl_scratch_new_for_rows(struct sl_home *home, const struct sl_vault *v, size_t chunk_bytes,
+                              struct sl_scratch **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(scratch) *s = calloc(1, sizeof *s);
 
+    assert(chunk_bytes <= CHUNK_BYTES);
     SL_TRY(sl_have(s, err));
     *s = (struct sl_scratch){ .os = sl_home_os(home), .home = home, .vault = v };
     s->file = (struct sl_fd){ s->os, -1 };
     s->front = sl_buf_upto(SIZE_MAX / 2);
-    s->tail = sl_buf_upto(CHUNK_BYTES);
+    s->tail = sl_buf_upto(chunk_bytes);
+    s->chunk_bytes = chunk_bytes;
     *ret = SL_TAKE(s);
+    return SL_OK;
+}
+
+sl_rc sl_scratch_new(struct sl_home *home, const struct sl_vault *v, struct sl_scratch **ret,
+                     struct sl_err *err)
+{
+    SL_TRY(sl_scratch_new_for_rows(home, v, CHUNK_BYTES, ret, err));
+    (*ret)->holds_front = true;
     return SL_OK;
 }
 
@@ -110,18 +122,18 @@ static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
 {
     SL_AUTO_FREE(aead) *seal = NULL;
     uint8_t sealed[SEALED_BYTES], nonce[SL_AEAD_NONCE_BYTES];
+    const size_t len = s->chunk_bytes + SL_AEAD_TAG_BYTES;
 
     if (s->file.fd < 0)
         SL_TRY(open_file(s, err));
     SL_TRY(keyed(s, &seal, err));
     nonce_of(s->chunks, nonce);
-    sl_aead_seal(seal, nonce, (struct sl_view){ 0 }, s->tail.at, CHUNK_BYTES, sealed,
-                 sealed + CHUNK_BYTES);
-    if (sl_os_pwrite_all(s->os, s->file.fd, sealed, sizeof sealed,
-                         (off_t)(s->chunks * SEALED_BYTES)) != 0)
+    sl_aead_seal(seal, nonce, (struct sl_view){ 0 }, s->tail.at, s->chunk_bytes, sealed,
+                 sealed + s->chunk_bytes);
+    if (sl_os_pwrite_all(s->os, s->file.fd, sealed, len, (off_t)(s->chunks * len)) != 0)
         return no_room(err);
     s->chunks++;
-    sl_wipe(s->tail.at, CHUNK_BYTES); /* it may take long until other names come over these */
+    sl_wipe(s->tail.at, s->tail.len); /* it may take long until other names come over these */
     s->tail.len = 0;
     return SL_OK;
 }
@@ -131,15 +143,15 @@ static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint8_t ret[
 {
     SL_AUTO_FREE(aead) *open = NULL;
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
+    const size_t bytes = s->chunk_bytes, len = bytes + SL_AEAD_TAG_BYTES;
 
     SL_TRY(keyed(s, &open, err));
-    ssize_t got =
-        sl_os_pread_all(s->os, s->file.fd, ret, SEALED_BYTES, (off_t)(chunk * SEALED_BYTES));
+    ssize_t got = sl_os_pread_all(s->os, s->file.fd, ret, len, (off_t)(chunk * len));
     if (got < 0)
         return sl_fail_errno(err, _("what was put aside in the home cannot be read back"));
     nonce_of(chunk, nonce);
-    if (got != (ssize_t)SEALED_BYTES ||
-        !sl_aead_open(open, nonce, (struct sl_view){ 0 }, ret, CHUNK_BYTES, ret + CHUNK_BYTES, ret))
+    if (got != (ssize_t)len ||
+        !sl_aead_open(open, nonce, (struct sl_view){ 0 }, ret, bytes, ret + bytes, ret))
         return sl_fail(err, SL_E_SYSTEM,
                        _("what was put aside in the home is not what was written: its disk or this "
                          "computer's memory is failing"));
@@ -154,14 +166,14 @@ sl_rc sl_scratch_put(struct sl_scratch *s, struct sl_view bytes, struct sl_err *
         s->first_bytes = bytes.len;
     size_t hold = s->first_bytes > SL_SCRATCH_HELD_BYTES ? s->first_bytes : SL_SCRATCH_HELD_BYTES;
     while (bytes.len > 0) {
-        bool held = s->front.len < hold;
+        bool held = s->holds_front && s->front.len < hold;
         struct sl_buf *to = held ? &s->front : &s->tail;
-        size_t room = held ? hold - s->front.len : CHUNK_BYTES - s->tail.len;
+        size_t room = held ? hold - s->front.len : s->chunk_bytes - s->tail.len;
         struct sl_view now = { bytes.at, bytes.len < room ? bytes.len : room };
         SL_TRY(sl_buf_put(to, now, err));
         bytes.at += now.len;
         bytes.len -= now.len;
-        if (s->tail.len == CHUNK_BYTES)
+        if (s->tail.len == s->chunk_bytes)
             SL_TRY(seal_tail(s, err));
     }
     return SL_OK;
@@ -176,7 +188,7 @@ void sl_scratch_patch(struct sl_scratch *s, struct sl_view first_bytes)
 
 uint64_t sl_scratch_bytes(const struct sl_scratch *s)
 {
-    return s->front.len + s->chunks * CHUNK_BYTES + s->tail.len;
+    return s->front.len + s->chunks * s->chunk_bytes + s->tail.len;
 }
 
 /* What stands together from `at` on: in the beginning, in one chunk, or in the tail. */
@@ -184,19 +196,19 @@ static sl_rc read_some(const struct sl_scratch *s, uint64_t at, uint8_t *to, siz
                        size_t *got, struct sl_err *err)
 {
     uint8_t sealed[SEALED_BYTES];
-    uint64_t behind = at < s->front.len ? 0 : at - s->front.len, chunk = behind / CHUNK_BYTES;
+    uint64_t behind = at < s->front.len ? 0 : at - s->front.len, chunk = behind / s->chunk_bytes;
     struct sl_view from = sl_buf_view(&s->front);
-    size_t skip = at < s->front.len ? (size_t)at : (size_t)(behind % CHUNK_BYTES);
+    size_t skip = at < s->front.len ? (size_t)at : (size_t)(behind % s->chunk_bytes);
     bool opened = at >= s->front.len && chunk < s->chunks;
 
     if (opened)
         SL_TRY(open_chunk(s, chunk, sealed, err));
     if (at >= s->front.len)
-        from = opened ? (struct sl_view){ sealed, CHUNK_BYTES } : sl_buf_view(&s->tail);
+        from = opened ? (struct sl_view){ sealed, s->chunk_bytes } : sl_buf_view(&s->tail);
     *got = from.len - skip < count ? from.len - skip : count;
     memcpy(to, from.at + skip, *got);
     if (opened)
-        sl_wipe(sealed, sizeof sealed);
+        sl_wipe(sealed, s->chunk_bytes);
     return SL_OK;
 }
 

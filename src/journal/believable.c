@@ -35,7 +35,7 @@ static sl_rc name_session(const struct sl_journal *j, size_t session, uint64_t e
         return sl_fail(err, SL_E_BROKEN, _("this roll was gone on with over %u times"),
                        SL_REVOKED_SESSIONS_MAX);
     memcpy(s->session, j->sessions[session].explained.session, sizeof s->session);
-    memcpy(s->hash, j->entries[last].hash, sizeof s->hash);
+    SL_TRY(sl_journal_hash(j, &j->entries[last], s->hash, err));
     s->entries = entries;
     ret->count++;
     return SL_OK;
@@ -54,7 +54,7 @@ static uint64_t entries_after(const struct sl_journal *j, size_t session, uint64
 static bool has_parts(const struct sl_journal *j, size_t session)
 {
     size_t count = 0;
-    const size_t *entries = sl_journal_entries_of(j, session, &count);
+    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
 
     for (size_t i = 0; i < count; i++)
         if (j->entries[entries[i]].kind == SL_ENTRY_PART)

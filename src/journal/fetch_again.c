@@ -13,19 +13,22 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
                         const struct sl_journal_entry *e, struct sl_object *name, uint8_t *slip,
                         struct sl_buf *plain, struct opened_slip *ret, struct sl_err *err)
 {
-    struct listed *at = sl_journal_where(j, k, e);
+    struct listed room, *at = sl_journal_where(j, k, e, NULL, &room);
+    uint8_t hash[SL_SHA256_BYTES];
+
+    SL_TRY(sl_journal_hash(j, e, hash, err));
     sl_rc rc = sl_fail(err, SL_E_MISSING, _("an entry of the journal is not listed there"));
 
     for (bool tried = false; at != NULL && !(tried && at->state == LISTED_WRONG); tried = true) {
         *name = (struct sl_object){ .kind = SL_OBJECT_SLIP };
         memcpy(name->name, at->name, SL_NAME_BYTES);
         rc = sl_journal_fetch(j, k, name, slip, plain, ret, err);
-        if (rc == SL_OK && memcmp(ret->hash, e->hash, sizeof e->hash) != 0)
+        if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
             rc = sl_fail(err, SL_E_BROKEN, _("another entry stands under this name"));
         if (rc == SL_OK || (rc != SL_E_BROKEN && rc != SL_E_REFUSED))
             return rc;
-        at->state = LISTED_WRONG;
-        at = sl_journal_where(j, k, e);
+        sl_listing_wrong(k, at);
+        at = sl_journal_where(j, k, e, NULL, &room);
     }
     return rc;
 }
@@ -33,9 +36,11 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
 /* Until keepers were compared, whoever lists it may have it. */
 static bool may_hold(struct sl_journal *j, size_t place, const struct sl_journal_entry *e)
 {
-    return j->compared
-               ? (e->held >> place & 1) != 0
-               : !j->keepers[place].away && sl_journal_where(j, &j->keepers[place], e) != NULL;
+    struct listed room;
+
+    return j->compared ? (e->held >> place & 1) != 0
+                       : !j->keepers[place].away &&
+                             sl_journal_where(j, &j->keepers[place], e, NULL, &room) != NULL;
 }
 
 static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
@@ -125,12 +130,14 @@ sl_rc sl_journal_body_by(struct sl_journal *j, const struct sl_journal_entry *e,
 {
     AUTO_OPENED opened = { 0 };
     struct openers with;
+    struct entry_link link;
     struct sl_row row;
 
+    SL_TRY(sl_journal_link(j, e, &link, err));
     with.count = sl_vault_openers(j->vault, with.at);
-    if (j->memory != NULL && sl_memory_row(j->memory, &e->remembered, &row, NULL) == SL_OK &&
+    if (j->memory != NULL && sl_memory_row(j->memory, &link.remembered, &row, NULL) == SL_OK &&
         row.body.bytes > 0 &&
-        sl_memory_body(j->memory, &e->remembered, &row.body, &opened.slip.body, NULL) == SL_OK)
+        sl_memory_body(j->memory, &link.remembered, &row.body, &opened.slip.body, NULL) == SL_OK)
         return open_by(&opened.slip, &row.record, &with, body, by, err);
     sl_rc rc = fetch_again(j, e, &j->room.plain, &opened, err);
     if (rc == SL_OK)
@@ -147,15 +154,17 @@ static sl_rc part_again(struct sl_journal *j, const struct sl_journal_entry *e,
     const struct sl_journal_session *s = &j->sessions[e->session];
     AUTO_OPENED opened = { 0 };
     SL_AUTO_FREE(secret) *key = NULL;
+    struct entry_link link;
     struct sl_row row;
 
+    SL_TRY(sl_journal_link(j, e, &link, err));
     SL_TRY(sl_memory_row(j->memory, &s->remembered, &row, err));
     SL_TRY(sl_session_read_again(row.bytes, j->vault->production, s->explained.session,
                                  &opened.session, err));
     SL_TRY(sl_secret_copy((struct sl_view){ opened.session.tag_key, SL_SESSION_KEY_BYTES }, &key,
                           err));
-    SL_TRY(sl_memory_row(j->memory, &e->remembered, &row, err));
-    SL_TRY(sl_memory_body(j->memory, &e->remembered, &row.body, &opened.slip.body, err));
+    SL_TRY(sl_memory_row(j->memory, &link.remembered, &row, err));
+    SL_TRY(sl_memory_body(j->memory, &link.remembered, &row.body, &opened.slip.body, err));
     SL_TRY(sl_slip_body(&opened.slip, &row.record, with->at, with->count, body, err));
     tags->bytes = SL_TAKE(key);
     return SL_OK;
@@ -178,9 +187,11 @@ sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, st
                       struct sl_err *err)
 {
     AUTO_OPENED opened = { 0 };
+    struct entry_link link;
     struct sl_row row;
 
-    if (j->memory != NULL && sl_memory_row(j->memory, &e->remembered, &row, NULL) == SL_OK) {
+    SL_TRY(sl_journal_link(j, e, &link, err));
+    if (j->memory != NULL && sl_memory_row(j->memory, &link.remembered, &row, NULL) == SL_OK) {
         opened.slip.care_body = row.bytes;
         return sl_buf_put(care, sl_slip_care_body(&opened.slip), err);
     }
@@ -197,7 +208,7 @@ sl_rc sl_journal_tags(struct sl_journal *j, size_t session, struct sl_tag_key *r
 {
     sl_rc rc = sl_fail(err, SL_E_MISSING, _("no keeper gives an entry of that session"));
     size_t count = 0;
-    const size_t *entries = sl_journal_entries_of(j, session, &count);
+    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
 
     for (size_t i = 0; i < count && rc != SL_OK && rc != SL_E_SYSTEM; i++) {
         AUTO_OPENED opened = { 0 };

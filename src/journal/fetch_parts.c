@@ -25,42 +25,54 @@ static void choose_others(const struct sl_journal *j, bool *chosen)
     chosen[any % j->entry_count] = true;
 }
 
-/* The parts of a roll, with what they refer to, each once. */
-static void choose(const struct sl_journal *j, const struct sl_roll *roll, bool *chosen)
+static sl_rc choose_part(void *chosen, const struct sl_journal *j,
+                         const struct sl_journal_entry *part, struct sl_err *err)
 {
-    for (size_t n = 0; n < roll->part_count; n++) {
-        const struct sl_journal_entry *e = &j->entries[roll->parts[n]];
-        chosen[roll->parts[n]] = true;
-        for (size_t k = 0; k < e->earlier_count; k++) {
-            const struct sl_journal_entry *x =
-                sl_journal_part_of(j, j->earlier[e->first_earlier + k].entry);
-            if (x != NULL)
-                chosen[x - j->entries] = true;
-        }
-    }
+    (void)err;
+    ((bool *)chosen)[part - j->entries] = true;
+    return SL_OK;
 }
 
-/* Their names at all keepers, one of each in turn. */
-static size_t list(struct sl_journal *j, const bool *chosen, struct errand *ret)
+/* The parts of a roll, with what they refer to, each once. */
+static sl_rc choose(const struct sl_journal *j, const struct sl_roll *roll, bool *chosen,
+                    struct sl_err *err)
+{
+    for (size_t n = 0; n < roll->part_count; n++) {
+        chosen[roll->parts[n]] = true;
+        SL_TRY(sl_journal_each_earlier(j, &j->entries[roll->parts[n]], choose_part, chosen, NULL,
+                                       err));
+    }
+    return SL_OK;
+}
+
+struct some { /* errands, and room for their names */
+    struct errand errands[ERRANDS_ONCE + SL_KEEPERS_MAX];
+    struct listed rooms[ERRANDS_ONCE + SL_KEEPERS_MAX];
+};
+
+/* The names of some from *next on at all keepers, one of each in turn. */
+static size_t list(struct sl_journal *j, const bool *chosen, size_t *next, struct some *ret)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < j->entry_count; i++)
-        for (size_t k = 0; k < j->keeper_count && chosen[i]; k++) {
-            struct listed *at = sl_journal_where(j, &j->keepers[k], &j->entries[i]);
+    for (; *next < j->entry_count && count < ERRANDS_ONCE; ++*next)
+        for (size_t k = 0; k < j->keeper_count && chosen[*next]; k++) {
+            struct listed *at =
+                sl_journal_where(j, &j->keepers[k], &j->entries[*next], NULL, &ret->rooms[count]);
             if (!j->keepers[k].away && at != NULL && at->state == LISTED_OPENED)
-                ret[count++] = (struct errand){ &j->keepers[k], at };
+                ret->errands[count++] = (struct errand){ &j->keepers[k], at };
         }
     return count;
 }
 
-static bool is_known(const struct sl_journal *j, const struct errand *e,
-                     const struct opened_slip *s)
+static sl_rc is_known(const struct sl_journal *j, const struct errand *e,
+                      const struct opened_slip *s, bool *ret, struct sl_err *err)
 {
     size_t at = sl_journal_find(j, sl_journal_session(j, s->session.session), s->record.number);
 
-    return at < j->entry_count && memcmp(j->entries[at].hash, s->hash, sizeof s->hash) == 0 &&
-           sl_journal_where(j, e->k, &j->entries[at]) == e->at;
+    SL_TRY(sl_journal_has_hash(j, at, s->hash, ret, err));
+    *ret = *ret && sl_journal_is_at(j, e, &j->entries[at]);
+    return SL_OK;
 }
 
 static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
@@ -68,26 +80,34 @@ static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t
 {
     AUTO_OPENED opened = { 0 };
     struct sl_err why = *came;
+    bool known = false;
 
-    if (why.rc == SL_OK)
-        (void)sl_journal_open_slip(j, slip, &j->room.plain, &opened, &why);
-    if (why.rc != SL_OK || !is_known(j, e, &opened))
-        e->at->state = LISTED_WRONG;
+    if (why.rc == SL_OK && sl_journal_open_slip(j, slip, &j->room.plain, &opened, &why) == SL_OK)
+        (void)is_known(j, e, &opened, &known, &why);
     sl_journal_forget_plain(&j->room);
-    return came->rc == SL_OK && why.rc == SL_E_SYSTEM ? sl_fail(err, why.rc, "%s", why.text)
-                                                      : SL_OK;
+    if (came->rc == SL_OK && why.rc == SL_E_SYSTEM)
+        return sl_fail(err, why.rc, "%s", why.text);
+    if (!known)
+        sl_listing_wrong(e->k, e->at);
+    return SL_OK;
 }
 
-static sl_rc read_all(struct sl_journal *j, const bool *chosen, struct errand *errands,
-                      const struct sl_voice *voice, bool *same, struct sl_err *err)
+static sl_rc read_all(struct sl_journal *j, const bool *chosen, const struct sl_voice *voice,
+                      bool *same, struct sl_err *err)
 {
-    size_t count = list(j, chosen, errands);
+    struct some *some = calloc(1, sizeof *some);
+    sl_rc rc = SL_OK;
 
-    if (count > 0)
-        SL_TRY(sl_journal_ahead(j, errands, count, compare, voice, err));
-    for (size_t i = 0; i < count; i++)
-        *same &= errands[i].at->state != LISTED_WRONG;
-    return SL_OK;
+    SL_TRY(sl_have(some, err));
+    for (size_t next = 0; rc == SL_OK && next < j->entry_count;) {
+        size_t count = list(j, chosen, &next, some);
+        if (count > 0)
+            rc = sl_journal_ahead(j, some->errands, count, compare, voice, err);
+        for (size_t i = 0; i < count; i++)
+            *same &= some->errands[i].at->state != LISTED_WRONG;
+    }
+    free(some);
+    return rc;
 }
 
 sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *roll,
@@ -111,21 +131,17 @@ sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_roll *const *r
                             const struct sl_voice *voice, bool *same, struct sl_err *err)
 {
     bool *chosen = calloc(j->entry_count + 1, sizeof *chosen);
-    size_t most = 0;
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_have(chosen, err));
-    for (size_t i = 0; i < count; i++)
-        choose(j, rolls[i], chosen);
+    for (size_t i = 0; rc == SL_OK && i < count; i++)
+        rc = choose(j, rolls[i], chosen, err);
     choose_others(j, chosen);
-    for (size_t i = 0; i < j->entry_count; i++)
-        most += chosen[i] ? j->keeper_count : 0;
-    struct errand *errands = calloc(most + 1, sizeof *errands);
     *same = true;
     sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER); /* as when it was loaded */
-    rc = errands != NULL ? read_all(j, chosen, errands, voice, same, err) : sl_fail_memory(err);
+    if (rc == SL_OK)
+        rc = read_all(j, chosen, voice, same, err);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    free(errands);
     free(chosen);
     return rc;
 }

@@ -25,6 +25,7 @@ struct sieve {
     struct sl_journal *j;
     struct rank *ranks;
     bool *vouched; /* by session */
+    size_t refers; /* the session of the part at hand */
 };
 
 static const uint8_t *author_of(const struct sl_journal *j, size_t session)
@@ -122,6 +123,16 @@ static void note_seen(void *who, const struct sl_journal *j,
         s->vouched[of] = true;
 }
 
+static sl_rc note_referred(void *who, const struct sl_journal *j,
+                           const struct sl_journal_entry *part, struct sl_err *err)
+{
+    struct sieve *s = who;
+
+    (void)err;
+    note_seen(s, j, j->sessions[part->session].explained.session, s->refers);
+    return SL_OK;
+}
+
 /* Whatever others have seen, or what their parts refer to; and what says who is who. */
 static sl_rc hear_others(struct sieve *s, struct sl_err *err)
 {
@@ -132,13 +143,9 @@ static sl_rc hear_others(struct sieve *s, struct sl_err *err)
     SL_TRY(sl_journal_sort_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry *e = &j->entries[i];
-        for (size_t k = 0; e->belief == SL_BELIEF_YES && k < e->earlier_count; k++) {
-            const struct sl_journal_entry *part =
-                sl_journal_part_of(j, j->earlier[e->first_earlier + k].entry);
-            if (part != NULL &&
-                !sl_journal_same_key(author_of(j, part->session), author_of(j, e->session)))
-                s->vouched[part->session] = true;
-        }
+        s->refers = e->session;
+        if (e->belief == SL_BELIEF_YES)
+            SL_TRY(sl_journal_each_earlier(j, e, note_referred, s, NULL, err));
     }
     for (size_t i = 0; i < t->author_count; i++)
         s->vouched[t->authors[i].word.session] = true;
@@ -187,6 +194,25 @@ static void choose(struct sieve *s)
     }
 }
 
+/* Of those that are left out, the ones that nothing can speak for are not read again. */
+static sl_rc pass_entries(struct sl_journal *j, struct sl_err *err)
+{
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_session *s = &j->sessions[j->entries[i].session];
+        if (s->left_out && (s->role == 0 || s->believed_below == 0))
+            SL_TRY(sl_journal_pass(j, &j->entries[i], err));
+    }
+    return SL_OK;
+}
+
+static void move_entry(struct sl_journal *j, size_t from, size_t to)
+{
+    j->entries[to] = j->entries[from];
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].listing != NULL)
+            j->keepers[i].listing->usual[to] = j->keepers[i].listing->usual[from];
+}
+
 /* The session's row stays: what others say of it is not missing. */
 static sl_rc drop_entries(struct sl_journal *j, struct sl_err *err)
 {
@@ -196,10 +222,10 @@ static sl_rc drop_entries(struct sl_journal *j, struct sl_err *err)
         struct sl_journal_session *s = &j->sessions[j->entries[i].session];
         if (s->newest == i)
             s->newest = s->left_out ? SIZE_MAX : kept;
-        if (!s->left_out)
-            j->entries[kept++] = j->entries[i];
-        else if (s->role == 0 || s->believed_below == 0)
-            SL_TRY(sl_journal_pass(j, &j->entries[i], err));
+        if (s->left_out)
+            sl_entry_clear(&j->entries[i]);
+        else
+            move_entry(j, i, kept++);
     }
     j->over_entries += j->entry_count - kept;
     j->entry_count = kept;
@@ -213,6 +239,7 @@ static sl_rc sift(struct sieve *s, struct sl_err *err)
         return SL_OK;
     SL_TRY(hear_others(s, err));
     choose(s);
+    SL_TRY(pass_entries(s->j, err));
     return drop_entries(s->j, err);
 }
 

@@ -103,9 +103,8 @@ static sl_rc lacks_earlier(struct sl_journal *j, bool *ret, struct sl_err *err)
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry *e = &j->entries[i];
         const struct sl_journal_session *s = &j->sessions[e->session];
-        for (size_t k = 0; s->believed && e->number < s->believed_below && k < e->earlier_count;
-             k++)
-            *ret |= sl_journal_part_of(j, j->earlier[e->first_earlier + k].entry) == NULL;
+        if (s->believed && e->number < s->believed_below)
+            SL_TRY(sl_journal_each_earlier(j, e, NULL, NULL, ret, err));
     }
     return SL_OK;
 }
@@ -170,16 +169,27 @@ void sl_journal_count_put_off(struct sl_journal *j)
         say_whose(j);
 }
 
+void sl_journal_settle_put_off(struct sl_journal *j)
+{
+    for (size_t i = 0; i < j->told->put_off_count; i++) {
+        struct put_off *p = &j->told->put_off[i];
+        p->stays = p->at->state == LISTED_PUT_OFF;
+        p->at = NULL;
+    }
+}
+
 /* ---- remembering ---- */
 
 sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
 {
-    const struct sl_session *s = &j->sessions[e->session].explained;
+    const struct sl_session_brief *s = &j->sessions[e->session].explained;
     struct told *t = j->told;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        struct listed *l = (e->held >> i & 1) != 0 ? sl_journal_where(j, &j->keepers[i], e) : NULL;
+        struct listed room, *l = NULL;
         void *at = t->passed;
+        if ((e->held >> i & 1) != 0)
+            l = sl_journal_where(j, &j->keepers[i], e, NULL, &room);
         if (l == NULL || e->number == UINT64_MAX)
             continue;
         SL_TRY(sl_grow(&at, t->passed_count, &t->passed_room, sizeof *t->passed, err));
@@ -201,7 +211,7 @@ sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct 
 
     SL_TRY(sl_have(s.rows, err));
     for (size_t i = 0; i < t->put_off_count && s.count < SL_SEEN_SESSIONS_MAX; i++)
-        if (t->put_off[i].at->state == LISTED_PUT_OFF)
+        if (t->put_off[i].stays)
             s.rows[s.count++] = t->put_off[i].row;
     for (size_t i = 0; i < t->passed_count && s.count < SL_SEEN_SESSIONS_MAX; i++)
         s.rows[s.count++] = t->passed[i];

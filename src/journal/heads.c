@@ -226,7 +226,7 @@ void sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MA
         const struct sl_journal_entry *e = &j->entries[s->newest];
         struct newest new = { .claimed = e->claimed, .head = { .number = e->number } };
         memcpy(new.head.session, s->explained.session, sizeof new.head.session);
-        memcpy(new.head.hash, e->hash, sizeof new.head.hash);
+        memcpy(new.head.hash, s->newest_hash, sizeof new.head.hash);
         size_t at = found;
         for (; at > 0 && wrote_later(&new, &top[at - 1]); at--)
             top[at] = top[at - 1];
@@ -294,6 +294,9 @@ void sl_journal_free_told(struct told *t)
     free(t->verdicts);
     free(t->put_off);
     free(t->passed);
+    free(t->unread);
+    sl_rows_free(t->parts);
+    sl_hashes_clear(&t->by_hash);
     sl_keyring_free(t->names);
     sl_roll_names_clear(&t->roll_names);
     sl_orders_free(t->orders);

@@ -7,6 +7,8 @@
 
 #include "crypto/keyring.h"
 #include "fleet/handles.h"
+#include "home/rows.h"
+#include "journal/hashes.h"
 #include "journal/load.h"
 #include "journal/memory.h"
 #include "journal/memory_parts.h"
@@ -25,25 +27,39 @@ enum listed_state {
     LISTED_NAMED,   /* the name of an entry that nobody has read: see people_only.c */
 };
 
-struct listed {
+#define LISTED_ENTRY_MAX 0xffffffu
+
+struct listed { /* small, for there is one for each keeper and entry */
     uint8_t name[SL_NAME_BYTES];
-    uint8_t state;         /* enum listed_state */
-    bool odd_size, unsaid; /* unsaid: it was listed without a length */
-    bool doubted;          /* an entry's name that had wrong bytes, or none, when last read */
-    uint32_t entry;        /* that is known by this name: index + 1, until entries are left out */
-    uint32_t session, number; /* of one that is named, and not read */
+    unsigned state : 3;                /* enum listed_state */
+    unsigned odd_size : 1, unsaid : 1; /* unsaid: it was listed without a length */
+    unsigned doubted : 1;   /* an entry's name that had wrong bytes, or none, when last read */
+    unsigned first : 1;     /* known to be the name of an entry's first attempt */
+    unsigned stands_in : 1; /* for a row that is gone: see `usual` */
+    /* The entry that is known by this name, until entries are left out; of one that is named, its
+     * place in told->unread. Index + 1, or 0. */
+    unsigned entry : 24;
 };
 
 struct listing { /* slips of one keeper, sorted by name once complete */
     struct listed *at;
     size_t count, room;
     struct sl_fronts fronts;
+    size_t listed; /* how many it had at first */
+    /* Once keepers were compared, a slip that is right under its first name needs no row: that name
+     * can be made again. By entry: the state of such a one, else LISTED_UNKNOWN. */
+    uint8_t *usual;
 };
 
 struct put_off {        /* a slip that is not read again, unless something speaks for it */
     struct sl_head row; /* see flood_passed.c */
-    struct listed *at;
+    struct listed *at;  /* until keepers were compared; */
+    bool stays;         /* from then on: it turned out to be no entry that is known */
     bool again;
+};
+
+struct unread { /* an entry that is named, and not read */
+    uint32_t session, number;
 };
 
 /* ---- what entries say of authors and of each other ---- */
@@ -106,7 +122,12 @@ struct told {
     struct sl_keyring *names;
     uint64_t factors[2];
     size_t *places, place_room; /* open addressing over the session's bytes: its index + 1 */
-    size_t *first_entry, *entries;
+    uint32_t *first_entry, *entries;
+    bool settled;
+    struct sl_rows *parts;    /* entry.c: what the entries of rolls say */
+    struct sl_hashes by_hash; /* roll_packs.c: their entries */
+    struct unread *unread;    /* people_only.c */
+    size_t unread_count, unread_room;
     struct sl_roll_names roll_names; /* read.c */
     struct sl_orders *orders;        /* orders.c */
     struct put_off *put_off;         /* by session */
@@ -133,9 +154,32 @@ struct opened_slip { /* views of `slip` point into the buffer it was opened to *
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t explains[SL_SHA256_BYTES]; /* hash of slip.session */
     const struct heads_at *heads; /* of one that is remembered; else NULL, and `slip` has them */
+    struct sl_remembered remembered;
+    const struct sl_part_told *told; /* where the home was asked already what its body says */
 };
 void sl_opened_slip_clear(struct opened_slip *s);
 #define AUTO_OPENED __attribute__((cleanup(sl_opened_slip_clear))) struct opened_slip
+
+struct entry_read { /* all that is known of one, on its way into the journal */
+    struct sl_journal_entry is;
+    struct sl_entry_says says;
+    struct sl_part_says part;
+};
+
+struct entry_link { /* what one of any kind has */
+    uint8_t hash[SL_SHA256_BYTES], previous[SL_SHA256_BYTES];
+    struct sl_remembered remembered;
+};
+
+/* entry.c: one entry more, which can be found from here on. */
+sl_rc sl_journal_append(struct sl_journal *j, const struct entry_read *read, struct sl_err *err);
+sl_rc sl_journal_link(const struct sl_journal *j, const struct sl_journal_entry *e,
+                      struct entry_link *ret, struct sl_err *err);
+/* `entry` is an index; entry_count has no hash. */
+sl_rc sl_journal_has_hash(const struct sl_journal *j, size_t entry,
+                          const uint8_t hash[SL_SHA256_BYTES], bool *ret, struct sl_err *err);
+bool sl_entry_has_row(const struct sl_journal_entry *e); /* and no `says` */
+void sl_entry_clear(struct sl_journal_entry *e);
 
 /* sessions.c: the index of the session, or session_count. */
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
@@ -148,16 +192,16 @@ sl_rc sl_journal_keep_names(struct sl_journal *j, const uint8_t key[SL_SESSION_K
                             struct sl_name_key *ret, struct sl_err *err);
 /* load.c: an entry of that session: a new one, the same once more, or proof against the session. */
 sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct opened_slip *s,
-                            size_t *ret, struct sl_err *err);
-/* One entry more, which can be found from here on. */
-sl_rc sl_journal_append(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err);
+                            struct sl_err *err);
 /* Read what is not explained at the keepers from `first` to before `last`, one of each in turn, and
  * `most` at most. */
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
                      const struct sl_voice *voice, struct sl_err *err);
 sl_rc sl_journal_index_sessions(struct sl_journal *j, struct sl_err *err); /* all of them anew */
-/* Once all was read: for sl_journal_entries_of(). */
+/* For sl_journal_entries_of(), which has them in no order yet. */
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err);
+/* Once no entry comes or goes any more: by their numbers, which then needs no index. */
+sl_rc sl_journal_settle_entries(struct sl_journal *j, struct sl_err *err);
 
 /* The index of the entry of that session and number, or entry_count. */
 size_t sl_journal_find(const struct sl_journal *j, size_t session, uint64_t number);
@@ -176,6 +220,7 @@ struct errand {
     struct sl_journal_keeper *k;
     struct listed *at;
 };
+#define ERRANDS_ONCE 2048u /* of more, so many are made at a time */
 typedef sl_rc slip_taken(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
                          const struct sl_err *why, struct sl_err *err);
 sl_rc sl_journal_ahead(struct sl_journal *j, const struct errand *errands, size_t count,
@@ -190,19 +235,16 @@ sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
                        const struct sl_object *name, uint8_t *slip, struct sl_buf *plain,
                        struct opened_slip *ret, struct sl_err *err);
 void sl_journal_forget_plain(struct sl_slip_room *r); /* wipes it */
-/* The listed name of an entry at keeper `k`, whichever attempt, or NULL. */
-struct listed *sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e);
 
 /* read.c: fill *e, whose session is known, with what care and this home's lockers can read.
  * SL_E_BROKEN: its author wrote what nobody can read. */
-sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s,
-                            struct sl_journal_entry *e, struct sl_err *err);
+sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, struct entry_read *e,
+                            struct sl_err *err);
 
 /* Once more what a maker's entry says of people: when it was read, nobody knew that it is one's. */
 bool sl_journal_is_makers_kind(uint32_t kind); /* which of their entries that are */
-sl_rc sl_journal_read_again(struct sl_journal *j, struct sl_journal_entry *e, struct sl_view care,
-                            struct sl_err *err);
+sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry *e,
+                            struct sl_view care, struct sl_err *err);
 
 /* orders.c: take up the orders and yeses that were read since, and judge who is maker, and who
  * trustee. */
@@ -216,6 +258,12 @@ bool sl_journal_is_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN
 /* A part that is believed; with `revoked` also one that only its author's key speaks against. */
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked);
 bool sl_journal_has_revoked(const struct sl_journal *j); /* any of the latter */
+
+/* rolls.c: fill in what its first and last part say. */
+sl_rc sl_journal_roll_ends(const struct sl_journal *j, struct sl_roll *r, struct sl_err *err);
+
+/* One more of those that are revoked, or else shut; the journal owns its parts then. */
+sl_rc sl_journal_list_roll(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err);
 
 /* roll_shut.c: the session whose roll this one takes up, of the same author; or session_count. */
 size_t sl_journal_session_before(const struct sl_journal *j, size_t session);
@@ -255,7 +303,9 @@ struct sl_past {              /* what a home knows before it loads */
     struct sl_seen doubted;   /* names that had wrong bytes: fetch_doubted.c */
     struct sl_memory *memory; /* or NULL. The journal takes both */
     struct sl_parts *parts;
-    bool people; /* only what people say is asked for */
+    bool recalls;         /* there were `parts`: what is new of them is kept */
+    struct sl_home *home; /* where something can be put aside, or NULL */
+    bool people;          /* only what people say is asked for */
 };
 /* seen.c: read what this home knows, with `people` set before; what cannot be read is not known.
  * Remember what that load has found; trouble costs reading it again. */
@@ -274,6 +324,7 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
 sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struct sl_err *err);
 sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err);
 void sl_journal_count_put_off(struct sl_journal *j);
+void sl_journal_settle_put_off(struct sl_journal *j); /* before lists are made thin */
 bool sl_journal_is_put_off(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
 sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err);
 sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct sl_err *err);
@@ -305,6 +356,20 @@ void sl_journal_over_by(struct sl_journal *j, const char *alias); /* NULL: nobod
 sl_rc sl_listing_read(struct sl_journal_keeper *k, struct sl_err *err);
 struct listed *sl_listing_find(struct sl_journal_keeper *k, const uint8_t name[SL_NAME_BYTES]);
 void sl_listing_free(struct listing *l);
+void sl_listed_is(struct listed *at, size_t index);   /* sets `entry`, if that has room for it */
+bool sl_listed_may_be_right(const struct listed *at); /* which may be NULL */
+/* The listed name of an entry at keeper `k`, whichever attempt, or NULL. It may lie in *room.
+ * `names` has taken the key of the entry's session, or is NULL. */
+struct listed *sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
+                                const struct sl_journal_entry *e, struct sl_mac *names,
+                                struct listed *room);
+/* Whether that is the name which the errand has. */
+bool sl_journal_is_at(const struct sl_journal *j, const struct errand *errand,
+                      const struct sl_journal_entry *e);
+/* Other bytes came under a name that sl_journal_where() gave. */
+void sl_listing_wrong(struct sl_journal_keeper *k, struct listed *at);
+/* Once keepers were compared, rows go that say nothing unusual. No pointer to any is good then. */
+sl_rc sl_listing_thin(struct listing *l, size_t entries, struct sl_err *err);
 
 /* judge.c: who may do what. After everything is loaded, before keepers are compared: a stranger's
  * entries must accuse nobody. */

@@ -44,32 +44,34 @@ bool sl_journal_is_person(enum sl_role role)
 /* ---- keys taken back ---- */
 
 /* DEED-12: the session that the row lists is the one we hold as far as it goes. */
-static bool is_the_one(const struct sl_journal *j, size_t session, const struct sl_head *kept)
+static sl_rc is_the_one(const struct sl_journal *j, size_t session, const struct sl_head *kept,
+                        bool *ret, struct sl_err *err)
 {
     size_t last = sl_journal_find(j, session, kept->number - 1);
 
-    return last == j->entry_count || j->entries[last].unread ||
-           memcmp(j->entries[last].hash, kept->hash, sizeof kept->hash) == 0;
+    *ret = last == j->entry_count || j->entries[last].unread;
+    return *ret ? SL_OK : sl_journal_has_hash(j, last, kept->hash, ret, err);
 }
 
-/* Nothing of a key that was taken back is believed but what a maker lists. Whether that helped. */
-static bool keep_listed(struct sl_journal *j)
+/* Nothing of a key that was taken back is believed but what a maker lists. *more: that helped. */
+static sl_rc keep_listed(struct sl_journal *j, bool *more, struct sl_err *err)
 {
-    bool more = false;
-
+    *more = false;
     for (size_t i = 0; i < j->told->kept_count; i++) {
         const struct kept_back *k = &j->told->kept[i];
         size_t session = sl_journal_session(j, k->head.session);
+        bool holds = false;
         if (session == j->session_count || !sl_journal_makers_word(j, &k->word))
             continue;
         struct sl_journal_session *s = &j->sessions[session];
         if (s->revoked && sl_journal_same_key(k->key, s->explained.author) &&
-            k->head.number > s->believed_below && is_the_one(j, session, &k->head)) {
+            k->head.number > s->believed_below)
+            SL_TRY(is_the_one(j, session, &k->head, &holds, err));
+        if (holds)
             s->believed_below = k->head.number;
-            more = true;
-        }
+        *more |= holds;
     }
-    return more;
+    return SL_OK;
 }
 
 static void judge_session(struct sl_journal *j, size_t session)
@@ -94,10 +96,10 @@ static bool is_misnumbered(const struct sl_journal *j, const struct sl_journal_e
     const uint8_t *author = j->sessions[e->session].explained.author;
     uint32_t epoch = 0;
 
-    if (e->kind != SL_ENTRY_SAID && (e->kind != SL_ENTRY_VOICE || e->epoch == 0))
+    if (e->kind != SL_ENTRY_SAID && (e->kind != SL_ENTRY_VOICE || e->says->epoch == 0))
         return false;
     unsigned number = sl_journal_number_of(j, author, &epoch);
-    return number != e->trustee || (e->kind == SL_ENTRY_VOICE && epoch != e->epoch);
+    return number != e->says->trustee || (e->kind == SL_ENTRY_VOICE && epoch != e->says->epoch);
 }
 
 static enum sl_entry_belief judge_entry(const struct sl_journal *j,
@@ -124,16 +126,21 @@ static enum sl_entry_belief judge_entry(const struct sl_journal *j,
 
 /* A hole in a chain: an entry is known, the one before it is not, or is another. What was not read
  * has no hash. */
-static bool chain_is_broken(const struct sl_journal *j, const struct sl_journal_entry *e)
+static sl_rc count_gap(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
 {
     const struct sl_journal_session *s = &j->sessions[e->session];
+    struct entry_link link;
 
     if (e->number == 0 || s->role == 0 || e->number >= s->believed_below)
-        return false;
+        return SL_OK;
     size_t before = sl_journal_find(j, e->session, e->number - 1);
-    return before == j->entry_count ||
-           (!e->unread && !j->entries[before].unread &&
-            memcmp(j->entries[before].hash, e->previous, sizeof e->previous) != 0);
+    bool whole = before < j->entry_count;
+    if (whole && !e->unread && !j->entries[before].unread) {
+        SL_TRY(sl_journal_link(j, e, &link, err));
+        SL_TRY(sl_journal_has_hash(j, before, link.previous, &whole, err));
+    }
+    j->gaps += whole ? 0 : 1;
+    return SL_OK;
 }
 
 /* Whatever it says: what counts here is that the author's chain has come so far. */
@@ -153,18 +160,18 @@ static void note_newest(struct sl_journal *j, size_t entry)
 sl_rc sl_journal_judge_authors(struct sl_journal *j, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
+    bool more = true;
 
     SL_TRY(sl_journal_hear_orders(j, err));
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_journal_is_maker(j, j->sessions[i].explained.author, alias))
             judge_session(j, i);
-    while (keep_listed(j))
-        continue;
+    while (more)
+        SL_TRY(keep_listed(j, &more, err));
     for (size_t i = 0; i < j->session_count; i++)
         if (!sl_journal_is_maker(j, j->sessions[i].explained.author, alias))
             judge_session(j, i);
-    (void)keep_listed(j);
-    return SL_OK;
+    return keep_listed(j, &more, err);
 }
 
 sl_rc sl_journal_judge(struct sl_journal *j, struct sl_err *err)
@@ -174,14 +181,19 @@ sl_rc sl_journal_judge(struct sl_journal *j, struct sl_err *err)
         j->convicted += j->sessions[i].role != 0 && j->sessions[i].convicted ? 1 : 0;
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_journal_entry *e = &j->entries[i];
-        e->belief = judge_entry(j, e);
+        e->belief = (uint8_t)judge_entry(j, e);
         if (!sl_entry_kind_known(e->kind) && !e->unread)
             j->unknown_kinds++;
         else
             j->unbelieved +=
                 e->belief != SL_BELIEF_YES && e->belief != SL_BELIEF_UNKNOWN_KIND ? 1 : 0;
-        j->gaps += chain_is_broken(j, e) ? 1 : 0;
+        SL_TRY(count_gap(j, e, err));
         note_newest(j, i);
+    }
+    for (size_t i = 0; i < j->session_count; i++) {
+        struct sl_journal_session *s = &j->sessions[i];
+        if (s->newest != SIZE_MAX)
+            SL_TRY(sl_journal_hash(j, &j->entries[s->newest], s->newest_hash, err));
     }
     return SL_OK;
 }

@@ -11,14 +11,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/pages.h"
 #include "base/say.h"
 #include "fleet/gather.h"
 #include "format/pen.h"
 #include "journal/inside.h"
 #include "journal/seen.h"
 
-#define AT_ONCE          16u /* names that are made before the first is looked for */
-#define ENTRY_MORE_BYTES 96u /* for each: in indices */
+#define AT_ONCE            16u   /* names that are made before the first is looked for */
+#define ENTRY_MORE_BYTES   24u   /* for each: in indices */
+#define SESSION_MORE_BYTES 1024u /* its key, its roll, who has seen it */
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -42,22 +44,21 @@ sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
 }
 
 /* Signatures are most of what a slip costs, and each keeper's copy has the same ones. */
-static struct sl_slip_known known_of(const struct sl_journal *j, const struct opened_slip *s)
+static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
+                      struct sl_slip_known *ret, struct sl_err *err)
 {
     struct sl_record r;
 
+    *ret = (struct sl_slip_known){ 0 };
     if (sl_record_read((struct sl_view){ s->slip.record_bytes, SL_RECORD_BYTES }, &r, NULL) !=
         SL_OK)
-        return (struct sl_slip_known){ 0 };
+        return SL_OK;
     size_t session = sl_journal_session(j, r.session);
     if (session == j->session_count)
-        return (struct sl_slip_known){ 0 };
-    size_t entry = sl_journal_find(j, session, r.number);
-    return (struct sl_slip_known){
-        .record =
-            entry < j->entry_count && sl_same(j->entries[entry].hash, s->hash, sizeof s->hash),
-        .session = sl_same(j->sessions[session].certified, s->explains, sizeof s->explains)
-    };
+        return SL_OK;
+    ret->session = sl_same(j->sessions[session].certified, s->explains, sizeof s->explains);
+    return sl_journal_has_hash(j, sl_journal_find(j, session, r.number), s->hash, &ret->record,
+                               err);
 }
 
 sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl_buf *plain,
@@ -65,12 +66,14 @@ sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl
 {
     struct sl_age_identity *const care[] = { j->vault->care_identity };
     struct sl_view in = { bytes, SL_SLIP_BYTES };
+    struct sl_slip_known known;
 
     plain->len = 0;
     SL_TRY(sl_slip_open(in, care, 1, plain, &ret->slip, err));
     sl_record_hash(ret->slip.record_bytes, ret->slip.signature, ret->hash);
     sl_sha256_of(ret->slip.session, ret->explains);
-    SL_TRY(sl_slip_judge_but(&ret->slip, known_of(j, ret), &ret->record, &ret->session, err));
+    SL_TRY(known_of(j, ret, &known, err));
+    SL_TRY(sl_slip_judge_but(&ret->slip, known, &ret->record, &ret->session, err));
     if (memcmp(ret->record.production, j->vault->production, SL_PRODUCTION_BYTES) != 0)
         return sl_fail(err, SL_E_REFUSED, _("this entry is of another production"));
     return SL_OK;
@@ -101,90 +104,44 @@ void sl_opened_slip_clear(struct opened_slip *s)
     sl_wipe(&s->session, sizeof s->session);
 }
 
-sl_rc sl_journal_append(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
-{
-    struct sl_journal_session *s = &j->sessions[e->session];
-    void *at = j->entries;
-
-    SL_TRY(sl_grow(&at, j->entry_count, &j->entry_room, sizeof *j->entries, err));
-    j->entries = at;
-    j->entries[j->entry_count++] = *e;
-    if (s->entries <= e->number)
-        s->entries = e->number + (e->number < UINT64_MAX ? 1 : 0);
-    return sl_journal_index(j, err);
-}
-
 static sl_rc add_entry(struct sl_journal *j, size_t session, const struct opened_slip *s,
-                       size_t *ret, struct sl_err *err)
+                       struct sl_err *err)
 {
-    struct sl_journal_entry e = { .session = session,
-                                  .number = s->record.number,
-                                  .kind = s->record.kind,
-                                  .claimed = s->record.claimed,
-                                  .has_body = !sl_all_zero((struct sl_view){
-                                      s->record.body, sizeof s->record.body }), /* SLIP-10 */
-                                  .locker = -1,
-                                  .roll_name = "" };
+    const struct sl_view body = { s->record.body, sizeof s->record.body };
+    struct entry_read e = { .is = { .session = (uint32_t)session,
+                                    .number = s->record.number,
+                                    .kind = s->record.kind,
+                                    .claimed = s->record.claimed,
+                                    .has_body = !sl_all_zero(body), /* SLIP-10 */
+                                    .locker = -1 } };
 
-    memcpy(e.hash, s->hash, sizeof e.hash);
-    memcpy(e.previous, s->record.previous, sizeof e.previous);
     sl_rc rc = sl_journal_read_entry(j, s, &e, err);
     if (rc == SL_E_SYSTEM)
         return rc;
-    e.malformed = rc != SL_OK; /* its author's doing, not the keeper's: kept, and not believed */
-    e.readable &= !e.malformed;
-    SL_TRY(sl_journal_note_heads(j, s, &e, err));
-    *ret = j->entry_count;
+    e.is.malformed = rc != SL_OK; /* its author's doing, not the keeper's: kept, not believed */
+    e.is.readable = e.is.readable && !e.is.malformed;
+    SL_TRY(sl_journal_note_heads(j, s, &e.is, err));
     SL_TRY(sl_journal_append(j, &e, err));
-    if (e.kind == SL_ENTRY_CLOSED)
+    if (e.is.kind == SL_ENTRY_CLOSED)
         j->sessions[session].closed = true;
     return SL_OK;
 }
 
 sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct opened_slip *s,
-                            size_t *ret, struct sl_err *err)
+                            struct sl_err *err)
 {
-    *ret = sl_journal_find(j, session, s->record.number);
-    if (*ret == j->entry_count)
-        return add_entry(j, session, s, ret, err);
-    if (memcmp(s->hash, j->entries[*ret].hash, sizeof s->hash) != 0)
+    size_t entry = sl_journal_find(j, session, s->record.number);
+    bool same = false;
+
+    if (entry == j->entry_count)
+        return add_entry(j, session, s, err);
+    SL_TRY(sl_journal_has_hash(j, entry, s->hash, &same, err));
+    if (!same)
         j->sessions[session].convicted = true; /* two entries of one number, both signed */
     return SL_OK;
 }
 
 /* ---- names ---- */
-
-static bool may_be_right(const struct listed *at)
-{
-    return at != NULL && at->state != LISTED_WRONG && !at->odd_size;
-}
-
-/* `names`: the session's, taken already; or NULL. */
-static struct listed *where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                            const struct sl_journal_entry *e, struct sl_mac *names)
-{
-    const struct sl_name_key *key = &j->sessions[e->session].names;
-    struct listed *wrong = NULL;
-
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
-        struct sl_object o;
-        if (names != NULL)
-            sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
-        else
-            sl_object_of(key, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
-        struct listed *at = sl_listing_find(k, o.name);
-        if (may_be_right(at))
-            return at;
-        wrong = wrong == NULL ? at : wrong;
-    }
-    return wrong;
-}
-
-struct listed *sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e)
-{
-    return where(j, k, e, NULL);
-}
 
 static bool named_right(struct sl_journal *j, size_t session, const struct sl_journal_keeper *k,
                         uint64_t number, const uint8_t name[SL_NAME_BYTES])
@@ -199,7 +156,7 @@ static bool named_right(struct sl_journal *j, size_t session, const struct sl_jo
     return false;
 }
 
-static bool has_seat(const struct sl_session *s, const struct sl_id *keeper)
+static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keeper)
 {
     for (size_t i = 0; i < s->seat_count; i++)
         if (sl_id_same(&s->seats[i].keeper, keeper))
@@ -213,7 +170,7 @@ static bool has_seat(const struct sl_session *s, const struct sl_id *keeper)
 static sl_rc take_in(struct sl_journal *j, struct sl_journal_keeper *k, struct listed *at,
                      const struct opened_slip *s, struct sl_err *err)
 {
-    size_t session = 0, entry = 0;
+    size_t session = 0;
 
     SL_TRY(sl_journal_add_session(j, &s->session, NULL, &session, err));
     memcpy(j->sessions[session].certified, s->explains, sizeof s->explains);
@@ -221,7 +178,7 @@ static sl_rc take_in(struct sl_journal *j, struct sl_journal_keeper *k, struct l
         sl_journal_trouble(k, _("a slip stands under a name that is not its own"));
         return SL_OK;
     }
-    SL_TRY(sl_journal_take_entry(j, session, s, &entry, err));
+    SL_TRY(sl_journal_take_entry(j, session, s, err));
     at->state = LISTED_OPENED;
     if (j->memory != NULL)
         sl_memory_learn(j->memory, session, s);
@@ -260,7 +217,7 @@ static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *
 
 /* At most AT_ONCE entries, of the session whose key `names` has. Nearly all stand under the name of
  * the first attempt. */
-static void explain_some(struct sl_journal *j, struct sl_journal_keeper *k, const size_t *entries,
+static void explain_some(struct sl_journal *j, struct sl_journal_keeper *k, const uint32_t *entries,
                          size_t count, struct sl_mac *names)
 {
     struct sl_object first[AT_ONCE];
@@ -274,12 +231,14 @@ static void explain_some(struct sl_journal *j, struct sl_journal_keeper *k, cons
                           first[i].name);
     }
     for (size_t i = 0; i < count; i++) {
-        struct listed *at = sl_listing_find(k, first[i].name);
-        if (!may_be_right(at))
-            at = where(j, k, &j->entries[entries[i]], names);
+        struct listed *at = sl_listing_find(k, first[i].name), room;
+        if (sl_listed_may_be_right(at))
+            at->first = true;
+        else
+            at = sl_journal_where(j, k, &j->entries[entries[i]], names, &room);
         if (at == NULL)
             continue;
-        at->entry = (uint32_t)entries[i] + 1;
+        sl_listed_is(at, entries[i]);
         if (at->state == LISTED_UNKNOWN && !at->doubted)
             at->state = LISTED_PRESENT;
     }
@@ -294,7 +253,7 @@ static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct s
     SL_TRY(sl_journal_sort_entries(j, err));
     for (size_t session = 0; session < j->session_count; session++) {
         size_t count = 0;
-        const size_t *entries = sl_journal_entries_of(j, session, &count);
+        const uint32_t *entries = sl_journal_entries_of(j, session, &count);
         sl_mac_take(names, sl_secret_expose(j->sessions[session].names.bytes));
         for (size_t i = 0; i < count; i += AT_ONCE)
             explain_some(j, k, entries + i, count - i < AT_ONCE ? count - i : AT_ONCE, names);
@@ -305,24 +264,27 @@ static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct s
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
                      const struct sl_voice *voice, struct sl_err *err)
 {
-    size_t all = 0, count = 0, longest = 0;
+    struct errand *errands = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *errands);
+    size_t count = 0, longest = 0;
+    sl_rc rc = SL_OK;
 
+    SL_TRY(sl_have(errands, err));
     for (size_t i = first; i < last; i++) {
         size_t listed = j->keepers[i].away ? 0 : j->keepers[i].listing->count;
-        all += listed;
         longest = listed > longest ? listed : longest;
     }
-    struct errand *errands = calloc(all + 1, sizeof *errands);
-    SL_TRY(sl_have(errands, err));
-    for (size_t n = 0; n < longest; n++) {
-        for (size_t i = first; i < last; i++) {
+    for (size_t n = 0; rc == SL_OK && n < longest; n++) {
+        for (size_t i = first; i < last && count < most; i++) {
             struct sl_journal_keeper *k = &j->keepers[i];
-            if (count < most && !k->away && n < k->listing->count &&
-                k->listing->at[n].state == LISTED_UNKNOWN)
+            if (!k->away && n < k->listing->count && k->listing->at[n].state == LISTED_UNKNOWN)
                 errands[count++] = (struct errand){ k, &k->listing->at[n] };
         }
+        if (count == 0 || (count < ERRANDS_ONCE && n + 1 < longest))
+            continue;
+        rc = sl_journal_ahead(j, errands, count, learn, voice, err);
+        most -= count;
+        count = 0;
     }
-    sl_rc rc = count > 0 ? sl_journal_ahead(j, errands, count, learn, voice, err) : SL_OK;
     free(errands);
     return rc;
 }
@@ -376,7 +338,7 @@ static struct listed **found_before(const struct sl_journal *j, const struct sl_
 
     for (size_t i = 0; found != NULL && i < k->listing->count; i++) {
         struct listed *at = &k->listing->at[i];
-        if (at->entry > 0 && may_be_right(at))
+        if (at->entry > 0 && sl_listed_may_be_right(at))
             found[at->entry - 1] = at;
     }
     return found;
@@ -390,10 +352,10 @@ static void compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *na
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_journal_entry *e = &j->entries[i];
         const struct sl_journal_session *s = &j->sessions[e->session];
-        struct listed *at = found != NULL ? found[i] : NULL;
+        struct listed *at = found != NULL ? found[i] : NULL, room;
         if (at == NULL) {
             sl_mac_take(names, sl_secret_expose(s->names.bytes));
-            at = where(j, k, e, names);
+            at = sl_journal_where(j, k, e, names, &room);
         }
         bool known = s->role != 0; /* a stranger's word accuses nobody */
         if (at == NULL && !has_seat(&s->explained, &k->info->id))
@@ -406,6 +368,7 @@ static void compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *na
             k->lied += known ? 1 : 0;
         } else {
             at->state = LISTED_OPENED;
+            sl_listed_is(at, i);
             e->held |= 1u << place;
         }
     }
@@ -424,6 +387,10 @@ static sl_rc compare_keepers(struct sl_journal *j, struct sl_err *err)
         if (!j->keepers[i].away)
             compare_keeper(j, i, names);
     j->compared = true;
+    sl_journal_settle_put_off(j);
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].listing != NULL)
+            SL_TRY(sl_listing_thin(j->keepers[i].listing, j->entry_count, err));
     return SL_OK;
 }
 
@@ -523,6 +490,7 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     SL_TRY(sl_slip_room_make(&j->room, err));
     j->told = calloc(1, sizeof *j->told);
     SL_TRY(sl_have(j->told, err));
+    SL_TRY(sl_rows_new(past->home, v, sizeof(struct sl_part_says), &j->told->parts, err));
     sl_random(j->told->factors, sizeof j->told->factors);
     j->told->factors[0] |= 1; /* an even one would waste places */
     j->told->factors[1] |= 1;
@@ -531,13 +499,14 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
         j->keepers[i].info = &v->keepers[i];
     SL_TRY(sl_hands_new(os, v, patience, &j->hands, err));
     SL_TRY(ask_all(j, past, thorough, voice, err));
+    sl_parts_free(SL_TAKE(j->parts));
     SL_TRY(sl_journal_judge(j, err));
     sl_journal_count_put_off(j);
     SL_TRY(sl_journal_compare_heads(j, err));
     SL_TRY(compare_keepers(j, err));
     sl_journal_excuse(j);
     SL_TRY(sl_journal_limit(j, err));
-    SL_TRY(sl_journal_sort_entries(j, err));
+    SL_TRY(sl_journal_settle_entries(j, err));
     SL_TRY(sl_journal_sort_parts(j, err));
     SL_TRY(sl_journal_sort_verdicts(j, err));
     if (!j->people) {
@@ -557,11 +526,10 @@ static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorou
 
     sl_past_open(&past, home, v, thorough, voice);
     sl_rc rc = sl_journal_load_but(sl_home_os(home), v, &past, thorough, patience, voice, ret, err);
-    if (rc == SL_OK) {
+    if (rc == SL_OK)
         sl_past_keep(&past, home, *ret, voice);
-        sl_parts_free(SL_TAKE((*ret)->parts));
-    }
     sl_past_clear(&past);
+    sl_pages_return();
     return rc;
 }
 
@@ -582,10 +550,14 @@ sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
 {
     size_t bytes = j->entry_count * (sizeof *j->entries + ENTRY_MORE_BYTES) +
-                   j->session_count * sizeof *j->sessions;
+                   j->session_count * (sizeof *j->sessions + SESSION_MORE_BYTES) +
+                   sl_rows_memory(j->told->parts);
 
+    for (size_t i = 0; i < j->entry_count; i++)
+        bytes += sl_entry_has_row(&j->entries[i]) ? 0 : sizeof(struct sl_entry_says);
     for (size_t i = 0; i < j->keeper_count; i++)
-        bytes += sl_journal_listed(j, i) * sizeof(struct listed);
+        if (j->keepers[i].listing != NULL)
+            bytes += j->entry_count + j->keepers[i].listing->count * sizeof(struct listed);
     return budget > bytes ? budget - bytes : 0;
 }
 
@@ -612,9 +584,13 @@ void sl_journal_free(struct sl_journal *j)
     sl_slip_room_clear(&j->room);
     free(j->places);
     free(j->earlier);
-    free(j->by_hash);
+    for (size_t i = 0; i < j->session_count; i++)
+        free(j->sessions[i].explained.seats);
     free(j->sessions);
+    for (size_t i = 0; i < j->entry_count; i++)
+        sl_entry_clear(&j->entries[i]);
     free(j->entries);
     free(j->rolls);
     free(j);
+    sl_pages_return();
 }

@@ -5,8 +5,9 @@
  * that everything else of it has a known name. What an entry says is believed only if its session's
  * author may write. A list never proves absence: it is compared with what others hold.
  *
- * Kept in memory: some 500 bytes an entry, 1,000 a session, and the heads that authors have seen;
- * bodies are fetched again when they are needed, and so are the sessions' tag keys.
+ * Kept in memory: some 90 bytes an entry, what it says (entry.h), 500 a session, and the heads
+ * that authors have seen; bodies are fetched again when they are needed, and so are the sessions'
+ * tag keys.
  */
 #pragma once
 
@@ -20,6 +21,7 @@
 #include "format/part.h"
 #include "format/slip.h"
 #include "home/home.h"
+#include "journal/entry.h"
 #include "keeper/keeper.h"
 
 /* Sessions of one author that are kept once all was read. Thirty cards on every day of ten years
@@ -29,13 +31,8 @@
 #define SL_AUTHOR_SESSIONS_MAX  (1u << 17)
 #define SL_DOUBTED_SESSIONS_MAX 1024u
 
-struct sl_remembered { /* where a row stands in what this home has read (memory.h) */
-    uint32_t sheet;    /* its number, and 1; 0: it was read from a keeper */
-    uint32_t chunk, at;
-};
-
 struct sl_journal_session {
-    struct sl_session explained; /* its two keys are zero here: see `names`, sl_journal_part() */
+    struct sl_session_brief explained; /* for its keys see `names`, sl_journal_part() */
     struct sl_name_key names;
     uint8_t certified[SL_SHA256_BYTES]; /* hash of what explains it, once a slip had that right */
     enum sl_role role;                  /* of its author; 0: nobody that maker or founding named */
@@ -48,7 +45,8 @@ struct sl_journal_session {
     uint64_t entries;        /* numbers seen are below this */
     uint64_t believed_below; /* only numbers below; UINT64_MAX unless revoked */
     size_t newest;           /* its newest entry, if its author counts; else SIZE_MAX */
-    bool goes_on;            /* it takes up the roll of a killed session: */
+    uint8_t newest_hash[SL_SHA256_BYTES];
+    bool goes_on; /* it takes up the roll of a killed session: */
     uint8_t left_session[SL_SESSION_BYTES];
     uint64_t left_entries;         /* entries of that session that the roll goes on behind */
     size_t newest_heads;           /* what it has seen: index + 1 in the journal's lists of heads */
@@ -57,55 +55,22 @@ struct sl_journal_session {
     char author[SL_ALIAS_MAX + 1];
 };
 
-struct sl_journal_entry {
-    size_t session; /* index */
-    uint64_t number;
-    int64_t claimed;
-    uint32_t kind;
-    uint8_t hash[SL_SHA256_BYTES];
-    uint8_t previous[SL_SHA256_BYTES];
-    uint32_t held;   /* bit i: keeper i of the vault holds this slip (listed, or opened) */
-    uint32_t wrong;  /* bit i: it holds other bytes under this name */
-    uint32_t behind; /* bit i: it was not carried on to it yet, and is held against nobody */
-    bool has_body;
-    bool malformed; /* its author wrote what nobody can read: changes nothing */
-    bool founds;    /* its care body is the one whose hash is the production */
-    bool unread;    /* known by its name alone: see people_only.c */
-    enum sl_entry_belief belief;
-    uint8_t request[SL_SHA256_BYTES]; /* REQUEST, ANSWER: hash of the request; TEXT, SAID: of the
-                                         text */
-    uint8_t to[SL_SIGN_PUBLIC_BYTES]; /* GRANT: signing key of whom it was granted to; REVOKED: of
-                                         who is taken back; VOICE: the key that it names */
-    uint32_t epoch;                   /* VOICE: of the quorum with that trustee */
-    uint8_t trustee;                  /* VOICE, SAID: number of whose it is */
-    bool is_voice;                    /* TEXT: it is a VOICE.txt, which care can read */
-    /* parts: */
-    bool readable; /* this home opened the body */
-    bool last;
-    int locker; /* index in the vault, -1 unknown; of REQUEST and GRANT, too */
-    struct sl_id roll;
-    const char *roll_name; /* the journal's; "" where it is not readable */
-    uint64_t part, first_pack, pack_count, files, bytes;
-    struct sl_remembered remembered;
-    uint32_t proved;                     /* seats of the session */
-    size_t first_earlier, earlier_count; /* in the journal's list of what parts refer to */
-    uint8_t after[SL_SHA256_BYTES];
-    /* verdicts: `roll` and `proved` as above; `after` is the last part's hash, `part` and
-     * `pack_count` are how many the roll has */
-    uint32_t verdict; /* SL_VERDICT_... */
-};
-
 struct sl_roll {                  /* one offload, put together from its parts */
     int locker;                   /* index in the vault; -1: one that this home cannot read */
     struct sl_id id;              /* of one that cannot be read: as its verdict says, or zero */
     char name[SL_ALIAS_MAX + 16]; /* "A001", "A001~2"; else the number of its first session */
     size_t part_count;            /* parts 0..part_count-1, without a gap */
-    size_t *parts;                /* indices of entries */
+    uint32_t *parts;              /* indices of entries */
     bool whole;                   /* the last of them says so */
     uint64_t packs;               /* of its own; see sl_journal_packs() */
     int64_t claimed;              /* of its first part */
     const char *author;           /* alias, borrowed */
     bool revoked;                 /* nobody believes it: see struct sl_journal */
+    /* Where it has parts: the name that the first gives it, without "~2"; what the last says of
+     * all, and the hash of its entry. */
+    const char *given_name;
+    uint64_t files, bytes;
+    uint8_t last[SL_SHA256_BYTES];
     /* By which people speak of it. */
     char number[SL_ROLL_NUMBER_TEXT];
 };
@@ -153,18 +118,18 @@ struct sl_journal {
     char over_text[128];
     struct sl_part_earlier *earlier; /* packs of earlier parts that parts refer to */
     size_t earlier_count, earlier_room;
-    size_t *by_hash, by_hash_count; /* parts */
     /* workspace */
     struct sl_slip_room room;
-    size_t session_room, entry_room;
+    size_t session_room, entry_room, roll_room, shut_room, revoked_room;
     bool compared; /* what keepers hold: `held` and `wrong` of entries */
     struct told *told;
-    uint32_t *places; /* open addressing over (session, number): index of entry + 1 */
+    uint32_t *
+        places; /* open addressing over (session, number): index of entry + 1; until all is loaded */
     size_t place_room;
     /* For journeys that go on from here, too: a thorough load reaches for some at far keepers. */
     struct sl_hands *hands;
     struct sl_memory *memory; /* what this home has read before; NULL: nothing */
-    struct sl_parts *parts;   /* and what parts of open lockers say, until all is loaded */
+    struct sl_parts *parts;   /* and what parts of open lockers say, until all is read */
     /* Only what people say was asked for (sl_journal_load_people()): there are no rolls, and most
      * entries of kits are unread. */
     bool people;
@@ -228,8 +193,8 @@ sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, s
 sl_rc sl_journal_tags(struct sl_journal *j, size_t session, struct sl_tag_key *ret,
                       struct sl_err *err);
 
-/* The entries of a session, in the order in which they were read; borrowed. */
-const size_t *sl_journal_entries_of(const struct sl_journal *j, size_t session, size_t *count);
+/* The entries of a session, by their numbers; borrowed. */
+const uint32_t *sl_journal_entries_of(const struct sl_journal *j, size_t session, size_t *count);
 
 /* Read the parts of a roll (NULL: of every roll of the locker), and those that they refer to, at
  * every keeper that lists them; of a short journal all entries. *same: each gave what was known of
@@ -255,12 +220,18 @@ struct sl_pack_runs {
 };
 /* What these parts (indices of entries) need, each pack once: their own, and those of earlier parts
  * in which files of theirs lie. The caller clears *ret. */
-sl_rc sl_journal_packs(const struct sl_journal *j, const size_t *parts, size_t count,
+sl_rc sl_journal_packs(const struct sl_journal *j, const uint32_t *parts, size_t count,
                        struct sl_pack_runs *ret, struct sl_err *err);
 void sl_pack_runs_clear(struct sl_pack_runs *r);
 /* The part that some part refers to, by the hash of its entry; NULL: no keeper gives it. */
-const struct sl_journal_entry *sl_journal_part_of(const struct sl_journal *j,
-                                                  const uint8_t hash[SL_SHA256_BYTES]);
+sl_rc sl_journal_part_of(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
+                         const struct sl_journal_entry **ret, struct sl_err *err);
+/* Each that this entry refers to and that some keeper gives; *lost is set where there are others.
+ * `each` and `lost` may be NULL. */
+typedef sl_rc sl_part_each(void *who, const struct sl_journal *j,
+                           const struct sl_journal_entry *part, struct sl_err *err);
+sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journal_entry *e,
+                              sl_part_each *each, void *who, bool *lost, struct sl_err *err);
 
 /* ---- one keeper ---- */
 

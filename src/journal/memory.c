@@ -376,5 +376,8 @@ bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j)
     else if (learned && (m->held_count >= SL_MEMORY_SHEETS || has_left_out(m, j)))
         sl_memory_merge(m, j);
     m->voice = NULL;
+    free(SL_TAKE(m->known)); /* nothing more is learned */
+    free(SL_TAKE(m->written));
+    m->known_count = m->known_room = m->written_count = 0;
     return m->trouble.rc == SL_OK;
 }

@@ -72,26 +72,30 @@ static sl_rc copy_once(struct merging *g, struct copied *c, struct sl_err *err)
 }
 
 /* Of a flood, or copied already: two runs at once learn the same. */
-static bool is_over(struct merging *g, const struct sl_row *row, size_t session)
+static sl_rc is_over(struct merging *g, const struct sl_row *row, size_t session, bool *ret,
+                     struct sl_err *err)
 {
+    bool same = false;
+
     if (session == g->j->session_count)
-        return false;
+        return SL_OK;
     size_t at = sl_journal_find(g->j, session, row->record.number);
-    if (at == g->j->entry_count || memcmp(g->j->entries[at].hash, row->key, sizeof row->key) != 0)
-        return g->j->sessions[session].left_out;
-    bool over = g->there[at];
-    g->there[at] = true;
-    return over;
+    SL_TRY(sl_journal_has_hash(g->j, at, row->key, &same, err));
+    *ret = same ? g->there[at] : g->j->sessions[session].left_out;
+    g->there[at] |= same;
+    return SL_OK;
 }
 
 static sl_rc copy_entry(struct merging *g, struct sl_row *row, struct sl_err *err)
 {
     struct sl_view body = { 0 };
+    bool over = false;
 
     if (row->session >= g->sessions.count || row->heads > g->heads.count)
         return sl_fail(err, SL_E_BROKEN, _("it has an entry of a session that it does not have"));
     struct copied *session = &g->sessions.at[row->session];
-    if (is_over(g, row, session->session))
+    SL_TRY(is_over(g, row, session->session, &over, err));
+    if (over)
         return SL_OK;
     SL_TRY(make_ready(g, err));
     SL_TRY(copy_once(g, session, err));

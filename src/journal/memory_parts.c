@@ -19,23 +19,17 @@
 #define LOCK_WAIT_MS 10u
 
 struct said { /* by a part's body */
-    uint8_t entry[SL_SHA256_BYTES], after[SL_SHA256_BYTES];
+    uint8_t entry[SL_SHA256_BYTES];
     bool other; /* the locker does not open it: nothing else is known */
-    bool last;
-    struct sl_id roll;
-    uint64_t part, files, bytes;
-    const char *name;
+    struct sl_part_body body;
 };
 
 struct sl_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
     struct sl_roll_names names;
-    struct of_locker {
-        struct said *at; /* sorted by entry */
-        size_t count, room;
-        struct sl_fronts fronts;
-    } lockers[SL_LOCKERS_MAX];
+    struct sl_rows *said;
+    struct sl_hashes lockers[SL_LOCKERS_MAX]; /* their rows, by entry */
 };
 
 static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
@@ -48,23 +42,24 @@ static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
 
 /* ---- rows ---- */
 
-static sl_rc write_row(struct sl_sheet_out *out, const struct sl_journal_entry *e, bool other,
+static sl_rc write_row(struct sl_sheet_out *out, const struct sl_part_says *part, bool other,
                        struct sl_err *err)
 {
     uint8_t room[SL_SHA256_BYTES + SL_ALIAS_MAX + 64];
     struct sl_buf bytes = sl_buf_fixed(room, sizeof room);
     struct sl_row row = { .kind = SL_ROW_PART };
     struct sl_pen p = sl_pen_to(&bytes, err);
+    const struct sl_part_body *b = &part->body;
 
-    memcpy(row.key, e->hash, sizeof row.key);
+    memcpy(row.key, part->hash, sizeof row.key);
     if (!other) {
-        sl_pen_bytes(&p, e->roll.bytes, sizeof e->roll.bytes);
-        sl_pen_bytes(&p, e->after, sizeof e->after);
-        sl_pen_u8(&p, e->last ? 1 : 0);
-        sl_pen_u64(&p, e->part);
-        sl_pen_u64(&p, e->files);
-        sl_pen_u64(&p, e->bytes);
-        sl_pen_bytes(&p, (const uint8_t *)e->roll_name, strlen(e->roll_name));
+        sl_pen_bytes(&p, b->roll.bytes, sizeof b->roll.bytes);
+        sl_pen_bytes(&p, b->after, sizeof b->after);
+        sl_pen_u8(&p, b->last ? 1 : 0);
+        sl_pen_u64(&p, b->number);
+        sl_pen_u64(&p, b->files);
+        sl_pen_u64(&p, b->bytes);
+        sl_pen_bytes(&p, (const uint8_t *)b->roll_name, strlen(b->roll_name));
         SL_TRY(sl_pen_done(&p));
     }
     row.bytes = sl_buf_view(&bytes);
@@ -75,63 +70,68 @@ static sl_rc read_row(struct sl_parts *p, const struct sl_row *row, struct said 
                       struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(row->bytes);
+    struct sl_part_body *b = &ret->body;
 
     *ret = (struct said){ .other = row->bytes.len == 0 };
     memcpy(ret->entry, row->key, sizeof ret->entry);
     if (ret->other)
         return SL_OK;
-    sl_cur_copy(&c, ret->roll.bytes, sizeof ret->roll.bytes);
-    sl_cur_copy(&c, ret->after, sizeof ret->after);
-    ret->last = sl_cur_u8(&c) != 0;
-    ret->part = sl_cur_u64(&c);
-    ret->files = sl_cur_u64(&c);
-    ret->bytes = sl_cur_u64(&c);
+    sl_cur_copy(&c, b->roll.bytes, sizeof b->roll.bytes);
+    sl_cur_copy(&c, b->after, sizeof b->after);
+    b->last = sl_cur_u8(&c) != 0;
+    b->number = sl_cur_u64(&c);
+    b->files = sl_cur_u64(&c);
+    b->bytes = sl_cur_u64(&c);
     struct sl_view name = sl_cur_take(&c, c.left);
     if (c.spoilt || sl_alias_check(name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
-    return sl_roll_names_keep(&p->names, name, &ret->name, err);
+    return sl_roll_names_keep(&p->names, name, &b->roll_name, err);
 }
 
 /* ---- reading ---- */
 
-static int by_entry(const void *a, const void *b)
+static sl_rc entry_of(const void *who, uint32_t row, uint8_t ret[SL_SHA256_BYTES],
+                      struct sl_err *err)
 {
-    return memcmp(((const struct said *)a)->entry, ((const struct said *)b)->entry,
-                  SL_SHA256_BYTES);
+    struct said said;
+
+    SL_TRY(sl_rows_get(who, row, &said, err));
+    memcpy(ret, said.entry, sizeof said.entry);
+    return SL_OK;
 }
 
-static sl_rc read_rows(struct sl_parts *p, struct of_locker *l, struct sl_sheet *sheet,
+static sl_rc read_rows(struct sl_parts *p, struct sl_hashes *l, struct sl_sheet *sheet,
                        struct sl_err *err)
 {
+    struct said said = { 0 };
     struct sl_row row;
 
     for (;;) {
-        void *at = l->at;
+        uint32_t number = 0;
         SL_TRY(sl_sheet_next(sheet, &row, NULL, err));
         if (row.kind == SL_ROW_END)
             return SL_OK;
-        SL_TRY(sl_grow(&at, l->count, &l->room, sizeof *l->at, err));
-        l->at = at;
-        SL_TRY(read_row(p, &row, &l->at[l->count], err));
-        if (l->count > 0 && by_entry(&l->at[l->count - 1], &l->at[l->count]) >= 0)
+        if (l->count > 0 && memcmp(said.entry, row.key, sizeof row.key) >= 0)
             return sl_fail(err, SL_E_BROKEN, _("its rows are not in order"));
-        l->count++;
+        SL_TRY(read_row(p, &row, &said, err));
+        SL_TRY(sl_rows_add(p->said, &said, &number, err));
+        SL_TRY(sl_hashes_add(l, said.entry, number, err));
     }
 }
 
 static void read_locker(struct sl_parts *p, int dir, int locker)
 {
     const struct sl_os *os = p->os;
-    struct of_locker *l = &p->lockers[locker];
+    struct sl_hashes *l = &p->lockers[locker];
     SL_AUTO_FREE(sheet) *sheet = NULL;
     char name[NAME_ROOM];
 
+    *l = (struct sl_hashes){ .hash_of = entry_of, .who = p->said };
     name_of(p->vault, locker, name);
     SL_AUTO_FD file = { os, os->open(os->self, dir, name, O_RDONLY | O_NOFOLLOW, 0, 0) };
     if (file.fd >= 0 && (sl_sheet_open(os, file.fd, p->vault, locker, &sheet, NULL) != SL_OK ||
                          read_rows(p, l, sheet, NULL) != SL_OK))
-        l->count = 0;
-    sl_fronts_of_sorted(&l->fronts, l->at, l->count, sizeof *l->at);
+        sl_hashes_clear(l);
 }
 
 sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts **ret,
@@ -143,6 +143,7 @@ sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts
     SL_TRY(sl_have(p, err));
     p->os = sl_home_os(h);
     p->vault = v;
+    SL_TRY(sl_rows_new(h, v, sizeof(struct said), &p->said, err));
     SL_TRY(sl_home_folder(h, v, "seen", &dir.fd, err));
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->locker_identities[i] != NULL)
@@ -155,126 +156,99 @@ void sl_parts_free(struct sl_parts *p)
 {
     if (p == NULL)
         return;
-    for (size_t i = 0; i < SL_LOCKERS_MAX; i++) {
-        free(p->lockers[i].at);
-        sl_fronts_clear(&p->lockers[i].fronts);
-    }
+    for (size_t i = 0; i < SL_LOCKERS_MAX; i++)
+        sl_hashes_clear(&p->lockers[i]);
+    sl_rows_free(p->said);
     sl_roll_names_clear(&p->names);
     free(p);
 }
 
-static const struct said *find(const struct sl_parts *p, size_t locker,
-                               const uint8_t hash[SL_SHA256_BYTES])
+sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
+                    struct sl_part_told *ret, struct sl_err *err)
 {
-    const struct of_locker *l = &p->lockers[locker];
-    const struct said *s = sl_fronts_find(&l->fronts, l->at, l->count, sizeof *l->at, hash);
-
-    return s != NULL && memcmp(s->entry, hash, sizeof s->entry) == 0 ? s : NULL;
-}
-
-bool sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                   struct sl_journal_entry *e, const char **roll_name)
-{
-    bool all = p != NULL;
-
-    *roll_name = "";
+    *ret = (struct sl_part_told){ .known = p != NULL, .locker = -1, .body.roll_name = "" };
     for (size_t i = 0; p != NULL && i < p->vault->locker_count; i++) {
+        struct said said = { .other = true };
+        size_t row = SL_HASHES_NONE;
         if (p->vault->locker_identities[i] == NULL)
             continue;
-        const struct said *s = find(p, i, hash);
-        all &= s != NULL;
-        if (s == NULL || s->other)
-            continue;
-        e->readable = true;
-        e->locker = (int)i;
-        e->roll = s->roll;
-        e->part = s->part;
-        e->last = s->last;
-        e->files = s->files;
-        e->bytes = s->bytes;
-        memcpy(e->after, s->after, sizeof e->after);
-        *roll_name = s->name;
-        return true;
+        SL_TRY(sl_hashes_find(&p->lockers[i], hash, &row, err));
+        if (row == SL_HASHES_NONE)
+            ret->known = false;
+        else
+            SL_TRY(sl_rows_get(p->said, (uint32_t)row, &said, err));
+        if (!said.other) {
+            *ret = (struct sl_part_told){ true, (int)i, said.body };
+            break;
+        }
     }
-    return all;
+    return SL_OK;
 }
 
 /* ---- writing ---- */
 
-static int by_hash(const void *a, const void *b, void *who)
+/* A locker's file has the parts whose bodies it opens, and those that no open one does. */
+static const struct sl_journal_entry *for_locker(const struct sl_journal *j, size_t by_hash,
+                                                 int locker)
 {
-    const struct sl_journal *j = who;
+    const struct sl_journal_entry *e = &j->entries[j->told->by_hash.at[by_hash].number];
 
-    return memcmp(j->entries[*(const size_t *)a].hash, j->entries[*(const size_t *)b].hash,
-                  SL_SHA256_BYTES);
+    return !e->readable || e->locker == locker ? e : NULL;
 }
 
-/* Parts whose bodies this locker opens, and those that no open one does. Returns how many; *new:
- * one of them is not in the file. */
-static size_t choose(const struct sl_parts *p, const struct sl_journal *j, int locker, size_t *ret,
-                     bool *new)
+/* Whether one of them may not be in it. */
+static bool lacks_one(const struct sl_journal *j, int locker)
 {
-    size_t count = 0;
-
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        if (e->kind != SL_ENTRY_PART || e->malformed || e->unread ||
-            (e->readable && e->locker != locker))
-            continue;
-        *new = *new || find(p, (size_t)locker, e->hash) == NULL;
-        ret[count++] = i;
+    for (size_t i = 0; i < j->told->by_hash.count; i++) {
+        const struct sl_journal_entry *e = for_locker(j, i, locker);
+        if (e != NULL && !e->recalled)
+            return true;
     }
-    return count;
+    return false;
 }
 
-static sl_rc write_rows(struct sl_memory *m, const struct sl_journal *j, const size_t *entries,
-                        size_t count, struct sl_err *err)
+static sl_rc write_rows(struct sl_memory *m, const struct sl_journal *j, struct sl_err *err)
 {
     bool new = false;
 
     SL_TRY(sl_memory_make_ready(m, &new, err));
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *e = &j->entries[entries[i]];
-        SL_TRY(write_row(m->out, e, !e->readable, err));
+    for (size_t i = 0; i < j->told->by_hash.count; i++) {
+        const struct sl_journal_entry *e = for_locker(j, i, m->locker);
+        struct sl_part_says part;
+        if (e == NULL)
+            continue;
+        SL_TRY(sl_journal_part_says(j, e, &part, err));
+        SL_TRY(write_row(m->out, &part, !e->readable, err));
     }
     return SL_OK;
 }
 
 static sl_rc keep_locker(struct sl_home *h, struct sl_memory *m, const struct sl_journal *j,
-                         const size_t *entries, size_t count, struct sl_err *err)
+                         struct sl_err *err)
 {
     const struct sl_os *os = m->os;
 
     SL_TRY(sl_home_folder(h, j->vault, "seen", &m->dir.fd, err));
-    SL_TRY(write_rows(m, j, entries, count, err));
+    SL_TRY(write_rows(m, j, err));
     if (os->lock(os->self, m->dir.fd) != 0 || !sl_opened_is_open(h, j->vault, m->locker))
         return SL_OK;
     return sl_memory_end_sheet(m, err);
 }
 
-sl_rc sl_parts_keep(const struct sl_parts *p, struct sl_home *h, struct sl_journal *j,
-                    struct sl_err *err)
+sl_rc sl_parts_keep(struct sl_home *h, const struct sl_journal *j, struct sl_err *err)
 {
-    size_t *entries = calloc(j->entry_count + 1, sizeof *entries);
-    sl_rc rc = sl_have(entries, err);
-
-    for (size_t i = 0; rc == SL_OK && i < j->vault->locker_count; i++) {
+    for (size_t i = 0; i < j->vault->locker_count; i++) {
         struct sl_memory m = { .os = sl_home_os(h), .vault = j->vault, .locker = (int)i };
-        bool new = false;
-        size_t count = 0;
-        if (j->vault->locker_identities[i] != NULL)
-            count = choose(p, j, (int)i, entries, &new);
-        if (!new)
+        if (j->vault->locker_identities[i] == NULL || !lacks_one(j, (int)i))
             continue;
-        qsort_r(entries, count, sizeof *entries, by_hash, j);
         m.dir = m.file = (struct sl_fd){ m.os, -1 };
         name_of(j->vault, (int)i, m.into);
-        rc = keep_locker(h, &m, j, entries, count, err);
+        sl_rc rc = keep_locker(h, &m, j, err);
         sl_memory_leave_sheet(&m);
         sl_fd_clear(&m.dir);
+        SL_TRY(rc);
     }
-    free(entries);
-    return rc;
+    return SL_OK;
 }
 
 sl_rc sl_parts_forget(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err)

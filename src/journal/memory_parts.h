@@ -24,15 +24,18 @@ sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts
 void sl_parts_free(struct sl_parts *p);
 SL_OWNED(parts)
 
-/* Fill in what the body of this part says, or that no locker opens it which is open here. False: it
- * has to be opened. *roll_name is borrowed from `p`, which may be NULL. */
-bool sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                   struct sl_journal_entry *e, const char **roll_name);
+struct sl_part_told {
+    bool known;               /* else its body has to be opened */
+    int locker;               /* -1: none that is open here opens it */
+    struct sl_part_body body; /* its name is borrowed */
+};
+/* What the body of this part says. `p` may be NULL. SL_E_SYSTEM: see home/rows.h. */
+sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
+                    struct sl_part_told *ret, struct sl_err *err);
 
 /* Keep what was learned, as far as its locker is still open. SL_OK where another command is at it:
  * this one's is learned again. */
-sl_rc sl_parts_keep(const struct sl_parts *p, struct sl_home *h, struct sl_journal *j,
-                    struct sl_err *err);
+sl_rc sl_parts_keep(struct sl_home *h, const struct sl_journal *j, struct sl_err *err);
 
 /* The locker was closed: its file goes, also one that another command is about to write. */
 sl_rc sl_parts_forget(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);

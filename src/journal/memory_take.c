@@ -92,20 +92,21 @@ static sl_rc take_in(struct reading *r, const struct sl_row *row, const struct s
     const struct known_heads none = { 0 }, *h = row->heads > 0 ? &r->heads[row->heads - 1] : &none;
     struct opened_slip s = { .record = row->record, .session = k->explained, .heads = &h->at };
     struct sl_journal *j = r->j;
-    struct sl_journal_entry said;
-    const char *name = NULL;
-    size_t session = 0, entry = 0, before = j->entry_count;
+    struct sl_part_told told = { 0 };
+    size_t session = 0;
 
-    if (r->opens && row->body.bytes > 0 && !sl_parts_tell(j->parts, row->key, &said, &name) &&
-        sl_sheet_body(r->sheet, &row->body, &s.slip.body, &r->why) != SL_OK)
-        return SL_OK;
+    if (r->opens && row->body.bytes > 0) {
+        SL_TRY(sl_parts_tell(j->parts, row->key, &told, err));
+        s.told = &told;
+        if (!told.known && sl_sheet_body(r->sheet, &row->body, &s.slip.body, &r->why) != SL_OK)
+            return SL_OK;
+    }
+    s.remembered = (struct sl_remembered){ r->number + 1, at->chunk, at->at };
     s.slip.care_body = row->bytes;
     memcpy(s.hash, row->key, sizeof s.hash);
     memcpy(s.record.heads, h->hash, sizeof s.record.heads);
     SL_TRY(sl_journal_add_session(j, &k->explained, &k->names, &session, err));
-    SL_TRY(sl_journal_take_entry(j, session, &s, &entry, err));
-    if (j->entry_count > before)
-        j->entries[entry].remembered = (struct sl_remembered){ r->number + 1, at->chunk, at->at };
+    SL_TRY(sl_journal_take_entry(j, session, &s, err));
     if (j->sessions[session].remembered.sheet == 0)
         j->sessions[session].remembered =
             (struct sl_remembered){ r->number + 1, k->at.chunk, k->at.at };

@@ -2,6 +2,7 @@
 sources = files(
   'believable.c',
   'carry.c',
+  'entry.c',
   'fetch_again.c',
   'fetch_ahead.c',
   'fetch_doubted.c',
@@ -9,6 +10,7 @@ sources = files(
   'fetch_parts.c',
   'flood_limit.c',
   'flood_passed.c',
+  'hashes.c',
   'heads.c',
   'judge.c',
   'load.c',

@@ -78,11 +78,19 @@ static void say_missing(struct sl_journal *j, size_t session, uint64_t entries, 
 /* ---- naming ---- */
 
 /* Of some entries this home knows no more than that they were listed. */
-static bool is_another(const struct sl_journal_entry *e, const struct sl_head *head, size_t by)
+static sl_rc compare(struct sl_journal *j, size_t session, const struct sl_head *head, size_t by,
+                     struct sl_err *err)
 {
     bool listed = by == BY_HOME && sl_all_zero((struct sl_view){ head->hash, sizeof head->hash });
+    size_t held = sl_journal_find(j, session, head->number - 1);
+    bool same = false;
 
-    return !e->unread && !listed && memcmp(e->hash, head->hash, sizeof e->hash) != 0;
+    if (listed || held == j->entry_count || j->entries[held].unread)
+        return SL_OK;
+    SL_TRY(sl_journal_has_hash(j, held, head->hash, &same, err));
+    if (!same)
+        say_disagreement(j, session, head->number - 1, by);
+    return SL_OK;
 }
 
 sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t by,
@@ -93,11 +101,8 @@ sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t b
     void *at = t->named;
 
     size_t session = sl_journal_session(j, head->session);
-    if (session < j->session_count) {
-        size_t held = sl_journal_find(j, session, head->number - 1);
-        if (held < j->entry_count && is_another(&j->entries[held], head, by))
-            say_disagreement(j, session, head->number - 1, by);
-    }
+    if (session < j->session_count)
+        SL_TRY(compare(j, session, head, by, err));
     SL_TRY(sl_grow(&at, t->named_count, &t->named_room, sizeof new, err));
     t->named = at;
     t->named[t->named_count++] = new;

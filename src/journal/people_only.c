@@ -8,6 +8,7 @@
  * These count as listed: what is hidden or rolled back shows. What they say, and whether a kit
  * contradicts itself in them, is for whoever asks about rolls.
  */
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
@@ -20,10 +21,17 @@
 
 /* Does anybody list this entry? Its names are explained. Another attempt's name is not: what lies
  * there is read. */
-static bool name_one(struct sl_journal *j, struct sl_mac *names, size_t session, uint64_t number)
+static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session, uint64_t number,
+                      bool *listed, struct sl_err *err)
 {
-    bool listed = false;
+    struct told *t = j->told;
+    void *unread = t->unread;
+    bool named = false;
 
+    SL_TRY(sl_grow(&unread, t->unread_count, &t->unread_room, sizeof *t->unread, err));
+    t->unread = unread;
+    t->unread[t->unread_count] = (struct unread){ (uint32_t)session, (uint32_t)number };
+    *listed = false;
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         struct sl_object o;
@@ -31,35 +39,40 @@ static bool name_one(struct sl_journal *j, struct sl_mac *names, size_t session,
             continue;
         sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, number, 0, 0, &o);
         struct listed *at = sl_listing_find(k, o.name);
-        if (at == NULL || at->odd_size || at->state == LISTED_WRONG)
+        if (!sl_listed_may_be_right(at))
             continue;
-        listed = true;
-        if (at->state != LISTED_UNKNOWN || at->doubted)
+        *listed = true;
+        if (at->state != LISTED_UNKNOWN || at->doubted || t->unread_count == LISTED_ENTRY_MAX)
             continue;
         at->state = LISTED_NAMED;
-        at->session = (uint32_t)session;
-        at->number = (uint32_t)number;
+        at->first = true;
+        sl_listed_is(at, t->unread_count);
+        named = true;
     }
-    return listed;
+    t->unread_count += named ? 1 : 0;
+    return SL_OK;
 }
 
 /* The names around an entry, each way up to one that nobody lists. What lies behind that is not
  * explained: a slip of it is read, and then it is known for sure that one is missing. */
-static void name_around(struct sl_journal *j, struct sl_mac *names, size_t session, uint64_t number)
+static sl_rc name_around(struct sl_journal *j, struct sl_mac *names, size_t session,
+                         uint64_t number, struct sl_err *err)
 {
     struct sl_journal_session *s = &j->sessions[session];
     uint64_t from = number, to = number;
+    bool listed = false;
 
     if ((number >= s->named_from && number < s->named_to) || number >= UINT32_MAX)
-        return;
+        return SL_OK;
     sl_mac_take(names, sl_secret_expose(s->names.bytes));
-    (void)name_one(j, names, session, to++);
-    while (to < UINT32_MAX && name_one(j, names, session, to))
-        to++;
-    while (from > 0 && name_one(j, names, session, from - 1))
-        from--;
+    SL_TRY(name_one(j, names, session, to++, &listed, err));
+    for (listed = true; listed && to < UINT32_MAX; to += listed ? 1 : 0)
+        SL_TRY(name_one(j, names, session, to, &listed, err));
+    for (listed = true; listed && from > 0; from -= listed ? 1 : 0)
+        SL_TRY(name_one(j, names, session, from - 1, &listed, err));
     s->named_from = from;
     s->named_to = to;
+    return SL_OK;
 }
 
 /* ---- one of each session ---- */
@@ -89,7 +102,7 @@ static sl_rc meet_sessions(struct sl_journal *j, const struct sl_voice *voice, s
     SL_TRY(sl_mac_new(&names, err));
     do {
         for (; named < j->entry_count; named++)
-            name_around(j, names, j->entries[named].session, j->entries[named].number);
+            SL_TRY(name_around(j, names, j->entries[named].session, j->entries[named].number, err));
         once = how_many(j);
         if (once > 0)
             SL_TRY(sl_journal_ask(j, 0, j->keeper_count, once, voice, err));
@@ -107,12 +120,15 @@ static bool choose(struct sl_journal *j, size_t turn)
     for (size_t i = 0; i < j->keeper_count; i++)
         for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->count; n++) {
             struct listed *at = &j->keepers[i].listing->at[n];
-            if (at->state != LISTED_NAMED ||
-                (at->session + at->number + turn) % j->keeper_count != i ||
-                !sl_journal_is_person(j->sessions[at->session].role) ||
-                sl_journal_find(j, at->session, at->number) < j->entry_count)
+            if (at->state != LISTED_NAMED)
+                continue;
+            const struct unread *u = &j->told->unread[at->entry - 1];
+            if ((u->session + u->number + turn) % j->keeper_count != i ||
+                !sl_journal_is_person(j->sessions[u->session].role) ||
+                sl_journal_find(j, u->session, u->number) < j->entry_count)
                 continue;
             at->state = LISTED_UNKNOWN;
+            at->entry = 0;
             any = true;
         }
     return any;
@@ -139,6 +155,15 @@ sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_voice *voice, 
 
 /* ---- what is not read ---- */
 
+static sl_rc append_unread(struct sl_journal *j, const struct unread *u, struct sl_err *err)
+{
+    const struct entry_read e = {
+        .is = { .session = u->session, .number = u->number, .unread = true, .locker = -1 }
+    };
+
+    return sl_journal_append(j, &e, err);
+}
+
 sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->keeper_count; i++)
@@ -146,21 +171,30 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
             struct listed *at = &j->keepers[i].listing->at[n];
             if (at->state != LISTED_NAMED)
                 continue;
-            size_t entry = sl_journal_find(j, at->session, at->number);
-            const struct sl_journal_entry unread = { .session = at->session,
-                                                     .number = at->number,
-                                                     .unread = true,
-                                                     .locker = -1,
-                                                     .roll_name = "" };
+            const struct unread *u = &j->told->unread[at->entry - 1];
+            size_t entry = sl_journal_find(j, u->session, u->number);
             if (entry == j->entry_count)
-                SL_TRY(sl_journal_append(j, &unread, err));
+                SL_TRY(append_unread(j, u, err));
             at->state = LISTED_PRESENT;
-            at->entry = (uint32_t)entry + 1;
+            sl_listed_is(at, entry);
         }
+    free(SL_TAKE(j->told->unread));
     return SL_OK;
 }
 
 /* ---- what others may be told ---- */
+
+static void note_newest(struct sl_journal *j, const struct errand *e, const struct opened_slip *s)
+{
+    size_t session = sl_journal_session(j, s->session.session);
+    size_t at = sl_journal_find(j, session, s->record.number);
+
+    if (at == j->entry_count || !sl_journal_is_at(j, e, &j->entries[at]))
+        return;
+    j->entries[at].claimed = s->record.claimed;
+    j->sessions[session].newest = at;
+    memcpy(j->sessions[session].newest_hash, s->hash, sizeof s->hash);
+}
 
 static sl_rc take_newest(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
                          const struct sl_err *came, struct sl_err *err)
@@ -168,24 +202,16 @@ static sl_rc take_newest(struct sl_journal *j, const struct errand *e, const uin
     AUTO_OPENED s = { 0 };
     struct sl_err why = *came;
 
-    if (why.rc == SL_OK)
-        (void)sl_journal_open_slip(j, slip, &j->room.plain, &s, &why);
-    if (why.rc == SL_OK) {
-        size_t session = sl_journal_session(j, s.session.session);
-        size_t at = sl_journal_find(j, session, s.record.number);
-        if (at < j->entry_count && sl_journal_where(j, e->k, &j->entries[at]) == e->at) {
-            j->entries[at].claimed = s.record.claimed;
-            memcpy(j->entries[at].hash, s.hash, sizeof s.hash);
-            j->sessions[session].newest = at;
-        }
-    }
+    if (why.rc == SL_OK && sl_journal_open_slip(j, slip, &j->room.plain, &s, &why) == SL_OK)
+        note_newest(j, e, &s);
     sl_journal_forget_plain(&j->room);
     return came->rc == SL_OK && why.rc == SL_E_SYSTEM ? sl_fail(err, why.rc, "%s", why.text)
                                                       : SL_OK;
 }
 
 /* Of the sessions that would be named, the newest entries that were not read. */
-static size_t list_newest(struct sl_journal *j, size_t turn, struct errand ret[SL_HEADS_MAX])
+static size_t list_newest(struct sl_journal *j, size_t turn, struct errand ret[SL_HEADS_MAX],
+                          struct listed rooms[SL_HEADS_MAX])
 {
     struct sl_head heads[SL_HEADS_MAX];
     size_t count = 0, found = 0;
@@ -199,7 +225,8 @@ static size_t list_newest(struct sl_journal *j, size_t turn, struct errand ret[S
         size_t newest = sl_journal_find(j, session, entries - 1);
         if (k->away || newest == j->entry_count || newest == s->newest)
             continue;
-        ret[found] = (struct errand){ k, sl_journal_where(j, k, &j->entries[newest]) };
+        ret[found] =
+            (struct errand){ k, sl_journal_where(j, k, &j->entries[newest], NULL, &rooms[found]) };
         found += ret[found].at != NULL ? 1 : 0;
     }
     return found;
@@ -208,11 +235,12 @@ static size_t list_newest(struct sl_journal *j, size_t turn, struct errand ret[S
 sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
 {
     struct errand errands[SL_HEADS_MAX];
+    struct listed rooms[SL_HEADS_MAX];
     sl_rc rc = SL_OK;
 
     sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER); /* as when it was loaded */
     for (size_t turn = 0; j->people && rc == SL_OK && turn < j->keeper_count; turn++) {
-        size_t count = list_newest(j, turn, errands);
+        size_t count = list_newest(j, turn, errands, rooms);
         if (count > 0)
             rc = sl_journal_ahead(j, errands, count, take_newest, voice, err);
     }

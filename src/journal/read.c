@@ -21,6 +21,8 @@ struct reading {
     const struct opened_slip *s;
     struct sl_view care; /* without salt */
     struct sl_journal_entry *e;
+    struct sl_entry_says *says;
+    struct sl_part_says *part;
 };
 
 static sl_rc read_founding(struct reading *r, struct sl_err *err)
@@ -90,7 +92,7 @@ static sl_rc read_author(struct reading *r, struct sl_err *err)
     SL_TRY(sl_author_read(r->care, &a.who, err));
     if (!is_makers(r))
         return SL_OK;
-    memcpy(a.hash, r->e->hash, sizeof a.hash);
+    memcpy(a.hash, r->says->hash, sizeof a.hash);
     SL_TRY(sl_grow(&at, t->author_count, &t->author_room, sizeof a, err));
     t->authors = at;
     t->authors[t->author_count++] = a;
@@ -102,19 +104,29 @@ static sl_rc read_author(struct reading *r, struct sl_err *err)
 static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker,
                        struct sl_err *err)
 {
-    struct sl_journal_entry *e = r->e;
+    struct sl_part_body *body = &r->part->body;
 
-    e->locker = locker;
-    e->readable = true;
-    e->roll = part->roll;
-    e->part = part->number;
-    e->last = part->last;
-    e->files = part->files;
-    e->bytes = part->bytes;
-    memcpy(e->after, part->after, sizeof e->after);
+    r->e->locker = (int16_t)locker;
+    r->e->readable = true;
+    body->roll = part->roll;
+    body->number = part->number;
+    body->last = part->last;
+    body->files = part->files;
+    body->bytes = part->bytes;
+    memcpy(body->after, part->after, sizeof body->after);
     if (sl_alias_check(part->roll_name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("a roll has a name that no roll can have"));
-    return sl_roll_names_keep(&r->j->told->roll_names, part->roll_name, &e->roll_name, err);
+    return sl_roll_names_keep(&r->j->told->roll_names, part->roll_name, &body->roll_name, err);
+}
+
+static sl_rc take_told(struct reading *r, const struct sl_part_told *told, struct sl_err *err)
+{
+    r->e->locker = (int16_t)told->locker;
+    r->e->readable = told->locker >= 0;
+    r->e->recalled = true;
+    r->part->body = told->body;
+    return sl_roll_names_keep(&r->j->told->roll_names, sl_view_of(told->body.roll_name),
+                              &r->part->body.roll_name, err);
 }
 
 static void wiped_clear(struct sl_buf *b)
@@ -129,13 +141,13 @@ static sl_rc note_earlier(struct reading *r, const struct sl_part_care *care, st
     struct sl_journal *j = r->j;
     void *at = j->earlier;
 
-    r->e->first_earlier = j->earlier_count;
+    r->part->first_earlier = j->earlier_count;
     for (size_t i = 0; i < care->earlier_count; i++) {
         SL_TRY(sl_grow(&at, j->earlier_count, &j->earlier_room, sizeof *j->earlier, err));
         j->earlier = at;
         j->earlier[j->earlier_count++] = care->earlier[i];
     }
-    r->e->earlier_count = care->earlier_count;
+    r->part->earlier_count = care->earlier_count;
     return SL_OK;
 }
 
@@ -145,11 +157,15 @@ static sl_rc read_part_body(struct reading *r, struct sl_err *err)
 {
     __attribute__((cleanup(wiped_clear))) struct sl_buf body = sl_buf_upto(SL_SLIP_BYTES);
     const struct sl_vault *v = r->j->vault;
-    const char *name = NULL;
+    struct sl_part_told told = { 0 };
     bool elsewhere = false;
 
-    if (sl_parts_tell(r->j->parts, r->e->hash, r->e, &name))
-        return sl_roll_names_keep(&r->j->told->roll_names, sl_view_of(name), &r->e->roll_name, err);
+    if (r->s->told != NULL)
+        told = *r->s->told;
+    else
+        SL_TRY(sl_parts_tell(r->j->parts, r->s->hash, &told, err));
+    if (told.known)
+        return take_told(r, &told, err);
     for (size_t i = 0; i < v->locker_count; i++) {
         struct sl_part part;
         if (v->locker_identities[i] == NULL)
@@ -175,9 +191,8 @@ static sl_rc read_part(struct reading *r, struct sl_err *err)
     struct sl_part_care care;
 
     SL_TRY(sl_part_care_read(r->care, &care, err));
-    r->e->first_pack = care.first_pack;
-    r->e->pack_count = care.pack_count;
-    r->e->proved = care.proved & sl_seats_all(r->s->session.seat_count);
+    r->part->first_pack = care.first_pack;
+    r->e->pack_count = (uint32_t)care.pack_count; /* PART-12 */
     SL_TRY(note_earlier(r, &care, err));
     return read_part_body(r, err);
 }
@@ -187,12 +202,8 @@ static sl_rc read_verdict(struct reading *r, struct sl_err *err)
     struct sl_verdict_care v;
 
     SL_TRY(sl_verdict_care_read(r->care, &v, err));
-    r->e->verdict = v.flags;
-    r->e->roll = v.roll;
-    memcpy(r->e->after, v.last_part, sizeof r->e->after);
-    r->e->part = v.parts;
-    r->e->pack_count = v.packs;
-    r->e->proved = v.proved & sl_seats_all(r->s->session.seat_count);
+    v.proved &= sl_seats_all(r->s->session.seat_count);
+    r->says->verdict = v;
     return SL_OK;
 }
 
@@ -210,8 +221,8 @@ static sl_rc read_grant(struct reading *r, struct sl_err *err)
     struct sl_grant_care g;
 
     SL_TRY(sl_grant_care_read(r->care, &g, err));
-    r->e->locker = sl_vault_locker_of(r->j->vault, &g.locker, g.epoch);
-    memcpy(r->e->to, g.to, sizeof r->e->to);
+    r->e->locker = (int16_t)sl_vault_locker_of(r->j->vault, &g.locker, g.epoch);
+    memcpy(r->says->to, g.to, sizeof r->says->to);
     return SL_OK;
 }
 
@@ -220,8 +231,8 @@ static sl_rc read_request(struct reading *r, struct sl_err *err)
     struct sl_request_care q;
 
     SL_TRY(sl_request_care_read(r->care, &q, err));
-    r->e->locker = sl_vault_locker_of(r->j->vault, &q.locker, q.epoch);
-    memcpy(r->e->request, q.request, sizeof r->e->request);
+    r->e->locker = (int16_t)sl_vault_locker_of(r->j->vault, &q.locker, q.epoch);
+    memcpy(r->says->request, q.request, sizeof r->says->request);
     return SL_OK;
 }
 
@@ -230,7 +241,7 @@ static sl_rc read_answer(struct reading *r, struct sl_err *err)
     struct sl_answer_care a;
 
     SL_TRY(sl_answer_care_read(r->care, &a, err));
-    memcpy(r->e->request, a.request, sizeof r->e->request);
+    memcpy(r->says->request, a.request, sizeof r->says->request);
     return SL_OK;
 }
 
@@ -279,7 +290,7 @@ static sl_rc read_revoked(struct reading *r, struct sl_err *err)
     bool takes = r->e->kind == SL_ENTRY_REVOKED;
     sl_rc rc =
         takes ? sl_revoked_deed_read(r->care, d, err) : sl_believed_deed_read(r->care, d, err);
-    memcpy(r->e->to, d->key, sizeof r->e->to);
+    memcpy(r->says->to, d->key, sizeof r->says->to);
     if (rc == SL_OK && is_makers(r) && takes)
         rc = note_taken(r->j->told, d, word_of(r), err);
     if (rc == SL_OK && is_makers(r))
@@ -326,10 +337,10 @@ static sl_rc read_voice(struct reading *r, struct sl_err *err)
     struct sl_voice_deed d;
 
     SL_TRY(sl_voice_deed_read(r->care, &d, err));
-    if (!is_signed(r, &d, &r->e->epoch))
+    if (!is_signed(r, &d, &r->says->epoch))
         return sl_fail(err, SL_E_BROKEN, _("a voice key is not signed by its trustee"));
-    r->e->trustee = d.number;
-    memcpy(r->e->to, d.key, sizeof r->e->to);
+    r->says->trustee = d.number;
+    memcpy(r->says->to, d.key, sizeof r->says->to);
     return SL_OK;
 }
 
@@ -338,8 +349,8 @@ static sl_rc read_text(struct reading *r, struct sl_err *err)
     struct sl_text_care t;
 
     SL_TRY(sl_text_care_read(r->care, &t, err));
-    memcpy(r->e->request, t.text, sizeof r->e->request);
-    r->e->is_voice = t.voice.len > 0;
+    memcpy(r->says->request, t.text, sizeof r->says->request);
+    r->says->is_voice = t.voice.len > 0;
     return SL_OK;
 }
 
@@ -348,8 +359,8 @@ static sl_rc read_said(struct reading *r, struct sl_err *err)
     struct sl_said_deed s;
 
     SL_TRY(sl_said_deed_read(r->care, &s, err)); /* VOICE-11: judge.c */
-    r->e->trustee = s.number;
-    memcpy(r->e->request, s.text, sizeof r->e->request);
+    r->says->trustee = s.number;
+    memcpy(r->says->request, s.text, sizeof r->says->request);
     return SL_OK;
 }
 
@@ -369,7 +380,7 @@ static sl_rc read_order(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_have(o, err));
     sl_rc rc = sl_quorum_order_read(r->care, o, err);
-    memcpy(r->e->request, o->hash, sizeof r->e->request);
+    memcpy(r->says->request, o->hash, sizeof r->says->request);
     free(o);
     return rc;
 }
@@ -379,8 +390,8 @@ static sl_rc read_yes(struct reading *r, struct sl_err *err)
     struct sl_yes y;
 
     SL_TRY(sl_yes_read(r->care, r->j->vault->production, &y, err));
-    memcpy(r->e->request, y.order, sizeof r->e->request);
-    r->e->trustee = y.answer.number;
+    memcpy(r->says->request, y.order, sizeof r->says->request);
+    r->says->trustee = y.answer.number;
     return SL_OK;
 }
 
@@ -389,8 +400,8 @@ static sl_rc read_dealt(struct reading *r, struct sl_err *err)
     struct sl_dealing d;
 
     SL_TRY(sl_dealing_read(r->care, &d, err));
-    memcpy(r->e->request, d.order, sizeof r->e->request);
-    r->e->trustee = d.number;
+    memcpy(r->says->request, d.order, sizeof r->says->request);
+    r->says->trustee = d.number;
     return SL_OK;
 }
 
@@ -438,8 +449,8 @@ static sl_rc read_dated(struct reading *r, struct sl_err *err)
     return sl_dated_read(r->care, &d, err);
 }
 
-sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s,
-                            struct sl_journal_entry *e, struct sl_err *err)
+sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, struct entry_read *e,
+                            struct sl_err *err)
 {
     static sl_rc (*const readers[SL_ENTRY_KIND_LAST + 1])(struct reading *, struct sl_err *) = {
         [SL_ENTRY_FOUNDING] = read_founding, [SL_ENTRY_OPENED] = read_opened,
@@ -457,11 +468,16 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s,
         [SL_ENTRY_DEALT] = read_dealt,       [SL_ENTRY_TELLING] = read_telling,
         [SL_ENTRY_DATED] = read_dated,
     };
-    struct reading r = { j, s, sl_slip_care_body(&s->slip), e };
+    struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->says, &e->part };
+    const uint32_t kind = e->is.kind;
 
-    if (e->kind > SL_ENTRY_KIND_LAST || readers[e->kind] == NULL)
-        return SL_OK;
-    return readers[e->kind](&r, err);
+    memcpy(e->says.hash, s->hash, sizeof s->hash);
+    memcpy(e->part.hash, s->hash, sizeof s->hash);
+    memcpy(e->says.previous, s->record.previous, sizeof s->record.previous);
+    memcpy(e->part.previous, s->record.previous, sizeof s->record.previous);
+    e->says.remembered = e->part.remembered = s->remembered;
+    e->part.body.roll_name = "";
+    return kind <= SL_ENTRY_KIND_LAST && readers[kind] != NULL ? readers[kind](&r, err) : SL_OK;
 }
 
 bool sl_journal_is_makers_kind(uint32_t kind)
@@ -469,10 +485,12 @@ bool sl_journal_is_makers_kind(uint32_t kind)
     return kind == SL_ENTRY_AUTHOR || kind == SL_ENTRY_REVOKED || kind == SL_ENTRY_BELIEVED;
 }
 
-sl_rc sl_journal_read_again(struct sl_journal *j, struct sl_journal_entry *e, struct sl_view care,
-                            struct sl_err *err)
+sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry *e,
+                            struct sl_view care, struct sl_err *err)
 {
-    struct reading r = { .j = j, .care = care, .e = e };
+    struct sl_journal_entry same = *e; /* nothing of it changes */
+    struct sl_entry_says says = *e->says;
+    struct reading r = { .j = j, .care = care, .e = &same, .says = &says };
 
     return e->kind == SL_ENTRY_AUTHOR ? read_author(&r, err) : read_revoked(&r, err);
 }

@@ -12,44 +12,57 @@
 
 /* ---- parts by the hash of their entry ---- */
 
-static int by_hash(const void *a, const void *b, void *who)
+static sl_rc hash_of(const void *who, uint32_t entry, uint8_t ret[SL_SHA256_BYTES],
+                     struct sl_err *err)
 {
     const struct sl_journal *j = who;
 
-    return memcmp(j->entries[*(const size_t *)a].hash, j->entries[*(const size_t *)b].hash,
-                  SL_SHA256_BYTES);
+    return sl_journal_hash(j, &j->entries[entry], ret, err);
 }
 
 sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err)
 {
-    free(j->by_hash);
-    j->by_hash_count = 0;
-    j->by_hash = calloc(j->entry_count + 1, sizeof *j->by_hash);
-    SL_TRY(sl_have(j->by_hash, err));
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind == SL_ENTRY_PART && !j->entries[i].malformed)
-            j->by_hash[j->by_hash_count++] = i;
-    qsort_r(j->by_hash, j->by_hash_count, sizeof *j->by_hash, by_hash, j);
+    struct sl_hashes *h = &j->told->by_hash;
+
+    sl_hashes_clear(h);
+    *h = (struct sl_hashes){ .hash_of = hash_of, .who = j };
+    for (uint32_t i = 0; i < j->entry_count; i++) {
+        uint8_t hash[SL_SHA256_BYTES];
+        if (j->entries[i].kind != SL_ENTRY_PART || j->entries[i].malformed)
+            continue;
+        SL_TRY(hash_of(j, i, hash, err));
+        SL_TRY(sl_hashes_add(h, hash, i, err));
+    }
+    return sl_hashes_sort(h, err);
+}
+
+sl_rc sl_journal_part_of(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
+                         const struct sl_journal_entry **ret, struct sl_err *err)
+{
+    size_t entry = SL_HASHES_NONE;
+
+    SL_TRY(sl_hashes_find(&j->told->by_hash, hash, &entry, err));
+    *ret = entry != SL_HASHES_NONE ? &j->entries[entry] : NULL;
     return SL_OK;
 }
 
-const struct sl_journal_entry *sl_journal_part_of(const struct sl_journal *j,
-                                                  const uint8_t hash[SL_SHA256_BYTES])
+sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journal_entry *e,
+                              sl_part_each *each, void *who, bool *lost, struct sl_err *err)
 {
-    size_t from = 0, to = j->by_hash_count;
+    struct sl_part_says says;
 
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        const struct sl_journal_entry *e = &j->entries[j->by_hash[middle]];
-        int order = memcmp(e->hash, hash, sizeof e->hash);
-        if (order == 0)
-            return e;
-        if (order < 0)
-            from = middle + 1;
-        else
-            to = middle;
+    if (e->kind != SL_ENTRY_PART || j->earlier_count == 0)
+        return SL_OK;
+    SL_TRY(sl_journal_part_says(j, e, &says, err));
+    for (size_t i = 0; i < says.earlier_count; i++) {
+        const struct sl_journal_entry *part = NULL;
+        SL_TRY(sl_journal_part_of(j, j->earlier[says.first_earlier + i].entry, &part, err));
+        if (part != NULL && each != NULL)
+            SL_TRY(each(who, j, part, err));
+        if (part == NULL && lost != NULL)
+            *lost = true;
     }
-    return NULL;
+    return SL_OK;
 }
 
 /* ---- packs ---- */
@@ -86,41 +99,71 @@ static void merge(struct sl_pack_runs *r)
         r->packs += r->at[i].count;
 }
 
-/* The packs must be that part's own, or its entry is as good as gone. */
-static void add_earlier(const struct sl_journal *j, const struct sl_part_earlier *x,
-                        struct sl_pack_runs *r)
+/* Most go on where the one before ended: the parts of a roll take one place. */
+static sl_rc add_run(struct sl_pack_runs *r, size_t *room, struct sl_pack_run run,
+                     struct sl_err *err)
 {
-    const struct sl_journal_entry *e = sl_journal_part_of(j, x->entry);
+    struct sl_pack_run *last = r->count > 0 ? &r->at[r->count - 1] : NULL;
+    void *at = r->at;
 
-    if (e == NULL || x->first_pack < e->first_pack ||
-        x->first_pack - e->first_pack > e->pack_count ||
-        x->pack_count > e->pack_count - (x->first_pack - e->first_pack)) {
-        r->lost += x->pack_count;
-        return;
+    if (last != NULL && last->session == run.session && last->first + last->count == run.first) {
+        last->count += run.count;
+        return SL_OK;
     }
-    r->at[r->count++] = (struct sl_pack_run){ e->session, x->first_pack, x->pack_count };
+    SL_TRY(sl_grow(&at, r->count, room, sizeof *r->at, err));
+    r->at = at;
+    r->at[r->count++] = run;
+    return SL_OK;
 }
 
-sl_rc sl_journal_packs(const struct sl_journal *j, const size_t *parts, size_t count,
+/* The packs must be that part's own, or its entry is as good as gone. */
+static sl_rc add_earlier(const struct sl_journal *j, const struct sl_part_earlier *x,
+                         struct sl_pack_runs *r, size_t *room, struct sl_err *err)
+{
+    const struct sl_journal_entry *e = NULL;
+    struct sl_part_says says = { 0 };
+
+    SL_TRY(sl_journal_part_of(j, x->entry, &e, err));
+    if (e != NULL)
+        SL_TRY(sl_journal_part_says(j, e, &says, err));
+    if (e == NULL || x->first_pack < says.first_pack ||
+        x->first_pack - says.first_pack > e->pack_count ||
+        x->pack_count > e->pack_count - (x->first_pack - says.first_pack)) {
+        r->lost += x->pack_count;
+        return SL_OK;
+    }
+    return add_run(r, room, (struct sl_pack_run){ e->session, x->first_pack, x->pack_count }, err);
+}
+
+static sl_rc add_part(const struct sl_journal *j, const struct sl_journal_entry *e,
+                      struct sl_pack_runs *r, size_t *room, struct sl_err *err)
+{
+    struct sl_part_says says;
+
+    SL_TRY(sl_journal_part_says(j, e, &says, err));
+    const struct sl_pack_run own = { e->session, says.first_pack, e->pack_count };
+    if (own.count > 0)
+        SL_TRY(add_run(r, room, own, err));
+    for (size_t i = 0; i < says.earlier_count; i++)
+        SL_TRY(add_earlier(j, &j->earlier[says.first_earlier + i], r, room, err));
+    return SL_OK;
+}
+
+sl_rc sl_journal_packs(const struct sl_journal *j, const uint32_t *parts, size_t count,
                        struct sl_pack_runs *ret, struct sl_err *err)
 {
     struct sl_pack_runs r = { 0 };
-    size_t most = count;
+    size_t room = 0;
+    sl_rc rc = SL_OK;
 
-    for (size_t i = 0; i < count; i++)
-        most += j->entries[parts[i]].earlier_count;
-    r.at = calloc(most + 1, sizeof *r.at);
-    SL_TRY(sl_have(r.at, err));
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *e = &j->entries[parts[i]];
-        if (e->pack_count > 0)
-            r.at[r.count++] = (struct sl_pack_run){ e->session, e->first_pack, e->pack_count };
-        for (size_t k = 0; k < e->earlier_count; k++)
-            add_earlier(j, &j->earlier[e->first_earlier + k], &r);
-    }
-    merge(&r);
+    for (size_t i = 0; rc == SL_OK && i < count; i++)
+        rc = add_part(j, &j->entries[parts[i]], &r, &room, err);
+    if (rc != SL_OK)
+        sl_pack_runs_clear(&r);
+    if (r.count > 0)
+        merge(&r);
     *ret = r;
-    return SL_OK;
+    return rc;
 }
 
 void sl_pack_runs_clear(struct sl_pack_runs *r)

@@ -18,7 +18,8 @@ static int by_last_part(const void *a, const void *b, void *who)
 {
     const struct sl_journal *j = who;
     size_t x = *(const size_t *)a, y = *(const size_t *)b;
-    int order = memcmp(j->entries[x].after, j->entries[y].after, SL_SHA256_BYTES);
+    int order = memcmp(j->entries[x].says->verdict.last_part, j->entries[y].says->verdict.last_part,
+                       SL_SHA256_BYTES);
 
     return order != 0 ? order : x < y ? -1 : 1;
 }
@@ -26,8 +27,11 @@ static int by_last_part(const void *a, const void *b, void *who)
 sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err)
 {
     struct told *t = j->told;
+    size_t most = 1; /* never nothing */
 
-    t->verdicts = calloc(j->entry_count + 1, sizeof *t->verdicts);
+    for (size_t i = 0; i < j->entry_count; i++)
+        most += j->entries[i].kind == SL_ENTRY_VERDICT ? 1 : 0;
+    t->verdicts = calloc(most, sizeof *t->verdicts);
     SL_TRY(sl_have(t->verdicts, err));
     for (size_t i = 0; i < j->entry_count; i++)
         if (j->entries[i].kind == SL_ENTRY_VERDICT &&
@@ -45,7 +49,8 @@ static size_t first_verdict(const struct sl_journal *j, const uint8_t part[SL_SH
 
     while (from < to) {
         size_t middle = from + (to - from) / 2;
-        int order = memcmp(j->entries[j->told->verdicts[middle]].after, part, SL_SHA256_BYTES);
+        int order = memcmp(j->entries[j->told->verdicts[middle]].says->verdict.last_part, part,
+                           SL_SHA256_BYTES);
         if (order < 0 || (past && order == 0))
             from = middle + 1;
         else
@@ -70,7 +75,7 @@ static const size_t *verdicts_on(const struct sl_journal *j, const struct sl_rol
     *count = 0;
     if (roll->part_count == 0)
         return NULL;
-    return sl_journal_verdicts_on(j, j->entries[roll->parts[roll->part_count - 1]].hash, count);
+    return sl_journal_verdicts_on(j, roll->last, count);
 }
 
 /* BODY-21 */
@@ -78,10 +83,11 @@ static bool speaks_of(const struct sl_journal *j, const struct sl_journal_entry 
                       const struct sl_roll *roll)
 {
     const struct sl_journal_entry *last = &j->entries[roll->parts[roll->part_count - 1]];
+    const struct sl_verdict_care *said = &v->says->verdict;
 
     return (v->belief == SL_BELIEF_YES || (roll->revoked && v->belief == SL_BELIEF_REVOKED)) &&
-           v->part == roll->part_count && v->pack_count == roll->packs &&
-           (roll->locker < 0 || sl_id_same(&v->roll, &roll->id)) &&
+           said->parts == roll->part_count && said->packs == roll->packs &&
+           (roll->locker < 0 || sl_id_same(&said->roll, &roll->id)) &&
            sl_journal_same_key(j->sessions[v->session].explained.author,
                                j->sessions[last->session].explained.author);
 }
@@ -131,7 +137,8 @@ const struct sl_journal_entry *sl_journal_verdict(const struct sl_journal *j,
     for (size_t i = 0; i < count; i++) {
         const struct sl_journal_entry *v = &j->entries[verdicts[i]];
         if (speaks_of(j, v, roll) && !is_overtaken(j, roll, v) &&
-            (last == NULL || __builtin_popcount(v->verdict) < __builtin_popcount(last->verdict)))
+            (last == NULL || __builtin_popcount(v->says->verdict.flags) <
+                                 __builtin_popcount(last->says->verdict.flags)))
             last = v;
     }
     return last;
@@ -145,12 +152,12 @@ uint32_t sl_journal_proved(const struct sl_journal *j, const struct sl_roll *rol
 
     for (size_t i = 0; i < count; i++) {
         const struct sl_journal_entry *v = &j->entries[verdicts[i]];
-        const struct sl_session *s = &j->sessions[v->session].explained;
+        const struct sl_session_brief *s = &j->sessions[v->session].explained;
         if (!speaks_of(j, v, roll))
             continue;
         for (size_t seat = 0; seat < s->seat_count; seat++)
             for (size_t place = 0; place < j->vault->keeper_count; place++)
-                if ((v->proved >> seat & 1) != 0 &&
+                if ((v->says->verdict.proved >> seat & 1) != 0 &&
                     sl_id_same(&s->seats[seat].keeper, &j->vault->keepers[place].id))
                     proved |= 1u << place;
     }
@@ -171,20 +178,12 @@ static bool takes_up(const struct sl_journal_session *s, bool revoked)
     return s->goes_on && s->believed && (revoked || s->believed_below > 0);
 }
 
-static int by_number(const void *a, const void *b, void *who)
-{
-    const struct sl_journal *j = who;
-    uint64_t x = j->entries[*(const size_t *)a].number, y = j->entries[*(const size_t *)b].number;
-
-    return x < y ? -1 : x > y ? 1 : 0;
-}
-
 /* Append the session's parts below `below`, in their order. */
 static void add_parts(const struct sl_journal *j, size_t session, uint64_t below,
                       struct sl_roll *roll)
 {
-    size_t from = roll->part_count, count = 0;
-    const size_t *entries = sl_journal_entries_of(j, session, &count);
+    size_t count = 0;
+    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
 
     for (size_t i = 0; i < count; i++) {
         const struct sl_journal_entry *e = &j->entries[entries[i]];
@@ -193,22 +192,21 @@ static void add_parts(const struct sl_journal *j, size_t session, uint64_t below
         roll->parts[roll->part_count++] = entries[i];
         roll->packs += e->pack_count;
     }
-    qsort_r(roll->parts + from, roll->part_count - from, sizeof *roll->parts, by_number,
-            (void *)(uintptr_t)j);
 }
 
-static void keep(struct sl_journal *j, const struct sl_roll *r)
+/* It takes r->parts. */
+static sl_rc keep(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err)
 {
-    bool any = false;
+    bool wanted = !r->revoked; /* else it may stand among those that are believed */
+    sl_rc rc = SL_OK;
 
     for (size_t i = 0; i < r->part_count; i++)
-        any |= j->entries[r->parts[i]].belief == SL_BELIEF_REVOKED;
-    if (!r->revoked)
-        j->shut[j->shut_count++] = *r;
-    else if (any)
-        j->revoked[j->revoked_count++] = *r;
-    else
-        free(r->parts); /* it stands among those that are believed */
+        wanted |= j->entries[r->parts[i]].belief == SL_BELIEF_REVOKED;
+    if (wanted)
+        rc = sl_journal_list_roll(j, r, err);
+    if (!wanted || rc != SL_OK)
+        free(r->parts);
+    return rc;
 }
 
 /* `chain` has room for every session: a chain never meets one twice. */
@@ -229,9 +227,10 @@ static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *cha
     SL_TRY(sl_have(r.parts, err));
     for (size_t i = count; i > 0; i--)
         add_parts(j, chain[i - 1], i > 1 ? j->sessions[chain[i - 2]].left_entries : UINT64_MAX, &r);
-    if (r.part_count == 0) {
+    sl_rc rc = sl_journal_roll_ends(j, &r, err);
+    if (rc != SL_OK || r.part_count == 0) {
         free(r.parts);
-        return SL_OK;
+        return rc;
     }
     void *fitting = realloc(r.parts, r.part_count * sizeof *r.parts);
     r.parts = fitting != NULL ? fitting : r.parts;
@@ -244,11 +243,10 @@ static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *cha
     r.author = j->sessions[first->session].author;
     const struct sl_journal_entry *v = sl_journal_verdict(j, &r);
     if (v != NULL) {
-        r.id = v->roll;
-        r.whole = (v->verdict & SL_VERDICT_WHOLE) != 0;
+        r.id = v->says->verdict.roll;
+        r.whole = (v->says->verdict.flags & SL_VERDICT_WHOLE) != 0;
     }
-    keep(j, &r);
-    return SL_OK;
+    return keep(j, &r, err);
 }
 
 static sl_rc make_shut(struct sl_journal *j, bool revoked, struct sl_err *err)
@@ -276,8 +274,6 @@ static sl_rc make_shut(struct sl_journal *j, bool revoked, struct sl_err *err)
 
 sl_rc sl_journal_make_shut(struct sl_journal *j, struct sl_err *err)
 {
-    j->shut = calloc(j->session_count + 1, sizeof *j->shut);
-    SL_TRY(sl_have(j->shut, err));
     SL_TRY(make_shut(j, false, err));
     return sl_journal_has_revoked(j) ? make_shut(j, true, err) : SL_OK;
 }

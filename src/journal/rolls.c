@@ -28,75 +28,69 @@ bool sl_journal_has_revoked(const struct sl_journal *j)
     return false;
 }
 
-/* Order: locker, name, when its first part was claimed, id, part; so that a roll's parts stand
- * together and "A001~2" is the second that was begun. */
-static int compare_bytes(uint64_t a, uint64_t b)
-{
-    return a < b ? -1 : a > b ? 1 : 0;
-}
+struct member { /* a part, by its roll */
+    struct sl_id roll;
+    uint32_t entry;
+};
 
-static int by_roll(const void *a, const void *b, void *who)
-{
-    const struct sl_journal *j = who;
-    const struct sl_journal_entry *x = &j->entries[*(const size_t *)a];
-    const struct sl_journal_entry *y = &j->entries[*(const size_t *)b];
-    int order = memcmp(x->roll.bytes, y->roll.bytes, sizeof x->roll.bytes);
+struct link { /* a part of the roll at hand */
+    uint64_t number;
+    uint8_t hash[SL_SHA256_BYTES], after[SL_SHA256_BYTES];
+    uint32_t entry;
+    uint8_t belief;
+    bool last;
+    bool nowhere; /* no chain leads from the first part to it */
+};
 
-    if (order == 0)
-        order = compare_bytes(x->part, y->part);
-    return order != 0 ? order : memcmp(x->hash, y->hash, sizeof x->hash);
-}
-
-struct span { /* entries of one roll id, sorted by part */
-    const size_t *at;
+struct span { /* all that have one roll's id, sorted */
+    struct link *at;
     size_t count;
 };
 
-static const struct sl_journal_entry *entry_at(const struct sl_journal *j, struct span s, size_t i)
+static int by_roll(const void *a, const void *b)
 {
-    return &j->entries[s.at[i]];
+    const struct member *x = a, *y = b;
+
+    return memcmp(x->roll.bytes, y->roll.bytes, sizeof x->roll.bytes);
 }
 
-/* Where in the span the part stands that entry `e` names as the one before it; s.count: nowhere. */
-static size_t find_before(const struct sl_journal *j, struct span s,
-                          const struct sl_journal_entry *e)
+static int by_number(const void *a, const void *b)
 {
-    size_t from = 0, to = s.count;
+    const struct link *x = a, *y = b;
 
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        const struct sl_journal_entry *m = entry_at(j, s, middle);
-        int order = compare_bytes(m->part, e->part - 1);
-        if (order == 0)
-            order = memcmp(m->hash, e->after, sizeof e->after);
-        if (order == 0)
-            return middle;
-        if (order < 0)
-            from = middle + 1;
-        else
-            to = middle;
-    }
-    return s.count;
+    if (x->number != y->number)
+        return x->number < y->number ? -1 : 1;
+    return memcmp(x->hash, y->hash, sizeof x->hash);
+}
+
+/* Where in the span the part stands that this one names as the one before it; s.count: nowhere. */
+static size_t find_before(struct span s, size_t i)
+{
+    struct link wanted = { .number = s.at[i].number - 1 };
+
+    memcpy(wanted.hash, s.at[i].after, sizeof wanted.hash);
+    const struct link *found = bsearch(&wanted, s.at, s.count, sizeof *s.at, by_number);
+    return found != NULL ? (size_t)(found - s.at) : s.count;
 }
 
 /* Does an unbroken chain lead from part 0 to the one at `end`? What leads nowhere is marked, so
  * that all tries together look at each part once. */
-static bool is_chain(const struct sl_journal *j, struct span s, size_t end, bool *nowhere)
+static bool is_chain(struct span s, size_t end)
 {
     size_t i = end;
 
-    while (i < s.count && !nowhere[i] && entry_at(j, s, i)->part > 0)
-        i = find_before(j, s, entry_at(j, s, i));
-    if (i < s.count && !nowhere[i])
+    while (i < s.count && !s.at[i].nowhere && s.at[i].number > 0)
+        i = find_before(s, i);
+    if (i < s.count && !s.at[i].nowhere)
         return true;
-    for (i = end; i < s.count && !nowhere[i]; i = find_before(j, s, entry_at(j, s, i)))
-        nowhere[i] = true;
+    for (i = end; i < s.count && !s.at[i].nowhere; i = find_before(s, i))
+        s.at[i].nowhere = true;
     return false;
 }
 
 /* How many keepers had proved the roll that ends so, by the word of who offloaded it: a word that
  * counts as much as that end does. */
-static int proofs_of(const struct sl_journal *j, const struct sl_journal_entry *end)
+static int proofs_of(const struct sl_journal *j, const struct link *end)
 {
     size_t count = 0;
     const size_t *verdicts = sl_journal_verdicts_on(j, end->hash, &count);
@@ -104,73 +98,118 @@ static int proofs_of(const struct sl_journal *j, const struct sl_journal_entry *
 
     for (size_t i = 0; i < count; i++) {
         const struct sl_journal_entry *v = &j->entries[verdicts[i]];
-        if (v->belief == end->belief && __builtin_popcount(v->proved) > most)
-            most = __builtin_popcount(v->proved);
+        int proofs = __builtin_popcount(v->says->verdict.proved);
+        if (v->belief == end->belief && proofs > most)
+            most = proofs;
     }
     return most;
 }
 
 /* The chain that ends the roll, of several the one that most keepers had proved; else the longest;
  * s.count where there is none. Its last part is of that belief. */
-static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_entry_belief belief,
-                         bool *nowhere)
+static size_t choose_end(const struct sl_journal *j, struct span s, enum sl_entry_belief belief)
 {
     size_t best = s.count;
 
     for (size_t i = s.count; i > 0; i--)
-        if (entry_at(j, s, i - 1)->belief == belief && entry_at(j, s, i - 1)->last &&
-            is_chain(j, s, i - 1, nowhere) &&
-            (best == s.count ||
-             proofs_of(j, entry_at(j, s, i - 1)) > proofs_of(j, entry_at(j, s, best))))
+        if (s.at[i - 1].belief == belief && s.at[i - 1].last && is_chain(s, i - 1) &&
+            (best == s.count || proofs_of(j, &s.at[i - 1]) > proofs_of(j, &s.at[best])))
             best = i - 1;
     if (best < s.count)
         return best;
     for (size_t i = s.count; i > 0; i--)
-        if (entry_at(j, s, i - 1)->belief == belief && is_chain(j, s, i - 1, nowhere))
+        if (s.at[i - 1].belief == belief && is_chain(s, i - 1))
             return i - 1;
     return s.count;
 }
 
-static void follow(const struct sl_journal *j, struct span s, bool *nowhere, struct sl_roll *roll)
+static void follow(const struct sl_journal *j, struct span s, struct sl_roll *roll)
 {
-    size_t i = choose_end(j, s, roll->revoked ? SL_BELIEF_REVOKED : SL_BELIEF_YES, nowhere);
+    size_t i = choose_end(j, s, roll->revoked ? SL_BELIEF_REVOKED : SL_BELIEF_YES);
 
     if (i == s.count)
         return;
-    roll->whole = entry_at(j, s, i)->last;
-    roll->part_count = (size_t)entry_at(j, s, i)->part + 1;
+    roll->whole = s.at[i].last;
+    roll->part_count = (size_t)s.at[i].number + 1;
     for (size_t left = roll->part_count; left > 0; left--) {
-        roll->parts[left - 1] = s.at[i];
-        roll->packs += entry_at(j, s, i)->pack_count;
+        roll->parts[left - 1] = s.at[i].entry;
+        roll->packs += j->entries[s.at[i].entry].pack_count;
         if (left > 1)
-            i = find_before(j, s, entry_at(j, s, i));
+            i = find_before(s, i);
     }
+}
+
+sl_rc sl_journal_roll_ends(const struct sl_journal *j, struct sl_roll *r, struct sl_err *err)
+{
+    struct sl_part_says says;
+
+    if (r->part_count == 0)
+        return SL_OK;
+    SL_TRY(sl_journal_part_says(j, &j->entries[r->parts[0]], &says, err));
+    r->given_name = says.body.roll_name;
+    SL_TRY(sl_journal_part_says(j, &j->entries[r->parts[r->part_count - 1]], &says, err));
+    r->files = says.body.files;
+    r->bytes = says.body.bytes;
+    memcpy(r->last, says.hash, sizeof r->last);
+    return SL_OK;
 }
 
 static sl_rc add_roll(struct sl_journal *j, struct span s, bool revoked, struct sl_err *err)
 {
-    const struct sl_journal_entry *first = &j->entries[s.at[0]];
-    struct sl_roll r = {
-        .locker = first->locker, .id = first->roll, .claimed = first->claimed, .revoked = revoked
-    };
+    const struct sl_journal_entry *first = &j->entries[s.at[0].entry];
+    struct sl_part_says says;
+    void *at = j->rolls;
 
-    bool *nowhere = calloc(s.count + 1, sizeof *nowhere); /* never nothing */
-    r.parts = calloc(s.count + 1, sizeof *r.parts);
-    if (r.parts == NULL || nowhere == NULL) {
-        free(nowhere);
-        free(r.parts);
-        return sl_fail_memory(err);
+    SL_TRY(sl_journal_part_says(j, first, &says, err));
+    SL_TRY(sl_grow(&at, j->roll_count, &j->roll_room, sizeof *j->rolls, err));
+    j->rolls = at;
+    struct sl_roll *r = &j->rolls[j->roll_count++];
+    *r = (struct sl_roll){ .locker = first->locker,
+                           .id = says.body.roll,
+                           .parts = calloc(s.count, sizeof *r->parts),
+                           .claimed = first->claimed,
+                           .author = j->sessions[first->session].author,
+                           .revoked = revoked };
+    SL_TRY(sl_have(r->parts, err));
+    (void)snprintf(r->name, sizeof r->name, "%s", says.body.roll_name);
+    follow(j, s, r);
+    sl_journal_number(j, r->part_count > 0 ? j->entries[r->parts[0]].session : first->session,
+                      r->number);
+    return sl_journal_roll_ends(j, r, err);
+}
+
+static sl_rc link_all(const struct sl_journal *j, const struct member *members, struct span s,
+                      struct sl_err *err)
+{
+    for (size_t i = 0; i < s.count; i++) {
+        const struct sl_journal_entry *e = &j->entries[members[i].entry];
+        struct sl_part_says says;
+        SL_TRY(sl_journal_part_says(j, e, &says, err));
+        s.at[i] = (struct link){ .number = says.body.number,
+                                 .entry = members[i].entry,
+                                 .belief = e->belief,
+                                 .last = says.body.last };
+        memcpy(s.at[i].hash, says.hash, sizeof says.hash);
+        memcpy(s.at[i].after, says.body.after, sizeof says.body.after);
     }
-    r.author = j->sessions[first->session].author;
-    (void)snprintf(r.name, sizeof r.name, "%s", first->roll_name);
-    follow(j, s, nowhere, &r);
-    free(nowhere);
-    sl_journal_number(j, r.part_count > 0 ? j->entries[r.parts[0]].session : first->session,
-                      r.number);
-    j->rolls[j->roll_count++] = r;
+    qsort(s.at, s.count, sizeof *s.at, by_number);
     return SL_OK;
 }
 
+static sl_rc add_roll_of(struct sl_journal *j, const struct member *members, size_t count,
+                         bool revoked, struct sl_err *err)
+{
+    const struct span s = { calloc(count, sizeof *s.at), count };
+
+    SL_TRY(sl_have(s.at, err));
+    sl_rc rc = link_all(j, members, s, err);
+    if (rc == SL_OK)
+        rc = add_roll(j, s, revoked, err);
+    free(s.at);
+    return rc;
+}
+
+/* So that "A001~2" is the second that was begun. */
 static int by_name_and_age(const void *a, const void *b)
 {
     const struct sl_roll *x = a, *y = b;
@@ -205,53 +244,68 @@ static void number_namesakes(struct sl_journal *j)
 }
 
 /* With `revoked`: only rolls of which some part is not believed. */
-static sl_rc add_rolls(struct sl_journal *j, bool revoked, size_t *order, struct sl_err *err)
+static sl_rc add_rolls(struct sl_journal *j, bool revoked, struct member *all, struct sl_err *err)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].readable && sl_journal_counts_part(&j->entries[i], revoked))
-            order[count++] = i;
-    qsort_r(order, count, sizeof *order, by_roll, j);
+    for (uint32_t i = 0; i < j->entry_count; i++) {
+        struct sl_part_says says;
+        if (!j->entries[i].readable || !sl_journal_counts_part(&j->entries[i], revoked))
+            continue;
+        SL_TRY(sl_journal_part_says(j, &j->entries[i], &says, err));
+        all[count++] = (struct member){ says.body.roll, i };
+    }
+    qsort(all, count, sizeof *all, by_roll);
     for (size_t from = 0, to = 0; from < count; from = to) {
-        const struct sl_id *roll = &j->entries[order[from]].roll;
         bool any = !revoked;
-        for (; to < count && sl_id_same(&j->entries[order[to]].roll, roll); to++)
-            any |= j->entries[order[to]].belief == SL_BELIEF_REVOKED;
+        for (; to < count && by_roll(&all[to], &all[from]) == 0; to++)
+            any |= j->entries[all[to].entry].belief == SL_BELIEF_REVOKED;
         if (any)
-            SL_TRY(add_roll(j, (struct span){ order + from, to - from }, revoked, err));
+            SL_TRY(add_roll_of(j, all + from, to - from, revoked, err));
     }
     return SL_OK;
 }
 
-/* Into a list of their own; with room for those that roll_shut.c finds. */
+sl_rc sl_journal_list_roll(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err)
+{
+    struct sl_roll **list = r->revoked ? &j->revoked : &j->shut;
+    size_t *count = r->revoked ? &j->revoked_count : &j->shut_count;
+    void *at = *list;
+
+    SL_TRY(sl_grow(&at, *count, r->revoked ? &j->revoked_room : &j->shut_room, sizeof *r, err));
+    *list = at;
+    (*list)[(*count)++] = *r;
+    return SL_OK;
+}
+
+/* Into a list of their own. */
 static sl_rc part_revoked(struct sl_journal *j, struct sl_err *err)
 {
     size_t kept = 0;
+    sl_rc rc = SL_OK;
 
-    j->revoked = calloc(j->roll_count + j->session_count + 1, sizeof *j->revoked);
-    SL_TRY(sl_have(j->revoked, err));
-    for (size_t i = 0; i < j->roll_count; i++)
-        *(j->rolls[i].revoked ? &j->revoked[j->revoked_count++] : &j->rolls[kept++]) = j->rolls[i];
+    for (size_t i = 0; i < j->roll_count; i++) {
+        if (rc == SL_OK && j->rolls[i].revoked)
+            rc = sl_journal_list_roll(j, &j->rolls[i], err);
+        if (rc != SL_OK || !j->rolls[i].revoked)
+            j->rolls[kept++] = j->rolls[i];
+    }
     j->roll_count = kept;
-    return SL_OK;
+    return rc;
 }
 
 sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err)
 {
-    size_t *order = calloc(j->entry_count + 1, sizeof *order);
+    struct member *all = calloc(j->entry_count + 1, sizeof *all);
 
-    j->rolls = calloc(2 * j->entry_count + 1, sizeof *j->rolls);
-    if (order == NULL || j->rolls == NULL) {
-        free(order);
-        return sl_fail_memory(err);
-    }
-    sl_rc rc = add_rolls(j, false, order, err);
+    SL_TRY(sl_have(all, err));
+    sl_rc rc = add_rolls(j, false, all, err);
     if (rc == SL_OK && sl_journal_has_revoked(j))
-        rc = add_rolls(j, true, order, err);
-    free(order);
+        rc = add_rolls(j, true, all, err);
+    free(all);
     SL_TRY(rc);
-    qsort(j->rolls, j->roll_count, sizeof *j->rolls, by_name_and_age);
+    if (j->roll_count > 0)
+        qsort(j->rolls, j->roll_count, sizeof *j->rolls, by_name_and_age);
     number_namesakes(j);
     return part_revoked(j, err);
 }

@@ -216,7 +216,7 @@ static bool row_of(const struct sl_journal *j, size_t session, struct sl_head *r
         return false;
     *ret = (struct sl_head){ .number = j->entries[s->newest].number + 1 };
     memcpy(ret->session, s->explained.session, sizeof ret->session);
-    memcpy(ret->hash, j->entries[s->newest].hash, sizeof ret->hash);
+    memcpy(ret->hash, s->newest_hash, sizeof ret->hash);
     return true;
 }
 
@@ -464,12 +464,13 @@ void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_va
 
     if (v->care_identity == NULL || enter(&p, home, v, NULL) != SL_OK)
         return;
+    past->home = home;
     if (!thorough)
         (void)load(&p, PASSED_NAME, v, &past->passed, NULL);
     (void)load(&p, DOUBTED_NAME, v, &past->doubted, NULL);
     (void)sl_memory_open(home, v, voice, &past->memory, NULL);
-    if (!thorough && !past->people)
-        (void)sl_parts_open(home, v, &past->parts, NULL);
+    past->recalls =
+        !thorough && !past->people && sl_parts_open(home, v, &past->parts, NULL) == SL_OK;
 }
 
 void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_journal *j,
@@ -480,8 +481,7 @@ void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_jo
 
     if (j->vault->care_identity == NULL || enter(&p, home, j->vault, NULL) != SL_OK)
         return;
-    if (remember_all(&p, j, past) && j->parts != NULL &&
-        sl_parts_keep(j->parts, home, j, &why) != SL_OK)
+    if (remember_all(&p, j, past) && past->recalls && sl_parts_keep(home, j, &why) != SL_OK)
         warn(voice, _("what was read of the journal is not kept, and will be read again"), &why);
 }
 

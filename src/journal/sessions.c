@@ -79,15 +79,19 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct sl_session *s,
     SL_TRY(sl_grow(&at, j->session_count, &j->session_room, sizeof *j->sessions, err));
     j->sessions = at;
     struct sl_journal_session *new = &j->sessions[j->session_count];
-    *new = (struct sl_journal_session){ .explained = *s,
-                                        .believed_below = UINT64_MAX,
-                                        .newest = SIZE_MAX };
-    sl_wipe(new->explained.name_key, sizeof new->explained.name_key);
-    sl_wipe(new->explained.tag_key, sizeof new->explained.tag_key);
+    *new =
+        (struct sl_journal_session){ .explained = { .need = s->need, .seat_count = s->seat_count },
+                                     .believed_below = UINT64_MAX,
+                                     .newest = SIZE_MAX };
+    memcpy(new->explained.session, s->session, sizeof s->session);
+    memcpy(new->explained.author, s->author, sizeof s->author);
     if (names != NULL)
         new->names = *names;
     else
         SL_TRY(sl_journal_keep_names(j, s->name_key, &new->names, err));
+    new->explained.seats = calloc(s->seat_count, sizeof *s->seats);
+    SL_TRY(sl_have(new->explained.seats, err));
+    memcpy(new->explained.seats, s->seats, s->seat_count * sizeof *s->seats);
     j->session_count++;
     if (j->session_count * 2 > t->place_room)
         return sl_journal_index_sessions(j, err);
@@ -100,8 +104,8 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct sl_session *s,
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
 {
     struct told *t = j->told;
-    size_t *first = calloc(j->session_count + 2, sizeof *first);
-    size_t *entries = calloc(j->entry_count + 1, sizeof *entries);
+    uint32_t *first = calloc(j->session_count + 2, sizeof *first);
+    uint32_t *entries = calloc(j->entry_count + 1, sizeof *entries);
 
     free(t->first_entry);
     free(t->entries);
@@ -113,14 +117,34 @@ sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
         first[j->entries[i].session + 2]++;
     for (size_t i = 2; i < j->session_count + 2; i++)
         first[i] += first[i - 1];
-    for (size_t i = 0; i < j->entry_count; i++) /* first[s + 1] ends where s + 1 begins */
+    for (uint32_t i = 0; i < j->entry_count; i++) /* first[s + 1] ends where s + 1 begins */
         entries[first[j->entries[i].session + 1]++] = i;
     return SL_OK;
 }
 
-const size_t *sl_journal_entries_of(const struct sl_journal *j, size_t session, size_t *count)
+static int by_number(const void *a, const void *b, void *who)
 {
-    const size_t *first = j->told->first_entry;
+    const struct sl_journal *j = who;
+    uint64_t x = j->entries[*(const uint32_t *)a].number;
+    uint64_t y = j->entries[*(const uint32_t *)b].number;
+
+    return (x > y) - (x < y);
+}
+
+sl_rc sl_journal_settle_entries(struct sl_journal *j, struct sl_err *err)
+{
+    SL_TRY(sl_journal_sort_entries(j, err));
+    const uint32_t *first = j->told->first_entry;
+    for (size_t i = 0; i < j->session_count; i++)
+        qsort_r(j->told->entries + first[i], first[i + 1] - first[i], sizeof *first, by_number, j);
+    free(SL_TAKE(j->places));
+    j->told->settled = true;
+    return SL_OK;
+}
+
+const uint32_t *sl_journal_entries_of(const struct sl_journal *j, size_t session, size_t *count)
+{
+    const uint32_t *first = j->told->first_entry;
 
     *count = first[session + 1] - first[session];
     return j->told->entries + first[session];

@@ -67,15 +67,9 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
 const struct sl_journal_entry *sl_journal_named_by(const struct sl_journal *j, size_t session)
 {
     const struct author *a = named(j, j->sessions[session].explained.author);
-    size_t count = 0;
+    size_t at = a != NULL ? sl_journal_find(j, a->word.session, a->word.number) : j->entry_count;
 
-    if (a == NULL)
-        return NULL;
-    const size_t *entries = sl_journal_entries_of(j, a->word.session, &count);
-    for (size_t i = 0; i < count; i++)
-        if (memcmp(j->entries[entries[i]].hash, a->hash, sizeof a->hash) == 0)
-            return &j->entries[entries[i]];
-    return NULL;
+    return at < j->entry_count ? &j->entries[at] : NULL;
 }
 
 bool sl_journal_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
@@ -119,20 +113,11 @@ size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t num
     return sl_journal_find(j, session, number);
 }
 
-bool sl_journal_head(const struct sl_journal *j, size_t session, struct sl_head *ret)
+uint64_t sl_journal_unbroken(const struct sl_journal *j, size_t session)
 {
-    size_t last = j->entry_count;
+    uint64_t count = 0;
 
-    for (uint64_t number = 0;; number++) {
-        size_t at = sl_journal_find(j, session, number);
-        if (at == j->entry_count)
-            break;
-        last = at;
-    }
-    if (last == j->entry_count)
-        return false;
-    *ret = (struct sl_head){ .number = j->entries[last].number };
-    memcpy(ret->session, j->sessions[session].explained.session, sizeof ret->session);
-    memcpy(ret->hash, j->entries[last].hash, sizeof ret->hash);
-    return true;
+    while (sl_journal_find(j, session, count) < j->entry_count)
+        count++;
+    return count;
 }

@@ -27,5 +27,5 @@ size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t num
  * entry of theirs claims, who are no makers. INT64_MAX: nobody has. Whoever dates an entry back
  * cannot date back who saw it. */
 void sl_journal_seen_since(const struct sl_journal *j, int64_t *ret);
-/* The newest entry of a session before which nothing is missing; false where its first is. */
-bool sl_journal_head(const struct sl_journal *j, size_t session, struct sl_head *ret);
+/* How many entries a session has before the first that is missing. */
+uint64_t sl_journal_unbroken(const struct sl_journal *j, size_t session);

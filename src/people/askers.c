@@ -73,7 +73,8 @@ static int by_rank(const void *a, const void *b)
 static int by_thing(const void *a, const void *b)
 {
     const struct sl_asked_row *x = a, *y = b;
-    int order = memcmp(x->entry->request, y->entry->request, sizeof x->entry->request);
+    int order =
+        memcmp(x->entry->says->request, y->entry->says->request, sizeof x->entry->says->request);
 
     return order != 0 ? order : by_rank(a, b);
 }
@@ -93,8 +94,8 @@ static size_t each_once(struct sl_asked_row *rows, size_t count, bool all)
 
     for (size_t i = 0; i < count; i++)
         if (kept == 0 ||
-            !sl_same(rows[kept - 1].entry->request, rows[i].entry->request,
-                     sizeof rows[i].entry->request) ||
+            !sl_same(rows[kept - 1].entry->says->request, rows[i].entry->says->request,
+                     sizeof rows[i].entry->says->request) ||
             (!all && !sl_same(rows[kept - 1].author, rows[i].author, SL_SIGN_PUBLIC_BYTES)))
             rows[kept++] = rows[i];
     return kept;

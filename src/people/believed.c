@@ -10,7 +10,7 @@ const struct sl_journal_entry *sl_believed_about(const struct sl_journal *j, uin
 {
     do
         e = sl_believed(j, kind, e);
-    while (e != NULL && !sl_same(e->request, hash, sizeof e->request));
+    while (e != NULL && !sl_same(e->says->request, hash, sizeof e->says->request));
     return e;
 }
 
@@ -41,7 +41,7 @@ bool sl_believed_grant(const struct sl_journal *j, int locker,
 
     do
         e = sl_believed(j, SL_ENTRY_GRANT, e);
-    while (e != NULL && (e->locker != locker || !sl_same(e->to, key, SL_SIGN_PUBLIC_BYTES)));
+    while (e != NULL && (e->locker != locker || !sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES)));
     return e != NULL;
 }
 
@@ -51,7 +51,7 @@ void sl_believed_lockers(const struct sl_journal *j, const uint8_t key[SL_SIGN_P
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_believed(j, SL_ENTRY_GRANT, e)) != NULL)
-        if (e->locker >= 0 && sl_same(e->to, key, SL_SIGN_PUBLIC_BYTES))
+        if (e->locker >= 0 && sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES))
             granted[e->locker] = true;
     while ((e = sl_believed(j, SL_ENTRY_REQUEST, e)) != NULL)
         if (e->locker >= 0 && sl_believed_by(j, e, key))

@@ -95,7 +95,7 @@ static sl_rc read_days(struct sl_journal *j, struct keeper_days *ret, struct sl_
     return SL_OK;
 }
 
-static bool writes_to(const struct sl_session *s, const struct sl_id *keeper)
+static bool writes_to(const struct sl_session_brief *s, const struct sl_id *keeper)
 {
     for (size_t i = 0; i < s->seat_count; i++)
         if (sl_id_same(&s->seats[i].keeper, keeper))
@@ -109,7 +109,7 @@ static bool knows(const struct sl_journal *j, const struct sl_namesake *kit,
                   const struct sl_id *keeper)
 {
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_session *s = &j->sessions[i].explained;
+        const struct sl_session_brief *s = &j->sessions[i].explained;
         if ((i == kit->session || sl_same(s->author, kit->key, sizeof s->author)) &&
             writes_to(s, keeper))
             return true;

@@ -110,7 +110,7 @@ static sl_rc promised_by(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     struct sl_text_body text;
     unsigned more = *names;
 
-    if (e->is_voice || sl_journal_body(j, e, &body, NULL) != SL_OK ||
+    if (e->says->is_voice || sl_journal_body(j, e, &body, NULL) != SL_OK ||
         sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
         return SL_OK;
     raise_to(o->vault, text.text, locker, &more);

@@ -362,27 +362,25 @@ static sl_rc say_revoked(struct revoking *r, struct sl_err *err)
 static sl_rc note_session(struct revoking *r, const struct sl_journal *j, size_t session,
                           struct sl_kit_revoked *ret, struct sl_err *err)
 {
-    struct sl_head head;
+    uint64_t believed = sl_journal_unbroken(j, session);
 
-    if (!sl_journal_head(j, session, &head) || (r->most != NULL && r->most[session] == 0))
+    if (r->most != NULL && believed > r->most[session])
+        believed = r->most[session];
+    if (believed == 0)
         return SL_OK;
-    if (r->most != NULL && head.number >= r->most[session]) {
-        head.number = r->most[session] - 1;
-        memcpy(head.hash, j->entries[sl_journal_entry(j, session, head.number)].hash,
-               sizeof head.hash);
-    }
     struct sl_revoked_session *s = &r->deed->sessions[r->deed->count++];
-    memcpy(s->session, head.session, sizeof s->session);
-    s->entries = head.number + 1;
-    memcpy(s->hash, head.hash, sizeof s->hash);
+    memcpy(s->session, j->sessions[session].explained.session, sizeof s->session);
+    s->entries = believed;
+    SL_TRY(
+        sl_journal_hash(j, &j->entries[sl_journal_entry(j, session, believed - 1)], s->hash, err));
     ret->sessions++;
     size_t count = 0;
-    const size_t *entries = sl_journal_entries_of(j, session, &count);
+    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
     for (size_t i = 0; i < count; i++)
-        ret->parts += j->entries[entries[i]].kind == SL_ENTRY_PART &&
-                              j->entries[entries[i]].number <= head.number
-                          ? 1
-                          : 0;
+        ret->parts +=
+            j->entries[entries[i]].kind == SL_ENTRY_PART && j->entries[entries[i]].number < believed
+                ? 1
+                : 0;
     return r->deed->count == SL_REVOKED_SESSIONS_MAX ? say_revoked(r, err) : SL_OK;
 }
 

@@ -28,7 +28,7 @@ void sl_makers_clear(struct sl_makers *m)
 static bool is_of(const struct sl_journal *j, const struct sl_journal_entry *e,
                   const struct sl_quorum *q, unsigned number)
 {
-    return e->trustee == number && e->epoch == q->epoch &&
+    return e->says->trustee == number && e->says->epoch == q->epoch &&
            (q->epoch == 0 || sl_believed_by(j, e, q->keys[number - 1]));
 }
 
@@ -38,7 +38,7 @@ bool sl_makers_has_announced(const struct sl_journal *j, const struct sl_quorum 
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
-        if (is_of(j, e, q, number) && sl_same(e->to, key, SL_SIGN_PUBLIC_BYTES))
+        if (is_of(j, e, q, number) && sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES))
             return true;
     return false;
 }
@@ -56,7 +56,7 @@ void sl_makers_announced(const struct sl_makers *m, const struct sl_journal *j,
         if (first == NULL)
             continue;
         ret->has |= 1u << number;
-        memcpy(ret->keys[number - 1], first->to, SL_SIGN_PUBLIC_BYTES);
+        memcpy(ret->keys[number - 1], first->says->to, SL_SIGN_PUBLIC_BYTES);
     }
 }
 
@@ -195,8 +195,8 @@ sl_rc sl_makers_signers(struct sl_journal *j, const struct sl_quorum *q,
     sl_sha256_of(text, hash);
     while ((e = sl_believed_about(j, SL_ENTRY_SAID, hash, e)) != NULL) {
         struct sl_err why = { 0 };
-        if (e->trustee > q->count || !sl_believed_by(j, e, q->keys[e->trustee - 1]) ||
-            (ret->yes >> e->trustee & 1) != 0 || words[e->trustee]++ >= WORDS_MAX)
+        if (e->says->trustee > q->count || !sl_believed_by(j, e, q->keys[e->says->trustee - 1]) ||
+            (ret->yes >> e->says->trustee & 1) != 0 || words[e->says->trustee]++ >= WORDS_MAX)
             continue;
         if (count_word(j, e, voice, text, ret, &why) == SL_E_SYSTEM)
             return sl_fail(err, SL_E_SYSTEM, "%s", why.text);

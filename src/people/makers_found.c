@@ -142,7 +142,7 @@ static sl_rc find_voice(struct sl *sl, struct sl_vault_open *o, struct sl_journa
 
     while (m->met.count == 0 && (e = sl_believed(j, SL_ENTRY_TEXT, e)) != NULL) {
         SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_VOICE_FILE_MAX);
-        if (e->is_voice)
+        if (e->says->is_voice)
             SL_TRY(look_at(sl, o, j, e, m, &next, err));
         if (next.len > 0 && first.len == 0)
             SL_TRY(sl_buf_put(&first, sl_buf_view(&next), err));
@@ -172,8 +172,8 @@ static void tell_others(struct sl *sl, const struct sl_vault *v, struct sl_journ
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_text_care text;
         struct sl_voice_file voice;
-        if (!e->is_voice || j->sessions[e->session].role != SL_ROLE_MAKER ||
-            sl_same(e->request, known, sizeof known))
+        if (!e->says->is_voice || j->sessions[e->session].role != SL_ROLE_MAKER ||
+            sl_same(e->says->request, known, sizeof known))
             continue;
         if (v->heirs.quorum_bytes > 0 && read_voice(j, e, &care, &text, &voice, NULL) == SL_OK &&
             is_of_others(v, j, m, &voice))

@@ -143,7 +143,7 @@ static sl_rc answers_of_journal(struct sl_asking *a, struct sl_err *err)
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_answer answer;
         struct sl_err why = { 0 };
-        const struct asked_request *r = find(a, e->request);
+        const struct asked_request *r = find(a, e->says->request);
         if (r == NULL || r->opens == NULL)
             continue;
         sl_rc rc = sl_journal_body_with(a->journal, e, r->opens, &body, &why);

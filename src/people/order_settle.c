@@ -85,7 +85,7 @@ static bool is_word(const struct sl_journal *j, const struct sl_journal_entry *e
     if (e->belief != SL_BELIEF_YES)
         return false;
     if (e->kind == SL_ENTRY_REVOKED)
-        return sl_journal_role_of(j, e->to, alias) != SL_ROLE_MAKER;
+        return sl_journal_role_of(j, e->says->to, alias) != SL_ROLE_MAKER;
     return e->kind == SL_ENTRY_AUTHOR || e->kind == SL_ENTRY_BELIEVED ||
            e->kind == SL_ENTRY_KEEPER || e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
 }
@@ -94,7 +94,7 @@ static void add_run(struct settling *s, size_t session, int64_t since)
 {
     const struct sl_journal *j = s->journal;
     size_t count = 0;
-    const size_t *entries = sl_journal_entries_of(j, session, &count);
+    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
     struct run *r = &s->runs[s->run_count];
 
     *r = (struct run){ .session = session, .first = j->entry_count, .since = since };
@@ -201,7 +201,7 @@ static sl_rc show_runs(const struct settling *s, struct sl_err *err)
         struct sl_order_run run = { .claimed = j->entries[s->runs[i].first].claimed,
                                     .unseen = s->runs[i].since == INT64_MAX };
         size_t count = 0;
-        const size_t *entries = sl_journal_entries_of(j, s->runs[i].session, &count);
+        const uint32_t *entries = sl_journal_entries_of(j, s->runs[i].session, &count);
         (void)snprintf(run.who, sizeof run.who, "%s", j->sessions[s->runs[i].session].author);
         for (size_t k = 0; k < count; k++)
             if (is_word(j, &j->entries[entries[k]]))

@@ -17,18 +17,17 @@
 
 #define ID_LEAST 32u /* digits: fewer could be hit by whoever holds the kit */
 
-static void id_of(const struct sl_journal_entry *e, char ret[SL_ENTRY_ID_TEXT])
+static void id_of(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_ENTRY_ID_TEXT])
 {
-    sl_hex_write((struct sl_view){ e->hash, sizeof e->hash }, ret);
+    sl_hex_write((struct sl_view){ hash, SL_SHA256_BYTES }, ret);
     ret[SL_ENTRY_ID_TEXT - 1] = '\0';
 }
 
-static void roll_id(const struct sl_journal *j, const struct sl_roll *roll,
-                    char ret[SL_ENTRY_ID_TEXT])
+static void roll_id(const struct sl_roll *roll, char ret[SL_ENTRY_ID_TEXT])
 {
     ret[0] = '\0';
     if (roll->part_count > 0)
-        id_of(&j->entries[roll->parts[roll->part_count - 1]], ret);
+        id_of(roll->last, ret);
 }
 
 /* ---- shown ---- */
@@ -38,7 +37,7 @@ sl_rc sl_revoked_refuse(const struct sl_journal *j, const struct sl_roll *roll, 
     char id[SL_ENTRY_ID_TEXT];
     const char *locker = j->vault->lockers[roll->locker].alias;
 
-    roll_id(j, roll, id);
+    roll_id(roll, id);
     if (id[0] == '\0')
         return sl_fail(
             err, SL_E_MISSING,
@@ -86,7 +85,7 @@ sl_rc sl_revoked_fill(const struct sl_journal *j, struct sl_status *ret, struct 
         struct sl_revoked_roll *to = &ret->revoked[ret->revoked_count++];
         sl_status_roll_fill(&to->is, j, r);
         to->claimed = r->claimed;
-        roll_id(j, r, to->entry);
+        roll_id(r, to->entry);
     }
     return SL_OK;
 }
@@ -104,7 +103,9 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
                          "tells them"),
                        sl_show(id).text, ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
-        id_of(&j->entries[i], own);
+        uint8_t hash[SL_SHA256_BYTES];
+        SL_TRY(sl_journal_hash(j, &j->entries[i], hash, err));
+        id_of(hash, own);
         if (strncmp(own, id, len) != 0 || j->entries[i].kind != SL_ENTRY_PART)
             continue;
         *ret = i;
@@ -176,5 +177,5 @@ void sl_status_roll_fill(struct sl_status_roll *to, const struct sl_journal *j,
     to->packs = r->packs;
     to->claimed = r->claimed;
     memcpy(to->number, r->number, sizeof to->number);
-    to->bytes = r->whole && r->locker >= 0 ? j->entries[r->parts[r->part_count - 1]].bytes : 0;
+    to->bytes = r->whole && r->locker >= 0 ? r->bytes : 0;
 }

@@ -103,7 +103,7 @@ static sl_rc judge(struct desk *d, struct paper *p, struct sl_err *err)
 static sl_rc from_journal(struct desk *d, const struct sl_journal_entry *e, struct paper *p,
                           struct sl_err *err)
 {
-    const struct sl_session *s = &d->journal->sessions[e->session].explained;
+    const struct sl_session_brief *s = &d->journal->sessions[e->session].explained;
 
     p->bytes = sl_buf_upto(SL_SLIP_BYTES);
     p->entry = e;
@@ -444,7 +444,7 @@ static void add_text(const struct sl_journal_entry *e, struct search *s)
 {
     char hash[SL_REQUEST_ID_TEXT] = "";
 
-    sl_hex_write((struct sl_view){ e->request, sizeof e->request }, hash);
+    sl_hex_write((struct sl_view){ e->says->request, sizeof e->says->request }, hash);
     if (begins(hash, s->typed))
         add_meant(&s->by_hash, hash, e);
 }

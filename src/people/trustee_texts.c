@@ -93,12 +93,12 @@ static sl_rc from_entry(struct sl_journal *j, const struct sl_journal_entry *e, 
     sl_buf_clear(&a->body);
     a->body = sl_buf_upto(SL_SLIP_BYTES);
     sl_rc rc = sl_journal_body(j, e, &a->body, err);
-    if (rc == SL_E_REFUSED && e->is_voice)
+    if (rc == SL_E_REFUSED && e->says->is_voice)
         rc = read_voice(j, e, &a->body, err);
     a->unread |= rc == SL_E_BROKEN && !is_given(j, e);
     SL_TRY(rc);
     SL_TRY(read_body(a, err));
-    if (!sl_same(a->note.hash, e->request, sizeof e->request)) /* VOICE-10 */
+    if (!sl_same(a->note.hash, e->says->request, sizeof e->says->request)) /* VOICE-10 */
         return sl_fail(err, SL_E_REFUSED,
                        _("this is another text than the one it is asked for as"));
     if (a->text.purpose <= SL_TEXT_LETTER && a->text.purpose != purpose_of(a->text.text))
@@ -365,14 +365,14 @@ static bool is_due(const struct sl_vault_open *o, const struct sl_journal *j,
     const struct sl_makers *m = v->today.quorum.count > 0 ? &v->today : &v->mine;
     uint8_t hash[SL_SHA256_BYTES];
 
-    if (!e->is_voice)
+    if (!e->says->is_voice)
         return true;
     if (m->met.count > 0 || (m->voice.count > 0 && !v->next))
         return false;
     if (m->voice.count == 0)
         return v->today.quorum.count == 0;
     sl_sha256_of(sl_buf_view(&m->file), hash);
-    return sl_same(hash, e->request, sizeof hash) &&
+    return sl_same(hash, e->says->request, sizeof hash) &&
            !sl_believed_mine(j, o->vault, SL_ENTRY_SAID, hash);
 }
 
@@ -388,7 +388,7 @@ static bool is_for_others(const struct sl_vault *v, struct sl_journal *j,
 
     if (v->heirs.quorum_bytes == 0)
         return false;
-    if (!e->is_voice)
+    if (!e->says->is_voice)
         return sl_journal_body(j, e, &body, NULL) == SL_E_REFUSED;
     return sl_voice_file_read(a->text.text, &voice, NULL) != SL_OK ||
            sl_makers_judge(now, j, &voice, NULL) != SL_OK;
@@ -401,10 +401,10 @@ static sl_rc list_one(struct sl *sl, struct sl_vault_open *o, const struct sl_as
     struct sl_text_line line;
     struct sl_err why = { 0 };
 
-    sl_rc rc = from_journal(askers->journal, row->entry->request, a, &why);
+    sl_rc rc = from_journal(askers->journal, row->entry->says->request, a, &why);
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);
-    if ((rc != SL_OK || row->entry->is_voice) &&
+    if ((rc != SL_OK || row->entry->says->is_voice) &&
         is_for_others(o->vault, askers->journal, row->entry, a))
         return SL_OK;
     if (rc != SL_OK) { /* somebody's doing: said, and passed over */
@@ -575,7 +575,8 @@ sl_rc sl_text_answer(struct sl *sl, struct sl_vault_open *o, const struct sl_ask
 
     sl_rc rc = sl_voices_load(sl, o, j, &v, err);
     if (rc == SL_OK)
-        rc = e != NULL ? from_journal(j, e->request, &a, err) : from_hand(sl, j, job->in, &a, err);
+        rc = e != NULL ? from_journal(j, e->says->request, &a, err)
+                       : from_hand(sl, j, job->in, &a, err);
     if (rc == SL_OK)
         rc = confirm(sl, o, askers, &a, job, err);
     if (rc == SL_OK)

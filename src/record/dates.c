@@ -133,8 +133,8 @@ sl_rc sl_entry_line_of(const struct sl_vault *v, const struct sl_journal_entry *
     SL_AUTO_FREE(secret) *care = NULL;
 
     SL_TRY(sl_age_identity_secret(v->care_identity, &care, err));
-    sl_dated_salt(sl_secret_expose(care), e->hash, ret->entry_salt);
-    sl_dated_line(ret->entry_salt, (struct sl_view){ e->hash, SL_SHA256_BYTES }, ret->entry);
+    sl_dated_salt(sl_secret_expose(care), e->says->hash, ret->entry_salt);
+    sl_dated_line(ret->entry_salt, (struct sl_view){ e->says->hash, SL_SHA256_BYTES }, ret->entry);
     return SL_OK;
 }
 
@@ -147,7 +147,7 @@ sl_rc sl_told_lines_of(const struct sl_vault *v, const struct sl_told *t, struct
 
     SL_TRY(sl_entry_line_of(v, t->entry, ret, err));
     SL_TRY(sl_age_identity_secret(by, &own, err));
-    sl_dated_salt(sl_secret_expose(own), t->entry->hash, ret->salt);
+    sl_dated_salt(sl_secret_expose(own), t->entry->says->hash, ret->salt);
     sl_dated_line(ret->salt, sl_buf_view(&t->body), ret->text);
     return SL_OK;
 }

@@ -57,7 +57,7 @@ static int by_day(const void *a, const void *b)
 
     if (x->claimed != y->claimed)
         return x->claimed < y->claimed ? -1 : 1;
-    return memcmp(x->hash, y->hash, sizeof x->hash);
+    return memcmp(x->says->hash, y->says->hash, sizeof x->says->hash);
 }
 
 static sl_rc note_shut(struct sl_told_all *a, const struct sl_journal_entry *e, struct sl_err *err)

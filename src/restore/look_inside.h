@@ -114,7 +114,7 @@ enum look_state { LOOK_NOTHING, LOOK_COMING, LOOK_THERE, LOOK_LOST };
 
 struct look_load;
 struct look_leaf { /* a place in the cache */
-    const struct sl_session *session;
+    const struct sl_session_brief *session;
     uint64_t pack;
     uint64_t used; /* a count; of what is lost, when that was, in ns */
     uint8_t slice, leaf;

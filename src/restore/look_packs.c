@@ -49,10 +49,11 @@ static void keep_part(struct sl_looking *l, const struct look_part *part)
 static sl_rc ask_part(struct sl_looking *l, struct look_part *p, struct sl_err *err)
 {
     const struct sl_journal *j = l->in.journal;
-    const struct sl_journal_entry *e = sl_journal_part_of(j, p->entry);
+    const struct sl_journal_entry *e = NULL;
     struct sl_tag_key own = { 0 };
     sl_rc rc = SL_OK;
 
+    SL_TRY(sl_journal_part_of(j, p->entry, &e, err));
     if (e == NULL)
         return sl_fail(err, SL_E_BROKEN,
                        _("an earlier roll has its content, and no keeper gives the entry of that"));
@@ -103,7 +104,7 @@ static void close_pack(struct look_pack *p)
     *p = (struct look_pack){ .l = p->l, .mine = mine };
 }
 
-static struct look_pack *find_pack(struct sl_looking *l, const struct sl_session *session,
+static struct look_pack *find_pack(struct sl_looking *l, const struct sl_session_brief *session,
                                    uint64_t number)
 {
     for (size_t i = 0; i < l->pack_count; i++)
@@ -160,7 +161,7 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
         return SL_OK;
     if (sl_vault_locker_of(l->in.vault, &part->part.locker, part->part.epoch) != t->roll->locker)
         return sl_fail(err, SL_E_BROKEN, _("it refers to a part in another locker"));
-    const struct sl_session *session = &l->in.journal->sessions[part->session].explained;
+    const struct sl_session_brief *session = &l->in.journal->sessions[part->session].explained;
     while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
         SL_TRY(sl_voice_go_on(l->in.voice, err));
         sl_gate_wait(l->gate, LOOK_TICK_MS);

@@ -197,13 +197,6 @@ sl_rc sl_restore_lacking(const struct sl_restore_in *in, uint64_t *ret, struct s
     return count_wanted(r, ret, err);
 }
 
-static uint64_t roll_bytes(const struct sl_restore_in *in)
-{
-    const struct sl_roll *roll = in->roll;
-
-    return roll->part_count > 0 ? in->journal->entries[roll->parts[roll->part_count - 1]].bytes : 0;
-}
-
 /* Room for the whole roll suffices. Without it, or where the roll is not whole, the wanted files
  * are counted. */
 static sl_rc enough_space(struct restore *r, struct sl_err *err)
@@ -212,7 +205,7 @@ static sl_rc enough_space(struct restore *r, struct sl_err *err)
     uint64_t bytes = 0;
 
     if (r->os->space(r->os->self, r->dest.fd, &space) != 0 ||
-        (r->in->roll->whole && roll_bytes(r->in) <= space.free_bytes))
+        (r->in->roll->whole && r->in->roll->bytes <= space.free_bytes))
         return SL_OK;
     SL_TRY(count_wanted(r, &bytes, err));
     if (bytes <= space.free_bytes)
@@ -570,7 +563,7 @@ sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, st
     AUTO_RESTORE *r = NULL;
 
     SL_TRY(sl_restore_prepare(in, !in->dry_run, ret, &r, err));
-    r->all_bytes = roll_bytes(in);
+    r->all_bytes = in->roll->bytes;
     if (!in->dry_run) {
         SL_TRY(sl_dest_open(r, err));
         SL_TRY(sl_restore_apart(r, err));
@@ -607,7 +600,7 @@ struct showing {
     sl_restore_each *each;
     void *who;
     bool pieces;
-    const struct sl_journal_entry *part; /* at hand */
+    uint8_t part[SL_SHA256_BYTES]; /* hash of the entry at hand */
     struct sl_manifest_line *line;
 };
 
@@ -617,7 +610,7 @@ static void show_extents(const struct showing *s, const struct plan *p, const st
         const struct plan_extent *x = &p->extents[l->first_extent + i];
         struct sl_extent *to = &s->line->extents[i];
         *to = (struct sl_extent){ .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
-        memcpy(to->entry, x->earlier > 0 ? p->earlier[x->earlier - 1].entry : s->part->hash,
+        memcpy(to->entry, x->earlier > 0 ? p->earlier[x->earlier - 1].entry : s->part,
                sizeof to->entry);
     }
     s->line->extent_count = l->extent_count;
@@ -667,8 +660,10 @@ static sl_rc show_all(const struct sl_restore_in *in, struct showing *s, struct 
     if (rc == SL_OK && s->line == NULL)
         rc = sl_fail_memory(err);
     for (size_t i = 0; rc == SL_OK && i < in->roll->part_count; i++) {
-        s->part = &in->journal->entries[in->roll->parts[i]];
-        rc = sl_plan_part(r, s->part, err);
+        const struct sl_journal_entry *part = &in->journal->entries[in->roll->parts[i]];
+        rc = sl_journal_hash(in->journal, part, s->part, err);
+        if (rc == SL_OK)
+            rc = sl_plan_part(r, part, err);
         if (rc == SL_OK)
             rc = show_part(r, s, err);
     }

@@ -96,7 +96,7 @@ sl_rc sl_restore_several(const struct sl_restore_in *in, const struct sl_restore
 /* A pack, as its part names it, to whoever has any k of its shards. */
 struct sl_restore_pack {
     const struct sl_vault *vault;
-    const struct sl_session *session;
+    const struct sl_session_brief *session;
     const struct sl_part *part;
     const struct sl_part_pack *named; /* of that part */
 };

@@ -16,11 +16,13 @@
 /* Its entry is fetched when something of it is wanted first, and judged once. */
 static void open_earlier(struct restore *r, struct plan_earlier *e)
 {
-    const struct sl_journal_entry *entry = sl_journal_part_of(r->in->journal, e->entry);
+    const struct sl_journal_entry *entry = NULL;
 
     if (e->opened)
         return;
     e->opened = true;
+    if (sl_journal_part_of(r->in->journal, e->entry, &entry, &e->why) != SL_OK)
+        return;
     if (entry == NULL) {
         (void)sl_fail(&e->why, SL_E_BROKEN,
                       _("an earlier roll has its content, and no keeper gives the entry of that"));

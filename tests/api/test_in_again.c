@@ -129,9 +129,11 @@ static void offload__refers_to_the_part_that_has_the_pack(void)
         CHECK_EQ(packs.lost, 0);
         CHECK_EQ(packs.packs, 1 + 3); /* its own, and those of the first roll with the clips */
         const struct sl_journal_entry *e = &in.journal->entries[r->parts[0]];
-        CHECK_EQ(e->earlier_count, 1);
-        CHECK(memcmp(in.journal->earlier[e->first_earlier].entry,
-                     in.journal->entries[first->parts[0]].hash, SL_SHA256_BYTES) == 0);
+        struct sl_part_says says = { 0 };
+        CHECK_EQ(sl_journal_part_says(in.journal, e, &says, NULL), SL_OK);
+        CHECK_EQ(says.earlier_count, 1);
+        CHECK(memcmp(in.journal->earlier[says.first_earlier].entry, first->last, SL_SHA256_BYTES) ==
+              0);
     }
     insider_end(&in);
     world_end(&w);

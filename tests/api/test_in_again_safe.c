@@ -299,6 +299,47 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
     world_end(&w);
 }
 
+/* As in a long journal with little memory. */
+static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
+{
+    static struct sl_checked c;
+    static struct sl_restored r;
+    struct world w;
+    struct insider in;
+    struct sl_verdict v;
+    struct sl_voice voice = { .who = &w, .say = world_hear };
+
+    again_new(&w, 3, 2);
+    for (unsigned i = 0; i < 3; i++)
+        again_offload(&w, "A001", &v);
+    CHECK_EQ(v.referred_files, 2);
+    insider_enter(&in, &w);
+    sl_home_rows_held(in.home, 0);
+    CHECK_EQ(
+        sl_journal_load_at(in.home, in.vault, false, SL_PATIENCE_ANSWER, NULL, &in.journal, NULL),
+        SL_OK);
+    for (size_t i = 0; i < 3; i++) {
+        static struct world_os os;
+        const char back[] = { 'b', (char)('0' + i), '\0' };
+        const struct sl_care_in care = { .os = world_os_start(&os),
+                                         .voice = &voice,
+                                         .home = in.home,
+                                         .vault = in.vault,
+                                         .journal = in.journal };
+        const struct sl_restore_in out = { .os = care.os,
+                                           .voice = &voice,
+                                           .vault = in.vault,
+                                           .journal = in.journal,
+                                           .roll = &in.journal->rolls[i],
+                                           .dest = world_path(&w, back) };
+        CHECK_EQ(sl_restore_run(&out, &r, &w.err), SL_OK);
+        CHECK(world_same(&w, "card", back));
+        CHECK_EQ(sl_care_check(&care, out.roll, &c, &w.err), SL_OK);
+    }
+    insider_end(&in);
+    world_end(&w);
+}
+
 static void fill__gives_a_new_keeper_what_a_roll_refers_to(void)
 {
     static struct sl_checked c;
@@ -580,6 +621,7 @@ int main(void)
         CASE(status__does_not_count_a_keeper_on_the_cards_disk),
         CASE(check__proves_it_without_a_key_that_reads),
         CASE(restore__needs_no_belief_in_who_sent_it_first),
+        CASE(roll__is_checked_and_comes_back_with_its_parts_put_aside),
         CASE(fill__gives_a_new_keeper_what_a_roll_refers_to),
         CASE(status__counts_what_a_roll_refers_to),
         CASE(offload__goes_on_with_what_it_refers_to),

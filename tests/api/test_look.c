@@ -178,7 +178,7 @@ static const uint8_t *entry_of(const struct hostile *h, const char *roll)
 
     for (size_t i = 0; i < j->roll_count; i++)
         if (strcmp(j->rolls[i].name, roll) == 0)
-            return j->entries[j->rolls[i].parts[0]].hash;
+            return j->rolls[i].last;
     world_must(false, roll);
     return NULL;
 }

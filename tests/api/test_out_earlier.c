@@ -32,7 +32,7 @@ static const uint8_t *entry_of(const struct hostile *h, const char *locker, cons
     for (size_t i = 0; i < j->roll_count; i++)
         if (strcmp(j->vault->lockers[j->rolls[i].locker].alias, locker) == 0 &&
             strcmp(j->rolls[i].name, roll) == 0)
-            return j->entries[j->rolls[i].parts[0]].hash;
+            return j->rolls[i].last;
     world_must(false, roll);
     return NULL;
 }

@@ -178,7 +178,7 @@ static void a_telling__stands_alone_in_its_session_by_whole_days(void)
     CHECK_EQ(sl_archive_open(sl, &at, &a, &w.err), SL_OK);
     for (size_t i = 0; i < a.all.count; i++) {
         size_t count = 0, session = a.all.at[i].entry->session;
-        const size_t *of = sl_journal_entries_of(a.journal, session, &count);
+        const uint32_t *of = sl_journal_entries_of(a.journal, session, &count);
         for (size_t k = 0; k < count; k++) {
             const struct sl_journal_entry *e = &a.journal->entries[of[k]];
             tellings += e->kind == SL_ENTRY_TELLING ? 1 : 0;

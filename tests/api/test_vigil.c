@@ -190,7 +190,8 @@ static sl_rc read_text(struct crew *c, const char *who)
 
     inside_enter(&in, c, who);
     inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    while (at < j->entry_count && (j->entries[at].kind != SL_ENTRY_TEXT || j->entries[at].is_voice))
+    while (at < j->entry_count &&
+           (j->entries[at].kind != SL_ENTRY_TEXT || j->entries[at].says->is_voice))
         at++;
     world_must(at < j->entry_count, "the text");
     sl_rc rc = sl_journal_body(j, &j->entries[at], &body, NULL);

@@ -23,7 +23,8 @@ struct film {
     struct sl_hands *hands;
     struct sl_gather *gather;
     struct sl_voice voice;
-    struct sl_session session;
+    struct sl_session_brief session;
+    struct sl_seat seats[SL_KEEPERS_MAX];
     struct sl_name_key names;
     struct sl_tag_key tags;
     uint32_t away; /* keepers, when the gathering begins */
@@ -68,6 +69,7 @@ static void film_new(struct film *f)
     CHECK_EQ(sl_fleet_new(&f->vault->fleet, NULL), SL_OK);
     CHECK_EQ(sl_secret_new(SL_SESSION_KEY_BYTES, &f->names.bytes, NULL), SL_OK);
     CHECK_EQ(sl_secret_new(SL_SESSION_KEY_BYTES, &f->tags.bytes, NULL), SL_OK);
+    f->session.seats = f->seats;
     f->session.need = NEED;
     f->session.seat_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++) {

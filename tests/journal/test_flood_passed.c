@@ -3,6 +3,7 @@
  * A flood lies at its keeper for ever, and is read once: until something speaks for it.
  */
 #include "journal/flood.h"
+#include "journal/said.h"
 #include "journal/seen.h"
 
 #define COUNT (SL_DOUBTED_SESSIONS_MAX + 20u)
@@ -144,7 +145,7 @@ static void passed__is_read_once_somebody_has_seen_it(void)
         SL_AUTO_FREE(journal) *j = look(&s, false);
         bool there = false;
         for (size_t i = 0; i < j->entry_count; i++)
-            there |= memcmp(j->entries[i].hash, one->hash, sizeof one->hash) == 0;
+            there |= memcmp(said_link(j, &j->entries[i]).hash, one->hash, sizeof one->hash) == 0;
         CHECK(there);
         CHECK_EQ(j->over_sessions, 20);
         CHECK_EQ(j->unbelieved, COUNT);

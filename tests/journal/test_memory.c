@@ -7,6 +7,7 @@
 #include "home/opened.h"
 #include "journal/cast.h"
 #include "journal/inside.h"
+#include "journal/said.h"
 
 struct scene {
     struct cast c;
@@ -75,22 +76,8 @@ static size_t remembered(const struct sl_journal *j)
     size_t count = 0;
 
     for (size_t i = 0; i < j->entry_count; i++)
-        count += j->entries[i].remembered.sheet > 0 ? 1 : 0;
+        count += said_link(j, &j->entries[i]).remembered.sheet > 0 ? 1 : 0;
     return count;
-}
-
-/* Everything that somebody could notice of an entry. */
-static bool same_entry(const struct sl_journal_entry *a, const struct sl_journal_entry *b)
-{
-    return b != NULL && a->kind == b->kind && a->claimed == b->claimed && a->held == b->held &&
-           a->wrong == b->wrong && a->behind == b->behind && a->has_body == b->has_body &&
-           a->malformed == b->malformed && a->founds == b->founds && a->belief == b->belief &&
-           a->readable == b->readable && a->locker == b->locker && a->trustee == b->trustee &&
-           memcmp(a->hash, b->hash, sizeof a->hash) == 0 &&
-           memcmp(a->previous, b->previous, sizeof a->previous) == 0 &&
-           memcmp(a->to, b->to, sizeof a->to) == 0 &&
-           memcmp(a->request, b->request, sizeof a->request) == 0 &&
-           strcmp(a->roll_name, b->roll_name) == 0 && a->part == b->part && a->last == b->last;
 }
 
 /* The journal says what one that nobody remembers anything for would say. */
@@ -115,7 +102,8 @@ static void says_the_same(const struct scene *s, const struct sl_journal *j)
         const struct sl_journal_entry *e = &j->entries[i];
         size_t session = sl_journal_session(fresh, j->sessions[e->session].explained.session);
         size_t at = sl_journal_find(fresh, session, e->number);
-        CHECK(same_entry(e, at < fresh->entry_count ? &fresh->entries[at] : NULL));
+        CHECK(at < fresh->entry_count && said_alike(j, e, fresh, &fresh->entries[at]) &&
+              said_held_alike(e, &fresh->entries[at]));
     }
 }
 
@@ -488,12 +476,12 @@ static void parts_are_known(struct scene *s, bool known)
     CHECK(s->said[0] == '\0'); /* a damaged one costs opening them again */
     CHECK(j->parts == NULL);
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_journal_entry e = j->entries[i];
-        e.readable = e.last = false;
-        e.part = e.files = 99;
-        bool told = sl_parts_tell(parts, e.hash, &e, &e.roll_name);
-        CHECK_EQ(told, known && e.kind == SL_ENTRY_PART);
-        CHECK(!told || (same_entry(&e, &j->entries[i]) && e.files == j->entries[i].files));
+        const struct sl_journal_entry *e = &j->entries[i];
+        struct sl_part_told told = { 0 };
+        CHECK_EQ(sl_parts_tell(parts, said_link(j, e).hash, &told, NULL), SL_OK);
+        CHECK_EQ(told.known, known && e->kind == SL_ENTRY_PART);
+        CHECK(!told.known ||
+              (told.locker == e->locker && said_same_body(told.body, said_part(j, e).body)));
     }
     says_the_same(s, j);
 }

@@ -7,6 +7,7 @@
 
 #include "journal/flood.h"
 #include "journal/inside.h"
+#include "journal/said.h"
 
 #define KITS    16u /* sessions */
 #define ENTRIES 12u /* of each */
@@ -140,14 +141,6 @@ static void named__is_read_where_it_is_the_newest_that_is_told(void)
 
 /* ---- the same as who reads all ---- */
 
-static bool same_word(const struct sl_journal_entry *a, const struct sl_journal_entry *b)
-{
-    return a->kind == b->kind && a->claimed == b->claimed && a->belief == b->belief &&
-           a->malformed == b->malformed && a->has_body == b->has_body && a->locker == b->locker &&
-           memcmp(a->hash, b->hash, sizeof a->hash) == 0 &&
-           memcmp(a->request, b->request, sizeof a->request) == 0;
-}
-
 /* Nothing that `all` shows is missing in `j`, whose kits' entries are there, read or not. */
 static void says_the_same(const struct sl_journal *j, const struct sl_journal *all)
 {
@@ -172,7 +165,7 @@ static void says_the_same(const struct sl_journal *j, const struct sl_journal *a
         if (at == j->entry_count)
             continue;
         CHECK_EQ(j->entries[at].held, e->held);
-        CHECK(same_word(&j->entries[at], e) ||
+        CHECK(said_alike(j, &j->entries[at], all, e) ||
               (j->entries[at].unread && !sl_journal_is_person(s->role)));
     }
 }

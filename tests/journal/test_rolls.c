@@ -3,6 +3,7 @@
  * Rolls put together from parts: chains, forks, holes, namesakes.
  */
 #include "journal/pen.h"
+#include "journal/said.h"
 
 static struct pen p;
 
@@ -35,7 +36,7 @@ static void roll__is_a_chain_of_parts(void)
     CHECK_EQ(r != NULL ? r->part_count : 0, 5);
     CHECK(roll(j, "A001~2") == NULL && roll(j, "B001") == NULL && roll(j, "A00") == NULL);
     for (size_t i = 0; r != NULL && i < r->part_count; i++)
-        CHECK_EQ(j->entries[r->parts[i]].part, i);
+        CHECK_EQ(said_part(j, &j->entries[r->parts[i]]).body.number, i);
     pen_end(&p);
 }
 
@@ -206,8 +207,7 @@ static void roll__with_two_ends_shows_the_better_proved(void)
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
         const struct sl_roll *r = roll(j, "A001");
         CHECK(r != NULL && r->whole && r->part_count == 1);
-        CHECK(r != NULL &&
-              memcmp(j->entries[r->parts[0]].hash, v.last_part, sizeof v.last_part) == 0);
+        CHECK(r != NULL && memcmp(r->last, v.last_part, sizeof v.last_part) == 0);
         pen_end(&p);
     }
 }
@@ -232,7 +232,7 @@ static void roll__with_two_ends_counts_no_seat_that_is_not_there(void)
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
         const struct sl_roll *r = roll(j, "A001");
         CHECK(r != NULL && r->part_count == 1 &&
-              memcmp(j->entries[r->parts[0]].hash, ends[turn % 2], SL_SHA256_BYTES) == 0);
+              memcmp(r->last, ends[turn % 2], SL_SHA256_BYTES) == 0);
         pen_end(&p);
     }
 }
@@ -268,7 +268,7 @@ static void verdict__is_believed_of_its_own_roll_only(void)
     verdict(p.maker, &right);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
     const struct sl_journal_entry *said = sl_journal_verdict(j, roll(j, "A001"));
-    CHECK(said != NULL && said->verdict == 3);
+    CHECK(said != NULL && said->says->verdict.flags == 3);
     sl_writing_free(member);
     sl_secret_free(sign.bytes);
     pen_end(&p);
@@ -292,7 +292,7 @@ static void verdict__is_that_of_the_last_run(void)
         verdict(run[i], &v);
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
         const struct sl_journal_entry *said = sl_journal_verdict(j, roll(j, "A001"));
-        CHECK(said != NULL && said->verdict == flags[i]);
+        CHECK(said != NULL && said->says->verdict.flags == flags[i]);
     }
     for (size_t i = 0; i < 4; i++)
         sl_writing_free(run[i]);

@@ -6,6 +6,7 @@
 #include "fake/os_fault.h"
 #include "format/pen.h"
 #include "journal/cast.h"
+#include "journal/said.h"
 #include "journal/seen.h"
 
 struct scene {
@@ -191,7 +192,7 @@ static void memory__of_another_entry_convicts_nobody(void)
     struct sl_writing fork = *s.c.pen.maker; /* the same session, before entry 3 */
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     fork.number = 3;
-    memcpy(fork.previous, cast_entry(j, s.c.pen.maker, 2)->hash, sizeof fork.previous);
+    memcpy(fork.previous, said_link(j, cast_entry(j, s.c.pen.maker, 2)).hash, sizeof fork.previous);
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL);
     cast_writes(&s.c, &fork, SL_ENTRY_GRANT);
     SL_AUTO_FREE(journal) *forked = look(&s);

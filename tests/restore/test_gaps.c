@@ -10,7 +10,7 @@
 static void have_many(struct sl_journal *j)
 {
     for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind != SL_ENTRY_PART) {
+        if (j->entries[i].kind == SL_ENTRY_OPENED) { /* of no roll, and kept like a part */
             j->entries[i].kind = SL_ENTRY_PART;
             j->entries[i].pack_count = 1000000;
             return;

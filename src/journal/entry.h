@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * An entry as the journal knows it: what it is, who holds it, and what it says. Nearly all entries
+ * of a production are parts of rolls, or open and close a session. What these say may be put aside
+ * in the home (home/rows.h), so it has to be asked for. That can fail: with SL_E_SYSTEM, which is
+ * held against no keeper.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "format/founding.h"
+#include "format/part.h"
+#include "format/slip.h"
+
+struct sl_journal;
+
+struct sl_remembered { /* where a row stands in what this home has read (memory.h) */
+    uint32_t sheet;    /* its number, and 1; 0: it was read from a keeper */
+    uint32_t chunk, at;
+};
+
+struct sl_entry_says { /* of all other kinds */
+    uint8_t hash[SL_SHA256_BYTES];
+    uint8_t previous[SL_SHA256_BYTES];
+    struct sl_remembered remembered;
+    uint8_t request[SL_SHA256_BYTES]; /* REQUEST, ANSWER: hash of the request; TEXT, SAID: of the
+                                         text */
+    uint8_t to[SL_SIGN_PUBLIC_BYTES]; /* GRANT: signing key of whom it was granted to; REVOKED: of
+                                         who is taken back; VOICE: the key that it names */
+    uint32_t epoch;                   /* VOICE: of the quorum with that trustee */
+    uint8_t trustee;                  /* VOICE, SAID: number of whose it is */
+    bool is_voice;                    /* TEXT: it is a VOICE.txt, which care can read */
+    struct sl_verdict_care verdict;   /* VERDICT; `proved` has seats of the session, no others */
+};
+
+struct sl_part_body { /* what a part says to whoever opens its locker; zero to others */
+    struct sl_id roll;
+    const char *roll_name;          /* the journal's; "" where it is not readable */
+    uint8_t after[SL_SHA256_BYTES]; /* hash of the entry with the part before */
+    uint64_t number, files, bytes;
+    bool last;
+};
+
+struct sl_part_says {
+    uint8_t hash[SL_SHA256_BYTES];
+    uint8_t previous[SL_SHA256_BYTES];
+    struct sl_remembered remembered;
+    uint64_t first_pack;
+    size_t first_earlier, earlier_count; /* in the journal's list of what parts refer to */
+    struct sl_part_body body;
+};
+
+struct sl_journal_entry {
+    uint64_t number;
+    int64_t claimed;
+    union {
+        const struct sl_entry_says *says; /* zero where it is `unread` */
+        struct {                          /* in its place, of PART, OPENED and CLOSED */
+            uint32_t row, pack_count;
+        };
+    };
+    uint32_t session; /* index */
+    uint32_t kind;
+    uint32_t held;   /* bit i: keeper i of the vault holds this slip (listed, or opened) */
+    uint32_t wrong;  /* bit i: it holds other bytes under this name */
+    uint32_t behind; /* bit i: it was not carried on to it yet, and is held against nobody */
+    int16_t locker;  /* index in the vault, -1 unknown; of PART, REQUEST and GRANT */
+    uint8_t belief;  /* enum sl_entry_belief */
+    bool has_body : 1;
+    bool malformed : 1; /* its author wrote what nobody can read: changes nothing */
+    bool founds : 1;    /* its care body is the one whose hash is the production */
+    bool unread : 1;    /* known by its name alone: see people_only.c */
+    bool readable : 1;  /* a part whose body this home opened */
+    bool recalled : 1;  /* it need not: what that says was known (memory_parts.h) */
+};
+
+/* What an entry of the kind SL_ENTRY_PART says. */
+sl_rc sl_journal_part_says(const struct sl_journal *j, const struct sl_journal_entry *e,
+                           struct sl_part_says *ret, struct sl_err *err);
+/* The hash of an entry of any kind. */
+sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
+                      uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
