@@ -123,8 +123,7 @@ struct sl_journal {
     size_t session_room, entry_room, roll_room, shut_room, revoked_room;
     bool compared; /* what keepers hold: `held` and `wrong` of entries */
     struct told *told;
-    uint32_t *
-        places; /* open addressing over (session, number): index of entry + 1; until all is loaded */
+    uint32_t *places; /* while it is loaded, by (session, number): index of entry + 1 */
     size_t place_room;
     /* For journeys that go on from here, too: a thorough load reaches for some at far keepers. */
     struct sl_hands *hands;
