@@ -2,6 +2,7 @@
 """What the benches have in common: a process and what it cost, cards to measure with, and memory
 that is there when somebody writes to it."""
 import contextlib
+import itertools
 import os
 import pathlib
 import shutil
@@ -86,17 +87,19 @@ def make_card(card: pathlib.Path, mib: int) -> None:
 def held_memory(tmpfs: pathlib.Path, mib: int) -> Iterator[None]:
     """Whoever writes so much there meanwhile finds memory that was in use a moment ago. A virtual
     machine gives free memory back to its host within two seconds, and the first writing to it again
-    costs seconds a GiB, whoever does it. So it is held, and given up as it is needed."""
+    costs seconds a GiB, whoever does it. So it is held, and given up as it is needed: on each
+    core in turn, for what is freed on one is not found by another."""
     held, done = tmpfs / "held", threading.Event()
     fill(held, mib * MIB, "/dev/zero")
     wanted = shutil.disk_usage(tmpfs).free + 128 * MIB
 
     def give_way() -> None:
-        while True:
+        for core in itertools.cycle(os.sched_getaffinity(0)):
+            os.sched_setaffinity(0, [core])  # this thread
             lacking = wanted - shutil.disk_usage(tmpfs).free
             if lacking > 0:
                 os.truncate(held, max(held.stat().st_size - lacking, 0) // (2 * MIB) * 2 * MIB)
-            if done.wait(0.04):
+            if done.wait(0.02):
                 return
 
     giver = threading.Thread(target=give_way)
