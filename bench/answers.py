@@ -49,10 +49,10 @@ class Film:
         self.run("ed", "person", "accept", "ed.invite")
         self.run("maker", "kit", "camera", "--out", "cam.kit", "--new-no-passphrase")
 
-    def grow(self, writer: str, rolls: int, hollow: bool = False) -> None:
-        """To that many. Each has three entries besides its parts. `hollow`: see rolls.c."""
+    def grow(self, writer: str, rolls: int, linked: bool = False) -> None:
+        """To that many. Each has three entries besides its parts. `linked`: see rolls.c."""
         subprocess.run([writer, "cam.kit", str(self.rolls + 1), str(rolls - self.rolls),
-                        str(self.parts), str(self.packs), *(["hollow"] if hollow else [])],
+                        str(self.parts), str(self.packs), *(["linked"] if linked else [])],
                        cwd=self.at, check=True)
         self.rolls = rolls
 
@@ -85,6 +85,21 @@ class Film:
         common.fill(self.at / "large" / CLIP, 2 * common.MIB)
         return self.run("ed", "offload", "large", "--to", "camera", "--roll",
                         f"B{self.offloads:04}", good=(0, 7))
+
+
+def peaks_beside_journal(film: Film, *more: str) -> list[float]:
+    """MiB that a member takes to offload a card of 300 MiB, to restore it and to check it.
+    A third of it is in an earlier roll."""
+    film.offloads += 1
+    card, roll = film.at / "full", f"F{film.offloads:04}"
+    if not card.exists():
+        common.fill(card / CLIP, 100 * common.MIB)
+        film.run("set", "offload", "full", "--kit", "cam.kit", "--to", "camera", "--roll", "FULL",
+                 good=(0, 7))
+    common.fill(card / "more.mov", 200 * common.MIB)
+    return [film.run("ed", *more, *verb, good=(0, 7)).peak for verb in (
+        ("offload", "full", "--to", "camera", "--roll", roll),
+        ("restore", f"camera/{roll}", f"back-{roll}"), ("check", f"camera/{roll}"))]
 
 
 def middle(costs: Sequence[common.Cost]) -> tuple[float, float]:

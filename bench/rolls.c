@@ -5,9 +5,9 @@
  * have the right names and lengths, and are holes. What a keeper that is no folder stores lies
  * under its name here.
  *
- * usage: rolls KIT FIRST COUNT PARTS PACKS [hollow]    KIT: without a passphrase. Rolls are called
- * R and their number; each has so many parts, and each part so many packs. hollow: entries are
- * holes, too, at all keepers but the first. That takes a fifth of the disk; `ls` reads no others.
+ * usage: rolls KIT FIRST COUNT PARTS PACKS [linked]    KIT: without a passphrase. Rolls are called
+ * R and their number; each has so many parts, and each part so many packs. linked: all keepers
+ * have one file of each entry together, which takes a fifth of the disk.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -34,7 +34,7 @@ struct film {
     struct sl_vault *vault;
     struct sl_writing *session;
     unsigned long parts, packs; /* of each roll, of each part */
-    bool hollow;
+    bool linked;
 };
 
 _Noreturn static void fail(const char *why)
@@ -43,25 +43,38 @@ _Noreturn static void fail(const char *why)
     exit(EXIT_FAILURE);
 }
 
-/* With these bytes, or as a hole where there are none. */
-static void put(const struct film *f, size_t place, const struct sl_object *name, const uint8_t *at,
-                size_t bytes)
+struct path {
+    char text[2 * SL_KEEPER_URL_MAX];
+};
+
+/* Its folders are made. */
+static struct path path_of(const struct film *f, size_t place, const struct sl_object *name)
 {
     const struct sl_keeper_info *k = &f->vault->keepers[place];
-    char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT], path[2 * SL_KEEPER_URL_MAX];
+    char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT];
     const char *top = k->url[0] == '/' ? k->url : k->alias;
+    struct path path;
 
     sl_object_text(name, text);
     sl_id_text(&k->id, id);
     for (int folder = 1; folder <= 4; folder += 3) { /* "f", "f/f0" */
-        (void)snprintf(path, sizeof path, "%s/%s/%.*s", top, id, folder, text);
-        (void)mkdir(path, 0700);
+        (void)snprintf(path.text, sizeof path.text, "%s/%s/%.*s", top, id, folder, text);
+        (void)mkdir(path.text, 0700);
     }
-    (void)snprintf(path, sizeof path, "%s/%s/%s", top, id, text);
-    FILE *out = fopen(path, "wbx");
+    (void)snprintf(path.text, sizeof path.text, "%s/%s/%s", top, id, text);
+    return path;
+}
+
+/* With these bytes, or as a hole where there are none. */
+static void put(const struct film *f, size_t place, const struct sl_object *name, const uint8_t *at,
+                size_t bytes)
+{
+    const struct path path = path_of(f, place, name);
+    FILE *out = fopen(path.text, "wbx");
+
     if (out == NULL || (at != NULL && fwrite(at, 1, bytes, out) != bytes) || fflush(out) != 0 ||
         ftruncate(fileno(out), (off_t)bytes) != 0 || fclose(out) != 0)
-        fail(path);
+        fail(path.text);
 }
 
 static void write_entry(struct film *f, struct sl_entry_in *in, struct sl_view care,
@@ -81,7 +94,8 @@ static void write_entry(struct film *f, struct sl_entry_in *in, struct sl_view c
         struct sl_object name;
         sl_object_of(&f->session->names, SL_OBJECT_SLIP, &f->vault->keepers[i].id, out.number, 0, 0,
                      &name);
-        put(f, i, &name, NULL, SL_SLIP_BYTES);
+        if (link(path_of(f, 0, &out.names[0]).text, path_of(f, i, &name).text) != 0)
+            fail("keepers cannot share a file here");
     }
 }
 
@@ -165,7 +179,7 @@ static void write_roll(struct film *f, const char *name)
     if (part == NULL)
         fail("no memory");
     MUST(sl_writing_new(f->os, f->vault, &f->session, &err));
-    if (f->hollow) /* its slips still name all seats: these bytes are made already */
+    if (f->linked) /* its slips still name all seats: these bytes are made already */
         f->session->session.seat_count = 1;
     MUST(sl_opened_write(&begun, &opened, &err));
     write_entry(f, &in, sl_buf_view(&opened), hash);
@@ -199,9 +213,9 @@ int main(int argc, char **argv)
     struct film f = { .os = sl_os_real() };
     struct sl_err err = { 0 };
 
-    f.hollow = argc == 7 && strcmp(argv[6], "hollow") == 0;
-    if (argc != 6 && !f.hollow)
-        fail("usage: rolls KIT FIRST COUNT PARTS PACKS [hollow]");
+    f.linked = argc == 7 && strcmp(argv[6], "linked") == 0;
+    if (argc != 6 && !f.linked)
+        fail("usage: rolls KIT FIRST COUNT PARTS PACKS [linked]");
     f.parts = strtoul(argv[4], NULL, 10);
     f.packs = strtoul(argv[5], NULL, 10);
     if (f.packs < 1 || f.packs > SL_PART_PACKS_MAX)

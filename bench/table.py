@@ -19,7 +19,7 @@ Only where they are asked for:
 
   habits    an offload to five folders on a disk beside `cp` and `xxhsum` to two; root
   back      a restore to a disk beside `cp` of the same clips; root
-  many      `ls` with ten times the usual entries, beside their lists; takes 9 GB
+  many      `ls` with ten times the usual entries, beside their lists; memory there; takes 12 GB
   names     `status --all` of 10 TB, which reads all entries and lists all shards; 4 million files
   again     what a kit sends of a card that it has sent before
   speed     all of these, peers and memory
@@ -62,11 +62,11 @@ class Row(NamedTuple):
     why: str  # it is missed
 
 
-def peak_row(of: str, *peaks: float, low: bool = False, why: str = "") -> Row:
+def peak_row(of: str, *peaks: float, low: bool = False) -> Row:
     goal = 64 if low else 128
     return Row(f"memory of {of}" + (", `--low-memory`" if low else ""),
                " and ".join(f"{peak:.0f}" for peak in peaks) + " MiB", f"{goal} MiB",
-               max(peaks) <= goal, why)
+               max(peaks) <= goal, "")
 
 
 class Away:
@@ -149,12 +149,12 @@ class Table:
         return self.answer("ed", "status")
 
     @contextlib.contextmanager
-    def large(self, rolls: int, packs: int, hollow: bool) -> Iterator[answers.Film]:
+    def large(self, rolls: int, packs: int, linked: bool) -> Iterator[answers.Film]:
         """Rolls of 44 entries, as real ones have; the home has looked once."""
         with tempfile.TemporaryDirectory(dir=self.at) as folder:
             film = answers.Film(self.said.safelight, pathlib.Path(folder), (), 41, packs)
             film.found()
-            film.grow(self.said.writer, max(rolls // self.said.shrink, 1), hollow)
+            film.grow(self.said.writer, max(rolls // self.said.shrink, 1), linked)
             film.look("ed", "ls")
             yield film
 
@@ -163,6 +163,8 @@ class Table:
             film.find()
             pairs = [(film.look("ed", "ls"), film.find()) for _ in range(5)]
             low = film.look("ed", "--low-memory", "ls")
+            footage = answers.peaks_beside_journal(film)
+            footage_low = answers.peaks_beside_journal(film, "--low-memory")
         more = statistics.median(ours.cores - theirs.cores for ours, theirs in pairs)
         clock = statistics.median(ours.seconds - theirs.seconds for ours, theirs in pairs)
         lists = statistics.median(theirs.cores for _, theirs in pairs)
@@ -171,7 +173,9 @@ class Table:
                   f"{more / film.rolls / 44 * 1e6:.0f} µs for each entry with its "
                   f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
         yield peak_row("the same", max(ours.peak for ours, _ in pairs))
-        yield peak_row("the same", low.peak, low=True, why="the journal is held whole")
+        yield peak_row("the same", low.peak, low=True)
+        yield peak_row("offload, restore and check beside as many", *footage)
+        yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""
