@@ -171,9 +171,10 @@ static void slip_path(const struct scene *s, uint64_t number, uint32_t attempt,
     (void)snprintf(ret, (size_t)FOLDER_TEXT * 3, "%.500s/%s/%s", k->url, id, text);
 }
 
+static const uint8_t nothing[SL_SLIP_BYTES];
+
 static void spoil(const struct scene *s, uint64_t number, uint32_t attempt)
 {
-    static const uint8_t nothing[SL_SLIP_BYTES];
     char path[FOLDER_TEXT * 3];
 
     slip_path(s, number, attempt, path);
@@ -218,6 +219,37 @@ static void lists__keep_what_is_unusual(void)
     scene_end(&s);
 }
 
+/* More slips than are asked for at once; the last of them is wrong. */
+static void slips__are_all_read_however_many_there_are(void)
+{
+    static char *paths[ERRANDS_ONCE];
+    uint8_t hash[SL_SHA256_BYTES];
+    struct scene s;
+    bool same = true;
+
+    scene_new(&s);
+    const size_t parts = ERRANDS_ONCE / s.c.pen.vault->keeper_count + 2;
+    for (size_t i = 0; i < parts; i++) {
+        const struct pen_part part = { .roll = { { 3 } }, .name = "A003", .number = i };
+        pen_writes_part(&s.c.pen, s.capture, &part, hash);
+    }
+    const size_t count = pen_slips(&s.c.pen, 1, paths, ERRANDS_ONCE);
+    CHECK_EQ(unlink(paths[count - 1]), 0);
+    CHECK_EQ(folder_write(paths[count - 1], nothing, sizeof nothing), 0);
+    for (size_t i = 0; i < count; i++)
+        free(paths[i]);
+    SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
+    CHECK_EQ(j->keepers[1].lied, 1);
+    CHECK(j->roll_count == 3 && j->rolls[2].part_count == parts);
+    CHECK_EQ(j->entry_count, sl_journal_listed(j, 0));
+    size_t last = j->entry_count - 1;
+    while (j->entries[last].kind != SL_ENTRY_PART)
+        last--;
+    spoil(&s, j->entries[last].number, 0);
+    CHECK(sl_journal_anew(j, 0, NULL, NULL, &same, NULL) == SL_OK && !same);
+    scene_end(&s);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -225,6 +257,7 @@ int main(void)
         CASE(parts__that_cannot_be_read_back_accuse_nobody),
         CASE(anew__accuses_nobody_where_parts_cannot_be_read_back),
         CASE(lists__keep_what_is_unusual),
+        CASE(slips__are_all_read_however_many_there_are),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);
