@@ -59,12 +59,17 @@ void sl_restore_count(struct restore *r, const struct plan_line *l, bool kept)
     r->ret->kept_files += kept ? 1 : 0;
 }
 
-sl_rc sl_line_hash_agrees(const struct restore *r, const struct plan_line *l, struct sl_err *err)
+static bool hash_is(const struct restore *r, const uint8_t wanted[SL_SHA256_BYTES])
 {
     uint8_t is[SL_SHA256_BYTES];
 
     sl_sha256_now(r->hash, is);
-    if (memcmp(is, l->sha256, sizeof is) != 0)
+    return memcmp(is, wanted, sizeof is) == 0;
+}
+
+sl_rc sl_line_hash_agrees(const struct restore *r, const struct plan_line *l, struct sl_err *err)
+{
+    if (l->unlike || !hash_is(r, l->sha256))
         return sl_fail(err, SL_E_BROKEN, _("its content is not what the manifest's hash says"));
     return SL_OK;
 }
@@ -152,6 +157,8 @@ static void take_extent(struct restore *r, struct plan_line *l, const struct car
 
     if (!c->failed) {
         sl_sha256_put(r->hash, (struct sl_view){ c->content + e->offset, e->bytes });
+        if (e->cut > 0 && !hash_is(r, r->plan->earlier[e->cut - 1].before))
+            l->unlike = true;
         return;
     }
     if (!sl_line_is_small(r->plan, l))

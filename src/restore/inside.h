@@ -54,6 +54,7 @@ struct plan_line {              /* one line of a manifest, kept small */
     bool wanted;            /* to be written by this run */
     bool kept;              /* a right file stands there already */
     bool failed;            /* something it needs could not be had, or it cannot be written */
+    bool unlike;            /* its hash was wrong where a part's end had cut it */
     struct open_file *file; /* where it does not fit one pack; the writing stage's until its end */
 };
 
@@ -68,12 +69,14 @@ struct plan_extent { /* as struct sl_extent */
     uint64_t pack, offset, bytes;
     size_t earlier; /* in the plan's earlier parts, from 1; 0: the part's own pack */
     size_t stop;    /* in the plan's stops, once there is a route */
+    size_t cut;     /* its file goes on in that part, which was joined; else 0 */
 };
 
-struct plan_earlier { /* an earlier part that this one refers to */
+struct plan_earlier { /* an earlier part that this one refers to, or a later one that was joined */
     uint8_t entry[SL_SHA256_BYTES];
+    uint8_t before[SL_SHA256_BYTES]; /* hash of the file that goes on in it, up to there */
     bool opened;
-    struct plan *plan; /* without lines */
+    struct plan *plan; /* for its packs */
     struct sl_err why; /* it cannot be had */
 };
 
@@ -87,7 +90,7 @@ struct plan_stop {     /* one pack on the way through a part's files */
     struct span wanted; /* all that these files have of it lies in here */
 };
 
-struct plan { /* one part: what stands in its manifest */
+struct plan { /* what stands in a part's manifest, and in those that were joined to it */
     struct plan_line *lines;
     size_t count, room;
     struct plan_extent *extents;
@@ -196,6 +199,14 @@ sl_rc sl_plan_part(struct restore *r, const struct sl_journal_entry *e, struct s
 /* What the part's entry says, without its manifest. The caller owns *ret. */
 sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct plan **ret,
                    struct sl_err *err);
+/* Then its manifest. */
+sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err);
+/* *ret counts from 1: among its marks; among its other parts, to which a new one is added. */
+sl_rc sl_plan_add_mark(struct plan *p, const struct plan_mark *m, size_t *ret, struct sl_err *err);
+sl_rc sl_plan_other(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
+                    struct sl_err *err);
+sl_rc sl_plan_add_line(struct plan *p, const struct plan_line *l, struct sl_view path,
+                       struct sl_err *err);
 void sl_plan_free(struct plan *p);
 #define AUTO_PLAN __attribute__((cleanup(sl_plan_autofree))) struct plan
 static inline void sl_plan_autofree(struct plan **p)
@@ -212,6 +223,9 @@ bool sl_plan_leaves_out(const struct restore *r, const struct plan_line *l);
 /* The roll's report is no part of the card: it comes out where its own path is named, or by
  * texts.c. */
 bool sl_plan_stays(const struct restore *r, const struct plan_line *l);
+
+/* join.c: the plan takes in parts behind *part of the roll, which becomes the last of them. */
+sl_rc sl_plan_join(struct restore *r, size_t *part, struct sl_err *err);
 
 /* route.c */
 /* Through the packs of all lines that are wanted; lines may change their places. Asks the journal.

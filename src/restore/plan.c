@@ -60,21 +60,27 @@ const struct plan_mark *sl_plan_mark(const struct plan *p, const struct plan_lin
     return l->mark > 0 ? &p->marks[l->mark - 1] : &none;
 }
 
+sl_rc sl_plan_add_mark(struct plan *p, const struct plan_mark *m, size_t *ret, struct sl_err *err)
+{
+    void *marks = p->marks;
+
+    SL_TRY(sl_grow(&marks, p->mark_count, &p->mark_room, sizeof *m, err));
+    p->marks = marks;
+    p->marks[p->mark_count++] = *m;
+    *ret = p->mark_count;
+    return SL_OK;
+}
+
 static sl_rc note_mark(struct plan *p, const struct sl_manifest_line *in, size_t *ret,
                        struct sl_err *err)
 {
     struct plan_mark m = { .replaced = in->replaced, .replaces = in->replaces, .head = in->head };
-    void *marks = p->marks;
 
     if (in->made[0] == '\0' && !in->replaced)
         return SL_OK;
     memcpy(m.made, in->made, sizeof m.made);
     memcpy(m.instead_of, in->instead_of, sizeof m.instead_of);
-    SL_TRY(sl_grow(&marks, p->mark_count, &p->mark_room, sizeof m, err));
-    p->marks = marks;
-    p->marks[p->mark_count++] = m;
-    *ret = p->mark_count;
-    return SL_OK;
+    return sl_plan_add_mark(p, &m, ret, err);
 }
 
 bool sl_plan_leaves_out(const struct restore *r, const struct plan_line *l)
@@ -90,37 +96,46 @@ bool sl_plan_stays(const struct restore *r, const struct plan_line *l)
            (sl_plan_is_all(r) && strcmp(made, SL_MANIFEST_REPORT) == 0);
 }
 
-/* Which of the plan's earlier parts it lies in, from 1; MANIFEST-23 bounds them. */
-static sl_rc note_earlier(struct plan *p, const struct sl_extent *x, size_t *ret,
-                          struct sl_err *err)
+/* MANIFEST-23 bounds them. */
+sl_rc sl_plan_other(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
+                    struct sl_err *err)
 {
     void *at = p->earlier;
     size_t i = p->earlier_count;
 
-    *ret = 0;
-    if (!sl_extent_is_earlier(x))
-        return SL_OK;
-    while (i > 0 && memcmp(p->earlier[i - 1].entry, x->entry, sizeof x->entry) != 0)
+    while (i > 0 && memcmp(p->earlier[i - 1].entry, entry, SL_SHA256_BYTES) != 0)
         i--;
     if (i == 0) {
         SL_TRY(sl_grow(&at, p->earlier_count, &p->earlier_room, sizeof *p->earlier, err));
         p->earlier = at;
         i = ++p->earlier_count;
         p->earlier[i - 1] = (struct plan_earlier){ 0 };
-        memcpy(p->earlier[i - 1].entry, x->entry, sizeof x->entry);
+        memcpy(p->earlier[i - 1].entry, entry, SL_SHA256_BYTES);
     }
     *ret = i;
     return SL_OK;
 }
 
-static sl_rc note_line(void *who, const struct sl_manifest_line *in, struct sl_err *err)
+sl_rc sl_plan_add_line(struct plan *p, const struct plan_line *l, struct sl_view path,
+                       struct sl_err *err)
 {
-    struct restore *r = who;
-    struct plan *p = r->plan;
-    void *lines = p->lines, *extents = p->extents;
-    struct plan_line l = { .path_at = p->paths.len,
-                           .path_bytes = in->path_bytes,
-                           .type = in->type,
+    void *lines = p->lines;
+
+    SL_TRY(sl_grow(&lines, p->count, &p->room, sizeof *l, err));
+    p->lines = lines;
+    p->lines[p->count] = *l;
+    p->lines[p->count].path_at = p->paths.len;
+    p->lines[p->count].path_bytes = path.len;
+    SL_TRY(sl_buf_put(&p->paths, path, err));
+    p->count++;
+    return SL_OK;
+}
+
+static sl_rc note_line(void *plan, const struct sl_manifest_line *in, struct sl_err *err)
+{
+    struct plan *p = plan;
+    void *extents = p->extents;
+    struct plan_line l = { .type = in->type,
                            .mode = in->mode,
                            .mtime_s = in->mtime_s,
                            .mtime_ns = in->mtime_ns,
@@ -132,19 +147,16 @@ static sl_rc note_line(void *who, const struct sl_manifest_line *in, struct sl_e
 
     memcpy(l.sha256, in->sha256, sizeof l.sha256);
     SL_TRY(note_mark(p, in, &l.mark, err));
-    SL_TRY(sl_grow(&lines, p->count, &p->room, sizeof l, err));
-    p->lines = lines;
     for (size_t i = 0; i < in->extent_count; i++) {
         SL_TRY(sl_grow(&extents, p->extent_count, &p->extent_room, sizeof *p->extents, err));
         p->extents = extents;
         const struct sl_extent *x = &in->extents[i];
         struct plan_extent own = { .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
-        SL_TRY(note_earlier(p, x, &own.earlier, err));
+        if (sl_extent_is_earlier(x))
+            SL_TRY(sl_plan_other(p, x->entry, &own.earlier, err));
         p->extents[p->extent_count++] = own;
     }
-    SL_TRY(sl_buf_put(&p->paths, (struct sl_view){ in->path, in->path_bytes }, err));
-    p->lines[p->count++] = l;
-    return SL_OK;
+    return sl_plan_add_line(p, &l, (struct sl_view){ in->path, in->path_bytes }, err);
 }
 
 /* The manifest at the end of the part's last pack, where it lies until the next one is fetched. */
@@ -166,7 +178,7 @@ static sl_rc manifest_from_pack(struct restore *r, struct plan *p, struct sl_vie
     return SL_OK;
 }
 
-static sl_rc read_manifest(struct restore *r, struct plan *p, struct sl_err *err)
+sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err)
 {
     struct sl_view in = p->part.inline_manifest;
     uint8_t hash[SL_SHA256_BYTES];
@@ -176,7 +188,7 @@ static sl_rc read_manifest(struct restore *r, struct plan *p, struct sl_err *err
     sl_sha256_of(in, hash);
     if (memcmp(hash, p->part.manifest_hash, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN, _("a part's manifest is not the one its entry names"));
-    return sl_manifest_walk(in, &p->part, p->need, note_line, r, err);
+    return sl_manifest_walk(in, &p->part, p->need, note_line, p, err);
 }
 
 void sl_plan_free(struct plan *p)
@@ -218,5 +230,5 @@ sl_rc sl_plan_part(struct restore *r, const struct sl_journal_entry *e, struct s
 {
     sl_plan_free(SL_TAKE(r->plan));
     SL_TRY(sl_plan_open(r, e, &r->plan, err));
-    return read_manifest(r, r->plan, err);
+    return sl_plan_read(r, r->plan, err);
 }

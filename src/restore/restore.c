@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The journey from keepers back to files. Part by part: its manifest says what is wanted and what
- * is there already (plan.c, dest.c); then its packs go through one table of stages:
+ * The journey from keepers back to files. Some parts at a time: their manifests say what is wanted
+ * and what is there already (plan.c, join.c, dest.c); then their packs go through one table of stages:
  *
  *   want     the next pack that something wanted lies in                         route.c
  *   fetch    any k right shards, decoded and opened                              fetch.c swap.c
@@ -258,12 +258,14 @@ static void await_gaps(struct restore *r)
     sl_crew_join(SL_TAKE(r->lookers));
 }
 
-/* ---- one part ---- */
+/* ---- one plan ---- */
 
-static sl_rc restore_part(struct restore *r, const struct sl_journal_entry *e, struct sl_err *err)
+/* From *part on, which becomes the last that is done with. */
+static sl_rc restore_parts(struct restore *r, size_t *part, struct sl_err *err)
 {
     await_gaps(r); /* the plan asks the journal */
-    SL_TRY(sl_plan_part(r, e, err));
+    SL_TRY(sl_plan_part(r, &r->in->journal->entries[r->in->roll->parts[*part]], err));
+    SL_TRY(sl_plan_join(r, part, err));
     SL_TRY(decide(r, err));
     if (!r->in->dry_run)
         SL_TRY(sl_plan_route(r, err));
@@ -305,7 +307,7 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
 
     for (size_t i = 0; i < roll->part_count; i++) {
         struct sl_err why = { 0 };
-        sl_rc rc = restore_part(r, &r->in->journal->entries[roll->parts[i]], &why);
+        sl_rc rc = restore_parts(r, &i, &why);
         drop_files(r);
         if (rc == SL_OK)
             continue;

@@ -193,3 +193,25 @@ static inline void out_card(const struct world *w)
     out_touch(w, "card/CLIP", 0750, 1000000000, 1);
     out_touch(w, "card", 0755, 1600000000, 42);
 }
+
+/* ---- content that a test makes itself ---- */
+
+/* The caller frees them. */
+static inline uint8_t *out_bytes(size_t count, uint64_t seed)
+{
+    uint8_t *at = malloc(count + 8);
+
+    world_must(at != NULL, "bytes");
+    for (size_t i = 0; i < count; i += 8) {
+        uint64_t word = fault_mix(seed + i);
+        memcpy(at + i, &word, 8);
+    }
+    return at;
+}
+
+static inline bool out_holds(struct world *w, const char *name, const uint8_t *bytes, size_t count)
+{
+    world_folder(w, "expected");
+    world_must(folder_write(world_path(w, "expected/it"), bytes, count) == 0, name);
+    return world_same_bytes(world_path(w, name), world_path(w, "expected/it"));
+}
