@@ -44,8 +44,22 @@ void sl_sha256_restart(struct sl_sha256 *h)
     sl_crypto_must(EVP_DigestInit_ex2(h->running, sl_crypto_parts()->sha256, NULL) == 1);
 }
 
+#ifdef __x86_64__
+/* The processor's SHA instructions know only the lowest part of each vector register. Where a
+ * library has left something in the upper ones they take a seventh longer on Intel's cores, and a
+ * thread that does nothing but hash inherits that for good. */
+__attribute__((target("avx"))) static void clear_upper_vectors(void)
+{
+    __builtin_ia32_vzeroupper();
+}
+#endif
+
 void sl_sha256_put(struct sl_sha256 *h, struct sl_view in)
 {
+#ifdef __x86_64__
+    if (__builtin_cpu_supports("avx"))
+        clear_upper_vectors();
+#endif
     if (in.len > 0)
         sl_crypto_must(EVP_DigestUpdate(h->running, in.at, in.len) == 1);
 }
