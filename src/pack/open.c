@@ -9,7 +9,8 @@
 #include "base/say.h"
 #include "pack/pack.h"
 
-#define NONE UINT64_MAX
+#define NONE         UINT64_MAX
+#define SLICE_CHUNKS (SL_FULL_BYTES / SL_AGE_CHUNK_BYTES) /* nearly */
 
 struct sl_pack_opener {
     struct sl_age_payload *payload;
@@ -132,26 +133,34 @@ sl_rc sl_pack_read(struct sl_pack_opener *o, uint64_t offset, uint64_t bytes, sl
     return SL_OK;
 }
 
+/* What one chunk has of the plaintext from `from` to `end`, which begins at `to`. */
+static sl_rc chunk_into(struct sl_pack_opener *o, uint64_t index, uint64_t from, uint64_t end,
+                        uint8_t *to, struct sl_err *err)
+{
+    struct sl_view plain = { 0 };
+    bool last = false;
+    const uint64_t begin = index * SL_AGE_CHUNK_BYTES, until = begin + chunk_bytes(o, index, &last);
+
+    if (begin >= from && until <= end)
+        return open_to(o, index, to + (begin - from), err);
+    SL_TRY(open_chunk(o, index, &plain, err));
+    const uint64_t at = begin > from ? begin : from;
+    memcpy(to + (at - from), plain.at + (at - begin), (size_t)((until < end ? until : end) - at));
+    return SL_OK;
+}
+
+/* Across the slices, and not along them: a piece of one that is rebuilt is made of the same piece
+ * of the others, which are still in the cache then. */
 sl_rc sl_pack_read_into(struct sl_pack_opener *o, uint64_t offset, uint64_t bytes, uint8_t *to,
                         struct sl_err *err)
 {
+    const uint64_t from = offset + SL_PACK_HEAD_BYTES, end = from + bytes;
+
     SL_TRY(check_range(o, offset, bytes, err));
-    for (uint64_t at = offset + SL_PACK_HEAD_BYTES, end = at + bytes; at < end;) {
-        uint64_t index = at / SL_AGE_CHUNK_BYTES;
-        size_t skip = (size_t)(at % SL_AGE_CHUNK_BYTES);
-        struct sl_view plain = { 0 };
-        bool last = false;
-        size_t whole = chunk_bytes(o, index, &last), len = whole - skip;
-        len = len < end - at ? len : (size_t)(end - at);
-        if (len == whole) {
-            SL_TRY(open_to(o, index, to, err));
-        } else {
-            SL_TRY(open_chunk(o, index, &plain, err));
-            memcpy(to, plain.at + skip, len);
-        }
-        at += len;
-        to += len;
-    }
+    for (uint64_t piece = 0; bytes > 0 && piece < SLICE_CHUNKS; piece++)
+        for (uint64_t index = from / SL_AGE_CHUNK_BYTES + piece; index * SL_AGE_CHUNK_BYTES < end;
+             index += SLICE_CHUNKS)
+            SL_TRY(chunk_into(o, index, from, end, to, err));
     return SL_OK;
 }
 

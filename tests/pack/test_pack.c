@@ -155,6 +155,29 @@ static void pack__is_read_from_anywhere(void)
     CHECK_EQ(sl_pack_read_rest(o, all + 1, NULL), SL_E_BROKEN);
 }
 
+/* Its chunks are not opened in their order: none may be left out. */
+static void pack__is_read_across_its_slices(void)
+{
+    const uint64_t all = sl_pack_content_bytes(3);
+    const uint64_t rows[][2] = { { 0, all }, { 70001, all - 3 }, { 4100000, 8400000 } };
+    struct sl_pack_head head = head_of(7);
+    SL_AUTO_FREE(pack) *p = sealed(3, all);
+    SL_AUTO_FREE(pack_opener) *o = NULL;
+    uint8_t *into = malloc(all + 1);
+
+    CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
+    for (size_t i = 0; into != NULL && i < sizeof rows / sizeof *rows; i++) {
+        uint64_t bytes = rows[i][1] - rows[i][0], right = 0;
+        memset(into, 0x5a, all + 1);
+        CHECK_EQ(sl_pack_read_into(o, rows[i][0], bytes, into, NULL), SL_OK);
+        while (right < bytes && into[right] == byte_at(rows[i][0] + right))
+            right++;
+        CHECK(right == bytes && into[bytes] == 0x5a);
+    }
+    CHECK(into != NULL);
+    free(into);
+}
+
 /* What follows the content is zero, and one that is not is refused. */
 static void pack__refuses_bytes_after_its_content(void)
 {
@@ -358,6 +381,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(pack__gives_back_what_was_filled_in_for_every_k),
         CASE(pack__is_read_from_anywhere),
+        CASE(pack__is_read_across_its_slices),
         CASE(pack__refuses_bytes_after_its_content),
         CASE(pack__is_an_age_file_in_pieces),
         CASE(pack__is_opened_by_debians_age),
