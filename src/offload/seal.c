@@ -23,6 +23,7 @@ sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err
     struct offload *o = job;
     struct flight *f = item;
     struct sl_aead **tags = &o->seals[sl_line_worker(line)];
+    struct sl_shard_new shards[SL_KEEPERS_MAX];
     uint8_t *more[SL_KEEPERS_MAX];
 
     if (f->bare)
@@ -33,13 +34,13 @@ sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err
     SL_TRY(sl_pack_seal(f->pack, &o->in->vault->lockers[o->in->locker].recipient, err));
     for (size_t i = 0; i < o->more_count; i++)
         more[i] = f->more + SL_SLICE_BYTES * i;
-    sl_code_run_payload(o->code, f->pack->payload, more);
     lay_slices(o, f);
     sl_show_was_read(o, f);
-    for (size_t i = 0; i < o->seat_count; i++) {
-        struct sl_shard_id id = { &o->session->tags, f->pack->head.number,
-                                  o->session->session.seats[i].shard };
-        sl_shard_head_make(*tags, &id, f->slices[i], f->heads + i * SL_SHARD_HEAD_BYTES);
-    }
+    for (size_t i = 0; i < o->seat_count; i++)
+        shards[i] = (struct sl_shard_new){ { &o->session->tags, f->pack->head.number,
+                                             o->session->session.seats[i].shard },
+                                           f->slices[i],
+                                           f->heads + i * SL_SHARD_HEAD_BYTES };
+    sl_shards_make(*tags, o->code, f->pack->payload, more, shards, o->seat_count);
     return sl_line_pass(line, f, err);
 }

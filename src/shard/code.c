@@ -92,22 +92,34 @@ static void run_window(const struct sl_code *c, const uint8_t *const *from, uint
         ec_encode_data((int)len, (int)c->need, computed, sl_matrix_plain(c->tables), in, out);
 }
 
+static void run_range(const struct sl_code *c, const uint8_t *const *from, uint8_t *const *to,
+                      size_t at, size_t end)
+{
+    for (; at < end; at += c->window)
+        run_window(c, from, to, at, end - at < c->window ? end - at : c->window);
+}
+
 void sl_code_run(const struct sl_code *c, const uint8_t *const *from, uint8_t *const *to,
                  size_t len)
 {
     assert(c != NULL);
-    for (size_t at = 0; at < len; at += c->window)
-        run_window(c, from, to, at, len - at < c->window ? len - at : c->window);
+    run_range(c, from, to, 0, len);
 }
 
-void sl_code_run_payload(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to)
+void sl_code_run_part(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to,
+                      size_t at, size_t len)
 {
     const uint8_t *from[SL_NEED_MAX];
 
     assert(c->from_data);
     for (unsigned i = 0; i < c->need; i++)
         from[i] = payload + (size_t)i * SL_SLICE_BYTES;
-    sl_code_run(c, from, to, SL_SLICE_BYTES);
+    run_range(c, from, to, at, at + len);
+}
+
+void sl_code_run_payload(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to)
+{
+    sl_code_run_part(c, payload, to, 0, SL_SLICE_BYTES);
 }
 
 sl_rc sl_code_rebuild(unsigned need, const uint8_t *have, const uint8_t *const *from, uint8_t want,

@@ -50,15 +50,22 @@ static void put_le(uint8_t *to, uint64_t value, size_t bytes)
 }
 
 /* SHARD-5: a key of its own for every shard of every pack. */
-static void key_for(struct sl_aead *a, const struct sl_shard_id *id)
+static void derive_key(const struct sl_shard_id *id, uint8_t ret[SL_AEAD_KEY_BYTES])
 {
-    uint8_t key[SL_AEAD_KEY_BYTES], info[INFO_BYTES + 9];
+    uint8_t info[INFO_BYTES + 9];
 
     memcpy(info, INFO, INFO_BYTES);
     put_le(info + INFO_BYTES, id->pack, 8);
     info[INFO_BYTES + 8] = id->number;
     sl_hkdf_sha256(sl_secret_expose(id->key->bytes), (struct sl_view){ NULL, 0 },
-                   (struct sl_view){ info, sizeof info }, key, sizeof key);
+                   (struct sl_view){ info, sizeof info }, ret, SL_AEAD_KEY_BYTES);
+}
+
+static void key_for(struct sl_aead *a, const struct sl_shard_id *id)
+{
+    uint8_t key[SL_AEAD_KEY_BYTES];
+
+    derive_key(id, key);
     sl_aead_key(a, key);
     sl_wipe(key, sizeof key);
 }
@@ -87,21 +94,54 @@ static bool tag_fits(struct sl_aead *a, uint32_t number, struct sl_view over,
     return sl_aead_open(a, nonce, over, none, 0, tag, none);
 }
 
+static void begin_head(uint8_t head[SL_SHARD_HEAD_BYTES])
+{
+    memset(head, 0, SL_SHARD_HEAD_BYTES);
+    memcpy(head, MAGIC, AT_VERSION);
+    put_le(head + AT_VERSION, SL_SHARD_VERSION, 4);
+}
+
+/* After the last leaf the head gets its own tag. */
+static void tag_leaf(struct sl_aead *a, const uint8_t *slice, unsigned leaf,
+                     uint8_t head[SL_SHARD_HEAD_BYTES])
+{
+    const struct sl_view over = { slice + (size_t)leaf * SL_LEAF_BYTES, sl_shard_leaf_bytes(leaf) };
+    uint8_t tag[SL_SHARD_TAG_BYTES];
+
+    make_tag(a, leaf, over, head + AT_LEAF_TAGS + (size_t)leaf * SL_SHARD_TAG_BYTES);
+    if (leaf + 1 < SL_LEAVES)
+        return;
+    make_tag(a, HEAD_NONCE, (struct sl_view){ head, SL_SHARD_HEAD_BYTES }, tag);
+    memcpy(head + AT_TAG, tag, sizeof tag);
+}
+
 void sl_shard_head_make(struct sl_aead *a, const struct sl_shard_id *id, const uint8_t *slice,
                         uint8_t ret[SL_SHARD_HEAD_BYTES])
 {
-    uint8_t tag[SL_SHARD_TAG_BYTES];
-
     key_for(a, id);
-    memset(ret, 0, SL_SHARD_HEAD_BYTES);
-    memcpy(ret, MAGIC, AT_VERSION);
-    put_le(ret + AT_VERSION, SL_SHARD_VERSION, 4);
-    for (unsigned i = 0; i < SL_LEAVES; i++)
-        make_tag(a, i,
-                 (struct sl_view){ slice + (size_t)i * SL_LEAF_BYTES, sl_shard_leaf_bytes(i) },
-                 ret + AT_LEAF_TAGS + (size_t)i * SL_SHARD_TAG_BYTES);
-    make_tag(a, HEAD_NONCE, (struct sl_view){ ret, SL_SHARD_HEAD_BYTES }, tag);
-    memcpy(ret + AT_TAG, tag, sizeof tag);
+    begin_head(ret);
+    for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++)
+        tag_leaf(a, slice, leaf, ret);
+}
+
+void sl_shards_make(struct sl_aead *a, const struct sl_code *c, const uint8_t *payload,
+                    uint8_t *const *more, const struct sl_shard_new *shards, size_t count)
+{
+    uint8_t keys[SL_KEEPERS_MAX][SL_AEAD_KEY_BYTES];
+
+    assert(count <= SL_KEEPERS_MAX);
+    for (size_t i = 0; i < count; i++) {
+        derive_key(&shards[i].id, keys[i]);
+        begin_head(shards[i].head);
+    }
+    for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
+        sl_code_run_part(c, payload, more, (size_t)leaf * SL_LEAF_BYTES, sl_shard_leaf_bytes(leaf));
+        for (size_t i = 0; i < count; i++) {
+            sl_aead_key(a, keys[i]);
+            tag_leaf(a, shards[i].slice, leaf, shards[i].head);
+        }
+    }
+    sl_wipe(keys, sizeof keys);
 }
 
 /* SHARD-8: the tag stands over the head as it was before the tag was there. */

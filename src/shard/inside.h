@@ -21,3 +21,7 @@ static inline uint8_t *sl_matrix_plain(const uint8_t *p)
 {
     return (uint8_t *)(uintptr_t)p;
 }
+
+/* code.c: sl_code_run_payload() for `len` bytes of each slice, from `at` on. */
+void sl_code_run_part(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to,
+                      size_t at, size_t len);

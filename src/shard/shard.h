@@ -105,6 +105,16 @@ uint32_t sl_shard_leaf_at(unsigned leaf);
 void sl_shard_head_make(struct sl_aead *a, const struct sl_shard_id *id, const uint8_t *slice,
                         uint8_t ret[SL_SHARD_HEAD_BYTES]);
 
+/* sl_code_run_payload() into `more`, and sl_shard_head_make() for each of `shards`, leaf by leaf:
+ * each is tagged while it is in the core's cache. */
+struct sl_shard_new {
+    struct sl_shard_id id;
+    const uint8_t *slice; /* in the payload, or one of `more` */
+    uint8_t *head;
+};
+void sl_shards_make(struct sl_aead *a, const struct sl_code *c, const uint8_t *payload,
+                    uint8_t *const *more, const struct sl_shard_new *shards, size_t count);
+
 /* Check a head alone (the first SL_SHARD_HEAD_BYTES bytes of an object). SL_E_BROKEN says what is
  * wrong; an unknown version is named. *ret is untouched then. */
 sl_rc sl_shard_head_read(struct sl_aead *a, const struct sl_shard_id *id, struct sl_view in,

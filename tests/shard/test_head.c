@@ -392,6 +392,34 @@ static void make_example(void)
     free(payload);
 }
 
+/* Seats stand in any order, and a keeper may have any number. */
+static void shards__made_together_are_those_made_apart(void)
+{
+    static const uint8_t numbers[] = { 9, 1, 0, 3, 2 }, further[] = { 9, 3 };
+    static uint8_t heads[sizeof numbers][SL_SHARD_HEAD_BYTES], apart[SL_SHARD_HEAD_BYTES];
+    const size_t slice = SL_SLICE_BYTES;
+    uint8_t *all = bytes_or_die(7 * slice); /* the payload, and twice the further ones */
+    uint8_t *more[] = { all + 3 * slice, all + 4 * slice };
+    uint8_t *again[] = { all + 5 * slice, all + 6 * slice };
+    struct sl_shard_new shards[sizeof numbers];
+    SL_AUTO_FREE(code) *code = NULL;
+
+    fill_example(all, 3 * slice);
+    CHECK_EQ(sl_code_new(3, NULL, further, sizeof further, &code, NULL), SL_OK);
+    for (size_t i = 0; i < sizeof numbers; i++)
+        shards[i] = (struct sl_shard_new){ { &w.key, 7, numbers[i] },
+                                           numbers[i] < 3 ? all + numbers[i] * slice : more[i > 0],
+                                           heads[i] };
+    sl_shards_make(w.aead, code, all, more, shards, sizeof numbers);
+    sl_code_run_payload(code, all, again);
+    CHECK(memcmp(more[0], again[0], 2 * slice) == 0);
+    for (size_t i = 0; i < sizeof numbers; i++) {
+        sl_shard_head_make(w.aead, &shards[i].id, shards[i].slice, apart);
+        CHECK(memcmp(heads[i], apart, sizeof apart) == 0);
+    }
+    free(all);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -408,6 +436,7 @@ int main(void)
         CASE(shard_check__tells_all_that_is_bad),
         CASE(shard_check__refuses_leaves_that_changed_places),
         CASE(shard_leaf__alone_is_refused_when_it_is_not_the_one),
+        CASE(shards__made_together_are_those_made_apart),
     };
 
     make_example();
