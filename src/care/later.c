@@ -19,39 +19,52 @@
 
 /* ---- what waits in this home ---- */
 
-/* Names under which a keeper holds, or should hold, the entries that are known. */
-static sl_rc known_slips(const struct sl_journal *j, const struct sl_id *keeper,
-                         struct sl_names *ret, struct sl_err *err)
+static sl_rc waiting_slips(struct sl_spool *spool, const struct sl_id *keeper, struct sl_names *ret,
+                           struct sl_err *err)
 {
-    for (size_t i = 0; i < j->entry_count; i++)
-        for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
+    struct sl_object some[NAMES_AT_ONCE];
+    size_t count = NAMES_AT_ONCE;
+
+    for (bool first = true; count == NAMES_AT_ONCE; first = false) {
+        struct sl_object after = some[NAMES_AT_ONCE - 1];
+        SL_TRY(sl_spool_names(spool, keeper, false, first ? NULL : &after, some, NAMES_AT_ONCE,
+                              &count, err));
+        for (size_t i = 0; i < count; i++)
+            if (some[i].kind == SL_OBJECT_SLIP)
+                SL_TRY(sl_names_add(ret, some[i].name, err));
+    }
+    sl_names_sort(ret);
+    return SL_OK;
+}
+
+/* How many of these names are those of entries that are known. The journal is long, and what waits
+ * is short: its names are made one by one, and not kept. */
+static size_t count_known(const struct sl_journal *j, const struct sl_id *keeper,
+                          const struct sl_names *slips)
+{
+    size_t known = 0;
+
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++)
+        for (size_t i = 0; i < j->entry_count && known < slips->count; i++) {
             const struct sl_journal_entry *e = &j->entries[i];
             struct sl_object o;
             sl_object_of(&j->sessions[e->session].names, SL_OBJECT_SLIP, keeper, e->number, 0,
                          attempt, &o);
-            SL_TRY(sl_names_add(ret, o.name, err));
+            known += sl_names_have(slips, o.name) ? 1 : 0;
         }
-    sl_names_sort(ret);
-    return SL_OK;
+    return known;
 }
 
 /* Is any entry among what waits for this keeper that nobody who answers has? */
 static sl_rc look_for_unknown(struct sl_spool *spool, const struct sl_journal *j,
                               const struct sl_id *keeper, bool *ret, struct sl_err *err)
 {
-    struct sl_object some[NAMES_AT_ONCE];
-    struct sl_names known = { 0 };
-    size_t count = NAMES_AT_ONCE;
-    sl_rc rc = known_slips(j, keeper, &known, err);
+    struct sl_names slips = { 0 };
+    sl_rc rc = waiting_slips(spool, keeper, &slips, err);
 
-    for (bool first = true; rc == SL_OK && count == NAMES_AT_ONCE; first = false) {
-        struct sl_object after = some[NAMES_AT_ONCE - 1];
-        rc = sl_spool_names(spool, keeper, false, first ? NULL : &after, some, NAMES_AT_ONCE,
-                            &count, err);
-        for (size_t i = 0; rc == SL_OK && i < count; i++)
-            *ret |= some[i].kind == SL_OBJECT_SLIP && !sl_names_have(&known, some[i].name);
-    }
-    sl_names_clear(&known);
+    if (rc == SL_OK)
+        *ret = count_known(j, keeper, &slips) < slips.count;
+    sl_names_clear(&slips);
     return rc;
 }
 
