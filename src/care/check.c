@@ -97,7 +97,7 @@ static int by_index(const void *a, const void *b)
 
 /* The caller frees both lists, after a failure too. */
 static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll,
-                         const struct sl_journal_entry *verdict, struct wanted *w,
+                         const struct sl_journal_verdict *verdict, struct wanted *w,
                          struct sl_err *err)
 {
     size_t kept = 0;
@@ -107,7 +107,7 @@ static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll,
         SL_TRY(sl_journal_each_earlier(j, &j->entries[roll->parts[i]], note_earlier, w, NULL, err));
     }
     if (verdict != NULL)
-        SL_TRY(note_session(j, verdict->session, w, err));
+        SL_TRY(note_session(j, verdict->entry->session, w, err));
     if (w->entry_count > 0)
         qsort(w->entries, w->entry_count, sizeof *w->entries, by_index);
     for (size_t i = 0; i < w->entry_count; i++)
@@ -215,7 +215,7 @@ static void note_roll(const struct care *c, const struct sl_roll *roll)
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
                          struct sl_err *err)
 {
-    const struct sl_journal_entry *verdict = sl_journal_verdict(c->in->journal, roll);
+    const struct sl_journal_verdict *verdict = sl_journal_verdict(c->in->journal, roll);
     struct wanted w = { 0 };
 
     *ret = (struct sl_checked){ 0 };

@@ -65,9 +65,9 @@ static bool are_copies(const struct sl_roll *roll)
 }
 
 /* Whoever offloaded them says that the card's clips are not among them. */
-static void tell_copies(const struct sl_journal_entry *said, struct sl_facts *f)
+static void tell_copies(const struct sl_journal_verdict *said, struct sl_facts *f)
 {
-    sl_facts_take_word(f, said->says->verdict.flags | SL_VERDICT_NOTHING);
+    sl_facts_take_word(f, said->said.flags | SL_VERDICT_NOTHING);
     sl_facts_tell(f, SL_WHY_BESIDE,
                   _("these are small copies: the clips of the card are another roll"));
 }
@@ -83,7 +83,7 @@ static bool lacks_nothing_else(const struct sl_verdict *v)
 }
 
 static void tell_roll(const struct care *c, const struct sl_roll *roll,
-                      const struct sl_journal_entry *said, struct sl_facts *f)
+                      const struct sl_journal_verdict *said, struct sl_facts *f)
 {
     const struct sl_care_in *in = c->in;
 
@@ -94,7 +94,7 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll,
     else if (are_copies(roll))
         tell_copies(said, f);
     else
-        sl_facts_take_word(f, said->says->verdict.flags);
+        sl_facts_take_word(f, said->said.flags);
     if (said == NULL && roll->locker >= 0 && !roll->whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
     if (roll->part_count == 0)
@@ -108,7 +108,7 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll,
 }
 
 void sl_care_judge(const struct care *c, const struct sl_roll *roll,
-                   const struct sl_journal_entry *said, struct sl_checked *ret)
+                   const struct sl_journal_verdict *said, struct sl_checked *ret)
 {
     struct sl_facts f = { .need = need_of(c),
                           .unbuilt_packs = ret->unbuilt,

@@ -36,7 +36,7 @@ struct sl_session {
 struct sl_session_brief { /* for whoever keeps thousands: no keys, and only the seats there are */
     uint8_t session[SL_SESSION_BYTES], author[SL_SIGN_PUBLIC_BYTES];
     uint8_t need, seat_count;
-    struct sl_seat *seats;
+    const struct sl_seat *seats;
 };
 
 /* Bit i for each of `count` seats, none for those that do not exist (PART-17). */

@@ -15,7 +15,8 @@ static const struct sl_entry_says NOTHING;
 
 bool sl_entry_has_row(const struct sl_journal_entry *e)
 {
-    return e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_OPENED || e->kind == SL_ENTRY_CLOSED;
+    return e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_VERDICT || e->kind == SL_ENTRY_OPENED ||
+           e->kind == SL_ENTRY_CLOSED;
 }
 
 /* ---- asked for ---- */
@@ -23,14 +24,15 @@ bool sl_entry_has_row(const struct sl_journal_entry *e)
 sl_rc sl_journal_part_says(const struct sl_journal *j, const struct sl_journal_entry *e,
                            struct sl_part_says *ret, struct sl_err *err)
 {
+    static_assert(sizeof *ret == sizeof(union entry_row), "a part has the longest row");
     assert(e->kind == SL_ENTRY_PART);
-    return sl_rows_get(j->told->parts, e->row, ret, err);
+    return sl_rows_get(j->told->rows, e->row, ret, err);
 }
 
 sl_rc sl_journal_link(const struct sl_journal *j, const struct sl_journal_entry *e,
                       struct entry_link *ret, struct sl_err *err)
 {
-    struct sl_part_says row;
+    union entry_row row;
 
     if (!sl_entry_has_row(e)) {
         memcpy(ret->hash, e->says->hash, sizeof ret->hash);
@@ -38,10 +40,8 @@ sl_rc sl_journal_link(const struct sl_journal *j, const struct sl_journal_entry 
         ret->remembered = e->says->remembered;
         return SL_OK;
     }
-    SL_TRY(sl_rows_get(j->told->parts, e->row, &row, err));
-    memcpy(ret->hash, row.hash, sizeof ret->hash);
-    memcpy(ret->previous, row.previous, sizeof ret->previous);
-    ret->remembered = row.remembered;
+    SL_TRY(sl_rows_get(j->told->rows, e->row, &row, err));
+    *ret = row.link;
     return SL_OK;
 }
 
@@ -98,7 +98,7 @@ sl_rc sl_journal_append(struct sl_journal *j, const struct entry_read *read, str
     SL_TRY(sl_grow(&at, j->entry_count, &j->entry_room, sizeof *j->entries, err));
     j->entries = at;
     if (sl_entry_has_row(&e))
-        SL_TRY(sl_rows_add(j->told->parts, &read->part, &e.row, err));
+        SL_TRY(sl_rows_add(j->told->rows, &read->row, &e.row, err));
     else if (e.unread)
         e.says = &NOTHING;
     else

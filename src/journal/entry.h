@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * An entry as the journal knows it: what it is, who holds it, and what it says. Nearly all entries
- * of a production are parts of rolls, or open and close a session. What these say may be put aside
- * in the home (home/rows.h), so it has to be asked for. That can fail: with SL_E_SYSTEM, which is
- * held against no keeper.
+ * of a production are parts of rolls, their verdicts, or open and close a session. What these say
+ * may be put aside in the home (home/rows.h), so it has to be asked for. That can fail: with
+ * SL_E_SYSTEM, which is held against no keeper.
  */
 #pragma once
 
@@ -31,7 +31,6 @@ struct sl_entry_says { /* of all other kinds */
     uint32_t epoch;                   /* VOICE: of the quorum with that trustee */
     uint8_t trustee;                  /* VOICE, SAID: number of whose it is */
     bool is_voice;                    /* TEXT: it is a VOICE.txt, which care can read */
-    struct sl_verdict_care verdict;   /* VERDICT; `proved` has seats of the session, no others */
 };
 
 struct sl_part_body { /* what a part says to whoever opens its locker; zero to others */
@@ -56,7 +55,7 @@ struct sl_journal_entry {
     int64_t claimed;
     union {
         const struct sl_entry_says *says; /* zero where it is `unread` */
-        struct {                          /* in its place, of PART, OPENED and CLOSED */
+        struct {                          /* in its place, of PART, VERDICT, OPENED and CLOSED */
             uint32_t row, pack_count;
         };
     };
@@ -73,6 +72,11 @@ struct sl_journal_entry {
     bool unread : 1;    /* known by its name alone: see people_only.c */
     bool readable : 1;  /* a part whose body this home opened */
     bool recalled : 1;  /* it need not: what that says was known (memory_parts.h) */
+};
+
+struct sl_journal_verdict { /* see sl_journal_verdict() */
+    const struct sl_journal_entry *entry;
+    struct sl_verdict_care said; /* `proved` has seats of the session, no others */
 };
 
 /* What an entry of the kind SL_ENTRY_PART says. */

@@ -3,6 +3,7 @@
  * What authors have seen of each other. Heads travel with every entry; those of entries that are
  * believed name entries that exist, whether keepers give them or not. missing.c counts.
  */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -50,13 +51,13 @@ static size_t head_place(const struct told *t, const struct sl_head *head)
 
 static sl_rc make_places(struct told *t, struct sl_err *err)
 {
-    size_t *old = t->head_places, room = t->head_place_room > 0 ? t->head_place_room * 4 : 1024;
-    size_t *places = calloc(room, sizeof *places);
+    size_t room = t->head_place_room > 0 ? t->head_place_room * 4 : 1024;
+    uint32_t *old = t->head_places, *places = calloc(room, sizeof *places);
 
     SL_TRY(sl_have(places, err));
     t->head_places = places;
     t->head_place_room = room;
-    for (size_t i = 0; i < t->head_count; i++)
+    for (uint32_t i = 0; i < t->head_count; i++)
         t->head_places[head_place(t, &t->heads[i].head)] = i + 1;
     free(old);
     return SL_OK;
@@ -73,9 +74,9 @@ static sl_rc add_head(struct told *t, const struct sl_head *head, uint32_t *ret,
         SL_TRY(sl_grow(&at, t->head_count, &t->head_room, sizeof *t->heads, err));
         t->heads = at;
         t->heads[t->head_count++] = (struct seen_head){ *head, BY_NOBODY };
-        t->head_places[place] = t->head_count;
+        t->head_places[place] = (uint32_t)t->head_count;
     }
-    *ret = (uint32_t)(t->head_places[place] - 1);
+    *ret = t->head_places[place] - 1;
     return SL_OK;
 }
 
@@ -121,7 +122,7 @@ static sl_rc add_list(struct sl_journal *j, const struct opened_slip *s,
     SL_TRY(sl_grow(&at, t->list_count, &t->list_room, sizeof new, err));
     t->lists = at;
     t->lists[t->list_count++] = new;
-    j->sessions[e->session].newest_heads = t->list_count;
+    j->sessions[e->session].newest_heads = (uint32_t)t->list_count;
     return SL_OK;
 }
 
@@ -258,6 +259,7 @@ void sl_journal_seen_since(const struct sl_journal *j, int64_t *ret)
     const struct told *t = j->told;
     bool more = true;
 
+    assert(!t->heads_forgotten);
     for (size_t i = 0; i < j->session_count; i++)
         ret[i] = INT64_MAX;
     while (more) {
@@ -276,6 +278,15 @@ void sl_journal_seen_since(const struct sl_journal *j, int64_t *ret)
     }
 }
 
+void sl_journal_forget_heads(struct told *t)
+{
+    free(SL_TAKE(t->lists));
+    free(SL_TAKE(t->heads));
+    free(SL_TAKE(t->head_places));
+    free(SL_TAKE(t->seen));
+    t->heads_forgotten = true;
+}
+
 void sl_journal_free_told(struct told *t)
 {
     if (t == NULL)
@@ -283,10 +294,7 @@ void sl_journal_free_told(struct told *t)
     free(t->authors);
     free(t->taken);
     free(t->kept);
-    free(t->lists);
-    free(t->heads);
-    free(t->head_places);
-    free(t->seen);
+    sl_journal_forget_heads(t);
     free(t->named);
     free(t->places);
     free(t->first_entry);
@@ -295,10 +303,10 @@ void sl_journal_free_told(struct told *t)
     free(t->put_off);
     free(t->passed);
     free(t->unread);
-    sl_rows_free(t->parts);
+    sl_rows_free(t->rows);
     sl_hashes_clear(&t->by_hash);
     sl_keyring_free(t->names);
-    sl_roll_names_clear(&t->roll_names);
+    sl_once_clear(&t->once);
     sl_orders_free(t->orders);
     free(t);
 }

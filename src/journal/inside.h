@@ -12,8 +12,8 @@
 #include "journal/load.h"
 #include "journal/memory.h"
 #include "journal/memory_parts.h"
+#include "journal/once.h"
 #include "journal/orders.h"
-#include "journal/roll_names.h"
 #include "journal/seen.h"
 #include "keeper/fronts.h"
 
@@ -115,28 +115,30 @@ struct told {
     struct kept_back *kept;
     struct heads_list *lists;
     struct seen_head *heads;
-    size_t *head_places, head_place_room; /* open addressing over heads: index + 1 */
-    uint32_t *seen;                       /* lists, end to end: indices of heads */
-    struct named *named;                  /* once counted: sorted by session, each once */
+    uint32_t *head_places; /* open addressing over heads: index + 1 */
+    size_t head_place_room;
+    uint32_t *seen;      /* lists, end to end: indices of heads */
+    struct named *named; /* once counted: sorted by session, each once */
     /* sessions.c: the sessions' keys for names; where each session stands; the entries of each */
     struct sl_keyring *names;
     uint64_t factors[2];
-    size_t *places, place_room; /* open addressing over the session's bytes: its index + 1 */
+    uint32_t *places; /* open addressing over the session's bytes: its index + 1 */
+    size_t place_room;
     uint32_t *first_entry, *entries;
-    bool settled;
-    struct sl_rows *parts;    /* entry.c: what the entries of rolls say */
+    bool settled, heads_forgotten;
+    struct sl_rows *rows;     /* entry.c: what the entries of rolls say */
     struct sl_hashes by_hash; /* roll_packs.c: their entries */
     struct unread *unread;    /* people_only.c */
     size_t unread_count, unread_room;
-    struct sl_roll_names roll_names; /* read.c */
-    struct sl_orders *orders;        /* orders.c */
-    struct put_off *put_off;         /* by session */
-    struct sl_head *passed; /* what this load left out, for the next; rows as in flood_passed.c */
+    struct sl_once once;      /* names of rolls; seats and aliases of sessions */
+    struct sl_orders *orders; /* orders.c */
+    struct put_off *put_off;  /* by session */
+    struct sl_head *passed;   /* what this load left out, for the next; rows as in flood_passed.c */
     size_t put_off_count, put_off_room, passed_count, passed_room;
-    size_t *verdicts, verdict_count; /* roll_shut.c: believed ones, by the last part they name */
+    struct sl_journal_verdict *verdicts; /* verdicts.c: believed ones, by the last part they name */
     size_t author_count, author_room, taken_count, taken_room, kept_count, kept_room, list_count,
         list_room;
-    size_t head_count, head_room, seen_count, seen_room, named_count, named_room;
+    size_t verdict_count, head_count, head_room, seen_count, seen_room, named_count, named_room;
 };
 void sl_journal_free_told(struct told *t);
 
@@ -150,7 +152,8 @@ struct heads_at { /* a list of heads, in told->seen */
 struct opened_slip { /* views of `slip` point into the buffer it was opened to */
     struct sl_slip slip;
     struct sl_record record;
-    struct sl_session session; /* with its keys: cleared by sl_opened_slip_clear() */
+    /* Cleared by sl_opened_slip_clear(). One that is remembered has neither keys nor seats. */
+    struct sl_session session;
     uint8_t hash[SL_SHA256_BYTES];
     uint8_t explains[SL_SHA256_BYTES]; /* hash of slip.session */
     const struct heads_at *heads; /* of one that is remembered; else NULL, and `slip` has them */
@@ -160,15 +163,24 @@ struct opened_slip { /* views of `slip` point into the buffer it was opened to *
 void sl_opened_slip_clear(struct opened_slip *s);
 #define AUTO_OPENED __attribute__((cleanup(sl_opened_slip_clear))) struct opened_slip
 
-struct entry_read { /* all that is known of one, on its way into the journal */
-    struct sl_journal_entry is;
-    struct sl_entry_says says;
-    struct sl_part_says part;
-};
-
 struct entry_link { /* what one of any kind has */
     uint8_t hash[SL_SHA256_BYTES], previous[SL_SHA256_BYTES];
     struct sl_remembered remembered;
+};
+
+union entry_row {
+    struct entry_link link; /* each begins so */
+    struct sl_part_says part;
+    struct {
+        struct entry_link link;
+        struct sl_verdict_care said;
+    } verdict;
+};
+
+struct entry_read { /* all that is known of one, on its way into the journal */
+    struct sl_journal_entry is;
+    struct sl_entry_says says;
+    union entry_row row;
 };
 
 /* entry.c: one entry more, which can be found from here on. */
@@ -183,13 +195,16 @@ void sl_entry_clear(struct sl_journal_entry *e);
 
 /* sessions.c: the index of the session, or session_count. */
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
-/* The same; one that is not there yet is added. `names` is its key for names where that is kept
- * already, else NULL. */
-sl_rc sl_journal_add_session(struct sl_journal *j, const struct sl_session *s,
-                             const struct sl_name_key *names, size_t *ret, struct sl_err *err);
-/* Keep a session's key for names, as long as the journal is there. */
-sl_rc sl_journal_keep_names(struct sl_journal *j, const uint8_t key[SL_SESSION_KEY_BYTES],
-                            struct sl_name_key *ret, struct sl_err *err);
+/* What the journal keeps of a session, as long as it is there. */
+struct session_kept {
+    struct sl_session_brief brief;
+    struct sl_name_key names;
+};
+sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
+                              struct session_kept *ret, struct sl_err *err);
+/* One that is not there yet: its index is session_count. */
+sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s,
+                             struct sl_err *err);
 /* load.c: an entry of that session: a new one, the same once more, or proof against the session. */
 sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct opened_slip *s,
                             struct sl_err *err);
@@ -274,11 +289,11 @@ void sl_journal_number(const struct sl_journal *j, size_t session, char ret[SL_R
 /* roll_packs.c: once everything is loaded */
 sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err);
 
-/* roll_shut.c: the verdicts on the roll whose last part has that hash, believed or of a revoked
- * key; indices of entries. */
+/* verdicts.c: those on the roll whose last part has that hash, believed or of a revoked key. */
 sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err);
-const size_t *sl_journal_verdicts_on(const struct sl_journal *j,
-                                     const uint8_t part[SL_SHA256_BYTES], size_t *count);
+const struct sl_journal_verdict *sl_journal_verdicts_on(const struct sl_journal *j,
+                                                        const uint8_t part[SL_SHA256_BYTES],
+                                                        size_t *count);
 
 /* heads.c: keep what an entry has seen; compare, once everything is judged, what believed entries
  * have seen with what keepers give. */
@@ -288,6 +303,8 @@ sl_rc sl_journal_note_heads(struct sl_journal *j, const struct opened_slip *s,
 sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_at *ret,
                            struct sl_err *err);
 sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err);
+/* Once that is done and the flood was limited, only sl_journal_seen_since() needs them. */
+void sl_journal_forget_heads(struct told *t);
 /* Each session that an entry has seen whose author is believed; `by` is that entry's. */
 typedef void seen_session(void *who, const struct sl_journal *j,
                           const uint8_t session[SL_SESSION_BYTES], size_t by);

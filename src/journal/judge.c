@@ -74,17 +74,19 @@ static sl_rc keep_listed(struct sl_journal *j, bool *more, struct sl_err *err)
     return SL_OK;
 }
 
-static void judge_session(struct sl_journal *j, size_t session)
+static sl_rc judge_session(struct sl_journal *j, size_t session, struct sl_err *err)
 {
     struct sl_journal_session *s = &j->sessions[session];
+    char alias[SL_ALIAS_MAX + 1];
 
-    s->role = sl_journal_role_of(j, s->explained.author, s->author);
+    s->role = sl_journal_role_of(j, s->explained.author, alias);
     /* DEED-11: no maker undoes makers and trustees: those order. */
     s->revoked = sl_journal_has_ended(j, s->explained.author) ||
                  ((s->role == SL_ROLE_CAPTURE || s->role == SL_ROLE_MEMBER) &&
                   sl_journal_revoked(j, s->explained.author));
     s->believed_below = s->revoked ? 0 : UINT64_MAX;
     s->believed = s->role != 0 && !s->convicted;
+    return sl_once_keep(&j->told->once, sl_view_of(alias), &s->author, err);
 }
 
 /* ---- entries ---- */
@@ -165,12 +167,12 @@ sl_rc sl_journal_judge_authors(struct sl_journal *j, struct sl_err *err)
     SL_TRY(sl_journal_hear_orders(j, err));
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_journal_is_maker(j, j->sessions[i].explained.author, alias))
-            judge_session(j, i);
+            SL_TRY(judge_session(j, i, err));
     while (more)
         SL_TRY(keep_listed(j, &more, err));
     for (size_t i = 0; i < j->session_count; i++)
         if (!sl_journal_is_maker(j, j->sessions[i].explained.author, alias))
-            judge_session(j, i);
+            SL_TRY(judge_session(j, i, err));
     return keep_listed(j, &more, err);
 }
 

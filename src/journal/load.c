@@ -18,9 +18,9 @@
 #include "journal/inside.h"
 #include "journal/seen.h"
 
-#define AT_ONCE            16u   /* names that are made before the first is looked for */
-#define ENTRY_MORE_BYTES   24u   /* for each: in indices */
-#define SESSION_MORE_BYTES 1024u /* its key, its roll, who has seen it */
+#define AT_ONCE            16u  /* names that are made before the first is looked for */
+#define ENTRY_MORE_BYTES   24u  /* for each: in indices */
+#define SESSION_MORE_BYTES 640u /* its key, its roll, its verdict */
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -113,7 +113,8 @@ static sl_rc add_entry(struct sl_journal *j, size_t session, const struct opened
                                     .kind = s->record.kind,
                                     .claimed = s->record.claimed,
                                     .has_body = !sl_all_zero(body), /* SLIP-10 */
-                                    .locker = -1 } };
+                                    .locker = -1 },
+                            .row.part = { .first_pack = 0 } }; /* all of the row is zero */
 
     sl_rc rc = sl_journal_read_entry(j, s, &e, err);
     if (rc == SL_E_SYSTEM)
@@ -170,9 +171,13 @@ static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keepe
 static sl_rc take_in(struct sl_journal *j, struct sl_journal_keeper *k, struct listed *at,
                      const struct opened_slip *s, struct sl_err *err)
 {
-    size_t session = 0;
+    size_t session = sl_journal_session(j, s->session.session);
 
-    SL_TRY(sl_journal_add_session(j, &s->session, NULL, &session, err));
+    if (session == j->session_count) {
+        struct session_kept kept;
+        SL_TRY(sl_journal_keep_session(j, &s->session, &kept, err));
+        SL_TRY(sl_journal_add_session(j, &kept, err));
+    }
     memcpy(j->sessions[session].certified, s->explains, sizeof s->explains);
     if (!named_right(j, session, k, s->record.number, at->name)) {
         sl_journal_trouble(k, _("a slip stands under a name that is not its own"));
@@ -490,7 +495,7 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     SL_TRY(sl_slip_room_make(&j->room, err));
     j->told = calloc(1, sizeof *j->told);
     SL_TRY(sl_have(j->told, err));
-    SL_TRY(sl_rows_new(past->home, v, sizeof(struct sl_part_says), &j->told->parts, err));
+    SL_TRY(sl_rows_new(past->home, v, sizeof(union entry_row), &j->told->rows, err));
     sl_random(j->told->factors, sizeof j->told->factors);
     j->told->factors[0] |= 1; /* an even one would waste places */
     j->told->factors[1] |= 1;
@@ -506,6 +511,8 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     SL_TRY(compare_keepers(j, err));
     sl_journal_excuse(j);
     SL_TRY(sl_journal_limit(j, err));
+    if (!thorough)
+        sl_journal_forget_heads(j->told);
     SL_TRY(sl_journal_settle_entries(j, err));
     SL_TRY(sl_journal_sort_parts(j, err));
     SL_TRY(sl_journal_sort_verdicts(j, err));
@@ -547,11 +554,20 @@ sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
     return load_at(home, v, false, true, patience, voice, ret, err);
 }
 
+sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
+                            const struct sl_voice *voice, struct sl_journal **ret,
+                            struct sl_err *err)
+{
+    struct sl_past nothing = { .people = true };
+
+    return sl_journal_load_but(os, v, &nothing, false, SL_PATIENCE_ANSWER, voice, ret, err);
+}
+
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
 {
     size_t bytes = j->entry_count * (sizeof *j->entries + ENTRY_MORE_BYTES) +
                    j->session_count * (sizeof *j->sessions + SESSION_MORE_BYTES) +
-                   sl_rows_memory(j->told->parts);
+                   sl_rows_memory(j->told->rows);
 
     for (size_t i = 0; i < j->entry_count; i++)
         bytes += sl_entry_has_row(&j->entries[i]) ? 0 : sizeof(struct sl_entry_says);
@@ -584,8 +600,6 @@ void sl_journal_free(struct sl_journal *j)
     sl_slip_room_clear(&j->room);
     free(j->places);
     free(j->earlier);
-    for (size_t i = 0; i < j->session_count; i++)
-        free(j->sessions[i].explained.seats);
     free(j->sessions);
     for (size_t i = 0; i < j->entry_count; i++)
         sl_entry_clear(&j->entries[i]);

@@ -5,9 +5,8 @@
  * that everything else of it has a known name. What an entry says is believed only if its session's
  * author may write. A list never proves absence: it is compared with what others hold.
  *
- * Kept in memory: some 90 bytes an entry, what it says (entry.h), 500 a session, and the heads
- * that authors have seen; bodies are fetched again when they are needed, and so are the sessions'
- * tag keys.
+ * Kept in memory: some 70 bytes an entry, what it says (entry.h), 350 a session and as many a
+ * roll; bodies are fetched again when they are needed, and so are the sessions' tag keys.
  */
 #pragma once
 
@@ -42,17 +41,17 @@ struct sl_journal_session {
     bool said;               /* a member's or trustee's, and nothing of a roll: see carry.c */
     bool closed;             /* its last entry is there */
     bool left_out;           /* over a limit: its entries were counted, and are not here */
+    bool goes_on;            /* it takes up the roll of a killed session: `left_session` */
     uint64_t entries;        /* numbers seen are below this */
     uint64_t believed_below; /* only numbers below; UINT64_MAX unless revoked */
     size_t newest;           /* its newest entry, if its author counts; else SIZE_MAX */
     uint8_t newest_hash[SL_SHA256_BYTES];
-    bool goes_on; /* it takes up the roll of a killed session: */
     uint8_t left_session[SL_SESSION_BYTES];
     uint64_t left_entries;         /* entries of that session that the roll goes on behind */
-    size_t newest_heads;           /* what it has seen: index + 1 in the journal's lists of heads */
-    uint64_t named_from, named_to; /* entries whose names are explained: see people_only.c */
+    const char *author;            /* alias, the journal's */
+    uint32_t newest_heads;         /* what it has seen: index + 1 in the journal's lists of heads */
+    uint32_t named_from, named_to; /* entries whose names are explained: see people_only.c */
     struct sl_remembered remembered; /* what explains it, with its keys */
-    char author[SL_ALIAS_MAX + 1];
 };
 
 struct sl_roll {                  /* one offload, put together from its parts */
@@ -155,6 +154,10 @@ sl_rc sl_journal_load_at(struct sl_home *home, const struct sl_vault *v, bool th
 sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
                              enum sl_patience patience, const struct sl_voice *voice,
                              struct sl_journal **ret, struct sl_err *err);
+/* The same for whoever was invited, and has no home for it yet. */
+sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
+                            const struct sl_voice *voice, struct sl_journal **ret,
+                            struct sl_err *err);
 /* About so many of `budget` bytes are left beside what it takes, which grows with a production. */
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget);
 void sl_journal_free(struct sl_journal *j);
@@ -254,8 +257,8 @@ sl_rc sl_journal_carry(struct sl_journal *j, size_t place, struct sl_journal_ent
 
 /* What the machine that offloaded the roll has said of it last (BODY-21): NULL where there is
  * nothing to be believed. */
-const struct sl_journal_entry *sl_journal_verdict(const struct sl_journal *j,
-                                                  const struct sl_roll *roll);
+const struct sl_journal_verdict *sl_journal_verdict(const struct sl_journal *j,
+                                                    const struct sl_roll *roll);
 
 /* Which keepers (by place in the vault) have proved all packs of the roll to that machine, by its
  * own word: over all that it has said of the roll. */

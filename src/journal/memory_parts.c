@@ -27,7 +27,7 @@ struct said { /* by a part's body */
 struct sl_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    struct sl_roll_names names;
+    struct sl_once names;
     struct sl_rows *said;
     struct sl_hashes lockers[SL_LOCKERS_MAX]; /* their rows, by entry */
 };
@@ -85,7 +85,7 @@ static sl_rc read_row(struct sl_parts *p, const struct sl_row *row, struct said 
     struct sl_view name = sl_cur_take(&c, c.left);
     if (c.spoilt || sl_alias_check(name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
-    return sl_roll_names_keep(&p->names, name, &b->roll_name, err);
+    return sl_once_keep(&p->names, name, &b->roll_name, err);
 }
 
 /* ---- reading ---- */
@@ -159,7 +159,7 @@ void sl_parts_free(struct sl_parts *p)
     for (size_t i = 0; i < SL_LOCKERS_MAX; i++)
         sl_hashes_clear(&p->lockers[i]);
     sl_rows_free(p->said);
-    sl_roll_names_clear(&p->names);
+    sl_once_clear(&p->names);
     free(p);
 }
 

@@ -11,8 +11,7 @@
 
 struct known { /* a session of the sheet that is read */
     struct sl_row_place at;
-    struct sl_session explained;
-    struct sl_name_key names;
+    struct session_kept kept;
 };
 
 struct known_heads {
@@ -37,20 +36,17 @@ struct reading {
 static sl_rc know_session(struct reading *r, const struct sl_row *row,
                           const struct sl_row_place *place, struct sl_err *err)
 {
+    AUTO_OPENED s = { 0 };
     void *at = r->sessions;
 
     SL_TRY(sl_grow(&at, r->session_count, &r->session_room, sizeof *r->sessions, err));
     r->sessions = at;
-    struct known *k = &r->sessions[r->session_count];
-    k->at = *place;
-    if (sl_session_read_again(row->bytes, r->j->vault->production, row->key, &k->explained,
-                              &r->why) != SL_OK)
+    if (sl_session_read_again(row->bytes, r->j->vault->production, row->key, &s.session, &r->why) !=
+        SL_OK)
         return SL_OK;
-    sl_rc rc = sl_journal_keep_names(r->j, k->explained.name_key, &k->names, err);
-    sl_wipe(k->explained.name_key, sizeof k->explained.name_key);
-    sl_wipe(k->explained.tag_key, sizeof k->explained.tag_key);
-    r->session_count++;
-    return rc;
+    struct known *k = &r->sessions[r->session_count++];
+    k->at = *place;
+    return sl_journal_keep_session(r->j, &s.session, &k->kept, err);
 }
 
 static sl_rc know_heads(struct reading *r, const struct sl_row *row, struct sl_err *err)
@@ -72,7 +68,7 @@ static bool is_listed(struct reading *r, uint32_t session, uint64_t number)
     struct sl_journal *j = r->j;
 
     if (r->names_of != session)
-        sl_mac_take(r->names, sl_secret_expose(r->sessions[session].names.bytes));
+        sl_mac_take(r->names, sl_secret_expose(r->sessions[session].kept.names.bytes));
     r->names_of = session;
     for (size_t i = 0; i < j->keeper_count; i++)
         for (uint32_t attempt = 0; !j->keepers[i].away && attempt < SL_ATTEMPTS_MAX; attempt++) {
@@ -89,11 +85,14 @@ static sl_rc take_in(struct reading *r, const struct sl_row *row, const struct s
                      struct sl_err *err)
 {
     const struct known *k = &r->sessions[row->session];
+    const struct sl_session_brief *brief = &k->kept.brief;
     const struct known_heads none = { 0 }, *h = row->heads > 0 ? &r->heads[row->heads - 1] : &none;
-    struct opened_slip s = { .record = row->record, .session = k->explained, .heads = &h->at };
+    struct opened_slip s = { .record = row->record,
+                             .session = { .need = brief->need, .seat_count = brief->seat_count },
+                             .heads = &h->at };
     struct sl_journal *j = r->j;
     struct sl_part_told told = { 0 };
-    size_t session = 0;
+    size_t session = sl_journal_session(j, brief->session);
 
     if (r->opens && row->body.bytes > 0) {
         SL_TRY(sl_parts_tell(j->parts, row->key, &told, err));
@@ -105,7 +104,10 @@ static sl_rc take_in(struct reading *r, const struct sl_row *row, const struct s
     s.slip.care_body = row->bytes;
     memcpy(s.hash, row->key, sizeof s.hash);
     memcpy(s.record.heads, h->hash, sizeof s.record.heads);
-    SL_TRY(sl_journal_add_session(j, &k->explained, &k->names, &session, err));
+    memcpy(s.session.session, brief->session, sizeof brief->session);
+    memcpy(s.session.author, brief->author, sizeof brief->author);
+    if (session == j->session_count)
+        SL_TRY(sl_journal_add_session(j, &k->kept, err));
     SL_TRY(sl_journal_take_entry(j, session, &s, err));
     if (j->sessions[session].remembered.sheet == 0)
         j->sessions[session].remembered =

@@ -93,6 +93,15 @@ static sl_rc compare(struct sl_journal *j, size_t session, const struct sl_head 
     return SL_OK;
 }
 
+/* So many entries its own chain has to have. A session that nobody vouches for, or that contradicts
+ * itself, has to have nothing; nor has what came after its key was taken back. */
+static uint64_t chain_of(const struct sl_journal *j, size_t session)
+{
+    const struct sl_journal_session *s = &j->sessions[session];
+
+    return s->believed && s->newest != SIZE_MAX ? j->entries[s->newest].number + 1 : 0;
+}
+
 sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t by,
                       struct sl_err *err)
 {
@@ -101,8 +110,11 @@ sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t b
     void *at = t->named;
 
     size_t session = sl_journal_session(j, head->session);
-    if (session < j->session_count)
+    if (session < j->session_count) {
         SL_TRY(compare(j, session, head, by, err));
+        if (head->number <= chain_of(j, session)) /* nearly all: it says nothing new */
+            return SL_OK;
+    }
     SL_TRY(sl_grow(&at, t->named_count, &t->named_room, sizeof new, err));
     t->named = at;
     t->named[t->named_count++] = new;
@@ -157,14 +169,8 @@ sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
     j->missing = 0;
     j->missing_text[0] = '\0';
 
-    /* What each session's own chain has to have. A session that nobody vouches for, or that
-     * contradicts itself, has to have nothing; nor has what came after its key was taken back. */
-    for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session *s = &j->sessions[i];
-        counts[i].by = i;
-        if (s->believed && s->newest != SIZE_MAX)
-            counts[i].entries = j->entries[s->newest].number + 1;
-    }
+    for (size_t i = 0; i < j->session_count; i++)
+        counts[i] = (struct session_count){ .entries = chain_of(j, i), .by = i };
 
     /* What others have seen of it. */
     each_once(j->told);

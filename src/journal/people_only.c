@@ -70,8 +70,8 @@ static sl_rc name_around(struct sl_journal *j, struct sl_mac *names, size_t sess
         SL_TRY(name_one(j, names, session, to, &listed, err));
     for (listed = true; listed && from > 0; from -= listed ? 1 : 0)
         SL_TRY(name_one(j, names, session, from - 1, &listed, err));
-    s->named_from = from;
-    s->named_to = to;
+    s->named_from = (uint32_t)from;
+    s->named_to = (uint32_t)to;
     return SL_OK;
 }
 

@@ -22,7 +22,7 @@ struct reading {
     struct sl_view care; /* without salt */
     struct sl_journal_entry *e;
     struct sl_entry_says *says;
-    struct sl_part_says *part;
+    union entry_row *row;
 };
 
 static sl_rc read_founding(struct reading *r, struct sl_err *err)
@@ -104,7 +104,7 @@ static sl_rc read_author(struct reading *r, struct sl_err *err)
 static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker,
                        struct sl_err *err)
 {
-    struct sl_part_body *body = &r->part->body;
+    struct sl_part_body *body = &r->row->part.body;
 
     r->e->locker = (int16_t)locker;
     r->e->readable = true;
@@ -116,7 +116,7 @@ static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker
     memcpy(body->after, part->after, sizeof body->after);
     if (sl_alias_check(part->roll_name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("a roll has a name that no roll can have"));
-    return sl_roll_names_keep(&r->j->told->roll_names, part->roll_name, &body->roll_name, err);
+    return sl_once_keep(&r->j->told->once, part->roll_name, &body->roll_name, err);
 }
 
 static sl_rc take_told(struct reading *r, const struct sl_part_told *told, struct sl_err *err)
@@ -124,9 +124,9 @@ static sl_rc take_told(struct reading *r, const struct sl_part_told *told, struc
     r->e->locker = (int16_t)told->locker;
     r->e->readable = told->locker >= 0;
     r->e->recalled = true;
-    r->part->body = told->body;
-    return sl_roll_names_keep(&r->j->told->roll_names, sl_view_of(told->body.roll_name),
-                              &r->part->body.roll_name, err);
+    r->row->part.body = told->body;
+    return sl_once_keep(&r->j->told->once, sl_view_of(told->body.roll_name),
+                        &r->row->part.body.roll_name, err);
 }
 
 static void wiped_clear(struct sl_buf *b)
@@ -141,13 +141,13 @@ static sl_rc note_earlier(struct reading *r, const struct sl_part_care *care, st
     struct sl_journal *j = r->j;
     void *at = j->earlier;
 
-    r->part->first_earlier = j->earlier_count;
+    r->row->part.first_earlier = j->earlier_count;
     for (size_t i = 0; i < care->earlier_count; i++) {
         SL_TRY(sl_grow(&at, j->earlier_count, &j->earlier_room, sizeof *j->earlier, err));
         j->earlier = at;
         j->earlier[j->earlier_count++] = care->earlier[i];
     }
-    r->part->earlier_count = care->earlier_count;
+    r->row->part.earlier_count = care->earlier_count;
     return SL_OK;
 }
 
@@ -190,8 +190,9 @@ static sl_rc read_part(struct reading *r, struct sl_err *err)
 {
     struct sl_part_care care;
 
+    r->row->part.body.roll_name = "";
     SL_TRY(sl_part_care_read(r->care, &care, err));
-    r->part->first_pack = care.first_pack;
+    r->row->part.first_pack = care.first_pack;
     r->e->pack_count = (uint32_t)care.pack_count; /* PART-12 */
     SL_TRY(note_earlier(r, &care, err));
     return read_part_body(r, err);
@@ -203,7 +204,7 @@ static sl_rc read_verdict(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_verdict_care_read(r->care, &v, err));
     v.proved &= sl_seats_all(r->s->session.seat_count);
-    r->says->verdict = v;
+    r->row->verdict.said = v;
     return SL_OK;
 }
 
@@ -468,15 +469,14 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
         [SL_ENTRY_DEALT] = read_dealt,       [SL_ENTRY_TELLING] = read_telling,
         [SL_ENTRY_DATED] = read_dated,
     };
-    struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->says, &e->part };
+    struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->says, &e->row };
     const uint32_t kind = e->is.kind;
 
     memcpy(e->says.hash, s->hash, sizeof s->hash);
-    memcpy(e->part.hash, s->hash, sizeof s->hash);
+    memcpy(e->row.link.hash, s->hash, sizeof s->hash);
     memcpy(e->says.previous, s->record.previous, sizeof s->record.previous);
-    memcpy(e->part.previous, s->record.previous, sizeof s->record.previous);
-    e->says.remembered = e->part.remembered = s->remembered;
-    e->part.body.roll_name = "";
+    memcpy(e->row.link.previous, s->record.previous, sizeof s->record.previous);
+    e->says.remembered = e->row.link.remembered = s->remembered;
     return kind <= SL_ENTRY_KIND_LAST && readers[kind] != NULL ? readers[kind](&r, err) : SL_OK;
 }
 

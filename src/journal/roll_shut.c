@@ -2,8 +2,7 @@
  *
  * Rolls in lockers that this home cannot read. Care sees no name and no part's number, but every
  * offload is a session, the session that takes up a killed one's roll says so, and parts follow one
- * another in them. So care tells rolls apart and knows their packs; and finds the verdict that the
- * offloading machine left of a roll, readable or not.
+ * another in them. So care tells rolls apart and knows their packs.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,86 +10,6 @@
 
 #include "base/say.h"
 #include "journal/inside.h"
-
-/* ---- verdicts ---- */
-
-static int by_last_part(const void *a, const void *b, void *who)
-{
-    const struct sl_journal *j = who;
-    size_t x = *(const size_t *)a, y = *(const size_t *)b;
-    int order = memcmp(j->entries[x].says->verdict.last_part, j->entries[y].says->verdict.last_part,
-                       SL_SHA256_BYTES);
-
-    return order != 0 ? order : x < y ? -1 : 1;
-}
-
-sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err)
-{
-    struct told *t = j->told;
-    size_t most = 1; /* never nothing */
-
-    for (size_t i = 0; i < j->entry_count; i++)
-        most += j->entries[i].kind == SL_ENTRY_VERDICT ? 1 : 0;
-    t->verdicts = calloc(most, sizeof *t->verdicts);
-    SL_TRY(sl_have(t->verdicts, err));
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind == SL_ENTRY_VERDICT &&
-            (j->entries[i].belief == SL_BELIEF_YES || j->entries[i].belief == SL_BELIEF_REVOKED))
-            t->verdicts[t->verdict_count++] = i;
-    qsort_r(t->verdicts, t->verdict_count, sizeof *t->verdicts, by_last_part, j);
-    return SL_OK;
-}
-
-/* The first verdict whose last part is not before (`past`: is behind) that one. */
-static size_t first_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES],
-                            bool past)
-{
-    size_t from = 0, to = j->told->verdict_count;
-
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        int order = memcmp(j->entries[j->told->verdicts[middle]].says->verdict.last_part, part,
-                           SL_SHA256_BYTES);
-        if (order < 0 || (past && order == 0))
-            from = middle + 1;
-        else
-            to = middle;
-    }
-    return from;
-}
-
-const size_t *sl_journal_verdicts_on(const struct sl_journal *j,
-                                     const uint8_t part[SL_SHA256_BYTES], size_t *count)
-{
-    size_t from = first_verdict(j, part, false);
-
-    *count = first_verdict(j, part, true) - from;
-    return j->told->verdicts + from;
-}
-
-/* Those on a roll, as far as its last part tells. */
-static const size_t *verdicts_on(const struct sl_journal *j, const struct sl_roll *roll,
-                                 size_t *count)
-{
-    *count = 0;
-    if (roll->part_count == 0)
-        return NULL;
-    return sl_journal_verdicts_on(j, roll->last, count);
-}
-
-/* BODY-21 */
-static bool speaks_of(const struct sl_journal *j, const struct sl_journal_entry *v,
-                      const struct sl_roll *roll)
-{
-    const struct sl_journal_entry *last = &j->entries[roll->parts[roll->part_count - 1]];
-    const struct sl_verdict_care *said = &v->says->verdict;
-
-    return (v->belief == SL_BELIEF_YES || (roll->revoked && v->belief == SL_BELIEF_REVOKED)) &&
-           said->parts == roll->part_count && said->packs == roll->packs &&
-           (roll->locker < 0 || sl_id_same(&said->roll, &roll->id)) &&
-           sl_journal_same_key(j->sessions[v->session].explained.author,
-                               j->sessions[last->session].explained.author);
-}
 
 size_t sl_journal_session_before(const struct sl_journal *j, size_t session)
 {
@@ -103,68 +22,6 @@ size_t sl_journal_session_before(const struct sl_journal *j, size_t session)
         return left;
     return j->session_count;
 }
-
-/* Has a later run of this roll spoken? Each takes up the one before; clocks say nothing. */
-static bool is_overtaken(const struct sl_journal *j, const struct sl_roll *roll,
-                         const struct sl_journal_entry *v)
-{
-    size_t count = 0;
-    const size_t *verdicts = verdicts_on(j, roll, &count);
-
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *other = &j->entries[verdicts[i]];
-        size_t at = other->session, steps = 0;
-        if (!speaks_of(j, other, roll) || (at == v->session && other->number <= v->number))
-            continue;
-        while (at != v->session && at != j->session_count && steps++ < j->session_count)
-            at = sl_journal_session_before(j, at);
-        if (at == v->session)
-            return true;
-    }
-    return false;
-}
-
-/* A later run read the card again, and may have seen more on it: its word counts, whatever an
- * earlier one said. Of several that nobody has overtaken (a home was put back), the one that knows
- * least. */
-const struct sl_journal_entry *sl_journal_verdict(const struct sl_journal *j,
-                                                  const struct sl_roll *roll)
-{
-    const struct sl_journal_entry *last = NULL;
-    size_t count = 0;
-    const size_t *verdicts = verdicts_on(j, roll, &count);
-
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *v = &j->entries[verdicts[i]];
-        if (speaks_of(j, v, roll) && !is_overtaken(j, roll, v) &&
-            (last == NULL || __builtin_popcount(v->says->verdict.flags) <
-                                 __builtin_popcount(last->says->verdict.flags)))
-            last = v;
-    }
-    return last;
-}
-
-uint32_t sl_journal_proved(const struct sl_journal *j, const struct sl_roll *roll)
-{
-    uint32_t proved = 0;
-    size_t count = 0;
-    const size_t *verdicts = verdicts_on(j, roll, &count);
-
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *v = &j->entries[verdicts[i]];
-        const struct sl_session_brief *s = &j->sessions[v->session].explained;
-        if (!speaks_of(j, v, roll))
-            continue;
-        for (size_t seat = 0; seat < s->seat_count; seat++)
-            for (size_t place = 0; place < j->vault->keeper_count; place++)
-                if ((v->says->verdict.proved >> seat & 1) != 0 &&
-                    sl_id_same(&s->seats[seat].keeper, &j->vault->keepers[place].id))
-                    proved |= 1u << place;
-    }
-    return proved;
-}
-
-/* ---- rolls that cannot be read ---- */
 
 static bool is_shut_part(const struct sl_journal_entry *e, bool revoked)
 {
@@ -241,10 +98,10 @@ static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *cha
     sl_journal_number(j, chain[count - 1], r.number);
     r.claimed = first->claimed;
     r.author = j->sessions[first->session].author;
-    const struct sl_journal_entry *v = sl_journal_verdict(j, &r);
+    const struct sl_journal_verdict *v = sl_journal_verdict(j, &r);
     if (v != NULL) {
-        r.id = v->says->verdict.roll;
-        r.whole = (v->says->verdict.flags & SL_VERDICT_WHOLE) != 0;
+        r.id = v->said.roll;
+        r.whole = (v->said.flags & SL_VERDICT_WHOLE) != 0;
     }
     return keep(j, &r, err);
 }

@@ -93,13 +93,12 @@ static bool is_chain(struct span s, size_t end)
 static int proofs_of(const struct sl_journal *j, const struct link *end)
 {
     size_t count = 0;
-    const size_t *verdicts = sl_journal_verdicts_on(j, end->hash, &count);
+    const struct sl_journal_verdict *verdicts = sl_journal_verdicts_on(j, end->hash, &count);
     int most = 0;
 
     for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *v = &j->entries[verdicts[i]];
-        int proofs = __builtin_popcount(v->says->verdict.proved);
-        if (v->belief == end->belief && proofs > most)
+        int proofs = __builtin_popcount(verdicts[i].said.proved);
+        if (verdicts[i].entry->belief == end->belief && proofs > most)
             most = proofs;
     }
     return most;

@@ -3,6 +3,8 @@
  * Sessions by their bytes, and the entries of each. A journal of many years has tens of thousands,
  * and whoever seized a kit can write as many more: nothing here looks at all of them for one.
  */
+#include <assert.h>
+#include <stdalign.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -46,56 +48,51 @@ sl_rc sl_journal_index_sessions(struct sl_journal *j, struct sl_err *err)
 
     while (room < j->session_count * 4)
         room *= 2;
-    size_t *places = calloc(room, sizeof *places);
+    uint32_t *places = calloc(room, sizeof *places);
     SL_TRY(sl_have(places, err));
     free(t->places);
     t->places = places;
     t->place_room = room;
-    for (size_t i = 0; i < j->session_count; i++)
+    for (uint32_t i = 0; i < j->session_count; i++)
         t->places[place_of(j, j->sessions[i].explained.session)] = i + 1;
     return SL_OK;
 }
 
-sl_rc sl_journal_keep_names(struct sl_journal *j, const uint8_t key[SL_SESSION_KEY_BYTES],
-                            struct sl_name_key *ret, struct sl_err *err)
+sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
+                              struct session_kept *ret, struct sl_err *err)
 {
+    const struct sl_view seats = { (const uint8_t *)s->seats, s->seat_count * sizeof *s->seats };
     struct told *t = j->told;
+    const char *kept = NULL;
 
+    static_assert(alignof(struct sl_seat) == 1, "seats are kept as bytes");
+    SL_TRY(sl_once_keep(&t->once, seats, &kept, err));
+    ret->brief = (struct sl_session_brief){ .need = s->need,
+                                            .seat_count = s->seat_count,
+                                            .seats = (const struct sl_seat *)kept };
+    memcpy(ret->brief.session, s->session, sizeof s->session);
+    memcpy(ret->brief.author, s->author, sizeof s->author);
     if (t->names == NULL)
         SL_TRY(sl_keyring_new(SL_SESSION_KEY_BYTES, &t->names, err));
-    return sl_keyring_add(t->names, (struct sl_view){ key, SL_SESSION_KEY_BYTES }, &ret->bytes,
-                          err);
+    return sl_keyring_add(t->names, (struct sl_view){ s->name_key, SL_SESSION_KEY_BYTES },
+                          &ret->names.bytes, err);
 }
 
-sl_rc sl_journal_add_session(struct sl_journal *j, const struct sl_session *s,
-                             const struct sl_name_key *names, size_t *ret, struct sl_err *err)
+sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s, struct sl_err *err)
 {
     struct told *t = j->told;
     void *at = j->sessions;
 
-    *ret = sl_journal_session(j, s->session);
-    if (*ret < j->session_count)
-        return SL_OK;
     SL_TRY(sl_grow(&at, j->session_count, &j->session_room, sizeof *j->sessions, err));
     j->sessions = at;
-    struct sl_journal_session *new = &j->sessions[j->session_count];
-    *new =
-        (struct sl_journal_session){ .explained = { .need = s->need, .seat_count = s->seat_count },
-                                     .believed_below = UINT64_MAX,
-                                     .newest = SIZE_MAX };
-    memcpy(new->explained.session, s->session, sizeof s->session);
-    memcpy(new->explained.author, s->author, sizeof s->author);
-    if (names != NULL)
-        new->names = *names;
-    else
-        SL_TRY(sl_journal_keep_names(j, s->name_key, &new->names, err));
-    new->explained.seats = calloc(s->seat_count, sizeof *s->seats);
-    SL_TRY(sl_have(new->explained.seats, err));
-    memcpy(new->explained.seats, s->seats, s->seat_count * sizeof *s->seats);
-    j->session_count++;
+    j->sessions[j->session_count++] = (struct sl_journal_session){ .explained = s->brief,
+                                                                   .names = s->names,
+                                                                   .author = "",
+                                                                   .believed_below = UINT64_MAX,
+                                                                   .newest = SIZE_MAX };
     if (j->session_count * 2 > t->place_room)
         return sl_journal_index_sessions(j, err);
-    t->places[place_of(j, s->session)] = j->session_count;
+    t->places[place_of(j, s->brief.session)] = (uint32_t)j->session_count;
     return SL_OK;
 }
 

@@ -25,7 +25,7 @@ const struct sl_journal_entry *sl_journal_named_by(const struct sl_journal *j, s
 size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t number);
 /* Since when it is known that others had seen each session, by its index: the earliest time that an
  * entry of theirs claims, who are no makers. INT64_MAX: nobody has. Whoever dates an entry back
- * cannot date back who saw it. */
+ * cannot date back who saw it. Only of a thorough load. */
 void sl_journal_seen_since(const struct sl_journal *j, int64_t *ret);
 /* How many entries a session has before the first that is missing. */
 uint64_t sl_journal_unbroken(const struct sl_journal *j, size_t session);

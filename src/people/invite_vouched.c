@@ -100,7 +100,7 @@ static sl_rc ask(struct vouching *w, struct sl_err *err)
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_voice voice = sl_vault_voice(w->sl);
 
-    SL_TRY(sl_journal_load(sl_os_of(w->sl), w->v, false, &voice, &j, err));
+    SL_TRY(sl_journal_load_first(sl_os_of(w->sl), w->v, &voice, &j, err));
     look_at_people(w, j);
     note_later(w, j);
     note_answers(w, j);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The journey from keepers back to files. Some parts at a time: their manifests say what is wanted
- * and what is there already (plan.c, join.c, dest.c); then their packs go through one table of stages:
+ * and what is there already (plan.c, join.c, dest.c); then their packs go through one table of
+ * stages:
  *
  *   want     the next pack that something wanted lies in                         route.c
  *   fetch    any k right shards, decoded and opened                              fetch.c swap.c

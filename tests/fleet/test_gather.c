@@ -73,7 +73,7 @@ static void film_new(struct film *f)
     f->session.need = NEED;
     f->session.seat_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++) {
-        f->session.seats[i] = (struct sl_seat){ f->vault->keepers[i].id, (uint8_t)i };
+        f->seats[i] = (struct sl_seat){ f->vault->keepers[i].id, (uint8_t)i };
         CHECK_EQ(mkdir(f->vault->keepers[i].url, 0700), 0);
         for (uint64_t pack = 0; pack < PACKS; pack++)
             put(f, i, pack);

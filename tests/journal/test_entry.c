@@ -105,7 +105,7 @@ static void parts__put_aside_say_the_same(void)
     for (unsigned round = 0; round < 3; round++) {
         SL_AUTO_FREE(journal) *j = NULL;
         CHECK_EQ(look(&s, round == 2, &j), SL_OK);
-        CHECK(disk.reads > 0 && sl_rows_memory(j->told->parts) == 0);
+        CHECK(disk.reads > 0 && sl_rows_memory(j->told->rows) == 0);
         CHECK(sl_journal_leaves(j, 1u << 20) > sl_journal_leaves(held, 1u << 20));
         says_the_same(j, held);
     }

@@ -117,6 +117,47 @@ static void named__is_a_kits_session_by_one_slip(void)
     scene_end(&s);
 }
 
+static void named__is_it_also_for_who_has_no_home_yet(void)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct scene s;
+
+    scene_new(&s, ENTRIES);
+    atomic_store(&bytes_read, 0);
+    CHECK_EQ(sl_journal_load_first(&counted, s.c.pen.vault, NULL, &j, NULL), SL_OK);
+    CHECK(atomic_load(&bytes_read) / SL_SLIP_BYTES < KITS * ENTRIES / 3);
+    CHECK(j != NULL && j->entry_count == (uint64_t)KITS * ENTRIES + s.words);
+    scene_end(&s);
+}
+
+/* ---- what is kept ---- */
+
+/* Thousands of sessions have one author and the same seats, and have seen what is there. */
+static void sessions__keep_nothing_that_others_have(void)
+{
+    struct scene s;
+
+    scene_new(&s, 2);
+    for (unsigned round = 0; round < 2; round++) { /* from keepers, from the home */
+        SL_AUTO_FREE(journal) *j = ask_people(&s);
+        CHECK_EQ(sl_journal_recall(j, s.home, NULL, NULL), SL_OK);
+        const struct sl_journal_session
+            *one = &j->sessions[sl_journal_session(j, s.kits[0]->session.session)],
+            *other = &j->sessions[sl_journal_session(j, s.kits[1]->session.session)];
+        CHECK(one->author[0] != '\0' && one->author == other->author);
+        CHECK(one->explained.seats == other->explained.seats);
+        CHECK(memcmp(one->explained.seats, s.kits[0]->session.seats,
+                     one->explained.seat_count * sizeof(struct sl_seat)) == 0);
+    }
+    SL_AUTO_FREE(journal) *whole = pen_read(&s.c.pen, false);
+    CHECK_EQ(sl_journal_recall(whole, s.home, NULL, NULL), SL_OK);
+    CHECK(whole->missing == 0 && whole->told->named_count == 0);
+    CHECK_EQ(whole->told->verdict_count, KITS * 2);
+    scene_end(&s);
+}
+
+/* ---- what others are told ---- */
+
 /* Whoever answers says how far others had come, as who has read everything does. */
 static void named__is_read_where_it_is_the_newest_that_is_told(void)
 {
@@ -265,6 +306,8 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(named__is_a_kits_session_by_one_slip),
+        CASE(named__is_it_also_for_who_has_no_home_yet),
+        CASE(sessions__keep_nothing_that_others_have),
         CASE(named__is_read_where_it_is_the_newest_that_is_told),
         CASE(named__says_of_people_what_all_entries_say),
     };

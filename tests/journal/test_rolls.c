@@ -267,8 +267,8 @@ static void verdict__is_believed_of_its_own_roll_only(void)
     CHECK(roll(none, "A001") != NULL && sl_journal_verdict(none, roll(none, "A001")) == NULL);
     verdict(p.maker, &right);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-    const struct sl_journal_entry *said = sl_journal_verdict(j, roll(j, "A001"));
-    CHECK(said != NULL && said->says->verdict.flags == 3);
+    const struct sl_journal_verdict *said = sl_journal_verdict(j, roll(j, "A001"));
+    CHECK(said != NULL && said->said.flags == 3);
     sl_writing_free(member);
     sl_secret_free(sign.bytes);
     pen_end(&p);
@@ -291,8 +291,8 @@ static void verdict__is_that_of_the_last_run(void)
         v.flags = flags[i];
         verdict(run[i], &v);
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-        const struct sl_journal_entry *said = sl_journal_verdict(j, roll(j, "A001"));
-        CHECK(said != NULL && said->says->verdict.flags == flags[i]);
+        const struct sl_journal_verdict *said = sl_journal_verdict(j, roll(j, "A001"));
+        CHECK(said != NULL && said->said.flags == flags[i]);
     }
     for (size_t i = 0; i < 4; i++)
         sl_writing_free(run[i]);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Each name of a roll is kept once, and stays where it is while others come.
+ * What is said alike is kept once, and stays where it is while others come.
  */
-#include "journal/roll_names.h"
+#include "journal/once.h"
 
 #include "check.h"
 #include "crypto/secret.h"
@@ -12,16 +12,16 @@
 static void names__are_kept_once_and_stay(void)
 {
     static const char *kept[NAMES];
-    struct sl_roll_names names = { 0 };
+    struct sl_once names = { 0 };
     char text[16];
 
     for (unsigned round = 0; round < 2; round++) {
         for (unsigned i = 0; i < NAMES; i++) { /* "A1" is the beginning of "A10" */
             const char *name = NULL;
             size_t len = (size_t)snprintf(text, sizeof text, "A%u!", i) - 1;
-            CHECK_EQ(sl_roll_names_keep(&names, (struct sl_view){ (const uint8_t *)text, len },
-                                        &name, NULL),
-                     SL_OK);
+            CHECK_EQ(
+                sl_once_keep(&names, (struct sl_view){ (const uint8_t *)text, len }, &name, NULL),
+                SL_OK);
             text[len] = '\0';
             CHECK(name != NULL && strcmp(name, text) == 0);
             CHECK(round == 0 || name == kept[i]);
@@ -29,7 +29,7 @@ static void names__are_kept_once_and_stay(void)
         }
     }
     CHECK_EQ(names.count, NAMES);
-    sl_roll_names_clear(&names);
+    sl_once_clear(&names);
 }
 
 int main(void)
