@@ -20,6 +20,7 @@ Only where they are asked for:
   habits    an offload to five folders on a disk beside `cp` and `xxhsum` to two; root
   back      a restore to a disk beside `cp` of the same clips; root
   many      `ls` with ten times the usual entries, beside their lists; memory there; takes 12 GB
+  rolls     memory beside 100 TB in 10,000 rolls, and beside twice as many rolls; takes 16 GB
   names     `status --all` of 10 TB, which reads all entries and lists all shards; 4 million files
   again     what a kit sends of a card that it has sent before
   speed     all of these, peers and memory
@@ -49,8 +50,8 @@ HERE = pathlib.Path(__file__).resolve().parent
 OF_ROOT = {"bare", "far", "own", "peers", "lines", "habits", "back"}
 LINES = ["ls", "requests", "status", "restore", "offload", "bare", "clip", "syncs", "far", "own",
          "peers", "memory", "lines"]
-MORE = ["habits", "back", "many", "names", "again"]
-SPEED = ["habits", "peers", "back", "many", "names", "again", "memory"]
+MORE = ["habits", "back", "many", "rolls", "names", "again"]
+SPEED = ["habits", "peers", "back", "many", "rolls", "names", "again", "memory"]
 ADDRESSES = 512 * common.MIB
 
 
@@ -62,11 +63,11 @@ class Row(NamedTuple):
     why: str  # it is missed
 
 
-def peak_row(of: str, *peaks: float, low: bool = False) -> Row:
+def peak_row(of: str, *peaks: float, low: bool = False, why: str = "") -> Row:
     goal = 64 if low else 128
     return Row(f"memory of {of}" + (", `--low-memory`" if low else ""),
                " and ".join(f"{peak:.0f}" for peak in peaks) + " MiB", f"{goal} MiB",
-               max(peaks) <= goal, "")
+               max(peaks) <= goal, why)
 
 
 class Away:
@@ -149,10 +150,11 @@ class Table:
         return self.answer("ed", "status")
 
     @contextlib.contextmanager
-    def large(self, rolls: int, packs: int, linked: bool) -> Iterator[answers.Film]:
-        """Rolls of 44 entries, as real ones have; the home has looked once."""
+    def large(self, rolls: int, packs: int, linked: bool,
+              parts: int = 41) -> Iterator[answers.Film]:
+        """Real rolls have 44 entries, three of them no parts. The home has looked once."""
         with tempfile.TemporaryDirectory(dir=self.at) as folder:
-            film = answers.Film(self.said.safelight, pathlib.Path(folder), (), 41, packs)
+            film = answers.Film(self.said.safelight, pathlib.Path(folder), (), parts, packs)
             film.found()
             film.grow(self.said.writer, max(rolls // self.said.shrink, 1), linked)
             film.look("ed", "ls")
@@ -163,8 +165,6 @@ class Table:
             film.find()
             pairs = [(film.look("ed", "ls"), film.find()) for _ in range(5)]
             low = film.look("ed", "--low-memory", "ls")
-            footage = answers.peaks_beside_journal(film)
-            footage_low = answers.peaks_beside_journal(film, "--low-memory")
         more = statistics.median(ours.cores - theirs.cores for ours, theirs in pairs)
         clock = statistics.median(ours.seconds - theirs.seconds for ours, theirs in pairs)
         lists = statistics.median(theirs.cores for _, theirs in pairs)
@@ -174,8 +174,26 @@ class Table:
                   f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
         yield peak_row("the same", max(ours.peak for ours, _ in pairs))
         yield peak_row("the same", low.peak, low=True)
-        yield peak_row("offload, restore and check beside as many", *footage)
-        yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
+
+    def rolls(self) -> Iterator[Row]:
+        """Cards of 10 GB, which are small; then as many again of one part each."""
+        def peaks(*more: str) -> list[float]:
+            return [film.look("ed", *more, "status").peak,
+                    *answers.peaks_beside_journal(film, *more)]
+
+        what = "status, offload, restore and check beside"
+        with self.large(10_000, 1, True, parts=13) as film:
+            count, usual, low = film.rolls, peaks(), peaks("--low-memory")
+            film.parts = 1
+            film.grow(self.said.writer, 2 * count, True)
+            film.look("ed", "ls")
+            twice, twice_low = peaks(), peaks("--low-memory")
+        each = (twice_low[-1] - low[-1]) * common.MIB / count
+        why = f"each further roll takes {each:.0f} bytes, with its four entries"
+        yield peak_row(f"{what} {count * 16:,} entries in {count:,} rolls", *usual)
+        yield peak_row("the same", *low, low=True, why=why)
+        yield peak_row(f"the same beside {2 * count:,} rolls", *twice, why=why)
+        yield peak_row("the same", *twice_low, low=True, why=why)
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""
@@ -364,7 +382,7 @@ def words() -> argparse.Namespace:
     p.add_argument("--roll-mib", type=int, default=4096, help="for clip and habits")
     p.add_argument("--mib", type=int, default=2048, help="footage beside the peers")
     p.add_argument("--lines-mib", type=int, default=740, help="footage restored over far lines")
-    p.add_argument("--shrink", type=int, default=1, help="many, names: so many times fewer rolls")
+    p.add_argument("--shrink", type=int, default=1, help="many, rolls, names: this much smaller")
     p.add_argument("--rounds", type=int, default=3)
     p.add_argument("--peer-rounds", type=int, default=7, help="of own and peers, which are short")
     p.add_argument("--disk", default="/var/tmp", help="for all but the peers and what is far")
