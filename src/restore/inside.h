@@ -68,8 +68,8 @@ struct plan_mark { /* of the few lines that say more: what was made of the card,
 struct plan_extent { /* as struct sl_extent */
     uint64_t pack, offset, bytes;
     size_t earlier; /* in the plan's earlier parts, from 1; 0: the part's own pack */
-    size_t stop;    /* in the plan's stops, once there is a route */
-    size_t cut;     /* its file goes on in that part, which was joined; else 0 */
+    uint32_t stop;  /* in the plan's stops, once there is a route */
+    uint32_t cut;   /* its file goes on in that part, which was joined; else 0 */
 };
 
 struct plan_earlier { /* an earlier part that this one refers to, or a later one that was joined */

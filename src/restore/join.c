@@ -74,7 +74,7 @@ static void go_on(struct plan *p, struct plan_line *end, const struct plan_line 
 {
     struct plan_line whole = *rest;
 
-    p->extents[p->extent_count - 1].cut = own;
+    p->extents[p->extent_count - 1].cut = (uint32_t)own;
     memcpy(p->earlier[own - 1].before, end->sha256, sizeof end->sha256);
     whole.path_at = end->path_at;
     whole.from = end->from;

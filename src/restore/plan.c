@@ -147,6 +147,7 @@ static sl_rc note_line(void *plan, const struct sl_manifest_line *in, struct sl_
 
     memcpy(l.sha256, in->sha256, sizeof l.sha256);
     SL_TRY(note_mark(p, in, &l.mark, err));
+    SL_TRY(sl_plan_add_line(p, &l, (struct sl_view){ in->path, in->path_bytes }, err));
     for (size_t i = 0; i < in->extent_count; i++) {
         SL_TRY(sl_grow(&extents, p->extent_count, &p->extent_room, sizeof *p->extents, err));
         p->extents = extents;
@@ -156,7 +157,7 @@ static sl_rc note_line(void *plan, const struct sl_manifest_line *in, struct sl_
             SL_TRY(sl_plan_other(p, x->entry, &own.earlier, err));
         p->extents[p->extent_count++] = own;
     }
-    return sl_plan_add_line(p, &l, (struct sl_view){ in->path, in->path_bytes }, err);
+    return SL_OK;
 }
 
 /* The manifest at the end of the part's last pack, where it lies until the next one is fetched. */

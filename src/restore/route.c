@@ -142,7 +142,7 @@ static sl_rc stop_for(struct restore *r, struct plan_line *l, struct sl_err *err
             return SL_OK;
         }
         SL_TRY(add_stop(p, &s, err));
-        x->stop = p->stop_count - 1;
+        x->stop = (uint32_t)(p->stop_count - 1); /* no more than a manifest has bytes */
     }
     return SL_OK;
 }
