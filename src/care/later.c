@@ -37,22 +37,27 @@ static sl_rc waiting_slips(struct sl_spool *spool, const struct sl_id *keeper, s
     return SL_OK;
 }
 
-/* How many of these names are those of entries that are known. The journal is long, and what waits
- * is short: its names are made one by one, and not kept. */
-static size_t count_known(const struct sl_journal *j, const struct sl_id *keeper,
-                          const struct sl_names *slips)
+/* Strike out the names of entries that are known; how many are left. The journal is long, and what
+ * waits is short: its names are made one by one, and not kept. Whoever writes chooses the key for
+ * them, so two entries may have one name. */
+static size_t strike_known(const struct sl_journal *j, const struct sl_id *keeper,
+                           const struct sl_names *slips, bool *struck)
 {
-    size_t known = 0;
+    size_t left = slips->count;
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++)
-        for (size_t i = 0; i < j->entry_count && known < slips->count; i++) {
+        for (size_t i = 0; i < j->entry_count && left > 0; i++) {
             const struct sl_journal_entry *e = &j->entries[i];
             struct sl_object o;
             sl_object_of(&j->sessions[e->session].names, SL_OBJECT_SLIP, keeper, e->number, 0,
                          attempt, &o);
-            known += sl_names_have(slips, o.name) ? 1 : 0;
+            size_t at = sl_names_place(slips, o.name);
+            if (at == slips->count || struck[at])
+                continue;
+            struck[at] = true;
+            left--;
         }
-    return known;
+    return left;
 }
 
 /* Is any entry among what waits for this keeper that nobody who answers has? */
@@ -61,9 +66,13 @@ static sl_rc look_for_unknown(struct sl_spool *spool, const struct sl_journal *j
 {
     struct sl_names slips = { 0 };
     sl_rc rc = waiting_slips(spool, keeper, &slips, err);
+    bool *struck = calloc(slips.count + 1, sizeof *struck);
 
     if (rc == SL_OK)
-        *ret = count_known(j, keeper, &slips) < slips.count;
+        rc = sl_have(struck, err);
+    if (rc == SL_OK)
+        *ret = strike_known(j, keeper, &slips, struck) > 0;
+    free(struck);
     sl_names_clear(&slips);
     return rc;
 }

@@ -22,9 +22,16 @@ void sl_names_sort(struct sl_names *n)
     sl_fronts_sort(&n->fronts, n->at, n->count, sizeof *n->at);
 }
 
+size_t sl_names_place(const struct sl_names *n, const uint8_t name[SL_NAME_BYTES])
+{
+    uint8_t(*at)[SL_NAME_BYTES] = sl_fronts_find(&n->fronts, n->at, n->count, sizeof *n->at, name);
+
+    return at != NULL ? (size_t)(at - n->at) : n->count;
+}
+
 bool sl_names_have(const struct sl_names *n, const uint8_t name[SL_NAME_BYTES])
 {
-    return sl_fronts_find(&n->fronts, n->at, n->count, sizeof *n->at, name) != NULL;
+    return sl_names_place(n, name) < n->count;
 }
 
 void sl_names_clear(struct sl_names *n)

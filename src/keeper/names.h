@@ -17,6 +17,8 @@ struct sl_names {
 sl_rc sl_names_add(struct sl_names *n, const uint8_t name[SL_NAME_BYTES], struct sl_err *err);
 void sl_names_sort(struct sl_names *n);
 bool sl_names_have(const struct sl_names *n, const uint8_t name[SL_NAME_BYTES]);
+/* Where it stands among them; n->count: nowhere. */
+size_t sl_names_place(const struct sl_names *n, const uint8_t name[SL_NAME_BYTES]);
 void sl_names_clear(struct sl_names *n);
 
 /* Show the whole list of a kind. Not `whole`: it has another length than its kind; cut by a full

@@ -7,7 +7,9 @@
 #include <glob.h>
 
 #include "api/again.h"
+#include "api/hostile.h"
 #include "base/limits.h"
+#include "fleet/spool.h"
 #include "format/name.h"
 
 static void deceived_new(struct world *w)
@@ -408,6 +410,59 @@ static void check__asks_for_entries_that_wait(void)
     world_end(&w);
 }
 
+/* The first entry of a session with that key for names (NULL: any). It lies with the keeper at
+ * place `given`, if there is one, and waits for the last of four. */
+static void begin_session(struct hostile *h, const struct sl_name_key *names, size_t given,
+                          bool waits)
+{
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096), salted = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(entry_out) out = { 0 };
+    SL_AUTO_FREE(writing) *writing = NULL;
+    SL_AUTO_FREE(spool) *spool = NULL;
+    struct sl_entry_in in = { .kind = SL_ENTRY_OPENED };
+    const struct sl_vault *v = h->in.vault;
+
+    CHECK_EQ(sl_opened_write(&(struct sl_opened){ .role = SL_ROLE_MAKER }, &care, NULL), SL_OK);
+    CHECK_EQ(sl_care_body_write(sl_buf_view(&care), &salted, in.care_hash, NULL), SL_OK);
+    in.care_body = sl_buf_view(&salted);
+    insider_must(&h->in, sl_writing_new_named(sl_os_real(), v, names, &writing, &h->in.err), "new");
+    insider_must(&h->in, sl_writing_entry(writing, &in, &out, &h->in.err), "entry");
+    if (given < v->keeper_count)
+        hostile_put(h, given, &out.names[given],
+                    &(struct sl_view){ out.slips + given * SL_SLIP_BYTES, SL_SLIP_BYTES }, 1);
+    if (!waits)
+        return;
+    const struct sl_view slip = { out.slips + (size_t)3 * SL_SLIP_BYTES, SL_SLIP_BYTES };
+    insider_must(&h->in, sl_spool_open(h->in.home, v, &spool, &h->in.err), "spool");
+    CHECK_EQ(sl_spool_put(spool, &v->keepers[3].id, &out.names[3], &slip, 1, NULL), SL_OK);
+}
+
+/* Two entries that are known by one name do not make up for one that nobody has. */
+static void check__asks_for_an_entry_beside_two_of_one_name(void)
+{
+    struct world w;
+    struct hostile h;
+    struct sl_verdict v;
+    struct sl_checked c;
+
+    again_new(&w, 4, 2);
+    again_offload(&w, "A001", &v);
+    hostile_begin(&h, &w, 0);
+    begin_session(&h, &h.writing->names, 0, true);
+    begin_session(&h, &h.writing->names, 1, false);
+    /* Only who reads every copy meets both; the home remembers them. */
+    CHECK_EQ(sl_journal_load_at(h.in.home, h.in.vault, true, SL_PATIENCE_ANSWER, NULL,
+                                &h.in.journal, NULL),
+             SL_OK);
+    world_hide(&w, 4, true);
+    CHECK_EQ(again_check(&w, "A001", true, &c), SL_OK);
+    begin_session(&h, NULL, SIZE_MAX, true);
+    CHECK_EQ(again_check(&w, "A001", true, &c), SL_E_UNSAFE);
+    CHECK(strstr(c.verdict.reasons[0], "safelight send") != NULL);
+    hostile_end(&h);
+    world_end(&w);
+}
+
 /* Listed, and cut to nothing: a full disk does that, and so do people. */
 static void status__does_not_count_shards_that_were_cut(void)
 {
@@ -456,6 +511,7 @@ int main(void)
         CASE(check__forgets_what_is_settled),
         CASE(check__goes_by_forgotten_offloads_no_more),
         CASE(check__asks_for_entries_that_wait),
+        CASE(check__asks_for_an_entry_beside_two_of_one_name),
         CASE(status__does_not_count_shards_that_were_cut),
         CASE(check__of_nothing_is_no_good_end),
     };
