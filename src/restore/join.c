@@ -57,14 +57,11 @@ static sl_rc take_extents(struct plan *p, const struct plan *next, size_t own, s
 {
     for (size_t i = 0; i < next->extent_count; i++) {
         struct plan_extent x = next->extents[i];
-        void *at = p->extents;
-        SL_TRY(sl_grow(&at, p->extent_count, &p->extent_room, sizeof x, err));
-        p->extents = at;
         if (x.earlier > 0)
-            SL_TRY(sl_plan_other(p, next->earlier[x.earlier - 1].entry, &x.earlier, err));
+            SL_TRY(sl_plan_add_part(p, next->earlier[x.earlier - 1].entry, &x.earlier, err));
         else
             x.earlier = own;
-        p->extents[p->extent_count++] = x;
+        SL_TRY(sl_plan_add_extent(p, &x, err));
     }
     return SL_OK;
 }
@@ -119,7 +116,7 @@ static sl_rc join(struct restore *r, const struct sl_journal_entry *e, uint64_t 
         return SL_OK;
     *raw += next->part.manifest_raw;
     SL_TRY(sl_journal_hash(r->in->journal, e, hash, err));
-    SL_TRY(sl_plan_other(p, hash, &own, err));
+    SL_TRY(sl_plan_add_part(p, hash, &own, err));
     SL_TRY(take_lines(p, next, own, err));
     p->earlier[own - 1].opened = true;
     p->earlier[own - 1].plan = SL_TAKE(next);

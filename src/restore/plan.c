@@ -97,8 +97,8 @@ bool sl_plan_stays(const struct restore *r, const struct plan_line *l)
 }
 
 /* MANIFEST-23 bounds them. */
-sl_rc sl_plan_other(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
-                    struct sl_err *err)
+sl_rc sl_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
+                       struct sl_err *err)
 {
     void *at = p->earlier;
     size_t i = p->earlier_count;
@@ -131,10 +131,19 @@ sl_rc sl_plan_add_line(struct plan *p, const struct plan_line *l, struct sl_view
     return SL_OK;
 }
 
+sl_rc sl_plan_add_extent(struct plan *p, const struct plan_extent *x, struct sl_err *err)
+{
+    void *extents = p->extents;
+
+    SL_TRY(sl_grow(&extents, p->extent_count, &p->extent_room, sizeof *x, err));
+    p->extents = extents;
+    p->extents[p->extent_count++] = *x;
+    return SL_OK;
+}
+
 static sl_rc note_line(void *plan, const struct sl_manifest_line *in, struct sl_err *err)
 {
     struct plan *p = plan;
-    void *extents = p->extents;
     struct plan_line l = { .type = in->type,
                            .mode = in->mode,
                            .mtime_s = in->mtime_s,
@@ -149,13 +158,11 @@ static sl_rc note_line(void *plan, const struct sl_manifest_line *in, struct sl_
     SL_TRY(note_mark(p, in, &l.mark, err));
     SL_TRY(sl_plan_add_line(p, &l, (struct sl_view){ in->path, in->path_bytes }, err));
     for (size_t i = 0; i < in->extent_count; i++) {
-        SL_TRY(sl_grow(&extents, p->extent_count, &p->extent_room, sizeof *p->extents, err));
-        p->extents = extents;
         const struct sl_extent *x = &in->extents[i];
         struct plan_extent own = { .pack = x->pack, .offset = x->offset, .bytes = x->bytes };
         if (sl_extent_is_earlier(x))
-            SL_TRY(sl_plan_other(p, x->entry, &own.earlier, err));
-        p->extents[p->extent_count++] = own;
+            SL_TRY(sl_plan_add_part(p, x->entry, &own.earlier, err));
+        SL_TRY(sl_plan_add_extent(p, &own, err));
     }
     return SL_OK;
 }

@@ -129,11 +129,40 @@ static void restore__fetches_each_pack_once(void)
     world_end(&w);
 }
 
+/* Each part numbers the earlier ones for itself, and parts come back together. */
+static void restore__finds_what_each_part_refers_to(void)
+{
+    struct world w;
+    struct hostile h;
+    struct sl_restored r;
+
+    world_new(&w, 3, 2);
+    memset(clip, 7, sizeof clip);
+    world_file(&w, "card/a.bin", -8, 100000);
+    CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
+    world_file(&w, "card/a.bin", -7, 100000);
+    CHECK_EQ(world_offload(&w, NULL, "B001", NULL), SL_OK);
+    hostile_begin(&h, &w, 0);
+    insider_look(&h.in);
+    refer(&h, "other-bytes", 0, 0, entry_of(&h, "camera", "A001"));
+    hostile_part(&h, "H001", 0, false, false);
+    hostile_pack(&h, clip, PIECE);
+    refer(&h, "good", 0, 0, entry_of(&h, "camera", "B001"));
+    hostile_file(&h, "\"path\":\"own\"", 0, clip, 0, PIECE);
+    hostile_part(&h, "H001", 1, true, false);
+    CHECK_EQ(world_restore(&w, NULL, "camera/H001", "back", &r), SL_E_BROKEN);
+    CHECK(r.failed_files == 1 && !world_is_there(&w, "back/other-bytes"));
+    CHECK(came_back(&w, "good") && came_back(&w, "own"));
+    hostile_end(&h);
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(restore__refuses_what_cannot_be_referred_to),
         CASE(restore__fetches_each_pack_once),
+        CASE(restore__finds_what_each_part_refers_to),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);
