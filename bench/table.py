@@ -165,6 +165,8 @@ class Table:
             film.find()
             pairs = [(film.look("ed", "ls"), film.find()) for _ in range(5)]
             low = film.look("ed", "--low-memory", "ls")
+            footage = answers.peaks_beside_journal(film)
+            footage_low = answers.peaks_beside_journal(film, "--low-memory")
         more = statistics.median(ours.cores - theirs.cores for ours, theirs in pairs)
         clock = statistics.median(ours.seconds - theirs.seconds for ours, theirs in pairs)
         lists = statistics.median(theirs.cores for _, theirs in pairs)
@@ -174,6 +176,8 @@ class Table:
                   f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
         yield peak_row("the same", max(ours.peak for ours, _ in pairs))
         yield peak_row("the same", low.peak, low=True)
+        yield peak_row("offload, restore and check beside as many", *footage)
+        yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
 
     def rolls(self) -> Iterator[Row]:
         """Cards of 10 GB, which are small; then as many again of one part each."""
