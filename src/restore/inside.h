@@ -201,7 +201,7 @@ sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct p
                    struct sl_err *err);
 /* Then its manifest. */
 sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err);
-/* *ret counts from 1: among its marks; among its other parts, where one that is there is not added. */
+/* *ret counts from 1: among its marks; among its other parts, each of which is there once. */
 sl_rc sl_plan_add_mark(struct plan *p, const struct plan_mark *m, size_t *ret, struct sl_err *err);
 sl_rc sl_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
                        struct sl_err *err);
