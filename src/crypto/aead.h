@@ -31,3 +31,12 @@ void sl_aead_seal(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], s
 bool sl_aead_open(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
                   const uint8_t *in, size_t len, const uint8_t tag[SL_AEAD_TAG_BYTES],
                   uint8_t *out);
+
+/* The same for one short message, without associated data. No context is made, which takes longer
+ * than to seal a thousand bytes. Any thread may call them. */
+void sl_aead_seal_one(const uint8_t key[SL_AEAD_KEY_BYTES],
+                      const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in, uint8_t *out,
+                      uint8_t tag[SL_AEAD_TAG_BYTES]);
+bool sl_aead_open_one(const uint8_t key[SL_AEAD_KEY_BYTES],
+                      const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in,
+                      const uint8_t tag[SL_AEAD_TAG_BYTES], uint8_t *out);

@@ -14,10 +14,9 @@
 #include "base/say.h"
 #include "crypto/aead.h"
 
-#define CHUNK_BYTES  (64u << 10) /* at most */
-#define SEALED_BYTES (CHUNK_BYTES + SL_AEAD_TAG_BYTES)
-#define NAME         "scratch"
-#define OPEN_TRIES   16u
+#define CHUNK_BYTES (64u << 10) /* at most */
+#define NAME        "scratch"
+#define OPEN_TRIES  16u
 
 struct sl_scratch {
     const struct sl_os *os;
@@ -110,48 +109,43 @@ static void nonce_of(uint64_t chunk, uint8_t ret[SL_AEAD_NONCE_BYTES])
         ret[i] = (uint8_t)(chunk >> (8 * i));
 }
 
-static sl_rc keyed(const struct sl_scratch *s, struct sl_aead **ret, struct sl_err *err)
-{
-    SL_TRY(sl_aead_new(ret, err));
-    sl_aead_key(*ret, sl_secret_expose(s->key).at);
-    return SL_OK;
-}
-
 /* The tail is full: away with it. */
 static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *seal = NULL;
-    uint8_t sealed[SEALED_BYTES], nonce[SL_AEAD_NONCE_BYTES];
+    uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t len = s->chunk_bytes + SL_AEAD_TAG_BYTES;
 
     if (s->file.fd < 0)
         SL_TRY(open_file(s, err));
-    SL_TRY(keyed(s, &seal, err));
+    uint8_t *sealed = malloc(len);
+    SL_TRY(sl_have(sealed, err));
     nonce_of(s->chunks, nonce);
-    sl_aead_seal(seal, nonce, (struct sl_view){ 0 }, s->tail.at, s->chunk_bytes, sealed,
-                 sealed + s->chunk_bytes);
-    if (sl_os_pwrite_all(s->os, s->file.fd, sealed, len, (off_t)(s->chunks * len)) != 0)
-        return no_room(err);
+    sl_aead_seal_one(sl_secret_expose(s->key).at, nonce, sl_buf_view(&s->tail), sealed,
+                     sealed + s->chunk_bytes);
+    sl_rc rc = sl_os_pwrite_all(s->os, s->file.fd, sealed, len, (off_t)(s->chunks * len)) == 0
+                   ? SL_OK
+                   : no_room(err);
+    free(sealed);
+    SL_TRY(rc);
     s->chunks++;
     sl_wipe(s->tail.at, s->tail.len); /* it may take long until other names come over these */
     s->tail.len = 0;
     return SL_OK;
 }
 
-static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint8_t ret[SEALED_BYTES],
+/* `ret` has room for it with its tag. */
+static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint8_t *ret,
                         struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *open = NULL;
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t bytes = s->chunk_bytes, len = bytes + SL_AEAD_TAG_BYTES;
 
-    SL_TRY(keyed(s, &open, err));
     ssize_t got = sl_os_pread_all(s->os, s->file.fd, ret, len, (off_t)(chunk * len));
     if (got < 0)
         return sl_fail_errno(err, _("what was put aside in the home cannot be read back"));
     nonce_of(chunk, nonce);
-    if (got != (ssize_t)len ||
-        !sl_aead_open(open, nonce, (struct sl_view){ 0 }, ret, bytes, ret + bytes, ret))
+    if (got != (ssize_t)len || !sl_aead_open_one(sl_secret_expose(s->key).at, nonce,
+                                                 (struct sl_view){ ret, bytes }, ret + bytes, ret))
         return sl_fail(err, SL_E_SYSTEM,
                        _("what was put aside in the home is not what was written: its disk or this "
                          "computer's memory is failing"));
@@ -195,21 +189,27 @@ uint64_t sl_scratch_bytes(const struct sl_scratch *s)
 static sl_rc read_some(const struct sl_scratch *s, uint64_t at, uint8_t *to, size_t count,
                        size_t *got, struct sl_err *err)
 {
-    uint8_t sealed[SEALED_BYTES];
     uint64_t behind = at < s->front.len ? 0 : at - s->front.len, chunk = behind / s->chunk_bytes;
     struct sl_view from = sl_buf_view(&s->front);
     size_t skip = at < s->front.len ? (size_t)at : (size_t)(behind % s->chunk_bytes);
-    bool opened = at >= s->front.len && chunk < s->chunks;
+    uint8_t *opened = NULL;
+    sl_rc rc = SL_OK;
 
-    if (opened)
-        SL_TRY(open_chunk(s, chunk, sealed, err));
-    if (at >= s->front.len)
-        from = opened ? (struct sl_view){ sealed, s->chunk_bytes } : sl_buf_view(&s->tail);
+    if (at >= s->front.len && chunk < s->chunks) {
+        opened = malloc(s->chunk_bytes + SL_AEAD_TAG_BYTES);
+        SL_TRY(sl_have(opened, err));
+        rc = open_chunk(s, chunk, opened, err);
+        from = (struct sl_view){ opened, s->chunk_bytes };
+    } else if (at >= s->front.len) {
+        from = sl_buf_view(&s->tail);
+    }
     *got = from.len - skip < count ? from.len - skip : count;
-    memcpy(to, from.at + skip, *got);
-    if (opened)
-        sl_wipe(sealed, s->chunk_bytes);
-    return SL_OK;
+    if (rc == SL_OK)
+        memcpy(to, from.at + skip, *got);
+    if (opened != NULL)
+        sl_wipe(opened, s->chunk_bytes);
+    free(opened);
+    return rc;
 }
 
 sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size_t count,

@@ -111,6 +111,26 @@ static void seals_and_opens_in_place_across_its_steps(void)
     }
 }
 
+static void seals_one_message_alike_without_a_context(void)
+{
+    static const uint8_t key[SL_AEAD_KEY_BYTES] = { 3 }, nonce[SL_AEAD_NONCE_BYTES] = { 4 };
+    static const uint8_t plain[777] = { 5, 6, 7 };
+    uint8_t want[sizeof plain], one[sizeof plain];
+    uint8_t tag[SL_AEAD_TAG_BYTES], tag_one[SL_AEAD_TAG_BYTES];
+    const struct sl_view sealed = { one, sizeof one };
+    SL_AUTO_FREE(aead) *a = NULL;
+
+    CHECK_EQ(sl_aead_new_by(library, &a, NULL), SL_OK);
+    sl_aead_key(a, key);
+    sl_aead_seal(a, nonce, (struct sl_view){ 0 }, plain, sizeof plain, want, tag);
+    sl_aead_seal_one(key, nonce, (struct sl_view){ plain, sizeof plain }, one, tag_one);
+    CHECK(memcmp(want, one, sizeof one) == 0 && memcmp(tag, tag_one, sizeof tag) == 0);
+    tag_one[0] ^= 1;
+    CHECK(!sl_aead_open_one(key, nonce, sealed, tag_one, want));
+    CHECK(memcmp(want, plain, sizeof want) != 0);
+    CHECK(sl_aead_open_one(key, nonce, sealed, tag, one) && memcmp(one, plain, sizeof one) == 0);
+}
+
 static void tags_what_is_only_associated(void)
 {
     static const uint8_t key[SL_AEAD_KEY_BYTES] = { 7 };
@@ -135,6 +155,7 @@ static void try_library(const struct sl_aead_library *one)
     agrees_with_boringssl();
     agrees_with_openssl();
     seals_and_opens_in_place_across_its_steps();
+    seals_one_message_alike_without_a_context();
     tags_what_is_only_associated();
 }
 
