@@ -166,17 +166,20 @@ static struct sl_cli_shown margin_of(const struct sl_status_roll *r, unsigned ne
     return s;
 }
 
-/* The roll of small copies that belongs to this one; NULL: there is none here. */
+/* The roll of small copies that belongs to this one; NULL: there is none here. Rolls stand by
+ * their names, so it is among the next that begin alike. */
 static const struct sl_status_roll *copies_of(const struct sl_status *s,
                                               const struct sl_status_roll *r)
 {
     char name[sizeof r->roll + sizeof SL_PROXIES_END];
 
     (void)snprintf(name, sizeof name, "%s" SL_PROXIES_END, r->roll);
-    for (size_t i = 0; i < s->roll_count; i++)
-        if (s->rolls[i].readable && strcmp(s->rolls[i].roll, name) == 0 &&
-            strcmp(s->rolls[i].locker, r->locker) == 0)
-            return &s->rolls[i];
+    for (const struct sl_status_roll *next = r + 1;
+         next < s->rolls + s->roll_count && next->readable &&
+         strcmp(next->locker, r->locker) == 0 && strncmp(next->roll, r->roll, strlen(r->roll)) == 0;
+         next++)
+        if (strcmp(next->roll, name) == 0)
+            return next;
     return NULL;
 }
 

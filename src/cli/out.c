@@ -151,11 +151,19 @@ sl_rc sl_cli_take_stdout(struct sl_cli_out *o, const char *out, struct sl_err *e
     return SL_OK;
 }
 
+/* So no list is too long to wait. What fails is said at the end. */
+static void drain(void *out)
+{
+    (void)sl_cli_drain(out, NULL);
+}
+
 struct sl_json_pen *sl_cli_pen(struct sl_cli_out *o, const char *verb)
 {
     if (!o->begun) {
         o->begun = true;
         o->pen = sl_json_to(&o->waiting, &o->pen_err);
+        o->pen.between = drain;
+        o->pen.who = o;
         o->pen.rc = o->json ? SL_OK : SL_E_REFUSED; /* a pen that has failed writes nothing */
         sl_json_object(&o->pen, NULL);
         sl_json_word(&o->pen, "verb", verb);

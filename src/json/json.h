@@ -75,6 +75,9 @@ struct sl_json_pen {
     unsigned depth;
     bool comma; /* something stands before, within what is open */
     sl_rc rc;
+    /* NULL, or called between two items of a list: it may take away what was written so far. */
+    void (*between)(void *who);
+    void *who;
 };
 
 struct sl_json_pen sl_json_to(struct sl_buf *out, struct sl_err *err);

@@ -38,6 +38,8 @@ static void begin_value(struct sl_json_pen *p, const char *key)
 
     assert(in_object == (key != NULL)); /* fields have names, items have none */
     assert(p->depth > 0 || !p->comma);  /* one value a line */
+    if (p->comma && !in_object && p->between != NULL)
+        p->between(p->who);
     if (p->comma)
         put(p, ",", 1);
     p->comma = true;

@@ -105,6 +105,38 @@ static void warning__is_said_once_in_a_run(void)
     }
 }
 
+static ssize_t count_write(void *self, int fd, const void *from, size_t count)
+{
+    (void)self;
+    (void)from;
+    caught.len[fd] += count;
+    return (ssize_t)count;
+}
+
+/* As the rolls of a status are written: one after the other, and nobody thinks of the rest. */
+static void json__has_lists_of_any_length(void)
+{
+    static const char around[] = "{\"verb\":\"v\",\"all\":[],\"exit\":0,\"code\":\"ok\"}";
+    static const char item[] = "{\"whole\":true},";
+    const size_t count = 1000000;
+    struct sl_cli_out o = begin();
+
+    machine.write = count_write;
+    o.json = true;
+    struct sl_json_pen *pen = sl_cli_pen(&o, "v");
+    sl_json_array(pen, "all");
+    for (size_t i = 0; i < count; i++) {
+        sl_json_object(pen, NULL);
+        sl_json_bool(pen, "whole", true);
+        sl_json_end(pen);
+    }
+    sl_json_end(pen);
+    sl_cli_pen_close(&o, SL_OK, &(struct sl_err){ 0 });
+    CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
+    CHECK_EQ(caught.len[1], strlen(around) + count * strlen(item)); /* a line end for a comma */
+    sl_cli_out_clear(&o);
+}
+
 static void out__a_failed_write_is_told_once_and_for_all(void)
 {
     struct sl_cli_out o = begin();
@@ -471,6 +503,7 @@ int main(void)
         CASE(out__keeps_results_and_talk_apart),
         CASE(out__says_as_much_as_was_asked_for),
         CASE(warning__is_said_once_in_a_run),
+        CASE(json__has_lists_of_any_length),
         CASE(out__a_failed_write_is_told_once_and_for_all),
         CASE(json__prints_one_object_and_no_sentence),
         CASE(json__is_not_written_unless_it_is_asked_for),
