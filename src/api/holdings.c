@@ -62,18 +62,17 @@ static struct until *in_order(const struct sl_journal *j, size_t *count)
 }
 
 /* Who has proved all of it, by all that is known. */
-static uint32_t proved(const struct sl_vault_open *o, const struct sl_journal *j,
-                       const struct until *u)
+static uint32_t proved(const struct sl_vault_open *o, const struct until *u)
 {
     struct sl_proved_roll here = sl_proved_roll_before(o->home, o->vault, u->last);
 
-    return here.all | (sl_journal_proved(j, u->roll) & ~here.not_all);
+    return here.all | (u->roll->proved & ~here.not_all);
 }
 
 /* When each keeper had listed all that it should have; 0: it did not, or has lacked something
  * since. */
-static void recall(const struct sl_vault_open *o, const struct sl_journal *j,
-                   const struct until *rolls, size_t count, int64_t ret[SL_KEEPERS_MAX])
+static void recall(const struct sl_vault_open *o, const struct until *rolls, size_t count,
+                   int64_t ret[SL_KEEPERS_MAX])
 {
     SL_AUTO_FREE(ledger) *l = NULL;
     uint32_t open = UINT32_MAX;
@@ -92,7 +91,7 @@ static void recall(const struct sl_vault_open *o, const struct sl_journal *j,
             ret[k] = held == SL_HELD_TAKEN ? when : 0;
         }
         if (i > 1)
-            open &= proved(o, j, &rolls[i - 1]);
+            open &= proved(o, &rolls[i - 1]);
     }
 }
 
@@ -244,7 +243,7 @@ static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_
     uint32_t have = 0, lack = 0;
 
     SL_TRY(sl_have(rolls, err));
-    recall(o, a->j, rolls, count, a->since);
+    recall(o, rolls, count, a->since);
     sl_way_wait(way, SL_PATIENCE_ANSWER); /* somebody waits for these lists */
     sl_way_each(way, &all, &answers);
     (void)a->j->os->clock(a->j->os->self, &now);

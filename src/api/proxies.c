@@ -28,12 +28,12 @@ bool sl_proxies_are(const char *roll)
     return end_of(roll, strlen(roll)) != NULL;
 }
 
-void sl_proxies_original(const char *roll, char ret[SL_ALIAS_MAX + 16])
+void sl_proxies_original(const char *roll, char ret[SL_ROLL_NAME_TEXT])
 {
     const char *end = end_of(roll, strlen(roll));
     int len = end != NULL ? (int)(end - roll) : (int)strlen(roll);
 
-    (void)snprintf(ret, SL_ALIAS_MAX + 16, "%.*s%s", len, roll, end != NULL ? end + END_BYTES : "");
+    (void)snprintf(ret, SL_ROLL_NAME_TEXT, "%.*s%s", len, roll, end != NULL ? end + END_BYTES : "");
 }
 
 void sl_proxies_of(const char *original, char ret[SL_ALIAS_MAX + 32])
@@ -55,51 +55,58 @@ bool sl_proxies_belong(const struct sl_roll *copies, const struct sl_roll *origi
 
 /* ---- a journal of them alone ---- */
 
-static bool has_roll(const struct sl_roll *rolls, size_t count, int locker, const char *name)
+/* Rolls stand by their names: between copies and their original are only those that begin alike. */
+static bool has_original(const struct sl_roll *rolls, size_t copies, const char *name)
 {
-    for (size_t i = 0; i < count; i++)
-        if (rolls[i].locker == locker && strcmp(rolls[i].name, name) == 0)
+    const size_t len = strcspn(name, "~");
+
+    for (size_t i = copies; i > 0 && rolls[i - 1].locker == rolls[copies].locker &&
+                            strncmp(rolls[i - 1].name, name, len) == 0;
+         i--)
+        if (strcmp(rolls[i - 1].name, name) == 0)
             return true;
     return false;
 }
 
-/* Copies and originals are still there, and copies have names that no original has. */
-static void name_them(struct sl_roll *rolls, size_t count, bool together)
+/* From the last on, while the originals are still there. Those that are to go have no name. */
+static sl_rc name_them(struct sl_journal *j, struct sl_roll *rolls, size_t count, bool together,
+                       struct sl_err *err)
 {
-    for (size_t i = 0; i < count; i++) {
-        struct sl_roll *r = &rolls[i];
-        char name[SL_ALIAS_MAX + 16];
-        if (!sl_proxies_are(r->name))
+    for (size_t i = count; i > 0; i--) {
+        struct sl_roll *r = &rolls[i - 1];
+        char name[SL_ROLL_NAME_TEXT];
+        if (!sl_proxies_are(r->name)) {
+            r->name = NULL;
             continue;
+        }
         sl_proxies_original(r->name, name);
-        if (together && !has_roll(rolls, count, r->locker, name))
+        if (together && !has_original(rolls, i - 1, name))
             name[strcspn(name, "~")] = '\0';
-        r->name[0] = '/'; /* no roll has such a name: this one is to stay */
-        (void)snprintf(r->name + 1, sizeof r->name - 1, "%.*s", (int)sizeof r->name - 2, name);
+        SL_TRY(sl_journal_call_roll(j, r, name, err));
     }
+    return SL_OK;
 }
 
-static size_t leave_them(struct sl_roll *rolls, size_t count, bool together)
+static sl_rc leave_them(struct sl_journal *j, struct sl_roll *rolls, size_t *count, bool together,
+                        struct sl_err *err)
 {
     size_t left = 0;
 
-    name_them(rolls, count, together);
-    for (size_t i = 0; i < count; i++) {
-        if (rolls[i].name[0] != '/') {
+    SL_TRY(name_them(j, rolls, *count, together, err));
+    for (size_t i = 0; i < *count; i++) {
+        if (rolls[i].name != NULL)
+            rolls[left++] = rolls[i];
+        else
             free(rolls[i].parts);
-            continue;
-        }
-        rolls[left] = rolls[i];
-        memmove(rolls[left].name, rolls[left].name + 1, sizeof rolls->name - 1);
-        left++;
     }
-    return left;
+    *count = left;
+    return SL_OK;
 }
 
-void sl_proxies_only(struct sl_journal *j, bool together)
+sl_rc sl_proxies_only(struct sl_journal *j, bool together, struct sl_err *err)
 {
-    j->roll_count = leave_them(j->rolls, j->roll_count, together);
-    j->revoked_count = leave_them(j->revoked, j->revoked_count, together);
+    SL_TRY(leave_them(j, j->rolls, &j->roll_count, together, err));
+    return leave_them(j, j->revoked, &j->revoked_count, together, err);
 }
 
 /* ---- what people type ---- */

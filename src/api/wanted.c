@@ -51,9 +51,11 @@ static void drop_paths(struct sl_wanted_roll *r)
 
 static void drop_rolls(struct sl_wanted *w)
 {
-    for (size_t i = 0; i < w->count; i++)
+    for (size_t i = 0; i < w->count; i++) {
         drop_paths(&w->rolls[i]);
-    w->count = 0;
+        free(w->rolls[i].twin);
+    }
+    w->count = w->highest = 0;
 }
 
 void sl_wanted_clear(struct sl_wanted *w)
@@ -64,11 +66,12 @@ void sl_wanted_clear(struct sl_wanted *w)
     *w = (struct sl_wanted){ 0 };
 }
 
+/* Those of a locker come as they stand in the journal: none of them is looked for. */
 static sl_rc roll_in(struct sl_wanted *w, const struct sl_roll *roll, struct sl_wanted_roll **ret,
                      struct sl_err *err)
 {
     void *at = w->rolls;
-    size_t i = w->count;
+    size_t i = (uintptr_t)roll > w->highest ? 0 : w->count;
 
     while (i > 0 && w->rolls[i - 1].roll != roll)
         i--;
@@ -77,6 +80,7 @@ static sl_rc roll_in(struct sl_wanted *w, const struct sl_roll *roll, struct sl_
         w->rolls = at;
         i = ++w->count;
         w->rolls[i - 1] = (struct sl_wanted_roll){ .roll = roll };
+        w->highest = (uintptr_t)roll > w->highest ? (uintptr_t)roll : w->highest;
     }
     *ret = &w->rolls[i - 1];
     return SL_OK;
@@ -426,7 +430,7 @@ static sl_rc read_journal(struct sl *sl, struct sl_vault_open *o, const struct s
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;
-    sl_proxies_only(ret->journal, true);
+    SL_TRY(sl_proxies_only(ret->journal, true, err));
     return ret->journal->roll_count + ret->journal->revoked_count > 0
                ? SL_OK
                : sl_fail(err, SL_E_MISSING,
@@ -451,6 +455,7 @@ sl_rc sl_wanted_find(struct sl *sl, struct sl_vault_open *o, const struct sl_res
     for (size_t i = 0; i < ret->count; i++)
         if (ret->rolls[i].whole && ret->rolls[i].named && !ret->proxies)
             SL_TRY(choose_roll(sl, o, job, ret->journal, &ret->rolls[i].roll, err));
+    ret->highest = UINTPTR_MAX; /* any may have been chosen */
     return SL_OK;
 }
 
@@ -527,20 +532,77 @@ static sl_rc weigh(struct sl *sl, const struct sl_vault_open *o, struct sl_wante
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", why.text) : SL_OK;
 }
 
-/* Two lockers may have a roll of one name. */
-static void name_folder(const struct sl_vault *v, struct sl_wanted *w, size_t index)
+/* The offloads of one card stand together, and with them those of other lockers that are called
+ * alike. */
+static int by_card(const void *a, const void *b)
 {
-    struct sl_wanted_roll *r = &w->rolls[index];
+    const struct sl_wanted_roll *const *x = a, *const *y = b;
+    const char *one = (*x)->roll->name, *other = (*y)->roll->name;
+    const size_t len = strcspn(one, "~"), other_len = strcspn(other, "~");
+    const int order = memcmp(one, other, len < other_len ? len : other_len);
+
+    return order != 0 ? order : (len > other_len) - (len < other_len);
+}
+
+static int by_card_and_place(const void *a, const void *b)
+{
+    const struct sl_wanted_roll *const *x = a, *const *y = b;
+    const int order = by_card(a, b);
+
+    return order != 0 ? order : (*x > *y) - (*x < *y);
+}
+
+static bool is_wanted(const struct sl_wanted_roll *r)
+{
+    return r->whole || r->count > 0;
+}
+
+/* Two lockers may have a roll of one name. */
+static sl_rc name_twin(const struct sl_vault *v, struct sl_wanted_roll *r,
+                       struct sl_wanted_roll *const *alike, size_t count, struct sl_err *err)
+{
+    char name[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT];
     bool twin = false;
 
+    free(SL_TAKE(r->twin));
+    for (size_t i = 0; i < count && is_wanted(r); i++)
+        twin |= alike[i]->roll->locker != r->roll->locker && is_wanted(alike[i]) &&
+                strcmp(alike[i]->roll->name, r->roll->name) == 0;
+    if (!twin)
+        return SL_OK;
+    (void)snprintf(name, sizeof name, "%s/%s", v->lockers[r->roll->locker].alias, r->roll->name);
+    r->twin = strdup(name);
+    return sl_have(r->twin, err);
+}
+
+static sl_rc settle_alike(const struct sl_vault *v, struct sl_wanted_roll *const *alike,
+                          size_t count, struct sl_err *err)
+{
+    for (size_t i = 0; i < count; i++)
+        for (size_t k = i + 1; k < count && alike[i]->count > 0; k++)
+            if (alike[k]->count > 0 && sl_journal_one_name(alike[i]->roll, alike[k]->roll))
+                drop_repeated(alike[i], alike[k]);
+    for (size_t i = 0; i < count; i++)
+        SL_TRY(name_twin(v, alike[i], alike, count, err));
+    return SL_OK;
+}
+
+static sl_rc settle_names(const struct sl_vault *v, struct sl_wanted *w, struct sl_err *err)
+{
+    struct sl_wanted_roll **all = calloc(w->count + 1, sizeof(void *));
+    sl_rc rc = SL_OK;
+
+    SL_TRY(sl_have(all, err));
     for (size_t i = 0; i < w->count; i++)
-        twin |= w->rolls[i].roll->locker != r->roll->locker &&
-                strcmp(w->rolls[i].roll->name, r->roll->name) == 0;
-    if (twin)
-        (void)snprintf(r->under, sizeof r->under, "%s/%s", v->lockers[r->roll->locker].alias,
-                       r->roll->name);
-    else if (w->in_folders || w->count > 1)
-        (void)snprintf(r->under, sizeof r->under, "%s", r->roll->name);
+        all[i] = &w->rolls[i];
+    qsort(all, w->count, sizeof(void *), by_card_and_place);
+    for (size_t from = 0, to = 0; rc == SL_OK && from < w->count; from = to) {
+        while (to < w->count && by_card(&all[from], &all[to]) == 0)
+            to++;
+        rc = settle_alike(v, all + from, to - from, err);
+    }
+    free(all);
+    return rc;
 }
 
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
@@ -554,22 +616,24 @@ sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_w
         if (w->rolls[i].count > 0)
             qsort(w->rolls[i].paths, w->rolls[i].count, sizeof *w->rolls->paths, sl_restore_order);
     }
-    for (size_t i = 0; i < w->count; i++)
-        for (size_t k = i + 1; k < w->count && w->rolls[i].count > 0; k++)
-            if (w->rolls[k].count > 0 && sl_journal_one_name(w->rolls[i].roll, w->rolls[k].roll))
-                drop_repeated(&w->rolls[i], &w->rolls[k]);
+    SL_TRY(settle_names(o->vault, w, err));
     for (size_t i = 0; i < w->count; i++) {
-        if (w->rolls[i].whole || w->rolls[i].count > 0)
+        if (is_wanted(&w->rolls[i]))
             w->rolls[count++] = w->rolls[i];
         else
             drop_paths(&w->rolls[i]);
     }
     w->count = count;
-    for (size_t i = 0; i < w->count; i++) {
-        name_folder(o->vault, w, i);
+    for (size_t i = 0; i < w->count; i++)
         SL_TRY(weigh(sl, o, w, i, err));
-    }
     return SL_OK;
+}
+
+const char *sl_wanted_under(const struct sl_wanted *w, size_t index)
+{
+    const struct sl_wanted_roll *r = &w->rolls[index];
+
+    return r->twin != NULL ? r->twin : w->in_folders || w->count > 1 ? r->roll->name : NULL;
 }
 
 struct sl_restore_in sl_wanted_in(struct sl *sl, const struct sl_vault_open *o,
@@ -582,7 +646,7 @@ struct sl_restore_in sl_wanted_in(struct sl *sl, const struct sl_vault_open *o,
         in.path = r->views[0];
     in.paths = r->view_count > 1 ? r->views : NULL;
     in.path_count = r->view_count;
-    in.under = r->under[0] != '\0' ? r->under : NULL;
+    in.under = sl_wanted_under(w, index);
     in.card_only = w->proxies;
     return in;
 }

@@ -21,16 +21,17 @@ struct sl_wanted_roll {
     size_t count, room;
     struct sl_view *views; /* of these, each once */
     size_t view_count;
-    uint64_t files, bytes;             /* how much that is */
-    char under[2 * SL_ALIAS_MAX + 32]; /* its folder at the destination; "": the destination */
+    uint64_t files, bytes; /* how much that is */
+    char *twin;            /* "camera/A001", where another locker has one of its name */
 };
 struct sl_wanted {
     struct sl_journal *journal;
     struct sl_wanted_roll *rolls;
     size_t count, room;
-    bool in_folders;  /* each roll has one, even where there is one roll */
-    char coming[400]; /* of a cut: clips whose originals are not there yet; "": none */
-    bool proxies;     /* the journal has only small copies, under the names of their originals */
+    uintptr_t highest; /* address of a roll: none beyond it is among them */
+    bool in_folders;   /* each roll has one, even where there is one roll */
+    char coming[400];  /* of a cut: clips whose originals are not there yet; "": none */
+    bool proxies;      /* the journal has only small copies, under the names of their originals */
 };
 
 /* Read the words of the job. *ret is the caller's to clear, after a failure too. SL_E_MISSING: one
@@ -45,6 +46,8 @@ sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll,
 /* No more comes: how much is it, and which folder does each roll get? */
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
                        struct sl_err *err);
+/* Its folder at the destination; NULL: the destination itself. */
+const char *sl_wanted_under(const struct sl_wanted *w, size_t index);
 /* What of a roll is wanted, for the journeys of restore/; borrowed. */
 struct sl_restore_in sl_wanted_in(struct sl *sl, const struct sl_vault_open *o,
                                   const struct sl_wanted *w, size_t index);

@@ -7,6 +7,7 @@
 #include <malloc.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 
 #define LARGE_PAGE ((size_t)2 << 20) /* of x86-64 and most of arm64 */
@@ -26,6 +27,17 @@ void *sl_pages_new(size_t bytes)
     if (at != NULL && align == LARGE_PAGE) /* a wish: without them it is only slower */
         (void)madvise(at, (bytes + LARGE_PAGE / 2) / LARGE_PAGE * LARGE_PAGE, MADV_HUGEPAGE);
     return at;
+}
+
+void sl_pages_forget(uint8_t *at, size_t bytes)
+{
+    const size_t before = round_up((uintptr_t)at, SL_PAGE_BYTES) - (uintptr_t)at;
+
+    if (bytes == 0)
+        return;
+    explicit_bzero(at, bytes); /* the system does not wipe what it gets back */
+    if (bytes >= before + SL_PAGE_BYTES)
+        (void)madvise(at + before, (bytes - before) / SL_PAGE_BYTES * SL_PAGE_BYTES, MADV_DONTNEED);
 }
 
 /* Packs and shards go back to the system when they are freed. Else the heap keeps them, in holes

@@ -21,6 +21,9 @@ struct sl_pages { /* such memory, lent */
  * The caller gives it to free(). NULL when there is none. */
 void *sl_pages_new(size_t bytes);
 
+/* Any memory of the heap: it is zero from here on, and takes no room until it is used again. */
+void sl_pages_forget(uint8_t *at, size_t bytes);
+
 /* How the heap deals with the system from now on, for a program's main(). `little`: it gives back
  * all that it can, and asks more often. */
 void sl_pages_thrift(bool little);

@@ -96,8 +96,7 @@ static int by_index(const void *a, const void *b)
 }
 
 /* The caller frees both lists, after a failure too. */
-static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll,
-                         const struct sl_journal_verdict *verdict, struct wanted *w,
+static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll, struct wanted *w,
                          struct sl_err *err)
 {
     size_t kept = 0;
@@ -106,8 +105,8 @@ static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll,
         SL_TRY(note_session(j, j->entries[roll->parts[i]].session, w, err));
         SL_TRY(sl_journal_each_earlier(j, &j->entries[roll->parts[i]], note_earlier, w, NULL, err));
     }
-    if (verdict != NULL)
-        SL_TRY(note_session(j, verdict->entry->session, w, err));
+    if (roll->verdict != NULL)
+        SL_TRY(note_session(j, roll->verdict->session, w, err));
     if (w->entry_count > 0)
         qsort(w->entries, w->entry_count, sizeof *w->entries, by_index);
     for (size_t i = 0; i < w->entry_count; i++)
@@ -215,7 +214,6 @@ static void note_roll(const struct care *c, const struct sl_roll *roll)
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
                          struct sl_err *err)
 {
-    const struct sl_journal_verdict *verdict = sl_journal_verdict(c->in->journal, roll);
     struct wanted w = { 0 };
 
     *ret = (struct sl_checked){ 0 };
@@ -224,11 +222,11 @@ sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_c
     sl_pack_runs_clear(&c->packs);
     SL_TRY(sl_journal_packs(c->in->journal, roll->parts, roll->part_count, &c->packs, err));
     name_roll(c, roll, ret);
-    ret->said = verdict != NULL;
+    ret->said = roll->verdict != NULL;
     ret->unbuilt = c->packs.lost;
 
     /* Its entries, at every keeper. */
-    sl_rc rc = list_wanted(c->in->journal, roll, verdict, &w, err);
+    sl_rc rc = list_wanted(c->in->journal, roll, &w, err);
     if (rc == SL_OK)
         rc = check_entries(c, &w, err);
     free(w.sessions);
@@ -247,7 +245,7 @@ sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_c
 
     /* The verdict. */
     sl_care_look_at_spool(c);
-    sl_care_judge(c, roll, verdict, ret);
+    sl_care_judge(c, roll, ret);
     memcpy(ret->verdict.number, roll->number, sizeof roll->number);
     if (ret->unbuilt + ret->lost > 0)
         return sl_fail(err, SL_E_BROKEN, "%s", ret->verdict.sentence);

@@ -65,9 +65,9 @@ static bool are_copies(const struct sl_roll *roll)
 }
 
 /* Whoever offloaded them says that the card's clips are not among them. */
-static void tell_copies(const struct sl_journal_verdict *said, struct sl_facts *f)
+static void tell_copies(const struct sl_roll *roll, struct sl_facts *f)
 {
-    sl_facts_take_word(f, said->said.flags | SL_VERDICT_NOTHING);
+    sl_facts_take_word(f, roll->verdict_flags | SL_VERDICT_NOTHING);
     sl_facts_tell(f, SL_WHY_BESIDE,
                   _("these are small copies: the clips of the card are another roll"));
 }
@@ -82,20 +82,19 @@ static bool lacks_nothing_else(const struct sl_verdict *v)
     return true;
 }
 
-static void tell_roll(const struct care *c, const struct sl_roll *roll,
-                      const struct sl_journal_verdict *said, struct sl_facts *f)
+static void tell_roll(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
 {
     const struct sl_care_in *in = c->in;
 
     if (roll->revoked)
         sl_facts_know(f, SL_WHY_REVOKED);
-    if (said == NULL)
+    if (roll->verdict == NULL)
         sl_facts_know(f, SL_WHY_UNSAID);
     else if (are_copies(roll))
-        tell_copies(said, f);
+        tell_copies(roll, f);
     else
-        sl_facts_take_word(f, said->said.flags);
-    if (said == NULL && roll->locker >= 0 && !roll->whole)
+        sl_facts_take_word(f, roll->verdict_flags);
+    if (roll->verdict == NULL && roll->locker >= 0 && !roll->whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
     if (roll->part_count == 0)
         sl_facts_know(f, SL_WHY_EMPTY);
@@ -107,22 +106,22 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll,
                       in->again[i]);
 }
 
-void sl_care_judge(const struct care *c, const struct sl_roll *roll,
-                   const struct sl_journal_verdict *said, struct sl_checked *ret)
+void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
 {
     struct sl_facts f = { .need = need_of(c),
                           .unbuilt_packs = ret->unbuilt,
                           .lost_entries = ret->lost };
 
     tell_keepers(c, ret, &f);
-    tell_roll(c, roll, said, &f);
+    tell_roll(c, roll, &f);
     sl_care_tell_others(c, roll, &f);
     if (c->by_word)
         sl_facts_tell(&f, SL_REMARK,
                       _("some keepers have proved it to the machine that offloaded it, by that "
                         "machine's word"));
     sl_verdict_judge(&f, &ret->verdict);
-    ret->verdict.kept = are_copies(roll) && said != NULL && lacks_nothing_else(&ret->verdict);
+    ret->verdict.kept =
+        are_copies(roll) && roll->verdict != NULL && lacks_nothing_else(&ret->verdict);
     ret->verdict.packs = sl_care_wanted(c);
     ret->verdict.parts = roll->part_count;
 }

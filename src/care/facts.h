@@ -9,8 +9,7 @@
 #include "verdict/verdict.h"
 
 /* Fill ret->verdict from what ret counts. `said` NULL: nothing that could be believed. */
-void sl_care_judge(const struct care *c, const struct sl_roll *roll,
-                   const struct sl_journal_verdict *said, struct sl_checked *ret);
+void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret);
 
 /* later.c: see c->waits; once. */
 void sl_care_look_at_spool(struct care *c);

@@ -65,7 +65,7 @@ struct care { /* one run */
     struct {
         bool looked, any, unknown, begun;
     } waits; /* later.c: what does in this home: anything; an entry that nobody who answers has; an
-                offload that is not finished */
+                offload of which the journal knows nothing */
     struct sl_filled *filled; /* fill.c */
     size_t fill_place;
     bool dry_run;

@@ -94,6 +94,26 @@ static sl_rc look_at_spool(struct care *c, struct sl_err *err)
     return SL_OK;
 }
 
+/* Offloads of that name (NULL: of any) that this home began and the journal does not know: killed
+ * before their first part arrived. */
+static bool has_strangers(const struct care *c, const char *name)
+{
+    const struct sl_journal *j = c->in->journal;
+    struct sl_id *known = calloc(j->roll_count + j->shut_count + 1, sizeof *known);
+    unsigned strangers = 0;
+    size_t count = 0;
+
+    if (known == NULL)
+        return true;
+    for (size_t i = 0; i < j->roll_count; i++)
+        known[count++] = j->rolls[i].id;
+    for (size_t i = 0; i < j->shut_count; i++)
+        known[count++] = j->shut[i].id;
+    sl_rc rc = sl_state_strangers(c->in->home, c->in->vault, name, known, count, &strangers, NULL);
+    free(known);
+    return rc != SL_OK || strangers > 0;
+}
+
 void sl_care_look_at_spool(struct care *c)
 {
     unsigned begun = 0;
@@ -102,7 +122,8 @@ void sl_care_look_at_spool(struct care *c)
         return;
     if (look_at_spool(c, NULL) != SL_OK)
         c->waits.any = c->waits.unknown = true;
-    c->waits.begun = sl_state_count(c->in->home, c->in->vault, &begun, NULL) != SL_OK || begun > 0;
+    if (sl_state_count(c->in->home, c->in->vault, &begun, NULL) != SL_OK || begun > 0)
+        c->waits.begun = has_strangers(c, NULL);
     c->waits.looked = true;
 }
 
@@ -127,41 +148,19 @@ static bool is_namesake(const struct sl_roll *a, size_t len, const struct sl_rol
     return strncmp(a->name, b->name, len) == 0 && (b->name[len] == '\0' || b->name[len] == '~');
 }
 
-/* Offloads of that name (of any, where it cannot be read) that this home began and the journal does
- * not know: killed before their first part arrived. */
-static unsigned count_strangers(const struct care *c, const struct sl_roll *roll)
-{
-    const struct sl_journal *j = c->in->journal;
-    struct sl_id *known = calloc(j->roll_count + j->shut_count + 1, sizeof *known);
-    bool named = roll->locker >= 0;
-    char name[sizeof roll->name];
-    unsigned strangers = 0;
-    size_t count = 0;
-
-    if (known == NULL)
-        return 1;
-    for (size_t i = 0; i < j->roll_count; i++)
-        known[count++] = j->rolls[i].id;
-    for (size_t i = 0; i < j->shut_count; i++)
-        known[count++] = j->shut[i].id;
-    (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(roll->name, "~"), roll->name);
-    if (sl_state_strangers(c->in->home, c->in->vault, named ? name : NULL, known, count, &strangers,
-                           NULL) != SL_OK)
-        strangers = 1;
-    free(known);
-    return strangers;
-}
-
 static void tell_begun(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
 {
-    if (!c->waits.begun || count_strangers(c, roll) == 0)
+    char name[SL_ROLL_NAME_TEXT];
+
+    if (!c->waits.begun)
         return;
-    if (roll->locker >= 0)
-        sl_facts_know(f, SL_WHY_BEGUN);
-    else
+    (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(roll->name, "~"), roll->name);
+    if (roll->locker < 0)
         sl_facts_tell(f, SL_REMARK,
                       _("an offload was begun here and not finished; whether it is of this card "
                         "only the locker's key tells"));
+    else if (has_strangers(c, name))
+        sl_facts_know(f, SL_WHY_BEGUN);
 }
 
 /* ---- what is in the journal ---- */

@@ -47,14 +47,13 @@ uint32_t sl_care_on_card(struct care *c, const struct sl_roll *roll)
     if (looks)
         c->in_cards = c->in->in_cards(c->in->os, c->in->vault);
     c->cards_looked = true;
-    return known_here(c, roll).on_card | (c->in_cards & ~sl_journal_proved(c->in->journal, roll));
+    return known_here(c, roll).on_card | (c->in_cards & ~roll->proved);
 }
 
 void sl_care_recall_packs(struct care *c, const struct sl_roll *roll)
 {
-    const struct sl_journal *j = c->in->journal;
     struct sl_proved_roll here = known_here(c, roll);
-    uint32_t there = sl_journal_proved(j, roll);
+    const uint32_t there = roll->proved;
 
     here.all |= caught_up(c, here.all_but);
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {

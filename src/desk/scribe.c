@@ -87,7 +87,7 @@ static sl_rc open_scribe(struct sl *sl, struct sl_home *home, const struct sl_va
     SL_TRY(sl_spool_open(home, v, &b->spool, err));
     SL_TRY(sl_writing_new_named(sl_os_of(sl), v, names, &b->writing, err));
     if (j != NULL) {
-        sl_journal_heads(j, heads, &count);
+        SL_TRY(sl_journal_heads(j, heads, &count, err));
         SL_TRY(sl_writing_saw(b->writing, heads, count, err));
     }
     *ret = SL_TAKE(b);

@@ -155,8 +155,10 @@ sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struc
         return sl_fail(err, SL_E_USAGE, _("a kit is of one production: --kit or --production"));
     ret->kit = at->kit != NULL;
     SL_TRY(sl_home_open(sl_os_of(sl), path, ret->kit, &ret->home, err));
-    if (at->low_memory)
+    if (at->low_memory) {
         sl_home_rows_held(ret->home, SL_ROWS_HELD_LOW);
+        sl_home_names_held(ret->home, SL_NAMES_HELD_LOW);
+    }
     SL_TRY(at->kit != NULL ? open_kit(sl, at, ret, err)
                            : open_known(at, words != NULL ? words : sl->words, ret, err));
     if (!ret->kit)
@@ -305,6 +307,15 @@ static void tell_oddities(struct sl *sl, const struct sl_journal *j)
                 (uintmax_t)j->unknown_kinds);
 }
 
+static void tell_of_memory(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j)
+{
+    if (o->low_memory && sl_journal_is_long(j))
+        sl_tell(sl, SL_SAY_WARNING,
+                _("this production has more than %u rolls or %u entries: --low-memory may take "
+                  "more than 64 MiB, some 1 MiB for every 1000 rolls beyond"),
+                SL_THRIFTY_ROLLS_MAX, SL_THRIFTY_ENTRIES_MAX);
+}
+
 static sl_rc load_journal(struct sl_vault_open *o, bool thorough, enum sl_patience patience,
                           struct sl_journal **ret, struct sl_err *err)
 {
@@ -338,6 +349,7 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
     }
     SL_TRY(sl_journal_recall(j, o->home, &o->voice, err));
     tell_oddities(sl, j);
+    tell_of_memory(sl, o, j);
     *ret = SL_TAKE(j);
     return SL_OK;
 }

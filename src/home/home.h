@@ -115,6 +115,13 @@ SL_OWNED(home)
 #define SL_ROWS_HELD     (25u << 20)
 #define SL_ROWS_HELD_LOW (256u << 10)
 void sl_home_rows_held(struct sl_home *h, size_t bytes);
+size_t sl_home_rows_room(const struct sl_home *h);
+/* The same of the names that keepers list, while the journal is read (journal/listing.h). A home
+ * begins with room for those of 100 TB at five keepers. */
+#define SL_NAMES_HELD     (16u << 20)
+#define SL_NAMES_HELD_LOW (8u << 20)
+void sl_home_names_held(struct sl_home *h, size_t bytes);
+size_t sl_home_names_room(const struct sl_home *h);
 
 /* Load the production `alias` (NULL: the only one; SL_E_USAGE lists them if there are several).
  * The passphrase is asked for where the vault has one, and handed on in *words (NULL where there

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "home/inside.h"
 #include "home/scratch.h"
 
 #define TOGETHER 4u /* sealed as one: they are read in no order, and all of these are opened */
@@ -30,7 +29,7 @@ sl_rc sl_rows_new(struct sl_home *home, const struct sl_vault *v, size_t row_byt
 
     SL_TRY(sl_have(r, err));
     r->row_bytes = row_bytes;
-    r->first_aside = home != NULL ? home->rows_held / row_bytes : SIZE_MAX;
+    r->first_aside = home != NULL ? sl_home_rows_room(home) / row_bytes : SIZE_MAX;
     if (home != NULL)
         SL_TRY(sl_scratch_new_for_rows(home, v, TOGETHER * row_bytes, &r->aside, err));
     *ret = SL_TAKE(r);

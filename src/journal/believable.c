@@ -66,7 +66,7 @@ static bool has_parts(const struct sl_journal *j, size_t session)
 static size_t run_after(const struct sl_journal *j, size_t session)
 {
     for (size_t i = 0; i < j->session_count; i++)
-        if (j->sessions[i].goes_on && j->sessions[i].revoked && !has_parts(j, i) &&
+        if (j->sessions[i].left != NULL && j->sessions[i].revoked && !has_parts(j, i) &&
             sl_journal_session_before(j, i) == session)
             return i;
     return j->session_count;
@@ -90,7 +90,7 @@ sl_rc sl_journal_believable(const struct sl_journal *j, const struct sl_journal_
     for (size_t steps = 0; at < j->session_count && steps < j->session_count; steps++) {
         SL_TRY(name_session(j, at, entries, ret, err));
         const struct sl_journal_session *s = &j->sessions[at];
-        entries = s->goes_on ? s->left_entries : 0;
+        entries = s->left != NULL ? s->left->entries : 0;
         at = sl_journal_session_before(j, at);
         if (at == j->session_count && entries > 0)
             return not_all(err);

@@ -30,12 +30,12 @@ static bool was_given(size_t place, const struct sl_journal_entry *e, uint32_t f
 static void excuse(struct sl_journal *j, size_t place, struct sl_journal_entry *e, uint32_t folders)
 {
     struct sl_journal_keeper *k = &j->keepers[place];
-    struct listed room;
+    struct errand there;
     uint8_t number = 0;
     bool seat = false;
 
     if (k->away || ((e->held | e->wrong) >> place & 1) != 0 || was_given(place, e, folders) ||
-        sl_journal_where(j, k, e, NULL, &room) != NULL)
+        sl_journal_where(j, k, e, NULL, &there))
         return;
     (void)sl_shard_of(&j->sessions[e->session].explained, k->info, &number, &seat);
     if (!seat)

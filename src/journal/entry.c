@@ -70,23 +70,55 @@ sl_rc sl_journal_has_hash(const struct sl_journal *j, size_t entry,
 
 /* ---- kept ---- */
 
-static sl_rc keep_says(struct sl_journal_entry *e, const struct sl_entry_says *says,
+struct kept_says { /* in a chain of their own, for entries may be put aside */
+    struct sl_entry_says says;
+    struct kept_says *newer, *older;
+};
+
+static sl_rc keep_says(struct told *t, struct sl_journal_entry *e, const struct sl_entry_says *says,
                        struct sl_err *err)
 {
-    struct sl_entry_says *own = malloc(sizeof *own);
+    struct kept_says *own = malloc(sizeof *own);
 
     SL_TRY(sl_have(own, err));
-    *own = *says;
-    e->says = own;
+    *own = (struct kept_says){ .says = *says, .older = t->says };
+    if (t->says != NULL)
+        t->says->newer = own;
+    t->says = own;
+    e->says = &own->says;
     return SL_OK;
 }
 
-void sl_entry_clear(struct sl_journal_entry *e)
+sl_rc sl_entry_has_now(struct told *t, struct sl_journal_entry *e,
+                       const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+{
+    struct sl_entry_says says = { 0 };
+
+    assert(e->unread);
+    memcpy(says.hash, hash, sizeof says.hash);
+    sl_entry_clear(t, e);
+    return keep_says(t, e, &says, err);
+}
+
+void sl_entry_clear(struct told *t, struct sl_journal_entry *e)
 {
     if (sl_entry_has_row(e) || e->says == &NOTHING)
         return;
-    free((void *)(uintptr_t)e->says);
+    struct kept_says *own = (struct kept_says *)(uintptr_t)e->says;
+    *(own->newer != NULL ? &own->newer->older : &t->says) = own->older;
+    if (own->older != NULL)
+        own->older->newer = own->newer;
+    free(own);
     e->says = &NOTHING;
+}
+
+void sl_journal_free_says(struct told *t)
+{
+    while (t->says != NULL) {
+        struct kept_says *own = t->says;
+        t->says = own->older;
+        free(own);
+    }
 }
 
 sl_rc sl_journal_append(struct sl_journal *j, const struct entry_read *read, struct sl_err *err)
@@ -102,7 +134,7 @@ sl_rc sl_journal_append(struct sl_journal *j, const struct entry_read *read, str
     else if (e.unread)
         e.says = &NOTHING;
     else
-        SL_TRY(keep_says(&e, &read->says, err));
+        SL_TRY(keep_says(j->told, &e, &read->says, err));
     j->entries[j->entry_count++] = e;
     if (s->entries <= e.number)
         s->entries = e.number + (e.number < UINT64_MAX ? 1 : 0);

@@ -54,7 +54,7 @@ struct sl_journal_entry {
     uint64_t number;
     int64_t claimed;
     union {
-        const struct sl_entry_says *says; /* zero where it is `unread` */
+        const struct sl_entry_says *says; /* where it is `unread`, its hash at most */
         struct {                          /* in its place, of PART, VERDICT, OPENED and CLOSED */
             uint32_t row, pack_count;
         };
@@ -72,11 +72,6 @@ struct sl_journal_entry {
     bool unread : 1;    /* known by its name alone: see people_only.c */
     bool readable : 1;  /* a part whose body this home opened */
     bool recalled : 1;  /* it need not: what that says was known (memory_parts.h) */
-};
-
-struct sl_journal_verdict { /* see sl_journal_verdict() */
-    const struct sl_journal_entry *entry;
-    struct sl_verdict_care said; /* `proved` has seats of the session, no others */
 };
 
 /* What an entry of the kind SL_ENTRY_PART says. */

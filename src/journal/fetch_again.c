@@ -13,22 +13,23 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
                         const struct sl_journal_entry *e, struct sl_object *name, uint8_t *slip,
                         struct sl_buf *plain, struct opened_slip *ret, struct sl_err *err)
 {
-    struct listed room, *at = sl_journal_where(j, k, e, NULL, &room);
+    struct errand there;
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_journal_hash(j, e, hash, err));
     sl_rc rc = sl_fail(err, SL_E_MISSING, _("an entry of the journal is not listed there"));
 
-    for (bool tried = false; at != NULL && !(tried && at->state == LISTED_WRONG); tried = true) {
+    for (bool tried = false;
+         sl_journal_where(j, k, e, NULL, &there) && !(tried && there.at->state == LISTED_WRONG);
+         tried = true) {
         *name = (struct sl_object){ .kind = SL_OBJECT_SLIP };
-        memcpy(name->name, at->name, SL_NAME_BYTES);
+        memcpy(name->name, there.name, SL_NAME_BYTES);
         rc = sl_journal_fetch(j, k, name, slip, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
             rc = sl_fail(err, SL_E_BROKEN, _("another entry stands under this name"));
         if (rc == SL_OK || (rc != SL_E_BROKEN && rc != SL_E_REFUSED))
             return rc;
-        sl_listing_wrong(k, at);
-        at = sl_journal_where(j, k, e, NULL, &room);
+        sl_journal_wrong_at(&there);
     }
     return rc;
 }
@@ -36,11 +37,11 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
 /* Until keepers were compared, whoever lists it may have it. */
 static bool may_hold(struct sl_journal *j, size_t place, const struct sl_journal_entry *e)
 {
-    struct listed room;
+    struct errand there;
 
     return j->compared ? (e->held >> place & 1) != 0
                        : !j->keepers[place].away &&
-                             sl_journal_where(j, &j->keepers[place], e, NULL, &room) != NULL;
+                             sl_journal_where(j, &j->keepers[place], e, NULL, &there);
 }
 
 static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,

@@ -42,6 +42,7 @@ struct ahead {
     struct sl_crew *crew;
     bool quit;
     struct slot slots[WINDOW];
+    uint8_t *slips; /* theirs, in one piece: that goes back to the system, and packs need it */
 };
 
 static size_t place_of(const struct ahead *a, size_t errand)
@@ -64,7 +65,7 @@ static void fetch(struct ahead *a, size_t errand, struct sl_keeper *handle, bool
     struct sl_object name = { .kind = SL_OBJECT_SLIP };
 
     s->why = (struct sl_err){ 0 };
-    memcpy(name.name, a->errands[errand].at->name, SL_NAME_BYTES);
+    memcpy(name.name, a->errands[errand].name, SL_NAME_BYTES);
     if (gone)
         (void)sl_fail(&s->why, SL_E_RETRY, _("it went away"));
     else
@@ -173,10 +174,10 @@ static sl_rc run(struct ahead *a, slip_taken *take_in, const struct sl_voice *vo
                  struct sl_err *err)
 {
     SL_TRY(sl_gate_new(&a->gate, err));
-    for (size_t i = 0; i < WINDOW && i < a->count; i++) {
-        a->slots[i].slip = malloc(SL_SLIP_BYTES);
-        SL_TRY(sl_have(a->slots[i].slip, err));
-    }
+    a->slips = calloc(a->count < WINDOW ? a->count : WINDOW, SL_SLIP_BYTES);
+    SL_TRY(sl_have(a->slips, err));
+    for (size_t i = 0; i < WINDOW && i < a->count; i++)
+        a->slots[i].slip = a->slips + i * SL_SLIP_BYTES;
     if (a->hands > 1)
         SL_TRY(sl_crew_start(a->hands, work, leave, a, &a->crew, err));
     while (a->turn < a->count) {
@@ -237,8 +238,7 @@ sl_rc sl_journal_ahead(struct sl_journal *j, const struct errand *errands, size_
         leave(a);
     sl_crew_join(a->crew);
     sl_gate_free(a->gate);
-    for (size_t i = 0; i < WINDOW; i++)
-        free(a->slots[i].slip);
+    free(a->slips);
     free(a);
     return rc;
 }

@@ -18,7 +18,7 @@
 
 static struct listed *find(struct sl_journal_keeper *k, const struct sl_head *row)
 {
-    return k->away ? NULL : sl_listing_find(k, row->session);
+    return k->away ? NULL : sl_listing_find(k->listing, row->session);
 }
 
 void sl_journal_doubt(struct sl_journal *j, const struct sl_seen *before)
@@ -87,7 +87,7 @@ sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, str
                 tidy(&s);
             struct sl_head *row = &s.rows[s.count++];
             *row = (struct sl_head){ .number = 1 };
-            memcpy(row->session, l->at[n].name, SL_NAME_BYTES);
+            memcpy(row->session, l->names.at[n], SL_NAME_BYTES);
         }
     }
     tidy(&s);

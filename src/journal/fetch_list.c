@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where things are: a keeper's list of slips, kept sorted, and the index of known entries by
- * session and number. See load.h.
+ * Where things are: an entry's slip in a keeper's list (listing.h), and the index of known entries
+ * by session and number. See load.h.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -9,160 +9,70 @@
 #include "base/say.h"
 #include "journal/inside.h"
 
-static sl_rc note_object(void *who, const struct sl_object *name, uint64_t bytes,
-                         struct sl_err *err)
-{
-    struct listing *l = who;
-    void *at = l->at;
-
-    SL_TRY(sl_grow(&at, l->count, &l->room, sizeof *l->at, err));
-    l->at = at;
-    l->at[l->count] =
-        (struct listed){ .odd_size = bytes != SL_SLIP_BYTES, .unsaid = bytes == UINT64_MAX };
-    memcpy(l->at[l->count].name, name->name, SL_NAME_BYTES);
-    l->count++;
-    return SL_OK;
-}
-
-static sl_rc ask_for_unsaid(struct sl_keeper *k, struct listing *l, struct sl_err *err)
-{
-    for (size_t i = 0; i < l->count; i++) {
-        struct sl_object o = { .kind = SL_OBJECT_SLIP };
-        bool whole = false;
-        if (!l->at[i].unsaid)
-            continue;
-        memcpy(o.name, l->at[i].name, sizeof o.name);
-        SL_TRY(sl_keeper_holds(k, &o, &whole, err));
-        l->at[i].odd_size = !whole;
-    }
-    return SL_OK;
-}
-
-sl_rc sl_listing_read(struct sl_journal_keeper *k, struct sl_err *err)
-{
-    struct listing *l = k->listing = calloc(1, sizeof *l);
-
-    SL_TRY(sl_have(l, err));
-    sl_rc rc = sl_keeper_list(k->handle, SL_OBJECT_SLIP, note_object, l, NULL, err);
-    if (rc == SL_OK)
-        rc = ask_for_unsaid(k->handle, l, err);
-    l->listed = l->count;
-    sl_fronts_sort(&l->fronts, l->at, l->count, sizeof *l->at);
-    return rc;
-}
-
-struct listed *sl_listing_find(struct sl_journal_keeper *k, const uint8_t name[SL_NAME_BYTES])
-{
-    const struct listing *l = k->listing;
-
-    return l != NULL ? sl_fronts_find(&l->fronts, l->at, l->count, sizeof *l->at, name) : NULL;
-}
-
 uint64_t sl_journal_listed(const struct sl_journal *j, size_t place)
 {
     return j->keepers[place].listing != NULL ? j->keepers[place].listing->listed : 0;
 }
 
-void sl_listing_free(struct listing *l)
-{
-    if (l == NULL)
-        return;
-    free(l->at);
-    free(l->usual);
-    sl_fronts_clear(&l->fronts);
-    free(l);
-}
-
-sl_rc sl_listing_thin(struct listing *l, size_t entries, struct sl_err *err)
-{
-    size_t kept = 0;
-
-    l->usual = calloc(entries + 1, sizeof *l->usual);
-    SL_TRY(sl_have(l->usual, err));
-    for (size_t i = 0; i < l->count; i++) {
-        const struct listed *at = &l->at[i];
-        if (at->state == LISTED_OPENED && at->first && at->entry > 0 && !at->doubted)
-            l->usual[at->entry - 1] = LISTED_OPENED;
-        else
-            l->at[kept++] = *at;
-    }
-    void *fitting = realloc(l->at, (kept + 1) * sizeof *l->at);
-    if (fitting != NULL) {
-        l->at = fitting;
-        l->room = kept + 1;
-    }
-    l->count = kept;
-    sl_fronts_of_sorted(&l->fronts, l->at, l->count, sizeof *l->at);
-    return SL_OK;
-}
-
 /* ---- the name of an entry ---- */
 
-void sl_listed_is(struct listed *at, size_t index)
+static struct listed *find_first(struct listing *l, size_t entry, const uint8_t name[SL_NAME_BYTES],
+                                 struct listed *stand_in)
 {
-    at->entry = (index < LISTED_ENTRY_MAX ? index + 1 : 0) & LISTED_ENTRY_MAX;
-}
-
-bool sl_listed_may_be_right(const struct listed *at)
-{
-    return at != NULL && at->state != LISTED_WRONG && !at->odd_size;
-}
-
-static struct listed *find_first(struct sl_journal_keeper *k, size_t entry,
-                                 const uint8_t name[SL_NAME_BYTES], struct listed *room)
-{
-    const uint8_t *usual = k->listing != NULL ? k->listing->usual : NULL;
-    struct listed *at = room;
+    const uint8_t *usual = l != NULL ? l->usual : NULL;
+    struct listed *at = stand_in;
 
     if (usual == NULL || usual[entry] == LISTED_UNKNOWN) {
-        at = sl_listing_find(k, name);
+        at = sl_listing_find(l, name);
     } else {
-        *room = (struct listed){ .stands_in = true };
-        room->state = usual[entry] == LISTED_WRONG ? LISTED_WRONG : LISTED_OPENED;
-        memcpy(room->name, name, SL_NAME_BYTES);
-        sl_listed_is(room, entry);
+        *at = (struct listed){ .stands_in = true };
+        at->state = usual[entry] == LISTED_WRONG ? LISTED_WRONG : LISTED_OPENED;
+        sl_listed_is(at, entry);
     }
     if (at != NULL && usual == NULL)
         at->first = true;
     return at;
 }
 
-struct listed *sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e, struct sl_mac *names,
-                                struct listed *room)
+/* The first that may be right; else the first that is there. */
+bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
+                      const struct sl_journal_entry *e, struct sl_mac *names, struct errand *ret)
 {
     const struct sl_name_key *key = &j->sessions[e->session].names;
-    struct listed *wrong = NULL;
+    const size_t entry = (size_t)(e - j->entries);
 
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
+    *ret = (struct errand){ .k = k };
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !sl_listed_may_be_right(ret->at);
+         attempt++) {
         struct sl_object o;
         if (names != NULL)
             sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
         else
             sl_object_of(key, SL_OBJECT_SLIP, &k->info->id, e->number, 0, attempt, &o);
-        struct listed *at = attempt == 0 ? find_first(k, (size_t)(e - j->entries), o.name, room)
-                                         : sl_listing_find(k, o.name);
-        if (sl_listed_may_be_right(at))
-            return at;
-        wrong = wrong == NULL ? at : wrong;
+        struct listed *at = attempt == 0 ? find_first(k->listing, entry, o.name, &ret->stand_in)
+                                         : sl_listing_find(k->listing, o.name);
+        if (ret->at != NULL && !sl_listed_may_be_right(at))
+            continue;
+        ret->at = at;
+        memcpy(ret->name, o.name, sizeof ret->name);
     }
-    return wrong;
+    return ret->at != NULL;
 }
 
 bool sl_journal_is_at(const struct sl_journal *j, const struct errand *errand,
                       const struct sl_journal_entry *e)
 {
-    struct listed room;
-    const struct listed *at = sl_journal_where(j, errand->k, e, NULL, &room);
+    struct errand its;
 
-    return at != NULL && memcmp(at->name, errand->at->name, SL_NAME_BYTES) == 0;
+    return sl_journal_where(j, errand->k, e, NULL, &its) &&
+           memcmp(its.name, errand->name, SL_NAME_BYTES) == 0;
 }
 
-void sl_listing_wrong(struct sl_journal_keeper *k, struct listed *at)
+void sl_journal_wrong_at(const struct errand *e)
 {
-    at->state = LISTED_WRONG;
-    if (at->stands_in)
-        k->listing->usual[at->entry - 1] = LISTED_WRONG;
+    e->at->state = LISTED_WRONG;
+    if (e->at->stands_in)
+        e->k->listing->usual[e->at->entry - 1] = LISTED_WRONG;
 }
 
 /* ---- entries by session and number ---- */

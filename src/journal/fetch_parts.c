@@ -45,23 +45,17 @@ static sl_rc choose(const struct sl_journal *j, const struct sl_roll *roll, bool
     return SL_OK;
 }
 
-struct some { /* errands, and room for their names */
-    struct errand errands[ERRANDS_ONCE + SL_KEEPERS_MAX];
-    struct listed rooms[ERRANDS_ONCE + SL_KEEPERS_MAX];
-};
-
 /* The names of some from *next on at all keepers, one of each in turn. */
-static size_t list(struct sl_journal *j, const bool *chosen, size_t *next, struct some *ret)
+static size_t list(struct sl_journal *j, const bool *chosen, size_t *next, struct errand *ret)
 {
     size_t count = 0;
 
     for (; *next < j->entry_count && count < ERRANDS_ONCE; ++*next)
-        for (size_t k = 0; k < j->keeper_count && chosen[*next]; k++) {
-            struct listed *at =
-                sl_journal_where(j, &j->keepers[k], &j->entries[*next], NULL, &ret->rooms[count]);
-            if (!j->keepers[k].away && at != NULL && at->state == LISTED_OPENED)
-                ret->errands[count++] = (struct errand){ &j->keepers[k], at };
-        }
+        for (size_t k = 0; k < j->keeper_count && chosen[*next]; k++)
+            if (!j->keepers[k].away &&
+                sl_journal_where(j, &j->keepers[k], &j->entries[*next], NULL, &ret[count]) &&
+                ret[count].at->state == LISTED_OPENED)
+                count++;
     return count;
 }
 
@@ -88,23 +82,23 @@ static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t
     if (came->rc == SL_OK && why.rc == SL_E_SYSTEM)
         return sl_fail(err, why.rc, "%s", why.text);
     if (!known)
-        sl_listing_wrong(e->k, e->at);
+        sl_journal_wrong_at(e);
     return SL_OK;
 }
 
 static sl_rc read_all(struct sl_journal *j, const bool *chosen, const struct sl_voice *voice,
                       bool *same, struct sl_err *err)
 {
-    struct some *some = calloc(1, sizeof *some);
+    struct errand *some = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *some);
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_have(some, err));
     for (size_t next = 0; rc == SL_OK && next < j->entry_count;) {
         size_t count = list(j, chosen, &next, some);
         if (count > 0)
-            rc = sl_journal_ahead(j, some->errands, count, compare, voice, err);
+            rc = sl_journal_ahead(j, some, count, compare, voice, err);
         for (size_t i = 0; i < count; i++)
-            *same &= some->errands[i].at->state != LISTED_WRONG;
+            *same &= some[i].at->state != LISTED_WRONG;
     }
     free(some);
     return rc;

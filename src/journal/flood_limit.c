@@ -223,7 +223,7 @@ static sl_rc drop_entries(struct sl_journal *j, struct sl_err *err)
         if (s->newest == i)
             s->newest = s->left_out ? SIZE_MAX : kept;
         if (s->left_out)
-            sl_entry_clear(&j->entries[i]);
+            sl_entry_clear(j->told, &j->entries[i]);
         else
             move_entry(j, i, kept++);
     }

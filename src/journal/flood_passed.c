@@ -43,8 +43,9 @@ sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struc
     for (size_t i = 0; i < past->count; i++) {
         for (size_t k = 0; k < j->keeper_count; k++) {
             void *at = t->put_off;
-            struct listed *l =
-                j->keepers[k].away ? NULL : sl_listing_find(&j->keepers[k], past->rows[i].session);
+            struct listed *l = j->keepers[k].away
+                                   ? NULL
+                                   : sl_listing_find(j->keepers[k].listing, past->rows[i].session);
             if (l == NULL || l->state != LISTED_UNKNOWN)
                 continue;
             SL_TRY(sl_grow(&at, t->put_off_count, &t->put_off_room, sizeof *t->put_off, err));
@@ -186,17 +187,16 @@ sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, st
     struct told *t = j->told;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        struct listed room, *l = NULL;
+        struct errand there;
         void *at = t->passed;
-        if ((e->held >> i & 1) != 0)
-            l = sl_journal_where(j, &j->keepers[i], e, NULL, &room);
-        if (l == NULL || e->number == UINT64_MAX)
+        if ((e->held >> i & 1) == 0 || e->number == UINT64_MAX ||
+            !sl_journal_where(j, &j->keepers[i], e, NULL, &there))
             continue;
         SL_TRY(sl_grow(&at, t->passed_count, &t->passed_room, sizeof *t->passed, err));
         t->passed = at;
         struct sl_head *row = &t->passed[t->passed_count++];
         row->number = e->number + 1;
-        memcpy(row->session, l->name, SL_NAME_BYTES);
+        memcpy(row->session, there.name, SL_NAME_BYTES);
         memcpy(row->session + SL_NAME_BYTES, s->session, SESSION_PART);
         memcpy(row->hash, s->author, sizeof row->hash);
     }

@@ -18,7 +18,7 @@
 static struct heads_list *find_list(struct sl_journal *j, const struct opened_slip *s,
                                     const struct sl_journal_entry *e)
 {
-    size_t at = j->sessions[e->session].newest_heads;
+    size_t at = j->told->loading[e->session].newest_heads;
 
     for (unsigned tries = 0; at > 0 && tries < LISTS_LOOKED_AT; tries++) {
         struct heads_list *l = &j->told->lists[at - 1];
@@ -115,14 +115,14 @@ static sl_rc add_list(struct sl_journal *j, const struct opened_slip *s,
                               .malformed = e->malformed,
                               .from = heads->from,
                               .count = heads->count,
-                              .older = j->sessions[e->session].newest_heads };
+                              .older = j->told->loading[e->session].newest_heads };
     void *at = t->lists;
 
     memcpy(new.hash, s->record.heads, sizeof new.hash);
     SL_TRY(sl_grow(&at, t->list_count, &t->list_room, sizeof new, err));
     t->lists = at;
     t->lists[t->list_count++] = new;
-    j->sessions[e->session].newest_heads = (uint32_t)t->list_count;
+    j->told->loading[e->session].newest_heads = (uint32_t)t->list_count;
     return SL_OK;
 }
 
@@ -198,15 +198,15 @@ void sl_journal_each_seen(const struct sl_journal *j, seen_session *each, void *
 /* ---- what this journal has seen ---- */
 
 struct newest {
-    int64_t claimed;
-    struct sl_head head;
+    const struct sl_journal_entry *entry;
+    const uint8_t *session;
 };
 
 static bool wrote_later(const struct newest *a, const struct newest *b)
 {
-    if (a->claimed != b->claimed)
-        return a->claimed > b->claimed;
-    return memcmp(a->head.session, b->head.session, SL_SESSION_BYTES) < 0;
+    if (a->entry->claimed != b->entry->claimed)
+        return a->entry->claimed > b->entry->claimed;
+    return memcmp(a->session, b->session, SL_SESSION_BYTES) < 0;
 }
 
 static int by_session(const void *a, const void *b)
@@ -215,7 +215,8 @@ static int by_session(const void *a, const void *b)
                   SL_SESSION_BYTES);
 }
 
-void sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MAX], size_t *count)
+sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MAX], size_t *count,
+                       struct sl_err *err)
 {
     struct newest top[SL_HEADS_MAX + 1]; /* the latest first, and one to fall off */
     size_t found = 0;
@@ -224,20 +225,21 @@ void sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MA
         const struct sl_journal_session *s = &j->sessions[i];
         if (s->newest == SIZE_MAX)
             continue;
-        const struct sl_journal_entry *e = &j->entries[s->newest];
-        struct newest new = { .claimed = e->claimed, .head = { .number = e->number } };
-        memcpy(new.head.session, s->explained.session, sizeof new.head.session);
-        memcpy(new.head.hash, s->newest_hash, sizeof new.head.hash);
+        const struct newest new = { &j->entries[s->newest], s->explained.session };
         size_t at = found;
         for (; at > 0 && wrote_later(&new, &top[at - 1]); at--)
             top[at] = top[at - 1];
         top[at] = new;
         found += found < SL_HEADS_MAX ? 1 : 0;
     }
-    for (size_t i = 0; i < found; i++)
-        ret[i] = top[i].head;
+    for (size_t i = 0; i < found; i++) {
+        ret[i].number = top[i].entry->number;
+        memcpy(ret[i].session, top[i].session, sizeof ret[i].session);
+        SL_TRY(sl_journal_hash(j, top[i].entry, ret[i].hash, err));
+    }
     qsort(ret, found, sizeof *ret, by_session);
     *count = found;
+    return SL_OK;
 }
 
 /* When who wrote that list had seen what stands in it, as far as anybody else can tell: a maker's
@@ -291,6 +293,9 @@ void sl_journal_free_told(struct told *t)
 {
     if (t == NULL)
         return;
+    free(t->loading);
+    sl_scratch_free(t->aside);
+    free(t->resting);
     free(t->authors);
     free(t->taken);
     free(t->kept);
@@ -304,6 +309,7 @@ void sl_journal_free_told(struct told *t)
     free(t->passed);
     free(t->unread);
     sl_rows_free(t->rows);
+    sl_journal_free_says(t);
     sl_hashes_clear(&t->by_hash);
     sl_keyring_free(t->names);
     sl_once_clear(&t->once);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What only the journal room sees: what a keeper listed, what entries say of authors and of each
- * other, a slip while it is open.
+ * What only the journal room sees: what entries say of authors and of each other, a slip while it
+ * is open.
  */
 #pragma once
 
@@ -9,47 +9,13 @@
 #include "fleet/handles.h"
 #include "home/rows.h"
 #include "journal/hashes.h"
+#include "journal/listing.h"
 #include "journal/load.h"
 #include "journal/memory.h"
 #include "journal/memory_parts.h"
 #include "journal/once.h"
 #include "journal/orders.h"
 #include "journal/seen.h"
-#include "keeper/fronts.h"
-
-enum listed_state {
-    LISTED_UNKNOWN, /* nobody explained this name yet */
-    LISTED_PRESENT, /* the name of a known entry; not opened at this keeper */
-    LISTED_OPENED,  /* fetched here, and right */
-    LISTED_WRONG,   /* fetched here, and not what it should be */
-    LISTED_PUT_OFF, /* passed over before: see flood_passed.c */
-    LISTED_UNREAD,  /* it could not be read: a bad sector, say. Nobody lied */
-    LISTED_NAMED,   /* the name of an entry that nobody has read: see people_only.c */
-};
-
-#define LISTED_ENTRY_MAX 0xffffffu
-
-struct listed { /* small, for there is one for each keeper and entry */
-    uint8_t name[SL_NAME_BYTES];
-    unsigned state : 3;                /* enum listed_state */
-    unsigned odd_size : 1, unsaid : 1; /* unsaid: it was listed without a length */
-    unsigned doubted : 1;   /* an entry's name that had wrong bytes, or none, when last read */
-    unsigned first : 1;     /* known to be the name of an entry's first attempt */
-    unsigned stands_in : 1; /* for a row that is gone: see `usual` */
-    /* The entry that is known by this name, until entries are left out; of one that is named, its
-     * place in told->unread. Index + 1, or 0. */
-    unsigned entry : 24;
-};
-
-struct listing { /* slips of one keeper, sorted by name once complete */
-    struct listed *at;
-    size_t count, room;
-    struct sl_fronts fronts;
-    size_t listed; /* how many it had at first */
-    /* Once keepers were compared, a slip that is right under its first name needs no row: that name
-     * can be made again. By entry: the state of such a one, else LISTED_UNKNOWN. */
-    uint8_t *usual;
-};
 
 struct put_off {        /* a slip that is not read again, unless something speaks for it */
     struct sl_head row; /* see flood_passed.c */
@@ -109,7 +75,20 @@ struct named {           /* of one session, the newest entry that anybody names 
 #define BY_HOME   SIZE_MAX /* this home's memory */
 #define BY_NOBODY SIZE_MAX
 
+struct verdict {
+    const struct sl_journal_entry *entry;
+    struct sl_verdict_care said; /* `proved` has seats of the session, no others */
+};
+
+struct loading_session {                /* what is needed of one only while entries come */
+    uint8_t certified[SL_SHA256_BYTES]; /* hash of what explains it, once a slip had that right */
+    uint32_t newest_heads;         /* what it has seen: index + 1 in the journal's lists of heads */
+    uint32_t named_from, named_to; /* entries whose names are explained: see people_only.c */
+};
+
 struct told {
+    struct loading_session *loading; /* by session; NULL once keepers were compared */
+    size_t loading_room;
     struct author *authors;
     struct taken_back *taken;
     struct kept_back *kept;
@@ -126,16 +105,19 @@ struct told {
     size_t place_room;
     uint32_t *first_entry, *entries;
     bool settled, heads_forgotten;
-    struct sl_rows *rows;     /* entry.c: what the entries of rolls say */
-    struct sl_hashes by_hash; /* roll_packs.c: their entries */
-    struct unread *unread;    /* people_only.c */
+    struct sl_scratch *aside;         /* rest.c: what is kept of each entry, and: */
+    struct sl_journal_entry *resting; /* where they belong */
+    struct kept_says *says;           /* entry.c: what other entries say, the newest first */
+    struct sl_rows *rows;             /* entry.c: what the entries of rolls say */
+    struct sl_hashes by_hash;         /* roll_packs.c: their entries */
+    struct unread *unread;            /* people_only.c */
     size_t unread_count, unread_room;
     struct sl_once once;      /* names of rolls; seats and aliases of sessions */
     struct sl_orders *orders; /* orders.c */
     struct put_off *put_off;  /* by session */
     struct sl_head *passed;   /* what this load left out, for the next; rows as in flood_passed.c */
     size_t put_off_count, put_off_room, passed_count, passed_room;
-    struct sl_journal_verdict *verdicts; /* verdicts.c: believed ones, by the last part they name */
+    struct verdict *verdicts; /* verdicts.c: by the last part they name, until rolls are made */
     size_t author_count, author_room, taken_count, taken_room, kept_count, kept_room, list_count,
         list_room;
     size_t verdict_count, head_count, head_room, seen_count, seen_room, named_count, named_room;
@@ -190,8 +172,12 @@ sl_rc sl_journal_link(const struct sl_journal *j, const struct sl_journal_entry 
 /* `entry` is an index; entry_count has no hash. */
 sl_rc sl_journal_has_hash(const struct sl_journal *j, size_t entry,
                           const uint8_t hash[SL_SHA256_BYTES], bool *ret, struct sl_err *err);
+/* One that is `unread`, and was fetched after all. */
+sl_rc sl_entry_has_now(struct told *t, struct sl_journal_entry *e,
+                       const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
 bool sl_entry_has_row(const struct sl_journal_entry *e); /* and no `says` */
-void sl_entry_clear(struct sl_journal_entry *e);
+void sl_entry_clear(struct told *t, struct sl_journal_entry *e);
+void sl_journal_free_says(struct told *t);
 
 /* sessions.c: the index of the session, or session_count. */
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
@@ -231,9 +217,11 @@ void sl_journal_went_away(struct sl_journal *j, struct sl_journal_keeper *k,
 
 /* fetch_ahead.c: fetch these slips and hand them over in this order; `why` says what became of one
  * that did not come. Those of a keeper that went away are not handed over. */
-struct errand {
+struct errand { /* a slip that a keeper lists */
     struct sl_journal_keeper *k;
-    struct listed *at;
+    uint8_t name[SL_NAME_BYTES];
+    struct listed *at;      /* its row there, or: */
+    struct listed stand_in; /* for one that is gone; so an errand is not copied */
 };
 #define ERRANDS_ONCE 2048u /* of more, so many are made at a time */
 typedef sl_rc slip_taken(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
@@ -291,9 +279,11 @@ sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err);
 
 /* verdicts.c: those on the roll whose last part has that hash, believed or of a revoked key. */
 sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err);
-const struct sl_journal_verdict *sl_journal_verdicts_on(const struct sl_journal *j,
-                                                        const uint8_t part[SL_SHA256_BYTES],
-                                                        size_t *count);
+const struct verdict *sl_journal_verdicts_on(const struct sl_journal *j,
+                                             const uint8_t part[SL_SHA256_BYTES], size_t *count);
+/* Fill in what they say of a roll. Gives the one that counts, or NULL. */
+const struct verdict *sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll);
+void sl_journal_forget_verdicts(struct told *t); /* once all rolls have heard them */
 
 /* heads.c: keep what an entry has seen; compare, once everything is judged, what believed entries
  * have seen with what keepers give. */
@@ -369,24 +359,18 @@ void sl_journal_excuse(struct sl_journal *j);
 sl_rc sl_journal_limit(struct sl_journal *j, struct sl_err *err);
 void sl_journal_over_by(struct sl_journal *j, const char *alias); /* NULL: nobody named them */
 
-/* fetch_list.c */
-sl_rc sl_listing_read(struct sl_journal_keeper *k, struct sl_err *err);
-struct listed *sl_listing_find(struct sl_journal_keeper *k, const uint8_t name[SL_NAME_BYTES]);
-void sl_listing_free(struct listing *l);
-void sl_listed_is(struct listed *at, size_t index);   /* sets `entry`, if that has room for it */
-bool sl_listed_may_be_right(const struct listed *at); /* which may be NULL */
-/* The listed name of an entry at keeper `k`, whichever attempt, or NULL. It may lie in *room.
- * `names` has taken the key of the entry's session, or is NULL. */
-struct listed *sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e, struct sl_mac *names,
-                                struct listed *room);
+/* fetch_list.c: the slip of an entry at keeper `k`, under whichever attempt's name; false: it lists
+ * none. `names` has taken the key of the entry's session, or is NULL. */
+bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
+                      const struct sl_journal_entry *e, struct sl_mac *names, struct errand *ret);
 /* Whether that is the name which the errand has. */
 bool sl_journal_is_at(const struct sl_journal *j, const struct errand *errand,
                       const struct sl_journal_entry *e);
-/* Other bytes came under a name that sl_journal_where() gave. */
-void sl_listing_wrong(struct sl_journal_keeper *k, struct listed *at);
-/* Once keepers were compared, rows go that say nothing unusual. No pointer to any is good then. */
-sl_rc sl_listing_thin(struct listing *l, size_t entries, struct sl_err *err);
+/* Other bytes came for it. */
+void sl_journal_wrong_at(const struct errand *e);
+
+/* weight.c: once nothing of it grows any more */
+void sl_journal_weigh(struct sl_journal *j);
 
 /* judge.c: who may do what. After everything is loaded, before keepers are compared: a stranger's
  * entries must accuse nobody. */

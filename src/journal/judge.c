@@ -192,10 +192,5 @@ sl_rc sl_journal_judge(struct sl_journal *j, struct sl_err *err)
         SL_TRY(count_gap(j, e, err));
         note_newest(j, i);
     }
-    for (size_t i = 0; i < j->session_count; i++) {
-        struct sl_journal_session *s = &j->sessions[i];
-        if (s->newest != SIZE_MAX)
-            SL_TRY(sl_journal_hash(j, &j->entries[s->newest], s->newest_hash, err));
-    }
     return SL_OK;
 }

@@ -18,9 +18,7 @@
 #include "journal/inside.h"
 #include "journal/seen.h"
 
-#define AT_ONCE            16u  /* names that are made before the first is looked for */
-#define ENTRY_MORE_BYTES   24u  /* for each: in indices */
-#define SESSION_MORE_BYTES 640u /* its key, its roll, its verdict */
+#define AT_ONCE 16u /* names that are made before the first is looked for */
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -56,7 +54,8 @@ static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
     size_t session = sl_journal_session(j, r.session);
     if (session == j->session_count)
         return SL_OK;
-    ret->session = sl_same(j->sessions[session].certified, s->explains, sizeof s->explains);
+    ret->session = j->told->loading != NULL &&
+                   sl_same(j->told->loading[session].certified, s->explains, sizeof s->explains);
     return sl_journal_has_hash(j, sl_journal_find(j, session, r.number), s->hash, &ret->record,
                                err);
 }
@@ -168,8 +167,8 @@ static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keepe
 /* ---- one keeper ---- */
 
 /* What an opened slip says, taken in. */
-static sl_rc take_in(struct sl_journal *j, struct sl_journal_keeper *k, struct listed *at,
-                     const struct opened_slip *s, struct sl_err *err)
+static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
+                     struct sl_err *err)
 {
     size_t session = sl_journal_session(j, s->session.session);
 
@@ -178,13 +177,13 @@ static sl_rc take_in(struct sl_journal *j, struct sl_journal_keeper *k, struct l
         SL_TRY(sl_journal_keep_session(j, &s->session, &kept, err));
         SL_TRY(sl_journal_add_session(j, &kept, err));
     }
-    memcpy(j->sessions[session].certified, s->explains, sizeof s->explains);
-    if (!named_right(j, session, k, s->record.number, at->name)) {
-        sl_journal_trouble(k, _("a slip stands under a name that is not its own"));
+    memcpy(j->told->loading[session].certified, s->explains, sizeof s->explains);
+    if (!named_right(j, session, e->k, s->record.number, e->name)) {
+        sl_journal_trouble(e->k, _("a slip stands under a name that is not its own"));
         return SL_OK;
     }
     SL_TRY(sl_journal_take_entry(j, session, s, err));
-    at->state = LISTED_OPENED;
+    e->at->state = LISTED_OPENED;
     if (j->memory != NULL)
         sl_memory_learn(j->memory, session, s);
     return SL_OK;
@@ -213,7 +212,7 @@ static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *
         sl_journal_open_slip(j, slip, &j->room.plain, &opened, &why) == SL_E_SYSTEM)
         rc = sl_fail(err, SL_E_SYSTEM, "%s", why.text);
     else if (why.rc == SL_OK)
-        rc = take_in(j, e->k, e->at, &opened, err);
+        rc = take_in(j, e, &opened, err);
     else
         sl_journal_trouble(e->k, why.text);
     sl_journal_forget_plain(&j->room);
@@ -232,16 +231,16 @@ static void explain_some(struct sl_journal *j, struct sl_journal_keeper *k, cons
     for (size_t i = 0; i < count; i++) {
         sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, j->entries[entries[i]].number, 0, 0,
                      &first[i]);
-        sl_fronts_foresee(&k->listing->fronts, k->listing->at, sizeof(struct listed),
-                          first[i].name);
+        sl_listing_foresee(k->listing, first[i].name);
     }
     for (size_t i = 0; i < count; i++) {
-        struct listed *at = sl_listing_find(k, first[i].name), room;
+        struct listed *at = sl_listing_find(k->listing, first[i].name);
+        struct errand other;
         if (sl_listed_may_be_right(at))
             at->first = true;
+        else if (sl_journal_where(j, k, &j->entries[entries[i]], names, &other))
+            at = other.at;
         else
-            at = sl_journal_where(j, k, &j->entries[entries[i]], names, &room);
-        if (at == NULL)
             continue;
         sl_listed_is(at, entries[i]);
         if (at->state == LISTED_UNKNOWN && !at->doubted)
@@ -279,12 +278,14 @@ sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t mos
         longest = listed > longest ? listed : longest;
     }
     for (size_t n = 0; rc == SL_OK && n < longest; n++) {
-        for (size_t i = first; i < last && count < most; i++) {
+        for (size_t i = first; rc == SL_OK && i < last && count < most; i++) {
             struct sl_journal_keeper *k = &j->keepers[i];
-            if (!k->away && n < k->listing->count && k->listing->at[n].state == LISTED_UNKNOWN)
-                errands[count++] = (struct errand){ k, &k->listing->at[n] };
+            if (k->away || n >= k->listing->count || k->listing->at[n].state != LISTED_UNKNOWN)
+                continue;
+            errands[count] = (struct errand){ .k = k, .at = &k->listing->at[n] };
+            rc = sl_listing_name(k->listing, n, errands[count++].name, err);
         }
-        if (count == 0 || (count < ERRANDS_ONCE && n + 1 < longest))
+        if (rc != SL_OK || count == 0 || (count < ERRANDS_ONCE && n + 1 < longest))
             continue;
         rc = sl_journal_ahead(j, errands, count, learn, voice, err);
         most -= count;
@@ -308,7 +309,7 @@ static sl_rc reach(void *who, size_t place, unsigned hand, struct sl_err *err)
         return SL_OK;
     }
     SL_TRY(sl_way_reach(&j->hands->way, place, &k->handle, err));
-    return sl_listing_read(k, err);
+    return sl_listing_read(k->handle, &k->listing, err);
 }
 
 static void ask_for_lists(struct sl_journal *j, bool thorough)
@@ -334,33 +335,57 @@ static void ask_for_lists(struct sl_journal *j, bool thorough)
     }
 }
 
+/* As many lists stay in memory as the home holds there. */
+static void put_lists_aside(struct sl_journal *j, struct sl_home *home)
+{
+    size_t left = sl_home_names_room(home);
+
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        struct listing *l = j->keepers[i].listing;
+        if (l != NULL && l->count * SL_NAME_BYTES > left)
+            sl_listing_put_aside(l, home, j->vault);
+        else if (l != NULL)
+            left -= l->count * SL_NAME_BYTES;
+    }
+}
+
+/* Our own disk may be why a name was not found: then no keeper is said to lack it. */
+static sl_rc lists_were_read(const struct sl_journal *j, struct sl_err *err)
+{
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        const struct listing *l = j->keepers[i].listing;
+        if (l != NULL && l->failed.rc != SL_OK)
+            return sl_fail(err, l->failed.rc, "%s", l->failed.text);
+    }
+    return SL_OK;
+}
+
 /* ---- who holds what ---- */
 
-/* Names cost a hash each, and most were found before: by entry, NULL for the others. */
-static struct listed **found_before(const struct sl_journal *j, const struct sl_journal_keeper *k)
+/* Names cost a hash each, and most were found before. By entry: its row + 1, or 0. */
+static uint32_t *found_before(const struct sl_journal *j, const struct listing *l)
 {
-    struct listed **found = calloc(j->entry_count + 1, sizeof(struct listed *));
+    uint32_t *found = calloc(j->entry_count + 1, sizeof *found);
 
-    for (size_t i = 0; found != NULL && i < k->listing->count; i++) {
-        struct listed *at = &k->listing->at[i];
-        if (at->entry > 0 && sl_listed_may_be_right(at))
-            found[at->entry - 1] = at;
-    }
+    for (uint32_t i = 0; found != NULL && i < l->count && i < UINT32_MAX; i++)
+        if (l->at[i].entry > 0 && sl_listed_may_be_right(&l->at[i]))
+            found[l->at[i].entry - 1] = i + 1;
     return found;
 }
 
 static void compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *names)
 {
     struct sl_journal_keeper *k = &j->keepers[place];
-    struct listed **found = found_before(j, k);
+    uint32_t *found = found_before(j, k->listing);
 
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_journal_entry *e = &j->entries[i];
         const struct sl_journal_session *s = &j->sessions[e->session];
-        struct listed *at = found != NULL ? found[i] : NULL, room;
+        struct listed *at = found != NULL && found[i] > 0 ? &k->listing->at[found[i] - 1] : NULL;
+        struct errand there;
         if (at == NULL) {
             sl_mac_take(names, sl_secret_expose(s->names.bytes));
-            at = sl_journal_where(j, k, e, names, &room);
+            at = sl_journal_where(j, k, e, names, &there) ? there.at : NULL;
         }
         bool known = s->role != 0; /* a stranger's word accuses nobody */
         if (at == NULL && !has_seat(&s->explained, &k->info->id))
@@ -441,6 +466,8 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
     size_t away = 0;
 
     ask_for_lists(j, thorough);
+    if (past->home != NULL)
+        put_lists_aside(j, past->home);
     tell_shut(j, voice);
     if (voice != NULL)
         SL_TRY(sl_voice_go_on(voice, err));
@@ -466,6 +493,17 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
         return sl_fail(err, SL_E_RETRY, _("none of the %zu keepers answers: %s"), away,
                        j->keepers[0].trouble);
     return SL_OK;
+}
+
+static sl_rc read_and_compare(struct sl_journal *j, const struct sl_past *past, bool thorough,
+                              const struct sl_voice *voice, struct sl_err *err)
+{
+    SL_TRY(ask_all(j, past, thorough, voice, err));
+    sl_parts_free(SL_TAKE(j->parts));
+    SL_TRY(sl_journal_judge(j, err));
+    sl_journal_count_put_off(j);
+    SL_TRY(sl_journal_compare_heads(j, err));
+    return compare_keepers(j, err);
 }
 
 sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool thorough,
@@ -503,12 +541,10 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     for (size_t i = 0; i < v->keeper_count; i++)
         j->keepers[i].info = &v->keepers[i];
     SL_TRY(sl_hands_new(os, v, patience, &j->hands, err));
-    SL_TRY(ask_all(j, past, thorough, voice, err));
-    sl_parts_free(SL_TAKE(j->parts));
-    SL_TRY(sl_journal_judge(j, err));
-    sl_journal_count_put_off(j);
-    SL_TRY(sl_journal_compare_heads(j, err));
-    SL_TRY(compare_keepers(j, err));
+    sl_rc rc = read_and_compare(j, past, thorough, voice, err);
+    SL_TRY(lists_were_read(j, err));
+    SL_TRY(rc);
+    free(SL_TAKE(j->told->loading));
     sl_journal_excuse(j);
     SL_TRY(sl_journal_limit(j, err));
     if (!thorough)
@@ -520,6 +556,8 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
         SL_TRY(sl_journal_make_rolls(j, err));
         SL_TRY(sl_journal_make_shut(j, err));
     }
+    sl_journal_forget_verdicts(j->told);
+    sl_journal_weigh(j);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
     *ret = SL_TAKE(j);
     return SL_OK;
@@ -563,20 +601,6 @@ sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
     return sl_journal_load_but(os, v, &nothing, false, SL_PATIENCE_ANSWER, voice, ret, err);
 }
 
-size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
-{
-    size_t bytes = j->entry_count * (sizeof *j->entries + ENTRY_MORE_BYTES) +
-                   j->session_count * (sizeof *j->sessions + SESSION_MORE_BYTES) +
-                   sl_rows_memory(j->told->rows);
-
-    for (size_t i = 0; i < j->entry_count; i++)
-        bytes += sl_entry_has_row(&j->entries[i]) ? 0 : sizeof(struct sl_entry_says);
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].listing != NULL)
-            bytes += j->entry_count + j->keepers[i].listing->count * sizeof(struct listed);
-    return budget > bytes ? budget - bytes : 0;
-}
-
 void sl_journal_free(struct sl_journal *j)
 {
     if (j == NULL)
@@ -600,9 +624,9 @@ void sl_journal_free(struct sl_journal *j)
     sl_slip_room_clear(&j->room);
     free(j->places);
     free(j->earlier);
+    for (size_t i = 0; i < j->session_count; i++)
+        free(j->sessions[i].left);
     free(j->sessions);
-    for (size_t i = 0; i < j->entry_count; i++)
-        sl_entry_clear(&j->entries[i]);
     free(j->entries);
     free(j->rolls);
     free(j);

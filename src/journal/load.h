@@ -5,7 +5,7 @@
  * that everything else of it has a known name. What an entry says is believed only if its session's
  * author may write. A list never proves absence: it is compared with what others hold.
  *
- * Kept in memory: some 70 bytes an entry, what it says (entry.h), 350 a session and as many a
+ * Kept in memory: some 70 bytes an entry, what it says (entry.h), 220 a session and 280 a
  * roll; bodies are fetched again when they are needed, and so are the sessions' tag keys.
  */
 #pragma once
@@ -30,48 +30,55 @@
 #define SL_AUTHOR_SESSIONS_MAX  (1u << 17)
 #define SL_DOUBTED_SESSIONS_MAX 1024u
 
+struct sl_left { /* a killed session, whose roll another takes up */
+    uint8_t session[SL_SESSION_BYTES];
+    uint64_t entries; /* of it that the roll goes on behind */
+};
+
 struct sl_journal_session {
     struct sl_session_brief explained; /* for its keys see `names`, sl_journal_part() */
     struct sl_name_key names;
-    uint8_t certified[SL_SHA256_BYTES]; /* hash of what explains it, once a slip had that right */
-    enum sl_role role;                  /* of its author; 0: nobody that maker or founding named */
-    bool believed;           /* its author may write, and it signed no two entries of one number */
-    bool convicted;          /* it did: proof against this session */
-    bool revoked;            /* its author's key was taken back */
-    bool said;               /* a member's or trustee's, and nothing of a roll: see carry.c */
-    bool closed;             /* its last entry is there */
-    bool left_out;           /* over a limit: its entries were counted, and are not here */
-    bool goes_on;            /* it takes up the roll of a killed session: `left_session` */
-    uint64_t entries;        /* numbers seen are below this */
-    uint64_t believed_below; /* only numbers below; UINT64_MAX unless revoked */
-    size_t newest;           /* its newest entry, if its author counts; else SIZE_MAX */
-    uint8_t newest_hash[SL_SHA256_BYTES];
-    uint8_t left_session[SL_SESSION_BYTES];
-    uint64_t left_entries;         /* entries of that session that the roll goes on behind */
-    const char *author;            /* alias, the journal's */
-    uint32_t newest_heads;         /* what it has seen: index + 1 in the journal's lists of heads */
-    uint32_t named_from, named_to; /* entries whose names are explained: see people_only.c */
+    const char *author;              /* alias, the journal's */
+    struct sl_left *left;            /* NULL: it takes up no roll */
+    uint64_t entries;                /* numbers seen are below this */
+    uint64_t believed_below;         /* only numbers below; UINT64_MAX unless revoked */
+    size_t newest;                   /* its newest entry, if its author counts; else SIZE_MAX */
     struct sl_remembered remembered; /* what explains it, with its keys */
+    enum sl_role role;               /* of its author; 0: nobody that maker or founding named */
+    bool believed;  /* its author may write, and it signed no two entries of one number */
+    bool convicted; /* it did: proof against this session */
+    bool revoked;   /* its author's key was taken back */
+    bool said;      /* a member's or trustee's, and nothing of a roll: see carry.c */
+    bool closed;    /* its last entry is there */
+    bool left_out;  /* over a limit: its entries were counted, and are not here */
 };
 
-struct sl_roll {                  /* one offload, put together from its parts */
-    int locker;                   /* index in the vault; -1: one that this home cannot read */
-    struct sl_id id;              /* of one that cannot be read: as its verdict says, or zero */
-    char name[SL_ALIAS_MAX + 16]; /* "A001", "A001~2"; else the number of its first session */
-    size_t part_count;            /* parts 0..part_count-1, without a gap */
-    uint32_t *parts;              /* indices of entries */
-    bool whole;                   /* the last of them says so */
-    uint64_t packs;               /* of its own; see sl_journal_packs() */
-    int64_t claimed;              /* of its first part */
-    const char *author;           /* alias, borrowed */
-    bool revoked;                 /* nobody believes it: see struct sl_journal */
+#define SL_ROLL_NAME_TEXT (SL_ALIAS_MAX + 16)
+
+struct sl_roll {        /* one offload, put together from its parts; its texts are the journal's */
+    struct sl_id id;    /* of one that cannot be read: as its verdict says, or zero */
+    const char *name;   /* "A001", "A001~2"; else the number of its first session */
+    const char *author; /* alias */
+    uint32_t *parts;    /* indices of entries */
+    size_t part_count;  /* parts 0..part_count-1, without a gap */
+    uint64_t packs;     /* of its own; see sl_journal_packs() */
+    int64_t claimed;    /* of its first part */
     /* Where it has parts: the name that the first gives it, without "~2"; what the last says of
      * all, and the hash of its entry. */
     const char *given_name;
     uint64_t files, bytes;
     uint8_t last[SL_SHA256_BYTES];
-    /* By which people speak of it. */
-    char number[SL_ROLL_NUMBER_TEXT];
+    /* What the machine that offloaded it has said of it last (BODY-21), with these flags; NULL
+     * where there is nothing to be believed. */
+    const struct sl_journal_entry *verdict;
+    uint32_t verdict_flags;
+    /* Which keepers (by place in the vault) have proved all its packs to that machine, by its own
+     * word: over all that it has said of the roll. */
+    uint32_t proved;
+    int locker;                       /* index in the vault; -1: one that this home cannot read */
+    bool whole;                       /* the last of its parts says so */
+    bool revoked;                     /* nobody believes it: see struct sl_journal */
+    char number[SL_ROLL_NUMBER_TEXT]; /* by which people speak of it */
 };
 
 struct sl_journal_keeper {
@@ -105,6 +112,7 @@ struct sl_journal {
     /* Rolls, readable or not, that end with a key that was taken back: whoever offloaded one was
      * told that the card is safe, or is a thief. They are shown, and nothing else goes by them. */
     struct sl_roll *revoked;
+    uint64_t packs; /* of all parts, believed or not */
     uint64_t unknown_kinds, unbelieved, gaps, convicted;
     /* Entries that somebody has seen, or that a chain has to have, and that no keeper gives; and
      * entries that somebody has seen otherwise than we do, which convicts nobody. The first of
@@ -118,6 +126,7 @@ struct sl_journal {
     struct sl_part_earlier *earlier; /* packs of earlier parts that parts refer to */
     size_t earlier_count, earlier_room;
     /* workspace */
+    size_t bytes; /* about so much memory it takes */
     struct sl_slip_room room;
     size_t session_room, entry_room, roll_room, shut_room, revoked_room;
     bool compared; /* what keepers hold: `held` and `wrong` of entries */
@@ -160,8 +169,19 @@ sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
                             struct sl_err *err);
 /* About so many of `budget` bytes are left beside what it takes, which grows with a production. */
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget);
+bool sl_journal_is_long(const struct sl_journal *j); /* beyond SL_THRIFTY_ROLLS_MAX, or entries */
 void sl_journal_free(struct sl_journal *j);
 SL_OWNED(journal)
+
+/* ---- while packs need the memory; in rest.c ---- */
+
+/* Whether its entries take more than the home holds of what grows with a production. */
+bool sl_journal_would_rest(const struct sl_journal *j, const struct sl_home *home);
+/* Put its entries aside in the home; where that has no room they stay. Until it is woken `entries`
+ * is NULL, and nothing may be asked but of keepers, sessions and rolls. */
+void sl_journal_rest(struct sl_journal *j, struct sl_home *home);
+/* Nothing, unless it rests. SL_E_SYSTEM: it cannot be read back, and goes on resting. */
+sl_rc sl_journal_wake(struct sl_journal *j, struct sl_err *err);
 
 /* ---- one entry again; from any keeper that holds it ---- */
 
@@ -255,20 +275,12 @@ sl_rc sl_journal_reseal(struct sl_journal *j, const struct sl_journal_entry *e, 
 sl_rc sl_journal_carry(struct sl_journal *j, size_t place, struct sl_journal_entry *e,
                        struct sl_err *err);
 
-/* What the machine that offloaded the roll has said of it last (BODY-21): NULL where there is
- * nothing to be believed. */
-const struct sl_journal_verdict *sl_journal_verdict(const struct sl_journal *j,
-                                                    const struct sl_roll *roll);
-
-/* Which keepers (by place in the vault) have proved all packs of the roll to that machine, by its
- * own word: over all that it has said of the roll. */
-uint32_t sl_journal_proved(const struct sl_journal *j, const struct sl_roll *roll);
-
 /* ---- what is known, as others may be told ---- */
 
 /* The newest entry of each of the 64 sessions of known authors that wrote last, by their own
  * clocks; sorted by session, for sl_writing_saw(). */
-void sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MAX], size_t *count);
+sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_MAX], size_t *count,
+                       struct sl_err *err);
 
 /* Before something is said in a journal that was asked for people's words: read the newest entries
  * of these sessions, as far as only their names are known. In people_only.c. */
@@ -277,6 +289,10 @@ sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice,
 
 /* Find a roll by locker and name ("A001~2"), a revoked one too; NULL if there is none. */
 const struct sl_roll *sl_journal_roll(const struct sl_journal *j, int locker, struct sl_view name);
+
+/* Call it otherwise from here on; `name` is copied. */
+sl_rc sl_journal_call_roll(struct sl_journal *j, struct sl_roll *roll, const char *name,
+                           struct sl_err *err);
 
 /* Whether people call both alike: A001 and A001~2 of one locker. */
 bool sl_journal_one_name(const struct sl_roll *a, const struct sl_roll *b);

@@ -74,7 +74,7 @@ static bool is_listed(struct reading *r, uint32_t session, uint64_t number)
         for (uint32_t attempt = 0; !j->keepers[i].away && attempt < SL_ATTEMPTS_MAX; attempt++) {
             struct sl_object o;
             sl_object_by(r->names, SL_OBJECT_SLIP, &j->keepers[i].info->id, number, 0, attempt, &o);
-            const struct listed *l = sl_listing_find(&j->keepers[i], o.name);
+            const struct listed *l = sl_listing_find(j->keepers[i].listing, o.name);
             if (l != NULL && l->state == LISTED_UNKNOWN && !l->odd_size && !l->doubted)
                 return true;
         }

@@ -13,6 +13,7 @@ sources = files(
   'hashes.c',
   'heads.c',
   'judge.c',
+  'listing.c',
   'load.c',
   'memory.c',
   'memory_forget.c',
@@ -28,6 +29,7 @@ sources = files(
   'orders.c',
   'people_only.c',
   'read.c',
+  'rest.c',
   'roll_number.c',
   'roll_packs.c',
   'roll_shut.c',
@@ -36,6 +38,7 @@ sources = files(
   'sessions.c',
   'silence.c',
   'verdicts.c',
+  'weight.c',
   'who.c',
   'write.c',
 )

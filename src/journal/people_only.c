@@ -38,7 +38,7 @@ static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session
         if (k->away)
             continue;
         sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, number, 0, 0, &o);
-        struct listed *at = sl_listing_find(k, o.name);
+        struct listed *at = sl_listing_find(k->listing, o.name);
         if (!sl_listed_may_be_right(at))
             continue;
         *listed = true;
@@ -58,13 +58,13 @@ static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session
 static sl_rc name_around(struct sl_journal *j, struct sl_mac *names, size_t session,
                          uint64_t number, struct sl_err *err)
 {
-    struct sl_journal_session *s = &j->sessions[session];
+    struct loading_session *s = &j->told->loading[session];
     uint64_t from = number, to = number;
     bool listed = false;
 
     if ((number >= s->named_from && number < s->named_to) || number >= UINT32_MAX)
         return SL_OK;
-    sl_mac_take(names, sl_secret_expose(s->names.bytes));
+    sl_mac_take(names, sl_secret_expose(j->sessions[session].names.bytes));
     SL_TRY(name_one(j, names, session, to++, &listed, err));
     for (listed = true; listed && to < UINT32_MAX; to += listed ? 1 : 0)
         SL_TRY(name_one(j, names, session, to, &listed, err));
@@ -184,16 +184,18 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 
 /* ---- what others may be told ---- */
 
-static void note_newest(struct sl_journal *j, const struct errand *e, const struct opened_slip *s)
+static sl_rc note_newest(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
+                         struct sl_err *err)
 {
     size_t session = sl_journal_session(j, s->session.session);
     size_t at = sl_journal_find(j, session, s->record.number);
 
-    if (at == j->entry_count || !sl_journal_is_at(j, e, &j->entries[at]))
-        return;
+    if (at == j->entry_count || !j->entries[at].unread || !sl_journal_is_at(j, e, &j->entries[at]))
+        return SL_OK;
+    SL_TRY(sl_entry_has_now(j->told, &j->entries[at], s->hash, err));
     j->entries[at].claimed = s->record.claimed;
     j->sessions[session].newest = at;
-    memcpy(j->sessions[session].newest_hash, s->hash, sizeof s->hash);
+    return SL_OK;
 }
 
 static sl_rc take_newest(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
@@ -203,20 +205,21 @@ static sl_rc take_newest(struct sl_journal *j, const struct errand *e, const uin
     struct sl_err why = *came;
 
     if (why.rc == SL_OK && sl_journal_open_slip(j, slip, &j->room.plain, &s, &why) == SL_OK)
-        note_newest(j, e, &s);
+        (void)note_newest(j, e, &s, &why);
     sl_journal_forget_plain(&j->room);
     return came->rc == SL_OK && why.rc == SL_E_SYSTEM ? sl_fail(err, why.rc, "%s", why.text)
                                                       : SL_OK;
 }
 
 /* Of the sessions that would be named, the newest entries that were not read. */
-static size_t list_newest(struct sl_journal *j, size_t turn, struct errand ret[SL_HEADS_MAX],
-                          struct listed rooms[SL_HEADS_MAX])
+static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl_voice *voice,
+                              struct sl_err *err)
 {
+    struct errand errands[SL_HEADS_MAX];
     struct sl_head heads[SL_HEADS_MAX];
     size_t count = 0, found = 0;
 
-    sl_journal_heads(j, heads, &count);
+    SL_TRY(sl_journal_heads(j, heads, &count, err));
     for (size_t i = 0; i < count; i++) {
         struct sl_journal_keeper *k = &j->keepers[(i + turn) % j->keeper_count];
         size_t session = sl_journal_session(j, heads[i].session);
@@ -225,25 +228,18 @@ static size_t list_newest(struct sl_journal *j, size_t turn, struct errand ret[S
         size_t newest = sl_journal_find(j, session, entries - 1);
         if (k->away || newest == j->entry_count || newest == s->newest)
             continue;
-        ret[found] =
-            (struct errand){ k, sl_journal_where(j, k, &j->entries[newest], NULL, &rooms[found]) };
-        found += ret[found].at != NULL ? 1 : 0;
+        found += sl_journal_where(j, k, &j->entries[newest], NULL, &errands[found]) ? 1 : 0;
     }
-    return found;
+    return found > 0 ? sl_journal_ahead(j, errands, found, take_newest, voice, err) : SL_OK;
 }
 
 sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
 {
-    struct errand errands[SL_HEADS_MAX];
-    struct listed rooms[SL_HEADS_MAX];
     sl_rc rc = SL_OK;
 
     sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER); /* as when it was loaded */
-    for (size_t turn = 0; j->people && rc == SL_OK && turn < j->keeper_count; turn++) {
-        size_t count = list_newest(j, turn, errands, rooms);
-        if (count > 0)
-            rc = sl_journal_ahead(j, errands, count, take_newest, voice, err);
-    }
+    for (size_t turn = 0; j->people && rc == SL_OK && turn < j->keeper_count; turn++)
+        rc = read_some_newest(j, turn, voice, err);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
     return rc;
 }

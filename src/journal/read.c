@@ -45,11 +45,12 @@ static sl_rc read_opened(struct reading *r, struct sl_err *err)
     struct sl_opened o;
 
     SL_TRY(sl_opened_read(r->care, &o, err));
-    if (r->e->number != 0)
-        return SL_OK; /* what a session goes on with is said at its beginning */
-    s->goes_on = o.goes_on;
-    memcpy(s->left_session, o.left_session, sizeof s->left_session);
-    s->left_entries = o.left_entries;
+    if (r->e->number != 0 || !o.goes_on)
+        return SL_OK;                  /* what a session goes on with is said at its beginning */
+    s->left = malloc(sizeof *s->left); /* once: an entry is taken in no second time */
+    SL_TRY(sl_have(s->left, err));
+    memcpy(s->left->session, o.left_session, sizeof s->left->session);
+    s->left->entries = o.left_entries;
     return SL_OK;
 }
 

@@ -17,8 +17,8 @@ void sl_journal_number(const struct sl_journal *j, size_t session, char ret[SL_R
     }
     const struct sl_journal_session *s = &j->sessions[session];
     /* The first may be where nobody answers now: this one has its key. */
-    bool known = !s->goes_on || sl_journal_session(j, s->left_session) < j->session_count;
-    sl_roll_number(known ? s->explained.session : s->left_session, ret);
+    bool known = s->left == NULL || sl_journal_session(j, s->left->session) < j->session_count;
+    sl_roll_number(known ? s->explained.session : s->left->session, ret);
 }
 
 bool sl_journal_one_name(const struct sl_roll *a, const struct sl_roll *b)

@@ -15,7 +15,7 @@ size_t sl_journal_session_before(const struct sl_journal *j, size_t session)
 {
     const struct sl_journal_session *s = &j->sessions[session];
 
-    size_t left = s->goes_on ? sl_journal_session(j, s->left_session) : j->session_count;
+    size_t left = s->left != NULL ? sl_journal_session(j, s->left->session) : j->session_count;
 
     if (left < j->session_count && left != session &&
         sl_journal_same_key(j->sessions[left].explained.author, s->explained.author))
@@ -32,7 +32,7 @@ static bool is_shut_part(const struct sl_journal_entry *e, bool revoked)
  * revoked itself. */
 static bool takes_up(const struct sl_journal_session *s, bool revoked)
 {
-    return s->goes_on && s->believed && (revoked || s->believed_below > 0);
+    return s->left != NULL && s->believed && (revoked || s->believed_below > 0);
 }
 
 /* Append the session's parts below `below`, in their order. */
@@ -66,6 +66,17 @@ static sl_rc keep(struct sl_journal *j, const struct sl_roll *r, struct sl_err *
     return rc;
 }
 
+static sl_rc call_by_session(struct sl_journal *j, size_t first, struct sl_roll *r,
+                             struct sl_err *err)
+{
+    const uint8_t *at = j->sessions[first].explained.session;
+    char name[SL_ROLL_NAME_TEXT];
+
+    sl_journal_number(j, first, r->number);
+    (void)snprintf(name, sizeof name, "%02x%02x%02x%02x", at[0], at[1], at[2], at[3]);
+    return sl_journal_call_roll(j, r, name, err);
+}
+
 /* `chain` has room for every session: a chain never meets one twice. */
 static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *chain,
                     struct sl_err *err)
@@ -83,8 +94,11 @@ static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *cha
     r.parts = calloc(most, sizeof *r.parts);
     SL_TRY(sl_have(r.parts, err));
     for (size_t i = count; i > 0; i--)
-        add_parts(j, chain[i - 1], i > 1 ? j->sessions[chain[i - 2]].left_entries : UINT64_MAX, &r);
+        add_parts(j, chain[i - 1], i > 1 ? j->sessions[chain[i - 2]].left->entries : UINT64_MAX,
+                  &r);
     sl_rc rc = sl_journal_roll_ends(j, &r, err);
+    if (rc == SL_OK && r.part_count > 0)
+        rc = call_by_session(j, chain[count - 1], &r, err);
     if (rc != SL_OK || r.part_count == 0) {
         free(r.parts);
         return rc;
@@ -92,13 +106,9 @@ static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *cha
     void *fitting = realloc(r.parts, r.part_count * sizeof *r.parts);
     r.parts = fitting != NULL ? fitting : r.parts;
     const struct sl_journal_entry *first = &j->entries[r.parts[0]];
-    const uint8_t *number = j->sessions[chain[count - 1]].explained.session;
-    (void)snprintf(r.name, sizeof r.name, "%02x%02x%02x%02x", number[0], number[1], number[2],
-                   number[3]);
-    sl_journal_number(j, chain[count - 1], r.number);
     r.claimed = first->claimed;
     r.author = j->sessions[first->session].author;
-    const struct sl_journal_verdict *v = sl_journal_verdict(j, &r);
+    const struct verdict *v = sl_journal_hear_verdicts(j, &r);
     if (v != NULL) {
         r.id = v->said.roll;
         r.whole = (v->said.flags & SL_VERDICT_WHOLE) != 0;

@@ -93,7 +93,7 @@ static bool is_chain(struct span s, size_t end)
 static int proofs_of(const struct sl_journal *j, const struct link *end)
 {
     size_t count = 0;
-    const struct sl_journal_verdict *verdicts = sl_journal_verdicts_on(j, end->hash, &count);
+    const struct verdict *verdicts = sl_journal_verdicts_on(j, end->hash, &count);
     int most = 0;
 
     for (size_t i = 0; i < count; i++) {
@@ -165,16 +165,18 @@ static sl_rc add_roll(struct sl_journal *j, struct span s, bool revoked, struct 
     struct sl_roll *r = &j->rolls[j->roll_count++];
     *r = (struct sl_roll){ .locker = first->locker,
                            .id = says.body.roll,
+                           .name = says.body.roll_name,
                            .parts = calloc(s.count, sizeof *r->parts),
                            .claimed = first->claimed,
                            .author = j->sessions[first->session].author,
                            .revoked = revoked };
     SL_TRY(sl_have(r->parts, err));
-    (void)snprintf(r->name, sizeof r->name, "%s", says.body.roll_name);
     follow(j, s, r);
     sl_journal_number(j, r->part_count > 0 ? j->entries[r->parts[0]].session : first->session,
                       r->number);
-    return sl_journal_roll_ends(j, r, err);
+    SL_TRY(sl_journal_roll_ends(j, r, err));
+    (void)sl_journal_hear_verdicts(j, r);
+    return SL_OK;
 }
 
 static sl_rc link_all(const struct sl_journal *j, const struct member *members, struct span s,
@@ -223,23 +225,26 @@ static int by_name_and_age(const void *a, const void *b)
     return order != 0 ? order : memcmp(x->id.bytes, y->id.bytes, sizeof x->id.bytes);
 }
 
-/* A second roll of one name replaces nothing: it is called A001~2. */
-static void number_namesakes(struct sl_journal *j)
+sl_rc sl_journal_call_roll(struct sl_journal *j, struct sl_roll *roll, const char *name,
+                           struct sl_err *err)
 {
-    char base[SL_ALIAS_MAX + 8] = "";
-    unsigned count = 0;
-    int locker = -1;
+    return sl_once_keep(&j->told->once, sl_view_of(name), &roll->name, err);
+}
 
-    for (size_t i = 0; i < j->roll_count; i++) {
+/* A second roll of one name replaces nothing: it is called A001~2. */
+static sl_rc number_namesakes(struct sl_journal *j, struct sl_err *err)
+{
+    for (size_t i = 1, first = 0; i < j->roll_count; i++) {
         struct sl_roll *r = &j->rolls[i];
-        bool same = r->locker == locker && strcmp(r->name, base) == 0;
-        count = same ? count + 1 : 1;
-        locker = r->locker;
-        if (!same)
-            memcpy(base, r->name, sizeof base);
-        if (count > 1)
-            (void)snprintf(r->name, sizeof r->name, "%.*s~%u", (int)SL_ALIAS_MAX, base, count);
+        char name[SL_ROLL_NAME_TEXT];
+        if (r->locker != j->rolls[first].locker || strcmp(r->name, j->rolls[first].name) != 0) {
+            first = i;
+            continue;
+        }
+        (void)snprintf(name, sizeof name, "%s~%u", r->name, (unsigned)(i - first + 1));
+        SL_TRY(sl_journal_call_roll(j, r, name, err));
     }
+    return SL_OK;
 }
 
 /* With `revoked`: only rolls of which some part is not believed. */
@@ -305,7 +310,7 @@ sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err)
     SL_TRY(rc);
     if (j->roll_count > 0)
         qsort(j->rolls, j->roll_count, sizeof *j->rolls, by_name_and_age);
-    number_namesakes(j);
+    SL_TRY(number_namesakes(j, err));
     return part_revoked(j, err);
 }
 

@@ -207,36 +207,36 @@ static const struct sl_head *find_row(const struct sl_head **rows, size_t count,
     return at != NULL ? *at : NULL;
 }
 
-/* The newest entry of a session that counts, as a row. */
-static bool row_of(const struct sl_journal *j, size_t session, struct sl_head *ret)
+/* The newest entry of a session that counts, as a row; without one its number stays 0. */
+static sl_rc row_of(const struct sl_journal *j, size_t session, struct sl_head *ret,
+                    struct sl_err *err)
 {
     const struct sl_journal_session *s = &j->sessions[session];
 
     if (s->newest == SIZE_MAX || j->entries[s->newest].number == UINT64_MAX)
-        return false;
-    *ret = (struct sl_head){ .number = j->entries[s->newest].number + 1 };
-    memcpy(ret->session, s->explained.session, sizeof ret->session);
-    memcpy(ret->hash, s->newest_hash, sizeof ret->hash);
-    return true;
+        return SL_OK;
+    ret->number = j->entries[s->newest].number + 1;
+    return sl_journal_hash(j, &j->entries[s->newest], ret->hash, err);
 }
 
 /* How many entries are listed, where the newest was not read. */
-static bool listed_row_of(const struct sl_journal *j, size_t session, struct sl_head *ret)
+static sl_rc listed_row_of(const struct sl_journal *j, size_t session, struct sl_head *ret,
+                           struct sl_err *err)
 {
     const struct sl_journal_session *s = &j->sessions[session];
     uint64_t entries = s->entries < s->believed_below ? s->entries : s->believed_below;
 
-    if (!j->people || !s->believed || entries == 0 ||
-        (s->newest != SIZE_MAX && entries <= j->entries[s->newest].number + 1))
-        return false;
-    *ret = (struct sl_head){ .number = entries };
-    memcpy(ret->session, s->explained.session, sizeof ret->session);
-    return true;
+    (void)err;
+    if (j->people && s->believed &&
+        (s->newest == SIZE_MAX || entries > j->entries[s->newest].number + 1))
+        ret->number = entries;
+    return SL_OK;
 }
 
 static const struct kept { /* in a file of its own */
     const char *name;
-    bool (*row_of)(const struct sl_journal *j, size_t session, struct sl_head *ret);
+    sl_rc (*row_of)(const struct sl_journal *j, size_t session, struct sl_head *ret,
+                    struct sl_err *err);
 } ALL_KEPT[] = { { FILE_NAME, row_of }, { LISTED_NAME, listed_row_of } };
 
 struct owned { /* a row, and whose session it is: NULL where no keeper gives it */
@@ -317,7 +317,7 @@ static sl_rc join(const struct sl_journal *j, const struct kept *kept, const str
 {
     struct sl_seen s = { .rows = calloc(old->count + j->session_count + 1, sizeof *s.rows) };
     const struct sl_head **rows = sorted_rows(old);
-    struct sl_head now;
+    sl_rc rc = SL_OK;
 
     if (s.rows == NULL || rows == NULL) {
         free(s.rows);
@@ -327,8 +327,11 @@ static sl_rc join(const struct sl_journal *j, const struct kept *kept, const str
     if (old->count > 0)
         memcpy(s.rows, old->rows, old->count * sizeof *s.rows);
     s.count = old->count;
-    for (size_t i = 0; i < j->session_count; i++) {
-        if (!kept->row_of(j, i, &now))
+    for (size_t i = 0; rc == SL_OK && i < j->session_count; i++) {
+        struct sl_head now = { 0 };
+        memcpy(now.session, j->sessions[i].explained.session, sizeof now.session);
+        rc = kept->row_of(j, i, &now, err);
+        if (now.number == 0)
             continue;
         const struct sl_head *was = find_row(rows, old->count, &now);
         if (was == NULL)
@@ -338,7 +341,8 @@ static sl_rc join(const struct sl_journal *j, const struct kept *kept, const str
         *more |= was == NULL || was->number < now.number;
     }
     free(rows);
-    sl_rc rc = forget(j, &s, err);
+    if (rc == SL_OK)
+        rc = forget(j, &s, err);
     if (rc == SL_OK)
         *ret = s;
     else

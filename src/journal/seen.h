@@ -30,8 +30,8 @@
 /* Count into j->missing (and say in words) what this home saw before and no keeper gives; then
  * remember what this journal has seen besides. Nothing is ever forgotten or lowered, but beyond
  * the limit. A memory that cannot be read is set aside as seen/damaged.age, one that cannot be
- * stored is lost; `voice` (may be NULL) tells, and the journal stands. Fails only for want of
- * memory. */
+ * stored is lost; `voice` (may be NULL) tells, and the journal stands. Fails only by our own
+ * trouble: SL_E_SYSTEM. */
 sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_voice *voice,
                         struct sl_err *err);
 

@@ -81,10 +81,13 @@ sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
 sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s, struct sl_err *err)
 {
     struct told *t = j->told;
-    void *at = j->sessions;
+    void *at = j->sessions, *loading = t->loading;
 
     SL_TRY(sl_grow(&at, j->session_count, &j->session_room, sizeof *j->sessions, err));
     j->sessions = at;
+    SL_TRY(sl_grow(&loading, j->session_count, &t->loading_room, sizeof *t->loading, err));
+    t->loading = loading;
+    t->loading[j->session_count] = (struct loading_session){ 0 };
     j->sessions[j->session_count++] = (struct sl_journal_session){ .explained = s->brief,
                                                                    .names = s->names,
                                                                    .author = "",

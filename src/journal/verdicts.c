@@ -17,7 +17,7 @@ static bool may_count(const struct sl_journal_entry *e)
 
 static int by_last_part(const void *a, const void *b)
 {
-    const struct sl_journal_verdict *x = a, *y = b;
+    const struct verdict *x = a, *y = b;
     int order = memcmp(x->said.last_part, y->said.last_part, SL_SHA256_BYTES);
 
     return order != 0 ? order : x->entry < y->entry ? -1 : 1;
@@ -37,8 +37,7 @@ sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err)
         if (!may_count(&j->entries[i]))
             continue;
         SL_TRY(sl_rows_get(t->rows, j->entries[i].row, &row, err));
-        t->verdicts[t->verdict_count++] =
-            (struct sl_journal_verdict){ &j->entries[i], row.verdict.said };
+        t->verdicts[t->verdict_count++] = (struct verdict){ &j->entries[i], row.verdict.said };
     }
     qsort(t->verdicts, t->verdict_count, sizeof *t->verdicts, by_last_part);
     return SL_OK;
@@ -61,9 +60,8 @@ static size_t first_verdict(const struct sl_journal *j, const uint8_t part[SL_SH
     return from;
 }
 
-const struct sl_journal_verdict *sl_journal_verdicts_on(const struct sl_journal *j,
-                                                        const uint8_t part[SL_SHA256_BYTES],
-                                                        size_t *count)
+const struct verdict *sl_journal_verdicts_on(const struct sl_journal *j,
+                                             const uint8_t part[SL_SHA256_BYTES], size_t *count)
 {
     size_t from = first_verdict(j, part, false);
 
@@ -72,8 +70,8 @@ const struct sl_journal_verdict *sl_journal_verdicts_on(const struct sl_journal 
 }
 
 /* Those on a roll, as far as its last part tells. */
-static const struct sl_journal_verdict *verdicts_on(const struct sl_journal *j,
-                                                    const struct sl_roll *roll, size_t *count)
+static const struct verdict *verdicts_on(const struct sl_journal *j, const struct sl_roll *roll,
+                                         size_t *count)
 {
     *count = 0;
     if (roll->part_count == 0)
@@ -82,7 +80,7 @@ static const struct sl_journal_verdict *verdicts_on(const struct sl_journal *j,
 }
 
 /* BODY-21 */
-static bool speaks_of(const struct sl_journal *j, const struct sl_journal_verdict *v,
+static bool speaks_of(const struct sl_journal *j, const struct verdict *v,
                       const struct sl_roll *roll)
 {
     const struct sl_journal_entry *last = &j->entries[roll->parts[roll->part_count - 1]];
@@ -98,13 +96,13 @@ static bool speaks_of(const struct sl_journal *j, const struct sl_journal_verdic
 
 /* Has a later run of this roll spoken? Each takes up the one before; clocks say nothing. */
 static bool is_overtaken(const struct sl_journal *j, const struct sl_roll *roll,
-                         const struct sl_journal_verdict *v)
+                         const struct verdict *v)
 {
     size_t count = 0;
-    const struct sl_journal_verdict *verdicts = verdicts_on(j, roll, &count);
+    const struct verdict *verdicts = verdicts_on(j, roll, &count);
 
     for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_verdict *other = &verdicts[i];
+        const struct verdict *other = &verdicts[i];
         size_t at = other->entry->session, steps = 0;
         if (!speaks_of(j, other, roll) ||
             (at == v->entry->session && other->entry->number <= v->entry->number))
@@ -120,15 +118,14 @@ static bool is_overtaken(const struct sl_journal *j, const struct sl_roll *roll,
 /* A later run read the card again, and may have seen more on it: its word counts, whatever an
  * earlier one said. Of several that nobody has overtaken (a home was put back), the one that knows
  * least. */
-const struct sl_journal_verdict *sl_journal_verdict(const struct sl_journal *j,
-                                                    const struct sl_roll *roll)
+static const struct verdict *last_word(const struct sl_journal *j, const struct sl_roll *roll)
 {
-    const struct sl_journal_verdict *last = NULL;
+    const struct verdict *last = NULL;
     size_t count = 0;
-    const struct sl_journal_verdict *verdicts = verdicts_on(j, roll, &count);
+    const struct verdict *verdicts = verdicts_on(j, roll, &count);
 
     for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_verdict *v = &verdicts[i];
+        const struct verdict *v = &verdicts[i];
         if (speaks_of(j, v, roll) && !is_overtaken(j, roll, v) &&
             (last == NULL ||
              __builtin_popcount(v->said.flags) < __builtin_popcount(last->said.flags)))
@@ -137,14 +134,14 @@ const struct sl_journal_verdict *sl_journal_verdict(const struct sl_journal *j,
     return last;
 }
 
-uint32_t sl_journal_proved(const struct sl_journal *j, const struct sl_roll *roll)
+static uint32_t proved_by_all(const struct sl_journal *j, const struct sl_roll *roll)
 {
     uint32_t proved = 0;
     size_t count = 0;
-    const struct sl_journal_verdict *verdicts = verdicts_on(j, roll, &count);
+    const struct verdict *verdicts = verdicts_on(j, roll, &count);
 
     for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_verdict *v = &verdicts[i];
+        const struct verdict *v = &verdicts[i];
         const struct sl_session_brief *s = &j->sessions[v->entry->session].explained;
         if (!speaks_of(j, v, roll))
             continue;
@@ -155,4 +152,20 @@ uint32_t sl_journal_proved(const struct sl_journal *j, const struct sl_roll *rol
                     proved |= 1u << place;
     }
     return proved;
+}
+
+const struct verdict *sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll)
+{
+    const struct verdict *v = last_word(j, roll);
+
+    roll->verdict = v != NULL ? v->entry : NULL;
+    roll->verdict_flags = v != NULL ? v->said.flags : 0;
+    roll->proved = proved_by_all(j, roll);
+    return v;
+}
+
+void sl_journal_forget_verdicts(struct told *t)
+{
+    free(SL_TAKE(t->verdicts));
+    t->verdict_count = 0;
 }

@@ -76,7 +76,7 @@ sl_rc sl_restore_apart(struct restore *r, struct sl_err *err)
     if (!sl_plan_is_all(r) || r->in->card_only || !has_history(r))
         return SL_OK;
     for (size_t i = roll->part_count; i-- > 0 && !card;) {
-        if (sl_plan_part(r, &r->in->journal->entries[roll->parts[i]], NULL) != SL_OK)
+        if (sl_plan_part(r, i, NULL) != SL_OK)
             return SL_OK;
         for (size_t n = 0; n < r->plan->count; n++) {
             const struct plan_line *l = &r->plan->lines[n];

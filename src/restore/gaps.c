@@ -21,11 +21,7 @@ struct shards { /* of a keeper: asked for one by one, until its list would have 
 /* A keeper has one of each pack. */
 static uint64_t worth_asking(const struct sl_journal *j, size_t place)
 {
-    uint64_t names = 0;
-
-    for (size_t i = 0; i < j->entry_count; i++)
-        names += j->entries[i].kind == SL_ENTRY_PART ? j->entries[i].pack_count : 0;
-    return names / (sl_keeper_is_dialled(j->vault->keepers[place].url) ? COST_FAR : COST_NEAR);
+    return j->packs / (sl_keeper_is_dialled(j->vault->keepers[place].url) ? COST_FAR : COST_NEAR);
 }
 
 static sl_rc ask(struct shards *s, const struct sl_object *o, enum sl_stock *ret,

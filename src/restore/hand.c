@@ -126,7 +126,6 @@ sl_rc sl_hand_part(struct restore *r, struct sl_err *err)
     if (count_wanted(r->plan) < wanted) /* it was said why */
         return sl_hand_lacks(r, _("this file cannot be rebuilt"), err);
     r->writing.line = r->writing.extent = 0; /* lines may have changed places */
-    sl_restore_begin(r);
-    SL_TRY(sl_line_run(STAGES, sizeof STAGES / sizeof *STAGES, r->in->one_thread, r, err));
+    SL_TRY(sl_restore_go(r, STAGES, sizeof STAGES / sizeof *STAGES, err));
     return hand_pack(r, NULL, err);
 }

@@ -141,6 +141,7 @@ struct restore {
     const struct sl_restore_in *in;
     const struct sl_os *os;
     bool looks;        /* at manifests only: nothing else of their packs will be wanted */
+    bool rests;        /* the journal, while packs come: both together would take too much */
     unsigned need_max; /* of every part: what cargoes have room for */
     struct sl_restored *ret;
     struct plan *plan;
@@ -195,7 +196,7 @@ struct restore {
 sl_rc sl_restore_apart(struct restore *r, struct sl_err *err);
 
 /* plan.c */
-sl_rc sl_plan_part(struct restore *r, const struct sl_journal_entry *e, struct sl_err *err);
+sl_rc sl_plan_part(struct restore *r, size_t part, struct sl_err *err); /* of the roll, from 0 */
 /* What the part's entry says, without its manifest. The caller owns *ret. */
 sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct plan **ret,
                    struct sl_err *err);
@@ -248,11 +249,21 @@ sl_rc sl_restore_await(struct restore *r, size_t stop, size_t count, struct sl_l
                        struct sl_err *err);
 /* The first stage: packs in the order of the plan's stops. */
 sl_rc sl_restore_want(void *job, void *item, struct sl_line *line, struct sl_err *err);
-void sl_restore_begin(struct restore *r); /* the way through a plan's stops */
+/* All the way through the plan's stops. */
+sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t count,
+                    struct sl_err *err);
 /* The last stage is done with the next pack. */
 void sl_restore_land(struct restore *r);
+
+/* memory.c: how many packs are under way, of a roll that has so many; *rooms for their shards. */
+void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms);
 /* Memory for packs under way, unless it is there: most manifests need none. */
 sl_rc sl_restore_contents(struct restore *r, struct sl_err *err);
+void sl_restore_forget_contents(struct restore *r);
+/* Around all that fetches packs. In between, the journal is not asked; afterwards nothing may be
+ * left of what was opened. `rc`: what came of it, which is handed on. */
+void sl_restore_make_room(struct restore *r);
+sl_rc sl_restore_give_back(struct restore *r, sl_rc rc, struct sl_err *err);
 
 /* fetch.c */
 sl_rc sl_restore_fetch(void *job, void *item, struct sl_line *line, struct sl_err *err);

@@ -56,7 +56,7 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
     for (size_t i = 0; i < roll->part_count && !over; i++) {
         struct sl_err why = { 0 };
         SL_TRY(sl_voice_go_on(r->in->voice, err));
-        sl_rc rc = sl_plan_part(r, &r->in->journal->entries[roll->parts[i]], &why);
+        sl_rc rc = sl_plan_part(r, i, &why);
         if (rc == SL_OK)
             SL_TRY(hand_part(r, &over, err));
         else if (rc == SL_E_BROKEN || rc == SL_E_REFUSED)

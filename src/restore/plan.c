@@ -186,17 +186,27 @@ static sl_rc manifest_from_pack(struct restore *r, struct plan *p, struct sl_vie
     return SL_OK;
 }
 
-sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err)
+static sl_rc read_manifest(struct plan *p, struct sl_view in, struct sl_err *err)
 {
-    struct sl_view in = p->part.inline_manifest;
     uint8_t hash[SL_SHA256_BYTES];
 
-    if (in.len == 0)
-        SL_TRY(manifest_from_pack(r, p, &in, err));
     sl_sha256_of(in, hash);
     if (memcmp(hash, p->part.manifest_hash, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN, _("a part's manifest is not the one its entry names"));
     return sl_manifest_walk(in, &p->part, p->need, note_line, p, err);
+}
+
+sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err)
+{
+    struct sl_view in = p->part.inline_manifest;
+
+    if (in.len > 0)
+        return read_manifest(p, in, err);
+    sl_restore_make_room(r);
+    sl_rc rc = manifest_from_pack(r, p, &in, err);
+    if (rc == SL_OK)
+        rc = read_manifest(p, in, err);
+    return sl_restore_give_back(r, rc, err);
 }
 
 void sl_plan_free(struct plan *p)
@@ -234,9 +244,12 @@ sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct p
     return SL_OK;
 }
 
-sl_rc sl_plan_part(struct restore *r, const struct sl_journal_entry *e, struct sl_err *err)
+sl_rc sl_plan_part(struct restore *r, size_t part, struct sl_err *err)
 {
+    struct sl_journal *j = r->in->journal;
+
     sl_plan_free(SL_TAKE(r->plan));
-    SL_TRY(sl_plan_open(r, e, &r->plan, err));
+    SL_TRY(sl_journal_wake(j, err)); /* where that failed before */
+    SL_TRY(sl_plan_open(r, &j->entries[r->in->roll->parts[part]], &r->plan, err));
     return sl_plan_read(r, r->plan, err);
 }

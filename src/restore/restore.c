@@ -18,7 +18,6 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/pages.h"
 #include "base/say.h"
 #include "home/lost.h"
 #include "restore/inside.h"
@@ -64,11 +63,14 @@ sl_rc sl_restore_want(void *job, void *item, struct sl_line *line, struct sl_err
     return sl_line_pass(line, c, err);
 }
 
-void sl_restore_begin(struct restore *r)
+sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t count,
+                    struct sl_err *err)
 {
     r->next_stop = r->next_write = r->landed = 0;
     sl_gather_turn(r->gather, 0);
     memset(r->early_write, 0, sizeof r->early_write);
+    sl_restore_make_room(r);
+    return sl_restore_give_back(r, sl_line_run(stages, count, r->in->one_thread, r, err), err);
 }
 
 void sl_restore_land(struct restore *r)
@@ -173,7 +175,7 @@ static sl_rc count_wanted(struct restore *r, uint64_t *bytes, struct sl_err *err
 
     for (size_t i = 0; i < roll->part_count; i++) {
         SL_TRY(sl_voice_go_on(r->in->voice, err));
-        if (sl_plan_part(r, &r->in->journal->entries[roll->parts[i]], NULL) != SL_OK)
+        if (sl_plan_part(r, i, NULL) != SL_OK)
             continue;
         for (size_t n = 0; n < r->plan->count; n++) {
             const struct plan_line *l = &r->plan->lines[n];
@@ -265,7 +267,7 @@ static void await_gaps(struct restore *r)
 static sl_rc restore_parts(struct restore *r, size_t *part, struct sl_err *err)
 {
     await_gaps(r); /* the plan asks the journal */
-    SL_TRY(sl_plan_part(r, &r->in->journal->entries[r->in->roll->parts[*part]], err));
+    SL_TRY(sl_plan_part(r, *part, err));
     SL_TRY(sl_plan_join(r, part, err));
     SL_TRY(decide(r, err));
     if (!r->in->dry_run)
@@ -273,9 +275,8 @@ static sl_rc restore_parts(struct restore *r, size_t *part, struct sl_err *err)
     SL_TRY(look_for_gaps(r, err));
     if (r->in->dry_run)
         return SL_OK;
-    sl_restore_begin(r);
     r->writing = r->finishing = (struct place_in_plan){ 0 };
-    sl_rc rc = sl_line_run(STAGES, sizeof STAGES / sizeof *STAGES, r->in->one_thread, r, err);
+    sl_rc rc = sl_restore_go(r, STAGES, sizeof STAGES / sizeof *STAGES, err);
     if (rc == SL_OK)
         sl_finish_rest(r);
     sl_names_give(r); /* whole files stay, whatever ended the line */
@@ -320,67 +321,6 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
 }
 
 /* ---- set-up and end ---- */
-
-static bool has_far_keeper(const struct sl_vault *v)
-{
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if (sl_keeper_is_dialled(v->keepers[i].url))
-            return true;
-    return false;
-}
-
-static size_t memory_of(const struct restore *r)
-{
-    size_t budget = MEMORY_BYTES - r->in->vault->keeper_count * KEEPER_BYTES;
-
-    return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);
-}
-
-/* As many open packs as leave room for the shards of one more; far lines are slower than any stage,
- * and need the memory for shards on their way. */
-static size_t contents_in(const struct restore *r, size_t budget, bool far, uint64_t packs)
-{
-    size_t count = far ? CONTENTS_FAR : CONTENTS_MAX, need = r->need_max;
-
-    for (; count > 1; count--) {
-        size_t rooms = (count > CONTENTS_STAGES ? PACKS_NEAR : 1) * need + 1;
-        if (count <= packs &&
-            count * sl_pack_content_bytes(r->need_max) + rooms * SL_FULL_BYTES <= budget)
-            break;
-    }
-    return count;
-}
-
-/* Content that is open, and rooms for shards in what that leaves; at least for one pack, and for no
- * more than there are. Packs under way have no rooms of their own: each keeps what it got until its
- * turn comes. */
-static void make_cargoes(struct restore *r, uint64_t packs, size_t *rooms)
-{
-    size_t budget = memory_of(r), need = r->need_max;
-    bool far = has_far_keeper(r->in->vault);
-
-    r->content_count = contents_in(r, budget, far, packs);
-    size_t used =
-        r->content_count * sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES;
-    *rooms = need + 1 + (budget > used ? (budget - used) / SL_FULL_BYTES : 0);
-    uint64_t ahead = far || packs < PACKS_NEAR ? packs : PACKS_NEAR;
-    if (ahead <= *rooms / need)
-        *rooms = (ahead > 0 ? ahead : 1) * need + 1;
-    r->cargo_count = *rooms / need + 1 < CARGOES_MAX ? *rooms / need + 1 : CARGOES_MAX;
-    if (r->cargo_count < r->content_count)
-        r->cargo_count = r->content_count;
-}
-
-sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)
-{
-    size_t content = sl_pack_content_bytes(r->need_max);
-
-    if (r->contents != NULL)
-        return SL_OK;
-    r->contents = sl_pages_new(r->content_count * content);
-    return r->contents != NULL ? SL_OK
-                               : sl_fail(err, SL_E_SYSTEM, _("out of memory for packs under way"));
-}
 
 static sl_rc start_gathering(struct restore *r, bool eager, size_t rooms, struct sl_err *err)
 {
@@ -439,10 +379,7 @@ void sl_restore_clear(struct restore **owner)
     sl_open_file_free(r, r->carry);
     sl_plan_free(r->plan);
     sl_dest_close(r);
-    for (size_t i = 0; i < CONTENTS_MAX; i++)
-        if (r->opened[i]) /* memory that was never touched is not there yet */
-            sl_wipe(r->contents + i * sl_pack_content_bytes(r->need_max),
-                    sl_pack_content_bytes(r->need_max));
+    sl_restore_forget_contents(r);
     free(r->contents);
     sl_gate_free(r->gate);
     sl_sha256_free(r->hash);
@@ -486,11 +423,13 @@ sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_r
     r->folders = sl_buf_upto(FOLDERS_BYTES_MAX);
     r->lost_cut = sl_buf_upto(SL_PATH_MAX);
     r->dest = r->temps = r->parent = r->existing_fd = (struct sl_fd){ in->os, -1 };
+    r->rests = eager && sl_journal_would_rest(in->journal, in->home);
+    SL_TRY(sl_journal_wake(in->journal, err)); /* where that failed at the roll before */
     SL_TRY(sl_gate_new(&r->gate, err));
     SL_TRY(most_needed(in, &r->need_max, &packs, err));
     SL_TRY(sl_sha256_new(&r->hash, err));
     take_slip_reports(r);
-    make_cargoes(r, packs, &rooms);
+    sl_restore_share_memory(r, packs, &rooms);
     if (eager)
         SL_TRY(sl_restore_contents(r, err));
     return start_gathering(r, eager, rooms, err);
@@ -664,9 +603,11 @@ static sl_rc show_all(const struct sl_restore_in *in, struct showing *s, struct 
         rc = sl_fail_memory(err);
     for (size_t i = 0; rc == SL_OK && i < in->roll->part_count; i++) {
         const struct sl_journal_entry *part = &in->journal->entries[in->roll->parts[i]];
-        rc = sl_journal_hash(in->journal, part, s->part, err);
+        rc = sl_voice_go_on(in->voice, err);
         if (rc == SL_OK)
-            rc = sl_plan_part(r, part, err);
+            rc = sl_journal_hash(in->journal, part, s->part, err);
+        if (rc == SL_OK)
+            rc = sl_plan_part(r, i, err);
         if (rc == SL_OK)
             rc = show_part(r, s, err);
     }

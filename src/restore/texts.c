@@ -24,7 +24,7 @@ static sl_rc find_first(struct restore *r, size_t *ret, struct sl_err *err)
     size_t i = roll->part_count;
 
     while (i > 0 && !card) {
-        SL_TRY(sl_plan_part(r, &r->in->journal->entries[roll->parts[--i]], err));
+        SL_TRY(sl_plan_part(r, --i, err));
         for (size_t n = 0; n < r->plan->count && !card; n++)
             card = sl_plan_mark(r->plan, &r->plan->lines[n])->made[0] == '\0';
     }
@@ -68,18 +68,42 @@ static sl_rc read_line(struct reading *t, const struct plan_line *l, struct sl_e
     return l->until == l->size ? t->to->end(t->to->who, path, err) : SL_OK;
 }
 
-static sl_rc read_part(struct reading *t, const struct sl_journal_entry *e, struct sl_err *err)
+static bool is_asked_for(const struct reading *t, const struct plan_line *l)
 {
-    SL_TRY(sl_plan_part(t->r, e, err));
+    return l->type == SL_MANIFEST_FILE && strcmp(sl_plan_mark(t->r->plan, l)->made, t->word) == 0;
+}
+
+/* Other parts in which they lie are opened while the journal can be asked. */
+static sl_rc find_packs(struct reading *t, struct sl_err *err)
+{
+    const struct plan *p = t->r->plan;
+    struct plan_stop s;
+
+    for (size_t i = 0; i < p->count; i++)
+        for (size_t n = 0; is_asked_for(t, &p->lines[i]) && n < p->lines[i].extent_count; n++)
+            SL_TRY(sl_plan_find(t->r, &p->extents[p->lines[i].first_extent + n], &s, err));
+    return SL_OK;
+}
+
+static sl_rc read_lines(struct reading *t, struct sl_err *err)
+{
     t->opened = false;
     for (size_t i = 0; i < t->r->plan->count; i++) {
         const struct plan_line *l = &t->r->plan->lines[i];
-        if (l->type != SL_MANIFEST_FILE || strcmp(sl_plan_mark(t->r->plan, l)->made, t->word) != 0)
+        if (!is_asked_for(t, l))
             continue;
         t->found = true;
         SL_TRY(read_line(t, l, err));
     }
     return SL_OK;
+}
+
+static sl_rc read_part(struct reading *t, size_t part, struct sl_err *err)
+{
+    SL_TRY(sl_plan_part(t->r, part, err));
+    SL_TRY(find_packs(t, err));
+    sl_restore_make_room(t->r);
+    return sl_restore_give_back(t->r, read_lines(t, err), err);
 }
 
 sl_rc sl_restore_read(const struct sl_restore_in *in, const char *word,
@@ -93,7 +117,7 @@ sl_rc sl_restore_read(const struct sl_restore_in *in, const char *word,
     struct reading t = { .r = r, .word = word, .to = to };
     SL_TRY(find_first(r, &i, err));
     for (; i < in->roll->part_count; i++)
-        SL_TRY(read_part(&t, &in->journal->entries[in->roll->parts[i]], err));
+        SL_TRY(read_part(&t, i, err));
     if (t.found)
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,

@@ -219,6 +219,55 @@ static void lists__keep_what_is_unusual(void)
     scene_end(&s);
 }
 
+static bool accuses_as(const struct sl_journal *j, const struct sl_journal *held)
+{
+    bool same = j->entry_count == held->entry_count && j->missing == held->missing;
+
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        const struct sl_journal_keeper *a = &j->keepers[i], *b = &held->keepers[i];
+        same &= a->lied == b->lied && a->lacks == b->lacks && a->foreign == b->foreign;
+    }
+    return same;
+}
+
+static sl_rc look_by(const struct scene *s, unsigned way, struct sl_journal **ret)
+{
+    disk.reads = 0;
+    return way == 2 ? sl_journal_load_people(s->home, s->c.pen.vault, SL_PATIENCE_ANSWER, NULL, ret,
+                                             NULL)
+                    : look(s, way == 0, ret);
+}
+
+/* Thoroughly, as usual, and for people's words. One slip is lost and one is wrong. */
+static void lists__put_aside_accuse_the_same_or_fail(void)
+{
+    uint8_t hash[SL_SHA256_BYTES];
+    struct scene s;
+
+    scene_new(&s);
+    sl_home_rows_held(s.home, SL_ROWS_HELD);
+    sl_home_names_held(s.home, 0);
+    for (size_t i = 0; i < 30; i++) {
+        const struct pen_part part = { .roll = { { 3 } }, .name = "A003", .number = i };
+        pen_writes_part(&s.c.pen, s.capture, &part, hash);
+    }
+    spoil(&s, 3, 0);
+    pen_lose(&s.c.pen, s.capture, 4, 2);
+    SL_AUTO_FREE(journal) *held = pen_read(&s.c.pen, true);
+    CHECK(held->keepers[0].lied == 1 && held->keepers[1].lacks == 1);
+    for (unsigned way = 0; way < 3; way++) {
+        bool hit = true;
+        for (disk.fails_at = 1; hit; disk.fails_at += 7) {
+            SL_AUTO_FREE(journal) *j = NULL;
+            sl_rc rc = look_by(&s, way, &j);
+            hit = disk.reads >= disk.fails_at;
+            CHECK(hit ? rc == SL_E_SYSTEM : rc == SL_OK && accuses_as(j, held));
+        }
+        CHECK(disk.reads > 30);
+    }
+    scene_end(&s);
+}
+
 /* More slips than are asked for at once; the last of them is wrong. */
 static void slips__are_all_read_however_many_there_are(void)
 {
@@ -257,6 +306,7 @@ int main(void)
         CASE(parts__that_cannot_be_read_back_accuse_nobody),
         CASE(anew__accuses_nobody_where_parts_cannot_be_read_back),
         CASE(lists__keep_what_is_unusual),
+        CASE(lists__put_aside_accuse_the_same_or_fail),
         CASE(slips__are_all_read_however_many_there_are),
     };
 

@@ -338,7 +338,7 @@ static void heads__are_the_newest_entries_sorted_by_session(void)
     cast_writes(&s.c, stranger, SL_ENTRY_OPENED);
     cast_writes(&s.c, s.member, SL_ENTRY_OPENED);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    sl_journal_heads(j, heads, &count);
+    CHECK_EQ(sl_journal_heads(j, heads, &count, NULL), SL_OK);
     CHECK_EQ(count, 2); /* not the stranger's */
     for (size_t i = 0; i < count; i++) {
         struct sl_head maker = head_of(s.c.pen.maker), member = head_of(s.member);
@@ -378,7 +378,7 @@ static void heads__are_of_the_64_sessions_that_wrote_last(void)
         cast_writes(&s.c, w[i], SL_ENTRY_OPENED);
     }
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, false);
-    sl_journal_heads(j, heads, &count);
+    CHECK_EQ(sl_journal_heads(j, heads, &count, NULL), SL_OK);
     CHECK_EQ(count, SL_HEADS_MAX);
     for (size_t i = 0; i < 70; i++) {
         bool told = false, latest = (i * 37) % 70 >= 6;

@@ -169,8 +169,8 @@ static void named__is_read_where_it_is_the_newest_that_is_told(void)
     SL_AUTO_FREE(journal) *j = ask_people(&s);
     SL_AUTO_FREE(journal) *whole = pen_read(&s.c.pen, false);
     CHECK_EQ(sl_journal_read_newest(j, NULL, NULL), SL_OK);
-    sl_journal_heads(j, told, &count);
-    sl_journal_heads(whole, want, &all);
+    CHECK_EQ(sl_journal_heads(j, told, &count, NULL), SL_OK);
+    CHECK_EQ(sl_journal_heads(whole, want, &all, NULL), SL_OK);
     CHECK_EQ(all, KITS + 2);
     CHECK_EQ(count, all);
     for (size_t i = 0; i < all && i < count; i++)

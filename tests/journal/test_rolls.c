@@ -264,11 +264,11 @@ static void verdict__is_believed_of_its_own_roll_only(void)
     others.flags = SL_VERDICT_ALL;
     verdict(member, &others);
     SL_AUTO_FREE(journal) *none = pen_read(&p, true);
-    CHECK(roll(none, "A001") != NULL && sl_journal_verdict(none, roll(none, "A001")) == NULL);
+    CHECK(roll(none, "A001") != NULL && roll(none, "A001")->verdict == NULL);
     verdict(p.maker, &right);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-    const struct sl_journal_verdict *said = sl_journal_verdict(j, roll(j, "A001"));
-    CHECK(said != NULL && said->said.flags == 3);
+    const struct sl_roll *of = roll(j, "A001");
+    CHECK(of != NULL && of->verdict != NULL && of->verdict_flags == 3);
     sl_writing_free(member);
     sl_secret_free(sign.bytes);
     pen_end(&p);
@@ -291,8 +291,8 @@ static void verdict__is_that_of_the_last_run(void)
         v.flags = flags[i];
         verdict(run[i], &v);
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-        const struct sl_journal_verdict *said = sl_journal_verdict(j, roll(j, "A001"));
-        CHECK(said != NULL && said->said.flags == flags[i]);
+        const struct sl_roll *of = roll(j, "A001");
+        CHECK(of != NULL && of->verdict != NULL && of->verdict_flags == flags[i]);
     }
     for (size_t i = 0; i < 4; i++)
         sl_writing_free(run[i]);

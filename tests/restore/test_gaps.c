@@ -6,18 +6,6 @@
 #include "care/packs.h"
 #include "restore/restore.h"
 
-/* As if so many packs of other rolls lay at the keepers. */
-static void have_many(struct sl_journal *j)
-{
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind == SL_ENTRY_OPENED) { /* of no roll, and kept like a part */
-            j->entries[i].kind = SL_ENTRY_PART;
-            j->entries[i].pack_count = 1000000;
-            return;
-        }
-    CHECK(false);
-}
-
 static void gaps__are_the_same_by_question_and_by_list(void)
 {
     static const struct sl_inventory_room memory;
@@ -36,8 +24,7 @@ static void gaps__are_the_same_by_question_and_by_list(void)
         os_fault_start(&os, FAULT_BIT(CALL_LIST), FAULT_ERRNO, 0, 0);
         CHECK_EQ(sl_journal_load(&os.os, p.pen.vault, true, NULL, &j, NULL), SL_OK);
         const uint64_t lists = atomic_load(&os.calls);
-        if (many > 0)
-            have_many(j);
+        j->packs += UINT64_C(1000000) * many; /* as if those of other rolls lay at the keepers */
         for (unsigned place = 0; place < SEATS; place++) {
             struct sl_gap gap;
             CHECK_EQ(sl_restore_gaps(j, place, &memory, &j->shut[0], 1, &gap, NULL, NULL), SL_OK);

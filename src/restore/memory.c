@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Who gets the memory of a restore: packs that are open, shards on their way, and the journal. With
+ * --low-memory there is room for one pack. A long journal and that pack take turns.
+ */
+#include <stdlib.h>
+
+#include "base/pages.h"
+#include "base/say.h"
+#include "restore/inside.h"
+
+static bool has_far_keeper(const struct sl_vault *v)
+{
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (sl_keeper_is_dialled(v->keepers[i].url))
+            return true;
+    return false;
+}
+
+static size_t memory_of(const struct restore *r)
+{
+    size_t budget = MEMORY_BYTES - r->in->vault->keeper_count * KEEPER_BYTES;
+
+    return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);
+}
+
+/* As many open packs as leave room for the shards of one more; far lines are slower than any stage,
+ * and need the memory for shards on their way. */
+static size_t contents_in(const struct restore *r, size_t budget, bool far, uint64_t packs)
+{
+    size_t count = far ? CONTENTS_FAR : CONTENTS_MAX, need = r->need_max;
+
+    for (; count > 1; count--) {
+        size_t rooms = (count > CONTENTS_STAGES ? PACKS_NEAR : 1) * need + 1;
+        if (count <= packs &&
+            count * sl_pack_content_bytes(r->need_max) + rooms * SL_FULL_BYTES <= budget)
+            break;
+    }
+    return count;
+}
+
+/* Content that is open, and rooms for shards in what that leaves; at least for one pack, and for no
+ * more than there are. Packs under way have no rooms of their own: each keeps what it got until its
+ * turn comes. */
+void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms)
+{
+    size_t budget = memory_of(r), need = r->need_max;
+    bool far = has_far_keeper(r->in->vault);
+
+    r->content_count = contents_in(r, budget, far, packs);
+    size_t used =
+        r->content_count * sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES;
+    *rooms = need + 1 + (budget > used ? (budget - used) / SL_FULL_BYTES : 0);
+    uint64_t ahead = far || packs < PACKS_NEAR ? packs : PACKS_NEAR;
+    if (ahead <= *rooms / need)
+        *rooms = (ahead > 0 ? ahead : 1) * need + 1;
+    r->cargo_count = *rooms / need + 1 < CARGOES_MAX ? *rooms / need + 1 : CARGOES_MAX;
+    if (r->cargo_count < r->content_count)
+        r->cargo_count = r->content_count;
+}
+
+sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)
+{
+    size_t content = sl_pack_content_bytes(r->need_max);
+
+    if (r->contents != NULL)
+        return SL_OK;
+    r->contents = sl_pages_new(r->content_count * content);
+    return r->contents != NULL ? SL_OK
+                               : sl_fail(err, SL_E_SYSTEM, _("out of memory for packs under way"));
+}
+
+void sl_restore_forget_contents(struct restore *r)
+{
+    const size_t content = sl_pack_content_bytes(r->need_max);
+
+    for (size_t i = 0; i < CONTENTS_MAX; i++) {
+        if (r->opened[i]) /* memory that was never touched is not there yet */
+            sl_pages_forget(r->contents + i * content, content);
+        r->opened[i] = false;
+    }
+}
+
+/* ---- in turns with the journal ---- */
+
+void sl_restore_make_room(struct restore *r)
+{
+    if (!r->rests)
+        return;
+    sl_crew_join(SL_TAKE(r->lookers)); /* they ask it */
+    sl_journal_rest(r->in->journal, r->in->home);
+}
+
+sl_rc sl_restore_give_back(struct restore *r, sl_rc rc, struct sl_err *err)
+{
+    if (!r->rests)
+        return rc;
+    sl_restore_forget_contents(r);
+    SL_TRY(sl_journal_wake(r->in->journal, err));
+    return rc;
+}
