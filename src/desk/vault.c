@@ -312,7 +312,7 @@ static void tell_of_memory(struct sl *sl, const struct sl_vault_open *o, const s
     if (o->low_memory && sl_journal_is_long(j))
         sl_tell(sl, SL_SAY_WARNING,
                 _("this production has more than %u rolls or %u entries: --low-memory may take "
-                  "more than 64 MiB, some 1 MiB for every 1000 rolls beyond"),
+                  "more than 64 MiB, up to 2 MiB for every 1000 rolls beyond"),
                 SL_THRIFTY_ROLLS_MAX, SL_THRIFTY_ENTRIES_MAX);
 }
 

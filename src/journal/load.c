@@ -7,6 +7,7 @@
  */
 #include "journal/load.h"
 
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -177,6 +178,7 @@ static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct 
         SL_TRY(sl_journal_keep_session(j, &s->session, &kept, err));
         SL_TRY(sl_journal_add_session(j, &kept, err));
     }
+    assert(j->told->loading != NULL); /* a session is there, and entries still come */
     memcpy(j->told->loading[session].certified, s->explains, sizeof s->explains);
     if (!named_right(j, session, e->k, s->record.number, e->name)) {
         sl_journal_trouble(e->k, _("a slip stands under a name that is not its own"));

@@ -72,11 +72,11 @@ sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)
 
 void sl_restore_forget_contents(struct restore *r)
 {
-    const size_t content = sl_pack_content_bytes(r->need_max);
-
     for (size_t i = 0; i < CONTENTS_MAX; i++) {
-        if (r->opened[i]) /* memory that was never touched is not there yet */
-            sl_pages_forget(r->contents + i * content, content);
+        if (!r->opened[i]) /* memory that was never touched is not there yet */
+            continue;
+        const size_t content = sl_pack_content_bytes(r->need_max);
+        sl_pages_forget(r->contents + i * content, content);
         r->opened[i] = false;
     }
 }

@@ -221,7 +221,8 @@ static inline void hostile_part(struct hostile *h, const char *roll, uint64_t nu
     size_t room = ZSTD_compressBound(h->text_bytes);
     uint8_t *packed = malloc(room);
 
-    world_must(part != NULL && packed != NULL, "part");
+    if (part == NULL || packed == NULL)
+        abort();
     size_t len = ZSTD_compress(packed, room, h->text, h->text_bytes, 3);
     world_must(!ZSTD_isError(len), "zstd");
     if (h->in_pack)

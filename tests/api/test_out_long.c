@@ -120,7 +120,8 @@ static void restore__takes_turns_with_the_journal(void)
         CHECK(restore(&w, &in, 0) == SL_OK && is_back(&w, bytes));
     }
     CHECK(failed >= 3);
-    CHECK_EQ(restore(&w, &in, 1), SL_E_SYSTEM); /* it is freed while it rests */
+    CHECK_EQ(restore(&w, &in, 1), SL_E_SYSTEM);
+    CHECK_EQ(restore(&w, &in, 1), SL_E_SYSTEM); /* before it begins; it is freed while it rests */
     free((void *)(uintptr_t)in.dest);
     hostile_end(&h);
     free(bytes);

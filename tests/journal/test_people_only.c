@@ -152,7 +152,7 @@ static void sessions__keep_nothing_that_others_have(void)
     SL_AUTO_FREE(journal) *whole = pen_read(&s.c.pen, false);
     CHECK_EQ(sl_journal_recall(whole, s.home, NULL, NULL), SL_OK);
     CHECK(whole->missing == 0 && whole->told->named_count == 0);
-    CHECK_EQ(whole->told->verdict_count, KITS * 2);
+    CHECK(whole->told->verdicts == NULL && whole->told->loading == NULL);
     scene_end(&s);
 }
 
