@@ -15,6 +15,7 @@
 #include "crypto/aead.h"
 
 #define CHUNK_BYTES (64u << 10) /* at most */
+#define ASIDE_BYTES (4u << 10)  /* of what is read back from many places in turn */
 #define NAME        "scratch"
 #define OPEN_TRIES  16u
 
@@ -224,4 +225,40 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
         count -= got;
     }
     return SL_OK;
+}
+
+/* ---- for other rooms ---- */
+
+static sl_rc aside_open(void *who, void **file, struct sl_err *err)
+{
+    const struct sl_scratch_place *p = who;
+    struct sl_scratch *s = NULL;
+
+    SL_TRY(sl_scratch_new_for_rows(p->home, p->vault, ASIDE_BYTES, &s, err));
+    *file = s;
+    return SL_OK;
+}
+
+static sl_rc aside_put(void *file, struct sl_view bytes, struct sl_err *err)
+{
+    return sl_scratch_put(file, bytes, err);
+}
+
+static sl_rc aside_read(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err)
+{
+    return sl_scratch_read(file, at, to, count, err);
+}
+
+static void aside_close(void *file)
+{
+    sl_scratch_free(file);
+}
+
+const struct sl_aside *sl_scratch_aside(struct sl_scratch_place *place, struct sl_home *home,
+                                        const struct sl_vault *v)
+{
+    *place = (struct sl_scratch_place){ { place, aside_open, aside_put, aside_read, aside_close },
+                                        home,
+                                        v };
+    return home != NULL ? &place->aside : NULL;
 }

@@ -10,6 +10,7 @@
  */
 #pragma once
 
+#include "base/sorted.h"
 #include "home/home.h"
 
 /* This much of the beginning, and all of the first piece, stays in memory. */
@@ -41,3 +42,12 @@ uint64_t sl_scratch_bytes(const struct sl_scratch *s);
  * not what was written. */
 sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size_t count,
                       struct sl_err *err);
+
+struct sl_scratch_place { /* such texts, for rooms that know no home; it is not moved */
+    struct sl_aside aside;
+    struct sl_home *home;
+    const struct sl_vault *vault;
+};
+/* Fills *place in. NULL where `home` is. */
+const struct sl_aside *sl_scratch_aside(struct sl_scratch_place *place, struct sl_home *home,
+                                        const struct sl_vault *v);
