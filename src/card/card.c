@@ -264,6 +264,11 @@ void sl_card_read_less(struct sl_card *card)
     card->at_once = SL_CARD_AT_ONCE_LOW;
 }
 
+void sl_card_put_aside(struct sl_card *card, const struct sl_aside *aside)
+{
+    card->aside = aside;
+}
+
 void sl_card_go_past(struct sl_card *card)
 {
     card->goes_past = true;

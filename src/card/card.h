@@ -19,9 +19,10 @@
 #include "base/limits.h"
 #include "base/os.h"
 #include "base/own.h"
+#include "base/sorted.h"
 #include "crypto/derive.h"
 
-/* Names (and 5 bytes for each) that wait in memory: of the folder being walked and of those
+/* Names (and 5 bytes for each) that wait: of the folder being walked and of those
  * above it. About two million names in one folder. */
 #define SL_CARD_NAMES_BYTES_MAX (64u << 20)
 
@@ -42,6 +43,8 @@ SL_OWNED(card)
 
 /* To be said before anything of it is read: its readings ask for SL_CARD_AT_ONCE_LOW at once. */
 void sl_card_read_less(struct sl_card *card);
+/* Likewise: where its walks put the names of a large folder. It outlives them. */
+void sl_card_put_aside(struct sl_card *card, const struct sl_aside *aside);
 
 /* To be said before anything of it is read: what the medium does not give (a bad sector, a damaged
  * folder) is told of by walks, as SL_CARD_UNREAD or `cut_short`, and ends nothing. */

@@ -20,8 +20,9 @@ struct sl_card_left { /* a path that the person leaves out */
 struct sl_card {
     const struct sl_os *os;
     struct sl_fd root;
-    size_t at_once;            /* SL_CARD_AT_ONCE, or _LOW */
-    struct sl_card_left *left; /* sl_card_leave_out() */
+    size_t at_once;               /* SL_CARD_AT_ONCE, or _LOW */
+    const struct sl_aside *aside; /* sl_card_put_aside(), or NULL */
+    struct sl_card_left *left;    /* sl_card_leave_out() */
     size_t left_count;
     bool in_memory;                    /* tmpfs: there is no medium beneath the cache */
     bool cached_below;                 /* O_DIRECT alone does not reach the disk (base/os.h) */
@@ -41,13 +42,14 @@ struct sl_card {
 /* Whether this errno is a bad place's: device, driver and file system each have their own. */
 bool sl_card_is_bad(int why);
 
-struct sl_card_folder {  /* one that the walk is in */
-    struct sl_buf names; /* each ended by NUL */
-    uint32_t *order;     /* where each name starts, sorted by the names' bytes */
+struct sl_card_folder {     /* one that the walk is in */
+    struct sl_sorted names; /* each ended by NUL */
     size_t count, next;
-    bool cut_short;    /* its list broke off */
-    bool lost;         /* it could not be opened again for the names that were left */
-    size_t path_bytes; /* of the walk's path that are this folder's; 0 for the card */
+    size_t held_bytes;               /* that they count for */
+    char name[SL_NAME_READ_MAX + 1]; /* that was met last */
+    bool cut_short;                  /* its list broke off */
+    bool lost;                       /* it could not be opened again for the names that were left */
+    size_t path_bytes;               /* of the walk's path that are this folder's; 0 for the card */
 };
 
 /* Whose folder at the card's top is it? */
@@ -66,7 +68,7 @@ struct sl_card_walk {
     uint64_t items;
     struct sl_card_folder *folders; /* from the card down to where the walk is */
     size_t depth, room;
-    size_t held_bytes; /* names and orders of all of them */
+    size_t held_bytes; /* names of all of them */
     struct sl_fd here; /* the deepest of them, or -1 until it is needed */
     bool started, passes_closed;
     bool gathers_closed;       /* what may not be read is told, and the walk goes on */
@@ -147,8 +149,9 @@ sl_rc sl_largest_samples(struct sl_card *card, const struct sl_largest *l, struc
 
 /* The path where the walk is; "." for the card. */
 struct sl_view sl_card_here(const struct sl_card_walk *w);
-/* Fill *f with the sorted names of the folder that w->here is open on; count them against
+/* Fill *f with the names of the folder that w->here is open on; count them against
  * SL_CARD_NAMES_BYTES_MAX. After a failure *f is still to be dropped. */
 sl_rc sl_card_names_read(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err);
 void sl_card_names_drop(struct sl_card_walk *w, struct sl_card_folder *f);
-const char *sl_card_name(const struct sl_card_folder *f, size_t index);
+/* f->name becomes the next by their bytes, of which there is one. */
+sl_rc sl_card_names_next(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err);

@@ -4,11 +4,12 @@
  * walk's one limit. Serves walk.c.
  */
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
 #include "card/inside.h"
+
+#define PLACE_BYTES 4u /* that a name counts for, besides its own */
 
 static sl_rc too_many_names(struct sl_card_walk *w, struct sl_err *err)
 {
@@ -32,17 +33,18 @@ static sl_rc keep_name(struct sl_card_walk *w, struct sl_card_folder *f, const c
 {
     size_t len = strlen(name) + 1;
 
-    if (!name_is_sound(name))
+    if (!name_is_sound(name) || len > sizeof f->name)
         return sl_card_changed(sl_card_here(w), _("its folder lists a name that cannot be"), err);
-    if (w->held_bytes + len + sizeof *f->order > SL_CARD_NAMES_BYTES_MAX)
+    if (w->held_bytes + len + PLACE_BYTES > SL_CARD_NAMES_BYTES_MAX)
         return too_many_names(w, err);
-    SL_TRY(sl_buf_put(&f->names, (struct sl_view){ (const uint8_t *)name, len }, err));
-    w->held_bytes += len + sizeof *f->order;
+    SL_TRY(sl_sorted_add(&f->names, (struct sl_view){ (const uint8_t *)name, len }, err));
+    w->held_bytes += len + PLACE_BYTES;
+    f->held_bytes += len + PLACE_BYTES;
     f->count++;
     return SL_OK;
 }
 
-static sl_rc list_names(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err)
+sl_rc sl_card_names_read(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err)
 {
     const struct sl_os *os = w->card->os;
     struct sl_card_patience p = sl_card_patience(w->card);
@@ -63,50 +65,23 @@ static sl_rc list_names(struct sl_card_walk *w, struct sl_card_folder *f, struct
     return got == 0 || f->cut_short ? SL_OK : sl_card_trouble(sl_card_here(w), err);
 }
 
-static int by_bytes(const void *a, const void *b, void *names)
+sl_rc sl_card_names_next(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err)
 {
-    uint32_t x = 0, y = 0;
+    struct sl_view name;
 
-    memcpy(&x, a, sizeof x);
-    memcpy(&y, b, sizeof y);
-    return strcmp((const char *)names + x, (const char *)names + y); /* as unsigned bytes */
-}
-
-const char *sl_card_name(const struct sl_card_folder *f, size_t index)
-{
-    return (const char *)f->names.at + f->order[index];
-}
-
-static sl_rc sort_names(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err)
-{
-    uint32_t at = 0;
-
-    if (f->count == 0)
-        return SL_OK;
-    f->order = malloc(f->count * sizeof *f->order);
-    if (f->order == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for walking the card"));
-    for (size_t i = 0; i < f->count; i++) {
-        f->order[i] = at;
-        at += (uint32_t)strlen((const char *)f->names.at + at) + 1;
+    SL_TRY(sl_sorted_next(&f->names, &name, err));
+    f->next++;
+    if (strcmp(f->name, (const char *)name.at) == 0) {
+        w->path_bytes = f->path_bytes;
+        return sl_card_changed(sl_card_here(w), _("its folder lists one name twice"), err);
     }
-    qsort_r(f->order, f->count, sizeof *f->order, by_bytes, f->names.at);
-    for (size_t i = 1; i < f->count; i++) {
-        if (strcmp(sl_card_name(f, i - 1), sl_card_name(f, i)) == 0)
-            return sl_card_changed(sl_card_here(w), _("its folder lists one name twice"), err);
-    }
+    memcpy(f->name, name.at, name.len);
     return SL_OK;
-}
-
-sl_rc sl_card_names_read(struct sl_card_walk *w, struct sl_card_folder *f, struct sl_err *err)
-{
-    SL_TRY(list_names(w, f, err));
-    return sort_names(w, f, err);
 }
 
 void sl_card_names_drop(struct sl_card_walk *w, struct sl_card_folder *f)
 {
-    w->held_bytes -= f->names.len + f->count * sizeof *f->order;
-    sl_buf_clear(&f->names);
-    free(f->order);
+    w->held_bytes -= f->held_bytes;
+    sl_sorted_clear(&f->names);
+    sl_wipe(f->name, sizeof f->name);
 }

@@ -106,8 +106,7 @@ static sl_rc enter_folder(struct sl_card_walk *w, struct sl_err *err)
     SL_TRY(sl_grow(&at, w->depth, &w->room, sizeof *w->folders, err));
     w->folders = at;
     struct sl_card_folder *f = &w->folders[w->depth++]; /* freed with the walk from here on */
-    *f = (struct sl_card_folder){ .path_bytes = w->path_bytes,
-                                  .names = sl_buf_upto(SL_CARD_NAMES_BYTES_MAX) };
+    *f = (struct sl_card_folder){ .path_bytes = w->path_bytes, .names.aside = w->card->aside };
     SL_TRY(sl_card_names_read(w, f, err));
     while (f->cut_short && ++tries < LISTINGS) { /* from its beginning */
         int again = reach_folder(w);
@@ -116,8 +115,7 @@ static sl_rc enter_folder(struct sl_card_walk *w, struct sl_err *err)
         sl_fd_clear(&w->here);
         w->here.fd = again;
         sl_card_names_drop(w, f);
-        *f = (struct sl_card_folder){ .path_bytes = w->path_bytes,
-                                      .names = sl_buf_upto(SL_CARD_NAMES_BYTES_MAX) };
+        *f = (struct sl_card_folder){ .path_bytes = w->path_bytes, .names.aside = w->card->aside };
         SL_TRY(sl_card_names_read(w, f, err));
     }
     return SL_OK;
@@ -391,7 +389,12 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
         return SL_OK;
     }
     struct sl_card_folder *top = &w->folders[w->depth - 1];
-    return meet_name(w, sl_card_name(top, top->next++), ret, err);
+    char name[sizeof top->name]; /* the folders may move */
+    SL_TRY(sl_card_names_next(w, top, err));
+    memcpy(name, top->name, sizeof name);
+    sl_rc rc = meet_name(w, name, ret, err);
+    sl_wipe(name, sizeof name);
+    return rc;
 }
 
 sl_rc sl_card_next(struct sl_card_walk *w, struct sl_card_item *ret, bool *more, struct sl_err *err)

@@ -28,13 +28,14 @@ sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check *
                                         .head = how->head,
                                         .again = how->again,
                                         .who = how->who };
-    c->moved = sl_mhl_moved_new();
+    c->moved = sl_mhl_moved_new(how->aside);
     c->reads_all = how->reads_all;
     if (how->os->random(how->os->self, c->of.key, sizeof c->of.key) != 0)
         return sl_fail_errno(err, _("no random bytes"));
     c->closed = sl_mhl_book_new(c->of.key);
     c->path = sl_buf_upto(SL_PATH_MAX);
     c->folders.may_lack = true;
+    c->folders.aside = how->aside;
     SL_TRY(sl_digest_set_new(&c->of.hashes, err));
     SL_TRY(sl_digest_set_new(&c->folders.set, err));
     SL_TRY(sl_mhl_places_climb(&c->of, how->places, err));

@@ -13,8 +13,8 @@
  * A path belongs to the nearest history above it; what that one does not know is looked for in
  * those further up. What is found goes to one ear as it is found, and into counts; nothing of it
  * ends the check. Time is linear in files and records; memory: SL_MHL_BOOK_BYTES_MAX for each
- * history that is open (those from the card down to where the walk is), and as much again for what
- * lies on the card, to find by its content what is missing under its name.
+ * history that is open (those from the card down to where the walk is), and, without `aside`, as
+ * much again for what lies on the card, to find by its content what is missing under its name.
  */
 #pragma once
 
@@ -126,6 +126,7 @@ struct sl_mhl_check_how {
     sl_rc (*again)(void *who, struct sl_view path, struct sl_err *err);
     /* Every file is read, whatever is wanted of it: more hashes cost no reading. */
     bool reads_all;
+    const struct sl_aside *aside; /* for what is kept of each file that is met; may be NULL */
 };
 /* The caller owns *ret. */
 sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check **ret,

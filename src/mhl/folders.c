@@ -13,13 +13,14 @@
 
 static void give_up(struct sl_mhl_folders *f, struct sl_mhl_folder *in, int kind)
 {
-    f->held -= in->content[kind].len + in->structure[kind].len;
-    sl_buf_clear(&in->content[kind]);
-    sl_buf_clear(&in->structure[kind]);
+    f->held -= (in->content[kind].count + in->structure[kind].count) *
+               sl_hash_bytes((enum sl_trade_hash)kind);
+    sl_sorted_clear(&in->content[kind]);
+    sl_sorted_clear(&in->structure[kind]);
     in->lacks |= SL_HASH_BIT(kind);
 }
 
-static sl_rc keep(struct sl_mhl_folders *f, struct sl_buf *list, struct sl_view digest,
+static sl_rc keep(struct sl_mhl_folders *f, struct sl_sorted *list, struct sl_view digest,
                   struct sl_err *err)
 {
     if (f->held + digest.len > SL_MHL_CHILDREN_BYTES_MAX)
@@ -27,8 +28,9 @@ static sl_rc keep(struct sl_mhl_folders *f, struct sl_buf *list, struct sl_view 
                        _("open folders hold more files than an MHL can be written of: over %zu MiB "
                          "of hashes"),
                        SL_MHL_CHILDREN_BYTES_MAX >> 20);
+    SL_TRY(sl_sorted_add(list, digest, err));
     f->held += digest.len;
-    return sl_buf_put(list, digest, err);
+    return SL_OK;
 }
 
 sl_rc sl_mhl_folders_child(struct sl_mhl_folders *f, struct sl_view name,
@@ -68,26 +70,23 @@ sl_rc sl_mhl_folders_open(struct sl_mhl_folders *f, size_t path_bytes, int64_t m
     SL_TRY(sl_grow(&at, f->count, &f->room, sizeof *f->open, err));
     f->open = at;
     for (int k = 0; k < SL_HASH_COUNT; k++)
-        one.content[k] = one.structure[k] = sl_buf_upto(SL_MHL_CHILDREN_BYTES_MAX);
+        one.content[k].aside = one.structure[k].aside = f->aside;
     f->open[f->count++] = one;
     return SL_OK;
 }
 
-static int by_bytes(const void *a, const void *b, void *bytes)
-{
-    return memcmp(a, b, *(const unsigned *)bytes);
-}
-
-static sl_rc hash_of_list(struct sl_mhl_folders *f, enum sl_trade_hash kind, struct sl_buf *list,
+static sl_rc hash_of_list(struct sl_mhl_folders *f, enum sl_trade_hash kind, struct sl_sorted *list,
                           struct sl_digests *ret, struct sl_err *err)
 {
     unsigned bytes = sl_hash_bytes(kind);
     struct sl_digests out;
 
-    if (list->len > 0)
-        qsort_r(list->at, list->len / bytes, bytes, by_bytes, &bytes);
     SL_TRY(sl_digest_set_start(f->set, SL_HASH_BIT(kind), err));
-    sl_digest_set_put(f->set, sl_buf_view(list));
+    for (size_t i = 0; i < list->count; i++) {
+        struct sl_view digest;
+        SL_TRY(sl_sorted_next(list, &digest, err));
+        sl_digest_set_put(f->set, digest);
+    }
     sl_digest_set_end(f->set, &out);
     memcpy(ret->at[kind], out.at[kind], bytes);
     ret->have |= SL_HASH_BIT(kind);

@@ -78,16 +78,15 @@ sl_rc sl_mhl_climbed_path(struct sl_view own, struct sl_view path, struct sl_buf
 
 /* ---- by content, not by name (moved.c) ---- */
 
-struct sl_mhl_met;
 struct sl_mhl_lost;
 struct sl_mhl_moved {
     struct sl_buf bytes;
-    struct sl_mhl_met *met; /* files on the card */
-    size_t met_count, met_room;
+    struct sl_sorted met; /* files on the card */
+    size_t met_bytes;
     struct sl_mhl_lost *lost; /* files that lists name, and that are not there */
     size_t lost_count, lost_room;
 };
-struct sl_mhl_moved sl_mhl_moved_new(void);
+struct sl_mhl_moved sl_mhl_moved_new(const struct sl_aside *aside); /* which may be NULL */
 void sl_mhl_moved_clear(struct sl_mhl_moved *m);
 /* A file as it was read; `d` may be empty. */
 sl_rc sl_mhl_moved_meet(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,

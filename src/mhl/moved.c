@@ -4,7 +4,9 @@
  * other folders, or renamed, since the list was written. First by size, then by hash; a file whose
  * hash the reading did not give is read once more. See inside.h.
  */
+#include <assert.h>
 #include <fcntl.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,32 +20,41 @@
 #define FILES_MOST  ((size_t)1 << 20) /* of each kind; what is beyond them is not looked for */
 #define BYTES_MOST  ((size_t)128 << 20)
 
-struct sl_mhl_met { /* a file on the card */
-    uint64_t size;
-    size_t path, digests; /* where they stand; of the kinds in `have`, one behind the other */
-    uint32_t path_bytes;
+struct met {                          /* a file on the card; kept as far as it is used */
+    uint8_t number[sizeof(uint32_t)]; /* by these bytes they stay in the order of the walk */
     unsigned have;
+    uint64_t size;
+    /* Its digests of the kinds in `have`, one behind the other; then its path. */
+    uint8_t more[sizeof((struct sl_digests){ 0 }).at + SL_PATH_MAX];
+};
+static_assert(sizeof(struct met) <= SL_SORTED_ITEM_MAX, "it can be put aside");
+
+struct tried { /* the one at hand */
+    uint64_t size;
+    struct sl_view path;
+    size_t kept; /* where its path stands, and 1; once something lost was found there */
 };
 struct sl_mhl_lost { /* a file of a list that is not there */
     struct sl_mhl_print print;
     size_t path, number; /* number: in the order in which they were missed */
     uint32_t path_bytes;
-    const struct sl_mhl_met *there; /* the same bytes */
+    uint32_t there_bytes; /* of the path where the same bytes lie; 0: nowhere */
+    size_t there;
 };
 struct sought { /* what a file of this size is to be hashed with */
     uint64_t size;
     unsigned kinds;
 };
 
-struct sl_mhl_moved sl_mhl_moved_new(void)
+struct sl_mhl_moved sl_mhl_moved_new(const struct sl_aside *aside)
 {
-    return (struct sl_mhl_moved){ .bytes = sl_buf_upto(BYTES_MOST) };
+    return (struct sl_mhl_moved){ .bytes = sl_buf_upto(2 * BYTES_MOST), .met.aside = aside };
 }
 
 void sl_mhl_moved_clear(struct sl_mhl_moved *m)
 {
     sl_buf_clear(&m->bytes);
-    free(m->met);
+    sl_sorted_clear(&m->met);
     free(m->lost);
     *m = (struct sl_mhl_moved){ 0 };
 }
@@ -70,25 +81,28 @@ static void turn(struct sl_mhl_print *p)
 sl_rc sl_mhl_moved_meet(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,
                         const struct sl_digests *d, struct sl_err *err)
 {
-    struct sl_mhl_met one = { .size = size,
-                              .path = m->bytes.len,
-                              .path_bytes = (uint32_t)path.len };
-    void *at = m->met;
+    struct met one = { .have = d->have, .size = size };
+    size_t len = 0;
 
-    if (m->met_count == FILES_MOST || path.len + sizeof d->at > BYTES_MOST - m->bytes.len)
+    assert(path.len <= SL_PATH_MAX);
+    if (m->met.count == FILES_MOST || path.len + sizeof d->at > BYTES_MOST - m->met_bytes)
         return SL_OK;
-    SL_TRY(sl_grow(&at, m->met_count, &m->met_room, sizeof one, err));
-    m->met = at;
-    SL_TRY(sl_buf_put(&m->bytes, path, err));
-    one.digests = m->bytes.len;
-    one.have = d->have;
+    for (size_t i = 0; i < sizeof one.number; i++)
+        one.number[i] = (uint8_t)(m->met.count >> 8 * (sizeof one.number - 1 - i));
     for (int k = 0; k < SL_HASH_COUNT; k++) {
-        struct sl_view digest = { d->at[k], sl_hash_bytes((enum sl_trade_hash)k) };
-        if ((d->have & SL_HASH_BIT(k)) != 0)
-            SL_TRY(sl_buf_put(&m->bytes, digest, err));
+        const size_t bytes = sl_hash_bytes((enum sl_trade_hash)k);
+        if ((d->have & SL_HASH_BIT(k)) == 0)
+            continue;
+        memcpy(one.more + len, d->at[k], bytes);
+        len += bytes;
     }
-    m->met[m->met_count++] = one;
-    return SL_OK;
+    memcpy(one.more + len, path.at, path.len);
+    len += path.len;
+    m->met_bytes += len;
+    const struct sl_view used = { (const uint8_t *)&one, offsetof(struct met, more) + len };
+    sl_rc rc = sl_sorted_add(&m->met, used, err);
+    sl_wipe(&one, used.len);
+    return rc;
 }
 
 sl_rc sl_mhl_moved_miss(struct sl_mhl_moved *m, struct sl_view path,
@@ -143,34 +157,42 @@ static int by_size(const void *a, const void *b)
 }
 
 /* All that are lost with this content lie where `at` does. */
-static void settle_print(struct sl_mhl_moved *m, struct sl_mhl_print *print,
-                         const struct sl_mhl_met *at)
+static sl_rc settle_print(struct sl_mhl_moved *m, struct sl_mhl_print *print, struct tried *at,
+                          struct sl_err *err)
 {
     struct sl_mhl_lost like = { .print = *print };
 
     turn(&like.print);
     struct sl_mhl_lost *one = bsearch(&like, m->lost, m->lost_count, sizeof *m->lost, by_print);
-    if (one == NULL || one->there != NULL)
-        return;
+    if (one == NULL || one->there_bytes > 0)
+        return SL_OK;
+    if (at->kept == 0) {
+        at->kept = m->bytes.len + 1;
+        SL_TRY(sl_buf_put(&m->bytes, at->path, err));
+    }
     while (one > m->lost && by_print(one - 1, &like) == 0)
         one--;
-    for (; one < m->lost + m->lost_count && by_print(one, &like) == 0; one++)
-        one->there = at;
+    for (; one < m->lost + m->lost_count && by_print(one, &like) == 0; one++) {
+        one->there = at->kept - 1;
+        one->there_bytes = (uint32_t)at->path.len;
+    }
+    return SL_OK;
 }
 
-static void settle_digests(struct sl_mhl_moved *m, const struct sl_digests *d,
-                           const struct sl_mhl_met *at)
+static sl_rc settle_digests(struct sl_mhl_moved *m, const struct sl_digests *d, struct tried *at,
+                            struct sl_err *err)
 {
     for (int k = 0; k < SL_HASH_COUNT; k++) {
         struct sl_mhl_print print = { .size = at->size, .kind = (enum sl_trade_hash)k };
         if ((d->have & SL_HASH_BIT(k)) == 0)
             continue;
         memcpy(print.digest, d->at[k], sizeof print.digest);
-        settle_print(m, &print, at);
+        SL_TRY(settle_print(m, &print, at, err));
         print.either_way = true;
         if (k == SL_HASH_XXH64)
-            settle_print(m, &print, at);
+            SL_TRY(settle_print(m, &print, at, err));
     }
+    return SL_OK;
 }
 
 /* Read a file for the hashes that its size asks for. One that cannot be read, or is another by now,
@@ -201,28 +223,23 @@ static sl_rc read_again(const struct sl_mhl_reading_of *of, struct sl_view path,
     return SL_OK;
 }
 
+/* `more`: as in struct met. */
 static sl_rc try_file(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
-                      const struct sl_mhl_met *one, unsigned kinds, uint8_t *piece,
-                      struct sl_err *err)
+                      const struct sought *sought, unsigned have, struct sl_view more,
+                      uint8_t *piece, struct sl_err *err)
 {
-    const uint8_t *digest = m->bytes.at + one->digests;
-    struct sl_digests d = { .have = one->have };
+    struct sl_cur c = sl_cur_over(more);
+    struct sl_digests d = { .have = have };
 
-    for (int k = 0; k < SL_HASH_COUNT; k++) {
-        const unsigned bytes = sl_hash_bytes((enum sl_trade_hash)k);
-        if ((one->have & SL_HASH_BIT(k)) == 0)
-            continue;
-        memcpy(d.at[k], digest, bytes);
-        digest += bytes;
-    }
-    settle_digests(m, &d, one);
-    kinds &= ~one->have;
+    for (int k = 0; k < SL_HASH_COUNT; k++)
+        if ((have & SL_HASH_BIT(k)) != 0)
+            sl_cur_copy(&c, d.at[k], sl_hash_bytes((enum sl_trade_hash)k));
+    struct tried one = { .size = sought->size, .path = sl_cur_take(&c, c.left) };
+    SL_TRY(settle_digests(m, &d, &one, err));
     d.have = 0;
-    if (kinds != 0)
-        SL_TRY(read_again(of, text_at(m, one->path, one->path_bytes), one->size, &d, kinds, piece,
-                          err));
-    settle_digests(m, &d, one);
-    return SL_OK;
+    if ((sought->kinds & ~have) != 0)
+        SL_TRY(read_again(of, one.path, one.size, &d, sought->kinds & ~have, piece, err));
+    return settle_digests(m, &d, &one, err);
 }
 
 /* The sizes of what is lost, each once, in their order: `lost` is in that order, too. */
@@ -242,13 +259,19 @@ static size_t sizes_of(const struct sl_mhl_moved *m, struct sought *ret)
 static sl_rc try_files(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
                        struct sought *sizes, uint8_t *piece, struct sl_err *err)
 {
-    const size_t count = sizes_of(m, sizes);
+    const size_t count = sizes_of(m, sizes), head = offsetof(struct met, more);
 
-    for (size_t i = 0; i < m->met_count; i++) {
-        const struct sought like = { .size = m->met[i].size };
+    for (size_t left = m->met.count; left > 0; left--) {
+        struct sl_view met;
+        struct sought like = { 0 };
+        unsigned have = 0;
+        SL_TRY(sl_sorted_next(&m->met, &met, err));
+        memcpy(&like.size, met.at + offsetof(struct met, size), sizeof like.size);
+        memcpy(&have, met.at + offsetof(struct met, have), sizeof have);
         const struct sought *one = bsearch(&like, sizes, count, sizeof *sizes, by_size);
         if (one != NULL)
-            SL_TRY(try_file(m, of, &m->met[i], one->kinds, piece, err));
+            SL_TRY(try_file(m, of, one, have, (struct sl_view){ met.at + head, met.len - head },
+                            piece, err));
     }
     return SL_OK;
 }
@@ -261,11 +284,10 @@ static sl_rc tell(const struct sl_mhl_moved *m, const struct sl_mhl_lost *one,
     const struct sl_view path = text_at(m, one->path, one->path_bytes);
     char where[SL_PLAIN_BYTES(160)], text[sizeof where + 100];
 
-    if (one->there == NULL)
+    if (one->there_bytes == 0)
         return sl_mhl_tell(t, SL_MHL_MISSING, path, "", err);
-    (void)snprintf(
-        text, sizeof text, _("the same bytes lie in '%s'"),
-        sl_plain(text_at(m, one->there->path, one->there->path_bytes), where, sizeof where));
+    (void)snprintf(text, sizeof text, _("the same bytes lie in '%s'"),
+                   sl_plain(text_at(m, one->there, one->there_bytes), where, sizeof where));
     return sl_mhl_tell(t, SL_MHL_MOVED, path, text, err);
 }
 

@@ -207,6 +207,7 @@ sl_rc sl_mhl_writer_new(const struct sl_mhl_write *how, const struct sl_mhl_sink
     w->path = sl_buf_upto(SL_PATH_MAX);
     w->left_path = sl_buf_upto(SL_PATH_MAX);
     w->folders.hashes = how->hashes;
+    w->folders.aside = how->aside;
     SL_TRY(words_fit(how, err));
     if (!sl_date_text(how->now_s, w->now))
         return sl_fail(err, SL_E_USAGE, _("this machine's clock is wrong: set it, then try again"));

@@ -12,10 +12,12 @@
  * A name that XML 1.0 cannot carry (control characters, no UTF-8) is left out, with all that is
  * beneath it, of records and of folder hashes; sl_mhl_writer_left_out() says how many.
  *
- * Memory: the hashes of the children of folders that are open, at most SL_MHL_CHILDREN_BYTES_MAX.
+ * Memory: the hashes of the children of folders that are open, at most SL_MHL_CHILDREN_BYTES_MAX;
+ * with a place to put them aside, some MiB.
  */
 #pragma once
 
+#include "base/sorted.h"
 #include "card/digests.h"
 #include "mhl/ignore.h"
 #include "mhl/manifest.h"
@@ -39,10 +41,12 @@ struct sl_mhl_write {
     const char *tool, *tool_version;
     const char *hostname, *author, *location, *comment; /* NULL: not said (see above); UTF-8 */
     const struct sl_mhl_ignore *ignore;                 /* further patterns; may be NULL */
+    const struct sl_aside *aside;                       /* may be NULL */
 };
 
 struct sl_mhl_writer;
-/* The caller owns *ret; `how` is copied but for `ignore`, which outlives the writer. SL_E_USAGE for
+/* The caller owns *ret; `how` is copied but for `ignore` and `aside`, which outlive the
+ * writer. SL_E_USAGE for
  * words that XML cannot carry, or a clock outside the years 1 to 9999. */
 sl_rc sl_mhl_writer_new(const struct sl_mhl_write *how, const struct sl_mhl_sink *sink,
                         struct sl_mhl_writer **ret, struct sl_err *err);

@@ -12,13 +12,14 @@ struct sl_mhl_folder { /* one that is open */
     int64_t mtime_s;
     size_t children;
     unsigned lacks; /* SL_HASH_BIT of those that not all of its children came with */
-    struct sl_buf content[SL_HASH_COUNT], structure[SL_HASH_COUNT]; /* of its children */
+    struct sl_sorted content[SL_HASH_COUNT], structure[SL_HASH_COUNT]; /* of its children */
 };
 
 struct sl_mhl_folders {
     unsigned hashes;
     bool
         may_lack; /* past SL_MHL_CHILDREN_BYTES_MAX a folder has no hashes; else that is an error */
+    const struct sl_aside *aside; /* for the children of a large one, or NULL */
     struct sl_digest_set *set;
     struct sl_mhl_folder *open;
     size_t count, room;

@@ -42,6 +42,7 @@
 #define FLIGHTS_MAX      3u          /* one is read, one sealed or checked, one sent */
 #define MEMORY_BYTES     (88u << 20) /* of 128 MiB: flights and rooms; the rest is buffers */
 #define MEMORY_LOW_BYTES (34u << 20) /* with --low-memory, of 64 MiB */
+#define MANIFEST_BYTES   (4u << 20)  /* unpacked: a part ends after some 16,000 files */
 #define SEAL_WORKERS     2u
 #define CHECK_WORKERS    2u
 #define SKIPPED_SHOWN    8u
@@ -144,7 +145,9 @@ struct offload {
     const struct sl_offload_in *in;
     const struct sl_os *os;
     struct sl_card *card;
-    struct sl_disk_card lies; /* where the card does */
+    struct sl_scratch_place scratch;
+    const struct sl_aside *aside; /* of that: for what a large folder has. NULL in a dry run */
+    struct sl_disk_card lies;     /* where the card does */
     struct sl_card_identity identity;
     struct sl_maker_report maker; /* whose card it is */
     struct sl_clear_seen first;   /* which card it was when it was read: medium and walk alone */

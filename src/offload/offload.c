@@ -82,15 +82,17 @@ static sl_rc make_code(struct offload *o, struct sl_err *err)
     return sl_code_new(o->in->vault->need, NULL, more, o->more_count, &o->code, err);
 }
 
-/* What lists of hashes hold in memory while a card is read: the card's own, and of a folder under
- * way the hashes of its files. It counts for those who have hundreds of thousands of files. */
+#define FILE_BYTES   256u /* its line in a manifest, its name and hashes */
+#define FOLDER_BYTES (UINT64_C(7) * SL_SORTED_HELD_BYTES) /* names and hashes, and their order */
+
+/* What is held of each file while a card is read: of the part and the folders under way, and what
+ * the card's own lists of hashes say. It counts for those who have tens of thousands of files. */
 static size_t memory_of_lists(const struct offload *o)
 {
-    uint64_t each = UINT64_C(2) * (sl_hash_bytes(SL_HASH_XXH128) +
-                                   (o->in->mhl.c4 ? sl_hash_bytes(SL_HASH_C4) : 0));
-    uint64_t ours = o->identity.totals.files * each, theirs = o->lists.bytes;
+    const uint64_t most = FOLDER_BYTES + MANIFEST_BYTES;
+    uint64_t ours = o->identity.totals.files * FILE_BYTES, theirs = o->lists.bytes;
 
-    ours = ours < SL_MHL_CHILDREN_BYTES_MAX ? ours : SL_MHL_CHILDREN_BYTES_MAX;
+    ours = ours < most ? ours : most;
     theirs = theirs < SL_MHL_BOOK_BYTES_MAX ? theirs : SL_MHL_BOOK_BYTES_MAX;
     return (size_t)(ours + theirs);
 }
@@ -544,6 +546,9 @@ sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
     if (rc == SL_OK)
         rc = sl_card_open(in->copies != NULL ? in->copies->card_os : in->os, in->card, &o->card,
                           err);
+    o->aside = sl_scratch_aside(&o->scratch, in->dry_run ? NULL : in->home, in->vault);
+    if (rc == SL_OK)
+        sl_card_put_aside(o->card, o->aside);
     if (rc == SL_OK)
         sl_card_give(o->card, in->given, in->given_count);
     if (rc == SL_OK)

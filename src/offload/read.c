@@ -398,7 +398,7 @@ sl_rc sl_reader_begin(struct offload *o, struct sl_err *err)
     SL_TRY(sl_manifest_writer_new(&r->manifest, err));
     SL_TRY(sl_card_walk_new(o->card, &r->walk, err));
     uint64_t most = sl_pack_content_bytes(o->in->vault->need) / 2;
-    r->raw_max = most < SL_MANIFEST_RAW_MAX / 2 ? (size_t)most : SL_MANIFEST_RAW_MAX / 2;
+    r->raw_max = most < MANIFEST_BYTES ? (size_t)most : MANIFEST_BYTES;
     return SL_OK;
 }
 

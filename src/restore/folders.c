@@ -4,8 +4,11 @@
  * at the very end, the deepest first, because content changes a folder's time and a read-only
  * folder takes none. See dest.c for files.
  */
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/say.h"
@@ -13,11 +16,13 @@
 
 #define OWNER_BITS 0700u
 
-struct folder_note { /* after its path and NUL, in r->folders: read from the end */
+struct folder_note {                /* in r->folders, as far as the NUL of its path */
+    uint8_t rank[sizeof(uint64_t)]; /* by its bytes the one that was made last comes first */
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
-    size_t path_bytes;
+    char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
 };
+static_assert(sizeof(struct folder_note) <= SL_SORTED_ITEM_MAX, "it can be put aside");
 
 static sl_rc cannot_make(const char *path, struct sl_err *err)
 {
@@ -40,10 +45,26 @@ int sl_open_to_owner(const struct restore *r, int fd)
     return r->os->fchmod(r->os->self, fd, (st.st_mode & SL_RESTORE_MODES) | OWNER_BITS);
 }
 
+static sl_rc note(struct restore *r, const struct plan_line *l, const char *path,
+                  struct sl_err *err)
+{
+    struct folder_note n = { .mode = l->mode, .mtime_ns = l->mtime_ns, .mtime_s = l->mtime_s };
+    const size_t bytes = offsetof(struct folder_note, path) + strlen(path) + 1;
+
+    if (bytes > FOLDERS_BYTES_MAX - r->folder_bytes)
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("too many folders to remember their times: over %u MiB of names"),
+                       FOLDERS_BYTES_MAX >> 20);
+    for (size_t i = 0; i < sizeof n.rank; i++)
+        n.rank[i] = (uint8_t) ~((uint64_t)r->folders.count >> 8 * (sizeof n.rank - 1 - i));
+    (void)snprintf(n.path, sizeof n.path, "%s", path);
+    r->folder_bytes += bytes;
+    return sl_sorted_add(&r->folders, (struct sl_view){ (const uint8_t *)&n, bytes }, err);
+}
+
 sl_rc sl_dest_folder(struct restore *r, const struct plan_line *l, const char *path,
                      struct sl_err *err)
 {
-    struct folder_note n = { l->mode, l->mtime_ns, l->mtime_s, strlen(path) + 1 };
     const char *name = NULL;
 
     if (strcmp(path, ".") != 0) {
@@ -56,43 +77,35 @@ sl_rc sl_dest_folder(struct restore *r, const struct plan_line *l, const char *p
         if (dir.fd < 0 || sl_open_to_owner(r, dir.fd) != 0)
             return cannot_make(path, err);
     }
-    size_t begin = r->folders.len;
-    sl_rc rc =
-        sl_buf_put(&r->folders, (struct sl_view){ (const uint8_t *)path, n.path_bytes }, err);
-    if (rc == SL_OK)
-        rc = sl_buf_put(&r->folders, (struct sl_view){ (const uint8_t *)&n, sizeof n }, err);
-    if (rc == SL_OK)
-        return SL_OK;
-    r->folders.len = begin;
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("too many folders to remember their times: over %u MiB of names"),
-                   FOLDERS_BYTES_MAX >> 20);
+    return note(r, l, path, err);
 }
 
-static sl_rc settle(const struct restore *r, const char *path, const struct folder_note *n,
-                    struct sl_err *err)
+static sl_rc settle(const struct restore *r, const struct folder_note *n, struct sl_err *err)
 {
     const struct timespec times[2] = { { n->mtime_s, n->mtime_ns }, { n->mtime_s, n->mtime_ns } };
-    SL_AUTO_FD dir = { r->os, sl_beneath_open(r, r->dest.fd, path, O_RDONLY | O_DIRECTORY) };
+    SL_AUTO_FD dir = { r->os, sl_beneath_open(r, r->dest.fd, n->path, O_RDONLY | O_DIRECTORY) };
     char text[PATH_SHOWN];
 
     if (dir.fd < 0 || r->os->futimens(r->os->self, dir.fd, times) != 0 ||
         r->os->fchmod(r->os->self, dir.fd, n->mode & SL_RESTORE_MODES) != 0)
         return sl_fail_errno(err, _("folder '%s' did not get its time and mode"),
-                             sl_dest_shown(path, text));
+                             sl_dest_shown(n->path, text));
     return SL_OK;
 }
 
-void sl_dest_folder_times(struct restore *r)
+sl_rc sl_dest_folder_times(struct restore *r, struct sl_err *err)
 {
-    while (r->folders.len > 0) {
-        struct folder_note n;
+    struct folder_note n;
+
+    for (size_t left = r->folders.count; left > 0; left--) {
         struct sl_err why = { 0 };
-        memcpy(&n, r->folders.at + r->folders.len - sizeof n, sizeof n);
-        r->folders.len -= sizeof n + n.path_bytes;
-        if (settle(r, (const char *)r->folders.at + r->folders.len, &n, &why) == SL_OK)
+        struct sl_view noted;
+        SL_TRY(sl_sorted_next(&r->folders, &noted, err));
+        memcpy(&n, noted.at, noted.len);
+        if (settle(r, &n, &why) == SL_OK)
             continue;
         r->ret->failed_files++;
         sl_restore_said(r, &why);
     }
+    return SL_OK;
 }

@@ -15,6 +15,7 @@
 #include "flow/crew.h"
 #include "flow/line.h"
 #include "format/manifest.h"
+#include "home/scratch.h"
 #include "keeper/keeper.h"
 #include "pack/pack.h"
 #include "restore/restore.h"
@@ -182,8 +183,10 @@ struct restore {
     struct sl_fd existing_fd;
     uint64_t existing_done;
     char existing_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_buf folders;     /* lines of folders whose time is set at the end */
-    uint64_t shown, all_bytes; /* failures told so far; of the roll, for progress */
+    struct sl_sorted folders; /* whose time is set at the end; with so many bytes: */
+    size_t folder_bytes;
+    struct sl_scratch_place scratch; /* for them */
+    uint64_t shown, all_bytes;       /* failures told so far; of the roll, for progress */
     struct sl_buf lost_cut; /* path of a file that goes on in the next part, and is lost already */
     bool found;             /* something matched the path asked for */
     size_t found_files;     /* that were named themselves, each with its end */
@@ -330,7 +333,7 @@ int sl_dest_parent(struct restore *r, const char *path, bool make, const char **
 sl_rc sl_dest_folder(struct restore *r, const struct plan_line *l, const char *path,
                      struct sl_err *err);
 int sl_open_to_owner(const struct restore *r, int fd);
-void sl_dest_folder_times(struct restore *r);
+sl_rc sl_dest_folder_times(struct restore *r, struct sl_err *err);
 
 /* dest.c: files */
 sl_rc sl_dest_open(struct restore *r, struct sl_err *err);

@@ -384,7 +384,7 @@ void sl_restore_clear(struct restore **owner)
     sl_gate_free(r->gate);
     sl_sha256_free(r->hash);
     sl_sha256_free(r->existing);
-    sl_buf_clear(&r->folders);
+    sl_sorted_clear(&r->folders);
     sl_buf_clear(&r->lost_cut);
     free(r);
 }
@@ -420,7 +420,7 @@ sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_r
     r->in = in;
     r->os = in->os;
     r->ret = ret;
-    r->folders = sl_buf_upto(FOLDERS_BYTES_MAX);
+    r->folders.aside = sl_scratch_aside(&r->scratch, in->home, in->vault);
     r->lost_cut = sl_buf_upto(SL_PATH_MAX);
     r->dest = r->temps = r->parent = r->existing_fd = (struct sl_fd){ in->os, -1 };
     r->rests = eager && sl_journal_would_rest(in->journal, in->home);
@@ -516,7 +516,7 @@ sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, st
     if (!in->dry_run) {
         lose_carry(r);
         sl_dest_drop_temps(r);
-        sl_dest_folder_times(r);
+        SL_TRY(sl_dest_folder_times(r, err));
         sl_short_names_sum_up(r);
         SL_TRY(sl_names_sync(r, err));
     }

@@ -34,4 +34,30 @@ journeys 5 3 128
 journeys 5 3 64 --low-memory
 journeys 16 8 128
 
+# Frames: more names and hashes in one folder than stay in memory, and more folders.
+frames() {
+    rm -rf abroad on-set keepers back && found 5 3 && mkdir card/frames card/takes &&
+        (cd card/frames && seq -f 'A001_C001_%09g.dpx' 100000 | xargs touch) &&
+        (cd card/takes && seq -f 'a_long_name_for_the_folder_of_take_%g' 10000 | xargs mkdir) &&
+        touch -d 2020-01-01 card/takes card/takes/*_1 card/takes/*_9999 &&
+        truncate -s 60M card/footage.bin && cp card/footage.bin card/frames/Z.bin
+}
+times_of() { (cd "$1" && find takes -printf '%p %T@\n' | sort); }
+same_times() { times_of card >was && times_of back | cmp - was; }
+that "frames__lie_on_a_card" frames
+that "frames__are_offloaded" below 64 --low-memory offload card --to camera --roll F001
+that "frames__are_restored" below 64 --low-memory restore camera/F001 back
+that "frames__have_folders_with_their_times" same_times
+that "frames__have_the_hashes_that_are_made_in_memory" "$SAFELIGHT" mhl verify back
+
+# With lists of its own such a card takes more, and says so. What was moved is still found.
+listed() {
+    mv back/frames/Z.bin back/takes/Z.bin || return 1
+    "$SAFELIGHT" --home "$work/abroad" --low-memory offload back --to camera --roll F002 \
+        --send-all >said 2>&1
+    cat said
+    grep -q 'may take more than 64 MiB' said && grep -q 'with the same bytes: 1' said
+}
+that "frames__with_lists_of_their_own_say_what_they_take" listed
+
 the_end
