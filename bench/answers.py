@@ -88,21 +88,39 @@ class Film:
 
 
 def peaks_beside_journal(film: Film, *more: str) -> list[float]:
-    """MiB that a member takes to offload a card of 300 MiB, to restore it and to check it.
-    A third of it is in an earlier roll."""
+    """MiB that a member takes to offload a card, half of which is in an earlier roll; and to
+    restore and to check that roll, of 200 MiB."""
     film.offloads += 1
     card, roll = film.at / "full", f"F{film.offloads:04}"
     if not card.exists():
-        common.fill(card / CLIP, 100 * common.MIB)
+        common.fill(card / CLIP, 200 * common.MIB)
         film.run("set", "offload", "full", "--kit", "cam.kit", "--to", "camera", "--roll", "FULL",
                  good=(0, 7))
     common.fill(card / "more.mov", 200 * common.MIB)
     return [film.run("ed", *more, *verb, good=(0, 7)).peak for verb in (
         ("offload", "full", "--to", "camera", "--roll", roll),
-        ("restore", f"camera/{roll}", f"back-{roll}"), ("check", f"camera/{roll}"))]
+        ("restore", "camera/FULL", f"back-{roll}"), ("check", "camera/FULL"))]
 
 
 def middle(costs: Sequence[common.Cost]) -> tuple[float, float]:
     """(seconds of the processor, MB read)."""
     return (statistics.median(one.cores for one in costs),
             statistics.median(one.read for one in costs) / 1e6)
+
+
+def make_frames(card: pathlib.Path, count: int) -> None:
+    """Empty ones, all in one folder; and footage that fills the buffers before and after them."""
+    common.fill(card / CLIP, 100 * common.MIB)
+    common.fill(card / "frames" / CLIP, 100 * common.MIB)
+    for number in range(count):
+        (card / "frames" / f"A001_C001_{number:09}.dpx").touch()
+
+
+def peaks_of_frames(film: Film, *more: str) -> list[float]:
+    """MiB to offload the card `frames`, to restore it, and to offload what came back, which has
+    lists of hashes of its own."""
+    film.offloads += 1
+    roll, kit = f"F{film.offloads:04}", ("--kit", "cam.kit", "--to", "camera", "--roll")
+    return [film.run(who, *more, *verb, good=(0, 7)).peak for who, *verb in (
+        ("set", "offload", "frames", *kit, roll), ("ed", "restore", f"camera/{roll}", roll),
+        ("set", "offload", roll, *kit, f"{roll}B"))]

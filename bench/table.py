@@ -20,7 +20,8 @@ Only where they are asked for:
   habits    an offload to five folders on a disk beside `cp` and `xxhsum` to two; root
   back      a restore to a disk beside `cp` of the same clips; root
   many      `ls` with ten times the usual entries, beside their lists; memory there; takes 12 GB
-  rolls     memory beside 100 TB in 10,000 rolls, and beside twice as many rolls; takes 16 GB
+  rolls     memory beside 100 TB in 15,000 rolls, and beside 10,000 rolls more; takes 16 GB
+  frames    memory with 300,000 files in one folder, without lists of hashes and with them
   names     `status --all` of 10 TB, which reads all entries and lists all shards; 4 million files
   again     what a kit sends of a card that it has sent before
   speed     all of these, peers and memory
@@ -37,7 +38,7 @@ import statistics
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 import answers
@@ -50,9 +51,10 @@ HERE = pathlib.Path(__file__).resolve().parent
 OF_ROOT = {"bare", "far", "own", "peers", "lines", "habits", "back"}
 LINES = ["ls", "requests", "status", "restore", "offload", "bare", "clip", "syncs", "far", "own",
          "peers", "memory", "lines"]
-MORE = ["habits", "back", "many", "rolls", "names", "again"]
-SPEED = ["habits", "peers", "back", "many", "rolls", "names", "again", "memory"]
+MORE = ["habits", "back", "many", "rolls", "frames", "names", "again"]
+SPEED = ["habits", "peers", "back", "many", "rolls", "frames", "names", "again", "memory"]
 ADDRESSES = 512 * common.MIB
+ROLLS_MAX = 15_000  # SL_THRIFTY_ROLLS_MAX
 
 
 class Row(NamedTuple):
@@ -70,6 +72,15 @@ def peak_row(of: str, *peaks: float, low: bool = False, why: str = "") -> Row:
                max(peaks) <= goal, why)
 
 
+def found_at_daemons(film: answers.Film, servers: far.Servers, host: str, ports: Iterable[int],
+                     space: str | None = None) -> None:
+    film.found([f"k{n}=@{servers.keep(f'keeper-{n}', host, port, space)}"
+                for n, port in enumerate(ports)])
+    for n in range(answers.KEEPERS):  # where bench_rolls looks for them
+        (folder,) = (film.at / f"keeper-{n}" / "invited").iterdir()
+        (film.at / f"k{n}").symlink_to(folder)
+
+
 class Away:
     """A film whose keepers are five daemons behind one line."""
 
@@ -81,14 +92,10 @@ class Away:
         servers = far.Servers(table.said.safelight, at)
         table.ends.callback(servers.stop)
         home, space = self.lines.spaces
-        keepers = [f"k{n}=@{servers.keep(f'keeper-{n}', '10.77.0.2', 7000 + n, space)}"
-                   for n in range(answers.KEEPERS)]
         self.film = answers.Film(table.said.safelight, at, ["ip", "netns", "exec", home],
                                  table.said.parts, table.said.packs)
-        self.film.found(keepers)
-        for n in range(answers.KEEPERS):  # where bench_rolls looks for them
-            (folder,) = (at / f"keeper-{n}" / "invited").iterdir()
-            (at / f"k{n}").symlink_to(folder)
+        ports = range(7000, 7000 + answers.KEEPERS)
+        found_at_daemons(self.film, servers, "10.77.0.2", ports, space)
 
 
 class Table:
@@ -151,11 +158,17 @@ class Table:
 
     @contextlib.contextmanager
     def large(self, rolls: int, packs: int, linked: bool,
-              parts: int = 41) -> Iterator[answers.Film]:
-        """Real rolls have 44 entries, three of them no parts. The home has looked once."""
-        with tempfile.TemporaryDirectory(dir=self.at) as folder:
+              parts: int = 41, served: bool = False) -> Iterator[answers.Film]:
+        """Real rolls have 44 entries, three of them no parts. The home has looked once. `served`:
+        keepers are daemons on loopback."""
+        with tempfile.TemporaryDirectory(dir=self.at) as folder, contextlib.ExitStack() as ends:
             film = answers.Film(self.said.safelight, pathlib.Path(folder), (), parts, packs)
-            film.found()
+            if served:
+                servers = far.Servers(self.said.safelight, film.at)
+                ends.callback(servers.stop)
+                found_at_daemons(film, servers, "127.0.0.1", far.free_ports(answers.KEEPERS))
+            else:
+                film.found()
             film.grow(self.said.writer, max(rolls // self.said.shrink, 1), linked)
             film.look("ed", "ls")
             yield film
@@ -180,24 +193,41 @@ class Table:
         yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
 
     def rolls(self) -> Iterator[Row]:
-        """Cards of 10 GB, which are small; then as many again of one part each."""
+        """At the limit, with keepers that take more memory than folders do; then beyond it."""
         def peaks(*more: str) -> list[float]:
-            return [film.look("ed", *more, "status").peak,
+            return [film.look("ed", *more, "status", "--json").peak,
                     *answers.peaks_beside_journal(film, *more)]
 
-        what = "status, offload, restore and check beside"
-        with self.large(10_000, 1, True, parts=13) as film:
-            count, usual, low = film.rolls, peaks(), peaks("--low-memory")
+        count, beyond = ROLLS_MAX // self.said.shrink, 10_000 // self.said.shrink
+        with self.large(1, 1, True, parts=9, served=True) as film:
+            film.grow(self.said.writer, count, True)
+            first = film.look("ed", "--low-memory", "ls").peak
+            usual, low = peaks(), peaks("--low-memory")
             film.parts = 1
-            film.grow(self.said.writer, 2 * count, True)
+            film.grow(self.said.writer, count + beyond, True)
             film.look("ed", "ls")
-            twice, twice_low = peaks(), peaks("--low-memory")
-        each = (twice_low[-1] - low[-1]) * common.MIB / count
-        why = f"each further roll takes {each:.0f} bytes, with its four entries"
-        yield peak_row(f"{what} {count * 16:,} entries in {count:,} rolls", *usual)
-        yield peak_row("the same", *low, low=True, why=why)
-        yield peak_row(f"the same beside {2 * count:,} rolls", *twice, why=why)
-        yield peak_row("the same", *twice_low, low=True, why=why)
+            more = peaks("--low-memory")
+        each = max(b - a for a, b in zip(low, more, strict=True)) * common.MIB / beyond
+        yield peak_row(f"status, offload, restore and check beside {count * 12:,} entries in "
+                       f"{count:,} rolls, at five `safelight keep`", *usual)
+        yield peak_row("the same", *low, low=True)
+        yield peak_row("an `ls` that reads all of them for the first time", first, low=True)
+        yield peak_row(f"the four beyond the limit, at {count + beyond:,} rolls", *more, low=True,
+                       why=f"each further roll takes up to {each:.0f} bytes, with its four entries")
+
+    def frames(self) -> Iterator[Row]:
+        count = 300_000 // self.said.shrink
+        film = answers.Film(self.said.safelight, self.at / "frames")
+        film.found()
+        answers.make_frames(film.at / "frames", count)
+        usual, low = answers.peaks_of_frames(film), answers.peaks_of_frames(film, "--low-memory")
+        subprocess.run(["rm", "-rf", film.at], check=True)  # its names would count as our memory
+        each = (low[2] - low[0]) * common.MIB / count
+        yield peak_row(f"offload and restore, {count:,} files in one folder and clips", *usual[:2])
+        yield peak_row("the same", *low[:2], low=True)
+        yield peak_row("an offload of them with an MHL of their own", usual[2])
+        yield peak_row("the same, which is beyond the limit", low[2], low=True,
+                       why=f"the list takes {each:.0f} bytes a file")
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""
