@@ -85,7 +85,7 @@ sl_rc sl_sorted_add(struct sl_sorted *s, struct sl_view item, struct sl_err *err
     const uint16_t len = (uint16_t)item.len;
 
     assert(!s->reading && item.len <= SL_SORTED_ITEM_MAX);
-    if (s->count == 0)
+    if (s->held.limit == 0)
         s->held = sl_buf_upto(UINT32_MAX);
     if (s->aside != NULL && !s->full && s->held.len + LENGTH_BYTES + len > SL_SORTED_HELD_BYTES)
         s->full = put_aside(s) != SL_OK;

@@ -16,8 +16,6 @@
 #include "base/say.h"
 #include "restore/inside.h"
 
-#define NAMES_BYTES_MAX ((size_t)1 << 30)
-
 /* ---- which disk it is ---- */
 
 /* FAT keeps dates to two seconds. */
@@ -74,12 +72,15 @@ sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, const 
 
 /* ---- all of a roll ---- */
 
+struct name {                         /* so those stand together that differ by case only */
+    uint8_t letters[SL_SHA256_BYTES]; /* hash of the path in small ones */
+    char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
+};
+
 struct foreseen {
     uint64_t count;
     char first[PATH_SHOWN];
-    struct sl_buf names; /* each with a NUL behind, where the disk does not tell case */
-    size_t *at;
-    size_t name_count, name_room;
+    struct sl_sorted names; /* where the disk does not tell case: of each as much as is used */
 };
 
 static void note(struct foreseen *f, const char *path)
@@ -88,22 +89,17 @@ static void note(struct foreseen *f, const char *path)
         (void)sl_dest_shown(path, f->first);
 }
 
-static int by_letters(const void *a, const void *b, void *who)
-{
-    const size_t *x = a, *y = b;
-    const char *names = who;
-
-    return strcasecmp(names + *x, names + *y);
-}
-
 static sl_rc keep(struct foreseen *f, const char *path, struct sl_err *err)
 {
-    void *at = f->at;
+    const size_t len = strlen(path);
+    struct name n;
 
-    SL_TRY(sl_grow(&at, f->name_count, &f->name_room, sizeof *f->at, err));
-    f->at = at;
-    f->at[f->name_count++] = f->names.len;
-    return sl_buf_put(&f->names, (struct sl_view){ (const uint8_t *)path, strlen(path) + 1 }, err);
+    for (size_t i = 0; i < len; i++)
+        n.path[i] = (char)(path[i] >= 'A' && path[i] <= 'Z' ? path[i] - 'A' + 'a' : path[i]);
+    sl_sha256_of((struct sl_view){ (const uint8_t *)n.path, len }, n.letters);
+    memcpy(n.path, path, len + 1);
+    return sl_sorted_add(&f->names,
+                         (struct sl_view){ (const uint8_t *)&n, sizeof n.letters + len + 1 }, err);
 }
 
 static sl_rc look_at(const struct restore *r, struct foreseen *f, struct sl_err *err)
@@ -123,16 +119,20 @@ static sl_rc look_at(const struct restore *r, struct foreseen *f, struct sl_err 
     return SL_OK;
 }
 
-static void find_twins(struct foreseen *f)
+static sl_rc find_twins(struct foreseen *f, struct sl_err *err)
 {
-    const char *names = (const char *)f->names.at;
+    struct name before = { 0 };
 
-    if (f->name_count > 0)
-        qsort_r(f->at, f->name_count, sizeof *f->at, by_letters, f->names.at);
-    for (size_t i = 1; i < f->name_count; i++)
-        if (strcasecmp(names + f->at[i - 1], names + f->at[i]) == 0 &&
-            strcmp(names + f->at[i - 1], names + f->at[i]) != 0)
-            note(f, names + f->at[i]);
+    for (size_t left = f->names.count; left > 0; left--) {
+        struct sl_view next;
+        SL_TRY(sl_sorted_next(&f->names, &next, err));
+        const char *path = (const char *)next.at + sizeof before.letters;
+        if (memcmp(before.letters, next.at, sizeof before.letters) == 0 &&
+            strcmp(before.path, path) != 0)
+            note(f, path);
+        memcpy(&before, next.at, next.len);
+    }
+    return SL_OK;
 }
 
 static void say(const struct restore *r, const struct foreseen *f)
@@ -151,7 +151,7 @@ static void say(const struct restore *r, const struct foreseen *f)
 sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->in->roll;
-    struct foreseen f = { .names = sl_buf_upto(NAMES_BYTES_MAX) };
+    struct foreseen f = { .names.aside = r->folders.aside };
     sl_rc rc = SL_OK;
 
     if (!r->strict && !r->folds_case)
@@ -162,10 +162,10 @@ sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err)
             sl_plan_part(r, i, NULL) == SL_OK)
             rc = look_at(r, &f, err);
     }
-    find_twins(&f);
+    if (rc == SL_OK)
+        rc = find_twins(&f, err);
     if (rc == SL_OK && f.count > 0)
         say(r, &f);
-    sl_buf_clear(&f.names);
-    free(f.at);
+    sl_sorted_clear(&f.names);
     return rc;
 }
