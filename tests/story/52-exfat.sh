@@ -72,7 +72,8 @@ that "offload__remarks_names_that_differ_by_case" two_cases
 collide() {
     abroad restore camera/A002 disk.on/two >.heard 2>&1 && return 1
     cat .heard
-    grep -qF "'a.txt': a name that differs by case only" .heard &&
+    grep -qF "this disk has no room for 3 names or files of roll 'A002'" .heard &&
+        grep -qF "'a.txt': a name that differs by case only" .heard &&
         grep -qF "'b': a name that differs by case only" .heard &&
         grep -qF "'sub': a name that differs by case only" .heard
 }
