@@ -60,4 +60,18 @@ listed() {
 }
 that "frames__with_lists_of_their_own_say_what_they_take" listed
 
+# At the limit: 19,996 frames, two large files, and the two of the list that came back with them.
+again() { below 64 --low-memory offload edge.back --to camera --roll "$1" --send-all >said 2>&1; }
+at_the_edge() {
+    mkdir edge && (cd edge && seq -f 'A001_C001_%09g.dpx' 19996 | xargs touch) &&
+        cp card/footage.bin edge/0.bin && cp card/footage.bin edge/Z.bin &&
+        abroad offload edge --to camera --roll E001 --send-all &&
+        abroad restore camera/E001 edge.back && is "$(find edge.back -type f | wc -l)" 20000 ||
+        return 1
+    again E002 && cat said && ! grep -q 'may take more' said
+}
+beyond_it() { touch edge.back/one-more && again E003 && grep 'more than 20000 files' said; }
+that "lists__of_20000_files_are_compared_below_64" at_the_edge
+that "lists__of_one_file_more_are_warned_of" beyond_it
+
 the_end
