@@ -77,14 +77,28 @@ static sl_rc begin(struct sl_journal *j, struct sl_err *err)
     return SL_OK;
 }
 
-/* The number of a key among makers that there are or were; SL_MAKERS_MAX: it is none's. */
-static size_t maker_of(const struct sl_orders *o, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+/* The number of a key among all that orders have for makers; SL_MAKERS_MAX: it is none of them. */
+static size_t place_of(const struct sl_orders *o, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     for (size_t i = 0; i < o->maker_count; i++)
-        if (((o->now.makers | o->now.ended) >> i & 1) != 0 &&
-            sl_journal_same_key(o->makers[i], key))
+        if (sl_journal_same_key(o->makers[i], key))
             return i;
     return SL_MAKERS_MAX;
+}
+
+bool sl_journal_may_be_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    const struct sl_orders *o = j->told->orders;
+
+    return o != NULL ? place_of(o, key) < SL_MAKERS_MAX : sl_journal_same_key(key, j->vault->maker);
+}
+
+/* The same among makers that there are or were. */
+static size_t maker_of(const struct sl_orders *o, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    size_t i = place_of(o, key);
+
+    return i < SL_MAKERS_MAX && ((o->now.makers | o->now.ended) >> i & 1) != 0 ? i : SL_MAKERS_MAX;
 }
 
 bool sl_journal_is_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
@@ -313,11 +327,10 @@ static void count_all(struct sl_orders *o)
 /* The number of a maker; SL_MAKERS_MAX: there were too many. */
 static size_t number_of(struct sl_orders *o, const struct sl_ordered_maker *m)
 {
-    for (size_t i = 0; i < o->maker_count; i++)
-        if (sl_journal_same_key(o->makers[i], m->key))
-            return i;
-    if (o->maker_count == SL_MAKERS_MAX)
-        return SL_MAKERS_MAX;
+    size_t known = place_of(o, m->key);
+
+    if (known < SL_MAKERS_MAX || o->maker_count == SL_MAKERS_MAX)
+        return known;
     memcpy(o->makers[o->maker_count], m->key, sizeof m->key);
     memcpy(o->aliases[o->maker_count], m->alias, sizeof m->alias);
     return o->maker_count++;
@@ -371,12 +384,10 @@ static void take_ends(const struct sl_journal *j, struct sl_offices_in *in)
 
     for (size_t i = 0; i < j->told->taken_count; i++) {
         const struct taken_back *t = &j->told->taken[i];
-        const uint8_t *by = j->sessions[t->word.session].explained.author;
-        for (size_t m = 0; m < o->maker_count; m++)
-            for (size_t whom = 0; whom < o->maker_count; whom++)
-                if (sl_journal_same_key(o->makers[m], by) &&
-                    sl_journal_same_key(o->makers[whom], t->key))
-                    in->takes_back[m] |= 1u << whom;
+        size_t by = place_of(o, j->sessions[t->word.session].explained.author);
+        size_t whom = place_of(o, t->key);
+        if (by < SL_MAKERS_MAX && whom < SL_MAKERS_MAX)
+            in->takes_back[by] |= 1u << whom;
     }
 }
 
@@ -400,7 +411,7 @@ static sl_rc judge(struct sl_journal *j, struct sl_err *err)
     return SL_OK;
 }
 
-/* What a maker said before anybody knew that it was one. */
+/* What was read of a key before it was known that it may be a maker's. */
 static sl_rc hear_maker(struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                         struct sl_err *err)
 {

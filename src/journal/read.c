@@ -68,15 +68,11 @@ static sl_rc read_checkpoint(struct reading *r, struct sl_err *err)
     return sl_checkpoint_read(r->care, &c, err);
 }
 
-/* Rows cost memory, and time for every session: they are kept only where a maker's key says so,
- * since nobody else's word could count. */
+/* Rows cost memory, and time for every session: they are kept only where a key says so that may be
+ * a maker's, since nobody else's word could count. Whether it does is judged when all is read. */
 static bool is_makers(const struct reading *r)
 {
-    const uint8_t *author = r->j->sessions[r->e->session].explained.author;
-    char alias[SL_ALIAS_MAX + 1];
-
-    return sl_journal_same_key(author, r->j->vault->maker) ||
-           (r->j->told->orders != NULL && sl_journal_is_maker(r->j, author, alias));
+    return sl_journal_may_be_maker(r->j, r->j->sessions[r->e->session].explained.author);
 }
 
 static struct word word_of(const struct reading *r)

@@ -9,7 +9,7 @@ slow_tests = ['in_bad', 'in_hidden', 'in_lists', 'in_reports', 'in_verdict', 'in
               'out_flood', 'in_small', 'out_keys', 'out_hand_over', 'out_named', 'look',
               'record', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked',
               'voice', 'vigil', 'release', 'asked', 'back', 'heirs', 'heirs_voice', 'in_clear',
-              'words_typed', 'out_cut', 'out_long']
+              'words_typed', 'out_cut', 'out_long', 'makers']
 unfilled = ['in_clips',
             'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes', 'in_kill', 'in_killed',
             'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',
