@@ -134,11 +134,21 @@ struct watch { /* stops a run once the card is read, and until then holds one ke
     bool seen, shoots; /* shoots: a clip more, in place of stopping */
 };
 
+/* On a busy machine a quick keeper may still be at its last shard when the card is read. */
+static bool one_is_behind(const struct sl_progress *p)
+{
+    unsigned behind = 0;
+
+    for (unsigned i = 0; i < p->keeper_count; i++)
+        behind += p->keepers[i].waiting_bytes > 0 ? 1 : 0;
+    return behind == 1;
+}
+
 static void stop_when_pushing(void *who, const struct sl_progress *p)
 {
     struct watch *watch = who;
 
-    if (strcmp(p->task, "send") != 0 || watch->seen)
+    if (strcmp(p->task, "send") != 0 || watch->seen || !one_is_behind(p))
         return;
     watch->seen = true;
     watch->shards = (unsigned)world_count(watch->w, "keepers/2", "f");
