@@ -222,12 +222,10 @@ class Table:
         answers.make_frames(film.at / "frames", count)
         usual, low = answers.peaks_of_frames(film), answers.peaks_of_frames(film, "--low-memory")
         subprocess.run(["rm", "-rf", film.at], check=True)  # its names would count as our memory
-        each = (low[2] - low[0]) * common.MIB / count
         yield peak_row(f"offload and restore, {count:,} files in one folder and clips", *usual[:2])
         yield peak_row("the same", *low[:2], low=True)
         yield peak_row("an offload of them with an MHL of their own", usual[2])
-        yield peak_row("the same, which is beyond the limit", low[2], low=True,
-                       why=f"the list takes {each:.0f} bytes a file")
+        yield peak_row("the same", low[2], low=True)
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""

@@ -9,6 +9,7 @@
 #include "base/say.h"
 #include "card/card.h"
 #include "card/reading.h"
+#include "home/scratch.h"
 #include "mhl/check.h"
 #include "mhl/extend.h"
 
@@ -16,6 +17,7 @@
 
 struct verifying {
     struct sl *sl;
+    const struct sl_aside *aside;
     struct sl_card *card;
     struct sl_mhl_check *check;
     struct sl_mhl_extend *extend; /* NULL: nothing is written */
@@ -269,7 +271,8 @@ static sl_rc begin_writing(struct verifying *v, const struct sl_mhl_verify *job,
                    .hashes =
                        SL_HASH_BIT(SL_HASH_XXH128) | (job->write_c4 ? SL_HASH_BIT(SL_HASH_C4) : 0),
                    .tool = "safelight",
-                   .tool_version = SL_VERSION_TEXT },
+                   .tool_version = SL_VERSION_TEXT,
+                   .aside = v->aside },
         .accept_folders = job->accept_folders,
         .not_written = not_written,
         .who = v,
@@ -320,14 +323,18 @@ static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
 sl_rc sl_mhl_verify_tree(struct sl *sl, const struct sl_mhl_verify *job, sl_mhl_each_line *each,
                          void *who, struct sl_mhl_verified *ret, struct sl_err *err)
 {
+    struct sl_scratch_place scratch;
+    const struct sl_aside *aside = sl_scratch_homeless(&scratch, sl_os_of(sl));
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(digest_set) *hashes = NULL;
-    SL_AUTO_CLEAR(mhl_places) places = sl_mhl_places_none();
-    struct verifying v = { .sl = sl, .each = each, .who = who, .ret = ret };
+    SL_AUTO_CLEAR(pager) pager = { .aside = aside };
+    SL_AUTO_CLEAR(mhl_places) places = sl_mhl_places_none(&pager);
+    struct verifying v = { .sl = sl, .aside = aside, .each = each, .who = who, .ret = ret };
 
     *ret = (struct sl_mhl_verified){ 0 };
     SL_TRY(sl_card_open(sl_os_of(sl), job->dir, &card, err));
     SL_TRY(sl_digest_set_new(&hashes, err));
+    sl_card_put_aside(card, aside);
     v.card = card;
     v.hashes = hashes;
     v.piece = malloc(PIECE_BYTES);

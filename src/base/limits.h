@@ -33,8 +33,6 @@
  * that is promised. A longer one is read as well, and takes more. */
 #define SL_THRIFTY_ROLLS_MAX   15000u
 #define SL_THRIFTY_ENTRIES_MAX 200000u
-/* The same of the files on a card that has lists of hashes of its own. */
-#define SL_THRIFTY_LISTED_MAX  20000u
 
 /* Parts of a roll (docs/format/part.md). */
 #define SL_PART_PACKS_MAX 64u

@@ -7,18 +7,10 @@
  */
 #pragma once
 
-#include "base/bytes.h"
+#include "base/aside.h"
 
 #define SL_SORTED_HELD_BYTES (512u << 10)
 #define SL_SORTED_ITEM_MAX   (6u << 10) /* a path, and something with it */
-
-struct sl_aside { /* makes files that nobody else can read, and that go when they are closed */
-    void *who;
-    sl_rc (*open)(void *who, void **file, struct sl_err *err);
-    sl_rc (*put)(void *file, struct sl_view bytes, struct sl_err *err); /* appends */
-    sl_rc (*read)(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err);
-    void (*close)(void *file);
-};
 
 struct sl_sorted {                /* zero but for `aside`: nothing yet. It may be moved */
     const struct sl_aside *aside; /* or NULL; outlives it */

@@ -16,7 +16,7 @@ static sl_rc too_many_names(struct sl_card_walk *w, struct sl_err *err)
     char shown[SL_CARD_SHOWN_BYTES];
 
     return sl_fail(err, SL_E_USAGE,
-                   _("too many names in folder '%s': more than %u MiB of them wait in memory\n"
+                   _("too many names in folder '%s': more than %u MiB of them\n"
                      "  offload its parts as cards of their own"),
                    sl_card_shown(sl_card_here(w), shown), SL_CARD_NAMES_BYTES_MAX >> 20);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Held in memory, then sealed chunk by chunk. No chunk is ever sealed twice under one key: only
- * what is held can be written anew, and the last chunk is held until it is full. See scratch.h.
+ * Held in memory, then sealed chunk by chunk. No chunk of a text is ever sealed twice under one key:
+ * only what is held can be written anew, and the last chunk is held until it is full. Pages are
+ * written again and again, each time under the next nonce. See scratch.h.
  */
 #include "home/scratch.h"
 
@@ -15,13 +16,13 @@
 #include "crypto/aead.h"
 
 #define CHUNK_BYTES (64u << 10) /* at most */
-#define ASIDE_BYTES (4u << 10)  /* of what is read back from many places in turn */
+#define HOMELESS    "/var/tmp"  /* not /tmp, which is memory on many machines */
 #define NAME        "scratch"
 #define OPEN_TRIES  16u
 
 struct sl_scratch {
     const struct sl_os *os;
-    struct sl_home *home;
+    struct sl_home *home; /* or NULL */
     const struct sl_vault *vault;
     struct sl_fd file; /* made with the first sealed chunk */
     struct sl_secret *key;
@@ -29,23 +30,31 @@ struct sl_scratch {
     size_t first_bytes;        /* of the first piece */
     bool holds_front;
     size_t chunk_bytes;
-    uint64_t chunks;
+    uint64_t chunks; /* sealed so far */
 };
 
-sl_rc sl_scratch_new_for_rows(struct sl_home *home, const struct sl_vault *v, size_t chunk_bytes,
-                              struct sl_scratch **ret, struct sl_err *err)
+static sl_rc begin(const struct sl_scratch_place *at, size_t chunk_bytes, struct sl_scratch **ret,
+                   struct sl_err *err)
 {
     SL_AUTO_FREE(scratch) *s = calloc(1, sizeof *s);
 
     assert(chunk_bytes <= CHUNK_BYTES);
     SL_TRY(sl_have(s, err));
-    *s = (struct sl_scratch){ .os = sl_home_os(home), .home = home, .vault = v };
+    *s = (struct sl_scratch){ .os = at->os, .home = at->home, .vault = at->vault };
     s->file = (struct sl_fd){ s->os, -1 };
     s->front = sl_buf_upto(SIZE_MAX / 2);
     s->tail = sl_buf_upto(chunk_bytes);
     s->chunk_bytes = chunk_bytes;
     *ret = SL_TAKE(s);
     return SL_OK;
+}
+
+sl_rc sl_scratch_new_for_rows(struct sl_home *home, const struct sl_vault *v, size_t chunk_bytes,
+                              struct sl_scratch **ret, struct sl_err *err)
+{
+    const struct sl_scratch_place at = { .os = sl_home_os(home), .home = home, .vault = v };
+
+    return begin(&at, chunk_bytes, ret, err);
 }
 
 sl_rc sl_scratch_new(struct sl_home *home, const struct sl_vault *v, struct sl_scratch **ret,
@@ -99,19 +108,24 @@ sl_rc sl_scratch_file(struct sl_home *home, const struct sl_vault *v, int *ret, 
 
 static sl_rc open_file(struct sl_scratch *s, struct sl_err *err)
 {
-    SL_TRY(sl_secret_new(SL_AEAD_KEY_BYTES, &s->key, err));
-    return sl_scratch_file(s->home, s->vault, &s->file.fd, err);
+    if (s->key == NULL)
+        SL_TRY(sl_secret_new(SL_AEAD_KEY_BYTES, &s->key, err));
+    if (s->home != NULL)
+        return sl_scratch_file(s->home, s->vault, &s->file.fd, err);
+    s->file.fd =
+        s->os->open(s->os->self, SL_OS_CWD, HOMELESS, O_TMPFILE | O_EXCL | O_RDWR, 0600, 0);
+    return s->file.fd >= 0 ? SL_OK : no_room(err);
 }
 
-static void nonce_of(uint64_t chunk, uint8_t ret[SL_AEAD_NONCE_BYTES])
+static void nonce_of(uint64_t count, uint8_t ret[SL_AEAD_NONCE_BYTES])
 {
     memset(ret, 0, SL_AEAD_NONCE_BYTES);
     for (unsigned i = 0; i < 8; i++)
-        ret[i] = (uint8_t)(chunk >> (8 * i));
+        ret[i] = (uint8_t)(count >> (8 * i));
 }
 
-/* The tail is full: away with it. */
-static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
+static sl_rc seal_chunk(struct sl_scratch *s, uint64_t chunk, uint64_t count, const uint8_t *plain,
+                        struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t len = s->chunk_bytes + SL_AEAD_TAG_BYTES;
@@ -120,14 +134,20 @@ static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
         SL_TRY(open_file(s, err));
     uint8_t *sealed = malloc(len);
     SL_TRY(sl_have(sealed, err));
-    nonce_of(s->chunks, nonce);
-    sl_aead_seal_one(sl_secret_expose(s->key).at, nonce, sl_buf_view(&s->tail), sealed,
-                     sealed + s->chunk_bytes);
-    sl_rc rc = sl_os_pwrite_all(s->os, s->file.fd, sealed, len, (off_t)(s->chunks * len)) == 0
+    nonce_of(count, nonce);
+    sl_aead_seal_one(sl_secret_expose(s->key).at, nonce, (struct sl_view){ plain, s->chunk_bytes },
+                     sealed, sealed + s->chunk_bytes);
+    sl_rc rc = sl_os_pwrite_all(s->os, s->file.fd, sealed, len, (off_t)(chunk * len)) == 0
                    ? SL_OK
                    : no_room(err);
     free(sealed);
-    SL_TRY(rc);
+    return rc;
+}
+
+/* The tail is full: away with it. */
+static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
+{
+    SL_TRY(seal_chunk(s, s->chunks, s->chunks, s->tail.at, err));
     s->chunks++;
     sl_wipe(s->tail.at, s->tail.len); /* it may take long until other names come over these */
     s->tail.len = 0;
@@ -135,7 +155,7 @@ static sl_rc seal_tail(struct sl_scratch *s, struct sl_err *err)
 }
 
 /* `ret` has room for it with its tag. */
-static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint8_t *ret,
+static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint64_t count, uint8_t *ret,
                         struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
@@ -144,7 +164,7 @@ static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint8_t *ret
     ssize_t got = sl_os_pread_all(s->os, s->file.fd, ret, len, (off_t)(chunk * len));
     if (got < 0)
         return sl_fail_errno(err, _("what was put aside in the home cannot be read back"));
-    nonce_of(chunk, nonce);
+    nonce_of(count, nonce);
     if (got != (ssize_t)len || !sl_aead_open_one(sl_secret_expose(s->key).at, nonce,
                                                  (struct sl_view){ ret, bytes }, ret + bytes, ret))
         return sl_fail(err, SL_E_SYSTEM,
@@ -199,7 +219,7 @@ static sl_rc read_some(const struct sl_scratch *s, uint64_t at, uint8_t *to, siz
     if (at >= s->front.len && chunk < s->chunks) {
         opened = malloc(s->chunk_bytes + SL_AEAD_TAG_BYTES);
         SL_TRY(sl_have(opened, err));
-        rc = open_chunk(s, chunk, opened, err);
+        rc = open_chunk(s, chunk, chunk, opened, err);
         from = (struct sl_view){ opened, s->chunk_bytes };
     } else if (at >= s->front.len) {
         from = sl_buf_view(&s->tail);
@@ -231,10 +251,9 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
 
 static sl_rc aside_open(void *who, void **file, struct sl_err *err)
 {
-    const struct sl_scratch_place *p = who;
     struct sl_scratch *s = NULL;
 
-    SL_TRY(sl_scratch_new_for_rows(p->home, p->vault, ASIDE_BYTES, &s, err));
+    SL_TRY(begin(who, SL_ASIDE_PAGE_BYTES, &s, err));
     *file = s;
     return SL_OK;
 }
@@ -249,16 +268,48 @@ static sl_rc aside_read(void *file, uint64_t at, uint8_t *to, size_t count, stru
     return sl_scratch_read(file, at, to, count, err);
 }
 
+/* A writing that fails has used its nonce up, too. */
+static sl_rc aside_put_page(void *file, uint32_t number, const uint8_t *page, uint64_t *stamp,
+                            struct sl_err *err)
+{
+    struct sl_scratch *s = file;
+
+    *stamp = ++s->chunks;
+    return seal_chunk(s, number, *stamp, page, err);
+}
+
+static sl_rc aside_read_page(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
+                             struct sl_err *err)
+{
+    uint8_t opened[SL_ASIDE_PAGE_BYTES + SL_AEAD_TAG_BYTES];
+
+    sl_rc rc = open_chunk(file, number, stamp, opened, err);
+    if (rc == SL_OK)
+        memcpy(page, opened, SL_ASIDE_PAGE_BYTES);
+    sl_wipe(opened, sizeof opened);
+    return rc;
+}
+
 static void aside_close(void *file)
 {
     sl_scratch_free(file);
 }
 
+const struct sl_aside *sl_scratch_homeless(struct sl_scratch_place *place, const struct sl_os *os)
+{
+    *place = (struct sl_scratch_place){ .aside = { place, aside_open, aside_close, aside_put,
+                                                   aside_read, aside_put_page, aside_read_page },
+                                        .os = os };
+    return &place->aside;
+}
+
 const struct sl_aside *sl_scratch_aside(struct sl_scratch_place *place, struct sl_home *home,
                                         const struct sl_vault *v)
 {
-    *place = (struct sl_scratch_place){ { place, aside_open, aside_put, aside_read, aside_close },
-                                        home,
-                                        v };
-    return home != NULL ? &place->aside : NULL;
+    if (home == NULL)
+        return NULL;
+    const struct sl_aside *aside = sl_scratch_homeless(place, sl_home_os(home));
+    place->home = home;
+    place->vault = v;
+    return aside;
 }

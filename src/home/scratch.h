@@ -10,7 +10,7 @@
  */
 #pragma once
 
-#include "base/sorted.h"
+#include "base/aside.h"
 #include "home/home.h"
 
 /* This much of the beginning, and all of the first piece, stays in memory. */
@@ -45,9 +45,12 @@ sl_rc sl_scratch_read(const struct sl_scratch *s, uint64_t at, uint8_t *to, size
 
 struct sl_scratch_place { /* such texts, for rooms that know no home; it is not moved */
     struct sl_aside aside;
+    const struct sl_os *os;
     struct sl_home *home;
     const struct sl_vault *vault;
 };
 /* Fills *place in. NULL where `home` is. */
 const struct sl_aside *sl_scratch_aside(struct sl_scratch_place *place, struct sl_home *home,
                                         const struct sl_vault *v);
+/* For who has no home: the files lie in the system's /var/tmp, as nameless and as sealed. */
+const struct sl_aside *sl_scratch_homeless(struct sl_scratch_place *place, const struct sl_os *os);

@@ -2,18 +2,23 @@
  *
  * What a history says of each path, all its generations together: its size and digests, never those
  * of a record in which one failed, and which list says so. Where lists say two things, the file can
- * be only one of them, and a comparison names a list that is wrong. A table in memory: one look-up
- * costs the same however many paths there are.
+ * be only one of them, and a comparison names a list that is wrong. One look-up costs the same
+ * however many paths there are.
+ *
+ * It lies in paged memory (base/paged.h), so an entry in one's hand is a copy; and nothing is to be
+ * told of what it says before its pager was asked whether it is sound.
  */
 #pragma once
 
 #include "mhl/manifest.h"
+#include "mhl/map.h"
 
-/* Of paths, digests and places in the table, all books of one check together may hold this: about
+/* Of paths, digests and places in the table, a book may hold this: about
  * eight hundred thousand files. */
 #define SL_MHL_BOOK_BYTES_MAX ((size_t)192 << 20)
 
 struct sl_mhl_entry {
+    uint32_t number;     /* from 1 on */
     uint32_t path, said; /* where they stand in the book; said: the newest word, 0 for none */
     uint16_t path_bytes;
     bool seen, gone;     /* gone: it was given another name */
@@ -34,38 +39,27 @@ struct sl_mhl_entry {
     uint32_t named; /* of a meeting place: number of the spelling that `list` names */
 };
 
-struct sl_mhl_rename {
-    struct sl_mhl_entry to; /* as its record has it */
-    size_t previous;        /* the old name, in the book */
-    size_t previous_bytes;
-    struct sl_mhl_entry from; /* what was known under the old name */
-};
-
 struct sl_mhl_book {
-    uint8_t key[SL_SHORT_KEY_BYTES];
-    struct sl_buf bytes; /* paths and digests */
-    struct sl_mhl_entry *entries;
-    size_t count, room;
-    uint32_t *table; /* 0: free, else the number of an entry and 1 */
-    size_t table_size;
-    size_t odd;                    /* entries whose path is not in the one spelling (spelling.h) */
-    struct sl_mhl_rename *renames; /* of the generation at hand */
-    size_t rename_count, rename_room;
+    struct sl_mhl_map
+        paths; /* each with its entry's number; digests and names stand between them */
+    struct sl_paged entries;
+    struct sl_paged renames; /* of the generation at hand */
+    uint32_t count;
+    size_t odd;                /* entries whose path is not in the one spelling (spelling.h) */
     unsigned have;             /* SL_HASH_BIT of all digests in it */
     uint32_t list, generation; /* of the records that come */
-    uint64_t steps; /* slots looked at so far: what a linear check keeps in step with the files */
 };
 
-/* `key` is random, drawn by the caller. */
-struct sl_mhl_book sl_mhl_book_new(const uint8_t key[SL_SHORT_KEY_BYTES]);
-void sl_mhl_book_clear(struct sl_mhl_book *b);
+/* `key` is random, drawn by the caller; `pager` outlives the book. */
+struct sl_mhl_book sl_mhl_book_new(struct sl_pager *pager, const uint8_t key[SL_SHORT_KEY_BYTES]);
+void sl_mhl_book_clear(struct sl_mhl_book *b); /* it is a new one then */
 
 /* The records that come are of this list (a name without a NUL); `generation` is 0 for one beside
  * the footage. Fails as learning does. */
 sl_rc sl_mhl_book_list_begins(struct sl_mhl_book *b, struct sl_view name, uint32_t generation,
                               struct sl_err *err);
 /* Take in one record. Renames count when the generation ends. SL_E_USAGE past
- * SL_MHL_BOOK_BYTES_MAX, SL_E_SYSTEM without memory. */
+ * SL_MHL_BOOK_BYTES_MAX, SL_E_SYSTEM without memory or a sound pager. */
 sl_rc sl_mhl_book_learn(struct sl_mhl_book *b, const struct sl_mhl_record *r, struct sl_err *err);
 sl_rc sl_mhl_book_generation_ends(struct sl_mhl_book *b, struct sl_err *err);
 
@@ -76,10 +70,17 @@ sl_rc sl_mhl_book_rename_folder(struct sl_mhl_book *b, struct sl_view path, stru
  * folder of that name. Fails as learning does. */
 sl_rc sl_mhl_book_follow(struct sl_mhl_book *b, struct sl_mhl_book *renamed, struct sl_err *err);
 
-/* The entry of a path, NULL where there is none (or it has another name now). Holds until the next
- * record. */
-struct sl_mhl_entry *sl_mhl_book_find(struct sl_mhl_book *b, struct sl_view path);
-struct sl_view sl_mhl_book_path(const struct sl_mhl_book *b, const struct sl_mhl_entry *e);
+/* The entry of a path in *to, which is returned; NULL where there is none, or it has another name
+ * now. */
+struct sl_mhl_entry *sl_mhl_book_find(struct sl_mhl_book *b, struct sl_view path,
+                                      struct sl_mhl_entry *to);
+bool sl_mhl_book_has(struct sl_mhl_book *b, struct sl_view path);
+struct sl_mhl_entry sl_mhl_book_entry(const struct sl_mhl_book *b, uint32_t number);
+/* What was changed in this copy stands in the book from now on. */
+void sl_mhl_book_keep(struct sl_mhl_book *b, const struct sl_mhl_entry *e);
+/* *ret is made anew, and the caller clears it. Fails as learning does. */
+sl_rc sl_mhl_book_path(const struct sl_mhl_book *b, const struct sl_mhl_entry *e,
+                       struct sl_buf *ret, struct sl_err *err);
 /* Whether it was ever named, also where it has another name or spelling now. */
 bool sl_mhl_book_knew(struct sl_mhl_book *b, struct sl_view path);
 /* The largest size that a list gives the entry; 0 where none does. */
@@ -101,13 +102,15 @@ bool sl_mhl_book_print(const struct sl_mhl_book *b, const struct sl_mhl_entry *e
  * spellings is said of this path. Where one list names two of them there are two files, and each
  * has what its own name has. Fails as learning does. */
 sl_rc sl_mhl_book_gather(struct sl_mhl_book *b, struct sl_view path, struct sl_err *err);
-/* The last part of the entry's path, as the newest list spells it. */
-struct sl_view sl_mhl_book_name(const struct sl_mhl_book *b, const struct sl_mhl_entry *e);
+/* The last part of `path` as the newest list spells it, or as it is where none does; *ret as in
+ * sl_mhl_book_path(). */
+sl_rc sl_mhl_book_name(struct sl_mhl_book *b, struct sl_view path, struct sl_buf *ret,
+                       struct sl_err *err);
 
 struct sl_mhl_compared {
     bool same, differs; /* a digest is the same; a digest or the size is another */
     unsigned kind;      /* of what differs: enum sl_trade_hash, or SL_HASH_COUNT for the size */
-    const char *list;   /* which says so: a name, any bytes; NULL where no list was begun */
+    char list[SL_NAME_MAX + 1]; /* which says so: a name, any bytes; "" where no list was begun */
 };
 /* Hold a file against everything that was said of it. `size` may be NULL. What `now` lacks is not
  * compared. */

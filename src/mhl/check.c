@@ -21,21 +21,23 @@ sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check *
     SL_AUTO_FREE(mhl_check) *c = calloc(1, sizeof *c);
 
     SL_TRY(sl_have(c, err));
-    c->teller = (struct sl_mhl_teller){ .each = how->each, .who = how->who };
+    struct sl_pager *pager = how->places->pager;
+    c->teller = (struct sl_mhl_teller){ .each = how->each, .who = how->who, .pager = pager };
     c->of = (struct sl_mhl_reading_of){ .card = how->card,
                                         .os = how->os,
                                         .places = how->places,
+                                        .pager = pager,
                                         .head = how->head,
                                         .again = how->again,
                                         .who = how->who };
-    c->moved = sl_mhl_moved_new(how->aside);
     c->reads_all = how->reads_all;
     if (how->os->random(how->os->self, c->of.key, sizeof c->of.key) != 0)
         return sl_fail_errno(err, _("no random bytes"));
-    c->closed = sl_mhl_book_new(c->of.key);
+    c->moved = sl_mhl_moved_new(&c->of);
+    c->closed = sl_mhl_book_new(pager, c->of.key);
     c->path = sl_buf_upto(SL_PATH_MAX);
     c->folders.may_lack = true;
-    c->folders.aside = how->aside;
+    c->folders.aside = pager->aside;
     SL_TRY(sl_digest_set_new(&c->of.hashes, err));
     SL_TRY(sl_digest_set_new(&c->folders.set, err));
     SL_TRY(sl_mhl_places_climb(&c->of, how->places, err));
@@ -65,7 +67,7 @@ void sl_mhl_check_free(struct sl_mhl_check *c)
 static bool is_closed(struct sl_mhl_check *c, struct sl_view path)
 {
     while (c->closed.count > 0 && path.len > 0) {
-        if (sl_mhl_book_find(&c->closed, path) != NULL)
+        if (sl_mhl_book_has(&c->closed, path))
             return true;
         path.len -= sl_mhl_name_of(path).len;
         path.len -= path.len > 0; /* the slash */
@@ -90,9 +92,10 @@ static bool is_left_out(const struct sl_mhl_history *h, const struct sl_mhl_entr
 #define BESIDE_BYTES_MAX (UINT64_C(17) << 20)
 
 static sl_rc is_of_a_mac(struct sl_mhl_check *c, struct sl_mhl_history *h,
-                         const struct sl_mhl_entry *e, bool *ret, struct sl_err *err)
+                         const struct sl_mhl_entry *e, struct sl_view rest, bool *ret,
+                         struct sl_err *err)
 {
-    const struct sl_view rest = sl_mhl_book_path(&h->book, e), name = sl_mhl_last_part(rest);
+    const struct sl_view name = sl_mhl_last_part(rest);
     SL_AUTO_CLEAR(buf) other = sl_buf_upto(rest.len);
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)3 * SL_PATH_MAX);
     SL_AUTO_CLEAR(buf) one = sl_buf_upto((size_t)3 * SL_PATH_MAX * SL_MHL_SPELLING_GROWS);
@@ -117,12 +120,13 @@ static sl_rc is_of_a_mac(struct sl_mhl_check *c, struct sl_mhl_history *h,
 
 /* Whether nobody misses `e`, which was not met: a pattern leaves it out, or a Mac took it away. */
 static sl_rc may_lack(struct sl_mhl_check *c, struct sl_mhl_history *h, struct sl_mhl_book *b,
-                      const struct sl_mhl_entry *e, bool *ret, struct sl_err *err)
+                      const struct sl_mhl_entry *e, struct sl_view rest, bool *ret,
+                      struct sl_err *err)
 {
     const bool folder = b == &h->contents;
 
-    *ret = b != &h->references && is_left_out(h, folder ? NULL : e, sl_mhl_book_path(b, e), folder);
-    return *ret || b != &h->book ? SL_OK : is_of_a_mac(c, h, e, ret, err);
+    *ret = b != &h->references && is_left_out(h, folder ? NULL : e, rest, folder);
+    return *ret || b != &h->book ? SL_OK : is_of_a_mac(c, h, e, rest, ret, err);
 }
 
 /* A file that is missing may lie elsewhere: that is known when the walk is over. */
@@ -144,13 +148,15 @@ static sl_rc tell_unseen(struct sl_mhl_check *c, struct sl_mhl_history *h, struc
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)3 * SL_PATH_MAX);
     const bool folders = b == &h->contents;
 
-    for (size_t i = 0; i < b->count; i++) {
-        const struct sl_mhl_entry *e = &b->entries[i];
+    for (uint32_t number = 1; number <= b->count; number++) {
+        const struct sl_mhl_entry e = sl_mhl_book_entry(b, number);
+        SL_AUTO_CLEAR(buf) rest = { 0 };
         bool lacks = false;
-        if (e->seen || e->gone || e->explained)
+        if (e.seen || e.gone || e.explained)
             continue;
-        SL_TRY(may_lack(c, h, b, e, &lacks, err));
-        SL_TRY(sl_mhl_history_path(h, sl_mhl_book_path(b, e), &path, err));
+        SL_TRY(sl_mhl_book_path(b, &e, &rest, err));
+        SL_TRY(may_lack(c, h, b, &e, sl_buf_view(&rest), &lacks, err));
+        SL_TRY(sl_mhl_history_path(h, sl_buf_view(&rest), &path, err));
         bool closed = is_closed(c, sl_buf_view(&path));
         if (closed && folders)
             continue;
@@ -158,7 +164,7 @@ static sl_rc tell_unseen(struct sl_mhl_check *c, struct sl_mhl_history *h, struc
             SL_TRY(sl_mhl_tell(&c->teller, SL_MHL_UNCOMPARED, sl_buf_view(&path),
                                _("its folder cannot be read"), err));
         else if (!lacks && b == &h->book)
-            SL_TRY(tell_missing(c, b, e, sl_buf_view(&path), err));
+            SL_TRY(tell_missing(c, b, &e, sl_buf_view(&path), err));
         else if (!lacks)
             SL_TRY(sl_mhl_tell(&c->teller, what, sl_buf_view(&path), "", err));
         for (size_t k = 0; k < c->count; k++)
@@ -169,8 +175,8 @@ static sl_rc tell_unseen(struct sl_mhl_check *c, struct sl_mhl_history *h, struc
 
 static uint64_t steps_of(const struct sl_mhl_history *h)
 {
-    return h->book.steps + h->names.steps + h->references.steps + h->contents.steps +
-           h->structures.steps;
+    return h->book.paths.steps + h->names.paths.steps + h->references.paths.steps +
+           h->contents.paths.steps + h->structures.paths.steps;
 }
 
 /* The walk is not in `h` any more, nor in those beneath it: what is missing is told, once. */
@@ -206,7 +212,7 @@ sl_rc sl_mhl_check_settle(struct sl_mhl_check *c, struct sl_view path, struct sl
     for (size_t i = c->count; i-- > 0;)
         if (path.len == 0 || !sl_mhl_history_has(c->open[i], path, &rest))
             SL_TRY(settle(c, c->open[i], err));
-    return SL_OK;
+    return sl_pager_sound(c->of.pager, err);
 }
 
 /* Leave the histories that `path` is not beneath. */
@@ -263,7 +269,8 @@ sl_rc sl_mhl_check_folder(struct sl_mhl_check *c, struct sl_view path, struct sl
     SL_TRY(come_to(c, path, err));
     SL_TRY(open_history(c, path, err));
     SL_TRY(gather(c, path, true, err));
-    return sl_mhl_folders_enter(c, path, err);
+    SL_TRY(sl_mhl_folders_enter(c, path, err));
+    return sl_pager_sound(c->of.pager, err);
 }
 
 sl_rc sl_mhl_check_closed(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
@@ -273,7 +280,8 @@ sl_rc sl_mhl_check_closed(struct sl_mhl_check *c, struct sl_view path, struct sl
     SL_TRY(come_to(c, path, err));
     SL_TRY(gather(c, path, true, err));
     SL_TRY(sl_mhl_book_learn(&c->closed, &r, err));
-    return sl_mhl_folders_closed(c, path, err);
+    SL_TRY(sl_mhl_folders_closed(c, path, err));
+    return sl_pager_sound(c->of.pager, err);
 }
 
 /* ---- files ---- */
@@ -287,17 +295,18 @@ sl_rc sl_mhl_check_wants(struct sl_mhl_check *c, struct sl_view path, unsigned *
     SL_TRY(come_to(c, path, err));
     SL_TRY(gather(c, path, false, err));
     for (size_t i = 0; i < c->count; i++) {
+        struct sl_mhl_entry found;
         struct sl_view rest;
         if (!sl_mhl_history_has(c->open[i], path, &rest))
             continue;
-        const struct sl_mhl_entry *e = sl_mhl_book_find(&c->open[i]->book, rest);
+        const struct sl_mhl_entry *e = sl_mhl_book_find(&c->open[i]->book, rest, &found);
         wants |= e != NULL && !is_left_out(c->open[i], e, rest, false) ? e->have : 0;
         named |= e != NULL;
         of_others |= c->open[i]->book.have;
     }
     /* Nobody names it: it may be one that is missing under its name. */
     *ret = named || !c->reads_all ? wants : of_others;
-    return SL_OK;
+    return sl_pager_sound(c->of.pager, err);
 }
 
 /* What one history says of a file that it names. */
@@ -385,10 +394,11 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
 
     SL_TRY(come_to(c, path, err));
     for (size_t i = c->count; i-- > 0;) {
+        struct sl_mhl_entry found;
         struct sl_view rest;
         if (!sl_mhl_history_has(c->open[i], path, &rest))
             continue;
-        struct sl_mhl_entry *e = sl_mhl_book_find(&c->open[i]->book, rest);
+        struct sl_mhl_entry *e = sl_mhl_book_find(&c->open[i]->book, rest, &found);
         if (is_left_out(c->open[i], e, rest, false)) {
             left_out = true;
             continue;
@@ -396,10 +406,11 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
         if (e == NULL)
             continue;
         e->seen = true;
+        sl_mhl_book_keep(&c->open[i]->book, e);
         struct word one = compare(&c->open[i]->book, e, size, d);
         bool of_a_mac = false;
         if (one.said == SL_MHL_SAYS_ALTERED && size <= BESIDE_BYTES_MAX)
-            SL_TRY(is_of_a_mac(c, c->open[i], e, &of_a_mac, err));
+            SL_TRY(is_of_a_mac(c, c->open[i], e, rest, &of_a_mac, err));
         if (of_a_mac) {
             left_out = true;
             continue;
@@ -415,6 +426,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
     if (has_lists(c) && !sl_mhl_is_list(path))
         SL_TRY(sl_mhl_moved_meet(&c->moved, path, size, d, err));
     SL_TRY(sl_mhl_folders_file(c, path, d, now.said, err));
+    SL_TRY(sl_pager_sound(c->of.pager, err));
     return tell_said(c, &now, path, err);
 }
 
@@ -431,7 +443,8 @@ sl_rc sl_mhl_check_end(struct sl_mhl_check *c, struct sl_err *err)
     SL_TRY(sl_mhl_folders_come_to(c, (struct sl_view){ NULL, 0 }, err));
     while (c->count > 0)
         SL_TRY(leave_last(c, err));
-    return sl_mhl_moved_tell(&c->moved, &c->of, &c->teller, err);
+    SL_TRY(sl_mhl_moved_tell(&c->moved, &c->of, &c->teller, err));
+    return sl_pager_sound(c->of.pager, err);
 }
 
 const struct sl_mhl_counts *sl_mhl_check_counts(const struct sl_mhl_check *c)

@@ -12,9 +12,10 @@
  *
  * A path belongs to the nearest history above it; what that one does not know is looked for in
  * those further up. What is found goes to one ear as it is found, and into counts; nothing of it
- * ends the check. Time is linear in files and records; memory: SL_MHL_BOOK_BYTES_MAX for each
- * history that is open (those from the card down to where the walk is), and, without `aside`, as
- * much again for what lies on the card, to find by its content what is missing under its name.
+ * ends the check. Time is linear in files and records. What grows with them is put aside where the
+ * places' pager has a place for it: up to SL_MHL_BOOK_BYTES_MAX for each history that is open
+ * (those from the card down to where the walk is), and as much again for what lies on the card, to
+ * find by its content what is missing under its name.
  */
 #pragma once
 
@@ -22,6 +23,7 @@
 #include "card/digests.h"
 #include "mhl/ignore.h"
 #include "mhl/manifest.h"
+#include "mhl/map.h"
 
 enum sl_mhl_finding {
     /* files */
@@ -64,19 +66,17 @@ struct sl_mhl_place { /* one list, or the folder "ascmhl" itself */
     uint32_t path_bytes, root_bytes; /* the root "" is the card */
     bool classic;                    /* it lies beside the footage, not in an ascmhl folder */
 };
-struct sl_mhl_name { /* hashes of a path: in its one spelling (spelling.h), and as it is */
-    uint64_t one, exact;
-};
 struct sl_mhl_places {
     struct sl_buf bytes;
     struct sl_mhl_place *at;
     size_t count, room;
-    struct sl_mhl_name *names; /* of all that has a backslash in its path or more than ASCII */
-    size_t name_count, name_room;
+    struct sl_mhl_map names; /* of all that has a backslash in its path or more than ASCII */
+    struct sl_pager *pager;
     bool sorted;
 };
 #define SL_MHL_PLACES_BYTES_MAX ((size_t)32 << 20)
-struct sl_mhl_places sl_mhl_places_none(void);
+/* `pager` outlives them, and serves the check as well. */
+struct sl_mhl_places sl_mhl_places_none(struct sl_pager *pager);
 void sl_mhl_places_clear(struct sl_mhl_places *p);
 /* Any item of the walk; all but lists, their folders and `names` cost nothing. */
 sl_rc sl_mhl_places_note(struct sl_mhl_places *p, const struct sl_card_item *item,
@@ -126,7 +126,6 @@ struct sl_mhl_check_how {
     sl_rc (*again)(void *who, struct sl_view path, struct sl_err *err);
     /* Every file is read, whatever is wanted of it: more hashes cost no reading. */
     bool reads_all;
-    const struct sl_aside *aside; /* for what is kept of each file that is met; may be NULL */
 };
 /* The caller owns *ret. */
 sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check **ret,
@@ -136,7 +135,7 @@ SL_OWNED(mhl_check)
 
 /* The walk comes to a folder ("." first): histories that it left are settled, one that begins here
  * is read. SL_E_SYSTEM, SL_E_BROKEN (a list changed while it was read) only for trouble with the
- * card; whatever is wrong with a list is a finding. */
+ * card or the pager; whatever is wrong with a list is a finding. */
 sl_rc sl_mhl_check_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
 
 /* The walk comes to a folder that it cannot go into: what lists name beneath it is not compared,

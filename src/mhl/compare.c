@@ -26,15 +26,7 @@ static struct sl_mhl_history *history_over(const struct sl_mhl_check *c, struct 
 
 enum part { TAKEN, PASSED_OVER, SPOILS /* the folder's hashes say nothing then */ };
 
-/* The name of what lies at `rest` in a history, as the newest list spells it. */
-static struct sl_view name_in(struct sl_mhl_book *b, struct sl_view rest)
-{
-    const struct sl_mhl_entry *e = sl_mhl_book_find(b, rest);
-
-    return e != NULL ? sl_mhl_book_name(b, e) : sl_mhl_name_of(rest);
-}
-
-static enum part part_of_file(const struct sl_mhl_history *h, struct sl_mhl_entry *e,
+static enum part part_of_file(const struct sl_mhl_history *h, const struct sl_mhl_entry *e,
                               enum sl_mhl_said said)
 {
     if (said == SL_MHL_SAYS_ALTERED || said == SL_MHL_SAYS_UNCOMPARED)
@@ -64,13 +56,16 @@ static sl_rc add(struct sl_mhl_check *c, struct sl_view name, enum part part,
 sl_rc sl_mhl_folders_file(struct sl_mhl_check *c, struct sl_view path, const struct sl_digests *d,
                           enum sl_mhl_said said, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(buf) name = { 0 };
+    struct sl_mhl_entry e;
     struct sl_view rest;
     struct sl_mhl_history *h = history_over(c, path, &rest);
 
     if (h == NULL)
         return SL_OK;
-    struct sl_mhl_entry *e = sl_mhl_book_find(&h->book, rest);
-    return add(c, name_in(&h->book, rest), part_of_file(h, e, said), d, d, err);
+    const enum part part = part_of_file(h, sl_mhl_book_find(&h->book, rest, &e), said);
+    SL_TRY(sl_mhl_book_name(&h->book, rest, &name, err));
+    return add(c, sl_buf_view(&name), part, d, d, err);
 }
 
 static enum part part_of_folder(const struct sl_mhl_check *c, struct sl_view path, size_t children,
@@ -81,11 +76,11 @@ static enum part part_of_folder(const struct sl_mhl_check *c, struct sl_view pat
     struct sl_mhl_history *h = history_over(c, path, &rest);
 
     if (h == NULL ||
-        (sl_mhl_ignores(&h->ignore, rest, true) && sl_mhl_book_find(&h->contents, rest) == NULL))
+        (sl_mhl_ignores(&h->ignore, rest, true) && !sl_mhl_book_has(&h->contents, rest)))
         return PASSED_OVER;
     if (differs || (deepest->alone && deepest->root.len == path.len))
         return SPOILS;
-    if (children > 0 || sl_mhl_book_find(&h->contents, rest) != NULL)
+    if (children > 0 || sl_mhl_book_has(&h->contents, rest))
         return TAKEN;
     /* Empty, or all in it is new: a list that names folders would name it. */
     return h->contents.count > 1 ? PASSED_OVER : SPOILS;
@@ -101,20 +96,20 @@ static bool differs_from_any(struct sl_mhl_check *c, struct sl_view path,
 
     for (size_t i = c->count; i-- > 0 && (i + 1 == c->count || !c->open[i + 1]->alone);) {
         struct sl_mhl_history *h = c->open[i];
+        struct sl_mhl_entry content, structure;
         struct sl_view rest;
-        if (!sl_mhl_history_has(h, path, &rest))
-            continue;
-        struct sl_mhl_entry *content = sl_mhl_book_find(&h->contents, rest);
-        struct sl_mhl_entry *structure = sl_mhl_book_find(&h->structures, rest);
-        if (content == NULL || structure == NULL)
+        if (!sl_mhl_history_has(h, path, &rest) ||
+            sl_mhl_book_find(&h->contents, rest, &content) == NULL ||
+            sl_mhl_book_find(&h->structures, rest, &structure) == NULL)
             continue;
         struct sl_mhl_compared one =
-            sl_mhl_book_compare(&h->contents, content, &now->content, NULL);
+            sl_mhl_book_compare(&h->contents, &content, &now->content, NULL);
         struct sl_mhl_compared two =
-            sl_mhl_book_compare(&h->structures, structure, &now->structure, NULL);
-        content->failed = one.differs || two.differs;
-        content->agrees = !content->failed && (one.same || two.same);
-        differs = differs || content->failed;
+            sl_mhl_book_compare(&h->structures, &structure, &now->structure, NULL);
+        content.failed = one.differs || two.differs;
+        content.agrees = !content.failed && (one.same || two.same);
+        sl_mhl_book_keep(&h->contents, &content);
+        differs = differs || content.failed;
     }
     return differs;
 }
@@ -124,7 +119,7 @@ sl_rc sl_mhl_folders_closed(struct sl_mhl_check *c, struct sl_view path, struct 
     static const struct sl_digests none;
     struct sl_view rest;
     struct sl_mhl_history *h = history_over(c, path, &rest);
-    bool named = h != NULL && sl_mhl_book_find(&h->contents, rest) != NULL;
+    bool named = h != NULL && sl_mhl_book_has(&h->contents, rest);
 
     return add(c, sl_mhl_name_of(path), named ? SPOILS : PASSED_OVER, &none, &none, err);
 }
@@ -143,8 +138,11 @@ static sl_rc close_deepest(struct sl_mhl_check *c, struct sl_err *err)
     bool differs = differs_from_any(c, path, &roots);
     struct sl_view rest;
     struct sl_mhl_history *h = history_over(c, path, &rest);
-    struct sl_view name = h != NULL ? name_in(&h->contents, rest) : sl_mhl_name_of(path);
-    return add(c, name, part_of_folder(c, path, children, differs), &roots.content,
+    if (h == NULL)
+        return SL_OK;
+    SL_AUTO_CLEAR(buf) name = { 0 };
+    SL_TRY(sl_mhl_book_name(&h->contents, rest, &name, err));
+    return add(c, sl_buf_view(&name), part_of_folder(c, path, children, differs), &roots.content,
                &roots.structure, err);
 }
 
@@ -166,10 +164,12 @@ sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct s
     c->folders.hashes = 0;
     for (size_t i = 0; i < c->count; i++) {
         struct sl_mhl_history *h = c->open[i];
-        struct sl_mhl_entry *e =
-            sl_mhl_history_has(h, path, &rest) ? sl_mhl_book_find(&h->contents, rest) : NULL;
-        if (e != NULL)
-            e->seen = true;
+        struct sl_mhl_entry e;
+        if (sl_mhl_history_has(h, path, &rest) &&
+            sl_mhl_book_find(&h->contents, rest, &e) != NULL) {
+            e.seen = true;
+            sl_mhl_book_keep(&h->contents, &e);
+        }
         c->folders.hashes |= h->folder_hashes;
     }
     c->path.len = 0;
@@ -190,9 +190,11 @@ void sl_mhl_folders_explain(struct sl_mhl_history *h, struct sl_view path)
     for (;;) {
         const uint8_t *slash = memrchr(rest.at, '/', rest.len);
         rest = slash != NULL ? (struct sl_view){ rest.at, (size_t)(slash - rest.at) } : SL_MHL_HERE;
-        struct sl_mhl_entry *e = sl_mhl_book_find(&h->contents, rest);
-        if (e != NULL)
-            e->explained = true;
+        struct sl_mhl_entry e;
+        if (sl_mhl_book_find(&h->contents, rest, &e) != NULL) {
+            e.explained = true;
+            sl_mhl_book_keep(&h->contents, &e);
+        }
         if (slash == NULL)
             return;
     }
@@ -203,16 +205,18 @@ sl_rc sl_mhl_folders_tell(struct sl_mhl_check *c, struct sl_mhl_history *h, stru
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)3 * SL_PATH_MAX);
     struct sl_mhl_counts *n = &c->teller.counts;
 
-    for (size_t i = 0; i < h->contents.count; i++) {
-        const struct sl_mhl_entry *e = &h->contents.entries[i];
-        if (e->gone) /* its spelling */
+    for (uint32_t number = 1; number <= h->contents.count; number++) {
+        const struct sl_mhl_entry e = sl_mhl_book_entry(&h->contents, number);
+        SL_AUTO_CLEAR(buf) rest = { 0 };
+        if (e.gone) /* its spelling */
             continue;
-        if (!e->failed || e->explained) {
-            n->folders_agreed += e->agrees;
-            n->folders_uncompared += !e->agrees;
+        if (!e.failed || e.explained) {
+            n->folders_agreed += e.agrees;
+            n->folders_uncompared += !e.agrees;
             continue;
         }
-        SL_TRY(sl_mhl_history_path(h, sl_mhl_book_path(&h->contents, e), &path, err));
+        SL_TRY(sl_mhl_book_path(&h->contents, &e, &rest, err));
+        SL_TRY(sl_mhl_history_path(h, sl_buf_view(&rest), &path, err));
         SL_TRY(sl_mhl_tell(&c->teller, SL_MHL_FOLDER_ALTERED, sl_buf_view(&path), "", err));
     }
     return SL_OK;

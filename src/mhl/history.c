@@ -35,6 +35,7 @@ struct loading {
 sl_rc sl_mhl_tell(struct sl_mhl_teller *t, enum sl_mhl_finding what, struct sl_view path,
                   const char *detail, struct sl_err *err)
 {
+    SL_TRY(sl_pager_sound(t->pager, err));
     t->counts.found[what]++;
     return t->each != NULL ? t->each(t->who, what, path, detail, err) : SL_OK;
 }
@@ -151,8 +152,6 @@ static void forget_folders(struct loading *l)
     sl_mhl_book_clear(&l->h->contents);
     sl_mhl_book_clear(&l->h->structures);
     l->h->folder_hashes = 0;
-    l->h->contents = sl_mhl_book_new(l->of->key);
-    l->h->structures = sl_mhl_book_new(l->of->key);
 }
 
 /* ---- reading files ---- */
@@ -228,13 +227,14 @@ static sl_rc pump(struct loading *l, int fd, bool named, struct sl_mhl_manifest 
 }
 
 /* What the i-th history above says of this manifest; NULL: nothing. */
-static struct sl_mhl_entry *said_above(const struct loading *l, size_t i)
+static struct sl_mhl_entry *said_above(const struct loading *l, size_t i, struct sl_mhl_entry *to)
 {
     struct sl_mhl_history *above = l->of->above[i];
     struct sl_view rest;
 
-    return sl_mhl_history_has(above, l->list, &rest) ? sl_mhl_book_find(&above->references, rest)
-                                                     : NULL;
+    return sl_mhl_history_has(above, l->list, &rest)
+               ? sl_mhl_book_find(&above->references, rest, to)
+               : NULL;
 }
 
 /* The hashes (SL_HASH_BIT) that histories above name this manifest by; 0: none names it. */
@@ -249,8 +249,8 @@ static sl_rc named_above(const struct loading *l, unsigned *ret, struct sl_err *
         struct sl_view rest;
         if (only && sl_mhl_history_has(above, l->list, &rest))
             SL_TRY(sl_mhl_book_gather(&above->references, rest, err));
-        const struct sl_mhl_entry *e = said_above(l, i);
-        *ret |= e != NULL ? e->have : 0;
+        struct sl_mhl_entry e;
+        *ret |= said_above(l, i, &e) != NULL ? e.have : 0;
     }
     return SL_OK;
 }
@@ -262,11 +262,12 @@ static bool differs_above(struct loading *l, const struct sl_digests *now)
 
     for (size_t i = 0; i < l->of->above_count; i++) {
         struct sl_mhl_history *above = l->of->above[i];
-        struct sl_mhl_entry *e = said_above(l, i);
-        if (e == NULL)
+        struct sl_mhl_entry e;
+        if (said_above(l, i, &e) == NULL)
             continue;
-        e->seen = true;
-        differs |= sl_mhl_book_compare(&above->references, e, now, NULL).differs;
+        e.seen = true;
+        sl_mhl_book_keep(&above->references, &e);
+        differs |= sl_mhl_book_compare(&above->references, &e, now, NULL).differs;
     }
     return differs;
 }
@@ -381,7 +382,7 @@ static sl_rc judge_links(struct loading *l, struct sl_view path, struct sl_err *
         struct sl_mhl_record r = { .path = sl_view_of(k->path) };
         uint32_t last = i > 0 ? c->links[i - 1].number : 0;
         char text[80];
-        if (sl_mhl_book_find(&l->h->names, r.path) != NULL || last == k->number) {
+        if (sl_mhl_book_has(&l->h->names, r.path) || last == k->number) {
             (void)snprintf(text, sizeof text, "%u", k->number);
             SL_TRY(fault(l, SL_MHL_CHAIN_TWICE, path, text, err));
         } else if (k->number != last + 1) {
@@ -448,17 +449,18 @@ static sl_rc note_lying(struct loading *l, const struct sl_mhl_place *places, si
 static sl_rc read_chained(struct loading *l, const struct sl_mhl_place *places, size_t count,
                           struct sl_err *err)
 {
-    SL_AUTO_CLEAR(mhl_book) lying = sl_mhl_book_new(l->of->key);
+    SL_AUTO_CLEAR(mhl_book) lying = sl_mhl_book_new(l->of->pager, l->of->key);
 
     SL_TRY(note_lying(l, places, count, &lying, err));
     for (size_t i = 0; i < l->h->chain.count; i++) {
         struct sl_mhl_link *k = &l->h->chain.links[i];
         struct sl_view name = sl_view_of(k->path);
         SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)2 * SL_PATH_MAX);
+        SL_AUTO_CLEAR(buf) lies = { 0 };
         SL_TRY(sl_mhl_book_gather(&lying, name, err));
-        const struct sl_mhl_entry *e = sl_mhl_book_find(&lying, name);
+        SL_TRY(sl_mhl_book_name(&lying, name, &lies, err));
         SL_TRY(sl_mhl_history_path(l->h, sl_view_of(FOLDER), &path, err));
-        SL_TRY(sl_mhl_path_add(&path, e != NULL ? sl_mhl_book_name(&lying, e) : name, err));
+        SL_TRY(sl_mhl_path_add(&path, sl_buf_view(&lies), err));
         SL_TRY(open_and_read(l, sl_buf_view(&path), k, err));
     }
     return SL_OK;
@@ -473,7 +475,7 @@ static sl_rc is_chained(struct loading *l, struct sl_view path, bool *ret, struc
     SL_TRY(sl_mhl_places_only(l->of->places, path, &only, err));
     if (only)
         SL_TRY(sl_mhl_book_gather(&l->h->names, name, err));
-    *ret = sl_mhl_book_find(&l->h->names, name) != NULL;
+    *ret = sl_mhl_book_has(&l->h->names, name);
     return SL_OK;
 }
 
@@ -528,7 +530,7 @@ static sl_rc look_above(struct loading *l, struct sl_err *err)
     if (!sl_mhl_history_has(above, sl_buf_view(&path), &rest))
         return SL_OK;
     SL_TRY(sl_mhl_book_gather(&above->references, rest, err)); /* as the chain spells it */
-    l->h->alone = sl_mhl_book_find(&above->references, rest) == NULL;
+    l->h->alone = !sl_mhl_book_has(&above->references, rest);
     return SL_OK;
 }
 
@@ -568,12 +570,12 @@ sl_rc sl_mhl_history_read(const struct sl_mhl_reading_of *of, struct sl_view roo
         h->whole = true;
         h->root = sl_buf_upto(SL_PATH_MAX);
         h->ignore = sl_mhl_ignore_none();
-        h->book = sl_mhl_book_new(of->key);
-        h->names = sl_mhl_book_new(of->key);
-        h->references = sl_mhl_book_new(of->key);
-        h->renamed = sl_mhl_book_new(of->key);
-        h->contents = sl_mhl_book_new(of->key);
-        h->structures = sl_mhl_book_new(of->key);
+        h->book = sl_mhl_book_new(of->pager, of->key);
+        h->names = sl_mhl_book_new(of->pager, of->key);
+        h->references = sl_mhl_book_new(of->pager, of->key);
+        h->renamed = sl_mhl_book_new(of->pager, of->key);
+        h->contents = sl_mhl_book_new(of->pager, of->key);
+        h->structures = sl_mhl_book_new(of->pager, of->key);
         rc = sl_buf_put(&h->root, root, err);
     }
     if (rc == SL_OK)

@@ -12,6 +12,7 @@
 struct sl_mhl_teller { /* where findings go */
     sl_mhl_each *each;
     void *who;
+    const struct sl_pager *pager; /* of the books: nothing is told that came of a lost page */
     struct sl_mhl_counts counts;
 };
 sl_rc sl_mhl_tell(struct sl_mhl_teller *t, enum sl_mhl_finding what, struct sl_view path,
@@ -39,7 +40,8 @@ struct sl_mhl_history {
 struct sl_mhl_reading_of {
     struct sl_card *card;
     const struct sl_os *os;
-    const struct sl_mhl_places *places;
+    struct sl_mhl_places *places;
+    struct sl_pager *pager;
     struct sl_mhl_head head;
     struct sl_digest_set *hashes;
     uint8_t key[SL_SHORT_KEY_BYTES];
@@ -78,15 +80,14 @@ sl_rc sl_mhl_climbed_path(struct sl_view own, struct sl_view path, struct sl_buf
 
 /* ---- by content, not by name (moved.c) ---- */
 
-struct sl_mhl_lost;
 struct sl_mhl_moved {
-    struct sl_buf bytes;
     struct sl_sorted met; /* files on the card */
     size_t met_bytes;
-    struct sl_mhl_lost *lost; /* files that lists name, and that are not there */
-    size_t lost_count, lost_room;
+    struct sl_paged lost; /* files that lists name, and that are not there, as they were missed */
+    size_t lost_count, lost_bytes;
+    struct sl_mhl_map sought; /* their sizes and their contents */
 };
-struct sl_mhl_moved sl_mhl_moved_new(const struct sl_aside *aside); /* which may be NULL */
+struct sl_mhl_moved sl_mhl_moved_new(const struct sl_mhl_reading_of *of);
 void sl_mhl_moved_clear(struct sl_mhl_moved *m);
 /* A file as it was read; `d` may be empty. */
 sl_rc sl_mhl_moved_meet(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,
@@ -152,6 +153,6 @@ size_t sl_mhl_places_of(const struct sl_mhl_places *p, struct sl_view root,
                         const struct sl_mhl_place **ret);
 /* Whether no other path that the walk meets has the same one spelling as `path`: a list may mean it
  * by any other then. Never one with a backslash in it: that is what it is called. */
-sl_rc sl_mhl_places_only(const struct sl_mhl_places *p, struct sl_view path, bool *ret,
+sl_rc sl_mhl_places_only(struct sl_mhl_places *p, struct sl_view path, bool *ret,
                          struct sl_err *err);
 struct sl_view sl_mhl_place_path(const struct sl_mhl_places *p, const struct sl_mhl_place *one);

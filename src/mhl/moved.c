@@ -29,54 +29,72 @@ struct met {                          /* a file on the card; kept as far as it i
 };
 static_assert(sizeof(struct met) <= SL_SORTED_ITEM_MAX, "it can be put aside");
 
+struct lost { /* a file of a list that is not there; its path stands behind it */
+    struct sl_mhl_print print;
+    size_t path_bytes;
+};
+
+/* Two kinds of keys are sought, which differ in their length. A size has the SL_HASH_BIT of what a
+ * file of that size is to be hashed with; a content has this. */
+struct there {          /* the first path of the walk with the same bytes, among the keys */
+    uint32_t at, bytes; /* 0 bytes: nowhere */
+};
+#define CONTENT_BYTES (sizeof(uint64_t) + 2 + SL_HASH_BYTES_MAX) /* of its key, at most */
+
 struct tried { /* the one at hand */
     uint64_t size;
     struct sl_view path;
-    size_t kept; /* where its path stands, and 1; once something lost was found there */
-};
-struct sl_mhl_lost { /* a file of a list that is not there */
-    struct sl_mhl_print print;
-    size_t path, number; /* number: in the order in which they were missed */
-    uint32_t path_bytes;
-    uint32_t there_bytes; /* of the path where the same bytes lie; 0: nowhere */
-    size_t there;
-};
-struct sought { /* what a file of this size is to be hashed with */
-    uint64_t size;
-    unsigned kinds;
+    struct there kept; /* once something lost was found there */
 };
 
-struct sl_mhl_moved sl_mhl_moved_new(const struct sl_aside *aside)
+struct sl_mhl_moved sl_mhl_moved_new(const struct sl_mhl_reading_of *of)
 {
-    return (struct sl_mhl_moved){ .bytes = sl_buf_upto(2 * BYTES_MOST), .met.aside = aside };
+    return (struct sl_mhl_moved){ .met.aside = of->pager->aside,
+                                  .lost.pager = of->pager,
+                                  .sought = sl_mhl_map_new(of->pager, of->key) };
 }
 
 void sl_mhl_moved_clear(struct sl_mhl_moved *m)
 {
-    sl_buf_clear(&m->bytes);
     sl_sorted_clear(&m->met);
-    free(m->lost);
+    sl_paged_clear(&m->lost);
+    sl_mhl_map_clear(&m->sought);
     *m = (struct sl_mhl_moved){ 0 };
 }
 
-static struct sl_view text_at(const struct sl_mhl_moved *m, size_t at, size_t len)
+/* ---- what is sought ---- */
+
+static struct sl_view size_key(const uint64_t *size)
 {
-    return (struct sl_view){ m->bytes.at + at, len };
+    return (struct sl_view){ (const uint8_t *)size, sizeof *size };
+}
+
+static unsigned kinds_for(struct sl_mhl_moved *m, uint64_t size)
+{
+    unsigned kinds = 0;
+
+    (void)sl_mhl_map_get(&m->sought, size_key(&size), &kinds, sizeof kinds);
+    return kinds;
+}
+
+/* It points into *room. A digest that may stand either way round is known by the smaller one. */
+static struct sl_view content_key(const struct sl_mhl_print *p, uint8_t room[CONTENT_BYTES])
+{
+    uint8_t *digest = room + sizeof p->size + 2, turned[8];
+
+    memcpy(room, &p->size, sizeof p->size);
+    digest[-2] = (uint8_t)p->kind;
+    digest[-1] = p->either_way;
+    memcpy(digest, p->digest, sl_hash_bytes(p->kind));
+    if (p->either_way) {
+        sl_hash_turn(digest, turned);
+        if (memcmp(turned, digest, sizeof turned) < 0)
+            memcpy(digest, turned, sizeof turned);
+    }
+    return (struct sl_view){ room, (size_t)(digest - room) + sl_hash_bytes(p->kind) };
 }
 
 /* ---- what is there, and what is not ---- */
-
-/* One that may stand either way round is compared by the smaller of the two. */
-static void turn(struct sl_mhl_print *p)
-{
-    uint8_t turned[8];
-
-    if (!p->either_way)
-        return;
-    sl_hash_turn(p->digest, turned);
-    if (memcmp(turned, p->digest, sizeof turned) < 0)
-        memcpy(p->digest, turned, sizeof turned);
-}
 
 sl_rc sl_mhl_moved_meet(struct sl_mhl_moved *m, struct sl_view path, uint64_t size,
                         const struct sl_digests *d, struct sl_err *err)
@@ -108,75 +126,39 @@ sl_rc sl_mhl_moved_meet(struct sl_mhl_moved *m, struct sl_view path, uint64_t si
 sl_rc sl_mhl_moved_miss(struct sl_mhl_moved *m, struct sl_view path,
                         const struct sl_mhl_print *print, bool *ret, struct sl_err *err)
 {
-    struct sl_mhl_lost one = { .print = *print,
-                               .path = m->bytes.len,
-                               .number = m->lost_count,
-                               .path_bytes = (uint32_t)path.len };
-    void *at = m->lost;
+    static const struct there nowhere;
+    const struct lost one = { *print, path.len };
+    uint8_t key[CONTENT_BYTES];
 
-    turn(&one.print);
-    *ret = false;
-    if (m->lost_count == FILES_MOST || path.len > BYTES_MOST - m->bytes.len)
+    *ret = m->lost_count < FILES_MOST && path.len <= BYTES_MOST - m->lost_bytes;
+    if (!*ret)
         return SL_OK;
-    SL_TRY(sl_grow(&at, m->lost_count, &m->lost_room, sizeof one, err));
-    m->lost = at;
-    SL_TRY(sl_buf_put(&m->bytes, path, err));
-    m->lost[m->lost_count++] = one;
-    *ret = true;
-    return SL_OK;
+    m->lost_count++;
+    m->lost_bytes += path.len;
+    SL_TRY(sl_paged_put(&m->lost, &one, sizeof one, err));
+    SL_TRY(sl_paged_put(&m->lost, path.at, path.len, err));
+    const unsigned kinds = kinds_for(m, print->size) | SL_HASH_BIT(print->kind);
+    SL_TRY(sl_mhl_map_set(&m->sought, size_key(&print->size), &kinds, sizeof kinds, NULL, err));
+    return sl_mhl_map_set(&m->sought, content_key(print, key), &nowhere, sizeof nowhere, NULL, err);
 }
 
 /* ---- by hash ---- */
 
-static int by_print(const void *a, const void *b)
-{
-    const struct sl_mhl_print *x = &((const struct sl_mhl_lost *)a)->print;
-    const struct sl_mhl_print *y = &((const struct sl_mhl_lost *)b)->print;
-
-    if (x->size != y->size)
-        return x->size < y->size ? -1 : 1;
-    if (x->kind != y->kind)
-        return x->kind < y->kind ? -1 : 1;
-    if (x->either_way != y->either_way)
-        return x->either_way ? 1 : -1;
-    return memcmp(x->digest, y->digest, sl_hash_bytes(x->kind));
-}
-
-static int by_number(const void *a, const void *b)
-{
-    const struct sl_mhl_lost *x = a, *y = b;
-
-    return x->number < y->number ? -1 : x->number > y->number;
-}
-
-static int by_size(const void *a, const void *b)
-{
-    const struct sought *x = a, *y = b;
-
-    return x->size < y->size ? -1 : x->size > y->size;
-}
-
 /* All that are lost with this content lie where `at` does. */
-static sl_rc settle_print(struct sl_mhl_moved *m, struct sl_mhl_print *print, struct tried *at,
-                          struct sl_err *err)
+static sl_rc settle_print(struct sl_mhl_moved *m, const struct sl_mhl_print *print,
+                          struct tried *at, struct sl_err *err)
 {
-    struct sl_mhl_lost like = { .print = *print };
+    uint8_t room[CONTENT_BYTES];
+    const struct sl_view key = content_key(print, room);
+    struct there there;
 
-    turn(&like.print);
-    struct sl_mhl_lost *one = bsearch(&like, m->lost, m->lost_count, sizeof *m->lost, by_print);
-    if (one == NULL || one->there_bytes > 0)
+    if (sl_mhl_map_get(&m->sought, key, &there, sizeof there) == 0 || there.bytes > 0)
         return SL_OK;
-    if (at->kept == 0) {
-        at->kept = m->bytes.len + 1;
-        SL_TRY(sl_buf_put(&m->bytes, at->path, err));
+    if (at->kept.bytes == 0) {
+        at->kept = (struct there){ (uint32_t)m->sought.bytes.len, (uint32_t)at->path.len };
+        SL_TRY(sl_paged_put(&m->sought.bytes, at->path.at, at->path.len, err));
     }
-    while (one > m->lost && by_print(one - 1, &like) == 0)
-        one--;
-    for (; one < m->lost + m->lost_count && by_print(one, &like) == 0; one++) {
-        one->there = at->kept - 1;
-        one->there_bytes = (uint32_t)at->path.len;
-    }
-    return SL_OK;
+    return sl_mhl_map_set(&m->sought, key, &at->kept, sizeof at->kept, NULL, err);
 }
 
 static sl_rc settle_digests(struct sl_mhl_moved *m, const struct sl_digests *d, struct tried *at,
@@ -223,72 +205,73 @@ static sl_rc read_again(const struct sl_mhl_reading_of *of, struct sl_view path,
     return SL_OK;
 }
 
-/* `more`: as in struct met. */
+/* `met`: a struct met, as far as it is used. */
 static sl_rc try_file(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
-                      const struct sought *sought, unsigned have, struct sl_view more,
-                      uint8_t *piece, struct sl_err *err)
+                      struct sl_view met, uint8_t *piece, struct sl_err *err)
 {
-    struct sl_cur c = sl_cur_over(more);
-    struct sl_digests d = { .have = have };
+    const size_t head = offsetof(struct met, more);
+    struct sl_cur c = sl_cur_over((struct sl_view){ met.at + head, met.len - head });
+    struct sl_digests d = { 0 };
+    struct tried one = { 0 };
 
+    memcpy(&one.size, met.at + offsetof(struct met, size), sizeof one.size);
+    memcpy(&d.have, met.at + offsetof(struct met, have), sizeof d.have);
+    const unsigned kinds = kinds_for(m, one.size), lacking = kinds & ~d.have;
+    if (kinds == 0)
+        return SL_OK;
     for (int k = 0; k < SL_HASH_COUNT; k++)
-        if ((have & SL_HASH_BIT(k)) != 0)
+        if ((d.have & SL_HASH_BIT(k)) != 0)
             sl_cur_copy(&c, d.at[k], sl_hash_bytes((enum sl_trade_hash)k));
-    struct tried one = { .size = sought->size, .path = sl_cur_take(&c, c.left) };
+    one.path = sl_cur_take(&c, c.left);
+    d.have &= kinds;
     SL_TRY(settle_digests(m, &d, &one, err));
     d.have = 0;
-    if ((sought->kinds & ~have) != 0)
-        SL_TRY(read_again(of, one.path, one.size, &d, sought->kinds & ~have, piece, err));
+    if (lacking != 0)
+        SL_TRY(read_again(of, one.path, one.size, &d, lacking, piece, err));
     return settle_digests(m, &d, &one, err);
 }
 
-/* The sizes of what is lost, each once, in their order: `lost` is in that order, too. */
-static size_t sizes_of(const struct sl_mhl_moved *m, struct sought *ret)
+static sl_rc try_files(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of, uint8_t *piece,
+                       struct sl_err *err)
 {
-    size_t count = 0;
-
-    for (size_t i = 0; i < m->lost_count; i++) {
-        const struct sl_mhl_print *p = &m->lost[i].print;
-        if (count == 0 || ret[count - 1].size != p->size)
-            ret[count++] = (struct sought){ .size = p->size };
-        ret[count - 1].kinds |= SL_HASH_BIT(p->kind);
-    }
-    return count;
-}
-
-static sl_rc try_files(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
-                       struct sought *sizes, uint8_t *piece, struct sl_err *err)
-{
-    const size_t count = sizes_of(m, sizes), head = offsetof(struct met, more);
-
     for (size_t left = m->met.count; left > 0; left--) {
         struct sl_view met;
-        struct sought like = { 0 };
-        unsigned have = 0;
         SL_TRY(sl_sorted_next(&m->met, &met, err));
-        memcpy(&like.size, met.at + offsetof(struct met, size), sizeof like.size);
-        memcpy(&have, met.at + offsetof(struct met, have), sizeof have);
-        const struct sought *one = bsearch(&like, sizes, count, sizeof *sizes, by_size);
-        if (one != NULL)
-            SL_TRY(try_file(m, of, one, have, (struct sl_view){ met.at + head, met.len - head },
-                            piece, err));
+        SL_TRY(try_file(m, of, met, piece, err));
     }
     return SL_OK;
 }
 
 /* ---- what is told ---- */
 
-static sl_rc tell(const struct sl_mhl_moved *m, const struct sl_mhl_lost *one,
+static sl_rc tell(struct sl_mhl_moved *m, const struct sl_mhl_print *print, struct sl_view path,
                   struct sl_mhl_teller *t, struct sl_err *err)
 {
-    const struct sl_view path = text_at(m, one->path, one->path_bytes);
+    SL_AUTO_CLEAR(buf) other = sl_buf_upto(SL_PATH_MAX);
     char where[SL_PLAIN_BYTES(160)], text[sizeof where + 100];
+    uint8_t key[CONTENT_BYTES];
+    struct there there = { 0 };
 
-    if (one->there_bytes == 0)
+    (void)sl_mhl_map_get(&m->sought, content_key(print, key), &there, sizeof there);
+    if (there.bytes == 0)
         return sl_mhl_tell(t, SL_MHL_MISSING, path, "", err);
+    SL_TRY(sl_paged_copy(&m->sought.bytes, there.at, there.bytes, &other, err));
     (void)snprintf(text, sizeof text, _("the same bytes lie in '%s'"),
-                   sl_plain(text_at(m, one->there, one->there_bytes), where, sizeof where));
+                   sl_plain(sl_buf_view(&other), where, sizeof where));
     return sl_mhl_tell(t, SL_MHL_MOVED, path, text, err);
+}
+
+static sl_rc tell_all(struct sl_mhl_moved *m, struct sl_mhl_teller *t, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) path = sl_buf_upto(BYTES_MOST);
+    struct lost one;
+
+    for (size_t at = 0; at < m->lost.len; at += sizeof one + one.path_bytes) {
+        sl_paged_read(&m->lost, at, &one, sizeof one);
+        SL_TRY(sl_paged_copy(&m->lost, at + sizeof one, one.path_bytes, &path, err));
+        SL_TRY(tell(m, &one.print, sl_buf_view(&path), t, err));
+    }
+    return SL_OK;
 }
 
 sl_rc sl_mhl_moved_tell(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *of,
@@ -296,18 +279,10 @@ sl_rc sl_mhl_moved_tell(struct sl_mhl_moved *m, const struct sl_mhl_reading_of *
 {
     if (m->lost_count == 0)
         return SL_OK;
-    struct sought *sizes = calloc(m->lost_count, sizeof *sizes);
     uint8_t *piece = malloc(PIECE_BYTES);
-    sl_rc rc = sizes == NULL || piece == NULL ? sl_fail_memory(err) : SL_OK;
-    qsort(m->lost, m->lost_count, sizeof *m->lost, by_print);
-    if (rc == SL_OK)
-        rc = try_files(m, of, sizes, piece, err);
-    free(sizes);
-    if (piece != NULL)
-        sl_wipe(piece, PIECE_BYTES); /* it holds content of the card */
+    SL_TRY(sl_have(piece, err));
+    sl_rc rc = try_files(m, of, piece, err);
+    sl_wipe(piece, PIECE_BYTES); /* it holds content of the card */
     free(piece);
-    qsort(m->lost, m->lost_count, sizeof *m->lost, by_number);
-    for (size_t i = 0; i < m->lost_count && rc == SL_OK; i++)
-        rc = tell(m, &m->lost[i], t, err);
-    return rc;
+    return rc == SL_OK ? tell_all(m, t, err) : rc;
 }

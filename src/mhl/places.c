@@ -11,16 +11,21 @@
 #include "mhl/inside.h"
 #include "mhl/spelling.h"
 
-struct sl_mhl_places sl_mhl_places_none(void)
+/* No key: who makes two names meet here is told more, never less. */
+static const uint8_t NO_KEY[SL_SHORT_KEY_BYTES];
+
+struct sl_mhl_places sl_mhl_places_none(struct sl_pager *pager)
 {
-    return (struct sl_mhl_places){ .bytes = sl_buf_upto(SL_MHL_PLACES_BYTES_MAX) };
+    return (struct sl_mhl_places){ .bytes = sl_buf_upto(SL_MHL_PLACES_BYTES_MAX),
+                                   .names = sl_mhl_map_new(pager, NO_KEY),
+                                   .pager = pager };
 }
 
 void sl_mhl_places_clear(struct sl_mhl_places *p)
 {
     sl_buf_clear(&p->bytes);
     free(p->at);
-    free(p->names);
+    sl_mhl_map_clear(&p->names);
     *p = (struct sl_mhl_places){ 0 };
 }
 
@@ -48,39 +53,51 @@ static bool ends_in_ascmhl(struct sl_view folder)
            (folder.len == name || folder.at[folder.len - name - 1] == '/');
 }
 
-/* No key: who makes two names meet here is told more, never less. */
-static uint64_t hash_of(struct sl_view path)
-{
-    static const uint8_t key[SL_SHORT_KEY_BYTES];
+struct name { /* hashes of a path: in its one spelling (spelling.h), and as it is */
+    uint64_t one, exact;
+};
 
-    return sl_short_hash(key, path);
-}
+struct spelled {    /* what is known by the hash of one spelling */
+    uint64_t exact; /* of the first path that has it; the walk may have been there twice */
+    bool others;
+};
 
-static sl_rc hashes_of(struct sl_view path, struct sl_mhl_name *ret, struct sl_err *err)
+static sl_rc hashes_of(struct sl_view path, struct name *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) one = sl_buf_upto(path.len * SL_MHL_SPELLING_GROWS);
 
-    ret->one = ret->exact = hash_of(path);
+    ret->one = ret->exact = sl_short_hash(NO_KEY, path);
     if (sl_mhl_path_is_plain(path))
         return SL_OK;
     SL_TRY(sl_mhl_path_spell(path, &one, err));
-    ret->one = hash_of(sl_buf_view(&one));
+    ret->one = sl_short_hash(NO_KEY, sl_buf_view(&one));
     return SL_OK;
+}
+
+static struct sl_view key_of(const struct name *name)
+{
+    return (struct sl_view){ (const uint8_t *)&name->one, sizeof name->one };
+}
+
+/* What is known of its one spelling, once this name is among them. */
+static struct spelled spelled_like(struct sl_mhl_places *p, const struct name *name)
+{
+    struct spelled s = { .exact = name->exact };
+
+    (void)sl_mhl_map_get(&p->names, key_of(name), &s, sizeof s);
+    s.others |= s.exact != name->exact;
+    return s;
 }
 
 static sl_rc note_name(struct sl_mhl_places *p, struct sl_view path, struct sl_err *err)
 {
-    struct sl_mhl_name name;
-    void *at = p->names;
+    struct name name;
 
     if (sl_mhl_path_is_plain(path))
         return SL_OK;
     SL_TRY(hashes_of(path, &name, err));
-    SL_TRY(sl_grow(&at, p->name_count, &p->name_room, sizeof *p->names, err));
-    p->names = at;
-    p->names[p->name_count++] = name;
-    p->sorted = false;
-    return SL_OK;
+    const struct spelled s = spelled_like(p, &name);
+    return sl_mhl_map_set(&p->names, key_of(&name), &s, sizeof s, NULL, err);
 }
 
 sl_rc sl_mhl_places_note(struct sl_mhl_places *p, const struct sl_card_item *item,
@@ -153,51 +170,24 @@ static int by_root_and_path(const void *a, const void *b, void *places)
     return diff != 0 ? diff : by_bytes(sl_mhl_place_path(places, a), sl_mhl_place_path(places, b));
 }
 
-static int by_hash(const void *a, const void *b)
-{
-    const struct sl_mhl_name *x = a, *y = b;
-
-    return x->one != y->one ? (x->one > y->one) - (x->one < y->one)
-                            : (x->exact > y->exact) - (x->exact < y->exact);
-}
-
 void sl_mhl_places_sort(struct sl_mhl_places *p)
 {
     if (!p->sorted && p->count > 0)
         qsort_r(p->at, p->count, sizeof *p->at, by_root_and_path, p);
-    if (!p->sorted && p->name_count > 0)
-        qsort(p->names, p->name_count, sizeof *p->names, by_hash);
     p->sorted = true;
 }
 
-/* The first name whose one spelling is that, or what would stand behind it. */
-static size_t first_of(const struct sl_mhl_places *p, uint64_t one)
-{
-    size_t low = 0, high = p->name_count;
-
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (p->names[middle].one < one)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
-}
-
-sl_rc sl_mhl_places_only(const struct sl_mhl_places *p, struct sl_view path, bool *ret,
+sl_rc sl_mhl_places_only(struct sl_mhl_places *p, struct sl_view path, bool *ret,
                          struct sl_err *err)
 {
-    struct sl_mhl_name name;
+    struct name name;
 
     *ret = memchr(path.at, '\\', path.len) == NULL;
-    if (!*ret || p->name_count == 0)
+    if (!*ret || p->names.count == 0)
         return SL_OK;
     SL_TRY(hashes_of(path, &name, err));
-    for (size_t i = first_of(p, name.one); *ret && i < p->name_count && p->names[i].one == name.one;
-         i++)
-        *ret = p->names[i].exact == name.exact; /* the walk may have been there twice */
-    return SL_OK;
+    *ret = !spelled_like(p, &name).others;
+    return sl_pager_sound(p->pager, err);
 }
 
 size_t sl_mhl_places_of(const struct sl_mhl_places *p, struct sl_view root,

@@ -86,19 +86,6 @@ static sl_rc found(void *who, enum sl_mhl_finding what, struct sl_view path, con
     return SL_OK;
 }
 
-static void tell_of_memory(const struct offload *o)
-{
-    char text[400];
-
-    if (!o->in->low_memory || o->identity.totals.files <= SL_THRIFTY_LISTED_MAX)
-        return;
-    (void)snprintf(text, sizeof text,
-                   _("the card has an MHL and more than %u files: to compare them may take more "
-                     "than 64 MiB"),
-                   SL_THRIFTY_LISTED_MAX);
-    o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
-}
-
 sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
 {
     struct lists *l = &o->lists;
@@ -107,8 +94,7 @@ sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
                                     .os = o->os,
                                     .each = found,
                                     .who = l,
-                                    .reads_all = true,
-                                    .aside = o->aside };
+                                    .reads_all = true };
 
     if (l->seeing.rc == SL_E_USAGE) { /* more than can be compared with: no reason not to offload */
         keep_words(l, l->seeing.text);
@@ -118,8 +104,6 @@ sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err)
         return sl_fail(err, l->seeing.rc, "%s", l->seeing.text);
     l->of = o;
     l->writes = writes && !l->in_the_way && o->in->copies == NULL;
-    if (l->places.count > 0)
-        tell_of_memory(o);
     if (l->places.count > 0)
         SL_TRY(sl_mhl_check_new(&how, &l->check, err));
     return sl_digest_set_new(&l->hashes, err);

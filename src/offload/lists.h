@@ -18,6 +18,7 @@
 #define SL_LISTS_SHOWN 5u /* findings in words; the others are counted */
 
 struct lists {
+    struct sl_pager pager;
     /* What one walk has seen, before anything is read. */
     struct sl_mhl_places places;
     struct sl_err seeing; /* rc: what kept the places from being noted */

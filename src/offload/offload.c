@@ -93,7 +93,7 @@ static size_t memory_of_lists(const struct offload *o)
     uint64_t ours = o->identity.totals.files * FILE_BYTES, theirs = o->lists.bytes;
 
     ours = ours < most ? ours : most;
-    theirs = theirs < SL_MHL_BOOK_BYTES_MAX ? theirs : SL_MHL_BOOK_BYTES_MAX;
+    theirs = theirs < SL_PAGER_HELD_BYTES ? theirs : SL_PAGER_HELD_BYTES;
     return (size_t)(ours + theirs);
 }
 
@@ -493,6 +493,7 @@ static void clear(struct offload *o)
     sl_offload_drop_plans(o);
     sl_reader_clear(o);
     sl_mhl_places_clear(&o->lists.places);
+    sl_pager_clear(&o->lists.pager);
     sl_secret_free(o->state.sessions);
     for (size_t i = 0; i < o->flight_count; i++) {
         sl_pack_free(o->flights[i].pack);
@@ -535,7 +536,7 @@ sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
     *verdict = (struct sl_verdict){ 0 };
     o->in = in;
     o->os = in->os;
-    o->lists.places = sl_mhl_places_none();
+    o->lists.places = sl_mhl_places_none(&o->lists.pager);
     o->owed = sl_buf_upto(SIZE_MAX / 2);
     o->start_ns = in->os->monotonic_ns(in->os->self);
     sl_rc rc = take_seats(o, err);
@@ -547,6 +548,7 @@ sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
         rc = sl_card_open(in->copies != NULL ? in->copies->card_os : in->os, in->card, &o->card,
                           err);
     o->aside = sl_scratch_aside(&o->scratch, in->dry_run ? NULL : in->home, in->vault);
+    o->lists.pager.aside = o->aside;
     if (rc == SL_OK)
         sl_card_put_aside(o->card, o->aside);
     if (rc == SL_OK)

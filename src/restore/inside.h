@@ -10,6 +10,7 @@
  */
 #pragma once
 
+#include "base/sorted.h"
 #include "crypto/derive.h"
 #include "fleet/gather.h"
 #include "flow/crew.h"

@@ -4,47 +4,7 @@
  */
 #include "base/sorted.h"
 
-#include "check.h"
-
-static struct {
-    struct sl_buf file;
-    size_t room;
-    unsigned open, reads, fails_at;
-} disk;
-
-static sl_rc open_file(void *who, void **file, struct sl_err *err)
-{
-    (void)who;
-    (void)err;
-    disk.file = sl_buf_upto(disk.room);
-    disk.open++;
-    *file = &disk.file;
-    return SL_OK;
-}
-
-static sl_rc put(void *file, struct sl_view bytes, struct sl_err *err)
-{
-    return sl_buf_put(file, bytes, err);
-}
-
-static sl_rc read_file(void *file, uint64_t at, uint8_t *to, size_t count, struct sl_err *err)
-{
-    const struct sl_buf *b = file;
-
-    if (++disk.reads == disk.fails_at)
-        return sl_fail(err, SL_E_SYSTEM, "a bad sector");
-    CHECK(at + count <= b->len);
-    memcpy(to, b->at + at, count);
-    return SL_OK;
-}
-
-static void close_file(void *file)
-{
-    sl_buf_clear(file);
-    disk.open--;
-}
-
-static const struct sl_aside ASIDE = { NULL, open_file, put, read_file, close_file };
+#include "fake/aside.h"
 
 /* Two items have each number, and one of them is the beginning of the other. A few are long. */
 static struct sl_view item_of(uint32_t place, uint8_t ret[SL_SORTED_ITEM_MAX])
@@ -94,20 +54,21 @@ static void sorted__come_in_order_from_memory_and_from_runs(void)
 {
     static const uint32_t counts[] = { 0, 1, 2, 1000, 60000, 500000 };
 
-    disk.room = SIZE_MAX / 2;
+    aside_disk.room = 0;
     for (size_t i = 0; i < 2 * sizeof counts / sizeof *counts; i++) {
         struct sl_sorted s = { .aside = i % 2 == 0 ? &ASIDE : NULL };
         const size_t most = add_all(&s, counts[i / 2]);
         CHECK(s.aside == NULL || most <= SL_SORTED_HELD_BYTES);
         CHECK_EQ(take_all(&s, counts[i / 2]), counts[i / 2]);
         sl_sorted_clear(&s);
-        CHECK_EQ(disk.open, 0);
+        CHECK_EQ(aside_disk.open, 0);
     }
 }
 
 static void sorted__stay_in_memory_from_where_there_is_no_room(void)
 {
-    for (disk.room = 100; disk.room < 4 * (size_t)SL_SORTED_HELD_BYTES; disk.room += 700000) {
+    for (aside_disk.room = 100; aside_disk.room < 4 * (size_t)SL_SORTED_HELD_BYTES;
+         aside_disk.room += 700000) {
         struct sl_sorted s = { .aside = &ASIDE };
         CHECK(add_all(&s, 300000) > SL_SORTED_HELD_BYTES);
         CHECK_EQ(take_all(&s, 300000), 300000);
@@ -117,18 +78,18 @@ static void sorted__stay_in_memory_from_where_there_is_no_room(void)
 
 static void sorted__end_where_they_cannot_be_read_back(void)
 {
-    disk.room = SIZE_MAX / 2;
-    for (disk.fails_at = 1; disk.fails_at < 100; disk.fails_at += 33) {
+    aside_disk.room = 0;
+    for (aside_disk.fails_at = 1; aside_disk.fails_at < 100; aside_disk.fails_at += 33) {
         struct sl_sorted s = { .aside = &ASIDE };
         struct sl_view got;
-        disk.reads = 0;
+        aside_disk.reads = 0;
         (void)add_all(&s, 200000);
-        CHECK(take_all(&s, 200000) < 200000 && disk.reads == disk.fails_at);
+        CHECK(take_all(&s, 200000) < 200000 && aside_disk.reads == aside_disk.fails_at);
         CHECK_EQ(sl_sorted_next(&s, &got, NULL), SL_E_SYSTEM);
         sl_sorted_clear(&s);
-        CHECK_EQ(disk.open, 0);
+        CHECK_EQ(aside_disk.open, 0);
     }
-    disk.fails_at = 0;
+    aside_disk.fails_at = 0;
 }
 
 int main(void)

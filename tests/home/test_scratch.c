@@ -122,6 +122,49 @@ static void scratch__fails_where_the_home_does(void)
     }
 }
 
+static struct {
+    struct os_fault fault;
+    uint8_t last[SL_ASIDE_PAGE_BYTES];
+} seen;
+
+static ssize_t see_write(void *self, int fd, const struct iovec *from, int count, off_t at)
+{
+    (void)self;
+    CHECK(from[0].iov_len >= sizeof seen.last);
+    memcpy(seen.last, from[0].iov_base, sizeof seen.last);
+    return sl_os_real()->pwritev(sl_os_real()->self, fd, from, count, at);
+}
+
+/* The same bytes at the same place never look the same, and only the last writing opens. */
+static void pages__are_sealed_anew_each_time_with_a_home_and_without(void)
+{
+    static const uint8_t page[SL_ASIDE_PAGE_BYTES] = { 1, 2, 3 };
+    uint8_t before[sizeof page], back[sizeof page];
+    SL_AUTO_FREE(home) *watched = NULL;
+    struct sl_scratch_place place;
+
+    os_fault_start(&seen.fault, 0, FAULT_ERRNO, 0, 0);
+    CHECK_EQ(sl_home_open(&seen.fault.os, dir, false, &watched, NULL), SL_OK);
+    seen.fault.os.pwritev = see_write;
+    for (int homeless = 0; homeless < 2; homeless++) {
+        const struct sl_aside *a = homeless ? sl_scratch_homeless(&place, &seen.fault.os)
+                                            : sl_scratch_aside(&place, watched, vault);
+        uint64_t first = 0, second = 0, other = 0;
+        void *file = NULL;
+        CHECK_EQ(a->open(a->who, &file, NULL), SL_OK);
+        CHECK_EQ(a->put_page(file, 5, page, &first, NULL), SL_OK);
+        memcpy(before, seen.last, sizeof before);
+        CHECK_EQ(a->put_page(file, 5, page, &second, NULL), SL_OK);
+        CHECK(memcmp(before, page, 16) != 0 && memcmp(before, seen.last, 16) != 0);
+        CHECK_EQ(a->put_page(file, 0, before, &other, NULL), SL_OK);
+        CHECK_EQ(a->read_page(file, 5, second, back, NULL), SL_OK);
+        CHECK(memcmp(back, page, sizeof page) == 0);
+        CHECK_EQ(a->read_page(file, 5, first, back, NULL), SL_E_SYSTEM);
+        CHECK_EQ(a->read_page(file, 5, other, back, NULL), SL_E_SYSTEM);
+        a->close(file);
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -129,6 +172,7 @@ int main(void)
         CASE(scratch__takes_its_first_bytes_anew),
         CASE(scratch__leaves_nothing_in_the_home),
         CASE(scratch__fails_where_the_home_does),
+        CASE(pages__are_sealed_anew_each_time_with_a_home_and_without),
     };
 
     return home_run(NULL, cases, sizeof cases / sizeof *cases);

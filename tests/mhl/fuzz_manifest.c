@@ -63,15 +63,16 @@ static sl_rc gather_all(struct sl_mhl_book *b, struct sl_err *err)
 {
     const size_t count = b->count < 200 ? b->count : 200;
 
-    for (size_t i = 0; i < count; i++) {
-        SL_AUTO_CLEAR(buf) path = sl_buf_upto(SL_PATH_MAX);
-        struct sl_view was = sl_mhl_book_path(b, &b->entries[i]);
-        if (was.at[0] == '\0') /* where spellings meet */
+    for (uint32_t number = 1; number <= count; number++) {
+        SL_AUTO_CLEAR(buf) path = { 0 };
+        SL_AUTO_CLEAR(buf) name = { 0 };
+        const struct sl_mhl_entry e = sl_mhl_book_entry(b, number);
+        SL_TRY(sl_mhl_book_path(b, &e, &path, err));
+        if (path.at[0] == '\0') /* where spellings meet */
             continue;
-        SL_TRY(sl_buf_put(&path, was, err));
         SL_TRY(sl_mhl_book_gather(b, sl_buf_view(&path), err));
-        const struct sl_mhl_entry *e = sl_mhl_book_find(b, sl_buf_view(&path));
-        if (e != NULL && sl_mhl_book_name(b, e).len > SL_PATH_MAX)
+        SL_TRY(sl_mhl_book_name(b, sl_buf_view(&path), &name, err));
+        if (name.len > SL_PATH_MAX)
             abort();
     }
     return SL_OK;
@@ -80,7 +81,9 @@ static sl_rc gather_all(struct sl_mhl_book *b, struct sl_err *err)
 static void as_manifest(struct sl_view in)
 {
     static const uint8_t key[SL_SHORT_KEY_BYTES];
-    struct heard h = { sl_mhl_book_new(key), sl_mhl_book_new(key), sl_mhl_ignore_none() };
+    SL_AUTO_CLEAR(pager) pager = { 0 };
+    struct heard h = { sl_mhl_book_new(&pager, key), sl_mhl_book_new(&pager, key),
+                       sl_mhl_ignore_none() };
     struct sl_mhl_manifest_ears ears = { &h, record, pattern, reference, folder };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     struct sl_err err = { 0 };
@@ -91,11 +94,11 @@ static void as_manifest(struct sl_view in)
         sl_mhl_book_generation_ends(&h.book, &err) == SL_OK &&
         sl_mhl_book_follow(&h.book, &h.renamed, &err) == SL_OK)
         (void)gather_all(&h.book, &err);
-    for (size_t i = 0; i < h.book.count; i++) {
+    for (uint32_t number = 1; number <= h.book.count; number++) {
         static const struct sl_digests zeroes = { .have = SL_HASH_ALL };
-        const struct sl_mhl_entry *e = &h.book.entries[i];
-        struct sl_mhl_compared c = sl_mhl_book_compare(&h.book, e, &zeroes, NULL);
-        if ((c.same || c.differs) != (e->have != 0))
+        const struct sl_mhl_entry e = sl_mhl_book_entry(&h.book, number);
+        struct sl_mhl_compared c = sl_mhl_book_compare(&h.book, &e, &zeroes, NULL);
+        if ((c.same || c.differs) != (e.have != 0))
             abort();
     }
     sl_mhl_book_clear(&h.book);

@@ -11,6 +11,7 @@
 
 #include "card/reading.h"
 #include "check.h"
+#include "fake/aside.h"
 #include "fake/folder.h"
 #include "mhl/check.h"
 #include "mhl/extend.h"
@@ -250,7 +251,8 @@ static inline sl_rc scene_verify(const struct sl_mhl_head *head, int64_t now_s,
 {
     const struct sl_os *os = scene_os != NULL ? scene_os : sl_os_real();
     SL_AUTO_FREE(card) *card = NULL;
-    SL_AUTO_CLEAR(mhl_places) places = sl_mhl_places_none();
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 }; /* as on a large card */
+    SL_AUTO_CLEAR(mhl_places) places = sl_mhl_places_none(&pager);
     SL_AUTO_FREE(mhl_check) *check = NULL;
     SL_AUTO_FREE(mhl_extend) *extend = NULL;
 

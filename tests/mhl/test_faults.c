@@ -99,6 +99,39 @@ static void faults__a_kill_at_any_call_leaves_the_history_or_a_longer_one(void)
     until_it_succeeds(FAULT_KILL, EIO);
 }
 
+/* A page that is lost reads as zeroes. Nothing is told that came of these: what was
+ * found until then is the beginning of what a sound check finds. */
+static void faults__of_what_was_put_aside_end_the_check_and_accuse_no_file(void)
+{
+    struct sl_mhl_chain chain = { 0 };
+    struct scene_found sound, f;
+
+    scene_new();
+    scene_folder("Clips");
+    scene_file("Clips/caf\xc3\xa9.mov", "first");
+    scene_file("2.mov", "second");
+    scene_file("3.mov", "third");
+    scene_file("4.mov", "fourth");
+    CHECK_EQ(scene_write(&chain, XXH, SL_MHL_ORIGINAL, NULL), SL_OK);
+    sl_mhl_chain_clear(&chain);
+    scene_file("2.mov", "SECOND");
+    scene_file("5.mov", "third");
+    CHECK(unlink(scene_path("3.mov")) == 0 && unlink(scene_path("4.mov")) == 0);
+    aside_disk.reads = 0;
+    CHECK_EQ(scene_check(NULL, &sound, NULL), SL_OK);
+    CHECK(strcmp(sound.text, "altered 2.mov; new 5.mov; moved 3.mov; missing 4.mov; ") == 0);
+    const unsigned reads = aside_disk.reads;
+    CHECK(reads > 50);
+    for (aside_disk.fails_at = 1; aside_disk.fails_at <= reads; aside_disk.fails_at++) {
+        aside_disk.reads = 0;
+        CHECK_EQ(scene_check(NULL, &f, NULL), SL_E_SYSTEM);
+        CHECK(strncmp(f.text, sound.text, strlen(f.text)) == 0);
+        CHECK_EQ(aside_disk.open, 0);
+    }
+    aside_disk.fails_at = 0;
+    scene_end();
+}
+
 /* Replace a file by its first `bytes` bytes. */
 static void cut(const char *name, const char *whole, size_t bytes)
 {
@@ -139,6 +172,7 @@ int main(void)
         CASE(faults__of_any_call_pass_nothing_and_leave_the_history_whole),
         CASE(faults__of_a_disk_that_is_full_from_then_on_leave_it_whole),
         CASE(faults__a_kill_at_any_call_leaves_the_history_or_a_longer_one),
+        CASE(faults__of_what_was_put_aside_end_the_check_and_accuse_no_file),
         CASE(faults__a_list_cut_after_any_byte_is_told),
     };
 

@@ -6,6 +6,7 @@
 
 #include "check.h"
 #include "crypto/secret.h"
+#include "fake/aside.h"
 #include "mhl/book.h"
 #include "mhl/ignore.h"
 #include "mhl/text.h"
@@ -181,6 +182,8 @@ static void ignore__takes_back_and_only_grows(void)
     sl_mhl_ignore_clear(&set);
 }
 
+static struct sl_pager pager = { .aside = &ASIDE, .held_most = 1 };
+
 static void learn(struct sl_mhl_book *b, const char *path, const char *previous, uint8_t md5,
                   enum sl_mhl_action action)
 {
@@ -201,13 +204,14 @@ static void list_begins(struct sl_mhl_book *b, const char *name, uint32_t genera
  * nothing is said; "-": of no such file. */
 static const char *judged(struct sl_mhl_book *b, const char *path, uint8_t md5)
 {
-    const struct sl_mhl_entry *e = sl_mhl_book_find(b, view(path));
+    static struct sl_mhl_compared c;
+    struct sl_mhl_entry e;
     struct sl_digests now = { .have = SL_HASH_BIT(SL_HASH_MD5) };
 
     now.at[SL_HASH_MD5][0] = md5;
-    if (e == NULL)
+    if (sl_mhl_book_find(b, view(path), &e) == NULL)
         return "-";
-    struct sl_mhl_compared c = sl_mhl_book_compare(b, e, &now, NULL);
+    c = sl_mhl_book_compare(b, &e, &now, NULL);
     return c.differs ? c.list : c.same ? "" : "?";
 }
 
@@ -223,7 +227,7 @@ static bool judges(struct sl_mhl_book *b, const char *path, uint8_t md5, const c
 static void book__names_a_list_that_disagrees_whichever_came_first(void)
 {
     static const uint8_t key[SL_SHORT_KEY_BYTES];
-    struct sl_mhl_book b = sl_mhl_book_new(key);
+    struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
 
     list_begins(&b, "1", 1);
     learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
@@ -245,7 +249,7 @@ static void book__names_a_list_that_disagrees_whichever_came_first(void)
 static void book__follows_names_that_change_places(void)
 {
     static const uint8_t key[SL_SHORT_KEY_BYTES];
-    struct sl_mhl_book b = sl_mhl_book_new(key);
+    struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
 
     list_begins(&b, "1", 1);
     learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
@@ -275,7 +279,7 @@ static void book__knows_a_new_file_under_an_old_name(void)
 
     for (int late = 0; late < 2; late++) {
         for (uint8_t fresh = 1; fresh < 3; fresh++) { /* 1: it is a copy of the first */
-            struct sl_mhl_book b = sl_mhl_book_new(key);
+            struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
             list_begins(&b, "1", 1);
             learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
             CHECK_EQ(sl_mhl_book_generation_ends(&b, NULL), SL_OK);
@@ -308,7 +312,7 @@ static void book__knows_a_new_file_by_its_size_alone(void)
     const uint64_t other = 6;
 
     for (int copied = 0; copied < 2; copied++) {
-        struct sl_mhl_book b = sl_mhl_book_new(key);
+        struct sl_mhl_book b = sl_mhl_book_new(&pager, key);
         list_begins(&b, "1", 1);
         learn(&b, "a", "", 1, SL_MHL_ORIGINAL);
         learn_size(&b, "a", 5);
@@ -322,8 +326,9 @@ static void book__knows_a_new_file_by_its_size_alone(void)
         CHECK(judges(&b, "a", 2, copied ? "1" : "?"));
         CHECK(judges(&b, "b", 1, ""));
         CHECK(judges(&b, "b", 2, "1"));
-        const struct sl_mhl_entry *a = sl_mhl_book_find(&b, view("a"));
-        CHECK(a != NULL && sl_mhl_book_compare(&b, a, &now, &other).differs);
+        struct sl_mhl_entry a;
+        CHECK(sl_mhl_book_find(&b, view("a"), &a) != NULL &&
+              sl_mhl_book_compare(&b, &a, &now, &other).differs);
         sl_mhl_book_clear(&b);
     }
 }

@@ -48,30 +48,26 @@ that "frames__lie_on_a_card" frames
 that "frames__are_offloaded" below 64 --low-memory offload card --to camera --roll F001
 that "frames__are_restored" below 64 --low-memory restore camera/F001 back
 that "frames__have_folders_with_their_times" same_times
-that "frames__have_the_hashes_that_are_made_in_memory" "$SAFELIGHT" mhl verify back
+that "frames__are_verified_by_their_own_list" below 32 mhl verify back
 
-# With lists of its own such a card takes more, and says so. What was moved is still found.
-listed() {
-    mv back/frames/Z.bin back/takes/Z.bin || return 1
-    "$SAFELIGHT" --home "$work/abroad" --low-memory offload back --to camera --roll F002 \
-        --send-all >said 2>&1
+# Such a card has lists of its own. What was moved or altered is still found: one file, or all.
+listed() { # listed ROLL MOVED
+    below 64 --low-memory offload back --to camera --roll "$1" --send-all >said 2>&1
+    left=$?
     cat said
-    grep -q 'may take more than 64 MiB' said && grep -q 'with the same bytes: 1' said
+    [ $left = 0 ] && grep -q "with the same bytes: $2\$" said
 }
-that "frames__with_lists_of_their_own_say_what_they_take" listed
-
-# At the limit: 19,996 frames, two large files, and the two of the list that came back with them.
-again() { below 64 --low-memory offload edge.back --to camera --roll "$1" --send-all >said 2>&1; }
-at_the_edge() {
-    mkdir edge && (cd edge && seq -f 'A001_C001_%09g.dpx' 19996 | xargs touch) &&
-        cp card/footage.bin edge/0.bin && cp card/footage.bin edge/Z.bin &&
-        abroad offload edge --to camera --roll E001 --send-all &&
-        abroad restore camera/E001 edge.back && is "$(find edge.back -type f | wc -l)" 20000 ||
-        return 1
-    again E002 && cat said && ! grep -q 'may take more' said
+mv back/frames/Z.bin back/takes/Z.bin
+that "lists__are_compared_below_64" listed F002 1
+mv back/frames "back/$(printf 'prises-de-vue-\303\251t\303\251')"
+that "lists__of_frames_that_were_all_moved_too" listed F003 100001
+altered() {
+    mv back/prises* back/frames && echo 1 >back/frames/A001_C001_000054321.dpx || return 1
+    "$SAFELIGHT" mhl verify back >said 2>&1
+    left=$?
+    cat said
+    [ $left != 0 ] && is "$(grep -c 'A001_C001_' said)" 1 && grep -q 'A001_C001_000054321' said
 }
-beyond_it() { touch edge.back/one-more && again E003 && grep 'more than 20000 files' said; }
-that "lists__of_20000_files_are_compared_below_64" at_the_edge
-that "lists__of_one_file_more_are_warned_of" beyond_it
+that "lists__name_the_one_frame_that_was_altered" altered
 
 the_end

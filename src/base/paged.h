@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Bytes that are read and changed at any place, and are too many for memory. A pager holds the
+ * pages that were used last, of all that share it, and puts the others aside. Without a place for
+ * that, or from where it has no room, all stay in memory. Whatever is freed is wiped.
+ *
+ * Reading and changing return nothing, as with memory. Once a page could not be had, all that is
+ * read is zero and nothing is changed any more: so ask sl_pager_sound() before anything is told
+ * that came of reading. For one thread at a time.
+ */
+#pragma once
+
+#include "base/aside.h"
+
+#define SL_PAGER_HELD_BYTES (2u << 20) /* and 20 bytes for each page there is */
+
+struct sl_pager {                 /* zero but for the first two: nothing yet. It is not moved */
+    const struct sl_aside *aside; /* or NULL; outlives it */
+    size_t held_most;             /* pages in memory; 0: SL_PAGER_HELD_BYTES of them */
+    struct sl_page *pages;
+    size_t page_count, page_room;
+    uint32_t unused; /* a chain of pages that nobody has: number and 1 */
+    struct sl_frame **frames;
+    size_t frame_count, frame_room, hand;
+    void *file;
+    bool full;
+    struct sl_err failed;
+};
+/* SL_E_SYSTEM: some page could not be read back, or there was no memory for it. */
+sl_rc sl_pager_sound(const struct sl_pager *p, struct sl_err *err);
+void sl_pager_clear(struct sl_pager *p); /* after all that shares it; the first two stay */
+
+struct sl_paged { /* zero but for `pager`: no bytes yet. It may be moved */
+    struct sl_pager *pager;
+    size_t len;
+    uint32_t *pages;
+    size_t count, room;
+};
+/* Append `count` zeroes; append these bytes. They fail where the pager is not sound. */
+sl_rc sl_paged_grow(struct sl_paged *b, size_t count, struct sl_err *err);
+sl_rc sl_paged_put(struct sl_paged *b, const void *from, size_t count, struct sl_err *err);
+/* Of bytes that are there. */
+void sl_paged_read(const struct sl_paged *b, size_t at, void *to, size_t count);
+void sl_paged_write(struct sl_paged *b, size_t at, const void *from, size_t count);
+bool sl_paged_has(const struct sl_paged *b, size_t at, struct sl_view bytes);
+/* *ret is emptied, and gets them. Fails as appending to it does, or as the pager has. */
+sl_rc sl_paged_copy(const struct sl_paged *b, size_t at, size_t count, struct sl_buf *ret,
+                    struct sl_err *err);
+void sl_paged_clear(struct sl_paged *b); /* `pager` stays */

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Paged bytes are what plain memory would be, wherever they lay meanwhile; few lie in memory; and a
+ * page that is lost does not go unnoticed.
+ */
+#include "base/paged.h"
+
+#include "base/own.h"
+#include "fake/aside.h"
+
+#define PAGE   SL_ASIDE_PAGE_BYTES
+#define HELD   3u
+#define SHARES 3u
+#define MOST   (40 * PAGE)
+
+struct twin { /* paged bytes, and the same in memory */
+    struct sl_paged paged;
+    uint8_t plain[MOST];
+};
+
+static size_t draw(uint64_t *seed, size_t below)
+{
+    *seed = *seed * 6364136223846793005u + 1442695040888963407u;
+    return (size_t)(*seed >> 33) % below;
+}
+
+/* One thing is done to both. False: they differ. */
+static bool step(struct twin *t, uint64_t *seed)
+{
+    static uint8_t bytes[3 * PAGE];
+    const size_t len = t->paged.len, what = draw(seed, 200), at = draw(seed, len + 1);
+    size_t count = draw(seed, what % 2 == 0 ? 20 : sizeof bytes);
+
+    memset(bytes, (int)(1 + draw(seed, 255)), count);
+    if (what == 0 || len + count > MOST) {
+        sl_paged_clear(&t->paged);
+        return t->paged.len == 0;
+    }
+    if (what < 20) {
+        memcpy(t->plain + len, bytes, count);
+        return sl_paged_put(&t->paged, bytes, count, NULL) == SL_OK;
+    }
+    if (what < 30) { /* also on pages that others have given back */
+        memset(t->plain + len, 0, count);
+        return sl_paged_grow(&t->paged, count, NULL) == SL_OK;
+    }
+    count = count < len - at ? count : len - at;
+    if (what < 100) {
+        memcpy(t->plain + at, bytes, count);
+        sl_paged_write(&t->paged, at, bytes, count);
+        return true;
+    }
+    const bool has = sl_paged_has(&t->paged, at, (struct sl_view){ bytes, count });
+    const bool same = memcmp(bytes, t->plain + at, count) == 0;
+    sl_paged_read(&t->paged, at, bytes, count);
+    return has == same && memcmp(bytes, t->plain + at, count) == 0;
+}
+
+/* The most pages that were in memory. */
+static size_t play(const struct sl_aside *aside, size_t room)
+{
+    static struct twin twins[SHARES];
+    struct sl_pager pager = { .aside = aside, .held_most = HELD };
+    uint64_t seed = 1;
+    size_t most = 0;
+    bool same = true;
+
+    aside_disk = (struct aside_disk){ .room = room };
+    for (unsigned i = 0; i < SHARES; i++)
+        twins[i].paged = (struct sl_paged){ .pager = &pager };
+    for (unsigned i = 0; i < 30000 && same; i++) {
+        same = step(&twins[draw(&seed, SHARES)], &seed);
+        most = pager.frame_count > most ? pager.frame_count : most;
+    }
+    CHECK(same);
+    CHECK_EQ(sl_pager_sound(&pager, NULL), SL_OK);
+    CHECK(pager.page_count <= SHARES * MOST / PAGE); /* those given back are used again */
+    for (unsigned i = 0; i < SHARES; i++)
+        sl_paged_clear(&twins[i].paged);
+    CHECK_EQ(pager.frame_count, 0);
+    sl_pager_clear(&pager);
+    CHECK_EQ(aside_disk.open, 0);
+    return most;
+}
+
+static void paged__is_as_memory_is_and_holds_little(void)
+{
+    CHECK_EQ(play(&ASIDE, 0), HELD);
+    CHECK(aside_disk.reads > 1000);
+}
+
+static void paged__stays_in_memory_without_a_place_or_without_room(void)
+{
+    CHECK(play(NULL, 0) > 10 * HELD);
+    CHECK_EQ(aside_disk.writes, 0);
+    CHECK(play(&ASIDE, 12 * PAGE) > 10 * HELD);
+    CHECK(aside_disk.writes > 0);
+}
+
+static void paged__writes_nothing_that_was_only_read(void)
+{
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = HELD };
+    SL_AUTO_CLEAR(paged) b = { .pager = &pager };
+    uint8_t byte = 7;
+
+    aside_disk = (struct aside_disk){ 0 };
+    CHECK_EQ(sl_paged_grow(&b, MOST, NULL), SL_OK);
+    sl_paged_write(&b, 0, &byte, 1);
+    for (size_t at = 0; at < 3 * MOST; at += PAGE) {
+        sl_paged_read(&b, at % MOST, &byte, 1);
+        CHECK_EQ(byte, at % MOST == 0 ? 7 : 0);
+    }
+    CHECK_EQ(aside_disk.writes, 1);
+}
+
+static void page__that_is_lost_spoils_the_pager_for_good(void)
+{
+    static uint8_t all[MOST];
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = HELD };
+    SL_AUTO_CLEAR(paged) b = { .pager = &pager };
+    SL_AUTO_CLEAR(buf) copy = sl_buf_upto(MOST);
+    struct sl_err err = { 0 };
+
+    aside_disk = (struct aside_disk){ .fails_at = 2 };
+    memset(all, 7, sizeof all);
+    CHECK_EQ(sl_paged_put(&b, all, sizeof all, NULL), SL_OK);
+    sl_paged_read(&b, 0, all, 2 * PAGE);
+    CHECK(all[0] == 0 && all[PAGE] == 0); /* not half of it */
+    sl_paged_read(&b, 0, all + 2 * PAGE, 1);
+    CHECK_EQ(all[2 * PAGE], 0);
+    CHECK_EQ(sl_pager_sound(&pager, &err), SL_E_SYSTEM);
+    CHECK(strstr(err.text, "a bad sector") != NULL);
+    CHECK_EQ(sl_paged_put(&b, all, 1, NULL), SL_E_SYSTEM);
+    CHECK_EQ(sl_paged_copy(&b, 0, 1, &copy, NULL), SL_E_SYSTEM);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(paged__is_as_memory_is_and_holds_little),
+        CASE(paged__stays_in_memory_without_a_place_or_without_room),
+        CASE(paged__writes_nothing_that_was_only_read),
+        CASE(page__that_is_lost_spoils_the_pager_for_good),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
