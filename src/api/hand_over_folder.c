@@ -13,8 +13,8 @@
 #include "base/amount.h"
 #include "base/say.h"
 #include "format/tar.h"
+#include "home/scratch.h"
 
-#define LIST_BYTES_MAX ((size_t)1 << 30)
 #define HEAD_BYTES_MAX 16384u
 
 struct item { /* of the list; its path stands in the names */
@@ -30,19 +30,23 @@ struct folder {
     struct sl_giving *h;
     char top[SL_ALIAS_MAX + 16]; /* the roll's folder in the tar */
     bool whole, copies;          /* all of the roll; it has small copies */
-    struct sl_buf names, head;
-    struct item *items;
-    size_t count, room;
+    struct sl_buf path, head;    /* of the item at hand */
+    struct sl_paged items, names;
+    struct sl_roster files; /* by their tars */
+    size_t count;
     uint64_t most;                         /* bytes that a tar may have */
     uint64_t volumes[SL_HANDED_FILES_MAX]; /* bytes of each */
-    size_t volume_count;
+    size_t file_counts[SL_HANDED_FILES_MAX];
+    size_t volume_count, folders_from; /* no tar before this one has a folder */
 };
 
 static void sl_folder_clear(struct folder *f)
 {
-    sl_buf_clear(&f->names);
+    sl_buf_clear(&f->path);
     sl_buf_clear(&f->head);
-    free(f->items);
+    sl_paged_clear(&f->items);
+    sl_paged_clear(&f->names);
+    sl_roster_clear(&f->files);
 }
 #define AUTO_FOLDER __attribute__((cleanup(sl_folder_clear))) struct folder
 
@@ -51,7 +55,6 @@ static void sl_folder_clear(struct folder *f)
 static sl_rc add(void *who, const struct sl_manifest_line *l, struct sl_err *err)
 {
     struct folder *f = who;
-    void *at = f->items;
     struct item i = { .path_at = f->names.len,
                       .path_bytes = l->path_bytes,
                       .folder = l->type == SL_MANIFEST_FOLDER,
@@ -63,16 +66,16 @@ static sl_rc add(void *who, const struct sl_manifest_line *l, struct sl_err *err
     if (l->made[0] != '\0' &&
         (f->copies || (f->whole && strcmp(l->made, SL_MANIFEST_REPORT) == 0))) /* as a restore */
         return SL_OK;
-    SL_TRY(sl_grow(&at, f->count, &f->room, sizeof i, err));
-    f->items = at;
-    SL_TRY(sl_buf_put(&f->names, (struct sl_view){ l->path, l->path_bytes }, err));
-    f->items[f->count++] = i;
-    return SL_OK;
+    f->count++;
+    SL_TRY(sl_paged_put(&f->names, l->path, l->path_bytes, err));
+    return sl_paged_put(&f->items, &i, sizeof i, err);
 }
 
-static struct sl_view path_of(const struct folder *f, const struct item *i)
+/* Its path is in f->path then. */
+static sl_rc take_item(struct folder *f, size_t number, struct item *ret, struct sl_err *err)
 {
-    return (struct sl_view){ f->names.at + i->path_at, i->path_bytes };
+    sl_paged_read(&f->items, number * sizeof *ret, ret, sizeof *ret);
+    return sl_paged_copy(&f->names, ret->path_at, ret->path_bytes, &f->path, err);
 }
 
 /* Its header, into f->head. A folder that its card made unwritable would take no file of the next
@@ -104,13 +107,13 @@ static sl_rc too_large(const struct folder *f, const struct item *i, struct sl_e
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' has %s, and a page in a browser opens %s at most\n"
                      "  for a computer with age, all as one file: --out - >FILE"),
-                   sl_plain(path_of(f, i), name, sizeof name), sl_amount_of(i->bytes).text,
+                   sl_plain(sl_buf_view(&f->path), name, sizeof name), sl_amount_of(i->bytes).text,
                    sl_amount_of(f->most).text);
 }
 
 static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
 {
-    SL_TRY(make_head(f, path_of(f, i), i, err));
+    SL_TRY(make_head(f, sl_buf_view(&f->path), i, err));
     uint64_t bytes = f->head.len + (i->folder ? 0 : i->bytes + sl_tar_padding(i->bytes));
     if (bytes > f->most - SL_TAR_END_BYTES)
         return too_large(f, i, err);
@@ -124,24 +127,36 @@ static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
     }
     i->volume = f->volume_count - 1;
     f->volumes[i->volume] += bytes;
-    f->h->ret->files += i->folder ? 0 : 1;
-    f->h->ret->bytes += i->folder ? 0 : i->bytes;
-    return SL_OK;
+    if (i->folder)
+        return SL_OK;
+    f->h->ret->files++;
+    f->h->ret->bytes += i->bytes;
+    f->file_counts[i->volume]++;
+    return sl_roster_add(&f->files, (uint32_t)i->volume, sl_buf_view(&f->path), NULL, err);
 }
 
 /* Folders stand behind all files, the inner ones first: what is written into one would change its
  * date again. */
 static sl_rc share_out(struct folder *f, struct sl_err *err)
 {
+    struct item i;
+
     f->volumes[0] = SL_TAR_END_BYTES;
     f->volume_count = 1;
-    for (size_t n = 0; n < f->count; n++)
-        if (!f->items[n].folder)
-            SL_TRY(share(f, &f->items[n], err));
-    for (size_t n = f->count; n-- > 0;)
-        if (f->items[n].folder)
-            SL_TRY(share(f, &f->items[n], err));
-    return SL_OK;
+    for (size_t n = 0; n < f->count; n++) {
+        SL_TRY(take_item(f, n, &i, err));
+        if (!i.folder)
+            SL_TRY(share(f, &i, err));
+    }
+    f->folders_from = f->volume_count - 1;
+    for (size_t n = f->count; n-- > 0;) {
+        SL_TRY(take_item(f, n, &i, err));
+        if (!i.folder)
+            continue;
+        SL_TRY(share(f, &i, err));
+        sl_paged_write(&f->items, n * sizeof i, &i, sizeof i);
+    }
+    return sl_roster_settle(&f->files, err);
 }
 
 /* ---- one tar ---- */
@@ -194,19 +209,11 @@ static sl_rc write_files(struct folder *f, struct sl_restore_in *in, size_t volu
 {
     struct taking t = { .f = f };
     const struct sl_restore_taker taker = { .who = &t, .file = take_file, .put = take_bytes };
-    struct sl_view *paths = calloc(f->count + 1, sizeof *paths);
-    size_t count = 0;
 
-    SL_TRY(sl_have(paths, err));
-    for (size_t i = 0; i < f->count; i++)
-        if (!f->items[i].folder && f->items[i].volume == volume)
-            paths[count++] = path_of(f, &f->items[i]);
-    qsort(paths, count, sizeof *paths, sl_restore_order);
-    in->paths = paths;
-    in->path_count = count;
-    sl_rc rc = count > 0 ? sl_restore_several(in, &taker, &f->h->ret->restored, err) : SL_OK;
-    free(paths);
-    return rc;
+    in->paths = &f->files;
+    in->path_group = (uint32_t)volume;
+    in->path_count = f->file_counts[volume];
+    return in->path_count > 0 ? sl_restore_several(in, &taker, &f->h->ret->restored, err) : SL_OK;
 }
 
 static sl_rc write_tar(struct folder *f, struct sl_restore_in *in, size_t volume, uint64_t sealed,
@@ -214,9 +221,12 @@ static sl_rc write_tar(struct folder *f, struct sl_restore_in *in, size_t volume
 {
     SL_TRY(sl_giving_begin(f->h, sealed, err));
     SL_TRY(write_files(f, in, volume, err));
-    for (size_t i = f->count; i-- > 0;)
-        if (f->items[i].folder && f->items[i].volume == volume)
-            SL_TRY(put_head(f, path_of(f, &f->items[i]), &f->items[i], err));
+    for (size_t n = volume >= f->folders_from ? f->count : 0; n-- > 0;) {
+        struct item i;
+        SL_TRY(take_item(f, n, &i, err));
+        if (i.folder && i.volume == volume)
+            SL_TRY(put_head(f, sl_buf_view(&f->path), &i, err));
+    }
     SL_TRY(put_zeroes(f, SL_TAR_END_BYTES, err));
     return sl_giving_end(f->h, err);
 }
@@ -283,11 +293,16 @@ static sl_rc write_volumes(struct folder *f, struct sl_restore_in *in, struct sl
 
 sl_rc sl_hand_over_folder(struct sl_giving *h, struct sl_restore_in *in, struct sl_err *err)
 {
+    struct sl_scratch_place scratch;
+    SL_AUTO_CLEAR(pager) pager = { .aside = sl_scratch_aside(&scratch, in->home, in->vault) };
     AUTO_FOLDER f = { .h = h,
                       .whole = in->path.len == 0,
                       .copies = sl_proxies_are(in->roll->name),
-                      .names = sl_buf_upto(LIST_BYTES_MAX),
-                      .head = sl_buf_upto(HEAD_BYTES_MAX) };
+                      .path = sl_buf_upto(SL_PATH_MAX),
+                      .head = sl_buf_upto(HEAD_BYTES_MAX),
+                      .items.pager = &pager,
+                      .names.pager = &pager,
+                      .files = sl_roster_new(&pager, 0) };
     const uint64_t most = h->job->most > 0 ? h->job->most : SL_PAGE_CLIP_MAX;
     struct sl_handed_over *ret = h->ret;
 

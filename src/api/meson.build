@@ -35,5 +35,6 @@ sources = files(
   'status.c',
   'used_in.c',
   'wanted.c',
+  'wanted_settle.c',
   'whole_roll.c',
 )

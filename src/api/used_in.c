@@ -18,17 +18,28 @@
 #include "text/text.h"
 
 #define TEXT_MAX     (256u << 20) /* bytes of a cut */
-#define NAMES_MAX    ((size_t)1 << 30)
-#define LIST_MAX     4096u /* bytes of names that are said at the end */
+#define LIST_MAX     4096u        /* bytes of names that are said at the end */
 #define SHAPES_MAX   256u
 #define REEL_LETTERS 8u /* edit lists cut names there */
 
 enum kind { KIND_COPY, KIND_OTHER, KIND_FOOTAGE, KIND_EXACT }; /* the best last */
 
-struct file { /* key, ending, folder and path: where they stand in the names */
-    size_t key, ending, folder, path;
-    size_t roll; /* of those that are wanted */
-    uint64_t bytes, sum;
+struct text { /* in the names */
+    size_t at, bytes;
+};
+
+struct frame { /* a file; in the names its path stands behind it */
+    struct sl_wanted_path is;
+    size_t path_bytes;
+};
+
+/* Known by its key. Files that follow each other with one key, folder and ending are one clip: a
+ * word costs the same however many frames it means. */
+struct clip {
+    struct text folder, frames;
+    char ending[SL_ENDING_BYTES];
+    size_t roll;  /* of those that are wanted */
+    uint64_t sum; /* of its last frame */
     enum kind kind;
     bool stands;        /* a small copy, for an original that may be on its way: never brought */
     bool named, placed; /* by a word; where something says which of several is meant */
@@ -36,13 +47,16 @@ struct file { /* key, ending, folder and path: where they stand in the names */
 };
 
 struct cut {
-    struct sl_buf names; /* each with a NUL behind */
-    struct file *files;  /* sorted, once all are there */
-    size_t count, room;
+    struct sl_paged names;
+    struct sl_roster clips;            /* of all rolls: by key, then by roll */
     size_t words;                      /* that a name has, at most */
     char roll_name[SL_ALIAS_MAX + 16]; /* at hand; of small copies that of their originals */
     bool stands;                       /* and this is such a roll */
-    size_t roll, last_path; /* last_path: of the file before, where it is in that roll; else 0 */
+    size_t roll;
+    struct clip open;   /* that may get more frames, with `key`; none: it has no frames */
+    struct text folder; /* of the file before, where it is in that roll; else empty */
+    char unfolded[SL_PATH_MAX + 1]; /* the same as the roll has it */
+    char key[SL_ROSTER_NAME_MAX + 1], text[SL_ROSTER_NAME_MAX + 1]; /* that were asked for last */
     char shapes[SHAPES_MAX][SL_CLIP_SHAPE];
     size_t shape_count;
     /* Names with a NUL behind each: reels that are cut short, of the event at hand and of those
@@ -52,9 +66,34 @@ struct cut {
     struct sl_clip_name at_hand;
 };
 
-static const char *text_at(const struct cut *c, size_t at)
+/* Until the next is asked for. */
+static const char *text_at(struct cut *c, struct text t)
 {
-    return (const char *)c->names.at + at;
+    sl_paged_read(&c->names, t.at, c->text, t.bytes);
+    c->text[t.bytes] = '\0';
+    return c->text;
+}
+
+/* The path of the frame at *at, which goes on behind it; as text_at(). */
+static const char *next_frame(struct cut *c, size_t *at, struct frame *ret)
+{
+    sl_paged_read(&c->names, *at, ret, sizeof *ret);
+    *at += sizeof *ret + ret->path_bytes;
+    return text_at(c, (struct text){ *at - ret->path_bytes, ret->path_bytes });
+}
+
+static const char *key_at(struct cut *c, size_t row)
+{
+    (void)sl_roster_name(&c->clips, row, c->key);
+    return c->key;
+}
+
+static struct clip clip_at(const struct cut *c, size_t row)
+{
+    struct clip f;
+
+    (void)sl_roster_note(&c->clips, row, &f);
+    return f;
 }
 
 /* ---- the clips ---- */
@@ -79,34 +118,30 @@ static sl_rc put_word(void *who, const char *word, const char *written, unsigned
     return SL_OK;
 }
 
-static sl_rc keep(struct cut *c, const char *text, size_t *ret, struct sl_err *err)
+static sl_rc keep(struct cut *c, const char *text, struct text *ret, struct sl_err *err)
 {
-    *ret = c->names.len;
-    return sl_buf_put(&c->names, (struct sl_view){ (const uint8_t *)text, strlen(text) + 1 }, err);
+    *ret = (struct text){ c->names.len, strlen(text) };
+    return sl_paged_put(&c->names, text, ret->bytes, err);
 }
 
 /* "/a001/private/clip/": one for all files that follow each other in a folder. A small copy lies
  * beneath the place of its original. */
-static sl_rc keep_folder(struct cut *c, const char *path, size_t *ret, struct sl_err *err)
+static sl_rc keep_folder(struct cut *c, const char *path, struct sl_err *err)
 {
     char whole[SL_PATH_MAX + SL_ALIAS_MAX + 32], folded[SL_MENTION_BYTES + 2];
     const char *slash = strrchr(path, '/');
     size_t len = slash != NULL ? (size_t)(slash - path) + 1 : 0;
     struct words w = { .len = 0 };
 
-    if (c->last_path != 0) {
-        const char *last = text_at(c, c->last_path), *end = strrchr(last, '/');
-        size_t last_len = end != NULL ? (size_t)(end - last) + 1 : 0;
-        *ret = c->files[c->count - 1].folder;
-        if (last_len == len && memcmp(last, path, len) == 0)
-            return SL_OK;
-    }
+    if (c->folder.bytes > 0 && strlen(c->unfolded) == len && memcmp(c->unfolded, path, len) == 0)
+        return SL_OK;
+    (void)snprintf(c->unfolded, sizeof c->unfolded, "%.*s", (int)len, path);
     (void)snprintf(whole, sizeof whole, "%s/%.*s", c->roll_name, (int)len, path);
     SL_TRY(sl_text_name_words(sl_view_of(whole), put_word, &w, err));
     if (c->stands && w.len >= 6 && strcmp(w.text + w.len - 6, "/proxy") == 0)
         w.text[w.len - 6] = '\0';
     (void)snprintf(folded, sizeof folded, "/%s/", w.text);
-    return keep(c, folded, ret, err);
+    return keep(c, folded, &c->folder, err);
 }
 
 static void note_shape(struct cut *c, const char *key)
@@ -121,46 +156,59 @@ static void note_shape(struct cut *c, const char *key)
         memcpy(c->shapes[c->shape_count++], shape, sizeof shape);
 }
 
+static sl_rc close_clip(struct cut *c, struct sl_err *err)
+{
+    if (c->open.frames.bytes == 0)
+        return SL_OK;
+    SL_TRY(sl_roster_add(&c->clips, 0, sl_view_of(c->key), &c->open, err));
+    c->open.frames.bytes = 0;
+    return SL_OK;
+}
+
+/* That of this name in the folder at hand. */
+static sl_rc open_clip(struct cut *c, const struct sl_clip_name *name, struct sl_err *err)
+{
+    struct clip *f = &c->open;
+
+    if (f->frames.bytes > 0 && f->folder.at == c->folder.at && strcmp(c->key, name->key) == 0 &&
+        strcmp(f->ending, name->ending) == 0)
+        return SL_OK;
+    SL_TRY(close_clip(c, err));
+    *f = (struct clip){
+        .folder = c->folder, .frames.at = c->names.len, .roll = c->roll, .stands = c->stands
+    };
+    (void)snprintf(c->key, sizeof c->key, "%s", name->key);
+    memcpy(f->ending, name->ending, sizeof f->ending);
+    f->kind = f->stands || sl_clip_is_copy(name->ending, text_at(c, f->folder)) ? KIND_COPY
+              : sl_clip_is_footage(name->ending)                                ? KIND_FOOTAGE
+                                                                                : KIND_OTHER;
+    if (f->kind == KIND_FOOTAGE)
+        note_shape(c, name->key);
+    return SL_OK;
+}
+
 static sl_rc add_file(void *who, const struct sl_manifest_line *l, struct sl_err *err)
 {
     struct cut *c = who;
-    struct file f = { .roll = c->roll, .bytes = l->size, .stands = c->stands };
-    struct sl_clip_name *name = &c->at_hand;
+    struct frame one = { .is = { .file = true, .bytes = l->size }, .path_bytes = l->path_bytes };
     char path[SL_PATH_MAX + 1];
     struct words w = { .len = 0 };
-    void *at = c->files;
 
     if (l->type != SL_MANIFEST_FILE || l->made[0] != '\0' || l->path_bytes > SL_PATH_MAX)
         return SL_OK;
     (void)snprintf(path, sizeof path, "%.*s", (int)l->path_bytes, (const char *)l->path);
     const char *slash = strrchr(path, '/');
     SL_TRY(sl_text_name_words(sl_view_of(slash != NULL ? slash + 1 : path), put_word, &w, err));
-    sl_clip_name_of(w.text, name);
+    sl_clip_name_of(w.text, &c->at_hand);
     if (w.count > c->words)
         c->words = w.count;
-    SL_TRY(sl_grow(&at, c->count, &c->room, sizeof f, err));
-    c->files = at;
-    SL_TRY(keep_folder(c, path, &f.folder, err));
-    SL_TRY(keep(c, name->key, &f.key, err));
-    SL_TRY(keep(c, name->ending, &f.ending, err));
-    SL_TRY(keep(c, path, &f.path, err));
-    memcpy(&f.sum, l->sha256, sizeof f.sum);
-    f.kind = f.stands || sl_clip_is_copy(name->ending, text_at(c, f.folder)) ? KIND_COPY
-             : sl_clip_is_footage(name->ending)                              ? KIND_FOOTAGE
-                                                                             : KIND_OTHER;
-    if (f.kind == KIND_FOOTAGE)
-        note_shape(c, name->key);
-    c->last_path = f.path;
-    c->files[c->count++] = f;
-    return SL_OK;
-}
-
-static int by_key(const void *a, const void *b, void *who)
-{
-    const struct file *x = a, *y = b;
-    int order = strcmp(text_at(who, x->key), text_at(who, y->key));
-
-    return order != 0 ? order : x->roll < y->roll ? -1 : x->roll > y->roll;
+    SL_TRY(keep_folder(c, path, err));
+    SL_TRY(open_clip(c, &c->at_hand, err));
+    memcpy(&one.is.sum, l->sha256, sizeof one.is.sum);
+    c->open.sum = one.is.sum;
+    c->open.frames.bytes += sizeof one + one.path_bytes;
+    SL_TRY(sl_paged_put(&c->names, &one, sizeof one, err));
+    return sl_paged_put(&c->names, l->path, l->path_bytes, err);
 }
 
 static sl_rc read_rolls(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
@@ -174,33 +222,29 @@ static sl_rc read_rolls(struct sl *sl, const struct sl_vault_open *o, const stru
         c->stands = sl_proxies_are(w->rolls[i].roll->name);
         if (c->stands) /* the folder is that of A001, in which "A001-proxies~2" lies as well */
             c->roll_name[strcspn(c->roll_name, "~")] = '\0';
-        c->last_path = 0;
+        c->folder.bytes = 0;
         sl_rc rc = sl_restore_walk(&in, add_file, c, &why);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
         if (rc != SL_OK) /* what there is of it may have all that the cut names */
             sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
     }
-    if (c->count > 0)
-        qsort_r(c->files, c->count, sizeof *c->files, by_key, c);
-    return SL_OK;
+    SL_TRY(close_clip(c, err));
+    return sl_roster_settle(&c->clips, err);
 }
 
 /* ---- a name in the text ---- */
 
-/* The first file whose key is not before this one. */
+/* The first clip whose key is not before this one. */
 static size_t find_key(const struct cut *c, const char *key)
 {
-    size_t from = 0, until = c->count;
+    return sl_roster_seek(&c->clips, 0, sl_view_of(key));
+}
 
-    while (from < until) {
-        size_t middle = from + (until - from) / 2;
-        if (strcmp(text_at(c, c->files[middle].key), key) < 0)
-            from = middle + 1;
-        else
-            until = middle;
-    }
-    return from;
+/* The first clip whose key is behind this one: no name has the NUL that is sought with it. */
+static size_t behind_key(const struct cut *c, const char *key)
+{
+    return sl_roster_seek(&c->clips, 0, (struct sl_view){ (const uint8_t *)key, strlen(key) + 1 });
 }
 
 /* How many of its folders, the roll's name among them, the text names as well. */
@@ -208,7 +252,7 @@ static unsigned count_shared(const char *folder, const char *place)
 {
     unsigned shared = 0;
 
-    for (const char *end; folder[1] != '\0' && (end = strchr(folder + 1, '/')) != NULL;
+    for (const char *end; folder[0] != '\0' && (end = strchr(folder + 1, '/')) != NULL;
          folder = end)
         shared += memmem(place, strlen(place), folder, (size_t)(end - folder) + 1) != NULL;
     return shared;
@@ -226,10 +270,9 @@ static bool is_believed(const struct sl_mention *m, const struct sl_clip_name *n
     return !m->markup && len >= 4 && digits < len && (digits > 0 || m->whole);
 }
 
-static bool fits(const struct cut *c, const struct file *f, const struct sl_clip_name *name,
-                 bool *exact)
+static bool fits(const struct clip *f, const struct sl_clip_name *name, bool *exact)
 {
-    *exact = name->ending[0] != '\0' && strcmp(text_at(c, f->ending), name->ending) == 0;
+    *exact = name->ending[0] != '\0' && strcmp(f->ending, name->ending) == 0;
     return *exact || name->ending[0] == '\0' ||
            (f->kind != KIND_OTHER && sl_clip_is_footage(name->ending));
 }
@@ -238,30 +281,35 @@ static bool fits(const struct cut *c, const struct file *f, const struct sl_clip
  * nothing else. */
 static bool mark(struct cut *c, const struct sl_mention *m, const struct sl_clip_name *name)
 {
-    size_t first = find_key(c, name->key), end = first;
+    if (!is_believed(m, name))
+        return false;
+    const size_t first = find_key(c, name->key), end = behind_key(c, name->key);
     unsigned best = 0;
     size_t roll = SIZE_MAX;
     bool any = false, exact = false, original = false, several = false;
 
-    for (; end < c->count && strcmp(text_at(c, c->files[end].key), name->key) == 0; end++)
-        original |= c->files[end].kind != KIND_COPY && fits(c, &c->files[end], name, &exact);
-    for (int pass = 0; pass < 3 && is_believed(m, name); pass++)
+    for (size_t i = first; i < end && !original; i++) {
+        const struct clip f = clip_at(c, i);
+        original = f.kind != KIND_COPY && fits(&f, name, &exact);
+    }
+    for (int pass = 0; pass < (several ? 3 : 2); pass++)
         for (size_t i = first; i < end; i++) {
-            struct file *f = &c->files[i];
-            if (!fits(c, f, name, &exact) || (original && f->kind == KIND_COPY && !f->stands))
+            struct clip f = clip_at(c, i);
+            if (!fits(&f, name, &exact) || (original && f.kind == KIND_COPY && !f.stands))
                 continue;
-            unsigned shared = count_shared(text_at(c, f->folder), m->place) +
-                              count_shared(text_at(c, f->folder), m->reels);
+            const char *folder = text_at(c, f.folder);
+            const unsigned shared = count_shared(folder, m->place) + count_shared(folder, m->reels);
             any = true;
             best = pass == 0 && shared > best ? shared : best;
             if (pass == 0 || shared < best)
                 continue;
-            several |= roll != SIZE_MAX && roll != f->roll;
-            roll = f->roll;
-            f->tied[best > 0 ? 1 : 0] |= pass == 2 && several;
-            f->named = true;
-            f->placed |= best > 0;
-            f->kind = exact && f->kind != KIND_COPY ? KIND_EXACT : f->kind;
+            several |= roll != SIZE_MAX && roll != f.roll;
+            roll = f.roll;
+            f.tied[best > 0 ? 1 : 0] |= pass == 2;
+            f.named = true;
+            f.placed |= best > 0;
+            f.kind = exact && f.kind != KIND_COPY ? KIND_EXACT : f.kind;
+            sl_roster_note_anew(&c->clips, i, &f);
         }
     return any;
 }
@@ -351,19 +399,21 @@ static bool is_word_end(char c)
 static void take_short_reels(struct sl *sl, struct cut *c)
 {
     for (size_t at = 0; at < c->reels.len; at += strlen((const char *)c->reels.at + at) + 1) {
-        const char *reel = (const char *)c->reels.at + at, *last = "";
-        size_t first = find_key(c, reel), end = first, keys = 0;
+        const char *reel = (const char *)c->reels.at + at;
+        size_t first = find_key(c, reel), end = first, keys = 0, next_key = first;
         bool ends = false; /* a word of some name ends there */
-        for (; end < c->count && strncmp(text_at(c, c->files[end].key), reel, REEL_LETTERS) == 0;
-             end++)
-            ends |= is_word_end(text_at(c, c->files[end].key)[REEL_LETTERS]);
+        for (; end < c->clips.count && strncmp(key_at(c, end), reel, REEL_LETTERS) == 0; end++)
+            ends |= is_word_end(c->key[REEL_LETTERS]);
         for (size_t i = first; i < end; i++) {
-            const char *key = text_at(c, c->files[i].key);
-            if (ends && !is_word_end(key[REEL_LETTERS]))
+            struct clip f = clip_at(c, i);
+            if (ends && !is_word_end(key_at(c, i)[REEL_LETTERS]))
                 continue;
-            keys += strcmp(key, last) != 0 ? 1 : 0;
-            last = key;
-            c->files[i].named = true;
+            if (i >= next_key) {
+                keys++;
+                next_key = behind_key(c, key_at(c, i));
+            }
+            f.named = true;
+            sl_roster_note_anew(&c->clips, i, &f);
         }
         if (keys > 1)
             sl_tell(sl, SL_SAY_INFO,
@@ -377,42 +427,52 @@ struct choice {            /* of files with one key */
     bool original, placed; /* there are such: no others count */
     bool tied;             /* nothing says which of them */
     size_t rolls;          /* that have a clip of this name, each another one */
-    const struct file *last;
+    struct clip last;      /* that was chosen, where `rolls` is not 0 */
 };
 
-static bool counts(const struct choice *x, const struct file *f)
+static bool counts(const struct choice *x, const struct clip *f)
 {
     return f->named && !f->stands && (f->kind != KIND_COPY || !x->original) &&
            f->placed >= x->placed;
 }
 
+static sl_rc want_frames(struct cut *c, const struct sl_roll *roll, const struct clip *f,
+                         struct sl_wanted *to, struct sl_err *err)
+{
+    for (size_t at = f->frames.at; at < f->frames.at + f->frames.bytes;) {
+        struct frame one;
+        const char *path = next_frame(c, &at, &one);
+        SL_TRY(sl_wanted_add(to, roll, sl_view_of(path), &one.is, err));
+    }
+    return SL_OK;
+}
+
 /* Of one roll: the file that was named with its ending, before others of its name. */
-static sl_rc choose_in_roll(const struct cut *c, const struct sl_wanted *from, struct choice *x,
+static sl_rc choose_in_roll(struct cut *c, const struct sl_wanted *from, struct choice *x,
                             size_t first, size_t end, struct sl_wanted *to, struct sl_err *err)
 {
-    const struct sl_roll *roll = from->rolls[c->files[first].roll].roll;
-    const struct file *chosen = NULL;
+    const struct sl_roll *roll = from->rolls[clip_at(c, first).roll].roll;
+    struct clip chosen = { 0 };
     enum kind best = KIND_COPY;
 
-    for (size_t i = first; i < end; i++)
-        if (counts(x, &c->files[i]) && c->files[i].kind > best)
-            best = c->files[i].kind;
     for (size_t i = first; i < end; i++) {
-        const struct file *f = &c->files[i];
-        const struct sl_wanted_path path = {
-            .at = sl_view_of(text_at(c, f->path)), .file = true, .bytes = f->bytes, .sum = f->sum
-        };
-        if (!counts(x, f) || f->kind != best)
+        const struct clip f = clip_at(c, i);
+        if (counts(x, &f) && f.kind > best)
+            best = f.kind;
+    }
+    for (size_t i = first; i < end; i++) {
+        const struct clip f = clip_at(c, i);
+        if (!counts(x, &f) || f.kind != best)
             continue;
         chosen = f;
-        SL_TRY(sl_wanted_add(to, roll, &path, err));
+        SL_TRY(want_frames(c, roll, &f, to, err));
     }
-    if (chosen == NULL)
+    if (!chosen.named)
         return SL_OK;
-    if (x->last == NULL || x->last->sum != chosen->sum ||
-        !sl_journal_one_name(from->rolls[x->last->roll].roll, roll))
+    if (x->rolls == 0 || x->last.sum != chosen.sum ||
+        !sl_journal_one_name(from->rolls[x->last.roll].roll, roll))
         x->rolls++; /* else the card was offloaded twice */
-    x->tied |= chosen->tied[x->placed ? 1 : 0];
+    x->tied |= chosen.tied[x->placed ? 1 : 0];
     x->last = chosen;
     return SL_OK;
 }
@@ -422,13 +482,15 @@ static sl_rc note_coming(struct cut *c, const struct sl_wanted *from, const stru
                          size_t first, size_t end, struct sl_err *err)
 {
     for (size_t i = first; i < end; i++) {
-        const struct sl_roll *copies = from->rolls[c->files[i].roll].roll;
-        bool there = !c->files[i].stands || !c->files[i].named || c->files[i].placed < x->placed;
+        struct clip f = clip_at(c, i);
+        struct frame one;
+        const struct sl_roll *copies = from->rolls[f.roll].roll;
+        bool there = !f.stands || !f.named || f.placed < x->placed;
         for (size_t k = first; k < end && !there; k++)
-            there = sl_proxies_belong(copies, from->rolls[c->files[k].roll].roll);
+            there = sl_proxies_belong(copies, from->rolls[clip_at(c, k).roll].roll);
         if (there)
             continue;
-        const char *path = text_at(c, c->files[i].path), *slash = strrchr(path, '/');
+        const char *path = next_frame(c, &f.frames.at, &one), *slash = strrchr(path, '/');
         c->coming_count++;
         return note_once(&c->coming, slash != NULL ? slash + 1 : path, err);
     }
@@ -440,13 +502,18 @@ static sl_rc choose(struct sl *sl, struct cut *c, const struct sl_wanted *from, 
 {
     struct choice x = { .rolls = 0 };
 
-    for (size_t i = first; i < end; i++)
-        x.original |= c->files[i].named && c->files[i].kind != KIND_COPY;
-    for (size_t i = first; i < end; i++)
-        x.placed |= (counts(&x, &c->files[i]) || c->files[i].stands) && c->files[i].placed;
+    for (size_t i = first; i < end; i++) {
+        const struct clip f = clip_at(c, i);
+        x.original |= f.named && f.kind != KIND_COPY;
+    }
+    for (size_t i = first; i < end; i++) {
+        const struct clip f = clip_at(c, i);
+        x.placed |= (counts(&x, &f) || f.stands) && f.placed;
+    }
     SL_TRY(note_coming(c, from, &x, first, end, err));
     for (size_t i = first, next = first; i < end; i = next) {
-        while (next < end && c->files[next].roll == c->files[i].roll)
+        const size_t roll = clip_at(c, next++).roll;
+        while (next < end && clip_at(c, next).roll == roll)
             next++;
         SL_TRY(choose_in_roll(c, from, &x, i, next, to, err));
     }
@@ -454,18 +521,19 @@ static sl_rc choose(struct sl *sl, struct cut *c, const struct sl_wanted *from, 
         sl_tell(sl, SL_SAY_INFO,
                 _("rolls that have a clip '%s': %zu; the cut does not say which is meant, and all "
                   "of them come"),
-                sl_show(text_at(c, c->files[first].key)).text, x.rolls);
+                sl_show(key_at(c, first)).text, x.rolls);
     return SL_OK;
 }
 
 static sl_rc choose_all(struct sl *sl, struct cut *c, const struct sl_wanted *from,
                         struct sl_wanted *to, struct sl_err *err)
 {
-    for (size_t i = 0, next = 0; i < c->count; i = next) {
-        while (next < c->count &&
-               strcmp(text_at(c, c->files[next].key), text_at(c, c->files[i].key)) == 0)
+    for (size_t i = 0, next = 0; i < c->clips.count; i = next) {
+        const struct sl_view key = sl_view_of(key_at(c, next++));
+        while (sl_roster_is(&c->clips, next, 0, key))
             next++;
         SL_TRY(choose(sl, c, from, i, next, to, err));
+        SL_TRY(sl_roster_sound(&c->clips, err));
     }
     return SL_OK;
 }
@@ -549,21 +617,22 @@ static sl_rc find_used(struct sl *sl, const struct sl_vault_open *o, const struc
 sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_restore *job,
                  struct sl_wanted *w, struct sl_err *err)
 {
-    struct sl_wanted used = { .in_folders = w->in_folders || w->count > 1, .proxies = w->proxies };
-    struct cut *c = calloc(1, sizeof *c); /* some 30 KiB */
+    struct sl_wanted used = sl_wanted_none(w->pager);
+    struct cut *c = calloc(1, sizeof *c); /* some 40 KiB */
 
     SL_TRY(sl_have(c, err));
-    c->names = sl_buf_upto(NAMES_MAX);
+    used.in_folders = w->in_folders || w->count > 1;
+    used.proxies = w->proxies;
+    c->names.pager = w->pager;
+    c->clips = sl_roster_new(w->pager, sizeof(struct clip));
     c->pending = c->reels = c->absent = c->coming = sl_buf_upto(LIST_MAX);
-    sl_rc rc = keep(c, "", &c->last_path, err); /* no name stands at 0 */
-    if (rc == SL_OK)
-        rc = find_used(sl, o, job, c, w, &used, err);
-    sl_buf_clear(&c->names);
+    sl_rc rc = find_used(sl, o, job, c, w, &used, err);
+    sl_paged_clear(&c->names);
+    sl_roster_clear(&c->clips);
     sl_buf_clear(&c->pending);
     sl_buf_clear(&c->reels);
     sl_buf_clear(&c->absent);
     sl_buf_clear(&c->coming);
-    free(c->files);
     free(c);
     used.journal = SL_TAKE(w->journal);
     sl_wanted_clear(w);

@@ -13,11 +13,12 @@
 #include "base/say.h"
 #include "people/revoked.h"
 
-struct hit {
+struct hit { /* its path stands behind it */
+    size_t path_bytes;
     size_t which;
     enum sl_fit fit;
     const struct sl_roll *roll;
-    struct sl_wanted_path path;
+    struct sl_wanted_path is;
 };
 
 struct wanting {
@@ -32,29 +33,24 @@ struct wanting {
     enum sl_fit *best;        /* of what was found of it */
     bool *found;
     size_t count;
-    struct hit *hits;
-    size_t hit_count, hit_room;
+    struct sl_paged hits;
 };
 
 /* ---- the list ---- */
 
-static void drop_paths(struct sl_wanted_roll *r)
+struct sl_wanted sl_wanted_none(struct sl_pager *pager)
 {
-    for (size_t i = 0; i < r->count; i++)
-        free((void *)(uintptr_t)r->paths[i].at.at);
-    free(r->paths);
-    free(r->views);
-    r->paths = NULL;
-    r->views = NULL;
-    r->count = r->room = r->view_count = 0;
+    return (struct sl_wanted){ .pager = pager,
+                               .paths = sl_roster_new(pager, sizeof(struct sl_wanted_path)) };
 }
 
 static void drop_rolls(struct sl_wanted *w)
 {
     for (size_t i = 0; i < w->count; i++) {
-        drop_paths(&w->rolls[i]);
+        free(w->rolls[i].only);
         free(w->rolls[i].twin);
     }
+    sl_roster_clear(&w->paths);
     w->count = w->highest = 0;
 }
 
@@ -79,7 +75,7 @@ static sl_rc roll_in(struct sl_wanted *w, const struct sl_roll *roll, struct sl_
         SL_TRY(sl_grow(&at, w->count, &w->room, sizeof *w->rolls, err));
         w->rolls = at;
         i = ++w->count;
-        w->rolls[i - 1] = (struct sl_wanted_roll){ .roll = roll };
+        w->rolls[i - 1] = (struct sl_wanted_roll){ .roll = roll, .group = (uint32_t)i };
         w->highest = (uintptr_t)roll > w->highest ? (uintptr_t)roll : w->highest;
     }
     *ret = &w->rolls[i - 1];
@@ -97,22 +93,16 @@ static sl_rc want_roll(struct sl_wanted *w, const struct sl_roll *roll, bool nam
     return SL_OK;
 }
 
-sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll,
-                    const struct sl_wanted_path *path, struct sl_err *err)
+sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_view path,
+                    const struct sl_wanted_path *is, struct sl_err *err)
 {
     struct sl_wanted_roll *r = NULL;
 
     SL_TRY(roll_in(w, roll, &r, err));
     if (r->whole)
         return SL_OK;
-    void *at = r->paths;
-    SL_TRY(sl_grow(&at, r->count, &r->room, sizeof *r->paths, err));
-    r->paths = at;
-    char *own = strndup((const char *)path->at.at, path->at.len);
-    SL_TRY(sl_have(own, err));
-    r->paths[r->count] = *path;
-    r->paths[r->count++].at.at = (const uint8_t *)own;
-    return SL_OK;
+    r->count++;
+    return sl_roster_add(&w->paths, r->group, path, is, err);
 }
 
 /* ---- one word ---- */
@@ -235,71 +225,81 @@ static sl_rc note_hit(void *who, const struct sl_found *found, struct sl_err *er
     struct wanting *w = who;
     const struct sl_manifest_line *l = found->line;
     const char *word = w->sought[found->which].word;
-    void *at = w->hits;
+    /* A word that is longer than any path stays so. */
+    const struct sl_view path =
+        l != NULL ? (struct sl_view){ l->path, l->path_bytes }
+                  : (struct sl_view){ (const uint8_t *)word, strnlen(word, SL_PATH_MAX + 1) };
+    struct hit h = {
+        .path_bytes = path.len, .which = found->which, .fit = found->fit, .roll = found->roll
+    };
 
     if (w->found[found->which] && found->fit < w->best[found->which])
         return SL_OK;
     w->found[found->which] = true;
     w->best[found->which] = found->fit;
-    SL_TRY(sl_grow(&at, w->hit_count, &w->hit_room, sizeof *w->hits, err));
-    w->hits = at;
-    struct hit h = { .which = found->which, .fit = found->fit, .roll = found->roll };
-    char *path = l != NULL ? strndup((const char *)l->path, l->path_bytes) : strdup(word);
-    SL_TRY(sl_have(path, err));
-    h.path.at = sl_view_of(path);
-    h.path.file = l != NULL && l->type == SL_MANIFEST_FILE;
-    h.path.bytes = h.path.file ? l->size : 0;
+    h.is.file = l != NULL && l->type == SL_MANIFEST_FILE;
+    h.is.bytes = h.is.file ? l->size : 0;
     if (l != NULL && (found->fit == SL_FIT_NAME || found->fit == SL_FIT_PATTERN))
-        memcpy(&h.path.sum, l->sha256, sizeof h.path.sum);
-    w->hits[w->hit_count++] = h;
-    return SL_OK;
+        memcpy(&h.is.sum, l->sha256, sizeof h.is.sum);
+    SL_TRY(sl_paged_put(&w->hits, &h, sizeof h, err));
+    return sl_paged_put(&w->hits, path.at, path.len, err);
+}
+
+/* The hit that stands at *at, which goes on behind it. False: there is no more, or it is lost. */
+static bool next_hit(const struct wanting *w, size_t *at, struct hit *ret)
+{
+    if (*at == w->hits.len)
+        return false;
+    sl_paged_read(&w->hits, *at, ret, sizeof *ret);
+    *at += sizeof *ret + ret->path_bytes;
+    return ret->roll != NULL;
 }
 
 /* Two clips of one name, and not one clip of a card that was offloaded twice. */
 static bool are_two(const struct hit *a, const struct hit *b)
 {
     return a->which == b->which && a->roll != b->roll &&
-           (a->path.sum != b->path.sum || !sl_journal_one_name(a->roll, b->roll));
+           (a->is.sum != b->is.sum || !sl_journal_one_name(a->roll, b->roll));
 }
 
 /* A small copy of what comes itself. */
 static bool is_copy_of_another(const struct wanting *w, const struct hit *h)
 {
+    struct hit o;
+
     if (w->sought[h->which].roll != NULL || !sl_proxies_are(h->roll->name))
         return false;
-    for (size_t i = 0; i < w->hit_count; i++) {
-        const struct hit *o = &w->hits[i];
-        if (o->which == h->which && o->fit == w->best[o->which] &&
-            sl_proxies_belong(h->roll, o->roll))
+    for (size_t at = 0; next_hit(w, &at, &o);)
+        if (o.which == h->which && o.fit == w->best[o.which] && sl_proxies_belong(h->roll, o.roll))
             return true;
-    }
     return false;
 }
 
 /* Of a word only what fits it best. Of a bare name in several rolls it is said. */
 static sl_rc take_hits(struct wanting *w, struct sl_err *err)
 {
-    const struct hit *last = NULL, *taken = NULL;
+    SL_AUTO_CLEAR(buf) path = sl_buf_upto(SL_PATH_MAX + 1);
+    struct hit h, last = { 0 }, taken = { 0 };
     size_t said = w->count;
     bool copy = false;
 
-    for (size_t i = 0; i < w->hit_count; i++) {
-        const struct hit *h = &w->hits[i];
-        if (last == NULL || last->roll != h->roll || last->which != h->which)
-            copy = is_copy_of_another(w, h);
+    for (size_t at = 0; next_hit(w, &at, &h);) {
+        if (last.roll != h.roll || last.which != h.which)
+            copy = is_copy_of_another(w, &h);
         last = h;
-        if (h->fit != w->best[h->which] || copy)
+        if (h.fit != w->best[h.which] || copy)
             continue;
-        SL_TRY(sl_wanted_add(w->ret, h->roll, &h->path, err));
-        if (taken != NULL && are_two(taken, h) && h->fit == SL_FIT_NAME && said != h->which) {
+        SL_TRY(sl_paged_copy(&w->hits, at - h.path_bytes, h.path_bytes, &path, err));
+        SL_TRY(sl_wanted_add(w->ret, h.roll, sl_buf_view(&path), &h.is, err));
+        if (taken.roll != NULL && are_two(&taken, &h) && h.fit == SL_FIT_NAME && said != h.which) {
             sl_tell(w->sl, SL_SAY_INFO,
                     _("more than one roll has '%s': each comes, in a folder of its roll's name"),
-                    sl_show(w->sought[h->which].word).text);
-            said = h->which;
+                    sl_show(w->sought[h.which].word).text);
+            said = h.which;
         }
         taken = h;
     }
-    return SL_OK;
+    return sl_pager_sound(w->hits.pager, err);
 }
 
 /* What fits nothing is the error; of several words each is said. */
@@ -337,13 +337,11 @@ static void forget_words(struct wanting *w)
 {
     for (size_t i = 0; i < w->count; i++)
         free((void *)(uintptr_t)w->sought[i].word);
-    for (size_t i = 0; i < w->hit_count; i++)
-        free((void *)(uintptr_t)w->hits[i].path.at.at);
     free(w->sought);
     free(w->why);
     free(w->best);
     free(w->found);
-    free(w->hits);
+    sl_paged_clear(&w->hits);
 }
 
 /* Without words: all that this home can read, for what a cut names of it. */
@@ -362,7 +360,9 @@ static sl_rc read_words(struct sl *sl, struct sl_vault_open *o, const struct sl_
 {
     const char *const *words = job->words != NULL ? job->words : &job->what;
     size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
-    struct wanting w = { .sl = sl, .open = o, .job = job, .ret = ret, .j = ret->journal };
+    struct wanting w = {
+        .sl = sl, .open = o, .job = job, .ret = ret, .j = ret->journal, .hits.pager = ret->pager
+    };
 
     w.sought = calloc(count + 1, sizeof *w.sought);
     w.why = calloc(count + 1, sizeof *w.why);
@@ -457,196 +457,4 @@ sl_rc sl_wanted_find(struct sl *sl, struct sl_vault_open *o, const struct sl_res
             SL_TRY(choose_roll(sl, o, job, ret->journal, &ret->rolls[i].roll, err));
     ret->highest = UINTPTR_MAX; /* any may have been chosen */
     return SL_OK;
-}
-
-/* ---- how much it is, and where it goes ---- */
-
-/* A card that was offloaded twice, as A001 and A001~2, has the same clip in both: whoever named it
- * without a roll gets it once. Paths are sorted. */
-static void drop_repeated(struct sl_wanted_roll *r, const struct sl_wanted_roll *later)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < r->count; i++) {
-        const struct sl_wanted_path *p = &r->paths[i], *same = NULL;
-        if (p->sum != 0)
-            same = bsearch(p, later->paths, later->count, sizeof *p, sl_restore_order);
-        if (same != NULL && same->sum == p->sum && same->bytes == p->bytes)
-            free((void *)(uintptr_t)p->at.at);
-        else
-            r->paths[count++] = *p;
-    }
-    r->count = count;
-}
-
-/* Each path once. *known: all of them are files. */
-static sl_rc make_views(struct sl_wanted_roll *r, bool *known, struct sl_err *err)
-{
-    *known = true;
-    r->views = calloc(r->count + 1, sizeof *r->views);
-    SL_TRY(sl_have(r->views, err));
-    for (size_t i = 0; i < r->count; i++) {
-        const struct sl_wanted_path *p = &r->paths[i];
-        if (r->view_count > 0 && sl_restore_order(&r->views[r->view_count - 1], &p->at) == 0)
-            continue;
-        r->views[r->view_count++] = p->at;
-        r->files += p->file ? 1 : 0;
-        r->bytes += p->bytes;
-        *known &= p->file;
-    }
-    return SL_OK;
-}
-
-static sl_rc count_line(void *who, const struct sl_manifest_line *l, struct sl_err *err)
-{
-    struct sl_wanted_roll *r = who;
-
-    (void)err;
-    if (l->type != SL_MANIFEST_FILE || l->made[0] != '\0')
-        return SL_OK;
-    r->files++;
-    r->bytes += l->size;
-    return SL_OK;
-}
-
-/* What cannot be read is told when its turn comes. */
-static sl_rc weigh(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w, size_t index,
-                   struct sl_err *err)
-{
-    struct sl_wanted_roll *r = &w->rolls[index];
-    const struct sl_roll *roll = r->roll;
-    struct sl_err why = { 0 };
-    bool known = true;
-
-    if (r->whole) {
-        r->files = roll->files;
-        r->bytes = roll->bytes;
-    }
-    if (!r->whole)
-        SL_TRY(make_views(r, &known, err));
-    if (known)
-        return SL_OK;
-    r->files = r->bytes = 0;
-    struct sl_restore_in in = sl_wanted_in(sl, o, w, index);
-    sl_rc rc = sl_restore_walk(&in, count_line, r, &why);
-    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", why.text) : SL_OK;
-}
-
-/* The offloads of one card stand together, and with them those of other lockers that are called
- * alike. */
-static int by_card(const void *a, const void *b)
-{
-    const struct sl_wanted_roll *const *x = a, *const *y = b;
-    const char *one = (*x)->roll->name, *other = (*y)->roll->name;
-    const size_t len = strcspn(one, "~"), other_len = strcspn(other, "~");
-    const int order = memcmp(one, other, len < other_len ? len : other_len);
-
-    return order != 0 ? order : (len > other_len) - (len < other_len);
-}
-
-static int by_card_and_place(const void *a, const void *b)
-{
-    const struct sl_wanted_roll *const *x = a, *const *y = b;
-    const int order = by_card(a, b);
-
-    return order != 0 ? order : (*x > *y) - (*x < *y);
-}
-
-static bool is_wanted(const struct sl_wanted_roll *r)
-{
-    return r->whole || r->count > 0;
-}
-
-/* Two lockers may have a roll of one name. */
-static sl_rc name_twin(const struct sl_vault *v, struct sl_wanted_roll *r,
-                       struct sl_wanted_roll *const *alike, size_t count, struct sl_err *err)
-{
-    char name[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT];
-    bool twin = false;
-
-    free(SL_TAKE(r->twin));
-    for (size_t i = 0; i < count && is_wanted(r); i++)
-        twin |= alike[i]->roll->locker != r->roll->locker && is_wanted(alike[i]) &&
-                strcmp(alike[i]->roll->name, r->roll->name) == 0;
-    if (!twin)
-        return SL_OK;
-    (void)snprintf(name, sizeof name, "%s/%s", v->lockers[r->roll->locker].alias, r->roll->name);
-    r->twin = strdup(name);
-    return sl_have(r->twin, err);
-}
-
-static sl_rc settle_alike(const struct sl_vault *v, struct sl_wanted_roll *const *alike,
-                          size_t count, struct sl_err *err)
-{
-    for (size_t i = 0; i < count; i++)
-        for (size_t k = i + 1; k < count && alike[i]->count > 0; k++)
-            if (alike[k]->count > 0 && sl_journal_one_name(alike[i]->roll, alike[k]->roll))
-                drop_repeated(alike[i], alike[k]);
-    for (size_t i = 0; i < count; i++)
-        SL_TRY(name_twin(v, alike[i], alike, count, err));
-    return SL_OK;
-}
-
-static sl_rc settle_names(const struct sl_vault *v, struct sl_wanted *w, struct sl_err *err)
-{
-    struct sl_wanted_roll **all = calloc(w->count + 1, sizeof(void *));
-    sl_rc rc = SL_OK;
-
-    SL_TRY(sl_have(all, err));
-    for (size_t i = 0; i < w->count; i++)
-        all[i] = &w->rolls[i];
-    qsort(all, w->count, sizeof(void *), by_card_and_place);
-    for (size_t from = 0, to = 0; rc == SL_OK && from < w->count; from = to) {
-        while (to < w->count && by_card(&all[from], &all[to]) == 0)
-            to++;
-        rc = settle_alike(v, all + from, to - from, err);
-    }
-    free(all);
-    return rc;
-}
-
-sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
-                       struct sl_err *err)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < w->count; i++) {
-        if (w->rolls[i].whole)
-            drop_paths(&w->rolls[i]);
-        if (w->rolls[i].count > 0)
-            qsort(w->rolls[i].paths, w->rolls[i].count, sizeof *w->rolls->paths, sl_restore_order);
-    }
-    SL_TRY(settle_names(o->vault, w, err));
-    for (size_t i = 0; i < w->count; i++) {
-        if (is_wanted(&w->rolls[i]))
-            w->rolls[count++] = w->rolls[i];
-        else
-            drop_paths(&w->rolls[i]);
-    }
-    w->count = count;
-    for (size_t i = 0; i < w->count; i++)
-        SL_TRY(weigh(sl, o, w, i, err));
-    return SL_OK;
-}
-
-const char *sl_wanted_under(const struct sl_wanted *w, size_t index)
-{
-    const struct sl_wanted_roll *r = &w->rolls[index];
-
-    return r->twin != NULL ? r->twin : w->in_folders || w->count > 1 ? r->roll->name : NULL;
-}
-
-struct sl_restore_in sl_wanted_in(struct sl *sl, const struct sl_vault_open *o,
-                                  const struct sl_wanted *w, size_t index)
-{
-    const struct sl_wanted_roll *r = &w->rolls[index];
-    struct sl_restore_in in = sl_restore_of(sl, o, w->journal, r->roll);
-
-    if (r->view_count == 1)
-        in.path = r->views[0];
-    in.paths = r->view_count > 1 ? r->views : NULL;
-    in.path_count = r->view_count;
-    in.under = sl_wanted_under(w, index);
-    in.card_only = w->proxies;
-    return in;
 }

@@ -1,31 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What a restore is to bring: the words of a person as rolls, and as paths in them. wanted.c reads
- * the words; used_in.c leaves of that what a cut names.
+ * the words; used_in.c leaves of that what a cut names; wanted_settle.c counts it.
  */
 #pragma once
 
 #include "api/verbs.h"
 
-struct sl_wanted_path {  /* begins with its view: sl_restore_order() sorts them */
-    struct sl_view at;   /* bytes of its own */
+struct sl_wanted_path {  /* what is known of one */
     bool file;           /* of `bytes`; else a folder, or nobody knows */
     uint64_t bytes, sum; /* sum: beginning of the hash, where the file may lie in a second offload
                             of its card, too; else 0 */
 };
 struct sl_wanted_roll {
     const struct sl_roll *roll;
-    bool whole; /* all of it, and no paths */
-    bool named; /* by a word, not as one of a locker's */
-    struct sl_wanted_path *paths;
-    size_t count, room;
-    struct sl_view *views; /* of these, each once */
-    size_t view_count;
+    bool whole;            /* all of it, and no paths */
+    bool named;            /* by a word, not as one of a locker's */
+    uint32_t group;        /* of its paths */
+    size_t count;          /* of these; each once, when they are settled */
+    char *only;            /* the path, where that is one */
     uint64_t files, bytes; /* how much that is */
     char *twin;            /* "camera/A001", where another locker has one of its name */
 };
 struct sl_wanted {
     struct sl_journal *journal;
+    struct sl_pager *pager;
+    struct sl_roster paths; /* of all rolls: a pattern may fit every frame of a card */
     struct sl_wanted_roll *rolls;
     size_t count, room;
     uintptr_t highest; /* address of a roll: none beyond it is among them */
@@ -38,11 +38,13 @@ struct sl_wanted {
  * of them fits nothing, and what is near is named. */
 sl_rc sl_wanted_find(struct sl *sl, struct sl_vault_open *o, const struct sl_restore *job,
                      struct sl_wanted *ret, struct sl_err *err);
+/* Nothing yet. `pager` outlives it. */
+struct sl_wanted sl_wanted_none(struct sl_pager *pager);
 void sl_wanted_clear(struct sl_wanted *w);
 
 /* One path more, which is copied, in a roll that may be new. */
-sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll,
-                    const struct sl_wanted_path *path, struct sl_err *err);
+sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_view path,
+                    const struct sl_wanted_path *is, struct sl_err *err);
 /* No more comes: how much is it, and which folder does each roll get? */
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
                        struct sl_err *err);

@@ -204,14 +204,15 @@ void sl_paged_write(struct sl_paged *b, size_t at, const void *from, size_t coun
     }
 }
 
-bool sl_paged_has(const struct sl_paged *b, size_t at, struct sl_view bytes)
+int sl_paged_compare(const struct sl_paged *b, size_t at, struct sl_view bytes)
 {
-    for (size_t done = 0, now = 0; done < bytes.len; done += now) {
+    int order = 0;
+
+    for (size_t done = 0, now = 0; done < bytes.len && order == 0; done += now) {
         const uint8_t *there = reach(b, at + done, bytes.len - done, false, &now);
-        if (there == NULL || memcmp(there, bytes.at + done, now) != 0)
-            return false;
+        order = there != NULL ? memcmp(there, bytes.at + done, now) : 1;
     }
-    return true;
+    return order;
 }
 
 sl_rc sl_paged_copy(const struct sl_paged *b, size_t at, size_t count, struct sl_buf *ret,

@@ -42,7 +42,8 @@ sl_rc sl_paged_put(struct sl_paged *b, const void *from, size_t count, struct sl
 /* Of bytes that are there. */
 void sl_paged_read(const struct sl_paged *b, size_t at, void *to, size_t count);
 void sl_paged_write(struct sl_paged *b, size_t at, const void *from, size_t count);
-bool sl_paged_has(const struct sl_paged *b, size_t at, struct sl_view bytes);
+/* As memcmp() of those at `at` with these; not 0 where the pager is not sound. */
+int sl_paged_compare(const struct sl_paged *b, size_t at, struct sl_view bytes);
 /* *ret is emptied, and gets them. Fails as appending to it does, or as the pager has. */
 sl_rc sl_paged_copy(const struct sl_paged *b, size_t at, size_t count, struct sl_buf *ret,
                     struct sl_err *err);

@@ -275,7 +275,8 @@ sl_rc sl_mhl_book_gather(struct sl_mhl_book *b, struct sl_view path, struct sl_e
         SL_TRY(sl_mhl_book_hand_over(b, e.number, path, err));
     for (uint32_t next = place.alike; next != 0; next = e.alike) {
         e = sl_mhl_book_entry(b, next);
-        if (!e.gone && (e.path_bytes != path.len || !sl_paged_has(&b->paths.bytes, e.path, path)))
+        if (!e.gone &&
+            (e.path_bytes != path.len || sl_paged_compare(&b->paths.bytes, e.path, path) != 0))
             SL_TRY(sl_mhl_book_hand_over(b, next, path, err));
     }
     return SL_OK;

@@ -35,7 +35,7 @@ static bool stands_at(const struct sl_mhl_map *m, uint32_t at, struct sl_view ke
     uint32_t len = 0;
 
     sl_paged_read(&m->bytes, at - sizeof len, &len, sizeof len);
-    return len == key.len && sl_paged_has(&m->bytes, at, key);
+    return len == key.len && sl_paged_compare(&m->bytes, at, key) == 0;
 }
 
 /* Where the slot of `key` lies, or the free one that it would get; s->at tells which. Without `key`

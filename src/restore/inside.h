@@ -222,6 +222,8 @@ static inline void sl_plan_autofree(struct plan **p)
 struct sl_view sl_plan_path(const struct plan *p, const struct plan_line *l);
 /* Whether it is asked for; and whether all of the roll is. */
 bool sl_plan_matches(const struct restore *r, struct sl_view path);
+/* SL_E_SYSTEM: the list of paths could not be read back, so that too little has matched. */
+sl_rc sl_plan_matched_soundly(const struct restore *r, struct sl_err *err);
 bool sl_plan_is_all(const struct restore *r);
 const struct plan_mark *sl_plan_mark(const struct plan *p, const struct plan_line *l);
 /* MANIFEST-19: a made file stands in this one's place, and the roll has it. */

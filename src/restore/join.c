@@ -48,8 +48,8 @@ static bool fits(const struct plan *p, const struct plan *next)
     if (rest == NULL || end->extent_count == 0 || p->extents[p->extent_count - 1].cut > 0)
         return false;
     const struct sl_view path = sl_plan_path(p, end), other = sl_plan_path(next, rest);
-    return sl_restore_order(&path, &other) == 0 && rest->from == end->until &&
-           rest->size == end->size && rest->mark == 0 && end->mark == 0;
+    return path.len == other.len && memcmp(path.at, other.at, path.len) == 0 &&
+           rest->from == end->until && rest->size == end->size && rest->mark == 0 && end->mark == 0;
 }
 
 /* `own`: where `next` stands among the other parts of `p`. */

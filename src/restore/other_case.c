@@ -12,8 +12,6 @@
 #include "base/say.h"
 #include "restore/inside.h"
 
-#define SPELLED_BYTES_MAX ((size_t)1 << 30)
-
 /* The folder of temporary files, asked for in capitals: its name is drawn, so that no other can
  * answer. */
 void sl_dest_learn_case(struct restore *r)
@@ -30,50 +28,15 @@ void sl_dest_learn_case(struct restore *r)
 
 /* ---- how names are spelled there ---- */
 
-struct spelled { /* the names of one folder, sorted: each with a NUL behind */
+struct spelled { /* the names of one folder */
     char folder[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_buf names;
-    size_t *at;
-    size_t count, room;
+    struct sl_pager pager;
+    struct sl_roster names;
 };
-
-static int by_name(const void *a, const void *b, void *names)
-{
-    const size_t *x = a, *y = b;
-
-    return strcmp((const char *)names + *x, (const char *)names + *y);
-}
 
 static bool has(const struct spelled *s, const char *name)
 {
-    size_t from = 0, until = s->count;
-
-    while (from < until) {
-        size_t middle = from + (until - from) / 2;
-        int order = strcmp((const char *)s->names.at + s->at[middle], name);
-        if (order == 0)
-            return true;
-        if (order < 0)
-            from = middle + 1;
-        else
-            until = middle;
-    }
-    return false;
-}
-
-static bool keep(struct spelled *s, const char *name)
-{
-    void *at = s->at;
-
-    if (sl_grow(&at, s->count, &s->room, sizeof *s->at, NULL) != SL_OK)
-        return false;
-    s->at = at;
-    s->at[s->count] = s->names.len;
-    if (sl_buf_put(&s->names, (struct sl_view){ (const uint8_t *)name, strlen(name) + 1 }, NULL) !=
-        SL_OK)
-        return false;
-    s->count++;
-    return true;
+    return sl_roster_has(&s->names, 0, sl_view_of(name));
 }
 
 /* False: nobody can tell. */
@@ -81,32 +44,27 @@ static bool read_folder(const struct restore *r, int up, struct spelled *s)
 {
     const struct sl_os *os = r->os;
     struct sl_os_entry e[32];
+    struct sl_err why = { 0 };
     ssize_t count = 0;
     bool kept = true;
     SL_AUTO_FD list = { os, sl_beneath_open(r, up, ".", O_RDONLY | O_DIRECTORY) };
 
-    s->count = s->names.len = 0;
+    sl_roster_clear(&s->names);
+    sl_pager_clear(&s->pager); /* also of a failure */
     (void)snprintf(s->folder, sizeof s->folder, "%s", r->parent_path);
     while (list.fd >= 0 && kept && (count = os->list(os->self, list.fd, e, 32)) > 0)
         for (ssize_t i = 0; i < count && kept; i++)
-            kept = keep(s, e[i].name);
-    if (list.fd < 0 || !kept || count != 0) {
-        s->count = 0;
-        return false;
-    }
-    if (s->count > 0)
-        qsort_r(s->at, s->count, sizeof *s->at, by_name, s->names.at);
-    return true;
+            kept = sl_roster_add(&s->names, 0, sl_view_of(e[i].name), NULL, &why) == SL_OK;
+    return list.fd >= 0 && kept && count == 0 && sl_roster_settle(&s->names, &why) == SL_OK;
 }
 
 void sl_dest_forget_spelling(struct restore *r)
 {
     if (r->spelled == NULL)
         return;
-    sl_buf_clear(&r->spelled->names);
-    free(r->spelled->at);
-    free(r->spelled);
-    r->spelled = NULL;
+    sl_roster_clear(&r->spelled->names);
+    sl_pager_clear(&r->spelled->pager);
+    free(SL_TAKE(r->spelled));
 }
 
 /* Nothing but the list of its folder tells how a name is spelled. The list is read again only for a
@@ -121,11 +79,13 @@ bool sl_dest_is_other_case(struct restore *r, int up, const char *name)
         r->spelled = calloc(1, sizeof *r->spelled);
         if (r->spelled == NULL)
             return false;
-        r->spelled->names = sl_buf_upto(SPELLED_BYTES_MAX);
+        r->spelled->pager.aside = r->folders.aside;
+        r->spelled->names = sl_roster_new(&r->spelled->pager, 0);
     }
     if (strcmp(r->spelled->folder, r->parent_path) == 0 && has(r->spelled, name))
         return false;
-    return read_folder(r, up, r->spelled) && !has(r->spelled, name);
+    return read_folder(r, up, r->spelled) && !has(r->spelled, name) &&
+           sl_roster_sound(&r->spelled->names, NULL) == SL_OK;
 }
 
 sl_rc sl_dest_other_case(const char *path, struct sl_err *err)

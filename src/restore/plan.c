@@ -14,21 +14,13 @@ struct sl_view sl_plan_path(const struct plan *p, const struct plan_line *l)
     return (struct sl_view){ p->paths.at + l->path_at, l->path_bytes };
 }
 
-int sl_restore_order(const void *a, const void *b)
-{
-    const struct sl_view *x = a, *y = b;
-    int order = memcmp(x->at, y->at, x->len < y->len ? x->len : y->len);
-
-    return order != 0 ? order : x->len < y->len ? -1 : x->len > y->len;
-}
-
 /* The path, or a folder that leads to it. */
 static bool is_among(const struct sl_restore_in *in, struct sl_view path)
 {
     for (size_t len = 1; len <= path.len; len++) {
         const struct sl_view up = { path.at, len };
         if ((len == path.len || path.at[len] == '/') &&
-            bsearch(&up, in->paths, in->path_count, sizeof up, sl_restore_order) != NULL)
+            sl_roster_has(in->paths, in->path_group, up))
             return true;
     }
     return false;
@@ -51,6 +43,11 @@ bool sl_plan_matches(const struct restore *r, struct sl_view path)
     if (path.len < want.len || memcmp(path.at, want.at, want.len) != 0)
         return false;
     return path.len == want.len || path.at[want.len] == '/';
+}
+
+sl_rc sl_plan_matched_soundly(const struct restore *r, struct sl_err *err)
+{
+    return r->in->paths != NULL ? sl_roster_sound(r->in->paths, err) : SL_OK;
 }
 
 const struct plan_mark *sl_plan_mark(const struct plan *p, const struct plan_line *l)

@@ -139,9 +139,8 @@ static bool is_named(const struct restore *r, const struct plan_line *l)
 
     if (l->type != SL_MANIFEST_FILE)
         return false;
-    return in->paths == NULL
-               ? path.len == in->path.len
-               : bsearch(&path, in->paths, in->path_count, sizeof path, sl_restore_order) != NULL;
+    return in->paths == NULL ? path.len == in->path.len
+                             : sl_roster_has(in->paths, in->path_group, path);
 }
 
 static sl_rc decide(struct restore *r, struct sl_err *err)
@@ -162,7 +161,7 @@ static sl_rc decide(struct restore *r, struct sl_err *err)
         else
             decide_file(r, l);
     }
-    return SL_OK;
+    return sl_plan_matched_soundly(r, err);
 }
 
 /* ---- room for it all, before anything is written ---- */
@@ -187,7 +186,7 @@ static sl_rc count_wanted(struct restore *r, uint64_t *bytes, struct sl_err *err
                 *bytes += l->until - l->from;
         }
     }
-    return SL_OK;
+    return sl_plan_matched_soundly(r, err);
 }
 
 sl_rc sl_restore_lacking(const struct sl_restore_in *in, uint64_t *ret, struct sl_err *err)
@@ -478,6 +477,7 @@ static sl_rc judge_restore(const struct restore *r, struct sl_err *err)
 {
     const struct sl_roll *roll = r->in->roll;
 
+    SL_TRY(sl_plan_matched_soundly(r, err));
     if (sl_plan_is_all(r))
         tell_namesakes(r, r->unrebuilt || !roll->whole);
     if (!r->found && roll->whole && !sl_plan_is_all(r) && !r->unrebuilt)
@@ -587,7 +587,7 @@ static sl_rc show_part(struct restore *r, const struct showing *s, struct sl_err
             show_extents(s, p, l);
         SL_TRY(s->each(s->who, line, err));
     }
-    return SL_OK;
+    return sl_plan_matched_soundly(r, err);
 }
 
 static sl_rc show_all(const struct sl_restore_in *in, struct showing *s, struct sl_err *err)

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "base/os.h"
+#include "base/roster.h"
 #include "base/voice.h"
 #include "fleet/inventory.h"
 #include "format/manifest.h"
@@ -21,18 +22,16 @@ struct sl_restore_in {
     struct sl_journal *journal; /* loaded thoroughly */
     const struct sl_roll *roll;
     struct sl_view path; /* only this file or folder of the roll; empty: all of it, but for: */
-    /* Only these files and folders, and what lies beneath them, sorted by sl_restore_order();
-     * NULL: `path` says what. */
-    const struct sl_view *paths;
+    /* Only the files and folders of this group, and what lies beneath them: so many different
+     * ones. NULL: `path` says what. */
+    const struct sl_roster *paths;
+    uint32_t path_group;
     size_t path_count;
     const char *dest;  /* folder; made if it is missing */
     const char *under; /* folder within dest ("A001"), or NULL */
     bool dry_run, one_thread, low_memory;
     bool card_only; /* and nothing that was made of it: it comes beside another roll's files */
 };
-
-/* For qsort() and bsearch() over views of paths. */
-int sl_restore_order(const void *a, const void *b);
 
 /* Bytes of what is asked for that do not lie at the destination yet, by name and length; added to
  * *ret. Writes nothing; in->dest need not be there. */

@@ -18,6 +18,7 @@ static sl_rc hand_part(struct restore *r, struct sl_err *err)
                     !sl_plan_stays(r, l);
         any |= l->wanted;
     }
+    SL_TRY(sl_plan_matched_soundly(r, err));
     return any ? sl_hand_part(r, err) : SL_OK;
 }
 

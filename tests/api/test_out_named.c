@@ -4,10 +4,12 @@
  * and the clips that a cut names. Two rolls have clips of one name, as cameras write them.
  */
 #include "api/insider.h"
+#include "fake/aside.h"
+#include "restore/restore.h"
 
 #define REEL "_230101_R1AB"
 
-static struct world w; /* one for all; only the last case changes it */
+static struct world w; /* one for all; only the last cases change it */
 
 static void make_scene(void)
 {
@@ -222,6 +224,70 @@ static void used_in__says_where_it_cannot_tell_two_clips_apart(void)
     CHECK(world_said(&w, "rolls that have a clip 'c0001': 2; the cut does not say which is meant"));
 }
 
+/* A path that is not found because its page is lost must not look like one that nobody wanted. */
+static void restore__fails_where_the_list_of_its_paths_is_lost(void)
+{
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 1 };
+    const struct sl_voice voice = { .who = &w, .say = world_hear };
+    struct insider in;
+    sl_rc rc = SL_E_SYSTEM;
+    unsigned n = 0;
+
+    insider_enter(&in, &w);
+    insider_look(&in);
+    while (rc == SL_E_SYSTEM) {
+        SL_AUTO_CLEAR(roster) paths = sl_roster_new(&pager, 0);
+        const struct sl_restore_in job = { .os = sl_os_real(),
+                                           .voice = &voice,
+                                           .vault = in.vault,
+                                           .journal = in.journal,
+                                           .roll =
+                                               sl_journal_roll(in.journal, 0, sl_view_of("A001")),
+                                           .paths = &paths,
+                                           .path_count = 2,
+                                           .dest = world_path(&w, "back") };
+        struct sl_restored r = { 0 };
+        aside_disk.fails_at = 0;
+        CHECK_EQ(sl_roster_add(&paths, 0, sl_view_of("PRIVATE/CLIP/C0001.MP4"), NULL, NULL), SL_OK);
+        CHECK_EQ(sl_roster_add(&paths, 0, sl_view_of("PRIVATE/CLIP/C0002.THM"), NULL, NULL), SL_OK);
+        CHECK_EQ(sl_roster_settle(&paths, NULL), SL_OK);
+        aside_disk.fails_at = aside_disk.reads + ++n;
+        out_drop(&w, "back");
+        rc = sl_restore_run(&job, &r, &w.err);
+        CHECK_EQ(rc, aside_disk.reads >= aside_disk.fails_at ? SL_E_SYSTEM : SL_OK);
+        sl_roster_clear(&paths);
+        sl_pager_clear(&pager);
+    }
+    CHECK(n > 10);
+    CHECK_EQ(world_count(&w, "back", NULL), 2);
+    insider_end(&in);
+}
+
+/* Frames of one name: in two folders, of two kinds in turn, and with a folder between them. */
+static void used_in__brings_all_frames_of_the_sequence_that_is_named(void)
+{
+    static const char *const all[] = { "day/shot_0001.dng", "day/shot_0002.dng",
+                                       "day/shot_0002.dpx", "day/shot_0002x/shot_0001.dpx",
+                                       "day/shot_0003.dng", "day/shot_0004.dng",
+                                       "day/zoom_0001.dng", "night/shot_0001.dng" };
+    const struct sl_view cut = TEXT("<pathurl>file:///cut/day/shot_0002.dng</pathurl>");
+    struct sl_restored r = { 0 };
+    char path[64];
+
+    for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+        (void)snprintf(path, sizeof path, "four/%s", all[i]);
+        world_file(&w, path, 20 + (int64_t)i, 100 + i);
+    }
+    w.card = "four";
+    world_must(world_offload(&w, NULL, "F001", NULL) == SL_OK, "F001");
+    CHECK_EQ(bring("camera/F001", &cut, &r), SL_OK);
+    CHECK(came("frames", FILES({ "day/shot_0001.dng", "four/day/shot_0001.dng" },
+                               { "day/shot_0002.dng", "four/day/shot_0002.dng" },
+                               { "day/shot_0003.dng", "four/day/shot_0003.dng" },
+                               { "day/shot_0004.dng", "four/day/shot_0004.dng" })));
+    CHECK(world_said(&w, "to restore: files 4, 410 "));
+}
+
 static void restore__brings_a_clip_once_of_a_card_offloaded_twice(void)
 {
     const struct sl_view cut = TEXT("C0002.MP4\n");
@@ -248,6 +314,8 @@ int main(void)
         CASE(used_in__brings_what_a_cut_names_and_no_more),
         CASE(used_in__says_what_no_roll_has),
         CASE(used_in__says_where_it_cannot_tell_two_clips_apart),
+        CASE(restore__fails_where_the_list_of_its_paths_is_lost),
+        CASE(used_in__brings_all_frames_of_the_sequence_that_is_named),
         CASE(restore__brings_a_clip_once_of_a_card_offloaded_twice),
     };
 

@@ -50,10 +50,11 @@ static bool step(struct twin *t, uint64_t *seed)
         sl_paged_write(&t->paged, at, bytes, count);
         return true;
     }
-    const bool has = sl_paged_has(&t->paged, at, (struct sl_view){ bytes, count });
-    const bool same = memcmp(bytes, t->plain + at, count) == 0;
+    const int is = sl_paged_compare(&t->paged, at, (struct sl_view){ bytes, count });
+    const int want = memcmp(t->plain + at, bytes, count);
     sl_paged_read(&t->paged, at, bytes, count);
-    return has == same && memcmp(bytes, t->plain + at, count) == 0;
+    return (is < 0) == (want < 0) && (is > 0) == (want > 0) &&
+           memcmp(bytes, t->plain + at, count) == 0;
 }
 
 /* The most pages that were in memory. */

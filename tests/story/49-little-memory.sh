@@ -47,8 +47,23 @@ same_times() { times_of card >was && times_of back | cmp - was; }
 that "frames__lie_on_a_card" frames
 that "frames__are_offloaded" below 64 --low-memory offload card --to camera --roll F001
 that "frames__are_restored" below 64 --low-memory restore camera/F001 back
+as_much=$((kib / 1024 + 6))
 that "frames__have_folders_with_their_times" same_times
 that "frames__are_verified_by_their_own_list" below 32 mhl verify back
+
+# However they are asked for, they take no more than the whole roll but for some pages.
+all_frames() { # all_frames WORD...
+    rm -rf some && below $as_much --low-memory restore "$@" some &&
+        is "$(find some -type f | wc -l)" 100001
+}
+that "frames__come_by_a_pattern" all_frames 'camera/F001/frames/*'
+printf '%s\n' frames/A001_C001_000000017.dpx frames/Z.bin >cut.txt
+that "frames__come_by_a_cut" all_frames --used-in cut.txt
+handed() {
+    "$SAFELIGHT" --home "$work/ed" person new --name Ed --out ed.card --no-passphrase &&
+        below $as_much --low-memory hand-over camera/F001 --to ed.card --out all.age
+}
+that "frames__are_handed_over" handed
 
 # Such a card has lists of its own. What was moved or altered is still found: one file, or all.
 listed() { # listed ROLL MOVED
