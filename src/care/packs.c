@@ -55,7 +55,8 @@ static void look_at_keepers(struct care *c)
 static void share_memory(struct care *c)
 {
     size_t budget = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t all = sl_journal_leaves(c->in->journal, budget) / SL_FULL_BYTES;
+    size_t far = sl_hands_memory(c->in->vault, SL_GATHER_HANDS);
+    size_t all = sl_journal_leaves(c->in->journal, budget > far ? budget - far : 0) / SL_FULL_BYTES;
     size_t n = c->in->vault->keeper_count, k = 1, most = c->in->vault->net.connections;
 
     for (size_t i = 0; i < c->in->journal->session_count; i++)

@@ -66,6 +66,7 @@ void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v
     v->net.down_bytes_s = at->down_bytes_s;
     v->net.pace = &v->pace;
     v->net.connections = at->connections;
+    v->net.low_memory = at->low_memory;
     v->net.stopped = stopped;
     v->net.who = sl;
     v->net.quiet = sl_vault_quiet;

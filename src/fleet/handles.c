@@ -60,3 +60,24 @@ bool sl_hands_are_ready(const struct sl_hands *h, size_t place)
 {
     return __atomic_load_n(&h->ready[place][0], __ATOMIC_RELAXED) != NULL;
 }
+
+/* By /proc/PID/smaps and heaptrack, beside keepers of all kinds. */
+#define LIBRARY_BYTES    (3u << 20)   /* pages of libcurl, libssh and TLS */
+#define KEEPER_BYTES     (512u << 10) /* its lists and answers */
+#define CONNECTION_BYTES (512u << 10) /* buffers and TLS */
+#define AUTHORITY_BYTES  (832u << 10) /* the certificates of Debian, once they are read */
+
+size_t sl_hands_memory(const struct sl_vault *v, unsigned each)
+{
+    size_t bytes = 0;
+
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        const struct sl_keeper_kind *kind = NULL;
+        if (!sl_keeper_is_dialled(v->keepers[i].url) ||
+            sl_keeper_kind_of(v->keepers[i].url, &kind, NULL) != SL_OK)
+            continue;
+        bytes += KEEPER_BYTES +
+                 (size_t)each * (CONNECTION_BYTES + (kind->has_authorities ? AUTHORITY_BYTES : 0));
+    }
+    return bytes > 0 ? LIBRARY_BYTES + bytes : 0;
+}

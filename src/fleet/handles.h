@@ -26,3 +26,7 @@ sl_rc sl_hands_take(struct sl_hands *h, size_t place, struct sl_keeper **ret, st
 /* With a limit of connections none is kept. `k` may be NULL. */
 void sl_hands_give(struct sl_hands *h, size_t place, struct sl_keeper *k);
 bool sl_hands_are_ready(const struct sl_hands *h, size_t place);
+
+/* About so much memory goes to speaking with far keepers, by so many handles for each: a journey
+ * has that much less for packs. 0: all of them are folders. */
+size_t sl_hands_memory(const struct sl_vault *v, unsigned each);

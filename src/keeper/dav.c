@@ -52,6 +52,8 @@ sl_rc sl_dav_ask(struct dav_keeper *d, const struct dav_ask *q, struct sl_net_an
                                       .user = login->user,
                                       .password = login->password,
                                       .to = q->to,
+                                      .piece = q->piece,
+                                      .who = q->who,
                                       .room = q->room,
                                       .grow = q->grow,
                                       .again = q->again };
@@ -79,7 +81,7 @@ sl_rc sl_dav_read(struct dav_keeper *d, enum sl_access_part as, const char *path
     const struct dav_ask q = { .method = "GET",
                                .path = path,
                                .as = as,
-                               .header = { "Cache-Control: no-cache" },
+                               .header = { SL_DAV_NO_CACHE },
                                .to = to,
                                .room = room,
                                .again = true };
@@ -167,7 +169,7 @@ sl_rc sl_dav_find(struct dav_keeper *d, enum sl_access_part as, const char *path
                                .as = as,
                                .header = { deep ? "Depth: 1" : "Depth: 0",
                                            "Content-Type: application/xml; charset=utf-8",
-                                           "Cache-Control: no-cache" },
+                                           SL_DAV_NO_CACHE },
                                .pieces = &body,
                                .count = 1,
                                .grow = &answer,
@@ -314,7 +316,6 @@ static void dav_free(struct sl_keeper *k)
         sl_secret_free(d->login[i].user);
         sl_secret_free(d->login[i].password);
     }
-    free(d->whole);
     free(d);
 }
 
@@ -507,10 +508,10 @@ static sl_rc dav_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err 
 
 #define ROW(spelled)                                                                               \
     {                                                                                              \
-        .scheme = (spelled), .account_empties = true, .bytes = sizeof(struct dav_keeper),          \
-        .open = dav_open, .free = dav_free, .put = sl_dav_put, .prove = sl_dav_prove,              \
-        .get = sl_dav_get, .list = sl_dav_list, .space = dav_space, .powers = sl_dav_powers,       \
-        .pace = sl_dav_pace,                                                                       \
+        .scheme = (spelled), .account_empties = true, .has_authorities = true,                     \
+        .bytes = sizeof(struct dav_keeper), .open = dav_open, .free = dav_free, .put = sl_dav_put, \
+        .prove = sl_dav_prove, .get = sl_dav_get, .list = sl_dav_list, .space = dav_space,         \
+        .powers = sl_dav_powers, .pace = sl_dav_pace,                                              \
     }
 
 const struct sl_keeper_kind sl_keeper_dav = ROW("dav");

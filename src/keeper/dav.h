@@ -32,13 +32,14 @@ struct dav_keeper { /* `dav` is a folder on a WebDAV server */
     struct dav_login login[SL_DAV_PARTS];
     bool drafts_made;  /* t/ was seen to be there */
     bool seen_as_http; /* base is https://, and the server behind a proxy wants to read http:// */
-    uint8_t *whole;    /* one object, SL_FULL_BYTES; made when first needed */
     char path[1026];   /* of the root, percents undone, no '/' at its end */
     char base[SL_DAV_BASE_MAX];
     char folder[SL_FOLDER_TEXT];
 };
 
 /* One request to a path beneath the root. */
+#define SL_DAV_NO_CACHE "Cache-Control: no-cache"
+
 struct dav_ask {
     const char *method, *path; /* "/<folder>/t/..", or "/" */
     enum sl_access_part as;
@@ -46,6 +47,8 @@ struct dav_ask {
     const struct sl_view *pieces;
     size_t count;
     uint8_t *to;
+    sl_net_piece *piece;
+    void *who;
     size_t room;
     struct sl_buf *grow;
     bool again;

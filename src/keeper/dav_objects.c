@@ -16,15 +16,6 @@ static struct dav_keeper *mine(struct sl_keeper *k)
     return (struct dav_keeper *)k;
 }
 
-static sl_rc want_whole(struct dav_keeper *d, struct sl_err *err)
-{
-    if (d->whole == NULL)
-        d->whole = malloc(SL_FULL_BYTES);
-    if (d->whole == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), (size_t)SL_FULL_BYTES);
-    return SL_OK;
-}
-
 static sl_rc other_length(const struct sl_object *o, uint64_t bytes, struct sl_err *err)
 {
     char text[SL_OBJECT_TEXT];
@@ -74,36 +65,79 @@ static sl_rc check_length(struct dav_keeper *d, const struct sl_object *o, struc
     return thing.bytes == sl_object_bytes(o->kind) ? SL_OK : other_length(o, thing.bytes, err);
 }
 
-/* Get all of it into d->whole. SL_E_BROKEN for any other length. *status (may be NULL) is what the
- * server answered. */
-static sl_rc fetch_whole(struct dav_keeper *d, const struct sl_object *o, enum sl_access_part as,
-                         unsigned *status, struct sl_err *err)
+struct comparing { /* as it comes: a hand that held all of it would take 4 MiB */
+    const struct sl_view *pieces;
+    size_t count;
+    size_t same;     /* bytes of the last answer */
+    unsigned status; /* of that */
+};
+
+static void compare_piece(void *who, unsigned status, size_t at, struct sl_view bytes)
+{
+    struct comparing *c = who;
+
+    (void)status;
+    if (at == 0)
+        c->same = 0;
+    c->same += sl_pieces_have(c->pieces, c->count, at, bytes) ? bytes.len : 0;
+}
+
+/* Get all of it, and see that it is what *c says. SL_E_BROKEN for other bytes or lengths. */
+static sl_rc compare_whole(struct dav_keeper *d, const struct sl_object *o, enum sl_access_part as,
+                           struct comparing *c, struct sl_err *err)
 {
     size_t bytes = sl_object_bytes(o->kind);
     struct sl_net_answer a = { 0 };
     char path[SL_DAV_TEXT];
+    const struct dav_ask q = { .method = "GET",
+                               .path = path,
+                               .as = as,
+                               .header = { SL_DAV_NO_CACHE },
+                               .piece = compare_piece,
+                               .who = c,
+                               .room = bytes,
+                               .again = true };
 
-    SL_TRY(want_whole(d, err));
     sl_dav_object_path(d, o, path);
-    SL_TRY(sl_dav_read(d, as, path, d->whole, bytes, &a, err));
-    if (status != NULL)
-        *status = a.status;
+    SL_TRY(sl_dav_ask(d, &q, &a, err));
+    c->status = a.status;
     if (a.status == 404 || a.status == 410)
         return missing(o, err);
     if (a.status != 200)
         return sl_dav_no(d, &a, err);
-    return a.bytes == bytes ? SL_OK : other_length(o, a.bytes, err);
+    if (a.bytes != bytes)
+        return other_length(o, a.bytes, err);
+    return c->same == bytes ? SL_OK
+                            : sl_fail(err, SL_E_BROKEN, _("it does not hold what was sent"));
+}
+
+struct part { /* of an object, and where it goes */
+    uint64_t from;
+    size_t count;
+    uint8_t *to;
+};
+
+/* A server may know no ranges, and give all of it. */
+static void take_piece(void *who, unsigned status, size_t at, struct sl_view bytes)
+{
+    const struct part *p = who;
+    const uint64_t begins = (status == 206 ? p->from : 0) + at, ends = begins + bytes.len;
+    const uint64_t from = begins > p->from ? begins : p->from;
+    const uint64_t until = ends < p->from + p->count ? ends : p->from + p->count;
+
+    if (from < until)
+        memcpy(p->to + (from - p->from), bytes.at + (from - begins), (size_t)(until - from));
 }
 
 static sl_rc fetch_part(struct dav_keeper *d, const struct sl_object *o, uint64_t from,
                         size_t count, uint8_t *to, struct sl_err *err)
 {
     size_t bytes = sl_object_bytes(o->kind);
+    struct part part = { from, count, to };
     char path[SL_DAV_TEXT], range[64];
     struct sl_net_answer a = { 0 };
     uint64_t total = 0;
 
-    SL_TRY(want_whole(d, err));
     sl_dav_object_path(d, o, path);
     (void)snprintf(range, sizeof range, "Range: bytes=%llu-%llu", (unsigned long long)from,
                    (unsigned long long)(from + count - 1));
@@ -111,30 +145,24 @@ static sl_rc fetch_part(struct dav_keeper *d, const struct sl_object *o, uint64_
                                .path = path,
                                .as = SL_ACCESS_READ,
                                .header = { range, "Accept-Encoding: identity" },
-                               .to = d->whole,
-                               .room = bytes, /* a server may know no ranges, and give all of it */
+                               .piece = take_piece,
+                               .who = &part,
+                               .room = bytes,
                                .again = true };
     SL_TRY(sl_dav_ask(d, &q, &a, err));
     if (a.status == 404 || a.status == 410)
         return missing(o, err);
     if (a.status == 416)
         return sl_fail(err, SL_E_BROKEN, _("the object is shorter there than its kind"));
-    if (a.status == 200) {
-        if (a.bytes != bytes)
-            return other_length(o, a.bytes, err);
-        memcpy(to, d->whole + from, count);
-        return SL_OK;
-    }
+    if (a.status == 200)
+        return a.bytes == bytes ? SL_OK : other_length(o, a.bytes, err);
     if (a.status != 206)
         return sl_dav_no(d, &a, err);
     if (!is_range(a.range, from, count, &total) || a.bytes != count)
         return sl_fail(err, SL_E_BROKEN, _("it gave another part of the object than was asked"));
     if (total == UINT64_MAX)
-        SL_TRY(check_length(d, o, err));
-    else if (total != bytes)
-        return other_length(o, total, err);
-    memcpy(to, d->whole, count);
-    return SL_OK;
+        return check_length(d, o, err);
+    return total == bytes ? SL_OK : other_length(o, total, err);
 }
 
 sl_rc sl_dav_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
@@ -153,21 +181,16 @@ static bool may_not_read(sl_rc rc, unsigned status)
 sl_rc sl_dav_prove(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                    size_t count, struct sl_pages scratch, enum sl_proof *ret, struct sl_err *err)
 {
-    struct dav_keeper *d = mine(k);
-    struct sl_view have = { NULL, sl_object_bytes(name->kind) };
-    unsigned status = 0;
+    struct comparing c = { .pieces = pieces, .count = count };
 
     (void)scratch;
-    sl_rc rc = fetch_whole(d, name, SL_ACCESS_AUDIT, &status, err);
-    if (may_not_read(rc, status)) {
+    sl_rc rc = compare_whole(mine(k), name, SL_ACCESS_AUDIT, &c, err);
+    if (may_not_read(rc, c.status)) {
         k->can_prove = false;
         *ret = SL_PROOF_NONE;
         return SL_OK;
     }
     SL_TRY(rc);
-    have.at = d->whole;
-    if (!sl_pieces_have(pieces, count, 0, have))
-        return sl_fail(err, SL_E_BROKEN, _("it does not hold what was sent"));
     *ret = SL_PROOF_FAR;
     return SL_OK;
 }
@@ -244,19 +267,12 @@ static sl_rc make_way(struct dav_keeper *d, const struct sl_object *o, struct sl
 static sl_rc same_stands_there(struct dav_keeper *d, const struct sl_object *o,
                                const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    unsigned status = 0;
-    sl_rc rc = fetch_whole(d, o, SL_ACCESS_WRITE, &status, err);
+    struct comparing c = { .pieces = pieces, .count = count };
+    sl_rc rc = compare_whole(d, o, SL_ACCESS_WRITE, &c, err);
 
-    if (may_not_read(rc, status)) { /* its length must do: no proof is made of it */
+    if (may_not_read(rc, c.status)) /* its length must do: no proof is made of it */
         rc = check_length(d, o, err);
-        if (rc == SL_OK)
-            return rc;
-    } else if (rc == SL_OK) {
-        struct sl_view have = { d->whole, sl_object_bytes(o->kind) };
-        if (sl_pieces_have(pieces, count, 0, have))
-            return SL_OK;
-    }
-    if (rc == SL_OK || rc == SL_E_BROKEN) {
+    if (rc == SL_E_BROKEN) {
         char text[SL_OBJECT_TEXT];
         sl_object_text(o, text);
         return sl_fail(err, SL_E_REFUSED, _("object %s stands there already, with other bytes"),

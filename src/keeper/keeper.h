@@ -97,6 +97,7 @@ typedef sl_rc (*sl_keeper_each)(void *who, const struct sl_object *name, uint64_
 struct sl_keeper_kind {
     const char *scheme;
     bool account_empties; /* whoever has the account can remove everything; only ours says no */
+    bool has_authorities; /* a connection may hold all that the system trusts */
     size_t bytes;         /* of its handle */
     /* Fill the handle, which is blank but for its kind and where it is. It is freed on failure. */
     sl_rc (*open)(struct sl_keeper *k, const struct sl_keeper_at *at, struct sl_err *err);

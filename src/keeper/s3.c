@@ -198,6 +198,7 @@ static void s3_meet(struct sl_keeper *k)
 
 const struct sl_keeper_kind sl_keeper_s3 = {
     .scheme = "s3",
+    .has_authorities = true,
     .account_empties = true,
     .bytes = sizeof(struct s3_keeper),
     .open = s3_open,

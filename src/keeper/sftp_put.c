@@ -96,8 +96,8 @@ sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct s
 /* ---- objects ---- */
 
 /* SL_E_MISSING, SL_E_BROKEN for another length, SL_E_REFUSED for no plain file. */
-sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
-                   size_t count, uint8_t *to, struct sl_err *err)
+static sl_rc read_to(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
+                     size_t count, struct sl_ssh_taker to, struct sl_err *err)
 {
     char path[SFTP_PATH];
     uint64_t bytes = 0;
@@ -110,19 +110,40 @@ sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uin
     return SL_OK;
 }
 
+static void copy_block(void *to, size_t at, struct sl_view bytes)
+{
+    memcpy((uint8_t *)to + at, bytes.at, bytes.len);
+}
+
+sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uint64_t from,
+                   size_t count, uint8_t *to, struct sl_err *err)
+{
+    return read_to(k, rest, length, from, count, (struct sl_ssh_taker){ copy_block, to }, err);
+}
+
+struct comparing { /* as it comes: a hand that held all of it would take 4 MiB */
+    const struct sftp_store *with;
+    size_t same; /* bytes */
+};
+
+static void compare_block(void *who, size_t at, struct sl_view bytes)
+{
+    struct comparing *c = who;
+
+    c->same += sl_pieces_have(c->with->pieces, c->with->count, at, bytes) ? bytes.len : 0;
+}
+
 sl_rc sl_sftp_prove(struct sftp_keeper *k, void *store, struct sl_err *err)
 {
     struct sftp_store *o = store;
+    struct comparing c = { .with = o };
     size_t bytes = sl_object_bytes(o->kind);
-    uint8_t *back = malloc(bytes);
 
-    if (back == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), bytes);
-    sl_rc rc = sl_sftp_read(k, o->name, bytes, 0, bytes, back, err);
-    if (rc == SL_OK && !sl_pieces_have(o->pieces, o->count, 0, (struct sl_view){ back, bytes }))
+    sl_rc rc =
+        read_to(k, o->name, bytes, 0, bytes, (struct sl_ssh_taker){ compare_block, &c }, err);
+    if (rc == SL_OK && c.same != bytes)
         rc = sl_fail(err, SL_E_BROKEN, _("object %s does not hold what was sent"), o->name);
     o->forbidden = rc == SL_E_SYSTEM && sl_ssh_forbade(k->ssh);
-    free(back);
     return rc;
 }
 

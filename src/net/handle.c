@@ -125,10 +125,10 @@ static bool set_all(struct sl_net *n, CURL *curl)
            SET(CURLOPT_TCP_NODELAY, 1L) && SET(CURLOPT_TCP_KEEPALIVE, 1L) &&
            SET(CURLOPT_MAXCONNECTS, 1L) && SET(CURLOPT_FORBID_REUSE, n->rules->brief ? 1L : 0L) &&
            SET(CURLOPT_BUFFERSIZE, (long)sl_net_gulp(n, false)) &&
-           SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)SL_NET_BUFFER_MAX) && SET(CURLOPT_NOPROXY, "") &&
-           SET(CURLOPT_OPENSOCKETFUNCTION, open_socket) && SET(CURLOPT_OPENSOCKETDATA, n) &&
-           SET(CURLOPT_ERRORBUFFER, n->said) && set_proxy(n, curl) && set_tls(n, curl) &&
-           set_key_pin(n, curl);
+           SET(CURLOPT_UPLOAD_BUFFERSIZE, (long)sl_net_buffer_bytes(n)) &&
+           SET(CURLOPT_NOPROXY, "") && SET(CURLOPT_OPENSOCKETFUNCTION, open_socket) &&
+           SET(CURLOPT_OPENSOCKETDATA, n) && SET(CURLOPT_ERRORBUFFER, n->said) &&
+           set_proxy(n, curl) && set_tls(n, curl) && set_key_pin(n, curl);
 }
 
 sl_rc sl_net_dialler(struct sl_net *n, CURL **ret, struct sl_err *err)

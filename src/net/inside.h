@@ -15,6 +15,7 @@
 
 #define SL_NET_BUFFER_MAX 262144u /* bytes that pass at once; libcurl takes 16 MiB at most */
 #define SL_NET_BODY_MAX   (1ull << 40)
+#define SL_NET_BUFFER_LOW 65536u /* with low_memory: a connection has three such */
 #define SL_NET_AUTHORITY  "/etc/ssl/certs/ca-certificates.crt"
 
 /* An option of the handle `curl`. */
@@ -96,3 +97,5 @@ void sl_net_note_moved(const struct sl_net *n);
 unsigned sl_net_connect_ms(const struct sl_net *n); /* for a connection to stand */
 /* Wait in short slices. False: stopped. */
 bool sl_net_wait(const struct sl_os *os, const struct sl_net_rules *rules, uint64_t ms);
+
+size_t sl_net_buffer_bytes(const struct sl_net *n); /* pace.c: one of the two above */

@@ -42,6 +42,7 @@ struct sl_net_rules {
     struct sl_net_pace *pace;          /* needed with a limit; outlives the handles */
     unsigned connections;              /* 0: as the journey likes; else so many at a time */
     bool brief;                        /* no connection outlives what it was opened for */
+    bool low_memory;                   /* fewer bytes pass at once */
     unsigned tries;                    /* 0: SL_NET_TRIES_MAX; tests say 1 */
     unsigned silence_ms;               /* 0: SL_NET_SILENCE_MS; the times for headers and for
                                           slowness shrink with it, and a connection stands within
@@ -80,6 +81,10 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
 void sl_net_free(struct sl_net *n);
 SL_OWNED(net)
 
+/* A piece of the body of an answer 2xx, which stands at `at` in it. At 0 another answer may begin:
+ * that to the next try. */
+typedef void sl_net_piece(void *who, unsigned status, size_t at, struct sl_view bytes);
+
 struct sl_net_request {
     const char *method; /* "GET", "PUT", "HEAD", "MKCOL", ... */
     const char *url;    /* http:// or https://, as it is to be sent: paths stay as they are */
@@ -90,11 +95,13 @@ struct sl_net_request {
     size_t body_count;
     const struct sl_secret *user, *password; /* NULL: none. Digest where the server offers it, else
                                                 Basic, and Basic over TLS or loopback only */
-    /* Where the answer's body goes: exactly or at most `room` bytes into `to`, or appended to
-     * `grow` up to its limit. More is SL_E_BROKEN, at once and not read to its end; but of an
-     * answer other than 2xx what fits is kept and the rest left. With neither a body is dropped
-     * (SL_NET_IGNORED_MAX). HEAD never has one. */
+    /* Where the answer's body goes: exactly or at most `room` bytes into `to` or to `piece`, or
+     * appended to `grow` up to its limit. More is SL_E_BROKEN, at once and not read to its end; but
+     * of an answer other than 2xx what fits is kept and the rest left. With none of them a body is
+     * dropped (SL_NET_IGNORED_MAX). HEAD never has one. */
     uint8_t *to;
+    sl_net_piece *piece;
+    void *who;
     size_t room;
     struct sl_buf *grow;
     bool again; /* asking twice does no harm: trouble on the way is tried again, with back-off */

@@ -53,14 +53,19 @@ bool sl_net_wait(const struct sl_os *os, const struct sl_net_rules *rules, uint6
     return false;
 }
 
+size_t sl_net_buffer_bytes(const struct sl_net *n)
+{
+    return n->rules->low_memory ? SL_NET_BUFFER_LOW : SL_NET_BUFFER_MAX;
+}
+
 /* So few that no wait is long. */
 size_t sl_net_gulp(const struct sl_net *n, bool up)
 {
     uint64_t bytes_s = up ? n->rules->up_bytes_s : n->rules->down_bytes_s;
     uint64_t gulp = bytes_s / GULPS_PER_S;
 
-    if (bytes_s == 0 || gulp > SL_NET_BUFFER_MAX)
-        return SL_NET_BUFFER_MAX;
+    if (bytes_s == 0 || gulp > sl_net_buffer_bytes(n))
+        return sl_net_buffer_bytes(n);
     return gulp < GULP_MIN ? GULP_MIN : (size_t)gulp;
 }
 

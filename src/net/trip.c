@@ -80,26 +80,35 @@ static int rewind_to(void *who, curl_off_t offset, int origin)
 
 /* ---- in: the body ---- */
 
+static bool has_room(const struct sl_net_request *q)
+{
+    return q->to != NULL || q->piece != NULL;
+}
+
 static bool is_wanted(const struct sl_net_trip *t)
 {
-    return t->got.status >= 200 && t->got.status < 300 && (t->q->to != NULL || t->q->grow != NULL);
+    return t->got.status >= 200 && t->got.status < 300 && (has_room(t->q) || t->q->grow != NULL);
 }
 
 static size_t room_left(const struct sl_net_trip *t)
 {
     if (t->q->grow != NULL)
         return t->q->grow->limit - t->q->grow->len;
-    return t->q->to != NULL ? t->q->room - t->got.bytes : 0;
+    return has_room(t->q) ? t->q->room - t->got.bytes : 0;
 }
 
 static bool keep(struct sl_net_trip *t, struct sl_view in)
 {
     if (in.len == 0)
         return true;
-    if (t->q->grow == NULL)
+    if (t->q->grow != NULL) {
+        if (sl_buf_put(t->q->grow, in, NULL) != SL_OK)
+            return false;
+    } else if (t->q->to != NULL) {
         memcpy(t->q->to + t->got.bytes, in.at, in.len);
-    else if (sl_buf_put(t->q->grow, in, NULL) != SL_OK)
-        return false;
+    } else if (is_wanted(t)) {
+        t->q->piece(t->q->who, t->got.status, t->got.bytes, in);
+    }
     t->got.bytes += in.len;
     return true;
 }

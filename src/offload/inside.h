@@ -42,7 +42,6 @@
 #define FLIGHTS_MAX      3u          /* one is read, one sealed or checked, one sent */
 #define MEMORY_BYTES     (88u << 20) /* of 128 MiB: flights and rooms; the rest is buffers */
 #define MEMORY_LOW_BYTES (34u << 20) /* with --low-memory, of 64 MiB */
-#define MANIFEST_BYTES   (4u << 20)  /* unpacked: a part ends after some 16,000 files */
 #define SEAL_WORKERS     2u
 #define CHECK_WORKERS    2u
 #define SKIPPED_SHOWN    8u
@@ -226,6 +225,7 @@ sl_rc sl_clearing_end(struct offload *o, struct sl_verdict *v, struct sl_err *er
 /* read.c */
 sl_rc sl_offload_read(void *job, void *item, struct sl_line *line, struct sl_err *err);
 sl_rc sl_reader_begin(struct offload *o, struct sl_err *err);
+size_t sl_reader_manifest_bytes(const struct offload *o); /* unpacked; there a part ends */
 void sl_reader_clear(struct offload *o);
 /* The first part of this run begins in the middle of a file. */
 void sl_reader_go_on(struct offload *o);

@@ -23,6 +23,7 @@
 #include "base/amount.h"
 #include "base/pages.h"
 #include "base/say.h"
+#include "fleet/handles.h"
 #include "keeper/disks.h"
 #include "mhl/book.h"
 #include "offload/inside.h"
@@ -82,6 +83,7 @@ static sl_rc make_code(struct offload *o, struct sl_err *err)
     return sl_code_new(o->in->vault->need, NULL, more, o->more_count, &o->code, err);
 }
 
+#define PAGES_LOW    128u /* of the card's own lists, with --low-memory */
 #define FILE_BYTES   256u /* its line in a manifest, its name and hashes */
 #define FOLDER_BYTES (UINT64_C(7) * SL_SORTED_HELD_BYTES) /* names and hashes, and their order */
 
@@ -89,7 +91,7 @@ static sl_rc make_code(struct offload *o, struct sl_err *err)
  * the card's own lists of hashes say. It counts for those who have tens of thousands of files. */
 static size_t memory_of_lists(const struct offload *o)
 {
-    const uint64_t most = FOLDER_BYTES + MANIFEST_BYTES;
+    const uint64_t most = FOLDER_BYTES + sl_reader_manifest_bytes(o);
     uint64_t ours = o->identity.totals.files * FILE_BYTES, theirs = o->lists.bytes;
 
     ours = ours < most ? ours : most;
@@ -100,9 +102,9 @@ static size_t memory_of_lists(const struct offload *o)
 static size_t memory_of(const struct offload *o)
 {
     size_t all = o->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t lists = memory_of_lists(o) + sl_refer_memory(o);
+    size_t others = memory_of_lists(o) + sl_refer_memory(o) + sl_hands_memory(o->in->vault, 1);
 
-    return all > lists ? all - lists : 0;
+    return all > others ? all - others : 0;
 }
 
 static size_t flight_bytes(const struct offload *o)
@@ -549,6 +551,7 @@ sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
                           err);
     o->aside = sl_scratch_aside(&o->scratch, in->dry_run ? NULL : in->home, in->vault);
     o->lists.pager.aside = o->aside;
+    o->lists.pager.held_most = in->low_memory ? PAGES_LOW : 0;
     if (rc == SL_OK)
         sl_card_put_aside(o->card, o->aside);
     if (rc == SL_OK)

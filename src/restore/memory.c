@@ -9,17 +9,11 @@
 #include "base/say.h"
 #include "restore/inside.h"
 
-static bool has_far_keeper(const struct sl_vault *v)
-{
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if (sl_keeper_is_dialled(v->keepers[i].url))
-            return true;
-    return false;
-}
-
 static size_t memory_of(const struct restore *r)
 {
-    size_t budget = MEMORY_BYTES - r->in->vault->keeper_count * KEEPER_BYTES;
+    const struct sl_vault *v = r->in->vault;
+    size_t hands = v->keeper_count * KEEPER_BYTES + sl_hands_memory(v, SL_GATHER_HANDS);
+    size_t budget = MEMORY_BYTES > hands ? MEMORY_BYTES - hands : 0;
 
     return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);
 }
@@ -45,7 +39,7 @@ static size_t contents_in(const struct restore *r, size_t budget, bool far, uint
 void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms)
 {
     size_t budget = memory_of(r), need = r->need_max;
-    bool far = has_far_keeper(r->in->vault);
+    bool far = sl_hands_memory(r->in->vault, 1) > 0;
 
     r->content_count = contents_in(r, budget, far, packs);
     size_t used =

@@ -296,7 +296,7 @@ struct reading {
     const struct sftp_handle *h;
     const char *path;
     uint64_t from;
-    uint8_t *to;
+    struct sl_ssh_taker to;
     size_t left; /* bytes that have not come yet */
     struct want want[AHEAD];
 };
@@ -333,7 +333,7 @@ static sl_rc take_block(struct sl_ssh *s, struct reading *r, struct want **ret, 
     if (!sftp_data_read(a.body, &data) || data.len > w->len ||
         (data.len < w->len && data.len < SHORT_MIN))
         return sl_ssh_nonsense(s, err);
-    memcpy(r->to + w->at, data.at, data.len);
+    r->to.take(r->to.who, w->at, data);
     r->left -= data.len;
     w->at += data.len;
     w->len -= data.len;
@@ -398,7 +398,7 @@ static sl_rc open_plain(struct sl_ssh *s, const char *path, struct sl_ssh_stat *
 }
 
 sl_rc sl_ssh_read(struct sl_ssh *s, const char *path, uint64_t length, uint64_t from, size_t count,
-                  uint8_t *to, uint64_t *bytes, struct sl_err *err)
+                  struct sl_ssh_taker to, uint64_t *bytes, struct sl_err *err)
 {
     struct reading r = { .path = path, .from = from, .to = to, .left = count };
     struct sl_ssh_stat st = { 0 };

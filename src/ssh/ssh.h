@@ -97,11 +97,16 @@ sl_rc sl_ssh_rename(struct sl_ssh *s, const char *from, const char *to, struct s
 sl_rc sl_ssh_sync_folders(struct sl_ssh *s, const char *const *paths, size_t count, bool *synced,
                           struct sl_err *err);
 
-/* Read exactly `count` bytes at `from` into `to`; *bytes gets the length of the whole file. With
- * another length than `length` nothing is read, and the caller says so. SL_E_REFUSED: no plain
- * file; SL_E_BROKEN: became shorter meanwhile. */
+/* Whoever takes what is read: each byte once, in any order. `at` counts from the first. */
+struct sl_ssh_taker {
+    void (*take)(void *who, size_t at, struct sl_view bytes);
+    void *who;
+};
+/* Read exactly `count` bytes at `from`; *bytes gets the length of the whole file. With another
+ * length than `length` nothing is read, and the caller says so. SL_E_REFUSED: no plain file;
+ * SL_E_BROKEN: became shorter meanwhile. */
 sl_rc sl_ssh_read(struct sl_ssh *s, const char *path, uint64_t length, uint64_t from, size_t count,
-                  uint8_t *to, uint64_t *bytes, struct sl_err *err);
+                  struct sl_ssh_taker to, uint64_t *bytes, struct sl_err *err);
 
 struct sl_ssh_name { /* what a listing shows; "." and ".." are left out */
     size_t folder;   /* which of the paths */

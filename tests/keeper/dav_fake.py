@@ -21,6 +21,8 @@ locked, full, forbids-read, forbids-write    423, 507, 403
 small             takes 1 MiB at once, as nginx does where nobody says otherwise; go: MOVE into a
                   folder that is not there is 403
 busy              the first PUT is 503; lost-move: the first MOVE is done, and never answered
+breaks-off        the first GET of a slip ends in its middle; breaks-off-lies: and later ones have
+                  another first half
 old-draft         t/ holds a draft of two days ago and one of now
 leaves            goes away for good while its fifth whole slip is read
 claimed-tomorrow, claimed-long-ago    somebody claimed the first slip's name, and was killed; that
@@ -199,6 +201,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.say(404, b"no such thing")
         if self.kind == "forbids-read" and len(value) > 100:
             return self.say(403)
+        if self.kind.startswith("breaks-off") and len(value) == SLIP and self.command == "GET":
+            return self.break_off(value)
         asked = re.fullmatch(r"bytes=(\d+)-(\d+)", self.headers.get("Range", ""))
         if not asked or self.kind == "no-ranges":
             return self.say(200, value)
@@ -207,6 +211,17 @@ class Handler(http.server.BaseHTTPRequestHandler):
             first, last = first + 1, last + 1
         total = "*" if self.kind == "open-range" else len(value)
         return self.say(206, value[first:last + 1], Content_Range=f"bytes {first}-{last}/{total}")
+
+    def break_off(self, value):
+        half = len(value) // 2
+        if not self.world.busy:
+            lie = bytes(b ^ 1 for b in value[:half]) + value[half:]
+            return self.say(200, lie if self.kind == "breaks-off-lies" else value)
+        self.world.busy, self.close_connection = False, True
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(value)))
+        self.end_headers()
+        return self.wfile.write(value[:half])
 
     def dav_move(self):
         to = urllib.parse.unquote(urllib.parse.urlsplit(self.headers["Destination"]).path)

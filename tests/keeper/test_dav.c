@@ -540,6 +540,21 @@ static void prove__is_none_where_reading_is_forbidden(void)
     CHECK_EQ(object_get(k, &o, 0), SL_E_REFUSED);
 }
 
+/* Bytes are compared as they come: those of an answer that broke off count for nothing. */
+static void prove__goes_by_the_last_answer_alone(void)
+{
+    for (int lies = 0; lies < 2; lies++) {
+        struct sl_object o = object_named(SL_OBJECT_SLIP, 904);
+        SL_AUTO_FREE(keeper) *k = fake_of(lies ? "breaks-off-lies" : "breaks-off", 3);
+        enum sl_proof proof = SL_PROOF_NONE;
+        if (k == NULL)
+            continue;
+        CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
+        CHECK_EQ(object_prove(k, &o, 0, &proof, NULL), lies ? SL_E_BROKEN : SL_OK);
+        CHECK_EQ(proof, lies ? SL_PROOF_NONE : SL_PROOF_FAR);
+    }
+}
+
 static void list__refuses_what_is_cut_endless_or_about_something_else(void)
 {
     static const struct {
@@ -639,6 +654,7 @@ int main(void)
         CASE(put__gets_over_a_busy_server_and_a_lost_answer),
         CASE(get__takes_the_right_part_from_servers_without_ranges),
         CASE(prove__is_none_where_reading_is_forbidden),
+        CASE(prove__goes_by_the_last_answer_alone),
         CASE(list__refuses_what_is_cut_endless_or_about_something_else),
         CASE(list__counts_strangers_and_follows_none),
         CASE(put__takes_away_old_drafts_and_leaves_young_ones),

@@ -93,6 +93,27 @@ all_hold() {
 }
 that check__speaks_the_verdict all_hold
 that restore__gives_every_byte comes_back card back-1
+# Each kind has buffers and libraries of its own, beside more footage than all rooms hold.
+journeys_below() { # MIB [OPTION]
+    most=$1
+    shift
+    rm -rf large.back
+    for words in "offload large --to camera --roll L$most --send-all" "check camera/L$most" \
+        "restore camera/L$most large.back"; do
+        # shellcheck disable=SC2086 # a list of words
+        kib=$(most_memory "$SAFELIGHT" --home "$work/abroad" "$@" $words) || return 1
+        echo "$words: $((kib / 1024)) MiB"
+        [ "$kib" -lt $((most * 1024)) ] || return 1
+    done
+    cmp large/footage.bin large.back/footage.bin
+}
+if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then
+    skip memory__stays_below_its_bounds "a sanitizer needs the room"
+else
+    mkdir large && head -c 160M /dev/urandom >large/footage.bin
+    that memory__stays_below_128 journeys_below 128
+    that memory__stays_below_64 journeys_below 64 --low-memory
+fi
 seen_as_files() { # also where a part of a shard is all that is asked for
     mkdir look
     "$SAFELIGHT" --home "$work/abroad" mount look >looked 2>&1 </dev/null &
