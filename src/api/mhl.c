@@ -14,10 +14,12 @@
 #include "mhl/extend.h"
 
 #define PIECE_BYTES (1u << 20)
+#define HELD_FILES  200000u /* that take some 70 MiB */
 
 struct verifying {
     struct sl *sl;
-    const struct sl_aside *aside;
+    struct sl_scratch_place scratch;
+    const struct sl_aside *aside; /* NULL: nothing is written anywhere */
     struct sl_card *card;
     struct sl_mhl_check *check;
     struct sl_mhl_extend *extend; /* NULL: nothing is written */
@@ -294,6 +296,13 @@ static sl_rc see_footage(struct verifying *v, const char *dir, struct sl_err *er
                    sl_show(dir).text);
 }
 
+/* Whoever verifies may want to leave nothing on this machine: so only where memory asks for it. */
+static void put_aside(struct verifying *v, struct sl_pager *pager)
+{
+    v->aside = pager->aside = sl_scratch_homeless(&v->scratch, sl_os_of(v->sl));
+    sl_card_put_aside(v->card, v->aside);
+}
+
 static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
                     struct sl_mhl_places *places, struct sl_err *err)
 {
@@ -308,7 +317,11 @@ static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
     SL_TRY(see_footage(v, job->dir, err));
     if (job->roll != NULL)
         SL_TRY(sl_vault_mhl_head(v->sl, &job->at, job->roll, &how.head, err));
+    if (job->at.low_memory)
+        put_aside(v, places->pager);
     SL_TRY(sl_mhl_places_find(v->card, places, &totals, err));
+    if (v->aside == NULL && totals.files + totals.folders > HELD_FILES)
+        put_aside(v, places->pager);
     v->progress = (struct sl_progress){ .task = "verify",
                                         .all_bytes = totals.bytes,
                                         .all_files = totals.files };
@@ -323,18 +336,15 @@ static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
 sl_rc sl_mhl_verify_tree(struct sl *sl, const struct sl_mhl_verify *job, sl_mhl_each_line *each,
                          void *who, struct sl_mhl_verified *ret, struct sl_err *err)
 {
-    struct sl_scratch_place scratch;
-    const struct sl_aside *aside = sl_scratch_homeless(&scratch, sl_os_of(sl));
+    struct verifying v = { .sl = sl, .each = each, .who = who, .ret = ret }; /* outlives the rest */
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(digest_set) *hashes = NULL;
-    SL_AUTO_CLEAR(pager) pager = { .aside = aside };
+    SL_AUTO_CLEAR(pager) pager = { 0 };
     SL_AUTO_CLEAR(mhl_places) places = sl_mhl_places_none(&pager);
-    struct verifying v = { .sl = sl, .aside = aside, .each = each, .who = who, .ret = ret };
 
     *ret = (struct sl_mhl_verified){ 0 };
     SL_TRY(sl_card_open(sl_os_of(sl), job->dir, &card, err));
     SL_TRY(sl_digest_set_new(&hashes, err));
-    sl_card_put_aside(card, aside);
     v.card = card;
     v.hashes = hashes;
     v.piece = malloc(PIECE_BYTES);

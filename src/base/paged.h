@@ -15,7 +15,7 @@
 #define SL_PAGER_HELD_BYTES (2u << 20) /* and 20 bytes for each page there is */
 
 struct sl_pager {                 /* zero but for the first two: nothing yet. It is not moved */
-    const struct sl_aside *aside; /* or NULL; outlives it */
+    const struct sl_aside *aside; /* or NULL, which may change later; outlives it */
     size_t held_most;             /* pages in memory; 0: SL_PAGER_HELD_BYTES of them */
     struct sl_page *pages;
     size_t page_count, page_room;

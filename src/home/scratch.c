@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Held in memory, then sealed chunk by chunk. No chunk of a text is ever sealed twice under one key:
+ * Held in memory, then sealed chunk by chunk. No chunk of a text is sealed twice under one key:
  * only what is held can be written anew, and the last chunk is held until it is full. Pages are
  * written again and again, each time under the next nonce. See scratch.h.
  */

@@ -252,7 +252,7 @@ sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry 
 /* orders.c: take up the orders and yeses that were read since, and judge who is maker, and who
  * trustee. */
 sl_rc sl_journal_hear_orders(struct sl_journal *j, struct sl_err *err);
-/* Whether the founding or an order that holds has that key, which stays so whatever is read next. */
+/* Whether the founding or an order that holds has that key, which stays so whatever comes next. */
 bool sl_journal_may_be_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Whether that key is or was a maker's, or is or was to be a trustee's; *alias is their name. */
 bool sl_journal_is_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],

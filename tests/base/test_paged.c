@@ -8,8 +8,8 @@
 #include "base/own.h"
 #include "fake/aside.h"
 
-#define PAGE   SL_ASIDE_PAGE_BYTES
-#define HELD   3u
+#define PAGE   ((size_t)SL_ASIDE_PAGE_BYTES)
+#define HELD   ((size_t)3)
 #define SHARES 3u
 #define MOST   (40 * PAGE)
 

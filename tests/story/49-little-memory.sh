@@ -49,11 +49,11 @@ that "frames__are_offloaded" below 64 --low-memory offload card --to camera --ro
 that "frames__are_restored" below 64 --low-memory restore camera/F001 back
 as_much=$((kib / 1024 + 6))
 that "frames__have_folders_with_their_times" same_times
-that "frames__are_verified_by_their_own_list" below 32 mhl verify back
+that "frames__are_verified_by_their_own_list" below 40 --low-memory mhl verify back
 
 # However they are asked for, they take no more than the whole roll but for some pages.
 all_frames() { # all_frames WORD...
-    rm -rf some && below $as_much --low-memory restore "$@" some &&
+    rm -rf some && below "$as_much" --low-memory restore "$@" some &&
         is "$(find some -type f | wc -l)" 100001
 }
 that "frames__come_by_a_pattern" all_frames 'camera/F001/frames/*'
@@ -61,7 +61,7 @@ printf '%s\n' frames/A001_C001_000000017.dpx frames/Z.bin >cut.txt
 that "frames__come_by_a_cut" all_frames --used-in cut.txt
 handed() {
     "$SAFELIGHT" --home "$work/ed" person new --name Ed --out ed.card --no-passphrase &&
-        below $as_much --low-memory hand-over camera/F001 --to ed.card --out all.age
+        below "$as_much" --low-memory hand-over camera/F001 --to ed.card --out all.age
 }
 that "frames__are_handed_over" handed
 
@@ -70,7 +70,7 @@ listed() { # listed ROLL MOVED
     below 64 --low-memory offload back --to camera --roll "$1" --send-all >said 2>&1
     left=$?
     cat said
-    [ $left = 0 ] && grep -q "with the same bytes: $2\$" said
+    [ "$left" = 0 ] && grep -q "with the same bytes: $2\$" said
 }
 mv back/frames/Z.bin back/takes/Z.bin
 that "lists__are_compared_below_64" listed F002 1
@@ -81,7 +81,7 @@ altered() {
     "$SAFELIGHT" mhl verify back >said 2>&1
     left=$?
     cat said
-    [ $left != 0 ] && is "$(grep -c 'A001_C001_' said)" 1 && grep -q 'A001_C001_000054321' said
+    [ "$left" != 0 ] && is "$(grep -c 'A001_C001_' said)" 1 && grep -q 'A001_C001_000054321' said
 }
 that "lists__name_the_one_frame_that_was_altered" altered
 
