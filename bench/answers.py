@@ -118,9 +118,11 @@ def make_frames(card: pathlib.Path, count: int) -> None:
 
 def peaks_of_frames(film: Film, *more: str) -> list[float]:
     """MiB to offload the card `frames`, to restore it, and to offload what came back, which has
-    lists of hashes of its own."""
+    lists of hashes of its own; then to verify that, to restore by a pattern and to hand over."""
     film.offloads += 1
     roll, kit = f"F{film.offloads:04}", ("--kit", "cam.kit", "--to", "camera", "--roll")
     return [film.run(who, *more, *verb, good=(0, 7)).peak for who, *verb in (
         ("set", "offload", "frames", *kit, roll), ("ed", "restore", f"camera/{roll}", roll),
-        ("set", "offload", roll, *kit, f"{roll}B"))]
+        ("set", "offload", roll, *kit, f"{roll}B"), ("set", "mhl", "verify", roll),
+        ("ed", "restore", f"camera/{roll}/frames/*", roll),
+        ("ed", "hand-over", f"camera/{roll}", "--to", "ana.card", "--out", f"{roll}.age"))]

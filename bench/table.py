@@ -224,8 +224,10 @@ class Table:
         subprocess.run(["rm", "-rf", film.at], check=True)  # its names would count as our memory
         yield peak_row(f"offload and restore, {count:,} files in one folder and clips", *usual[:2])
         yield peak_row("the same", *low[:2], low=True)
-        yield peak_row("an offload of them with an MHL of their own", usual[2])
-        yield peak_row("the same", low[2], low=True)
+        yield peak_row("offload and `mhl verify` of them with an MHL of their own", *usual[2:4])
+        yield peak_row("the same", *low[2:4], low=True)
+        yield peak_row("a restore of them by a pattern, and a hand-over", *usual[4:])
+        yield peak_row("the same", *low[4:], low=True)
 
     def names(self) -> Iterator[Row]:
         """The best of the rounds: a system may forget some of 4 million files at any time."""
