@@ -30,8 +30,7 @@ struct sl_look_thing {
     uint64_t bytes;
     int64_t mtime_s;
     uint32_t mtime_ns;
-    const char
-        *name; /* not escaped; of 255 bytes at most: longer ones as a restore shortens them */
+    char name[256]; /* not escaped; longer ones as a restore shortens them */
 };
 /* SL_E_MISSING: there is none. Other failures: the roll's names cannot be had now. */
 sl_rc sl_look_at(struct sl_look *l, uint64_t id, struct sl_look_thing *ret, struct sl_err *err);

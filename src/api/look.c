@@ -7,6 +7,7 @@
 
 #include "api/verbs.h"
 #include "base/say.h"
+#include "home/scratch.h"
 #include "restore/look.h"
 
 #define PAUSE_NS UINT64_C(10000000000) /* between two messages of what could not be read */
@@ -15,6 +16,7 @@ struct sl_look {
     struct sl *sl;
     struct sl_vault_open open;
     struct sl_journal *journal;
+    struct sl_scratch_place scratch;
     struct sl_looking *looking;
     uint64_t told_ns; /* atomic */
 };
@@ -28,6 +30,8 @@ static sl_rc begin(struct sl *sl, const struct sl_look_job *job, struct sl_look 
                                       .voice = &l->open.voice,
                                       .vault = l->open.vault,
                                       .journal = l->journal,
+                                      .aside = sl_scratch_aside(&l->scratch, l->open.home,
+                                                                l->open.vault),
                                       .cache_bytes = job->cache_bytes,
                                       .low_memory = job->at.low_memory };
     return sl_looking_new(&in, &l->looking, err);

@@ -13,7 +13,7 @@ const char *sl_cli_mount_page(void)
              "\n"
              "DIR is an empty folder. In it lie the lockers that this home may read, in these\n"
              "their rolls, and in these the files of the cards. Any program opens and plays\n"
-             "them. Only what it reads is fetched, and nothing is written to a disk. Nobody\n"
+             "them. Only what it reads is fetched, and no clip is written to a disk. Nobody\n"
              "else on this machine sees it, and nobody can change anything in it.\n"
              "\n"
              "Ctrl-C ends it, and so does: fusermount3 -u DIR. Rolls that arrive meanwhile\n"

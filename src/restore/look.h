@@ -15,6 +15,7 @@
 
 #include <safelight.h>
 
+#include "base/aside.h"
 #include "home/home.h"
 #include "journal/load.h"
 
@@ -23,7 +24,8 @@ struct sl_looking_in { /* all outlive it */
     const struct sl_os *os;
     const struct sl_voice *voice;
     const struct sl_vault *vault;
-    struct sl_journal *journal; /* nobody else uses it meanwhile */
+    struct sl_journal *journal;   /* nobody else uses it meanwhile */
+    const struct sl_aside *aside; /* for the names of large rolls; may be NULL */
     uint64_t cache_bytes;
     bool low_memory;
 };

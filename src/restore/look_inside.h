@@ -4,6 +4,7 @@
  */
 #pragma once
 
+#include "base/roster.h"
 #include "crypto/aead.h"
 #include "crypto/keyring.h"
 #include "fleet/gather.h"
@@ -37,30 +38,31 @@ struct look_piece { /* of a file: bytes that lie end to end in one pack */
 };
 
 struct look_node {
-    uint32_t parent, first_kid, kid_count;
+    uint32_t number; /* of a folder: the group of what lies in it. The roll's own is 0 */
     uint32_t mode, mtime_ns;
     bool folder;
     int64_t mtime_s;
-    size_t name_at; /* in the tree's names, with a NUL behind */
     uint64_t size;
     size_t first_piece, piece_count;
 };
 
-struct look_tree {              /* a roll; node 0 is the roll itself */
-    const struct sl_roll *roll; /* never changes */
-    bool read;                  /* atomic: all that follows is there, and stays */
-    struct look_node *nodes;
-    size_t count, room;
-    uint32_t *kids; /* by parent, then by name */
-    struct sl_buf names;
-    struct look_piece *pieces;
-    size_t piece_count, piece_room;
+struct look_files {         /* of a roll. What is paged is asked with the gate `names` held */
+    struct look_node top;   /* node 0; */
+    struct sl_roster nodes; /* each row is the next, by its name in its folder */
+    struct sl_paged pieces;
     uint8_t (*parts)[SL_SHA256_BYTES]; /* entries */
     size_t part_count, part_room;
 };
 
-sl_rc sl_look_tree_read(struct sl_looking *l, struct look_tree *t, struct sl_err *err);
-void sl_look_tree_clear(struct look_tree *t);
+struct look_tree {
+    const struct sl_roll *roll; /* never changes */
+    struct look_files *files;   /* atomic: NULL until somebody looks into it; then it stays */
+};
+
+/* The caller owns *ret. */
+sl_rc sl_look_files_read(struct sl_looking *l, const struct sl_roll *roll, struct look_files **ret,
+                         struct sl_err *err);
+void sl_look_files_free(struct sl_looking *l, struct look_files *f);
 
 /* ---- packs ---- */
 
@@ -186,6 +188,8 @@ struct sl_looking {
     struct look_tree *trees; /* one for each roll that can be read */
     size_t tree_count;
     struct sl_gate *journal; /* whose turn it is to ask it; taken before the other gate */
+    struct sl_gate *names;   /* whose turn it is to ask the pager; no other is taken with it held */
+    struct sl_pager pager;
     struct sl_keyring *keys;
     struct sl_tag_key *tags; /* by session of the journal */
 

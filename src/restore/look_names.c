@@ -4,6 +4,8 @@
  * roll the upper half says which, from 1, and the lower one which of its names. A roll's manifests
  * are read when somebody looks into it.
  */
+#include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,9 +34,8 @@ static sl_rc missing(struct sl_err *err)
 
 static void show_locker(const struct sl_looking *l, size_t locker, struct sl_look_thing *ret)
 {
-    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER + locker,
-                                   .folder = true,
-                                   .name = l->in.vault->lockers[locker].alias };
+    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER + locker, .folder = true };
+    (void)snprintf(ret->name, sizeof ret->name, "%s", l->in.vault->lockers[locker].alias);
     for (size_t i = 0; i < l->tree_count; i++)
         if (l->trees[i].roll->locker == (int)locker && l->trees[i].roll->claimed > ret->mtime_s)
             ret->mtime_s = l->trees[i].roll->claimed;
@@ -43,36 +44,58 @@ static void show_locker(const struct sl_looking *l, size_t locker, struct sl_loo
 static void show_roll(const struct sl_looking *l, const struct look_tree *t,
                       struct sl_look_thing *ret)
 {
-    *ret = (struct sl_look_thing){
-        .id = id_of(l, t, 0), .folder = true, .mtime_s = t->roll->claimed, .name = t->roll->name
-    };
+    *ret =
+        (struct sl_look_thing){ .id = id_of(l, t, 0), .folder = true, .mtime_s = t->roll->claimed };
+    (void)snprintf(ret->name, sizeof ret->name, "%s", t->roll->name);
 }
 
-static void show_node(const struct sl_looking *l, const struct look_tree *t, size_t node,
-                      struct sl_look_thing *ret)
+/* `shown` may be NULL. */
+static sl_rc node_at(struct sl_looking *l, const struct look_tree *t, size_t node,
+                     struct look_node *ret, struct sl_look_thing *shown, struct sl_err *err)
 {
-    const struct look_node *n = &t->nodes[node];
+    char name[SL_ROSTER_NAME_MAX + 1];
 
-    *ret = (struct sl_look_thing){ .id = id_of(l, t, node),
-                                   .folder = n->folder,
-                                   .bytes = n->folder ? 0 : n->size,
-                                   .mtime_s = n->mtime_s,
-                                   .mtime_ns = n->mtime_ns,
-                                   .name = (const char *)t->names.at + n->name_at };
+    *ret = t->files->top;
+    if (node == 0)
+        return SL_OK;
+    sl_gate_lock(l->names);
+    (void)sl_roster_note(&t->files->nodes, node - 1, ret);
+    const size_t bytes = shown != NULL ? sl_roster_name(&t->files->nodes, node - 1, name) : 0;
+    sl_rc rc = sl_pager_sound(&l->pager, err);
+    sl_gate_unlock(l->names);
+    if (rc != SL_OK || shown == NULL)
+        return rc;
+    *shown = (struct sl_look_thing){ .id = id_of(l, t, node),
+                                     .folder = ret->folder,
+                                     .bytes = ret->folder ? 0 : ret->size,
+                                     .mtime_s = ret->mtime_s,
+                                     .mtime_ns = ret->mtime_ns };
+    assert(bytes < sizeof shown->name);
+    memcpy(shown->name, name, bytes);
+    return SL_OK;
+}
+
+static sl_rc show_node(struct sl_looking *l, const struct look_tree *t, size_t node,
+                       struct sl_look_thing *ret, struct sl_err *err)
+{
+    struct look_node n;
+
+    return node_at(l, t, node, &n, ret, err);
 }
 
 /* ---- a roll ---- */
 
 static sl_rc read_tree(struct sl_looking *l, struct look_tree *t, struct sl_err *err)
 {
+    struct look_files *files = NULL;
     sl_rc rc = SL_OK;
 
-    if (__atomic_load_n(&t->read, __ATOMIC_ACQUIRE))
+    if (__atomic_load_n(&t->files, __ATOMIC_ACQUIRE) != NULL)
         return SL_OK;
     sl_gate_lock(l->journal);
-    if (!__atomic_load_n(&t->read, __ATOMIC_RELAXED)) {
-        rc = sl_look_tree_read(l, t, err);
-        __atomic_store_n(&t->read, rc == SL_OK, __ATOMIC_RELEASE);
+    if (__atomic_load_n(&t->files, __ATOMIC_RELAXED) == NULL) {
+        rc = sl_look_files_read(l, t->roll, &files, err);
+        __atomic_store_n(&t->files, files, __ATOMIC_RELEASE);
     }
     sl_gate_unlock(l->journal);
     return rc;
@@ -94,7 +117,7 @@ static sl_rc find_node(struct sl_looking *l, uint64_t id, struct look_tree **tre
     if (*tree == NULL)
         return missing(err);
     SL_TRY(read_tree(l, *tree, err));
-    return *node < (*tree)->count ? SL_OK : missing(err);
+    return *node <= (*tree)->files->nodes.count ? SL_OK : missing(err);
 }
 
 sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret,
@@ -104,7 +127,7 @@ sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret
     size_t node = 0;
 
     if (id == SL_LOOK_TOP) {
-        *ret = (struct sl_look_thing){ .id = id, .folder = true, .name = "" };
+        *ret = (struct sl_look_thing){ .id = id, .folder = true };
         return SL_OK;
     }
     if (is_locker(l, id)) {
@@ -116,8 +139,7 @@ sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret
         return SL_OK;
     }
     SL_TRY(find_node(l, id, &t, &node, err));
-    show_node(l, t, node, ret);
-    return SL_OK;
+    return show_node(l, t, node, ret, err);
 }
 
 /* ---- what lies in a folder ---- */
@@ -155,55 +177,55 @@ static sl_rc find_above(const struct sl_looking *l, uint64_t folder, struct sl_v
     return missing(err);
 }
 
-static int compare_name(struct sl_view name, const char *other)
-{
-    size_t len = strlen(other);
-    int order = memcmp(name.at, other, name.len < len ? name.len : len);
+struct kids { /* rows of a folder: the first that is not before a name; of "" also their end */
+    struct look_tree *t;
+    size_t first, end;
+    bool is_named; /* the first has that name */
+};
 
-    return order != 0 ? order : name.len < len ? -1 : name.len > len;
+static sl_rc find_kids(struct sl_looking *l, uint64_t folder, struct sl_view name, struct kids *ret,
+                       struct sl_err *err)
+{
+    struct look_node n;
+    size_t node = 0;
+
+    SL_TRY(find_node(l, folder, &ret->t, &node, err));
+    SL_TRY(node_at(l, ret->t, node, &n, NULL, err));
+    const struct sl_roster *nodes = &ret->t->files->nodes;
+    sl_gate_lock(l->names);
+    ret->first = sl_roster_seek(nodes, n.number, name);
+    ret->is_named = sl_roster_is(nodes, ret->first, n.number, name);
+    ret->end = name.len == 0 ? sl_roster_seek(nodes, n.number + 1, name) : ret->first;
+    sl_rc rc = sl_pager_sound(&l->pager, err);
+    sl_gate_unlock(l->names);
+    return rc;
 }
 
 sl_rc sl_looking_find(struct sl_looking *l, uint64_t folder, struct sl_view name,
                       struct sl_look_thing *ret, struct sl_err *err)
 {
-    struct look_tree *t = NULL;
-    size_t node = 0;
+    struct kids k;
 
     if (folder == SL_LOOK_TOP || is_locker(l, folder))
         return find_above(l, folder, name, ret, err);
-    SL_TRY(find_node(l, folder, &t, &node, err));
-    const uint32_t *kids = t->kids + t->nodes[node].first_kid;
-    for (size_t from = 0, to = t->nodes[node].kid_count; from < to;) {
-        size_t at = from + (to - from) / 2;
-        int order = compare_name(name, (const char *)t->names.at + t->nodes[kids[at]].name_at);
-        if (order == 0) {
-            show_node(l, t, kids[at], ret);
-            return SL_OK;
-        }
-        if (order < 0)
-            to = at;
-        else
-            from = at + 1;
-    }
-    return missing(err);
+    SL_TRY(find_kids(l, folder, name, &k, err));
+    return k.is_named ? show_node(l, k.t, k.first + 1, ret, err) : missing(err);
 }
 
 sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_look_each *each,
                        void *who, struct sl_err *err)
 {
     struct sl_look_thing thing;
-    struct look_tree *t = NULL;
-    size_t node = 0;
+    struct kids k;
 
     if (folder == SL_LOOK_TOP || is_locker(l, folder)) {
         while (show_above(l, folder, from, &thing) && each(who, from, &thing))
             from++;
         return SL_OK;
     }
-    SL_TRY(find_node(l, folder, &t, &node, err));
-    const struct look_node *n = &t->nodes[node];
-    for (; from < n->kid_count; from++) {
-        show_node(l, t, t->kids[n->first_kid + from], &thing);
+    SL_TRY(find_kids(l, folder, sl_view_of(""), &k, err));
+    for (; from < k.end - k.first; from++) {
+        SL_TRY(show_node(l, k.t, k.first + from + 1, &thing, err));
         if (!each(who, from, &thing))
             break;
     }
@@ -212,46 +234,63 @@ sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_
 
 /* ---- a file ---- */
 
+static sl_rc piece_of(struct sl_looking *l, const struct look_tree *t, size_t number,
+                      struct look_piece *ret, struct sl_err *err)
+{
+    sl_gate_lock(l->names);
+    sl_paged_read(&t->files->pieces, number * sizeof *ret, ret, sizeof *ret);
+    sl_rc rc = sl_pager_sound(&l->pager, err);
+    sl_gate_unlock(l->names);
+    return rc;
+}
+
 /* The last piece that begins at `from` or before; they are sorted. */
-static size_t piece_at(const struct look_tree *t, const struct look_node *n, uint64_t from)
+static sl_rc piece_at(struct sl_looking *l, const struct look_tree *t, const struct look_node *n,
+                      uint64_t from, size_t *ret, struct sl_err *err)
 {
     size_t low = n->first_piece, high = n->first_piece + n->piece_count;
 
     while (low + 1 < high) {
         size_t middle = low + (high - low) / 2;
-        if (t->pieces[middle].at <= from)
+        struct look_piece p;
+        SL_TRY(piece_of(l, t, middle, &p, err));
+        if (p.at <= from)
             low = middle;
         else
             high = middle;
     }
-    return low;
+    *ret = low;
+    return SL_OK;
 }
 
-static sl_rc lost(const struct look_tree *t, const struct look_node *n, struct sl_err *err)
+static sl_rc lost(struct sl_looking *l, const struct look_tree *t, size_t node, struct sl_err *err)
 {
     char shown[SL_PLAIN_BYTES(SL_NAME_MAX)];
+    struct sl_look_thing thing = { 0 };
 
-    (void)sl_plain(sl_view_of((const char *)t->names.at + n->name_at), shown, sizeof shown);
+    SL_TRY(show_node(l, t, node, &thing, err));
+    (void)sl_plain(sl_view_of(thing.name), shown, sizeof shown);
     return sl_fail(err, SL_E_BROKEN, _("roll '%s' lacks this part of '%s'"), t->roll->name, shown);
 }
 
-/* Have what comes next brought, as far as somebody who reads in order wants it. What cannot be is
- * said when its turn comes. */
+/* Have what comes next brought, from piece `i` on, as far as somebody who reads in order wants it.
+ * What cannot be is said when its turn comes. */
 static void read_ahead(struct sl_looking *l, const struct look_tree *t, const struct look_node *n,
-                       uint64_t from, uint64_t until)
+                       size_t i, uint64_t from, uint64_t until)
 {
-    size_t i = piece_at(t, n, from);
+    struct look_piece p;
 
-    for (; i < n->first_piece + n->piece_count && t->pieces[i].at < until; i++) {
-        const struct look_piece *p = &t->pieces[i];
+    for (; i < n->first_piece + n->piece_count; i++) {
         struct look_pack *pack = NULL;
-        uint64_t first = from > p->at ? from - p->at : 0;
-        uint64_t end = until - p->at < p->bytes ? until - p->at : p->bytes;
+        if (piece_of(l, t, i, &p, NULL) != SL_OK || p.at >= until)
+            return;
+        uint64_t first = from > p.at ? from - p.at : 0;
+        uint64_t end = until - p.at < p.bytes ? until - p.at : p.bytes;
         if (first >= end)
             continue;
-        if (sl_look_pack(l, t, p, &pack, NULL) != SL_OK)
+        if (sl_look_pack(l, t, &p, &pack, NULL) != SL_OK)
             return;
-        sl_look_pack_want(l, pack, p->offset + first, p->offset + end);
+        sl_look_pack_want(l, pack, p.offset + first, p.offset + end);
         sl_look_pack_leave(l, pack);
     }
 }
@@ -278,29 +317,32 @@ sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *
                       size_t count, uint8_t *to, size_t *got, struct sl_err *err)
 {
     struct look_tree *t = NULL;
-    size_t node = 0;
+    struct look_node n;
+    size_t node = 0, i = 0;
 
     *got = 0;
     SL_TRY(find_node(l, file, &t, &node, err));
-    const struct look_node *n = &t->nodes[node];
-    if (n->folder)
+    SL_TRY(node_at(l, t, node, &n, NULL, err));
+    if (n.folder)
         return sl_fail(err, SL_E_USAGE, _("this is a folder, not a file"));
-    if (from >= n->size || count == 0)
+    if (from >= n.size || count == 0)
         return SL_OK;
-    count = count < n->size - from ? count : (size_t)(n->size - from);
+    count = count < n.size - from ? count : (size_t)(n.size - from);
     uint64_t until = from + count;
     until = pace != NULL ? fetch_until(l, pace, from, until) : until;
-    read_ahead(l, t, n, from, until < n->size ? until : n->size);
-    for (size_t i = piece_at(t, n, from), done = 0; done < count; i++) {
-        const struct look_piece *p = &t->pieces[i];
+    SL_TRY(piece_at(l, t, &n, from, &i, err));
+    read_ahead(l, t, &n, i, from, until < n.size ? until : n.size);
+    for (size_t done = 0; done < count; i++) {
+        struct look_piece p = { 0 };
         struct look_pack *pack = NULL;
-        if (i == n->first_piece + n->piece_count || p->at > from + done ||
-            from + done - p->at >= p->bytes)
-            return lost(t, n, err);
-        uint64_t skip = from + done - p->at;
-        size_t bytes = count - done < p->bytes - skip ? count - done : (size_t)(p->bytes - skip);
-        SL_TRY(sl_look_pack(l, t, p, &pack, err));
-        sl_rc rc = sl_look_pack_read(l, pack, p->offset + skip, bytes, to + done, err);
+        if (i < n.first_piece + n.piece_count)
+            SL_TRY(piece_of(l, t, i, &p, err));
+        if (p.at > from + done || from + done - p.at >= p.bytes)
+            return lost(l, t, node, err);
+        uint64_t skip = from + done - p.at;
+        size_t bytes = count - done < p.bytes - skip ? count - done : (size_t)(p.bytes - skip);
+        SL_TRY(sl_look_pack(l, t, &p, &pack, err));
+        sl_rc rc = sl_look_pack_read(l, pack, p.offset + skip, bytes, to + done, err);
         sl_look_pack_leave(l, pack);
         if (rc != SL_OK)
             return rc;
@@ -327,6 +369,7 @@ static sl_rc find_rolls(struct sl_looking *l, struct sl_err *err)
 static sl_rc begin(struct sl_looking *l, struct sl_err *err)
 {
     SL_TRY(sl_gate_new(&l->journal, err));
+    SL_TRY(sl_gate_new(&l->names, err));
     SL_TRY(sl_gate_new(&l->gate, err));
     SL_TRY(find_rolls(l, err));
     SL_TRY(sl_look_packs_start(l, err));
@@ -340,6 +383,7 @@ sl_rc sl_looking_new(const struct sl_looking_in *in, struct sl_looking **ret, st
 
     SL_TRY(sl_have(l, err));
     l->in = *in;
+    l->pager.aside = in->aside;
     SL_TRY(begin(l, err));
     *ret = SL_TAKE(l);
     return SL_OK;
@@ -353,8 +397,10 @@ void sl_looking_free(struct sl_looking *l)
     sl_look_leaves_end(l);
     sl_look_packs_end(l);
     for (size_t i = 0; i < l->tree_count; i++)
-        sl_look_tree_clear(&l->trees[i]);
+        sl_look_files_free(l, l->trees[i].files);
     free(l->trees);
+    sl_pager_clear(&l->pager);
+    sl_gate_free(l->names);
     sl_gate_free(l->gate);
     sl_gate_free(l->journal);
     free(l);

@@ -154,7 +154,7 @@ static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_
 static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const struct look_piece *p,
                        struct look_pack **ret, struct sl_err *err)
 {
-    const struct look_part *part = find_part(l, t->parts[p->part]);
+    const struct look_part *part = find_part(l, t->files->parts[p->part]);
     struct look_pack *pack = NULL;
 
     if (part == NULL)
@@ -165,7 +165,7 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
     while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
         SL_TRY(sl_voice_go_on(l->in.voice, err));
         sl_gate_wait(l->gate, LOOK_TICK_MS);
-        part = find_part(l, t->parts[p->part]);
+        part = find_part(l, t->files->parts[p->part]);
         if (part == NULL)
             return SL_OK;
     }
@@ -195,7 +195,7 @@ sl_rc sl_look_pack(struct sl_looking *l, const struct look_tree *t, const struct
         sl_gate_unlock(l->gate);
         if (rc != SL_OK || *ret != NULL)
             return rc;
-        SL_TRY(open_part(l, t->parts[p->part], err));
+        SL_TRY(open_part(l, t->files->parts[p->part], err));
     }
 }
 

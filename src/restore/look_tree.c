@@ -3,6 +3,7 @@
  * The manifests of a roll as folders. Lines come in the order of the card, a file that was cut once
  * for each part; sorted as folders are walked, each name stands behind the folder that it lies in.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,46 +11,48 @@
 #include "restore/inside.h"
 #include "restore/look_inside.h"
 
-#define NAMES_BYTES_MAX (UINT32_MAX - 1u) /* of a roll */
-#define NODES_MAX       (UINT32_MAX - 1u)
+#define NODES_MAX (UINT32_MAX - 1u)
 
-struct line { /* of a manifest */
-    size_t path_at, path_bytes;
+struct line {              /* of a manifest */
     struct look_node node; /* without its place */
     uint64_t from, until;
 };
 
 struct reading {
     struct sl_looking *l;
-    struct look_tree *t;
-    struct sl_buf paths;
-    struct line *lines;
-    size_t count, room;
-    struct look_piece *pieces; /* of the lines, in their order */
-    size_t piece_count, piece_room;
+    const struct sl_roll *roll;
+    struct look_files *f;
+    struct sl_pager pager; /* its own: others go on looking meanwhile */
+    struct sl_roster lines;
+    struct sl_paged pieces; /* of the lines, in their order */
+    uint32_t count;         /* of nodes */
+    /* The line at hand, and the one before it. */
+    char path[SL_ROSTER_NAME_MAX + 1], last[SL_ROSTER_NAME_MAX + 1];
     struct above { /* the folders that lead to the last line, the roll first */
         uint32_t node;
-        struct sl_view path;
+        size_t bytes; /* of its path */
     } above[SL_PATH_MAX / 2 + 2];
     size_t depth;
+    struct look_node file; /* the last line's, which may get more pieces */
+    bool has_file;
 };
 
 /* ---- lines as they come ---- */
 
 /* Most pieces lie in the part that was named last. */
-static sl_rc part_of(struct look_tree *t, const uint8_t entry[SL_SHA256_BYTES], uint32_t *ret,
+static sl_rc part_of(struct look_files *f, const uint8_t entry[SL_SHA256_BYTES], uint32_t *ret,
                      struct sl_err *err)
 {
-    void *parts = t->parts;
-    size_t i = t->part_count;
+    void *parts = f->parts;
+    size_t i = f->part_count;
 
-    while (i > 0 && memcmp(t->parts[i - 1], entry, sizeof *t->parts) != 0)
+    while (i > 0 && memcmp(f->parts[i - 1], entry, sizeof *f->parts) != 0)
         i--;
     if (i == 0) {
-        SL_TRY(sl_grow(&parts, t->part_count, &t->part_room, sizeof *t->parts, err));
-        t->parts = parts;
-        memcpy(t->parts[t->part_count], entry, sizeof *t->parts);
-        i = ++t->part_count;
+        SL_TRY(sl_grow(&parts, f->part_count, &f->part_room, sizeof *f->parts, err));
+        f->parts = parts;
+        memcpy(f->parts[f->part_count], entry, sizeof *f->parts);
+        i = ++f->part_count;
     }
     *ret = (uint32_t)(i - 1);
     return SL_OK;
@@ -62,243 +65,219 @@ static sl_rc take_pieces(struct reading *r, const struct sl_manifest_line *in, s
     for (size_t i = 0; i < in->extent_count; i++) {
         const struct sl_extent *x = &in->extents[i];
         struct look_piece p = { .at = at, .offset = x->offset, .bytes = x->bytes, .pack = x->pack };
-        void *pieces = r->pieces;
-        SL_TRY(part_of(r->t, x->entry, &p.part, err));
-        SL_TRY(sl_grow(&pieces, r->piece_count, &r->piece_room, sizeof p, err));
-        r->pieces = pieces;
-        r->pieces[r->piece_count++] = p;
+        SL_TRY(part_of(r->f, x->entry, &p.part, err));
+        SL_TRY(sl_paged_put(&r->pieces, &p, sizeof p, err));
         at += x->bytes;
     }
     return SL_OK;
 }
 
+/* What lies in a folder is to stand right behind it: so a slash is sorted before any other letter.
+ * No path has a NUL, which leaves room for that. */
+static char as_sorted(uint8_t c)
+{
+    return (char)(c == '/' ? 1 : c < '/' ? c + 1 : c);
+}
+
+static char as_it_was(uint8_t c)
+{
+    return (char)(c == 1 ? '/' : c <= '/' ? c - 1 : c);
+}
+
 static sl_rc take_line(void *who, const struct sl_manifest_line *in, struct sl_err *err)
 {
     struct reading *r = who;
-    void *lines = r->lines;
-    struct line l = { .path_at = r->paths.len,
-                      .path_bytes = in->path_bytes,
-                      .from = in->from,
-                      .until = in->until,
-                      .node = { .folder = in->type == SL_MANIFEST_FOLDER,
-                                .mode = in->mode,
-                                .mtime_s = in->mtime_s,
-                                .mtime_ns = in->mtime_ns,
-                                .size = in->size,
-                                .first_piece = r->piece_count,
-                                .piece_count = in->extent_count } };
+    const struct line l = { .from = in->from,
+                            .until = in->until,
+                            .node = { .folder = in->type == SL_MANIFEST_FOLDER,
+                                      .mode = in->mode,
+                                      .mtime_s = in->mtime_s,
+                                      .mtime_ns = in->mtime_ns,
+                                      .size = in->size,
+                                      .first_piece = r->pieces.len / sizeof(struct look_piece),
+                                      .piece_count = in->extent_count } };
 
-    if (in->replaced && r->t->roll->whole) /* a made one stands in its place */
+    if (in->replaced && r->roll->whole) /* a made one stands in its place */
         return SL_OK;
     SL_TRY(sl_voice_go_on(r->l->in.voice, err));
-    SL_TRY(sl_buf_put(&r->paths, (struct sl_view){ in->path, in->path_bytes }, err));
-    SL_TRY(sl_grow(&lines, r->count, &r->room, sizeof l, err));
-    r->lines = lines;
-    r->lines[r->count++] = l;
+    for (size_t i = 0; i < in->path_bytes; i++)
+        r->path[i] = as_sorted(in->path[i]);
+    SL_TRY(sl_roster_add(&r->lines, 0, (struct sl_view){ (uint8_t *)r->path, in->path_bytes }, &l,
+                         err));
     return l.node.folder ? SL_OK : take_pieces(r, in, err);
 }
 
 /* ---- as folders are walked ---- */
 
-/* What lies in a folder stands right behind it: there a slash comes before any other letter. */
-static int by_path(const void *a, const void *b, void *who)
-{
-    const struct line *x = a, *y = b;
-    const uint8_t *paths = who, *at = paths + x->path_at, *other = paths + y->path_at;
-    size_t i = 0, least = x->path_bytes < y->path_bytes ? x->path_bytes : y->path_bytes;
-
-    while (i < least && at[i] == other[i])
-        i++;
-    if (i < least)
-        return (at[i] == '/' ? 0 : at[i]) - (other[i] == '/' ? 0 : other[i]);
-    if (x->path_bytes != y->path_bytes)
-        return x->path_bytes < y->path_bytes ? -1 : 1;
-    return x->from < y->from ? -1 : x->from > y->from;
-}
-
-static sl_rc add_node(struct reading *r, const struct look_node *node, struct sl_view name,
+/* It lies in the deepest folder, and is called by what follows that in `path`. */
+static sl_rc add_node(struct reading *r, struct look_node node, struct sl_view path,
                       struct sl_err *err)
 {
-    struct look_tree *t = r->t;
+    const struct above up = r->above[r->depth - 1];
+    const size_t at = r->depth > 1 ? up.bytes + 1 : 0;
+    struct sl_view name = { path.at + at, path.len - at };
     char whole[SL_NAME_READ_MAX + 1], fits[SL_NAME_MAX + 1];
-    void *nodes = t->nodes;
 
-    if (name.len > SL_NAME_MAX && name.len < sizeof whole) {
-        memcpy(whole, name.at, name.len);
-        whole[name.len] = '\0';
+    if (name.len > SL_NAME_MAX) {
+        (void)snprintf(whole, sizeof whole, "%.*s", (int)name.len, (const char *)name.at);
         sl_short_name(whole, SL_NAME_MAX, fits);
         name = sl_view_of(fits);
     }
-    if (t->count == NODES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("roll '%s' has too many files"), t->roll->name);
-    SL_TRY(sl_grow(&nodes, t->count, &t->room, sizeof *node, err));
-    t->nodes = nodes;
-    t->nodes[t->count] = *node;
-    t->nodes[t->count].name_at = t->names.len;
-    SL_TRY(sl_buf_put(&t->names, name, err));
-    SL_TRY(sl_buf_put(&t->names, (struct sl_view){ (const uint8_t *)"", 1 }, err));
-    t->count++;
-    return SL_OK;
-}
-
-static bool leads_to(struct sl_view folder, struct sl_view path)
-{
-    return folder.len < path.len && path.at[folder.len] == '/' &&
-           memcmp(folder.at, path.at, folder.len) == 0;
-}
-
-static sl_rc add_beneath(struct reading *r, struct look_node node, struct sl_view path,
-                         size_t name_at, struct sl_err *err)
-{
-    node.parent = r->above[r->depth - 1].node;
-    SL_TRY(add_node(r, &node, (struct sl_view){ path.at + name_at, path.len - name_at }, err));
+    if (r->count == NODES_MAX)
+        return sl_fail(err, SL_E_BROKEN, _("roll '%s' has too many files"), r->roll->name);
+    node.number = ++r->count;
     if (node.folder)
-        r->above[r->depth++] = (struct above){ (uint32_t)(r->t->count - 1), path };
-    return SL_OK;
+        r->above[r->depth++] = (struct above){ node.number, path.len };
+    return sl_roster_add(&r->f->nodes, up.node, name, &node, err);
 }
 
-/* With every folder above it: a roll that is not whole may lack their lines. */
-static sl_rc add_path(struct reading *r, const struct look_node *node, struct sl_view path,
-                      struct sl_err *err)
+static sl_rc end_file(struct reading *r, struct sl_err *err)
 {
-    struct look_node made = { .folder = true, .mode = 0700, .mtime_s = r->t->roll->claimed };
+    const bool had = r->has_file;
+
+    r->has_file = false;
+    return had ? add_node(r, r->file, sl_view_of(r->last), err) : SL_OK;
+}
+
+/* Every folder above it: a roll that is not whole may lack their lines. */
+static sl_rc come_to(struct reading *r, struct sl_view path, struct sl_err *err)
+{
+    const struct look_node made = { .folder = true, .mode = 0700, .mtime_s = r->roll->claimed };
     const uint8_t *slash = NULL;
 
-    while (r->depth > 1 && !leads_to(r->above[r->depth - 1].path, path))
-        r->depth--;
-    size_t at = r->depth > 1 ? r->above[r->depth - 1].path.len + 1 : 0;
+    for (; r->depth > 1; r->depth--) {
+        const size_t bytes = r->above[r->depth - 1].bytes;
+        if (bytes < path.len && path.at[bytes] == '/' && memcmp(r->last, path.at, bytes) == 0)
+            break;
+    }
+    size_t at = r->depth > 1 ? r->above[r->depth - 1].bytes + 1 : 0;
     while ((slash = memchr(path.at + at, '/', path.len - at)) != NULL) {
-        struct sl_view up = { path.at, (size_t)(slash - path.at) };
-        SL_TRY(add_beneath(r, made, up, at, err));
+        const struct sl_view up = { path.at, (size_t)(slash - path.at) };
+        SL_TRY(add_node(r, made, up, err));
         at = up.len + 1;
     }
-    return add_beneath(r, *node, path, at, err);
+    return SL_OK;
 }
 
-/* The next stretch of a file that was cut goes on behind the one before, or is left out. */
 static sl_rc add_pieces(struct reading *r, const struct line *l, struct sl_err *err)
 {
-    struct look_tree *t = r->t;
-    struct look_node *n = &t->nodes[t->count - 1];
+    sl_rc rc = SL_OK;
 
-    for (size_t i = 0; i < l->node.piece_count; i++) {
-        void *pieces = t->pieces;
-        SL_TRY(sl_grow(&pieces, t->piece_count, &t->piece_room, sizeof *t->pieces, err));
-        t->pieces = pieces;
-        t->pieces[t->piece_count++] = r->pieces[l->node.first_piece + i];
-        n->piece_count++;
+    sl_gate_lock(r->l->names);
+    for (size_t i = 0; rc == SL_OK && i < l->node.piece_count; i++) {
+        struct look_piece p;
+        sl_paged_read(&r->pieces, (l->node.first_piece + i) * sizeof p, &p, sizeof p);
+        rc = sl_paged_put(&r->f->pieces, &p, sizeof p, err);
     }
-    return SL_OK;
+    sl_gate_unlock(r->l->names);
+    r->file.piece_count += l->node.piece_count;
+    return rc;
 }
 
-static sl_rc add_line(struct reading *r, const struct line *l, const struct line *before,
-                      struct sl_err *err)
+/* The next stretch of a file that was cut goes on behind the one before, which ends at *until, or
+ * is left out. */
+static sl_rc add_line(struct reading *r, const struct line *l, uint64_t *until, struct sl_err *err)
 {
-    struct sl_view path = { r->paths.at + l->path_at, l->path_bytes };
-    struct look_node node = l->node;
+    const struct sl_view path = sl_view_of(r->path);
 
-    node.first_piece = r->t->piece_count;
-    node.piece_count = 0;
-    if (path.len == 1 && path.at[0] == '.') {
-        r->t->nodes[0].mtime_s = node.mtime_s;
-        r->t->nodes[0].mtime_ns = node.mtime_ns;
+    if (strcmp(r->path, ".") == 0) {
+        r->f->top.mtime_s = l->node.mtime_s;
+        r->f->top.mtime_ns = l->node.mtime_ns;
         return SL_OK;
     }
-    bool again = before != NULL && before->path_bytes == path.len &&
-                 memcmp(r->paths.at + before->path_at, path.at, path.len) == 0;
-    if (again && (node.folder || before->node.folder || l->from < before->until))
+    if (strcmp(r->path, r->last) != 0) {
+        SL_TRY(end_file(r, err));
+        SL_TRY(come_to(r, path, err));
+        memcpy(r->last, r->path, path.len + 1);
+        if (l->node.folder)
+            return add_node(r, l->node, path, err);
+        r->file = l->node;
+        r->file.first_piece = r->f->pieces.len / sizeof(struct look_piece);
+        r->file.piece_count = *until = 0;
+        r->has_file = true;
+    }
+    if (!r->has_file || l->node.folder || l->from < *until)
         return SL_OK;
-    if (!again)
-        SL_TRY(add_path(r, &node, path, err));
-    return node.folder ? SL_OK : add_pieces(r, l, err);
+    *until = l->until;
+    return add_pieces(r, l, err);
 }
 
-/* ---- who lies in which folder ---- */
-
-static int by_name(const void *a, const void *b, void *who)
+static sl_rc add_lines(struct reading *r, struct sl_err *err)
 {
-    const struct look_tree *t = who;
-    const uint32_t *x = a, *y = b;
+    uint64_t until = 0;
+    struct line l;
 
-    return strcmp((const char *)t->names.at + t->nodes[*x].name_at,
-                  (const char *)t->names.at + t->nodes[*y].name_at);
-}
-
-static sl_rc sort_kids(struct look_tree *t, struct sl_err *err)
-{
-    uint32_t first = 0;
-
-    t->kids = calloc(t->count, sizeof *t->kids);
-    SL_TRY(sl_have(t->kids, err));
-    for (size_t i = 1; i < t->count; i++)
-        t->nodes[t->nodes[i].parent].kid_count++;
-    for (size_t i = 0; i < t->count; i++) {
-        t->nodes[i].first_kid = first;
-        first += t->nodes[i].kid_count;
-        t->nodes[i].kid_count = 0;
+    SL_TRY(sl_roster_settle(&r->lines, err));
+    for (size_t row = 0; row < r->lines.count; row++) {
+        const size_t bytes = sl_roster_name(&r->lines, row, r->path);
+        (void)sl_roster_note(&r->lines, row, &l);
+        SL_TRY(sl_pager_sound(&r->pager, err));
+        for (size_t i = 0; i < bytes; i++)
+            r->path[i] = as_it_was((uint8_t)r->path[i]);
+        SL_TRY(add_line(r, &l, &until, err));
     }
-    for (size_t i = 1; i < t->count; i++) {
-        struct look_node *up = &t->nodes[t->nodes[i].parent];
-        t->kids[up->first_kid + up->kid_count++] = (uint32_t)i;
-    }
-    for (size_t i = 0; i < t->count; i++)
-        if (t->nodes[i].kid_count > 1)
-            qsort_r(t->kids + t->nodes[i].first_kid, t->nodes[i].kid_count, sizeof *t->kids,
-                    by_name, t);
-    return SL_OK;
+    SL_TRY(sl_pager_sound(&r->pager, err));
+    return end_file(r, err);
 }
 
 /* ---- a roll ---- */
 
-void sl_look_tree_clear(struct look_tree *t)
+void sl_look_files_free(struct sl_looking *l, struct look_files *f)
 {
-    free(SL_TAKE(t->nodes));
-    free(SL_TAKE(t->kids));
-    free(SL_TAKE(t->pieces));
-    free(SL_TAKE(t->parts));
-    sl_buf_clear(&t->names);
-    t->count = t->room = t->piece_count = t->piece_room = t->part_count = t->part_room = 0;
+    if (f == NULL)
+        return;
+    sl_gate_lock(l->names);
+    sl_roster_clear(&f->nodes);
+    sl_paged_clear(&f->pieces);
+    sl_gate_unlock(l->names);
+    free(f->parts);
+    free(f);
 }
 
 static sl_rc fill(struct reading *r, struct sl_err *err)
 {
-    struct look_tree *t = r->t;
-    const struct look_node top = { .folder = true, .mode = 0700, .mtime_s = t->roll->claimed };
     const struct sl_restore_in in = { .os = r->l->in.os,
                                       .voice = r->l->in.voice,
                                       .vault = r->l->in.vault,
                                       .journal = r->l->in.journal,
-                                      .roll = t->roll,
+                                      .roll = r->roll,
                                       .low_memory = r->l->in.low_memory };
 
-    t->names = sl_buf_upto(NAMES_BYTES_MAX);
-    SL_TRY(add_node(r, &top, sl_view_of(""), err));
-    r->above[r->depth++] = (struct above){ 0 };
+    r->f = calloc(1, sizeof *r->f);
+    SL_TRY(sl_have(r->f, err));
+    r->f->top = (struct look_node){ .folder = true, .mode = 0700, .mtime_s = r->roll->claimed };
+    r->f->nodes = sl_roster_new(&r->l->pager, sizeof(struct look_node));
+    r->f->pieces.pager = &r->l->pager;
     sl_rc rc = sl_restore_pieces(&in, take_line, r, err);
     if (rc != SL_OK && rc != SL_E_MISSING) /* a roll without files is a folder without any */
         return rc;
-    if (r->count > 0)
-        qsort_r(r->lines, r->count, sizeof *r->lines, by_path, r->paths.at);
-    const struct line *before = NULL;
-    for (size_t i = 0; i < r->count; before = &r->lines[i++])
-        SL_TRY(add_line(r, &r->lines[i], before, err));
-    return sort_kids(t, err);
+    SL_TRY(add_lines(r, err));
+    sl_gate_lock(r->l->names);
+    rc = sl_roster_settle(&r->f->nodes, err);
+    sl_gate_unlock(r->l->names);
+    return rc;
 }
 
-sl_rc sl_look_tree_read(struct sl_looking *l, struct look_tree *t, struct sl_err *err)
+sl_rc sl_look_files_read(struct sl_looking *l, const struct sl_roll *roll, struct look_files **ret,
+                         struct sl_err *err)
 {
     struct reading *r = calloc(1, sizeof *r);
 
     SL_TRY(sl_have(r, err));
     r->l = l;
-    r->t = t;
-    r->paths = sl_buf_upto(NAMES_BYTES_MAX);
+    r->roll = roll;
+    r->depth = 1;
+    r->pager.aside = l->in.aside;
+    r->pieces.pager = &r->pager;
+    r->lines = sl_roster_new(&r->pager, sizeof(struct line));
     sl_rc rc = fill(r, err);
-    sl_buf_clear(&r->paths);
-    free(r->lines);
-    free(r->pieces);
+    if (rc == SL_OK)
+        *ret = SL_TAKE(r->f);
+    sl_look_files_free(l, r->f);
+    sl_roster_clear(&r->lines);
+    sl_paged_clear(&r->pieces);
+    sl_pager_clear(&r->pager);
+    sl_wipe(r, sizeof *r);
     free(r);
-    if (rc != SL_OK)
-        sl_look_tree_clear(t);
     return rc;
 }

@@ -262,6 +262,50 @@ static void look__joins_what_was_cut(void)
     world_end(&w);
 }
 
+static bool note_name(void *who, uint64_t number, const struct sl_look_thing *t)
+{
+    char *all = who;
+
+    (void)number;
+    (void)snprintf(all + strlen(all), 16, "%.8s%s ", t->name, t->folder ? "/" : "");
+    return true;
+}
+
+/* Names that begin alike, with letters before and behind the slash; no folder has a line. */
+static void look__keeps_folders_together_whatever_stands_between_them(void)
+{
+    static const char *const paths[] = { "a/y", "a.b/z", "a-b", "a/c/d", "a0", "a\\u0001", "a/x" };
+    static const char *const folders[][2] = { { "", "a/ a\1 a-b a.b/ a0 " },
+                                              { "/a", "c/ x y " },
+                                              { "/a/c", "d " },
+                                              { "/a.b", "z " },
+                                              { "/a0", "" } };
+    const uint8_t is[1] = { 0 };
+    struct looking l;
+    struct hostile h;
+    struct world w;
+    char text[200];
+
+    world_new(&w, 3, 2);
+    hostile_begin(&h, &w, 0);
+    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
+        (void)snprintf(text, sizeof text, "\"path\":\"%s\"", paths[i]);
+        hostile_file(&h, text, 0, is, 0, 0);
+    }
+    hostile_part(&h, "A001", 0, true, false);
+    look_begin(&l, &w);
+    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
+        (void)snprintf(text, sizeof text, "camera/A001%s", folders[i][0]);
+        const uint64_t id = look_find(&l, text).id;
+        text[0] = '\0';
+        CHECK_EQ(sl_look_names(l.look, id, 0, note_name, text, &w.err), SL_OK);
+        CHECK(strcmp(text, folders[i][1]) == 0);
+    }
+    look_end(&l);
+    hostile_end(&h);
+    world_end(&w);
+}
+
 static bool count_in_order(void *who, uint64_t number, const struct sl_look_thing *t)
 {
     char(*before)[256] = who;
@@ -323,6 +367,7 @@ int main(void)
         CASE(look__names_who_lies),
         CASE(look__follows_to_earlier_rolls),
         CASE(look__joins_what_was_cut),
+        CASE(look__keeps_folders_together_whatever_stands_between_them),
         CASE(look__has_room_for_many_names_and_long_ones),
     };
 

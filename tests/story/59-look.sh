@@ -164,6 +164,20 @@ that "  an_error_there_and_the_rest_is_right" partly
 that "  and_says_so" grep "cannot be read now" .look
 that "term__ends_it" ends TERM 0
 
+frames() {
+    mkdir frames && (cd frames && seq -f 'A001_C001_%09g.dpx' 200000 | xargs touch) &&
+        echo last >frames/A001_C001_000200000.dpx && abroad offload frames --to camera --roll F001
+    look_at --low-memory || return 1
+    is "$(find look/camera/F001 -name '*.dpx' | wc -l)" 200000 &&
+        is "$(cat look/camera/F001/A001_C001_000200000.dpx)" last &&
+        awk '/^VmHWM/ { print; exit $2 > 48 * 1024 }' "/proc/$mounted/status" && ends TERM 0
+}
+if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then
+    skip "mount__of_many_frames_leaves_16_of_64_mib_to_its_cache" "a sanitizer needs the room"
+else
+    that "mount__of_many_frames_leaves_16_of_64_mib_to_its_cache" frames
+fi
+
 exits 2 "mount__wants_a_folder" abroad mount "$work/nothing"
 that "  and_says_how_to_make_one" says "mkdir" abroad mount "$work/nothing"
 exits 2 "mount__wants_no_file" abroad mount "$work/.look"
