@@ -124,5 +124,5 @@ def peaks_of_frames(film: Film, *more: str) -> list[float]:
     return [film.run(who, *more, *verb, good=(0, 7)).peak for who, *verb in (
         ("set", "offload", "frames", *kit, roll), ("ed", "restore", f"camera/{roll}", roll),
         ("set", "offload", roll, *kit, f"{roll}B"), ("set", "mhl", "verify", roll),
-        ("ed", "restore", f"camera/{roll}/frames/*", roll),
+        ("ed", "restore", f"camera/{roll}/frames/*", f"{roll}.some"),
         ("ed", "hand-over", f"camera/{roll}", "--to", "ana.card", "--out", f"{roll}.age"))]
