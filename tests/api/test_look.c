@@ -271,7 +271,8 @@ static bool note_name(void *who, uint64_t number, const struct sl_look_thing *t)
     return true;
 }
 
-/* Names that begin alike, with letters before and behind the slash; no folder has a line. */
+/* Names that begin alike, with letters before and behind the slash. Only "a" has a line of its own,
+ * and by their bytes others stand between it and what lies in it. */
 static void look__keeps_folders_together_whatever_stands_between_them(void)
 {
     static const char *const paths[] = { "a/y", "a.b/z", "a-b", "a/c/d", "a0", "a\\u0001", "a/x" };
@@ -288,6 +289,7 @@ static void look__keeps_folders_together_whatever_stands_between_them(void)
 
     world_new(&w, 3, 2);
     hostile_begin(&h, &w, 0);
+    hostile_folder(&h, "\"path\":\"a\"");
     for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
         (void)snprintf(text, sizeof text, "\"path\":\"%s\"", paths[i]);
         hostile_file(&h, text, 0, is, 0, 0);
