@@ -14,12 +14,14 @@
 #include "mhl/extend.h"
 
 #define PIECE_BYTES (1u << 20)
-#define HELD_FILES  200000u /* that take some 70 MiB */
+/* Of 128 MiB: for what lists say; and for each of the lists that are sorted, of which a folder has
+ * two for each kind of hash. */
+#define PAGED_BYTES (40u << 20)
+#define RUN_BYTES   (3u << 20)
 
 struct verifying {
     struct sl *sl;
     struct sl_scratch_place scratch;
-    const struct sl_aside *aside; /* NULL: nothing is written anywhere */
     struct sl_card *card;
     struct sl_mhl_check *check;
     struct sl_mhl_extend *extend; /* NULL: nothing is written */
@@ -274,7 +276,7 @@ static sl_rc begin_writing(struct verifying *v, const struct sl_mhl_verify *job,
                        SL_HASH_BIT(SL_HASH_XXH128) | (job->write_c4 ? SL_HASH_BIT(SL_HASH_C4) : 0),
                    .tool = "safelight",
                    .tool_version = SL_VERSION_TEXT,
-                   .aside = v->aside },
+                   .aside = &v->scratch.aside },
         .accept_folders = job->accept_folders,
         .not_written = not_written,
         .who = v,
@@ -296,11 +298,16 @@ static sl_rc see_footage(struct verifying *v, const char *dir, struct sl_err *er
                    sl_show(dir).text);
 }
 
-/* Whoever verifies may want to leave nothing on this machine: so only where memory asks for it. */
-static void put_aside(struct verifying *v, struct sl_pager *pager)
+/* Whoever verifies may want to leave nothing on this machine: so as late as memory allows. Files
+ * tell nothing of how late that is: the lists of a copy that broke off name many more. */
+static void put_aside(struct verifying *v, bool low_memory, struct sl_pager *pager)
 {
-    v->aside = pager->aside = sl_scratch_homeless(&v->scratch, sl_os_of(v->sl));
-    sl_card_put_aside(v->card, v->aside);
+    pager->aside = sl_scratch_homeless(&v->scratch, sl_os_of(v->sl));
+    sl_card_put_aside(v->card, pager->aside);
+    if (low_memory)
+        return;
+    pager->held_most = PAGED_BYTES / SL_ASIDE_PAGE_BYTES;
+    v->scratch.aside.run_bytes = RUN_BYTES;
 }
 
 static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
@@ -317,11 +324,8 @@ static sl_rc verify(struct verifying *v, const struct sl_mhl_verify *job,
     SL_TRY(see_footage(v, job->dir, err));
     if (job->roll != NULL)
         SL_TRY(sl_vault_mhl_head(v->sl, &job->at, job->roll, &how.head, err));
-    if (job->at.low_memory)
-        put_aside(v, places->pager);
+    put_aside(v, job->at.low_memory, places->pager);
     SL_TRY(sl_mhl_places_find(v->card, places, &totals, err));
-    if (v->aside == NULL && totals.files + totals.folders > HELD_FILES)
-        put_aside(v, places->pager);
     v->progress = (struct sl_progress){ .task = "verify",
                                         .all_bytes = totals.bytes,
                                         .all_files = totals.files };

@@ -21,4 +21,5 @@ struct sl_aside { /* a file is a text that grows at its end, or pages; never bot
                       struct sl_err *err);
     sl_rc (*read_page)(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
                        struct sl_err *err);
+    size_t run_bytes; /* that sorted.h holds before it puts them here; 0: as it says itself */
 };

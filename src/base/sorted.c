@@ -80,6 +80,11 @@ static sl_rc put_aside(struct sl_sorted *s)
     return SL_OK;
 }
 
+static size_t run_bytes(const struct sl_aside *a)
+{
+    return a->run_bytes > 0 ? a->run_bytes : SL_SORTED_HELD_BYTES;
+}
+
 sl_rc sl_sorted_add(struct sl_sorted *s, struct sl_view item, struct sl_err *err)
 {
     const uint16_t len = (uint16_t)item.len;
@@ -87,7 +92,7 @@ sl_rc sl_sorted_add(struct sl_sorted *s, struct sl_view item, struct sl_err *err
     assert(!s->reading && item.len <= SL_SORTED_ITEM_MAX);
     if (s->held.limit == 0)
         s->held = sl_buf_upto(UINT32_MAX);
-    if (s->aside != NULL && !s->full && s->held.len + LENGTH_BYTES + len > SL_SORTED_HELD_BYTES)
+    if (s->aside != NULL && !s->full && s->held.len + LENGTH_BYTES + len > run_bytes(s->aside))
         s->full = put_aside(s) != SL_OK;
     const size_t before = s->held.len;
     if (sl_buf_put(&s->held, (struct sl_view){ (const uint8_t *)&len, sizeof len }, NULL) !=

@@ -297,8 +297,13 @@ static void aside_close(void *file)
 
 const struct sl_aside *sl_scratch_homeless(struct sl_scratch_place *place, const struct sl_os *os)
 {
-    *place = (struct sl_scratch_place){ .aside = { place, aside_open, aside_close, aside_put,
-                                                   aside_read, aside_put_page, aside_read_page },
+    *place = (struct sl_scratch_place){ .aside = { .who = place,
+                                                   .open = aside_open,
+                                                   .close = aside_close,
+                                                   .put = aside_put,
+                                                   .read = aside_read,
+                                                   .put_page = aside_put_page,
+                                                   .read_page = aside_read_page },
                                         .os = os };
     return &place->aside;
 }

@@ -65,6 +65,22 @@ static void sorted__come_in_order_from_memory_and_from_runs(void)
     }
 }
 
+static void sorted__wait_as_long_as_their_place_says(void)
+{
+    struct sl_aside late = ASIDE;
+
+    aside_disk.room = 0;
+    late.run_bytes = 4 * (size_t)SL_SORTED_HELD_BYTES;
+    for (uint32_t count = 100000; count <= 500000; count += 400000) {
+        struct sl_sorted s = { .aside = &late };
+        const size_t most = add_all(&s, count);
+        CHECK(most > SL_SORTED_HELD_BYTES && most <= late.run_bytes);
+        CHECK_EQ(aside_disk.open, count > 100000);
+        CHECK_EQ(take_all(&s, count), count);
+        sl_sorted_clear(&s);
+    }
+}
+
 static void sorted__stay_in_memory_from_where_there_is_no_room(void)
 {
     for (aside_disk.room = 100; aside_disk.room < 4 * (size_t)SL_SORTED_HELD_BYTES;
@@ -96,6 +112,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(sorted__come_in_order_from_memory_and_from_runs),
+        CASE(sorted__wait_as_long_as_their_place_says),
         CASE(sorted__stay_in_memory_from_where_there_is_no_room),
         CASE(sorted__end_where_they_cannot_be_read_back),
     };

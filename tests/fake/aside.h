@@ -83,5 +83,9 @@ static inline sl_rc aside_read_page(void *file, uint32_t number, uint64_t stamp,
     return SL_OK;
 }
 
-static const struct sl_aside ASIDE = { NULL,       aside_open,     aside_close,    aside_put,
-                                       aside_read, aside_put_page, aside_read_page };
+static const struct sl_aside ASIDE = { .open = aside_open,
+                                       .close = aside_close,
+                                       .put = aside_put,
+                                       .read = aside_read,
+                                       .put_page = aside_put_page,
+                                       .read_page = aside_read_page };
