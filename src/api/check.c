@@ -152,7 +152,7 @@ sl_rc sl_vault_recall(const struct sl_care_in *in, const struct sl_roll *roll,
 
     for (size_t i = 0; i < in->journal->keeper_count; i++)
         if (!in->journal->keepers[i].away &&
-            (sl_restore_gaps(in->journal, i, &room, roll, 1, &gap, NULL, NULL) != SL_OK ||
+            (sl_restore_gap(in->journal, i, &room, roll, &gap, NULL) != SL_OK ||
              gap.lacks + gap.unfilled + gap.cut > 0))
             knows.lacking |= 1u << i;
     return sl_care_recall(&knows, roll, ret, err);

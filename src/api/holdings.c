@@ -24,54 +24,60 @@
 /* ---- what the ledger knows ---- */
 
 struct until {
-    const struct sl_roll *roll;    /* NULL: before all of them */
-    uint8_t last[SL_SHA256_BYTES]; /* of its last part */
-    uint8_t all[SL_SHA256_BYTES];  /* over those of all rolls until this one */
+    const struct sl_roll *roll;   /* NULL: before all of them */
+    uint8_t all[SL_SHA256_BYTES]; /* over the last parts of all rolls until this one */
+};
+
+struct latest { /* as many as the ledger is asked about, the last one first */
+    struct until at[LATER_MAX + 1];
+    size_t count;
 };
 
 static int by_beginning(const void *a, const void *b)
 {
-    const struct until *x = a, *y = b;
+    const struct sl_roll *const *x = a, *const *y = b;
 
-    if (x->roll->claimed != y->roll->claimed)
-        return x->roll->claimed < y->roll->claimed ? -1 : 1;
-    return memcmp(x->last, y->last, sizeof x->last);
+    if ((*x)->claimed != (*y)->claimed)
+        return (*x)->claimed < (*y)->claimed ? -1 : 1;
+    return memcmp((*x)->last, (*y)->last, SL_SHA256_BYTES);
 }
 
-/* The caller frees it; NULL: out of memory. */
-static struct until *in_order(const struct sl_journal *j, size_t *count)
+static sl_rc find_latest(const struct sl_journal *j, struct latest *ret, struct sl_err *err)
 {
-    struct until *at = calloc(j->roll_count + j->shut_count + 1, sizeof *at);
+    const struct sl_roll **rolls = calloc(sl_journal_believed_rolls(j) + 1, sizeof(void *));
+    struct until u = { 0 };
+    size_t count = 0;
 
-    *count = 1;
-    for (size_t i = 0; at != NULL && i < j->roll_count + j->shut_count; i++) {
-        const struct sl_roll *r = i < j->roll_count ? &j->rolls[i] : &j->shut[i - j->roll_count];
-        if (r->part_count == 0)
-            continue;
-        at[*count].roll = r;
-        memcpy(at[(*count)++].last, r->last, SL_SHA256_BYTES);
+    SL_TRY(sl_have(rolls, err));
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++)
+        if (sl_journal_believed_roll(j, i)->part_count > 0)
+            rolls[count++] = sl_journal_believed_roll(j, i);
+    qsort(rolls, count, sizeof(void *), by_beginning);
+    *ret = (struct latest){ .count = (count < LATER_MAX ? count : LATER_MAX) + 1 };
+    for (size_t i = 0; i < count; i++) {
+        const struct until before = u;
+        const struct sl_view both[] = { { before.all, SL_SHA256_BYTES },
+                                        { rolls[i]->last, SL_SHA256_BYTES } };
+        u.roll = rolls[i];
+        sl_sha256_of_pieces(both, 2, u.all);
+        if (count - 1 - i < ret->count)
+            ret->at[count - 1 - i] = u;
     }
-    if (at != NULL)
-        qsort(at + 1, *count - 1, sizeof *at, by_beginning);
-    for (size_t i = 1; at != NULL && i < *count; i++) {
-        const struct sl_view both[] = { { at[i - 1].all, SL_SHA256_BYTES },
-                                        { at[i].last, SL_SHA256_BYTES } };
-        sl_sha256_of_pieces(both, 2, at[i].all);
-    }
-    return at;
+    free(rolls);
+    return SL_OK;
 }
 
 /* Who has proved all of it, by all that is known. */
-static uint32_t proved(const struct sl_vault_open *o, const struct until *u)
+static uint32_t proved(const struct sl_vault_open *o, const struct sl_roll *roll)
 {
-    struct sl_proved_roll here = sl_proved_roll_before(o->home, o->vault, u->last);
+    struct sl_proved_roll here = sl_proved_roll_before(o->home, o->vault, roll->last);
 
-    return here.all | (u->roll->proved & ~here.not_all);
+    return here.all | (roll->proved & ~here.not_all);
 }
 
 /* When each keeper had listed all that it should have; 0: it did not, or has lacked something
  * since. */
-static void recall(const struct sl_vault_open *o, const struct until *rolls, size_t count,
+static void recall(const struct sl_vault_open *o, const struct latest *rolls,
                    int64_t ret[SL_KEEPERS_MAX])
 {
     SL_AUTO_FREE(ledger) *l = NULL;
@@ -79,19 +85,19 @@ static void recall(const struct sl_vault_open *o, const struct until *rolls, siz
 
     if (sl_ledger_open(o->home, o->vault, &l, NULL) != SL_OK)
         return;
-    for (size_t i = count; i > 0 && open != 0 && count - i <= LATER_MAX; i--) {
+    for (size_t i = 0; i < rolls->count && open != 0; i++) {
         for (size_t k = 0; k < o->vault->keeper_count; k++) {
             enum sl_held held = SL_HELD_LACKS;
             int64_t when = 0;
             if ((open >> k & 1) == 0 ||
                 !sl_ledger_find(l, KNOWN, &o->vault->keepers[k].id, SL_THING_LISTED,
-                                rolls[i - 1].all, &held, &when))
+                                rolls->at[i].all, &held, &when))
                 continue;
             open &= ~(1u << k);
             ret[k] = held == SL_HELD_TAKEN ? when : 0;
         }
-        if (i > 1)
-            open &= proved(o, &rolls[i - 1]);
+        if (rolls->at[i].roll != NULL)
+            open &= proved(o, rolls->at[i].roll);
     }
 }
 
@@ -115,12 +121,10 @@ static void note(const struct sl_vault_open *o, const struct until *last, uint32
 
 void sl_holdings_doubt(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t keepers)
 {
-    size_t count = 0;
-    struct until *rolls = in_order(j, &count);
+    struct latest rolls;
 
-    if (rolls != NULL)
-        note(o, &rolls[count - 1], 0, keepers);
-    free(rolls);
+    if (find_latest(j, &rolls, NULL) == SL_OK)
+        note(o, &rolls.at[0], 0, keepers);
 }
 
 /* ---- what keepers say ---- */
@@ -130,11 +134,10 @@ struct asking {
     bool all;
     struct sl_status *s;
     struct sl_keeper_place *where;
-    struct sl_roll *rolls; /* as in s->rolls; what they point to is the journal's */
     struct sl_pack_runs packs;
     struct sl_inventory_room room; /* for each keeper's list */
     int64_t since[SL_KEEPERS_MAX];
-    struct sl_gap *gaps[SL_KEEPERS_MAX]; /* of these rolls; NULL: it gave no list */
+    struct sl_gaps gaps[SL_KEEPERS_MAX]; /* zero: it gave no list */
 };
 
 static sl_rc ask(void *who, size_t place, unsigned hand, struct sl_err *err)
@@ -155,26 +158,19 @@ static sl_rc ask(void *who, size_t place, unsigned hand, struct sl_err *err)
         line->shards = a->packs.packs;
         return SL_OK;
     }
-    struct sl_gap *gaps = calloc(a->s->roll_count + 1, sizeof *gaps);
-    SL_TRY(sl_have(gaps, err));
-    sl_rc rc = sl_restore_gaps(a->j, place, &a->room, a->rolls, a->s->roll_count, gaps,
-                               &line->shards, err);
-    if (rc == SL_OK)
-        a->gaps[place] = gaps;
-    else
-        free(gaps);
-    return rc;
+    SL_TRY(sl_restore_gaps(a->j, place, &a->room, &a->gaps[place], err));
+    line->shards = a->gaps[place].listed;
+    return SL_OK;
 }
 
 /* True: it has every shard of every roll. */
-static bool tell_rolls(struct sl_status *s, size_t place, const struct sl_gap *gaps)
+static bool tell_rolls(struct sl_status *s, size_t place, const struct sl_gaps *gaps)
 {
     bool all = true;
 
+    s->keepers[place].lacks_shards += gaps->sum.lacks + gaps->sum.cut;
     for (size_t r = 0; r < s->roll_count; r++) {
-        const struct sl_gap none = { 0 }, *g = gaps != NULL ? &gaps[r] : &none;
-        bool full = g->lacks + g->cut + g->unfilled == 0;
-        s->keepers[place].lacks_shards += g->lacks + g->cut;
+        bool full = gaps->in_roll == NULL || !gaps->in_roll[r];
         s->rolls[r].keepers_full += full && !s->keepers[place].lost;
         s->rolls[r].full |= full ? 1u << place : 0;
         all &= full;
@@ -199,31 +195,27 @@ static void tell(struct asking *a, const struct sl_answers *answers, int64_t now
         sl_first_line(line->trouble, sizeof line->trouble, answers->why[i].text);
         if (k->away)
             continue;
-        line->counted = a->gaps[i] != NULL ? now : a->since[i];
-        bool all = tell_rolls(a->s, i, a->gaps[i]);
-        *have |= all && a->gaps[i] != NULL ? 1u << i : 0;
+        const bool anew = a->gaps[i].in_roll != NULL, all = tell_rolls(a->s, i, &a->gaps[i]);
+        line->counted = anew ? now : a->since[i];
+        *have |= all && anew ? 1u << i : 0;
         *lack |= !all && a->since[i] != 0 ? 1u << i : 0;
     }
 }
 
-static sl_rc prepare(struct asking *a, struct sl_err *err)
+static sl_rc find_packs(const struct sl_journal *j, struct sl_pack_runs *ret, struct sl_err *err)
 {
-    const struct sl_journal *j = a->j;
     size_t parts = 0, count = 0;
 
-    a->rolls = calloc(a->s->roll_count + 1, sizeof *a->rolls);
-    SL_TRY(sl_have(a->rolls, err));
-    for (size_t i = 0; i < a->s->roll_count; i++) {
-        a->rolls[i] = i < j->roll_count ? j->rolls[i] : j->shut[i - j->roll_count];
-        parts += a->rolls[i].part_count;
-    }
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++)
+        parts += sl_journal_believed_roll(j, i)->part_count;
     uint32_t *all = calloc(parts + 1, sizeof *all);
     SL_TRY(sl_have(all, err));
-    for (size_t i = 0; i < a->s->roll_count; i++) {
-        memcpy(all + count, a->rolls[i].parts, a->rolls[i].part_count * sizeof *all);
-        count += a->rolls[i].part_count;
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll *r = sl_journal_believed_roll(j, i);
+        memcpy(all + count, r->parts, r->part_count * sizeof *all);
+        count += r->part_count;
     }
-    sl_rc rc = sl_journal_packs(j, all, parts, &a->packs, err);
+    sl_rc rc = sl_journal_packs(j, all, parts, ret, err);
     free(all);
     return rc;
 }
@@ -231,25 +223,24 @@ static sl_rc prepare(struct asking *a, struct sl_err *err)
 static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_err *err)
 {
     struct sl_way *way = &a->j->hands->way;
-    size_t limit = o->vault->net.connections, count = 0;
+    size_t limit = o->vault->net.connections;
     const struct sl_asking_all all = { .places = UINT32_MAX,
                                        .hands = 1,
                                        .at_once = limit > 0 ? limit : SL_KEEPERS_MAX,
                                        .ask = ask,
                                        .who = a };
-    struct until *rolls = in_order(a->j, &count);
+    struct latest rolls;
     struct timespec now = { 0 };
     struct sl_answers answers;
     uint32_t have = 0, lack = 0;
 
-    SL_TRY(sl_have(rolls, err));
-    recall(o, rolls, count, a->since);
+    SL_TRY(find_latest(a->j, &rolls, err));
+    recall(o, &rolls, a->since);
     sl_way_wait(way, SL_PATIENCE_ANSWER); /* somebody waits for these lists */
     sl_way_each(way, &all, &answers);
     (void)a->j->os->clock(a->j->os->self, &now);
     tell(a, &answers, now.tv_sec, &have, &lack);
-    note(o, &rolls[count - 1], have, lack);
-    free(rolls);
+    note(o, &rolls.at[0], have, lack);
     return SL_OK;
 }
 
@@ -268,12 +259,11 @@ sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool
 {
     struct asking a = { .j = j, .all = all, .s = s, .where = where, .room = room_of(o, j) };
 
-    sl_rc rc = prepare(&a, err);
+    sl_rc rc = find_packs(j, &a.packs, err);
     if (rc == SL_OK)
         rc = ask_all(o, &a, err);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        free(a.gaps[i]);
+        free(a.gaps[i].in_roll);
     sl_pack_runs_clear(&a.packs);
-    free(a.rolls);
     return rc;
 }

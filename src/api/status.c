@@ -93,16 +93,13 @@ static sl_rc count_spool(const struct sl_vault_open *o, struct sl_status *s, str
     return sl_state_count(o->home, o->vault, &s->unfinished, err);
 }
 
-/* Those that this home can read first, then the others. */
 static sl_rc fill_rolls(struct sl_status *s, const struct sl_journal *j, struct sl_err *err)
 {
-    s->rolls = calloc(j->roll_count + j->shut_count + 1, sizeof *s->rolls);
+    s->rolls = calloc(sl_journal_believed_rolls(j) + 1, sizeof *s->rolls);
     SL_TRY(sl_have(s->rolls, err));
-    s->roll_count = j->roll_count + j->shut_count;
-    for (size_t i = 0; i < j->roll_count; i++)
-        sl_status_roll_fill(&s->rolls[i], j, &j->rolls[i]);
-    for (size_t i = 0; i < j->shut_count; i++)
-        sl_status_roll_fill(&s->rolls[j->roll_count + i], j, &j->shut[i]);
+    s->roll_count = sl_journal_believed_rolls(j);
+    for (size_t i = 0; i < s->roll_count; i++)
+        sl_status_roll_fill(&s->rolls[i], j, sl_journal_believed_roll(j, i));
     return SL_OK;
 }
 

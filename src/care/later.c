@@ -99,16 +99,14 @@ static sl_rc look_at_spool(struct care *c, struct sl_err *err)
 static bool has_strangers(const struct care *c, const char *name)
 {
     const struct sl_journal *j = c->in->journal;
-    struct sl_id *known = calloc(j->roll_count + j->shut_count + 1, sizeof *known);
+    const size_t count = sl_journal_believed_rolls(j);
+    struct sl_id *known = calloc(count + 1, sizeof *known);
     unsigned strangers = 0;
-    size_t count = 0;
 
     if (known == NULL)
         return true;
-    for (size_t i = 0; i < j->roll_count; i++)
-        known[count++] = j->rolls[i].id;
-    for (size_t i = 0; i < j->shut_count; i++)
-        known[count++] = j->shut[i].id;
+    for (size_t i = 0; i < count; i++)
+        known[i] = sl_journal_believed_roll(j, i)->id;
     sl_rc rc = sl_state_strangers(c->in->home, c->in->vault, name, known, count, &strangers, NULL);
     free(known);
     return rc != SL_OK || strangers > 0;

@@ -287,6 +287,10 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
 sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice,
                              struct sl_err *err);
 
+/* All that are believed, by one count: `rolls`, then `shut`. */
+size_t sl_journal_believed_rolls(const struct sl_journal *j);
+const struct sl_roll *sl_journal_believed_roll(const struct sl_journal *j, size_t number);
+
 /* Find a roll by locker and name ("A001~2"), a revoked one too; NULL if there is none. */
 const struct sl_roll *sl_journal_roll(const struct sl_journal *j, int locker, struct sl_view name);
 

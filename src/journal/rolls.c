@@ -314,6 +314,16 @@ sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err)
     return part_revoked(j, err);
 }
 
+size_t sl_journal_believed_rolls(const struct sl_journal *j)
+{
+    return j->roll_count + j->shut_count;
+}
+
+const struct sl_roll *sl_journal_believed_roll(const struct sl_journal *j, size_t number)
+{
+    return number < j->roll_count ? &j->rolls[number] : &j->shut[number - j->roll_count];
+}
+
 static const struct sl_roll *find(const struct sl_roll *rolls, size_t count, int locker,
                                   struct sl_view name)
 {

@@ -3,6 +3,8 @@
  * Which shards a keeper does not even say to have: also those that a restore has no need to fetch.
  * That it holds what it says is another matter (tags, proofs).
  */
+#include <stdlib.h>
+
 #include "fleet/gather.h"
 #include "restore/restore.h"
 
@@ -17,6 +19,14 @@ struct shards { /* of a keeper: asked for one by one, until its list would have 
     struct sl_inventory *listed;
     struct sl_mac *names; /* of the session at hand */
 };
+
+static void shards_clear(struct shards *s)
+{
+    sl_inventory_free(s->listed);
+    sl_mac_free(s->names);
+}
+
+#define AUTO_SHARDS __attribute__((cleanup(shards_clear))) struct shards
 
 /* A keeper has one of each pack. */
 static uint64_t worth_asking(const struct sl_journal *j, size_t place)
@@ -102,27 +112,53 @@ static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
     return SL_OK;
 }
 
-sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
-                      const struct sl_inventory_room *room, const struct sl_roll *rolls,
-                      size_t count, struct sl_gap *ret, uint64_t *listed, struct sl_err *err)
+static sl_rc begin(const struct sl_journal *j, size_t place, struct shards *s, struct sl_err *err)
 {
-    SL_AUTO_FREE(mac) *names = NULL;
-    struct shards all = { .keeper = j->keepers[place].handle, .room = room };
-    sl_rc rc = SL_OK;
-
-    if (all.keeper == NULL) /* who was away is not waited for once more */
+    s->keeper = j->keepers[place].handle;
+    if (s->keeper == NULL) /* who was away is not waited for once more */
         return sl_fail(err, SL_E_RETRY, "%s", j->keepers[place].trouble);
-    SL_TRY(sl_mac_new(&names, err));
-    all.names = names;
-    if (listed == NULL)
-        all.questions = worth_asking(j, place);
+    return sl_mac_new(&s->names, err);
+}
+
+sl_rc sl_restore_gap(const struct sl_journal *j, size_t place, const struct sl_inventory_room *room,
+                     const struct sl_roll *roll, struct sl_gap *ret, struct sl_err *err)
+{
+    AUTO_SHARDS all = { .room = room, .questions = worth_asking(j, place) };
+
+    SL_TRY(begin(j, place, &all, err));
+    return count_lacking(j, &all, &j->vault->keepers[place], roll, ret, err);
+}
+
+static sl_rc count_in_rolls(const struct sl_journal *j, size_t place, struct shards *all,
+                            struct sl_gaps *to, struct sl_err *err)
+{
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        struct sl_gap one = { 0 };
+        SL_TRY(count_lacking(j, all, &j->vault->keepers[place], sl_journal_believed_roll(j, i),
+                             &one, err));
+        to->sum.lacks += one.lacks;
+        to->sum.unfilled += one.unfilled;
+        to->sum.cut += one.cut;
+        to->in_roll[i] = one.lacks + one.unfilled + one.cut > 0;
+    }
+    return SL_OK;
+}
+
+sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
+                      const struct sl_inventory_room *room, struct sl_gaps *ret, struct sl_err *err)
+{
+    AUTO_SHARDS all = { .room = room };
+
+    SL_TRY(begin(j, place, &all, err));
+    SL_TRY(read_list(&all, err));
+    struct sl_gaps g = { .in_roll = calloc(sl_journal_believed_rolls(j) + 1, sizeof *g.in_roll),
+                         .listed = sl_inventory_count(all.listed) };
+    SL_TRY(sl_have(g.in_roll, err));
+    sl_rc rc = count_in_rolls(j, place, &all, &g, err);
+    if (rc == SL_OK)
+        *ret = g;
     else
-        rc = read_list(&all, err);
-    for (size_t i = 0; rc == SL_OK && i < count; i++)
-        rc = count_lacking(j, &all, &j->vault->keepers[place], &rolls[i], &ret[i], err);
-    if (rc == SL_OK && listed != NULL)
-        *listed = sl_inventory_count(all.listed);
-    sl_inventory_free(all.listed);
+        free(g.in_roll);
     return rc;
 }
 

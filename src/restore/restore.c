@@ -233,7 +233,7 @@ static void look_at(void *job, size_t place)
     l->away = k->away;
     if (k->away)
         return;
-    if (sl_restore_gaps(r->in->journal, place, &room, r->in->roll, 1, &gap, NULL, &why) == SL_OK) {
+    if (sl_restore_gap(r->in->journal, place, &room, r->in->roll, &gap, &why) == SL_OK) {
         l->shards = gap.lacks;
         return;
     }

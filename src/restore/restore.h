@@ -107,19 +107,26 @@ sl_rc sl_restore_open(const struct sl_restore_pack *p, const uint8_t *have,
                       const uint8_t *const *from, struct sl_slices *slices,
                       struct sl_pack_opener **ret, struct sl_err *err);
 
-/* How many shards of each of `count` rolls keeper `place` of the vault does not say to have, into
- * ret[0..count); *listed (may be NULL): how many it lists of whatever roll. Without that a few are
- * asked for one by one, where the list is long; `room` is for that list. Asks through the
- * journal's handle, so for one keeper from one thread at a time. Fails where the keeper does not
- * answer; ret[] is then meaningless. */
-struct sl_gap {
+struct sl_gap {        /* shards that a keeper does not say to have */
     uint64_t lacks;    /* that it was given */
     uint64_t unfilled; /* that it was not: it was added later */
     uint64_t cut;      /* that it has with another length: it holds other bytes */
 };
+/* Of one roll, at keeper `place` of the vault. A few are asked for one by one, where the list is
+ * long; `room` is for that list. Asks through the journal's handle, so for one keeper from one
+ * thread at a time. Fails where the keeper does not answer; *ret is then meaningless. */
+sl_rc sl_restore_gap(const struct sl_journal *j, size_t place, const struct sl_inventory_room *room,
+                     const struct sl_roll *roll, struct sl_gap *ret, struct sl_err *err);
+
+struct sl_gaps {
+    struct sl_gap sum;
+    bool *in_roll;   /* by sl_journal_believed_roll(): it has any. The caller frees it */
+    uint64_t listed; /* shards that the keeper lists, of whatever roll */
+};
+/* The same of all rolls, by the keeper's list. */
 sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
-                      const struct sl_inventory_room *room, const struct sl_roll *rolls,
-                      size_t count, struct sl_gap *ret, uint64_t *listed, struct sl_err *err);
+                      const struct sl_inventory_room *room, struct sl_gaps *ret,
+                      struct sl_err *err);
 
 /* Does it have its shard of one of these packs, whichever that is? True where there is no pack.
  * Asks and fails as above. */

@@ -27,7 +27,7 @@ static void gaps__are_the_same_by_question_and_by_list(void)
         j->packs += UINT64_C(1000000) * many; /* as if those of other rolls lay at the keepers */
         for (unsigned place = 0; place < SEATS; place++) {
             struct sl_gap gap;
-            CHECK_EQ(sl_restore_gaps(j, place, &memory, &j->shut[0], 1, &gap, NULL, NULL), SL_OK);
+            CHECK_EQ(sl_restore_gap(j, place, &memory, &j->shut[0], &gap, NULL), SL_OK);
             CHECK_EQ(gap.lacks, want[place].lacks);
             CHECK_EQ(gap.cut, want[place].cut);
             CHECK_EQ(gap.unfilled, 0);
@@ -54,24 +54,24 @@ static void gaps__are_found_in_a_list_that_is_put_aside(void)
     static struct os_fault disk;
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_inventory_room room = { 0 };
-    uint64_t few = 0, listed = 0;
-    struct sl_gap gap;
+    struct sl_gaps few = { 0 }, many = { 0 };
     struct packs p;
 
     packs_new(&p, SL_VERDICT_ALL);
     CHECK_EQ(unlink(packs_path(&p, 0, 1, 0)), 0);
     CHECK_EQ(sl_journal_load(sl_os_real(), p.pen.vault, true, NULL, &j, NULL), SL_OK);
-    CHECK_EQ(sl_restore_gaps(j, 0, &room, &j->shut[0], 1, &gap, &few, NULL), SL_OK);
+    CHECK_EQ(sl_restore_gaps(j, 0, &room, &few, NULL), SL_OK);
     give_more_names(packs_path(&p, 0, 0, 0), SL_INVENTORY_LEAST);
     os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_ERRNO, 0, 0);
     CHECK_EQ(sl_home_open(&disk.os, folder_path(p.pen.dir, "home"), false, &room.home, NULL),
              SL_OK);
     room.vault = p.pen.vault;
-    CHECK_EQ(sl_restore_gaps(j, 0, &room, &j->shut[0], 1, &gap, &listed, NULL), SL_OK);
+    CHECK_EQ(sl_restore_gaps(j, 0, &room, &many, NULL), SL_OK);
     CHECK(atomic_load(&disk.calls) > 0);
-    CHECK_EQ(listed, few + SL_INVENTORY_LEAST);
-    CHECK_EQ(gap.lacks, 1);
-    CHECK_EQ(gap.cut, 0);
+    CHECK_EQ(many.listed, few.listed + SL_INVENTORY_LEAST);
+    CHECK(many.sum.lacks == 1 && many.sum.cut == 0 && many.in_roll[0]);
+    free(few.in_roll);
+    free(many.in_roll);
     sl_home_free(room.home);
     packs_end(&p);
 }
