@@ -18,6 +18,7 @@ struct sl_care_in {
     const struct sl_vault *vault;
     struct sl_journal *journal;
     bool one_thread, low_memory;
+    size_t beside;     /* bytes that the caller holds meanwhile: packs have that much less */
     const char *doubt; /* why perhaps nobody can open a sealed locker; NULL or "": none is known */
     /* Keepers (by place) that lie in some card's folder, as it looks here and now; NULL: none. */
     uint32_t (*in_cards)(const struct sl_os *os, const struct sl_vault *v);

@@ -37,6 +37,7 @@ struct care { /* one run */
     struct sl_tag_key *tags;          /* by session of the journal; the gathering's */
     size_t made, workers, rooms;      /* shards that each worker has room for; of the gathering */
     uint8_t *scratch[SL_KEEPERS_MAX]; /* for proofs of slips */
+    bool rests; /* the journal, while packs are looked at: there is no room for both */
     bool down[SL_KEEPERS_MAX];
     struct sl_keeper_place where[SL_KEEPERS_MAX];
     char trouble[SL_KEEPERS_MAX][256]; /* the first of each */
@@ -92,7 +93,8 @@ void sl_care_end(struct care *c);
 /* check.c: fill *ret for one roll, as sl_care_check() does; c->packs is cleared by the caller. */
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
                          struct sl_err *err);
-/* Run the work over every pack of c->packs. */
+/* Run the work over every pack of c->packs; it may ask the journal nothing of entries. After
+ * SL_E_SYSTEM nobody may: the journal perhaps still rests. */
 sl_rc sl_care_packs(struct care *c, struct sl_err *err);
 
 /* Read any k shards of a pack, or as many as are right. */

@@ -30,6 +30,8 @@ static sl_rc look_at_keeper(void *who, size_t place, unsigned hand, struct sl_er
     (void)hand;
     SL_TRY(sl_care_reach(c, &c->hands[0], place, err));
     sl_keeper_place_of(c->hands[0].keepers[place], &c->where[place]);
+    if (c->where[place].far) /* the gathering needs no connection of its own then */
+        sl_hands_give(c->ready, place, SL_TAKE(c->hands[0].keepers[place]));
     return SL_OK;
 }
 
@@ -55,8 +57,9 @@ static void look_at_keepers(struct care *c)
 static void share_memory(struct care *c)
 {
     size_t budget = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t far = sl_hands_memory(c->in->vault, SL_GATHER_HANDS);
-    size_t all = sl_journal_leaves(c->in->journal, budget > far ? budget - far : 0) / SL_FULL_BYTES;
+    size_t taken = sl_hands_memory(c->in->vault, SL_GATHER_HANDS) + c->in->beside;
+    size_t all =
+        sl_journal_leaves(c->in->journal, budget > taken ? budget - taken : 0) / SL_FULL_BYTES;
     size_t n = c->in->vault->keeper_count, k = 1, most = c->in->vault->net.connections;
 
     for (size_t i = 0; i < c->in->journal->session_count; i++)
@@ -72,6 +75,7 @@ static void share_memory(struct care *c)
         c->workers = 1;
     size_t held = c->workers * (k + c->made), spare = all > held ? all - held : 1;
     c->rooms = c->workers * k + (spare < SL_GATHER_HANDS * n ? spare : SL_GATHER_HANDS * n);
+    c->rests = all <= held && sl_journal_would_rest(c->in->journal, c->in->home);
 }
 
 static sl_rc make_hands(const struct care *c, struct hands *h, struct sl_err *err)
@@ -177,10 +181,19 @@ sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct
 
 /* ---- all of them ---- */
 
+static sl_rc know_tags(struct care *c, size_t session, struct sl_err *err)
+{
+    struct sl_tag_key own = { 0 };
+
+    if (c->tags[session].bytes != NULL)
+        return SL_OK;
+    SL_TRY(sl_journal_tags(c->in->journal, session, &own, err));
+    return sl_gather_keep(c->gather, own, &c->tags[session], err);
+}
+
 static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err *err)
 {
-    struct sl_journal *j = c->in->journal;
-    struct sl_tag_key own = { 0 };
+    const struct sl_journal *j = c->in->journal;
 
     while (c->next_run < c->packs.count && c->next_pack == c->packs.at[c->next_run].count) {
         c->next_run++;
@@ -190,10 +203,7 @@ static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err 
     if (*end)
         return SL_OK;
     const struct sl_pack_run *r = &c->packs.at[c->next_run];
-    if (c->tags[r->session].bytes == NULL) {
-        SL_TRY(sl_journal_tags(j, r->session, &own, err));
-        SL_TRY(sl_gather_keep(c->gather, own, &c->tags[r->session], err));
-    }
+    SL_TRY(know_tags(c, r->session, err));
     *l = (struct look){ .session = r->session,
                         .pack = { .session = &j->sessions[r->session].explained,
                                   .names = &j->sessions[r->session].names,
@@ -259,12 +269,34 @@ static sl_rc start_gathering(struct care *c, struct sl_err *err)
     return sl_gather_new(&in, &c->gather, err);
 }
 
+/* ---- in turns with the journal ---- */
+
+static sl_rc make_room(struct care *c, struct sl_err *err)
+{
+    for (size_t i = 0; i < c->packs.count; i++) {
+        SL_TRY(sl_voice_go_on(c->in->voice, err));
+        SL_TRY(know_tags(c, c->packs.at[i].session, err));
+    }
+    sl_journal_rest(c->in->journal, c->in->home);
+    return SL_OK;
+}
+
+static sl_rc give_back(struct care *c, struct sl_err *err)
+{
+    sl_gather_forget(c->gather);
+    return sl_journal_wake(c->in->journal, err);
+}
+
 sl_rc sl_care_packs(struct care *c, struct sl_err *err)
 {
     if (c->gather == NULL)
         SL_TRY(start_gathering(c, err));
     c->next_run = 0;
     c->next_pack = 0;
+    if (c->rests)
+        SL_TRY(make_room(c, err));
     sl_crew_each(c->workers, c->workers, look_at_packs, c);
+    if (c->rests)
+        SL_TRY(give_back(c, err));
     return c->rc == SL_OK ? SL_OK : sl_fail(err, c->rc, "%s", c->why.text);
 }

@@ -391,6 +391,16 @@ void sl_gather_done(struct sl_gather *g, struct sl_gathered *done)
         sl_gate_unlock(g->gate);
 }
 
+void sl_gather_forget(struct sl_gather *g)
+{
+    if (g->gate != NULL)
+        sl_gate_lock(g->gate);
+    for (size_t i = 0; i < g->room_count; i++)
+        sl_pages_forget(g->rooms[i], SL_FULL_BYTES);
+    if (g->gate != NULL)
+        sl_gate_unlock(g->gate);
+}
+
 void sl_gather_turn(struct sl_gather *g, size_t turn)
 {
     if (g->gate == NULL)

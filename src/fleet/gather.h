@@ -15,7 +15,7 @@
 #include "format/session.h"
 #include "shard/shard.h"
 
-#define SL_GATHER_HANDS 3u /* for each keeper */
+#define SL_GATHER_HANDS 3u /* for each keeper; with --low-memory there may be fewer */
 
 /* Which shard of every pack of a session this keeper has: its seat's, or, of one that was added
  * later and filled by care, its own number. *given: it has a seat. False: another keeper has that
@@ -102,6 +102,8 @@ sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
 /* Every other shard that can be had, one after another. */
 void sl_gather_rest(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret);
 void sl_gather_done(struct sl_gather *g, struct sl_gathered *done);
+/* Rooms that nobody has take no memory until they are used again. */
+void sl_gather_forget(struct sl_gather *g);
 /* The others wait for this pack, each with what it has: it finds room in any case. */
 void sl_gather_turn(struct sl_gather *g, size_t turn);
 

@@ -104,10 +104,20 @@ static void grant(struct sl_gather *g, struct hand *h, struct lane *lane, struct
     settle(g, lane, w, room, ns);
 }
 
+/* Each takes a connection. With little memory there are no more than the rooms keep busy. */
+static size_t hands_of(const struct sl_gather *g)
+{
+    size_t hands = g->vault->net.low_memory ? 1 : SL_GATHER_HANDS;
+
+    while (hands < SL_GATHER_HANDS && hands * g->vault->keeper_count < g->in.rooms)
+        hands++;
+    return hands;
+}
+
 static void work(void *job, size_t number)
 {
     struct sl_gather *g = job;
-    unsigned place = (unsigned)(number / SL_GATHER_HANDS);
+    unsigned place = (unsigned)(number / hands_of(g));
     struct lane *lane = &g->lanes[place];
     struct hand hand = { 0 };
 
@@ -319,7 +329,7 @@ sl_rc sl_gather_start(struct sl_gather *g, struct sl_err *err)
     SL_TRY(sl_gate_new(&g->gate, err));
     for (size_t i = 0; i < g->vault->keeper_count; i++)
         g->lanes[i].gather = g;
-    return sl_crew_start(SL_GATHER_HANDS * g->vault->keeper_count, work, leave, g, &g->crew, err);
+    return sl_crew_start(hands_of(g) * g->vault->keeper_count, work, leave, g, &g->crew, err);
 }
 
 void sl_gather_end(struct sl_gather *g)

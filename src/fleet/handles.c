@@ -20,13 +20,18 @@ sl_rc sl_hands_new(const struct sl_os *os, const struct sl_vault *v, enum sl_pat
     return SL_OK;
 }
 
+void sl_hands_let_go(struct sl_hands *h)
+{
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
+        for (size_t n = 0; n < SL_HANDS_READY; n++)
+            sl_keeper_free(__atomic_exchange_n(&h->ready[i][n], NULL, __ATOMIC_ACQ_REL));
+}
+
 void sl_hands_free(struct sl_hands *h)
 {
     if (h == NULL)
         return;
-    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        for (size_t n = 0; n < SL_HANDS_READY; n++)
-            sl_keeper_free(h->ready[i][n]);
+    sl_hands_let_go(h);
     sl_way_clear(&h->way);
     free(h);
 }
@@ -63,7 +68,7 @@ bool sl_hands_are_ready(const struct sl_hands *h, size_t place)
 
 /* By /proc/PID/smaps and heaptrack, beside keepers of all kinds. */
 #define LIBRARY_BYTES    (3u << 20)   /* pages of libcurl, libssh and TLS */
-#define KEEPER_BYTES     (512u << 10) /* its lists and answers */
+#define ANSWERS_BYTES    (512u << 10) /* of a keeper, with its lists */
 #define CONNECTION_BYTES (512u << 10) /* buffers and TLS */
 #define AUTHORITY_BYTES  (832u << 10) /* the certificates of Debian, once they are read */
 
@@ -76,7 +81,7 @@ size_t sl_hands_memory(const struct sl_vault *v, unsigned each)
         if (!sl_keeper_is_dialled(v->keepers[i].url) ||
             sl_keeper_kind_of(v->keepers[i].url, &kind, NULL) != SL_OK)
             continue;
-        bytes += KEEPER_BYTES +
+        bytes += ANSWERS_BYTES +
                  (size_t)each * (CONNECTION_BYTES + (kind->has_authorities ? AUTHORITY_BYTES : 0));
     }
     return bytes > 0 ? LIBRARY_BYTES + bytes : 0;

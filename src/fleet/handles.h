@@ -25,6 +25,8 @@ SL_OWNED(hands)
 sl_rc sl_hands_take(struct sl_hands *h, size_t place, struct sl_keeper **ret, struct sl_err *err);
 /* With a limit of connections none is kept. `k` may be NULL. */
 void sl_hands_give(struct sl_hands *h, size_t place, struct sl_keeper *k);
+/* Close those that are kept. */
+void sl_hands_let_go(struct sl_hands *h);
 bool sl_hands_are_ready(const struct sl_hands *h, size_t place);
 
 /* About so much memory goes to speaking with far keepers, by so many handles for each: a journey

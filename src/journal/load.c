@@ -560,6 +560,8 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     }
     sl_journal_forget_verdicts(j->told);
     sl_journal_weigh(j);
+    if (v->net.low_memory) /* their connections would lie idle beside the packs */
+        sl_hands_let_go(j->hands);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
     *ret = SL_TAKE(j);
     return SL_OK;

@@ -28,7 +28,7 @@
 #define CONTENTS_MAX      4u           /* with one more than stages, a core seldom runs dry */
 #define PACKS_NEAR        3u           /* whose shards disks are asked for at a time */
 #define MEMORY_BYTES      (112u << 20) /* of 128 MiB: packs, shards, journal and hands */
-#define KEEPER_BYTES      (1u << 20)   /* its threads */
+#define THREADS_BYTES     (1u << 20)   /* of one keeper */
 #define FETCH_WORKERS     CARGOES_MAX  /* each waits for one pack; lanes do the fetching */
 #define LOOK_MS           50u          /* whether the line has failed */
 #define FAILURES_SHOWN    20u

@@ -12,7 +12,7 @@
 static size_t memory_of(const struct restore *r)
 {
     const struct sl_vault *v = r->in->vault;
-    size_t hands = v->keeper_count * KEEPER_BYTES + sl_hands_memory(v, SL_GATHER_HANDS);
+    size_t hands = v->keeper_count * THREADS_BYTES + sl_hands_memory(v, SL_GATHER_HANDS);
     size_t budget = MEMORY_BYTES > hands ? MEMORY_BYTES - hands : 0;
 
     return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);

@@ -7,6 +7,7 @@
 
 #include "api/hostile.h"
 #include "api/out.h"
+#include "care/care.h"
 #include "restore/restore.h"
 
 #define FILE_BYTES (11u << 20) /* most of a pack */
@@ -65,6 +66,20 @@ static ssize_t read_aside(void *self, int fd, const struct iovec *to, int count,
     return sl_os_real()->preadv(self, fd, to, count, at);
 }
 
+/* A roll, and a journal that is read back in several pieces; the home lies on `disk`. */
+static void begin_long(struct world *w, struct hostile *h, const uint8_t *bytes,
+                       struct sl_home **home)
+{
+    world_new(w, 4, 3);
+    hostile_begin(h, w, 0);
+    write_roll(h, bytes);
+    write_empty_rolls(h, 0, REST_BYTES / sizeof(struct sl_journal_entry));
+    disk.os = *sl_os_real();
+    disk.os.preadv = read_aside;
+    CHECK_EQ(sl_home_open(&disk.os, world_path(w, "abroad"), false, home, NULL), SL_OK);
+    CHECK_EQ(sl_journal_load(sl_os_real(), h->in.vault, false, NULL, &h->in.journal, NULL), SL_OK);
+}
+
 static sl_rc restore(struct world *w, const struct sl_restore_in *in, unsigned fails_at)
 {
     static struct sl_restored r;
@@ -86,14 +101,7 @@ static void restore__takes_turns_with_the_journal(void)
     struct hostile h;
     struct world w;
 
-    world_new(&w, 4, 3);
-    hostile_begin(&h, &w, 0);
-    write_roll(&h, bytes);
-    write_empty_rolls(&h, 0, REST_BYTES / sizeof(struct sl_journal_entry));
-    disk.os = *sl_os_real();
-    disk.os.preadv = read_aside;
-    CHECK_EQ(sl_home_open(&disk.os, world_path(&w, "abroad"), false, &home, NULL), SL_OK);
-    CHECK_EQ(sl_journal_load(sl_os_real(), h.in.vault, false, NULL, &h.in.journal, NULL), SL_OK);
+    begin_long(&w, &h, bytes, &home);
     const struct sl_voice voice = { .who = &w, .say = world_hear };
     struct sl_restore_in in = { .os = sl_os_real(),
                                 .voice = &voice,
@@ -123,6 +131,52 @@ static void restore__takes_turns_with_the_journal(void)
     CHECK_EQ(restore(&w, &in, 1), SL_E_SYSTEM);
     CHECK_EQ(restore(&w, &in, 1), SL_E_SYSTEM); /* before it begins; it is freed while it rests */
     free((void *)(uintptr_t)in.dest);
+    hostile_end(&h);
+    free(bytes);
+    world_end(&w);
+}
+
+static sl_rc check(struct world *w, const struct sl_care_in *in, unsigned fails_at)
+{
+    static struct sl_checked said;
+
+    disk.wakes = 0;
+    disk.fails_at = fails_at;
+    sl_rc rc = sl_care_check(in, &in->journal->rolls[0], &said, &w->err);
+    for (unsigned i = 0; i < said.keeper_count; i++) {
+        const struct sl_check_keeper *k = &said.keepers[i];
+        CHECK(k->proved_shards + k->weak_shards == said.packs && k->lied_slips == 0);
+    }
+    CHECK(said.keeper_count == 4 && said.packs >= 3 && said.unbuilt == 0);
+    CHECK(rc != SL_E_SYSTEM || !said.verdict.safe);
+    return rc;
+}
+
+static void check__takes_turns_with_the_journal(void)
+{
+    uint8_t *bytes = out_bytes(FILE_BYTES, 3);
+    SL_AUTO_FREE(home) *home = NULL;
+    struct hostile h;
+    struct world w;
+
+    begin_long(&w, &h, bytes, &home);
+    const struct sl_voice voice = { .who = &w, .say = world_hear };
+    struct sl_care_in in = { .os = sl_os_real(),
+                             .voice = &voice,
+                             .home = home,
+                             .vault = h.in.vault,
+                             .journal = h.in.journal,
+                             .low_memory = true };
+
+    sl_home_rows_held(home, 0);
+    const sl_rc verdict = check(&w, &in, 0);
+    CHECK(verdict != SL_E_SYSTEM && disk.wakes == 0); /* there is room for both */
+    in.beside = 20u << 20;
+    for (unsigned threads = 0; threads < 2; threads++) {
+        in.one_thread = threads == 0;
+        CHECK(check(&w, &in, 0) == verdict && disk.wakes == 1);
+    }
+    CHECK_EQ(check(&w, &in, 1), SL_E_SYSTEM); /* the home's disk fails: no verdict */
     hostile_end(&h);
     free(bytes);
     world_end(&w);
@@ -186,6 +240,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(low_memory__holds_up_to_the_limit_of_rolls),
+        CASE(check__takes_turns_with_the_journal),
         CASE(restore__takes_turns_with_the_journal),
     };
 
