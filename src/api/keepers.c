@@ -468,7 +468,12 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
                       bool dry_run, struct sl_filled *ret, struct sl_err *err)
 {
     struct sl_care_in in = {
-        .os = sl_os_of(sl), .voice = &o->voice, .home = o->home, .vault = o->vault, .journal = j
+        .os = sl_os_of(sl),
+        .voice = &o->voice,
+        .home = o->home,
+        .vault = o->vault,
+        .journal = j,
+        .low_memory = o->low_memory,
     };
 
     if (j->revoked_count > 0) /* whoever took a key could have any amount copied */

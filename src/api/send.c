@@ -116,6 +116,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
                                       .home = open.home,
                                       .vault = open.vault,
                                       .one_thread = job->at.one_thread,
+                                      .low_memory = job->at.low_memory,
                                       .stays = job->stay };
     SL_TRY(sl_send_waiting(&in, ret, err));
     ret->objects += open.sent;
