@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/pages.h"
 #include "base/say.h"
 #include "earlier/inside.h"
 
@@ -20,12 +21,19 @@ void sl_earlier_free(struct sl_earlier *e)
     free(e);
 }
 
+/* Once the card was held against them; packs need their memory. */
+static void forget_known(struct finding *f)
+{
+    free(SL_TAKE(f->sizes));
+    free(SL_TAKE(f->known));
+    free(SL_TAKE(f->extents));
+    f->size_count = f->known_count = f->extent_count = 0;
+}
+
 static void finding_clear(struct finding *f)
 {
     sl_journal_free(f->journal);
-    free(f->sizes);
-    free(f->known);
-    free(f->extents);
+    forget_known(f);
     free(f->parts);
     free(f->files);
     free(f->wanted);
@@ -51,6 +59,8 @@ static sl_rc keep_places(struct finding *f, uint32_t proved, struct sl_earlier *
         count += file->count;
         ret->bytes += file->stamp.size;
     }
+    void *fitting = realloc(f->files, (f->file_count + 1) * sizeof *f->files);
+    f->files = fitting != NULL ? fitting : f->files;
     ret->files = SL_TAKE(f->files);
     ret->file_count = f->file_count;
     ret->proved = proved;
@@ -166,6 +176,7 @@ static sl_rc find_files(struct finding *f, struct sl_earlier *ret, struct sl_err
         return say_unknown(f, &why, err);
     if (f->known_count > 0)
         SL_TRY(sl_earlier_match(f, err));
+    forget_known(f);
     SL_TRY(know_names(f, ret, err));
     if (f->file_count == 0)
         return SL_OK;
@@ -187,6 +198,7 @@ sl_rc sl_earlier_find(const struct sl_earlier_in *in, struct sl_earlier **ret, s
         f.extents_max = in->extents_max;
     sl_rc rc = find_files(&f, e, err);
     finding_clear(&f);
+    sl_pages_return();
     SL_TRY(rc);
     *ret = SL_TAKE(e);
     return SL_OK;

@@ -13,6 +13,8 @@
 #include "pack/pack.h"
 #include "restore/restore.h"
 
+#define OFFLOAD_BYTES (12u << 20) /* at most, of who asks: clips, names and lists of the card */
+
 /* ---- one pack ---- */
 
 struct opening { /* one earlier part */
@@ -219,7 +221,9 @@ sl_rc sl_earlier_prove(struct finding *f, uint32_t *proved, struct sl_err *err)
                              .vault = f->in->vault,
                              .journal = f->journal,
                              .one_thread = f->in->one_thread,
-                             .low_memory = f->in->low_memory };
+                             .low_memory = f->in->low_memory,
+                             .beside = OFFLOAD_BYTES + f->file_count * sizeof *f->files +
+                                       f->wanted_count * (sizeof *f->wanted + sizeof *order) };
     SL_AUTO_FREE(prover) *prover = NULL; /* goes before what it borrows */
 
     SL_TRY(sl_have(order, err));
