@@ -30,7 +30,7 @@ static const char *common_page(void)
              "      --passphrase-file FILE     the passphrase is the one line of FILE\n"
              "      --passphrase-fd N          ... the next line of descriptor N\n"
              "      --passphrase-command CMD   ... the one line that CMD prints\n"
-             "      --low-memory               stay below 64 MiB (need + keepers up to 12)\n"
+             "      --low-memory               stay below 64 MiB (its limits: man safelight)\n"
              "      --limit-up RATE            to keepers over the network: bytes a second\n"
              "      --limit-down RATE          from them (like 500K or 2M)\n"
              "      --connections N            to them at a time (1 to 256)\n"

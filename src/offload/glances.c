@@ -236,6 +236,15 @@ sl_rc sl_glances_begin(struct sl_glances *g, bool *any, struct sl_err *err)
     return SL_OK;
 }
 
+size_t sl_glances_memory(const struct sl_glances *g)
+{
+    size_t bytes = 0;
+
+    for (size_t i = 0; g != NULL && i < g->clips.count; i++)
+        bytes += sizeof *g->all + sizeof *g->clips.at + 2 * strlen(g->clips.at[i].path);
+    return bytes;
+}
+
 void sl_glances_spare_card(struct sl_glances *g)
 {
     g->spares = true;

@@ -54,6 +54,8 @@ SL_OWNED(glances)
 void sl_glances_see(struct sl_glances *g, const struct sl_card_item *item);
 /* The walk is over: begin, unless that was done. *any: the card has clips. */
 sl_rc sl_glances_begin(struct sl_glances *g, bool *any, struct sl_err *err);
+/* About so many bytes it takes once it has begun; `g` may be NULL. */
+size_t sl_glances_memory(const struct sl_glances *g);
 /* The card has places that cannot be read: it is asked for nothing more. */
 void sl_glances_spare_card(struct sl_glances *g);
 /* The card is read: help with the rest for a moment; with all of it, where the person wants that.

@@ -39,13 +39,11 @@
 #include "shard/shard.h"
 #include "verdict/verdict.h"
 
-#define FLIGHTS_MAX      3u          /* one is read, one sealed or checked, one sent */
-#define MEMORY_BYTES     (88u << 20) /* of 128 MiB: flights and rooms; the rest is buffers */
-#define MEMORY_LOW_BYTES (34u << 20) /* with --low-memory, of 64 MiB */
-#define SEAL_WORKERS     2u
-#define CHECK_WORKERS    2u
-#define SKIPPED_SHOWN    8u
-#define READ_AT_ONCE     (1u << 20)
+#define FLIGHTS_MAX   3u /* one is read, one sealed or checked, one sent */
+#define SEAL_WORKERS  2u
+#define CHECK_WORKERS 2u
+#define SKIPPED_SHOWN 8u
+#define READ_AT_ONCE  (1u << 20)
 
 /* One stretch of a file, or of the manifest (path empty), inside a pack. */
 struct stretch {
@@ -148,6 +146,7 @@ struct offload {
     const struct sl_aside *aside; /* of that: for what a large folder has. NULL in a dry run */
     struct sl_disk_card lies;     /* where the card does */
     struct sl_card_identity identity;
+    uint64_t short_lines;         /* bytes of manifest that its folders and small files make */
     struct sl_maker_report maker; /* whose card it is */
     struct sl_clear_seen first;   /* which card it was when it was read: medium and walk alone */
     struct sl_earlier *earlier;   /* what earlier rolls hold of it; NULL: nothing was looked for */
@@ -225,7 +224,7 @@ sl_rc sl_clearing_end(struct offload *o, struct sl_verdict *v, struct sl_err *er
 /* read.c */
 sl_rc sl_offload_read(void *job, void *item, struct sl_line *line, struct sl_err *err);
 sl_rc sl_reader_begin(struct offload *o, struct sl_err *err);
-size_t sl_reader_manifest_bytes(const struct offload *o); /* unpacked; there a part ends */
+
 void sl_reader_clear(struct offload *o);
 /* The first part of this run begins in the middle of a file. */
 void sl_reader_go_on(struct offload *o);
@@ -365,3 +364,11 @@ uint32_t sl_offload_proved(const struct offload *o);
 struct sl_proved_roll sl_offload_proofs(const struct offload *o); /* for whoever asks later */
 /* A run ended with *err: where the home's disk has no room for an object more, that is its kind. */
 void sl_offload_see_room(const struct offload *o, struct sl_err *err);
+
+/* memory.c: see an item of the first walk. Once earlier rolls were looked into: how many rooms the
+ * lanes have, and how many flights there are. */
+void sl_offload_weigh(struct offload *o, const struct sl_card_item *item);
+size_t sl_offload_rooms(const struct offload *o);
+size_t sl_offload_flights(const struct offload *o);
+size_t sl_offload_manifest_bytes(const struct offload *o); /* unpacked; there a part ends */
+void sl_offload_tell_memory(const struct offload *o); /* where --low-memory cannot be kept to */

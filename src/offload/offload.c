@@ -23,7 +23,6 @@
 #include "base/amount.h"
 #include "base/pages.h"
 #include "base/say.h"
-#include "fleet/handles.h"
 #include "keeper/disks.h"
 #include "mhl/book.h"
 #include "offload/inside.h"
@@ -83,49 +82,7 @@ static sl_rc make_code(struct offload *o, struct sl_err *err)
     return sl_code_new(o->in->vault->need, NULL, more, o->more_count, &o->code, err);
 }
 
-#define PAGES_LOW    128u /* of the card's own lists, with --low-memory */
-#define FILE_BYTES   256u /* its line in a manifest, its name and hashes */
-#define FOLDER_BYTES (UINT64_C(7) * SL_SORTED_HELD_BYTES) /* names and hashes, and their order */
-
-/* What is held of each file while a card is read: of the part and the folders under way, and what
- * the card's own lists of hashes say. It counts for those who have tens of thousands of files. */
-static size_t memory_of_lists(const struct offload *o)
-{
-    const uint64_t most = FOLDER_BYTES + sl_reader_manifest_bytes(o);
-    uint64_t ours = o->identity.totals.files * FILE_BYTES, theirs = o->lists.bytes;
-
-    ours = ours < most ? ours : most;
-    theirs = theirs < SL_PAGER_HELD_BYTES ? theirs : SL_PAGER_HELD_BYTES;
-    return (size_t)(ours + theirs);
-}
-
-static size_t memory_of(const struct offload *o)
-{
-    size_t all = o->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t others = memory_of_lists(o) + sl_refer_memory(o) + sl_hands_memory(o->in->vault, 1);
-
-    return all > others ? all - others : 0;
-}
-
-static size_t flight_bytes(const struct offload *o)
-{
-    unsigned need = o->in->vault->need;
-    size_t more = o->seat_count > need ? o->seat_count - need : 0;
-
-    return (need + more) * (size_t)SL_FULL_BYTES;
-}
-
-/* Room for a shard of its own for every lane, where that leaves a flight; one in any case. */
-static size_t rooms_of(const struct offload *o)
-{
-    size_t budget = memory_of(o), one = flight_bytes(o);
-    size_t count = budget > one ? (budget - one) / SL_SPOOL_ROOM : 0;
-
-    if (o->in->one_thread)
-        return 1;
-    count = count < 1 ? 1 : count;
-    return count < o->seat_count ? count : o->seat_count;
-}
+#define PAGES_LOW 128u /* of the card's own lists, with --low-memory */
 
 static sl_rc make_flight(struct offload *o, struct flight *f, struct sl_err *err)
 {
@@ -138,19 +95,9 @@ static sl_rc make_flight(struct offload *o, struct flight *f, struct sl_err *err
     return SL_OK;
 }
 
-/* What is left beside one room for each lane; but one flight there is. One thread never has more
- * than one in hand. */
-static size_t flights_of(const struct offload *o)
-{
-    size_t budget = memory_of(o), one = flight_bytes(o), rooms = rooms_of(o) * SL_SPOOL_ROOM;
-    size_t count = budget > rooms ? (budget - rooms) / one : 0;
-
-    return count < 1 || o->in->one_thread ? 1 : count > FLIGHTS_MAX ? FLIGHTS_MAX : count;
-}
-
 static sl_rc make_flights(struct offload *o, struct sl_err *err)
 {
-    o->flight_count = flights_of(o);
+    o->flight_count = sl_offload_flights(o);
     for (size_t i = 0; i < o->flight_count; i++) {
         SL_TRY(make_flight(o, &o->flights[i], err));
         o->idle[o->idle_count++] = &o->flights[i];
@@ -220,8 +167,8 @@ static sl_rc start_lanes(struct offload *o, struct sl_err *err)
                                 .card_count = o->in->card_count > 0 ? o->in->card_count : 1,
                                 .lane_count = o->seat_count,
                                 .begun_s = o->state.begun_s,
-                                .rooms = rooms_of(o),
-                                .packs = flights_of(o),
+                                .rooms = sl_offload_rooms(o),
+                                .packs = sl_offload_flights(o),
                                 .one_thread = o->in->one_thread,
                                 .low_memory = o->in->low_memory,
                                 .who = o,
@@ -391,6 +338,7 @@ static void see(void *who, const struct sl_card_item *item)
     sl_maker_see(s->maker, item);
     sl_lists_see(s->o, item);
     sl_reports_see(s->o, item);
+    sl_offload_weigh(s->o, item);
 }
 
 static sl_rc find_place(const struct sl_os *os, const struct sl_card *card,
@@ -456,6 +404,7 @@ static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err
     SL_TRY(sl_refer_find(o, err));
     sl_show_goes_on(o);
     SL_TRY(sl_looks_at_keepers(o, found, err));
+    sl_offload_tell_memory(o);
     SL_TRY(start_lanes(o, err));
     SL_TRY(draw_session(o, err));
     if (!o->state.whole) {

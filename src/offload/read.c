@@ -385,12 +385,6 @@ sl_rc sl_offload_read(void *job, void *item, struct sl_line *line, struct sl_err
     return sl_part_end(o, line, !sl_copies_grow(o), err);
 }
 
-/* 4 MiB are some 16,000 files. */
-size_t sl_reader_manifest_bytes(const struct offload *o)
-{
-    return o->in->low_memory ? 2u << 20 : 4u << 20;
-}
-
 sl_rc sl_reader_begin(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
@@ -404,7 +398,7 @@ sl_rc sl_reader_begin(struct offload *o, struct sl_err *err)
     SL_TRY(sl_manifest_writer_new(&r->manifest, err));
     SL_TRY(sl_card_walk_new(o->card, &r->walk, err));
     uint64_t most = sl_pack_content_bytes(o->in->vault->need) / 2;
-    r->raw_max = most < sl_reader_manifest_bytes(o) ? (size_t)most : sl_reader_manifest_bytes(o);
+    r->raw_max = most < sl_offload_manifest_bytes(o) ? (size_t)most : sl_offload_manifest_bytes(o);
     return SL_OK;
 }
 

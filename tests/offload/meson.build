@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['check', 'facts', 'hashing']
+unit_tests = ['check', 'facts', 'hashing', 'memory']

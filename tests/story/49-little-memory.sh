@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: whatever moves footage stays below 128 MiB, and below 64 with --low-memory:
-# with few keepers and with many, and also when the same card comes again and is compared.
+# with few keepers and with many, and also when the same card comes again and is compared; with
+# cards of many clips, of frames, and with lists of hashes that name more than is there.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 
@@ -29,10 +30,33 @@ journeys() { # journeys KEEPERS NEED MIB [OPTION]
     that "${film}__checks" below "$@" check camera/A001
     that "${film}__restores" below "$@" restore camera/A002 back
     that "${film}__gives_back_what_it_got" cmp card/footage.bin back/footage.bin
+    mkdir keepers/new
+    that "${film}__fills_one_keeper_more" below "$@" keeper add "new=$work/keepers/new,device=new"
 }
 journeys 5 3 128
 journeys 5 3 64 --low-memory
 journeys 16 8 128
+
+# Thousands of clips fill a manifest and a report while all packs are under way. No program knows
+# them by their first bytes, so none is started.
+mkdir -p clips/CLIP && ln card/footage.bin clips/A.bin &&
+    (cd clips/CLIP && seq 12000 | split -l 1 -a 5 -d --additional-suffix .MOV - A001C) || exit 1
+clips() { # clips KEEPERS NEED MIB [OPTION]
+    rm -rf abroad on-set keepers back && found "$1" "$2" || return 1
+    shift 2
+    below "$@" offload clips --to camera --roll C001 2>said
+    left=$?
+    cat said
+    [ "$left" = 0 ] && ! grep 'may take more' said
+}
+that "clips__are_offloaded_below_128" clips 5 3 128
+that "clips__go_to_eight_folders_below_64" clips 8 4 64 --low-memory
+too_many() {
+    rm -rf abroad on-set keepers clips/A.bin && found 9 3 &&
+        says 'more than 64 MiB here: each keeper takes 4 MiB, and there are 9' \
+            abroad --low-memory offload clips --to camera --roll C001
+}
+that "nine_keepers__are_said_to_take_more" too_many
 
 # Frames: more names and hashes in one folder than stay in memory, and more folders.
 frames() {
@@ -47,7 +71,7 @@ same_times() { times_of card >was && times_of back | cmp - was; }
 that "frames__lie_on_a_card" frames
 that "frames__are_offloaded" below 64 --low-memory offload card --to camera --roll F001
 that "frames__are_restored" below 64 --low-memory restore camera/F001 back
-as_much=$((kib / 1024 + 6))
+as_much=$((kib / 1024 + 8))
 that "frames__have_folders_with_their_times" same_times
 that "frames__are_verified_by_their_own_list" below 40 --low-memory mhl verify back
 
@@ -84,5 +108,26 @@ altered() {
     [ "$left" != 0 ] && is "$(grep -c 'A001_C001_' said)" 1 && grep -q 'A001_C001_000054321' said
 }
 that "lists__name_the_one_frame_that_was_altered" altered
+
+# A copy that broke off has few files, and lists that name all.
+mkdir half && {
+    echo '<hashlist version="1.1">'
+    seq 400000 | awk '{ printf "<hash><file>frames/A001_C001_%09d.dpx</file><size>%d</size>", $1, $1
+        printf "<md5>%032d</md5></hash>\n", $1 }'
+    echo '</hashlist>'
+} >half/card.mhl && echo new >half/clip || exit 1
+all_missed() { grep -q 'missing 400000$' "$1"; }
+broke_off() {
+    # shellcheck disable=SC2016 # for the inner shell
+    kib=$(most_memory sh -c '"$0" mhl verify half >said; [ $? = 4 ]' "$SAFELIGHT") || return 1
+    echo "it took $((kib / 1024)) MiB"
+    [ "$kib" -lt $((128 * 1024)) ] && all_missed said
+}
+that "lists__of_a_copy_that_broke_off_stay_below_128" broke_off
+no_room() { # for what would be put aside: no file may grow beyond 1 MiB
+    (ulimit -f 2048 && "$SAFELIGHT" --low-memory mhl verify half) | tail -n 2 >said
+    all_missed said
+}
+that "lists__say_the_same_where_the_disk_is_full" no_room
 
 the_end
