@@ -9,11 +9,22 @@
 #include "base/say.h"
 #include "restore/inside.h"
 
+#define FILE_BYTES 1200u  /* of each in a plan: its line, packed and read, and its way */
+#define PLAN_FILES 10000u /* about so many are in one plan at most */
+
+/* Only the last part of a roll says how many files it has. */
+static size_t memory_of_plan(const struct sl_roll *roll)
+{
+    return (roll->whole && roll->files < PLAN_FILES ? (size_t)roll->files : PLAN_FILES) *
+           FILE_BYTES;
+}
+
 static size_t memory_of(const struct restore *r)
 {
     const struct sl_vault *v = r->in->vault;
     size_t hands = v->keeper_count * THREADS_BYTES + sl_hands_memory(v, SL_GATHER_HANDS);
-    size_t budget = MEMORY_BYTES > hands ? MEMORY_BYTES - hands : 0;
+    size_t taken = hands + memory_of_plan(r->in->roll);
+    size_t budget = MEMORY_BYTES > taken ? MEMORY_BYTES - taken : 0;
 
     return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);
 }
