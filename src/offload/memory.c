@@ -15,8 +15,9 @@
 #define MEMORY_LOW_BYTES (34u << 20)
 /* With --low-memory, of what keepers take at least: above the first it is tight, the second is all
  * that leaves the card its share. */
-#define KEEPERS_TIGHT    (31u << 20)
-#define KEEPERS_MOST     (37u << 20)
+#define KEEPERS_TIGHT    (30u << 20)
+#define KEEPERS_MOST     (39u << 20)
+#define LANE_BYTES       (512u << 10) /* its thread, and what it reads back */
 
 #define NAME_BYTES   128u /* of any file, with its hashes, while its folder is under way */
 #define FOLDER_BYTES (UINT64_C(7) * SL_SORTED_HELD_BYTES) /* at most: the rest is put aside */
@@ -41,7 +42,8 @@ static size_t flight_bytes(const struct offload *o)
 
 static size_t memory_of_keepers(const struct offload *o)
 {
-    return flight_bytes(o) + SL_SPOOL_ROOM + sl_hands_memory(o->in->vault, 1);
+    return flight_bytes(o) + SL_SPOOL_ROOM + o->seat_count * LANE_BYTES +
+           sl_hands_memory(o->in->vault, 1);
 }
 
 void sl_offload_tell_memory(const struct offload *o)

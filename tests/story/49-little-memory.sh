@@ -50,13 +50,13 @@ clips() { # clips KEEPERS NEED MIB [OPTION]
     [ "$left" = 0 ] && ! grep 'may take more' said
 }
 that "clips__are_offloaded_below_128" clips 5 3 128
-that "clips__go_to_eight_folders_below_64" clips 8 4 64 --low-memory
+that "clips__go_to_seven_folders_below_64" clips 7 5 64 --low-memory
 too_many() {
-    rm -rf abroad on-set keepers clips/A.bin && found 9 3 &&
-        says 'more than 64 MiB here: each keeper takes 4 MiB, and there are 9' \
+    rm -rf abroad on-set keepers clips/A.bin && found 8 3 &&
+        says 'more than 64 MiB here: each keeper takes 4 MiB, and there are 8' \
             abroad --low-memory offload clips --to camera --roll C001
 }
-that "nine_keepers__are_said_to_take_more" too_many
+that "eight_keepers__are_said_to_take_more" too_many
 
 # Frames: more names and hashes in one folder than stay in memory, and more folders.
 frames() {
