@@ -33,6 +33,14 @@ static void gaps__are_the_same_by_question_and_by_list(void)
             CHECK_EQ(gap.unfilled, 0);
         }
         CHECK_EQ(atomic_load(&os.calls) == lists, many > 0);
+        for (unsigned place = 0; place < SEATS; place++) {
+            struct sl_gaps all = { 0 };
+            CHECK_EQ(sl_restore_gaps(j, place, &memory, &all, NULL), SL_OK);
+            CHECK(all.sum.lacks == want[place].lacks && all.sum.cut == want[place].cut);
+            CHECK(all.in_roll != NULL &&
+                  all.in_roll[0] == (want[place].lacks + want[place].cut > 0));
+            free(all.in_roll);
+        }
     }
     packs_end(&p);
 }
