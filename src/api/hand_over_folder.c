@@ -294,7 +294,8 @@ static sl_rc write_volumes(struct folder *f, struct sl_restore_in *in, struct sl
 sl_rc sl_hand_over_folder(struct sl_giving *h, struct sl_restore_in *in, struct sl_err *err)
 {
     struct sl_scratch_place scratch;
-    SL_AUTO_CLEAR(pager) pager = { .aside = sl_scratch_aside(&scratch, in->home, in->vault) };
+    SL_AUTO_CLEAR(pager) pager = { .aside = sl_scratch_aside(&scratch, in->home, in->vault),
+                                   .held_most = in->low_memory ? SL_PAGER_HELD_LOW : 0 };
     AUTO_FOLDER f = { .h = h,
                       .whole = in->path.len == 0,
                       .copies = sl_proxies_are(in->roll->name),

@@ -13,6 +13,7 @@
 #include "base/aside.h"
 
 #define SL_PAGER_HELD_BYTES (2u << 20) /* and 20 bytes for each page there is */
+#define SL_PAGER_HELD_LOW   128u       /* pages, for who has --low-memory and a pack beside them */
 
 struct sl_pager {                 /* zero but for the first two: nothing yet. It is not moved */
     const struct sl_aside *aside; /* or NULL, which may change later; outlives it */

@@ -224,7 +224,6 @@ sl_rc sl_clearing_end(struct offload *o, struct sl_verdict *v, struct sl_err *er
 /* read.c */
 sl_rc sl_offload_read(void *job, void *item, struct sl_line *line, struct sl_err *err);
 sl_rc sl_reader_begin(struct offload *o, struct sl_err *err);
-
 void sl_reader_clear(struct offload *o);
 /* The first part of this run begins in the middle of a file. */
 void sl_reader_go_on(struct offload *o);

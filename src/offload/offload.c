@@ -82,8 +82,6 @@ static sl_rc make_code(struct offload *o, struct sl_err *err)
     return sl_code_new(o->in->vault->need, NULL, more, o->more_count, &o->code, err);
 }
 
-#define PAGES_LOW 128u /* of the card's own lists, with --low-memory */
-
 static sl_rc make_flight(struct offload *o, struct flight *f, struct sl_err *err)
 {
     SL_TRY(sl_pack_new(o->in->vault->need, &f->pack, err));
@@ -474,6 +472,7 @@ static sl_rc only_look(struct offload *o, struct sl_verdict *v, struct sl_err *e
 {
     SL_TRY(know_card(o, err));
     SL_TRY(sl_looks_at_keepers(o, false, err));
+    sl_offload_tell_memory(o);
     fill_numbers(o, v);
     sl_offload_judge_nothing(o, sl_looks_bytes_each(o), v);
     return SL_OK;
@@ -500,7 +499,7 @@ sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
                           err);
     o->aside = sl_scratch_aside(&o->scratch, in->dry_run ? NULL : in->home, in->vault);
     o->lists.pager.aside = o->aside;
-    o->lists.pager.held_most = in->low_memory ? PAGES_LOW : 0;
+    o->lists.pager.held_most = in->low_memory ? SL_PAGER_HELD_LOW : 0;
     if (rc == SL_OK)
         sl_card_put_aside(o->card, o->aside);
     if (rc == SL_OK)

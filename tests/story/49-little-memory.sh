@@ -52,10 +52,12 @@ clips() { # clips KEEPERS NEED MIB [OPTION]
 that "clips__are_offloaded_below_128" clips 5 3 128
 that "clips__go_to_seven_folders_below_64" clips 7 5 64 --low-memory
 too_many() {
-    rm -rf abroad on-set keepers clips/A.bin && found 8 3 &&
-        says 'more than 64 MiB here: each keeper takes 4 MiB, and there are 8' \
-            abroad --low-memory offload clips --to camera --roll C001
+    says 'more than 64 MiB here: each keeper takes 4 MiB, and there are 8' \
+        abroad --low-memory offload clips --to camera --roll C001 "$@"
 }
+rm -rf abroad on-set keepers clips/A.bin
+that "eight_keepers__have_a_production" found 8 3
+that "eight_keepers__are_warned_of_in_a_dry_run" too_many --dry-run
 that "eight_keepers__are_said_to_take_more" too_many
 
 # Frames: more names and hashes in one folder than stay in memory, and more folders.
@@ -71,7 +73,7 @@ same_times() { times_of card >was && times_of back | cmp - was; }
 that "frames__lie_on_a_card" frames
 that "frames__are_offloaded" below 64 --low-memory offload card --to camera --roll F001
 that "frames__are_restored" below 64 --low-memory restore camera/F001 back
-as_much=$((kib / 1024 + 8))
+as_much=$((kib / 1024 + 6))
 that "frames__have_folders_with_their_times" same_times
 that "frames__are_verified_by_their_own_list" below 40 --low-memory mhl verify back
 
