@@ -29,15 +29,29 @@ void *sl_pages_new(size_t bytes)
     return at;
 }
 
-void sl_pages_forget(uint8_t *at, size_t bytes)
+void *sl_pages_new_small(size_t bytes)
+{
+    uint8_t *at = sl_pages_new(bytes);
+
+    if (at != NULL)
+        (void)madvise(at, round_up(bytes, SL_PAGE_BYTES), MADV_NOHUGEPAGE);
+    return at;
+}
+
+void sl_pages_drop(uint8_t *at, size_t bytes)
 {
     const size_t before = round_up((uintptr_t)at, SL_PAGE_BYTES) - (uintptr_t)at;
 
+    if (bytes >= before + SL_PAGE_BYTES)
+        (void)madvise(at + before, (bytes - before) / SL_PAGE_BYTES * SL_PAGE_BYTES, MADV_DONTNEED);
+}
+
+void sl_pages_forget(uint8_t *at, size_t bytes)
+{
     if (bytes == 0)
         return;
     explicit_bzero(at, bytes); /* the system does not wipe what it gets back */
-    if (bytes >= before + SL_PAGE_BYTES)
-        (void)madvise(at + before, (bytes - before) / SL_PAGE_BYTES * SL_PAGE_BYTES, MADV_DONTNEED);
+    sl_pages_drop(at, bytes);
 }
 
 /* Packs and shards go back to the system when they are freed. Else the heap keeps them, in holes

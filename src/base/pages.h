@@ -21,6 +21,11 @@ struct sl_pages { /* such memory, lent */
  * The caller gives it to free(). NULL when there is none. */
 void *sl_pages_new(size_t bytes);
 
+/* The same in small pages only: it takes room, and gives it up, by 4 KiB and not by 2 MiB. */
+void *sl_pages_new_small(size_t bytes);
+
+/* Any memory of the heap that held no secret: what was in it may be gone, and takes no room. */
+void sl_pages_drop(uint8_t *at, size_t bytes);
 /* Any memory of the heap: it is zero from here on, and takes no room until it is used again. */
 void sl_pages_forget(uint8_t *at, size_t bytes);
 

@@ -3,14 +3,20 @@
  * Opening the content of a pack, chunk by chunk, from wherever its payload comes: shards in memory
  * (the check of an offload) or shards just fetched (a restore). See pack.h.
  */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
 #include "pack/pack.h"
 
-#define NONE         UINT64_MAX
-#define SLICE_CHUNKS (SL_FULL_BYTES / SL_AGE_CHUNK_BYTES) /* nearly */
+#define NONE           UINT64_MAX
+#define SLICE_CHUNKS   (SL_FULL_BYTES / SL_AGE_CHUNK_BYTES) /* nearly */
+/* So the last piece of a slice reaches into the next, further with each: into so many chunks. */
+#define REACHED_CHUNKS 2u
+static_assert(SL_NEED_MAX * (SLICE_CHUNKS * SL_AGE_SEALED_CHUNK - SL_SLICE_BYTES) <=
+                  REACHED_CHUNKS * SL_AGE_CHUNK_BYTES,
+              "a slice would be spent too early");
 
 struct sl_pack_opener {
     struct sl_age_payload *payload;
@@ -151,16 +157,34 @@ static sl_rc chunk_into(struct sl_pack_opener *o, uint64_t index, uint64_t from,
 
 /* Across the slices, and not along them: a piece of one that is rebuilt is made of the same piece
  * of the others, which are still in the cache then. */
+static sl_rc piece_into(struct sl_pack_opener *o, uint64_t piece, uint64_t from, uint64_t end,
+                        uint8_t *to, struct sl_err *err)
+{
+    for (uint64_t index = from / SL_AGE_CHUNK_BYTES + piece; index * SL_AGE_CHUNK_BYTES < end;
+         index += SLICE_CHUNKS)
+        SL_TRY(chunk_into(o, index, from, end, to, err));
+    return SL_OK;
+}
+
 sl_rc sl_pack_read_into(struct sl_pack_opener *o, uint64_t offset, uint64_t bytes, uint8_t *to,
                         struct sl_err *err)
 {
-    const uint64_t from = offset + SL_PACK_HEAD_BYTES, end = from + bytes;
+    const uint64_t from = offset + SL_PACK_HEAD_BYTES;
 
     SL_TRY(check_range(o, offset, bytes, err));
     for (uint64_t piece = 0; bytes > 0 && piece < SLICE_CHUNKS; piece++)
-        for (uint64_t index = from / SL_AGE_CHUNK_BYTES + piece; index * SL_AGE_CHUNK_BYTES < end;
-             index += SLICE_CHUNKS)
-            SL_TRY(chunk_into(o, index, from, end, to, err));
+        SL_TRY(piece_into(o, piece, from, from + bytes, to, err));
+    return SL_OK;
+}
+
+sl_rc sl_pack_read_spending(struct sl_pack_opener *o, uint8_t *to, sl_pack_spent_fn *spent,
+                            void *who, struct sl_err *err)
+{
+    for (size_t piece = 0; piece < SLICE_CHUNKS; piece++) {
+        if (piece > REACHED_CHUNKS)
+            spent(who, (piece - 1) * SL_AGE_CHUNK_BYTES, SL_AGE_CHUNK_BYTES);
+        SL_TRY(piece_into(o, piece, SL_PACK_HEAD_BYTES, o->plain_bytes, to, err));
+    }
     return SL_OK;
 }
 

@@ -91,5 +91,11 @@ sl_rc sl_pack_read(struct sl_pack_opener *o, uint64_t offset, uint64_t bytes, sl
 sl_rc sl_pack_read_into(struct sl_pack_opener *o, uint64_t offset, uint64_t bytes, uint8_t *to,
                         struct sl_err *err);
 
+/* All of its content so. `spent` is told, as that goes on, which bytes of every slice will not be
+ * looked at again: their memory can make way for the content. */
+typedef void sl_pack_spent_fn(void *who, size_t at, size_t bytes);
+sl_rc sl_pack_read_spending(struct sl_pack_opener *o, uint8_t *to, sl_pack_spent_fn *spent,
+                            void *who, struct sl_err *err);
+
 /* Open everything and see that what lies after `content` bytes is zero. */
 sl_rc sl_pack_read_rest(struct sl_pack_opener *o, uint64_t content, struct sl_err *err);

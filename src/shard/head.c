@@ -5,6 +5,7 @@
  * of one session; so a shard that was altered, swapped or renamed is named before it is decoded.
  */
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
@@ -102,10 +103,10 @@ static void begin_head(uint8_t head[SL_SHARD_HEAD_BYTES])
 }
 
 /* After the last leaf the head gets its own tag. */
-static void tag_leaf(struct sl_aead *a, const uint8_t *slice, unsigned leaf,
+static void tag_leaf(struct sl_aead *a, const uint8_t *bytes, unsigned leaf,
                      uint8_t head[SL_SHARD_HEAD_BYTES])
 {
-    const struct sl_view over = { slice + (size_t)leaf * SL_LEAF_BYTES, sl_shard_leaf_bytes(leaf) };
+    const struct sl_view over = { bytes, sl_shard_leaf_bytes(leaf) };
     uint8_t tag[SL_SHARD_TAG_BYTES];
 
     make_tag(a, leaf, over, head + AT_LEAF_TAGS + (size_t)leaf * SL_SHARD_TAG_BYTES);
@@ -121,7 +122,7 @@ void sl_shard_head_make(struct sl_aead *a, const struct sl_shard_id *id, const u
     key_for(a, id);
     begin_head(ret);
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++)
-        tag_leaf(a, slice, leaf, ret);
+        tag_leaf(a, slice + (size_t)leaf * SL_LEAF_BYTES, leaf, ret);
 }
 
 void sl_shards_make(struct sl_aead *a, const struct sl_code *c, const uint8_t *payload,
@@ -138,11 +139,116 @@ void sl_shards_make(struct sl_aead *a, const struct sl_code *c, const uint8_t *p
         sl_code_run_part(c, payload, more, (size_t)leaf * SL_LEAF_BYTES, sl_shard_leaf_bytes(leaf));
         for (size_t i = 0; i < count; i++) {
             sl_aead_key(a, keys[i]);
-            tag_leaf(a, shards[i].slice, leaf, shards[i].head);
+            tag_leaf(a, shards[i].slice + (size_t)leaf * SL_LEAF_BYTES, leaf, shards[i].head);
         }
     }
     sl_wipe(keys, sizeof keys);
 }
+
+/* ---- without room for further slices ---- */
+
+struct leaves { /* the same leaf of all shards */
+    unsigned need;
+    const uint8_t *of[SL_KEEPERS_MAX];
+    uint8_t *more[SL_KEEPERS_MAX], *back[SL_NEED_MAX];
+    struct sl_code *code, *decode;
+    uint8_t *memory;
+};
+
+static sl_rc memory_fails(struct sl_err *err)
+{
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("a shard that was made again is not what it was: this computer's memory is failing"));
+}
+
+static void leaves_clear(struct leaves *l)
+{
+    sl_code_free(l->code);
+    sl_code_free(l->decode);
+    free(l->memory);
+}
+
+static sl_rc leaves_begin(struct leaves *l, const struct sl_shard_new *shards, size_t count,
+                          size_t first, struct sl_err *err)
+{
+    uint8_t further[SL_KEEPERS_MAX], have[SL_NEED_MAX], data[SL_NEED_MAX];
+    size_t more = 0;
+
+    l->memory = malloc((count + l->need) * SL_LEAF_BYTES);
+    SL_TRY(sl_have(l->memory, err));
+    for (size_t i = 0; i < count; i++) {
+        if (shards[i].id.number < l->need)
+            continue;
+        further[more] = shards[i].id.number;
+        l->of[i] = l->more[more++] = l->memory + i * SL_LEAF_BYTES;
+    }
+    for (uint8_t i = 0; i < l->need; i++) {
+        have[i] = shards[(first + i) % count].id.number;
+        data[i] = i;
+        l->back[i] = l->memory + (count + i) * SL_LEAF_BYTES;
+    }
+    SL_TRY(sl_code_new(l->need, NULL, further, more, &l->code, err));
+    return sl_code_new(l->need, have, data, l->need, &l->decode, err);
+}
+
+/* Make that leaf of all. False: those from `first` on do not give the payload's back. */
+static bool leaves_make(struct leaves *l, const uint8_t *payload, unsigned leaf,
+                        const struct sl_shard_new *shards, size_t count, size_t first)
+{
+    const uint8_t *data[SL_NEED_MAX], *from[SL_NEED_MAX];
+    const size_t bytes = sl_shard_leaf_bytes(leaf);
+    bool same = true;
+
+    for (size_t i = 0; i < l->need; i++)
+        data[i] = payload + i * SL_SLICE_BYTES + (size_t)leaf * SL_LEAF_BYTES;
+    sl_code_run(l->code, data, l->more, bytes);
+    for (size_t i = 0; i < count; i++)
+        l->of[i] = shards[i].id.number < l->need ? data[shards[i].id.number] : l->of[i];
+    for (size_t i = 0; i < l->need; i++)
+        from[i] = l->of[(first + i) % count];
+    sl_code_run(l->decode, from, l->back, bytes);
+    for (size_t i = 0; i < l->need; i++)
+        same &= memcmp(l->back[i], data[i], bytes) == 0;
+    return same;
+}
+
+sl_rc sl_shards_tag(struct sl_aead *a, unsigned need, const uint8_t *payload,
+                    const struct sl_shard_new *shards, size_t count, size_t first,
+                    struct sl_err *err)
+{
+    __attribute__((cleanup(leaves_clear))) struct leaves l = { .need = need };
+
+    assert(need <= SL_NEED_MAX && need <= count && count <= SL_KEEPERS_MAX);
+    SL_TRY(leaves_begin(&l, shards, count, first, err));
+    for (size_t i = 0; i < count; i++)
+        begin_head(shards[i].head);
+    for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
+        if (!leaves_make(&l, payload, leaf, shards, count, first))
+            return memory_fails(err);
+        for (size_t i = 0; i < count; i++) {
+            key_for(a, &shards[i].id);
+            tag_leaf(a, l.of[i], leaf, shards[i].head);
+        }
+    }
+    return SL_OK;
+}
+
+sl_rc sl_shard_again(unsigned need, const uint8_t *payload, const struct sl_shard_new *shard,
+                     uint8_t *to, struct sl_err *err)
+{
+    SL_AUTO_FREE(code) *code = NULL;
+    SL_AUTO_FREE(aead) *a = NULL;
+    uint8_t *const slice = to + SL_SHARD_HEAD_BYTES;
+    const struct sl_shard_new anew = { shard->id, slice, to };
+
+    SL_TRY(sl_aead_new(&a, err));
+    SL_TRY(sl_code_new(need, NULL, &shard->id.number, 1, &code, err));
+    sl_shards_make(a, code, payload, &slice, &anew, 1);
+    return memcmp(to, shard->head, SL_SHARD_HEAD_BYTES) == 0 ? SL_OK : memory_fails(err);
+}
+
+/* ---- checked ---- */
 
 /* SHARD-8: the tag stands over the head as it was before the tag was there. */
 static bool head_tag_fits(struct sl_aead *a, struct sl_view in)

@@ -115,6 +115,16 @@ struct sl_shard_new {
 void sl_shards_make(struct sl_aead *a, const struct sl_code *c, const uint8_t *payload,
                     uint8_t *const *more, const struct sl_shard_new *shards, size_t count);
 
+/* The heads alone, where there is no room for further slices; `slice` is not looked at. What gets
+ * its tag is decoded first: from `need` of the shards, number `first` and those that follow it
+ * round. SL_E_BROKEN: that is not the payload. */
+sl_rc sl_shards_tag(struct sl_aead *a, unsigned need, const uint8_t *payload,
+                    const struct sl_shard_new *shards, size_t count, size_t first,
+                    struct sl_err *err);
+/* Then one of them, whole: SL_FULL_BYTES at `to`. SL_E_BROKEN: it is not what got those tags. */
+sl_rc sl_shard_again(unsigned need, const uint8_t *payload, const struct sl_shard_new *shard,
+                     uint8_t *to, struct sl_err *err);
+
 /* Check a head alone (the first SL_SHARD_HEAD_BYTES bytes of an object). SL_E_BROKEN says what is
  * wrong; an unknown version is named. *ret is untouched then. */
 sl_rc sl_shard_head_read(struct sl_aead *a, const struct sl_shard_id *id, struct sl_view in,

@@ -178,6 +178,41 @@ static void pack__is_read_across_its_slices(void)
     free(into);
 }
 
+static size_t spent_bytes;
+
+static void spoil(void *who, size_t at, size_t bytes)
+{
+    const struct sl_pack *p = who;
+
+    CHECK(at + bytes <= SL_SLICE_BYTES);
+    for (size_t i = 0; i < p->need; i++)
+        memset(p->payload + i * SL_SLICE_BYTES + at, 0xee, bytes);
+    spent_bytes += bytes;
+}
+
+/* Chunks drift against slices, most in the largest pack. */
+static void pack__never_looks_again_at_what_it_called_spent(void)
+{
+    static const unsigned needs[] = { 1, SL_NEED_MAX };
+
+    for (size_t i = 0; i < sizeof needs / sizeof *needs; i++) {
+        const uint64_t all = sl_pack_content_bytes(needs[i]);
+        struct sl_pack_head head = head_of(7);
+        SL_AUTO_FREE(pack) *p = sealed(needs[i], all);
+        SL_AUTO_FREE(pack_opener) *o = NULL;
+        uint8_t *into = calloc(1, all);
+        uint64_t right = 0;
+        spent_bytes = 0;
+        CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
+        CHECK(into != NULL && sl_pack_read_spending(o, into, spoil, p, NULL) == SL_OK);
+        while (into != NULL && right < all && into[right] == byte_at(right))
+            right++;
+        CHECK_EQ(right, all);
+        CHECK(spent_bytes > SL_SLICE_BYTES / 100 * 95);
+        free(into);
+    }
+}
+
 /* What follows the content is zero, and one that is not is refused. */
 static void pack__refuses_bytes_after_its_content(void)
 {
@@ -382,6 +417,7 @@ int main(void)
         CASE(pack__gives_back_what_was_filled_in_for_every_k),
         CASE(pack__is_read_from_anywhere),
         CASE(pack__is_read_across_its_slices),
+        CASE(pack__never_looks_again_at_what_it_called_spent),
         CASE(pack__refuses_bytes_after_its_content),
         CASE(pack__is_an_age_file_in_pieces),
         CASE(pack__is_opened_by_debians_age),

@@ -420,6 +420,34 @@ static void shards__made_together_are_those_made_apart(void)
     free(all);
 }
 
+/* The same seats, where nothing but the payload is kept; a bit of it flips meanwhile. */
+static void shards__made_again_are_those_that_were_tagged(void)
+{
+    static const uint8_t numbers[] = { 9, 1, 0, 3, 2 }, data[] = { 0, 1, 2 };
+    static uint8_t heads[sizeof numbers][SL_SHARD_HEAD_BYTES];
+    const size_t slice = SL_SLICE_BYTES;
+    uint8_t *all = bytes_or_die(4 * slice), *apart = all + 3 * slice;
+    const uint8_t *from[] = { all, all + slice, all + 2 * slice };
+    struct sl_shard_new shards[sizeof numbers];
+    struct sl_err err = { 0 };
+
+    fill_example(all, 3 * slice);
+    for (size_t i = 0; i < sizeof numbers; i++)
+        shards[i] = (struct sl_shard_new){ { &w.key, 7, numbers[i] }, NULL, heads[i] };
+    for (size_t i = 0; i < sizeof numbers; i++) {
+        CHECK_EQ(sl_shards_tag(w.aead, 3, all, shards, sizeof numbers, i, NULL), SL_OK);
+        CHECK_EQ(sl_shard_again(3, all, &shards[i], w.copy, NULL), SL_OK);
+        CHECK_EQ(sl_shard_check(w.aead, &shards[i].id, of(w.copy, SL_FULL_BYTES), NULL, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_code_rebuild(3, data, from, numbers[i], apart, NULL), SL_OK);
+        CHECK(memcmp(w.copy + SL_SHARD_HEAD_BYTES, apart, slice) == 0);
+    }
+    all[2 * slice - 1] ^= 4;
+    CHECK_EQ(sl_shard_again(3, all, &shards[0], w.copy, &err), SL_E_BROKEN);
+    CHECK(strstr(err.text, "memory is failing") != NULL);
+    free(all);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -437,6 +465,7 @@ int main(void)
         CASE(shard_check__refuses_leaves_that_changed_places),
         CASE(shard_leaf__alone_is_refused_when_it_is_not_the_one),
         CASE(shards__made_together_are_those_made_apart),
+        CASE(shards__made_again_are_those_that_were_tagged),
     };
 
     make_example();
