@@ -518,6 +518,7 @@ struct sl_status {
     /* Past trustees who handed over to two sets of new ones, which nobody may: both can open. */
     unsigned torn_count;
     char torn[16][65]; /* aliases */
+    uint32_t have_all; /* of `here`: who is `full` in every roll */
 };
 /* Everything anew: each keeper gives its lists, and all entries of the journal. */
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
@@ -527,6 +528,18 @@ sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status 
 sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                       struct sl_err *err);
 void sl_status_clear(struct sl_status *s);
+/* Either of them (`all`: the first) in little memory, however many rolls there are. It is shown
+ * once, with `rolls` and `revoked` NULL: during that call each can be asked for, by its number
+ * below its count. SL_E_SYSTEM: it lay aside in the home, and cannot be read back. */
+struct sl_status_rolls;
+typedef sl_rc sl_status_shown(void *who, const struct sl_status *s,
+                              const struct sl_status_rolls *rolls, struct sl_err *err);
+sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool all, sl_status_shown *show,
+                     void *who, struct sl_err *err);
+sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
+                        struct sl_status_roll *ret, struct sl_err *err);
+sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
+                           struct sl_revoked_roll *ret, struct sl_err *err);
 
 /* ---- the whole main job, rehearsed ---- */
 struct sl_rehearse {

@@ -81,37 +81,33 @@ static struct path path_of(const struct sl_journal *j, const struct sl_roll *r)
 
 static bool is_called(const struct sl_journal *j, const char *word)
 {
-    const struct {
-        const struct sl_roll *at;
-        size_t count;
-    } all[] = { { j->rolls, j->roll_count },
-                { j->shut, j->shut_count },
-                { j->revoked, j->revoked_count } };
-
-    for (size_t i = 0; i < sizeof all / sizeof *all; i++)
-        for (size_t k = 0; k < all[i].count; k++)
-            if (sl_vault_means(j, &all[i].at[k], word))
-                return true;
+    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        if (sl_vault_means(j, &roll, word))
+            return true;
+    }
     return false;
 }
 
-/* The roll whose number somebody said on the telephone; NULL: `word` is a name. Who may write could
- * name a roll by another's number: then nobody is told "safe" of the wrong one. */
-static sl_rc understand(const struct sl_journal *j, const char *word, const struct sl_roll **ret,
+/* The rolls of the card whose number somebody said on the telephone; none: `word` is a name. Who
+ * may write could name a roll by another's number: then nobody is told "safe" of the wrong one. */
+static sl_rc understand(const struct sl_care_in *in, const char *word, struct sl_one_card *ret,
                         struct sl_err *err)
 {
-    const struct sl_roll *other = NULL, *roll = sl_journal_numbered(j, word, &other);
+    const struct sl_journal *j = in->journal;
+    struct sl_roll both[2];
+    const struct sl_roll *roll = &both[0], *other = &both[1];
+    const unsigned found = sl_journal_numbered(j, word, both);
 
-    *ret = roll;
-    if (roll == NULL)
+    if (found == 0)
         return SL_OK;
     if (is_called(j, word))
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is the name of one roll and the number of another\n"
                          "  say LOCKER/ROLL of the one that is meant"),
                        sl_show(word).text);
-    if (other == NULL)
-        return SL_OK;
+    if (found == 1)
+        return sl_vault_one_card(in, roll, ret, err);
     return sl_fail(err, SL_E_USAGE,
                    _("two rolls have the number %s: '%s' by %s, and '%s' by %s\n"
                      "  ask which of them is meant, and say its name"),
@@ -193,16 +189,17 @@ static bool is_asked_for(const struct checking *k, const struct sl_roll *roll)
                              : sl_vault_means(k->in->journal, roll, k->word);
 }
 
-static sl_rc check_some(struct checking *k, const struct sl_roll *rolls, size_t count,
-                        struct sl_err *err)
+static sl_rc check_some(struct checking *k, size_t count, struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
+        const struct sl_roll roll = sl_roll_at(k->in->journal, i);
         struct sl_err why = { 0 };
-        if (!is_asked_for(k, &rolls[i]))
+        SL_TRY(sl_journal_sound(k->in->journal, err));
+        if (!is_asked_for(k, &roll))
             continue;
         k->found++;
-        sl_rc rc = k->recall ? sl_vault_recall(k->in, &rolls[i], k->one, &why)
-                             : check_one(k->in, &rolls[i], k->one, &why);
+        sl_rc rc = k->recall ? sl_vault_recall(k->in, &roll, k->one, &why)
+                             : check_one(k->in, &roll, k->one, &why);
         if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
             return sl_fail(err, rc, "%s", why.text);
         if (rc != SL_OK)
@@ -218,10 +215,9 @@ static sl_rc check_all(struct checking *k, struct sl_err *err)
 {
     const struct sl_journal *j = k->in->journal;
 
-    SL_TRY(check_some(k, j->rolls, j->roll_count, err));
-    SL_TRY(check_some(k, j->shut, j->shut_count, err));
-    if (k->word != NULL) /* whoever took a kit must not make every check end badly */
-        SL_TRY(check_some(k, j->revoked, j->revoked_count, err));
+    /* Whoever took a kit must not make every check end badly. */
+    SL_TRY(check_some(k, k->word != NULL ? sl_journal_all_rolls(j) : sl_journal_believed_rolls(j),
+                      err));
     if (k->found == 0 && k->word != NULL)
         return sl_fail(err, SL_E_MISSING,
                        _("there is no roll '%s' that this home knows of\n"
@@ -286,7 +282,6 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
     SL_AUTO_CLEAR(vault_open) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct checking k = { .word = job->roll, .recall = job->recall, .each = each, .who = who };
-    const struct sl_roll *roll = NULL;
     char doubt[SL_VAULT_DOUBT];
 
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
@@ -313,14 +308,12 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
     k.in = &in;
     k.one = calloc(1, sizeof *k.one); /* some 20 KiB */
     SL_TRY(sl_have(k.one, err));
-    sl_rc rc = k.word != NULL ? understand(j, k.word, &roll, err) : SL_OK;
-    if (rc == SL_OK && roll != NULL)
-        rc = sl_vault_one_card(&in, roll, &k.card, err);
+    sl_rc rc = k.word != NULL ? understand(&in, k.word, &k.card, err) : SL_OK;
     if (rc == SL_OK)
         rc = check_all(&k, err);
     if (k.lacking != 0)
         sl_holdings_doubt(&open, j, k.lacking);
     sl_one_card_clear(&k.card);
     free(k.one);
-    return rc;
+    return sl_journal_unless_lost(j, rc, err);
 }

@@ -54,16 +54,17 @@ static void to_hex(const uint8_t *bytes, size_t len, char *ret)
 
 struct place { /* of an entry in the listing: oldest first, a session's in their order */
     int64_t claimed;
-    const uint8_t *session;
+    uint8_t session[SL_SESSION_BYTES];
     uint64_t number;
     size_t entry;
 };
 
-static int by_place(const void *a, const void *b)
+static int by_place(const void *a, const void *b, void *nobody)
 {
     const struct place *x = a, *y = b;
     int session = memcmp(x->session, y->session, SL_SESSION_BYTES);
 
+    (void)nobody;
     if (x->claimed != y->claimed)
         return x->claimed < y->claimed ? -1 : 1;
     if (session != 0)
@@ -84,33 +85,38 @@ static sl_rc id_of(const struct sl_journal *j, const struct sl_journal_entry *e,
 static sl_rc tell_entry(const struct sl_journal *j, size_t entry, sl_entry_each *each, void *who,
                         struct sl_err *err)
 {
-    const struct sl_journal_entry *e = &j->entries[entry];
-    const struct sl_journal_session *s = &j->sessions[e->session];
-    struct sl_entry_line line = { .kind = e->kind,
-                                  .kind_word = kind_word(e->kind),
-                                  .author = s->author,
-                                  .number = e->number,
-                                  .claimed = e->claimed,
-                                  .keepers = (unsigned)__builtin_popcount(e->held),
-                                  .belief = e->belief };
+    const struct sl_journal_entry e = sl_entry_at(j, entry);
+    const struct sl_journal_session s = sl_session_at(j, e.session);
+    struct sl_entry_line line = { .kind = e.kind,
+                                  .kind_word = kind_word(e.kind),
+                                  .author = s.author,
+                                  .number = e.number,
+                                  .claimed = e.claimed,
+                                  .keepers = (unsigned)__builtin_popcount(e.held),
+                                  .belief = e.belief };
 
-    SL_TRY(id_of(j, e, line.id, err));
-    memcpy(line.session, s->explained.session, sizeof line.session);
+    SL_TRY(id_of(j, &e, line.id, err));
+    memcpy(line.session, s.explained.session, sizeof line.session);
     return each(who, &line, err);
 }
 
-static sl_rc list_in_order(const struct sl_journal *j, struct place *order, sl_entry_each *each,
-                           void *who, struct sl_err *err)
+static sl_rc list_in_order(const struct sl_journal *j, sl_entry_each *each, void *who,
+                           struct sl_err *err)
 {
+    SL_AUTO_CLEAR(table) order = sl_table_new(j->pager, sizeof(struct place));
+    struct place p;
+
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        order[i] =
-            (struct place){ e->claimed, j->sessions[e->session].explained.session, e->number, i };
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        p = (struct place){ .claimed = e.claimed, .number = e.number, .entry = i };
+        memcpy(p.session, sl_session_at(j, e.session).explained.session, sizeof p.session);
+        SL_TRY(sl_table_add(&order, &p, err));
     }
-    if (j->entry_count > 0)
-        qsort(order, j->entry_count, sizeof *order, by_place);
-    for (size_t i = 0; i < j->entry_count; i++)
-        SL_TRY(tell_entry(j, order[i].entry, each, who, err));
+    SL_TRY(sl_table_sort(&order, by_place, NULL, err));
+    for (size_t i = 0; i < order.count; i++) {
+        sl_table_get(&order, i, &p);
+        SL_TRY(tell_entry(j, p.entry, each, who, err));
+    }
     return SL_OK;
 }
 
@@ -122,17 +128,13 @@ sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *e
 
     SL_TRY(sl_vault_open(sl, at, &open, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    struct place *order = calloc(j->entry_count + 1, sizeof *order);
-    SL_TRY(sl_have(order, err));
-    sl_rc rc = list_in_order(j, order, each, who, err);
-    free(order);
-    return rc;
+    return list_in_order(j, each, who, err);
 }
 
 /* ---- entry show ---- */
 
-static sl_rc find_entry(const struct sl_journal *j, const char *id,
-                        const struct sl_journal_entry **ret, struct sl_err *err)
+static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_journal_entry *ret,
+                        struct sl_err *err)
 {
     size_t len = strlen(id), found = 0;
 
@@ -144,10 +146,11 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id,
             ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         char text[SL_ENTRY_ID_TEXT];
-        SL_TRY(id_of(j, &j->entries[i], text, err));
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        SL_TRY(id_of(j, &e, text, err));
         if (strncmp(text, id, len) != 0)
             continue;
-        *ret = &j->entries[i];
+        *ret = e;
         found++;
     }
     if (found == 1)
@@ -223,7 +226,7 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_FREE(secret) *space = NULL;
     SL_AUTO_FREE(secret) *room = NULL;
-    const struct sl_journal_entry *e = NULL;
+    struct sl_journal_entry e = { 0 };
     struct sl_slip slip;
     struct sl_record record;
     struct sl_session session;
@@ -238,7 +241,7 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &space, err));
     SL_TRY(sl_secret_blank(SL_BASE64_PADDED((size_t)SL_SLIP_BYTES), &room, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(space), SL_SLIP_BYTES);
-    sl_rc rc = sl_journal_whole(j, e, &plain, &slip, &record, &session, err);
+    sl_rc rc = sl_journal_whole(j, &e, &plain, &slip, &record, &session, err);
     if (rc == SL_OK)
         rc = write_shown(sl, open.vault, job, &slip, &session, (char *)sl_secret_fill(room), err);
     sl_wipe(&session, sizeof session);

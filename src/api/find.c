@@ -59,10 +59,16 @@ struct finding {
     const struct sl_sought *words;
     size_t count;
     struct rests *rests;        /* of each word */
-    const struct sl_roll *roll; /* at hand */
+    const struct sl_roll *roll; /* this one: */
+    struct sl_roll at_hand;
     sl_find_each *each;
     void *who;
 };
+
+static bool looks_in(const struct sl_sought *s, const struct sl_roll *roll)
+{
+    return s->roll != NULL ? s->roll->index == roll->index : !roll->revoked && roll->locker >= 0;
+}
 
 /* "camera/A00?/C0001.MP4" is "C0001.MP4" in these rolls. */
 static struct rests rests_of(const struct sl_sought *s, const struct sl_vault *v,
@@ -128,7 +134,7 @@ static sl_rc look_at(void *who, const struct sl_manifest_line *l, struct sl_err 
     for (size_t i = 0; i < f->count; i++) {
         const struct sl_sought *s = &f->words[i];
         struct sl_found found = { .which = i, .roll = f->roll, .line = l, .fit = SL_FIT_PATH };
-        if (s->roll != NULL && s->roll != f->roll)
+        if (s->roll != NULL && s->roll->index != f->roll->index)
             continue;
         bool there = s->path && strcmp(s->word, path) == 0;
         if (there || (l->made[0] == '\0' &&
@@ -143,7 +149,7 @@ static sl_rc look_at(void *who, const struct sl_manifest_line *l, struct sl_err 
 static bool is_wanted(const struct finding *f, const struct sl_roll *roll)
 {
     for (size_t i = 0; i < f->count; i++)
-        if (f->words[i].roll == roll || (f->words[i].roll == NULL && !roll->revoked))
+        if (looks_in(&f->words[i], roll))
             return true;
     return false;
 }
@@ -153,7 +159,7 @@ static sl_rc tell_unsure(struct finding *f, struct sl_err *err)
 {
     for (size_t i = 0; i < f->count; i++) {
         const struct sl_found found = { .which = i, .fit = SL_FIT_PERHAPS, .roll = f->roll };
-        if (f->words[i].path && f->words[i].roll == f->roll)
+        if (f->words[i].path && looks_in(&f->words[i], f->roll))
             SL_TRY(f->each(f->who, &found, err));
     }
     return SL_OK;
@@ -162,9 +168,11 @@ static sl_rc tell_unsure(struct finding *f, struct sl_err *err)
 static sl_rc look_through(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
                           struct finding *f, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->roll_count + j->revoked_count; i++) {
+    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
         struct sl_err why = { 0 };
-        f->roll = i < j->roll_count ? &j->rolls[i] : &j->revoked[i - j->roll_count];
+        f->at_hand = sl_roll_at(j, i);
+        f->roll = &f->at_hand;
+        SL_TRY(sl_journal_sound(j, err));
         if (!is_wanted(f, f->roll))
             continue;
         for (size_t k = 0; k < f->count; k++)

@@ -7,7 +7,7 @@
 #include "api/holdings.h"
 
 #include <stdio.h>
-#include <stdlib.h>
+
 #include <string.h>
 
 #include "base/say.h"
@@ -23,8 +23,14 @@
 
 /* ---- what the ledger knows ---- */
 
+struct begun { /* a roll */
+    int64_t claimed;
+    uint8_t last[SL_SHA256_BYTES];
+    uint32_t proved;
+};
+
 struct until {
-    const struct sl_roll *roll;   /* NULL: before all of them */
+    struct begun roll;            /* zero: before all of them */
     uint8_t all[SL_SHA256_BYTES]; /* over the last parts of all rolls until this one */
 };
 
@@ -33,42 +39,44 @@ struct latest { /* as many as the ledger is asked about, the last one first */
     size_t count;
 };
 
-static int by_beginning(const void *a, const void *b)
+static int by_beginning(const void *a, const void *b, void *nobody)
 {
-    const struct sl_roll *const *x = a, *const *y = b;
+    const struct begun *x = a, *y = b;
 
-    if ((*x)->claimed != (*y)->claimed)
-        return (*x)->claimed < (*y)->claimed ? -1 : 1;
-    return memcmp((*x)->last, (*y)->last, SL_SHA256_BYTES);
+    (void)nobody;
+    if (x->claimed != y->claimed)
+        return x->claimed < y->claimed ? -1 : 1;
+    return memcmp(x->last, y->last, SL_SHA256_BYTES);
 }
 
 static sl_rc find_latest(const struct sl_journal *j, struct latest *ret, struct sl_err *err)
 {
-    const struct sl_roll **rolls = calloc(sl_journal_believed_rolls(j) + 1, sizeof(void *));
+    SL_AUTO_CLEAR(table) rolls = sl_table_new(j->pager, sizeof(struct begun));
     struct until u = { 0 };
-    size_t count = 0;
 
-    SL_TRY(sl_have(rolls, err));
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++)
-        if (sl_journal_believed_roll(j, i)->part_count > 0)
-            rolls[count++] = sl_journal_believed_roll(j, i);
-    qsort(rolls, count, sizeof(void *), by_beginning);
-    *ret = (struct latest){ .count = (count < LATER_MAX ? count : LATER_MAX) + 1 };
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll r = sl_roll_at(j, i);
+        struct begun one = { .claimed = r.claimed, .proved = r.proved };
+        memcpy(one.last, r.last, sizeof one.last);
+        if (r.part_count > 0)
+            SL_TRY(sl_table_add(&rolls, &one, err));
+    }
+    SL_TRY(sl_table_sort(&rolls, by_beginning, NULL, err));
+    *ret = (struct latest){ .count = (rolls.count < LATER_MAX ? rolls.count : LATER_MAX) + 1 };
+    for (size_t i = 0; i < rolls.count; i++) {
         const struct until before = u;
         const struct sl_view both[] = { { before.all, SL_SHA256_BYTES },
-                                        { rolls[i]->last, SL_SHA256_BYTES } };
-        u.roll = rolls[i];
+                                        { u.roll.last, SL_SHA256_BYTES } };
+        sl_table_get(&rolls, i, &u.roll);
         sl_sha256_of_pieces(both, 2, u.all);
-        if (count - 1 - i < ret->count)
-            ret->at[count - 1 - i] = u;
+        if (rolls.count - 1 - i < ret->count)
+            ret->at[rolls.count - 1 - i] = u;
     }
-    free(rolls);
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 /* Who has proved all of it, by all that is known. */
-static uint32_t proved(const struct sl_vault_open *o, const struct sl_roll *roll)
+static uint32_t proved(const struct sl_vault_open *o, const struct begun *roll)
 {
     struct sl_proved_roll here = sl_proved_roll_before(o->home, o->vault, roll->last);
 
@@ -96,8 +104,8 @@ static void recall(const struct sl_vault_open *o, const struct latest *rolls,
             open &= ~(1u << k);
             ret[k] = held == SL_HELD_TAKEN ? when : 0;
         }
-        if (rolls->at[i].roll != NULL)
-            open &= proved(o, rolls->at[i].roll);
+        if (i + 1 < rolls->count)
+            open &= proved(o, &rolls->at[i].roll);
     }
 }
 
@@ -134,10 +142,12 @@ struct asking {
     bool all;
     struct sl_status *s;
     struct sl_keeper_place *where;
+    struct sl_table *full;
     struct sl_pack_runs packs;
     struct sl_inventory_room room; /* for each keeper's list */
     int64_t since[SL_KEEPERS_MAX];
-    struct sl_gaps gaps[SL_KEEPERS_MAX]; /* zero: it gave no list */
+    struct sl_gaps gaps[SL_KEEPERS_MAX]; /* by its list, where: */
+    bool anew[SL_KEEPERS_MAX];           /* it gave its list */
 };
 
 static sl_rc ask(void *who, size_t place, unsigned hand, struct sl_err *err)
@@ -159,23 +169,22 @@ static sl_rc ask(void *who, size_t place, unsigned hand, struct sl_err *err)
         return SL_OK;
     }
     SL_TRY(sl_restore_gaps(a->j, place, &a->room, &a->gaps[place], err));
+    a->anew[place] = true;
     line->shards = a->gaps[place].listed;
     return SL_OK;
 }
 
-/* True: it has every shard of every roll. */
-static bool tell_rolls(struct sl_status *s, size_t place, const struct sl_gaps *gaps)
+static void tell_rolls(struct asking *a, size_t place)
 {
-    bool all = true;
+    const struct sl_gaps *gaps = &a->gaps[place];
 
-    s->keepers[place].lacks_shards += gaps->sum.lacks + gaps->sum.cut;
-    for (size_t r = 0; r < s->roll_count; r++) {
-        bool full = gaps->in_roll == NULL || !gaps->in_roll[r];
-        s->rolls[r].keepers_full += full && !s->keepers[place].lost;
-        s->rolls[r].full |= full ? 1u << place : 0;
-        all &= full;
+    a->s->keepers[place].lacks_shards += gaps->sum.lacks + gaps->sum.cut;
+    for (size_t roll = 0, gap = 0; roll < a->full->count; roll++) {
+        if (gap < gaps->rolls.count && sl_table_number(&gaps->rolls, gap) == roll)
+            gap++;
+        else
+            sl_table_set_number(a->full, roll, sl_table_number(a->full, roll) | 1u << place);
     }
-    return all;
 }
 
 static void tell(struct asking *a, const struct sl_answers *answers, int64_t now, uint32_t *have,
@@ -195,7 +204,8 @@ static void tell(struct asking *a, const struct sl_answers *answers, int64_t now
         sl_first_line(line->trouble, sizeof line->trouble, answers->why[i].text);
         if (k->away)
             continue;
-        const bool anew = a->gaps[i].in_roll != NULL, all = tell_rolls(a->s, i, &a->gaps[i]);
+        const bool anew = a->anew[i], all = a->gaps[i].rolls.count == 0;
+        tell_rolls(a, i);
         line->counted = anew ? now : a->since[i];
         *have |= all && anew ? 1u << i : 0;
         *lack |= !all && a->since[i] != 0 ? 1u << i : 0;
@@ -204,20 +214,15 @@ static void tell(struct asking *a, const struct sl_answers *answers, int64_t now
 
 static sl_rc find_packs(const struct sl_journal *j, struct sl_pack_runs *ret, struct sl_err *err)
 {
-    size_t parts = 0, count = 0;
-
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++)
-        parts += sl_journal_believed_roll(j, i)->part_count;
-    uint32_t *all = calloc(parts + 1, sizeof *all);
-    SL_TRY(sl_have(all, err));
+    *ret = sl_pack_runs_none(j);
     for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_roll *r = sl_journal_believed_roll(j, i);
-        memcpy(all + count, r->parts, r->part_count * sizeof *all);
-        count += r->part_count;
+        const struct sl_roll r = sl_roll_at(j, i);
+        for (size_t n = 0; n < r.part_count; n++) {
+            const struct sl_journal_entry part = sl_roll_part(j, &r, n);
+            SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+        }
     }
-    sl_rc rc = sl_journal_packs(j, all, parts, ret, err);
-    free(all);
-    return rc;
+    return sl_pack_runs_settle(ret, err);
 }
 
 static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_err *err)
@@ -240,6 +245,7 @@ static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_
     sl_way_each(way, &all, &answers);
     (void)a->j->os->clock(a->j->os->self, &now);
     tell(a, &answers, now.tv_sec, &have, &lack);
+    SL_TRY(sl_journal_sound(a->j, err));
     note(o, &rolls.at[0], have, lack);
     return SL_OK;
 }
@@ -255,15 +261,19 @@ static struct sl_inventory_room room_of(const struct sl_vault_open *o, const str
 
 sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
                        struct sl_status *s, struct sl_keeper_place where[SL_KEEPERS_MAX],
-                       struct sl_err *err)
+                       struct sl_table *full, struct sl_err *err)
 {
-    struct asking a = { .j = j, .all = all, .s = s, .where = where, .room = room_of(o, j) };
+    struct asking a = {
+        .j = j, .all = all, .s = s, .where = where, .full = full, .room = room_of(o, j)
+    };
 
+    *full = sl_table_of_numbers(j->pager);
+    SL_TRY(sl_table_grow(full, sl_journal_believed_rolls(j), err));
     sl_rc rc = find_packs(j, &a.packs, err);
     if (rc == SL_OK)
         rc = ask_all(o, &a, err);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        free(a.gaps[i].in_roll);
+        sl_table_clear(&a.gaps[i].rolls);
     sl_pack_runs_clear(&a.packs);
     return rc;
 }

@@ -8,11 +8,13 @@
 
 #include "api/keepers.h"
 
-/* Say in s->lines, s->keepers and s->rolls, which have their names already, what each keeper is and
- * holds, and where[] it is. `all`: each gives its list, whatever is known. */
+/* Say in s->lines and s->keepers, which have their names already, what each keeper is and holds,
+ * and where[] it is. `all`: each gives its list, whatever is known. *full has a number for each
+ * believed roll, with bit i where keeper i lists all of it; the caller clears it, after a failure
+ * too. */
 sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
                        struct sl_status *s, struct sl_keeper_place where[SL_KEEPERS_MAX],
-                       struct sl_err *err);
+                       struct sl_table *full, struct sl_err *err);
 
 /* These keepers (by place) were found to lack something, or to lie: the next status lists them. */
 void sl_holdings_doubt(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t keepers);

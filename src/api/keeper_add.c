@@ -27,9 +27,12 @@ static sl_rc draw_shard(const struct sl_vault *v, const struct sl_journal *j, ui
 
     for (size_t i = 0; i < v->keeper_count; i++)
         taken[v->keepers[i].shard] = true;
-    for (size_t s = 0; s < j->session_count; s++)
-        for (size_t i = 0; i < j->sessions[s].explained.seat_count && j->sessions[s].role != 0; i++)
-            taken[j->sessions[s].explained.seats[i].shard] = true;
+    for (size_t n = 0; n < j->session_count; n++) {
+        const struct sl_journal_session s = sl_session_at(j, n);
+        for (size_t i = 0; i < s.explained.seat_count && s.role != 0; i++)
+            taken[s.explained.seats[i].shard] = true;
+    }
+    SL_TRY(sl_journal_sound(j, err));
     while (number < 256 && taken[number])
         number++;
     if (number == 256)
@@ -79,9 +82,9 @@ static sl_rc plan(struct sl *sl, const struct sl_keeper_add *job, struct sl_vaul
 /* Founded with it, or said since. */
 static bool is_said(struct sl_journal *j, const struct sl_keeper_info *info)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
+    for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_keeper_deed deed = { 0 };
         if (e->belief != SL_BELIEF_YES ||
             (e->kind != SL_ENTRY_KEEPER && e->kind != SL_ENTRY_FOUNDING) ||
@@ -136,16 +139,16 @@ static sl_rc make_and_save(struct sl *sl, struct sl_vault_open *o, size_t place,
     return sl_home_save(o->home, o->vault, o->words, o->low_memory, err);
 }
 
-static sl_rc measure(const struct sl_journal *j, struct sl_filled *ret)
+static sl_rc measure(const struct sl_journal *j, struct sl_filled *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        ret->slips += j->sessions[e->session].role != 0 ? 1 : 0;
-        if (e->kind == SL_ENTRY_PART && e->belief == SL_BELIEF_YES)
-            ret->shards += e->pack_count;
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        ret->slips += sl_session_at(j, e.session).role != 0 ? 1 : 0;
+        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
+            ret->shards += e.pack_count;
     }
     ret->bytes = ret->shards * SL_FULL_BYTES + ret->slips * SL_SLIP_BYTES;
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 /* One that an earlier run began with must be meant by the same words. */
@@ -200,7 +203,7 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
         SL_TRY(sl_moved_apart(sl, open.vault, place, err));
     }
     if (job->dry_run)
-        return known ? sl_keepers_fill(sl, &open, j, place, true, ret, err) : measure(j, ret);
+        return known ? sl_keepers_fill(sl, &open, j, place, true, ret, err) : measure(j, ret, err);
     sl_journal_free(SL_TAKE(j)); /* it knows nothing of the new one */
     if (!known)
         SL_TRY(make_and_save(sl, &open, place, err));

@@ -230,14 +230,14 @@ void sl_keepers_raids(const struct sl_vault *v, const struct sl_keeper_line *lin
 
 /* Of the roll that has the fewest. One that has too few already would hide what a raid means for
  * the others: it counts only where all are like that. */
-static unsigned left_without(const struct sl_status *s, uint32_t gone)
+static unsigned left_without(const struct sl_status *s, const struct sl_table *sets, uint32_t gone)
 {
     unsigned least = SL_KEEPERS_MAX, least_of_all = SL_KEEPERS_MAX;
 
-    if (s->roll_count == 0)
+    if (sets->count == 0)
         return (unsigned)__builtin_popcount(s->here & ~gone);
-    for (size_t i = 0; i < s->roll_count; i++) {
-        uint32_t full = s->rolls[i].full;
+    for (size_t i = 0; i < sets->count; i++) {
+        uint32_t full = sl_table_number(sets, i) & s->here;
         unsigned left = (unsigned)__builtin_popcount(full & ~gone);
         if (left < least_of_all)
             least_of_all = left;
@@ -247,22 +247,19 @@ static unsigned left_without(const struct sl_status *s, uint32_t gone)
     return least < SL_KEEPERS_MAX ? least : least_of_all;
 }
 
-void sl_keepers_left(struct sl_status *s)
+void sl_keepers_left(struct sl_status *s, const struct sl_table *sets)
 {
     s->here = 0;
     for (unsigned i = 0; i < s->keeper_count; i++)
         if (!s->keepers[i].away && !s->lines[i].lost &&
             s->keepers[i].lied_shards + s->keepers[i].lied_slips == 0)
             s->here |= 1u << i;
-    for (size_t i = 0; i < s->roll_count; i++) {
-        struct sl_status_roll *r = &s->rolls[i];
-        r->full &= s->here;
-        unsigned full = (unsigned)__builtin_popcount(r->full);
-        r->may_be_lost = full > s->need ? full - s->need : 0;
-    }
-    s->left = left_without(s, 0);
+    s->have_all = s->here;
+    for (size_t i = 0; i < sets->count; i++)
+        s->have_all &= sl_table_number(sets, i);
+    s->left = left_without(s, sets, 0);
     for (unsigned i = 0; i < s->raid_count; i++) {
-        s->raids[i].left = left_without(s, s->raids[i].keepers);
+        s->raids[i].left = left_without(s, sets, s->raids[i].keepers);
         s->raids[i].suffice = s->raids[i].left >= s->need;
     }
 }

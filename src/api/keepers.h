@@ -20,9 +20,10 @@ void sl_keepers_look(struct sl *sl, const struct sl_vault_open *o, bool lists,
 void sl_keepers_raids(const struct sl_vault *v, const struct sl_keeper_line *lines,
                       const struct sl_keeper_place *where, struct sl_status_raid ret[SL_RAIDS_MAX],
                       unsigned *count);
-/* What is left now, and after each of these raids, by what keepers and rolls of *s say. A keeper
- * that is away, lies or lacks something is not left, whatever it once held. */
-void sl_keepers_left(struct sl_status *s);
+/* What is left now, and after each of these raids, by what the keepers of *s say. `sets` has a
+ * number for each set of them that lists all of some roll. A keeper that is away, lies or lacks
+ * something is not left, whatever it once held. */
+void sl_keepers_left(struct sl_status *s, const struct sl_table *sets);
 /* New words for keeper `place`, in three steps. Take them from `file` into the open vault; where
  * `url` (of `room` bytes) is not NULL its address stands there first. *whose: whom they concern
  * (people/keeper_words_due.h). See that the keeper lets this home in with them. Keep them, here

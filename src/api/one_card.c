@@ -27,9 +27,11 @@ struct held { /* a file of a card */
 };
 
 struct telling {
-    const struct sl_roll **rolls; /* by one name */
-    size_t *card;                 /* of each roll: the first that is of its card */
-    size_t count, at;
+    struct namesake { /* of the rolls by one name */
+        size_t roll;  /* its index */
+        size_t card;  /* the first of them that is of its card */
+    } * rolls;
+    size_t count, roll_room, at;
     struct held *files;
     size_t file_count, room;
     bool full;
@@ -37,11 +39,11 @@ struct telling {
 
 static void join(struct telling *t, size_t a, size_t b)
 {
-    const size_t one = t->card[a], other = t->card[b];
+    const size_t one = t->rolls[a].card, other = t->rolls[b].card;
 
     for (size_t i = 0; i < t->count && one != other; i++)
-        if (t->card[i] == other)
-            t->card[i] = one;
+        if (t->rolls[i].card == other)
+            t->rolls[i].card = one;
 }
 
 static uint64_t name_of(const struct sl_manifest_line *line)
@@ -107,14 +109,15 @@ static void join_by_files(struct telling *t)
 }
 
 /* Read what the roll at hand had of its card. SL_E_MISSING: nothing that could tell. */
-static sl_rc read_one(struct telling *t, const struct sl_care_in *in, struct sl_err *err)
+static sl_rc read_one(struct telling *t, const struct sl_care_in *in, const struct sl_roll *roll,
+                      struct sl_err *err)
 {
     const size_t before = t->file_count;
     struct sl_restore_in of = { .os = in->os,
                                 .voice = in->voice,
                                 .vault = in->vault,
                                 .journal = in->journal,
-                                .roll = t->rolls[t->at],
+                                .roll = roll,
                                 .one_thread = in->one_thread,
                                 .low_memory = in->low_memory };
 
@@ -125,65 +128,72 @@ static sl_rc read_one(struct telling *t, const struct sl_care_in *in, struct sl_
 }
 
 static sl_rc read_all(struct telling *t, const struct sl_care_in *in, size_t asked,
-                      struct sl_err *err)
+                      const char *number, struct sl_err *err)
 {
     for (t->at = 0; t->at < t->count; t->at++) {
         struct sl_err why = { 0 };
-        sl_rc rc = read_one(t, in, &why);
+        const struct sl_roll roll = sl_roll_at(in->journal, t->rolls[t->at].roll);
+        sl_rc rc = read_one(t, in, &roll, &why);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
-        if (rc != SL_OK || strcmp(t->rolls[t->at]->number, t->rolls[asked]->number) == 0)
+        if (rc != SL_OK || strcmp(roll.number, number) == 0)
             join(t, asked, t->at);
     }
     join_by_files(t);
     return SL_OK;
 }
 
-/* Of these rolls those that people call as they call `roll`. */
-static void find_namesakes(struct telling *t, const struct sl_roll *rolls, size_t count,
-                           const struct sl_roll *roll, size_t *asked)
+/* Those that people call as they call `roll`, which is number *asked of them. */
+static sl_rc find_namesakes(struct telling *t, const struct sl_journal *j,
+                            const struct sl_roll *roll, size_t *asked, struct sl_err *err)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (!sl_journal_one_name(&rolls[i], roll))
+    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
+        const struct sl_roll other = sl_roll_at(j, i);
+        void *at = t->rolls;
+        if (!sl_journal_one_name(&other, roll))
             continue;
-        if (&rolls[i] == roll)
-            *asked = t->count;
-        t->card[t->count] = t->count;
-        t->rolls[t->count++] = &rolls[i];
+        SL_TRY(sl_grow(&at, t->count, &t->roll_room, sizeof *t->rolls, err));
+        t->rolls = at;
+        *asked = i == roll->index ? t->count : *asked;
+        t->rolls[t->count] = (struct namesake){ i, t->count };
+        t->count++;
     }
+    return sl_journal_sound(j, err);
+}
+
+static sl_rc tell_apart(struct telling *t, const struct sl_care_in *in, const struct sl_roll *roll,
+                        struct sl_one_card *ret, struct sl_err *err)
+{
+    size_t asked = 0;
+
+    SL_TRY(find_namesakes(t, in->journal, roll, &asked, err));
+    if (t->count > 1)
+        SL_TRY(read_all(t, in, asked, roll->number, err));
+    ret->rolls = calloc(t->count + 1, sizeof *ret->rolls);
+    SL_TRY(sl_have(ret->rolls, err));
+    for (size_t i = 0; i < t->count; i++)
+        if (t->rolls[i].card == t->rolls[asked].card)
+            ret->rolls[ret->count++] = t->rolls[i].roll;
+    ret->others = t->count - ret->count;
+    return SL_OK;
 }
 
 sl_rc sl_vault_one_card(const struct sl_care_in *in, const struct sl_roll *roll,
                         struct sl_one_card *ret, struct sl_err *err)
 {
-    const struct sl_journal *j = in->journal;
-    const size_t most = j->roll_count + j->shut_count + j->revoked_count;
-    struct telling t = { .card = calloc(most + 1, sizeof *t.card) };
-    size_t asked = 0;
+    struct telling t = { 0 };
 
-    *ret = (struct sl_one_card){ .rolls = calloc(most + 1, sizeof(const struct sl_roll *)) };
-    t.rolls = ret->rolls;
-    if (t.card == NULL || t.rolls == NULL) {
-        free(t.card);
-        return sl_have(NULL, err);
-    }
-    find_namesakes(&t, j->rolls, j->roll_count, roll, &asked);
-    find_namesakes(&t, j->shut, j->shut_count, roll, &asked);
-    find_namesakes(&t, j->revoked, j->revoked_count, roll, &asked);
-    sl_rc rc = t.count > 1 ? read_all(&t, in, asked, err) : SL_OK;
-    for (size_t i = 0; i < t.count; i++)
-        if (t.card[i] == t.card[asked])
-            ret->rolls[ret->count++] = t.rolls[i];
-    ret->others = t.count - ret->count;
+    *ret = (struct sl_one_card){ 0 };
+    sl_rc rc = tell_apart(&t, in, roll, ret, err);
     free(t.files);
-    free(t.card);
+    free(t.rolls);
     return rc;
 }
 
 bool sl_one_card_has(const struct sl_one_card *c, const struct sl_roll *roll)
 {
     for (size_t i = 0; i < c->count; i++)
-        if (c->rolls[i] == roll)
+        if (c->rolls[i] == roll->index)
             return true;
     return false;
 }

@@ -56,57 +56,35 @@ bool sl_proxies_belong(const struct sl_roll *copies, const struct sl_roll *origi
 /* ---- a journal of them alone ---- */
 
 /* Rolls stand by their names: between copies and their original are only those that begin alike. */
-static bool has_original(const struct sl_roll *rolls, size_t copies, const char *name)
+static bool has_original(const struct sl_journal *j, const struct sl_roll *copies, const char *name)
 {
-    const size_t len = strcspn(name, "~");
-
-    for (size_t i = copies; i > 0 && rolls[i - 1].locker == rolls[copies].locker &&
-                            strncmp(rolls[i - 1].name, name, len) == 0;
-         i--)
-        if (strcmp(rolls[i - 1].name, name) == 0)
+    for (size_t i = copies->index; i > 0; i--) {
+        const struct sl_roll before = sl_roll_at(j, i - 1);
+        if (before.locker != copies->locker || before.revoked != copies->revoked ||
+            strncmp(before.name, name, strcspn(name, "~")) != 0)
+            break;
+        if (strcmp(before.name, name) == 0)
             return true;
+    }
     return false;
 }
 
-/* From the last on, while the originals are still there. Those that are to go have no name. */
-static sl_rc name_them(struct sl_journal *j, struct sl_roll *rolls, size_t count, bool together,
-                       struct sl_err *err)
+static bool stays_as_original(const struct sl_journal *j, struct sl_roll *roll, void *together)
 {
-    for (size_t i = count; i > 0; i--) {
-        struct sl_roll *r = &rolls[i - 1];
-        char name[SL_ROLL_NAME_TEXT];
-        if (!sl_proxies_are(r->name)) {
-            r->name = NULL;
-            continue;
-        }
-        sl_proxies_original(r->name, name);
-        if (together && !has_original(rolls, i - 1, name))
-            name[strcspn(name, "~")] = '\0';
-        SL_TRY(sl_journal_call_roll(j, r, name, err));
-    }
-    return SL_OK;
-}
+    char name[SL_ROLL_NAME_TEXT];
 
-static sl_rc leave_them(struct sl_journal *j, struct sl_roll *rolls, size_t *count, bool together,
-                        struct sl_err *err)
-{
-    size_t left = 0;
-
-    SL_TRY(name_them(j, rolls, *count, together, err));
-    for (size_t i = 0; i < *count; i++) {
-        if (rolls[i].name != NULL)
-            rolls[left++] = rolls[i];
-        else
-            free(rolls[i].parts);
-    }
-    *count = left;
-    return SL_OK;
+    if (!sl_proxies_are(roll->name))
+        return false;
+    sl_proxies_original(roll->name, name);
+    if (*(const bool *)together && !has_original(j, roll, name))
+        name[strcspn(name, "~")] = '\0';
+    memcpy(roll->name, name, strlen(name) + 1);
+    return true;
 }
 
 sl_rc sl_proxies_only(struct sl_journal *j, bool together, struct sl_err *err)
 {
-    SL_TRY(leave_them(j, j->rolls, &j->roll_count, together, err));
-    return leave_them(j, j->revoked, &j->revoked_count, together, err);
+    return sl_journal_sift_rolls(j, stays_as_original, &together, err);
 }
 
 /* ---- what people type ---- */

@@ -22,47 +22,48 @@
 #include "people/revoked.h"
 
 /* ---- every roll: how much it is, and whether it is safe; no locker is opened for it ---- */
+
+struct judged { /* of a roll */
+    uint64_t at_most;
+    bool safe;
+};
+
+struct sl_status_rolls {
+    const struct sl_status *status;
+    struct sl_journal *journal; /* NULL: this home only writes */
+    struct sl_table full;       /* see sl_holdings_look() */
+    struct sl_table judged;
+};
+
+static void sl_status_rolls_clear(struct sl_status_rolls *r)
+{
+    sl_table_clear(&r->full);
+    sl_table_clear(&r->judged);
+    sl_journal_free(r->journal);
+}
+
 /* A home that cannot read the roll knows only its packs, and those of earlier rolls that it refers
  * to. */
-static sl_rc measure(const struct sl_journal *j, const struct sl_roll *r, struct sl_status_roll *to,
+static sl_rc measure(const struct sl_journal *j, const struct sl_roll *r, uint64_t *at_most,
                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
 
     if (r->whole && r->locker >= 0)
         return SL_OK;
-    SL_TRY(sl_journal_packs(j, r->parts, r->part_count, &packs, err));
-    for (size_t i = 0; i < packs.count; i++)
-        to->at_most += packs.at[i].count * j->sessions[packs.at[i].session].explained.need *
-                       (uint64_t)SL_SLICE_BYTES;
+    SL_TRY(sl_journal_packs(j, r, &packs, err));
+    for (size_t i = 0; i < packs.at.count; i++) {
+        const struct sl_pack_run run = sl_pack_run_at(&packs, i);
+        *at_most +=
+            run.count * sl_session_at(j, run.session).explained.need * (uint64_t)SL_SLICE_BYTES;
+    }
     return SL_OK;
 }
 
-static sl_rc judge(const struct sl_care_in *in, const struct sl_roll *rolls, size_t count,
-                   struct sl_status_roll *to, struct sl_err *err)
+static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl_status_rolls *all,
+                         struct sl_err *err)
 {
-    uint32_t *lacking = calloc(count + 1, sizeof *lacking);
-    bool *safe = calloc(count + 1, sizeof *safe);
-    sl_rc rc = lacking != NULL && safe != NULL ? SL_OK : sl_fail_memory(err);
-
-    for (size_t i = 0; rc == SL_OK && i < count; i++) {
-        lacking[i] = ~to[i].full;
-        rc = measure(in->journal, &rolls[i], &to[i], err);
-    }
-    if (rc == SL_OK)
-        rc = sl_care_glance(in, rolls, lacking, count, safe, err);
-    for (size_t i = 0; rc == SL_OK && i < count; i++)
-        to[i].safe_by_lists = safe[i];
-    free(lacking);
-    free(safe);
-    return rc;
-}
-
-/* Fill in how much each of s->rolls is, and whether it is safe; they stand there as in the journal,
- * first those that this home can read. */
-static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
-                         struct sl_status *s, struct sl_err *err)
-{
+    struct sl_journal *j = all->journal;
     char doubt[SL_VAULT_DOUBT];
     const struct sl_care_in in = { .os = sl_os_of(sl),
                                    .doubt = doubt,
@@ -71,11 +72,64 @@ static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl
                                    .vault = o->vault,
                                    .journal = j,
                                    .in_cards = sl_vault_in_cards };
+    SL_AUTO_FREE(glancing) *g = NULL;
 
     sl_vault_doubt(o->vault, j, doubt);
-    SL_TRY(judge(&in, j->rolls, j->roll_count, s->rolls, err));
-    return judge(&in, j->shut, j->shut_count, s->rolls + j->roll_count, err);
+    SL_TRY(sl_glancing_new(&in, &g, err));
+    all->judged = sl_table_new(j->pager, sizeof(struct judged));
+    for (size_t i = 0; i < all->full.count; i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        const uint32_t full = sl_table_number(&all->full, i) & all->status->here;
+        struct judged is = { 0 };
+        SL_TRY(measure(j, &roll, &is.at_most, err));
+        SL_TRY(sl_care_glance(g, &roll, ~full, &is.safe, err));
+        SL_TRY(sl_table_add(&all->judged, &is, err));
+    }
+    return sl_journal_sound(j, err);
 }
+
+static sl_rc no_such_roll(size_t number, struct sl_err *err)
+{
+    return sl_fail(err, SL_E_USAGE, _("there is no roll of number %zu in this status"), number);
+}
+
+sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
+                        struct sl_status_roll *ret, struct sl_err *err)
+{
+    const struct sl_status *s = rolls->status;
+    struct sl_status_roll r = { 0 };
+    struct judged is;
+
+    if (number >= s->roll_count)
+        return no_such_roll(number, err);
+    const struct sl_roll roll = sl_roll_at(rolls->journal, number);
+    const uint32_t full = sl_table_number(&rolls->full, number);
+    sl_table_get(&rolls->judged, number, &is);
+    SL_TRY(sl_journal_sound(rolls->journal, err));
+    sl_status_roll_fill(&r, rolls->journal, &roll);
+    for (unsigned i = 0; i < s->keeper_count; i++)
+        r.keepers_full += (full >> i & 1) != 0 && !s->keepers[i].lost;
+    r.full = full & s->here;
+    const unsigned left = (unsigned)__builtin_popcount(r.full);
+    r.may_be_lost = left > s->need ? left - s->need : 0;
+    r.at_most = is.at_most;
+    r.safe_by_lists = is.safe;
+    *ret = r;
+    return SL_OK;
+}
+
+sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
+                           struct sl_revoked_roll *ret, struct sl_err *err)
+{
+    if (number >= rolls->status->revoked_count)
+        return no_such_roll(number, err);
+    const struct sl_roll roll = sl_roll_at(rolls->journal, rolls->status->roll_count + number);
+    SL_TRY(sl_journal_sound(rolls->journal, err));
+    sl_revoked_fill(ret, rolls->journal, &roll);
+    return SL_OK;
+}
+
+/* ---- all else ---- */
 
 static sl_rc count_spool(const struct sl_vault_open *o, struct sl_status *s, struct sl_err *err)
 {
@@ -93,16 +147,6 @@ static sl_rc count_spool(const struct sl_vault_open *o, struct sl_status *s, str
     return sl_state_count(o->home, o->vault, &s->unfinished, err);
 }
 
-static sl_rc fill_rolls(struct sl_status *s, const struct sl_journal *j, struct sl_err *err)
-{
-    s->rolls = calloc(sl_journal_believed_rolls(j) + 1, sizeof *s->rolls);
-    SL_TRY(sl_have(s->rolls, err));
-    s->roll_count = sl_journal_believed_rolls(j);
-    for (size_t i = 0; i < s->roll_count; i++)
-        sl_status_roll_fill(&s->rolls[i], j, sl_journal_believed_roll(j, i));
-    return SL_OK;
-}
-
 /* A home that only writes can tell who answers, and no more. */
 static void tell_who_answers(struct sl_status *s)
 {
@@ -110,7 +154,7 @@ static void tell_who_answers(struct sl_status *s)
         s->keepers[i].away = s->lines[i].away;
         memcpy(s->keepers[i].first_trouble, s->lines[i].trouble, sizeof s->lines[i].trouble);
     }
-    sl_keepers_left(s);
+    sl_keepers_left(s, &(struct sl_table){ 0 });
 }
 
 static bool is_for_me(struct sl_journal *j, const struct sl_journal_entry *e)
@@ -127,21 +171,20 @@ static unsigned count_requests(const struct sl_vault *v, struct sl_journal *j)
     unsigned count = 0;
 
     sl_sign_key_public(&v->sign, mine);
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+    for (size_t i = 0; i < j->words.count; i++) {
+        const struct sl_journal_entry *e = &j->words.at[i];
         bool answered = false;
-        if (e->kind != SL_ENTRY_REQUEST || e->belief != SL_BELIEF_YES ||
-            j->sessions[e->session].revoked)
+        if (e->kind != SL_ENTRY_REQUEST || e->belief != SL_BELIEF_YES || e->says->by.revoked)
             continue;
-        for (size_t k = 0; k < j->entry_count && v->role == SL_ROLE_TRUSTEE; k++)
+        for (size_t k = 0; k < j->words.count && v->role == SL_ROLE_TRUSTEE; k++)
             answered |=
-                j->entries[k].kind == SL_ENTRY_ANSWER &&
-                sl_same(j->entries[k].says->request, e->says->request, sizeof e->says->request) &&
-                sl_same(j->sessions[j->entries[k].session].explained.author, mine, sizeof mine);
+                j->words.at[k].kind == SL_ENTRY_ANSWER &&
+                sl_same(j->words.at[k].says->request, e->says->request, sizeof e->says->request) &&
+                sl_same(j->words.at[k].says->by.key, mine, sizeof mine);
         if (v->role == SL_ROLE_TRUSTEE && !answered && v->heirs.quorum_bytes > 0)
             answered = !is_for_me(j, e); /* the trustees before, or after, were asked */
-        bool own = sl_same(j->sessions[e->session].explained.author, mine, sizeof mine) &&
-                   e->locker >= 0 && v->locker_identities[e->locker] == NULL;
+        bool own = sl_same(e->says->by.key, mine, sizeof mine) && e->locker >= 0 &&
+                   v->locker_identities[e->locker] == NULL;
         count += v->role == SL_ROLE_TRUSTEE ? !answered : own;
     }
     return count;
@@ -205,9 +248,11 @@ static void describe(const struct sl_vault_open *o, struct sl_status *s)
 
 static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
 {
+    s->roll_count = sl_journal_believed_rolls(j);
+    s->revoked_count = j->revoked_count;
     s->entries = j->entry_count;
     for (size_t i = 0; i < j->session_count; i++)
-        s->sessions += j->sessions[i].left_out ? 0 : 1;
+        s->sessions += sl_session_at(j, i).left_out ? 0 : 1;
     s->unknown_entries = j->unknown_kinds;
     s->shut_parts = sl_vault_shut_parts(j);
     s->unbelieved = j->unbelieved;
@@ -221,54 +266,108 @@ static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
         s->foreign_slips += j->keepers[i].foreign;
 }
 
-static sl_rc read_all(struct sl *sl, struct sl_vault_open *o, bool all, struct sl_status *s,
-                      struct sl_keeper_place where[SL_KEEPERS_MAX], struct sl_err *err)
+/* What a raid would leave is the same for all rolls that the same keepers have. */
+static sl_rc count_left(struct sl_status *s, const struct sl_table *full, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(full->bytes.pager);
 
-    SL_TRY(sl_vault_journal(sl, o, all, &j, err));
-    look_at_journal(j, s);
-    SL_TRY(sl_namesakes_count(j, &s->namesakes, err));
-    SL_TRY(look_at_trustees(o, j, s, err));
-    SL_TRY(fill_rolls(s, j, err));
-    SL_TRY(sl_revoked_fill(j, s, err));
-    SL_TRY(sl_holdings_look(o, j, all, s, where, err));
-    SL_TRY(sl_go_on(sl, err));
-    sl_keepers_raids(o->vault, s->lines, where, s->raids, &s->raid_count);
-    sl_keepers_left(s);
-    return judge_rolls(sl, o, j, s, err);
+    for (size_t i = 0; i < full->count; i++)
+        SL_TRY(sl_table_add_number(&sets, sl_table_number(full, i), err));
+    SL_TRY(sl_table_settle_numbers(&sets, err));
+    sl_keepers_left(s, &sets);
+    return SL_OK;
 }
 
-static sl_rc look(struct sl *sl, const struct sl_home_at *at, bool all, struct sl_status *ret,
-                  struct sl_err *err)
+static sl_rc read_all(struct sl *sl, struct sl_vault_open *o, bool all, struct sl_status *s,
+                      struct sl_status_rolls *rolls, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(vault_open) open = { 0 };
     struct sl_keeper_place where[SL_KEEPERS_MAX] = { 0 };
 
-    *ret = (struct sl_status){ 0 };
-    SL_TRY(sl_vault_open(sl, at, &open, err));
-    describe(&open, ret);
-    if (ret->can_read) {
-        SL_TRY(read_all(sl, &open, all, ret, where, err));
-        return count_spool(&open, ret, err);
-    }
-    sl_keepers_look(sl, &open, false, ret->lines, where);
+    SL_TRY(sl_vault_journal(sl, o, all, &rolls->journal, err));
+    look_at_journal(rolls->journal, s);
+    SL_TRY(sl_namesakes_count(rolls->journal, &s->namesakes, err));
+    SL_TRY(look_at_trustees(o, rolls->journal, s, err));
+    SL_TRY(sl_holdings_look(o, rolls->journal, all, s, where, &rolls->full, err));
     SL_TRY(sl_go_on(sl, err));
-    sl_keepers_raids(open.vault, ret->lines, where, ret->raids, &ret->raid_count);
-    tell_who_answers(ret);
-    return count_spool(&open, ret, err);
+    sl_keepers_raids(o->vault, s->lines, where, s->raids, &s->raid_count);
+    SL_TRY(count_left(s, &rolls->full, err));
+    return judge_rolls(sl, o, rolls, err);
+}
+
+static sl_rc ask_keepers(struct sl *sl, struct sl_vault_open *o, struct sl_status *s,
+                         struct sl_err *err)
+{
+    struct sl_keeper_place where[SL_KEEPERS_MAX] = { 0 };
+
+    sl_keepers_look(sl, o, false, s->lines, where);
+    SL_TRY(sl_go_on(sl, err));
+    sl_keepers_raids(o->vault, s->lines, where, s->raids, &s->raid_count);
+    tell_who_answers(s);
+    return SL_OK;
+}
+
+static sl_rc look(struct sl *sl, const struct sl_home_at *at, bool all, struct sl_status *s,
+                  sl_status_shown *show, void *who, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(status_rolls) rolls = { .status = s };
+
+    *s = (struct sl_status){ 0 };
+    SL_TRY(sl_vault_open(sl, at, &open, err));
+    describe(&open, s);
+    SL_TRY(s->can_read ? read_all(sl, &open, all, s, &rolls, err) : ask_keepers(sl, &open, s, err));
+    SL_TRY(count_spool(&open, s, err));
+    return show(who, s, &rolls, err);
+}
+
+sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool all, sl_status_shown *show,
+                     void *who, struct sl_err *err)
+{
+    struct sl_status s;
+
+    return look(sl, at, all, &s, show, who, err);
+}
+
+/* ---- with all rolls at once ---- */
+
+static sl_rc take_rolls(void *who, const struct sl_status *s, const struct sl_status_rolls *rolls,
+                        struct sl_err *err)
+{
+    struct sl_status *to = who;
+
+    if (!s->can_read)
+        return SL_OK;
+    to->rolls = calloc(s->roll_count + 1, sizeof *to->rolls);
+    to->revoked = calloc(s->revoked_count + 1, sizeof *to->revoked);
+    if (to->rolls == NULL || to->revoked == NULL)
+        return sl_fail_memory(err);
+    for (size_t i = 0; i < s->roll_count; i++)
+        SL_TRY(sl_status_roll_at(rolls, i, &to->rolls[i], err));
+    for (size_t i = 0; i < s->revoked_count; i++)
+        SL_TRY(sl_status_revoked_at(rolls, i, &to->revoked[i], err));
+    return SL_OK;
+}
+
+static sl_rc look_at_once(struct sl *sl, const struct sl_home_at *at, bool all,
+                          struct sl_status *ret, struct sl_err *err)
+{
+    const sl_rc rc = look(sl, at, all, ret, take_rolls, ret, err);
+
+    if (rc != SL_OK)
+        sl_status_clear(ret);
+    return rc;
 }
 
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                    struct sl_err *err)
 {
-    return look(sl, at, true, ret, err);
+    return look_at_once(sl, at, true, ret, err);
 }
 
 sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                       struct sl_err *err)
 {
-    return look(sl, at, false, ret, err);
+    return look_at_once(sl, at, false, ret, err);
 }
 
 void sl_status_clear(struct sl_status *s)

@@ -214,16 +214,17 @@ static sl_rc add_file(void *who, const struct sl_manifest_line *l, struct sl_err
 static sl_rc read_rolls(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
                         struct cut *c, struct sl_err *err)
 {
-    for (size_t i = 0; i < w->count; i++) {
-        struct sl_restore_in in = sl_wanted_in(sl, o, w, i);
+    for (size_t i = 0; i < w->rolls.count; i++) {
+        struct sl_wanted_one one;
         struct sl_err why = { 0 };
+        SL_TRY(sl_wanted_one(sl, o, w, i, &one, err));
         c->roll = i;
-        sl_proxies_original(w->rolls[i].roll->name, c->roll_name);
-        c->stands = sl_proxies_are(w->rolls[i].roll->name);
+        sl_proxies_original(one.roll.name, c->roll_name);
+        c->stands = sl_proxies_are(one.roll.name);
         if (c->stands) /* the folder is that of A001, in which "A001-proxies~2" lies as well */
             c->roll_name[strcspn(c->roll_name, "~")] = '\0';
         c->folder.bytes = 0;
-        sl_rc rc = sl_restore_walk(&in, add_file, c, &why);
+        sl_rc rc = sl_restore_walk(&one.in, add_file, c, &why);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
         if (rc != SL_OK) /* what there is of it may have all that the cut names */
@@ -451,7 +452,7 @@ static sl_rc want_frames(struct cut *c, const struct sl_roll *roll, const struct
 static sl_rc choose_in_roll(struct cut *c, const struct sl_wanted *from, struct choice *x,
                             size_t first, size_t end, struct sl_wanted *to, struct sl_err *err)
 {
-    const struct sl_roll *roll = from->rolls[clip_at(c, first).roll].roll;
+    const struct sl_roll roll = sl_wanted_roll(from, clip_at(c, first).roll);
     struct clip chosen = { 0 };
     enum kind best = KIND_COPY;
 
@@ -465,12 +466,12 @@ static sl_rc choose_in_roll(struct cut *c, const struct sl_wanted *from, struct 
         if (!counts(x, &f) || f.kind != best)
             continue;
         chosen = f;
-        SL_TRY(want_frames(c, roll, &f, to, err));
+        SL_TRY(want_frames(c, &roll, &f, to, err));
     }
     if (!chosen.named)
         return SL_OK;
-    if (x->rolls == 0 || x->last.sum != chosen.sum ||
-        !sl_journal_one_name(from->rolls[x->last.roll].roll, roll))
+    const struct sl_roll last = sl_wanted_roll(from, x->last.roll);
+    if (x->rolls == 0 || x->last.sum != chosen.sum || !sl_journal_one_name(&last, &roll))
         x->rolls++; /* else the card was offloaded twice */
     x->tied |= chosen.tied[x->placed ? 1 : 0];
     x->last = chosen;
@@ -484,10 +485,12 @@ static sl_rc note_coming(struct cut *c, const struct sl_wanted *from, const stru
     for (size_t i = first; i < end; i++) {
         struct clip f = clip_at(c, i);
         struct frame one;
-        const struct sl_roll *copies = from->rolls[f.roll].roll;
+        const struct sl_roll copies = sl_wanted_roll(from, f.roll);
         bool there = !f.stands || !f.named || f.placed < x->placed;
-        for (size_t k = first; k < end && !there; k++)
-            there = sl_proxies_belong(copies, from->rolls[clip_at(c, k).roll].roll);
+        for (size_t k = first; k < end && !there; k++) {
+            const struct sl_roll other = sl_wanted_roll(from, clip_at(c, k).roll);
+            there = sl_proxies_belong(&copies, &other);
+        }
         if (there)
             continue;
         const char *path = next_frame(c, &f.frames.at, &one), *slash = strrchr(path, '/');
@@ -604,9 +607,10 @@ static sl_rc find_used(struct sl *sl, const struct sl_vault_open *o, const struc
     SL_TRY(read_texts(sl, job, c, err));
     take_short_reels(sl, c);
     SL_TRY(choose_all(sl, c, from, to, err));
+    SL_TRY(sl_wanted_sound(from, err));
     say_absent(sl, c);
     say_coming(c, to);
-    if (to->count > 0 || to->coming[0] != '\0')
+    if (to->rolls.count > 0 || to->coming[0] != '\0')
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,
                    _("'%s' names no clip that these rolls have\n"
@@ -621,7 +625,7 @@ sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_r
     struct cut *c = calloc(1, sizeof *c); /* some 40 KiB */
 
     SL_TRY(sl_have(c, err));
-    used.in_folders = w->in_folders || w->count > 1;
+    used.in_folders = w->in_folders || w->rolls.count > 1;
     used.proxies = w->proxies;
     c->names.pager = w->pager;
     c->clips = sl_roster_new(w->pager, sizeof(struct clip));

@@ -17,7 +17,7 @@ struct hit { /* its path stands behind it */
     size_t path_bytes;
     size_t which;
     enum sl_fit fit;
-    const struct sl_roll *roll;
+    size_t roll; /* its index, and 1 */
     struct sl_wanted_path is;
 };
 
@@ -29,6 +29,7 @@ struct wanting {
     const struct sl_journal *j;
     /* Words that take a look into rolls. */
     struct sl_sought *sought; /* with words of their own */
+    struct sl_roll *in;       /* where each is sought, if in one */
     struct sl_err *why;       /* what is wrong with each as a path */
     enum sl_fit *best;        /* of what was found of it */
     bool *found;
@@ -41,68 +42,84 @@ struct wanting {
 struct sl_wanted sl_wanted_none(struct sl_pager *pager)
 {
     return (struct sl_wanted){ .pager = pager,
-                               .paths = sl_roster_new(pager, sizeof(struct sl_wanted_path)) };
+                               .paths = sl_roster_new(pager, sizeof(struct sl_wanted_path)),
+                               .rolls = sl_table_new(pager, sizeof(struct sl_wanted_roll)),
+                               .places = sl_table_of_numbers(pager) };
 }
 
 static void drop_rolls(struct sl_wanted *w)
 {
-    for (size_t i = 0; i < w->count; i++) {
-        free(w->rolls[i].only);
-        free(w->rolls[i].twin);
-    }
     sl_roster_clear(&w->paths);
-    w->count = w->highest = 0;
+    sl_table_clear(&w->rolls);
+    sl_table_clear(&w->places);
 }
 
 void sl_wanted_clear(struct sl_wanted *w)
 {
     drop_rolls(w);
-    free(w->rolls);
     sl_journal_free(w->journal);
     *w = (struct sl_wanted){ 0 };
 }
 
-/* Those of a locker come as they stand in the journal: none of them is looked for. */
-static sl_rc roll_in(struct sl_wanted *w, const struct sl_roll *roll, struct sl_wanted_roll **ret,
+struct sl_wanted_roll sl_wanted_at(const struct sl_wanted *w, size_t index)
+{
+    struct sl_wanted_roll r;
+
+    sl_table_get(&w->rolls, index, &r);
+    return r;
+}
+
+struct sl_roll sl_wanted_roll(const struct sl_wanted *w, size_t index)
+{
+    return sl_roll_at(w->journal, sl_wanted_at(w, index).roll);
+}
+
+sl_rc sl_wanted_sound(const struct sl_wanted *w, struct sl_err *err)
+{
+    return sl_journal_unless_lost(w->journal, sl_pager_sound(w->pager, err), err);
+}
+
+/* *ret: where it stands among those that are wanted, from now on. */
+static sl_rc roll_in(struct sl_wanted *w, const struct sl_roll *roll, size_t *ret,
                      struct sl_err *err)
 {
-    void *at = w->rolls;
-    size_t i = (uintptr_t)roll > w->highest ? 0 : w->count;
+    const struct sl_wanted_roll new = { .roll = roll->index,
+                                        .group = (uint32_t)w->rolls.count + 1 };
 
-    while (i > 0 && w->rolls[i - 1].roll != roll)
-        i--;
-    if (i == 0) {
-        SL_TRY(sl_grow(&at, w->count, &w->room, sizeof *w->rolls, err));
-        w->rolls = at;
-        i = ++w->count;
-        w->rolls[i - 1] = (struct sl_wanted_roll){ .roll = roll, .group = (uint32_t)i };
-        w->highest = (uintptr_t)roll > w->highest ? (uintptr_t)roll : w->highest;
-    }
-    *ret = &w->rolls[i - 1];
-    return SL_OK;
+    SL_TRY(sl_table_grow(&w->places, roll->index + 1, err));
+    const uint32_t place = sl_table_number(&w->places, roll->index);
+    *ret = place > 0 ? place - 1 : w->rolls.count;
+    if (place > 0)
+        return SL_OK;
+    sl_table_set_number(&w->places, roll->index, new.group);
+    return sl_table_add(&w->rolls, &new, err);
 }
 
 static sl_rc want_roll(struct sl_wanted *w, const struct sl_roll *roll, bool named,
                        struct sl_err *err)
 {
-    struct sl_wanted_roll *r = NULL;
+    size_t at = 0;
 
-    SL_TRY(roll_in(w, roll, &r, err));
-    r->whole = true;
-    r->named |= named;
+    SL_TRY(roll_in(w, roll, &at, err));
+    struct sl_wanted_roll r = sl_wanted_at(w, at);
+    r.whole = true;
+    r.named |= named;
+    sl_table_set(&w->rolls, at, &r);
     return SL_OK;
 }
 
 sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_view path,
                     const struct sl_wanted_path *is, struct sl_err *err)
 {
-    struct sl_wanted_roll *r = NULL;
+    size_t at = 0;
 
-    SL_TRY(roll_in(w, roll, &r, err));
-    if (r->whole)
+    SL_TRY(roll_in(w, roll, &at, err));
+    struct sl_wanted_roll r = sl_wanted_at(w, at);
+    if (r.whole)
         return SL_OK;
-    r->count++;
-    return sl_roster_add(&w->paths, r->group, path, is, err);
+    r.count++;
+    sl_table_set(&w->rolls, at, &r);
+    return sl_roster_add(&w->paths, r.group, path, is, err);
 }
 
 /* ---- one word ---- */
@@ -114,13 +131,12 @@ static sl_rc want_locker(struct wanting *w, int locker, struct sl_err *err)
 
     if (!w->job->revoked)
         sl_revoked_left_out(w->sl, j, locker);
-    for (size_t i = 0; i < j->roll_count + (w->job->revoked ? j->revoked_count : 0); i++) {
-        const struct sl_roll *roll =
-            i < j->roll_count ? &j->rolls[i] : &j->revoked[i - j->roll_count];
-        if (roll->locker != locker)
+    for (size_t i = 0; i < (w->job->revoked ? sl_journal_all_rolls(j) : j->roll_count); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        if (roll.locker != locker)
             continue;
         rolls++;
-        SL_TRY(want_roll(w->ret, roll, false, err));
+        SL_TRY(want_roll(w->ret, &roll, false, err));
     }
     w->ret->in_folders = true;
     return rolls > 0
@@ -135,10 +151,11 @@ static sl_rc want_rolls(struct wanting *w, const char *word, bool bare, bool *an
                         struct sl_err *err)
 {
     for (size_t i = 0; i < w->j->roll_count; i++) {
-        if (!sl_find_means(w->open->vault, &w->j->rolls[i], word, bare))
+        const struct sl_roll roll = sl_roll_at(w->j, i);
+        if (!sl_find_means(w->open->vault, &roll, word, bare))
             continue;
         *any = true;
-        SL_TRY(want_roll(w->ret, &w->j->rolls[i], false, err));
+        SL_TRY(want_roll(w->ret, &roll, false, err));
     }
     return SL_OK;
 }
@@ -152,8 +169,10 @@ static sl_rc seek(struct wanting *w, struct sl_view word, const struct sl_roll *
     char *copy = w->ret->proxies ? sl_proxies_clip(own) : NULL; /* its ending may be another */
     if (copy != NULL)
         free(SL_TAKE(own));
+    if (roll != NULL)
+        w->in[w->count] = *roll;
     w->sought[w->count] = (struct sl_sought){ .word = copy != NULL ? copy : own,
-                                              .roll = roll,
+                                              .roll = roll != NULL ? &w->in[w->count] : NULL,
                                               .path = roll != NULL && copy == NULL };
     w->why[w->count++] = *why;
     return SL_OK;
@@ -169,10 +188,11 @@ static sl_rc want_copies(struct wanting *w, const char *word, const struct sl_va
     if (path->rest.len > 0)
         return seek(w, sl_view_of(word), NULL, &why, err);
     SL_TRY(want_roll(w->ret, path->roll, true, err));
-    for (size_t i = 0; i < w->j->roll_count; i++)
-        if (w->j->rolls[i].locker == path->locker &&
-            strcmp(w->j->rolls[i].name, path->roll->name) == 0)
-            SL_TRY(want_roll(w->ret, &w->j->rolls[i], true, err));
+    for (size_t i = 0; i < w->j->roll_count; i++) {
+        const struct sl_roll roll = sl_roll_at(w->j, i);
+        if (roll.locker == path->locker && strcmp(roll.name, path->roll->name) == 0)
+            SL_TRY(want_roll(w->ret, &roll, true, err));
+    }
     return SL_OK;
 }
 
@@ -229,9 +249,10 @@ static sl_rc note_hit(void *who, const struct sl_found *found, struct sl_err *er
     const struct sl_view path =
         l != NULL ? (struct sl_view){ l->path, l->path_bytes }
                   : (struct sl_view){ (const uint8_t *)word, strnlen(word, SL_PATH_MAX + 1) };
-    struct hit h = {
-        .path_bytes = path.len, .which = found->which, .fit = found->fit, .roll = found->roll
-    };
+    struct hit h = { .path_bytes = path.len,
+                     .which = found->which,
+                     .fit = found->fit,
+                     .roll = found->roll->index + 1 };
 
     if (w->found[found->which] && found->fit < w->best[found->which])
         return SL_OK;
@@ -252,26 +273,38 @@ static bool next_hit(const struct wanting *w, size_t *at, struct hit *ret)
         return false;
     sl_paged_read(&w->hits, *at, ret, sizeof *ret);
     *at += sizeof *ret + ret->path_bytes;
-    return ret->roll != NULL;
+    return ret->roll != 0;
+}
+
+static struct sl_roll roll_of(const struct wanting *w, const struct hit *h)
+{
+    return sl_roll_at(w->j, h->roll - 1);
 }
 
 /* Two clips of one name, and not one clip of a card that was offloaded twice. */
-static bool are_two(const struct hit *a, const struct hit *b)
+static bool are_two(const struct wanting *w, const struct hit *a, const struct hit *b)
 {
-    return a->which == b->which && a->roll != b->roll &&
-           (a->is.sum != b->is.sum || !sl_journal_one_name(a->roll, b->roll));
+    if (a->which != b->which || a->roll == b->roll)
+        return false;
+    const struct sl_roll one = roll_of(w, a), other = roll_of(w, b);
+    return a->is.sum != b->is.sum || !sl_journal_one_name(&one, &other);
 }
 
 /* A small copy of what comes itself. */
 static bool is_copy_of_another(const struct wanting *w, const struct hit *h)
 {
+    const struct sl_roll copies = roll_of(w, h);
     struct hit o;
 
-    if (w->sought[h->which].roll != NULL || !sl_proxies_are(h->roll->name))
+    if (w->sought[h->which].roll != NULL || !sl_proxies_are(copies.name))
         return false;
-    for (size_t at = 0; next_hit(w, &at, &o);)
-        if (o.which == h->which && o.fit == w->best[o.which] && sl_proxies_belong(h->roll, o.roll))
+    for (size_t at = 0; next_hit(w, &at, &o);) {
+        if (o.which != h->which || o.fit != w->best[o.which])
+            continue;
+        const struct sl_roll other = roll_of(w, &o);
+        if (sl_proxies_belong(&copies, &other))
             return true;
+    }
     return false;
 }
 
@@ -290,8 +323,9 @@ static sl_rc take_hits(struct wanting *w, struct sl_err *err)
         if (h.fit != w->best[h.which] || copy)
             continue;
         SL_TRY(sl_paged_copy(&w->hits, at - h.path_bytes, h.path_bytes, &path, err));
-        SL_TRY(sl_wanted_add(w->ret, h.roll, sl_buf_view(&path), &h.is, err));
-        if (taken.roll != NULL && are_two(&taken, &h) && h.fit == SL_FIT_NAME && said != h.which) {
+        const struct sl_roll roll = roll_of(w, &h);
+        SL_TRY(sl_wanted_add(w->ret, &roll, sl_buf_view(&path), &h.is, err));
+        if (taken.roll != 0 && are_two(w, &taken, &h) && h.fit == SL_FIT_NAME && said != h.which) {
             sl_tell(w->sl, SL_SAY_INFO,
                     _("more than one roll has '%s': each comes, in a folder of its roll's name"),
                     sl_show(w->sought[h.which].word).text);
@@ -338,6 +372,7 @@ static void forget_words(struct wanting *w)
     for (size_t i = 0; i < w->count; i++)
         free((void *)(uintptr_t)w->sought[i].word);
     free(w->sought);
+    free(w->in);
     free(w->why);
     free(w->best);
     free(w->found);
@@ -347,8 +382,10 @@ static void forget_words(struct wanting *w)
 /* Without words: all that this home can read, for what a cut names of it. */
 static sl_rc want_all(struct wanting *w, struct sl_err *err)
 {
-    for (size_t i = 0; i < w->j->roll_count; i++)
-        SL_TRY(want_roll(w->ret, &w->j->rolls[i], false, err));
+    for (size_t i = 0; i < w->j->roll_count; i++) {
+        const struct sl_roll roll = sl_roll_at(w->j, i);
+        SL_TRY(want_roll(w->ret, &roll, false, err));
+    }
     w->ret->in_folders = true;
     return w->j->roll_count > 0
                ? SL_OK
@@ -365,12 +402,14 @@ static sl_rc read_words(struct sl *sl, struct sl_vault_open *o, const struct sl_
     };
 
     w.sought = calloc(count + 1, sizeof *w.sought);
+    w.in = calloc(count + 1, sizeof *w.in);
     w.why = calloc(count + 1, sizeof *w.why);
     w.best = calloc(count + 1, sizeof *w.best);
     w.found = calloc(count + 1, sizeof *w.found);
-    sl_rc rc = w.sought != NULL && w.why != NULL && w.best != NULL && w.found != NULL
-                   ? SL_OK
-                   : sl_fail_memory(err);
+    sl_rc rc =
+        w.sought != NULL && w.in != NULL && w.why != NULL && w.best != NULL && w.found != NULL
+            ? SL_OK
+            : sl_fail_memory(err);
     if (rc == SL_OK && count == 0)
         rc = want_all(&w, err);
     for (size_t i = 0; rc == SL_OK && i < count; i++)
@@ -378,6 +417,7 @@ static sl_rc read_words(struct sl *sl, struct sl_vault_open *o, const struct sl_
     if (rc == SL_OK)
         rc = look_for_them(&w, err);
     forget_words(&w);
+    SL_TRY(sl_wanted_sound(ret, err));
     return rc;
 }
 
@@ -385,41 +425,40 @@ static sl_rc read_words(struct sl *sl, struct sl_vault_open *o, const struct sl_
 static sl_rc read_anew(const struct sl_vault_open *o, struct sl_wanted *w, bool *same,
                        struct sl_err *err)
 {
-    const struct sl_roll **rolls = calloc(w->count + 1, sizeof(void *));
+    SL_AUTO_CLEAR(table) rolls = sl_table_of_numbers(w->pager);
 
-    SL_TRY(sl_have(rolls, err));
-    for (size_t i = 0; i < w->count; i++)
-        rolls[i] = w->rolls[i].roll;
-    sl_rc rc = sl_journal_anew_rolls(w->journal, rolls, w->count, &o->voice, same, err);
-    free(rolls);
-    return rc;
+    for (size_t i = 0; i < w->rolls.count; i++)
+        SL_TRY(sl_table_add_number(&rolls, sl_wanted_at(w, i).roll, err));
+    SL_TRY(sl_journal_anew_rolls(w->journal, &rolls, &o->voice, same, err));
+    return sl_wanted_sound(w, err);
 }
 
 /* "A001" is a card to people. Scripts get the roll of that very name. */
 static sl_rc choose_roll(struct sl *sl, const struct sl_vault_open *o, const struct sl_restore *job,
-                         struct sl_journal *j, const struct sl_roll **roll, struct sl_err *err)
+                         struct sl_journal *j, size_t *index, struct sl_err *err)
 {
-    const char *locker = o->vault->lockers[(*roll)->locker].alias;
-    const struct sl_roll *whole = NULL;
+    const struct sl_roll roll = sl_roll_at(j, *index);
+    const char *locker = o->vault->lockers[roll.locker].alias;
+    struct sl_roll whole;
     char name[2 * SL_ALIAS_MAX + 18];
     bool take = false;
 
-    if ((*roll)->revoked)
+    if (roll.revoked)
         return SL_OK;
-    SL_TRY(sl_vault_whole_roll(sl, o, j, *roll, &whole, err));
-    if (whole == NULL)
+    SL_TRY(sl_vault_whole_roll(sl, o, j, &roll, &whole, err));
+    if (whole.index == roll.index)
         return SL_OK;
     if (job->whole != NULL)
-        SL_TRY(job->whole(job->who, (*roll)->name, whole->name, &take, err));
+        SL_TRY(job->whole(job->who, roll.name, whole.name, &take, err));
     if (take) {
-        *roll = whole;
+        *index = whole.index;
         return SL_OK;
     }
-    (void)snprintf(name, sizeof name, "%s/%s", locker, whole->name);
+    (void)snprintf(name, sizeof name, "%s/%s", locker, whole.name);
     sl_tell(
         sl, SL_SAY_WARNING,
         _("roll '%s' lacks what its card did not give then; all of it, and the rest, is in: %s"),
-        (*roll)->name, sl_typed(name).text);
+        roll.name, sl_typed(name).text);
     return SL_OK;
 }
 
@@ -452,9 +491,12 @@ sl_rc sl_wanted_find(struct sl *sl, struct sl_vault_open *o, const struct sl_res
         SL_TRY(read_journal(sl, o, job, true, ret, err));
         SL_TRY(read_words(sl, o, job, ret, err));
     }
-    for (size_t i = 0; i < ret->count; i++)
-        if (ret->rolls[i].whole && ret->rolls[i].named && !ret->proxies)
-            SL_TRY(choose_roll(sl, o, job, ret->journal, &ret->rolls[i].roll, err));
-    ret->highest = UINTPTR_MAX; /* any may have been chosen */
+    for (size_t i = 0; i < ret->rolls.count && !ret->proxies; i++) {
+        struct sl_wanted_roll r = sl_wanted_at(ret, i);
+        if (!r.whole || !r.named)
+            continue;
+        SL_TRY(choose_roll(sl, o, job, ret->journal, &r.roll, err));
+        sl_table_set(&ret->rolls, i, &r);
+    }
     return SL_OK;
 }

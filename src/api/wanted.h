@@ -13,25 +13,24 @@ struct sl_wanted_path {  /* what is known of one */
                             of its card, too; else 0 */
 };
 struct sl_wanted_roll {
-    const struct sl_roll *roll;
+    size_t roll;           /* its index in the journal */
     bool whole;            /* all of it, and no paths */
     bool named;            /* by a word, not as one of a locker's */
+    bool twin;             /* another locker has one of its name: its folder is "camera/A001" */
     uint32_t group;        /* of its paths */
     size_t count;          /* of these; each once, when they are settled */
-    char *only;            /* the path, where that is one */
+    size_t only;           /* the row of the path, where that is one */
     uint64_t files, bytes; /* how much that is */
-    char *twin;            /* "camera/A001", where another locker has one of its name */
 };
 struct sl_wanted {
     struct sl_journal *journal;
     struct sl_pager *pager;
     struct sl_roster paths; /* of all rolls: a pattern may fit every frame of a card */
-    struct sl_wanted_roll *rolls;
-    size_t count, room;
-    uintptr_t highest; /* address of a roll: none beyond it is among them */
-    bool in_folders;   /* each roll has one, even where there is one roll */
-    char coming[400];  /* of a cut: clips whose originals are not there yet; "": none */
-    bool proxies;      /* the journal has only small copies, under the names of their originals */
+    struct sl_table rolls;  /* sl_wanted_roll: a word may mean every one */
+    struct sl_table places; /* until they are settled, by index: where a roll stands there, and 1 */
+    bool in_folders;        /* each roll has one, even where there is one roll */
+    char coming[400];       /* of a cut: clips whose originals are not there yet; "": none */
+    bool proxies; /* the journal has only small copies, under the names of their originals */
 };
 
 /* Read the words of the job. *ret is the caller's to clear, after a failure too. SL_E_MISSING: one
@@ -48,11 +47,18 @@ sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_v
 /* No more comes: how much is it, and which folder does each roll get? */
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
                        struct sl_err *err);
-/* Its folder at the destination; NULL: the destination itself. */
-const char *sl_wanted_under(const struct sl_wanted *w, size_t index);
-/* What of a roll is wanted, for the journeys of restore/; borrowed. */
-struct sl_restore_in sl_wanted_in(struct sl *sl, const struct sl_vault_open *o,
-                                  const struct sl_wanted *w, size_t index);
+/* Number `index` of its rolls, and that roll as the journal has it. */
+struct sl_wanted_roll sl_wanted_at(const struct sl_wanted *w, size_t index);
+struct sl_roll sl_wanted_roll(const struct sl_wanted *w, size_t index);
+sl_rc sl_wanted_sound(const struct sl_wanted *w, struct sl_err *err); /* both their pagers */
+
+struct sl_wanted_one { /* what of a roll is wanted, for the journeys of restore/; it is not moved */
+    struct sl_restore_in in; /* `under`: its folder at the destination; NULL: that itself */
+    struct sl_roll roll;
+    char path[SL_ROSTER_NAME_MAX + 1], under[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT];
+};
+sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
+                    size_t index, struct sl_wanted_one *ret, struct sl_err *err);
 
 /* Of what is wanted leave only the clips that the texts name. SL_E_MISSING: they name none. */
 sl_rc sl_used_in(struct sl *sl, const struct sl_vault_open *o, const struct sl_restore *job,

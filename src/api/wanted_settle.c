@@ -4,7 +4,7 @@
  * See wanted.h.
  */
 #include <stdio.h>
-#include <stdlib.h>
+
 #include <string.h>
 
 #include "api/wanted.h"
@@ -77,16 +77,13 @@ static sl_rc count_paths(const struct sl_wanted *w, struct sl_wanted_roll *r, bo
     for (before_paths(w, r, &p); next_path(w, &p); last = p.row) {
         if (r->count > 0 && sl_roster_is(&w->paths, last, r->group, p.path))
             continue;
+        r->only = p.row;
         r->count++;
         r->files += p.is.file ? 1 : 0;
         r->bytes += p.is.bytes;
         *known &= p.is.file;
     }
-    SL_TRY(sl_roster_sound(&w->paths, err));
-    if (r->count != 1)
-        return SL_OK;
-    r->only = strdup(p.name);
-    return sl_have(r->only, err);
+    return sl_roster_sound(&w->paths, err);
 }
 
 static sl_rc count_line(void *who, const struct sl_manifest_line *l, struct sl_err *err)
@@ -105,98 +102,106 @@ static sl_rc count_line(void *who, const struct sl_manifest_line *l, struct sl_e
 static sl_rc weigh(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w, size_t index,
                    struct sl_err *err)
 {
-    struct sl_wanted_roll *r = &w->rolls[index];
-    const struct sl_roll *roll = r->roll;
+    struct sl_wanted_roll r = sl_wanted_at(w, index);
+    const struct sl_roll roll = sl_wanted_roll(w, index);
+    struct sl_wanted_one one;
     struct sl_err why = { 0 };
     bool known = true;
 
-    if (r->whole) {
-        r->files = roll->files;
-        r->bytes = roll->bytes;
-    }
-    if (!r->whole)
-        SL_TRY(count_paths(w, r, &known, err));
+    r.files = r.whole ? roll.files : 0;
+    r.bytes = r.whole ? roll.bytes : 0;
+    if (!r.whole)
+        SL_TRY(count_paths(w, &r, &known, err));
+    sl_table_set(&w->rolls, index, &r);
     if (known)
         return SL_OK;
-    r->files = r->bytes = 0;
-    struct sl_restore_in in = sl_wanted_in(sl, o, w, index);
-    sl_rc rc = sl_restore_walk(&in, count_line, r, &why);
+    r.files = r.bytes = 0;
+    SL_TRY(sl_wanted_one(sl, o, w, index, &one, err));
+    sl_rc rc = sl_restore_walk(&one.in, count_line, &r, &why);
+    sl_table_set(&w->rolls, index, &r);
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", why.text) : SL_OK;
 }
 
 /* ---- rolls that are called alike ---- */
 
-/* The offloads of one card stand together, and with them those of other lockers that are called
- * alike. */
-static int by_card(const void *a, const void *b)
-{
-    const struct sl_wanted_roll *const *x = a, *const *y = b;
-    const char *one = (*x)->roll->name, *other = (*y)->roll->name;
-    const size_t len = strcspn(one, "~"), other_len = strcspn(other, "~");
-    const int order = memcmp(one, other, len < other_len ? len : other_len);
+struct called { /* a roll that is wanted */
+    char name[SL_ROLL_NAME_TEXT];
+    int locker;
+    size_t index; /* among these */
+};
 
-    return order != 0 ? order : (len > other_len) - (len < other_len);
+static struct called called_at(const struct sl_table *all, size_t row)
+{
+    struct called c;
+
+    sl_table_get(all, row, &c);
+    return c;
 }
 
-static int by_card_and_place(const void *a, const void *b)
+static int by_name(const void *a, const void *b, void *nobody)
 {
-    const struct sl_wanted_roll *const *x = a, *const *y = b;
-    const int order = by_card(a, b);
+    const struct called *x = a, *y = b;
+    const int order = strcmp(x->name, y->name);
 
-    return order != 0 ? order : (*x > *y) - (*x < *y);
+    (void)nobody;
+    if (order != 0 || x->locker != y->locker)
+        return order != 0 ? order : x->locker - y->locker;
+    return (x->index > y->index) - (x->index < y->index);
 }
 
-static bool is_wanted(const struct sl_wanted_roll *r)
+/* All by their names; `cards`: those with paths, and without what tells two of one name apart. */
+static sl_rc sort_by_name(const struct sl_wanted *w, bool cards, struct sl_table *ret,
+                          struct sl_err *err)
 {
-    return r->whole || r->count > 0;
+    *ret = sl_table_new(w->pager, sizeof(struct called));
+    for (size_t i = 0; i < w->rolls.count; i++) {
+        const struct sl_roll roll = sl_wanted_roll(w, i);
+        struct called c = { .locker = roll.locker, .index = i };
+        memcpy(c.name, roll.name, strcspn(roll.name, cards ? "~" : ""));
+        if (!cards || sl_wanted_at(w, i).count > 0)
+            SL_TRY(sl_table_add(ret, &c, err));
+    }
+    return sl_table_sort(ret, by_name, NULL, err);
 }
 
-/* Two lockers may have a roll of one name. */
-static sl_rc name_twin(const struct sl_vault *v, struct sl_wanted_roll *r,
-                       struct sl_wanted_roll *const *alike, size_t count, struct sl_err *err)
+static sl_rc settle_cards(struct sl_wanted *w, struct sl_err *err)
 {
-    char name[SL_ALIAS_MAX + 1 + SL_ROLL_NAME_TEXT];
-    bool twin = false;
+    SL_AUTO_CLEAR(table) all = { 0 };
 
-    free(SL_TAKE(r->twin));
-    for (size_t i = 0; i < count && is_wanted(r); i++)
-        twin |= alike[i]->roll->locker != r->roll->locker && is_wanted(alike[i]) &&
-                strcmp(alike[i]->roll->name, r->roll->name) == 0;
-    if (!twin)
-        return SL_OK;
-    (void)snprintf(name, sizeof name, "%s/%s", v->lockers[r->roll->locker].alias, r->roll->name);
-    r->twin = strdup(name);
-    return sl_have(r->twin, err);
-}
-
-static sl_rc settle_alike(const struct sl_vault *v, struct sl_wanted *w,
-                          struct sl_wanted_roll *const *alike, size_t count, struct sl_err *err)
-{
-    for (size_t i = 0; i < count; i++)
-        for (size_t k = i + 1; k < count && alike[i]->count > 0; k++)
-            if (alike[k]->count > 0 && sl_journal_one_name(alike[i]->roll, alike[k]->roll))
-                drop_repeated(w, alike[i], alike[k]);
-    for (size_t i = 0; i < count; i++)
-        SL_TRY(name_twin(v, alike[i], alike, count, err));
+    SL_TRY(sort_by_name(w, true, &all, err));
+    for (size_t i = 0; i < all.count; i++) {
+        const struct called one = called_at(&all, i);
+        struct sl_wanted_roll r = sl_wanted_at(w, one.index);
+        for (size_t k = i + 1; k < all.count && r.count > 0; k++) {
+            const struct called other = called_at(&all, k);
+            if (other.locker != one.locker || strcmp(other.name, one.name) != 0)
+                break;
+            const struct sl_wanted_roll later = sl_wanted_at(w, other.index);
+            drop_repeated(w, &r, &later);
+        }
+        sl_table_set(&w->rolls, one.index, &r);
+    }
     return SL_OK;
 }
 
-static sl_rc settle_names(const struct sl_vault *v, struct sl_wanted *w, struct sl_err *err)
+/* Two lockers may have a roll of one name. */
+static sl_rc find_twins(struct sl_wanted *w, struct sl_err *err)
 {
-    struct sl_wanted_roll **all = calloc(w->count + 1, sizeof(void *));
-    sl_rc rc = SL_OK;
+    SL_AUTO_CLEAR(table) all = { 0 };
 
-    SL_TRY(sl_have(all, err));
-    for (size_t i = 0; i < w->count; i++)
-        all[i] = &w->rolls[i];
-    qsort(all, w->count, sizeof(void *), by_card_and_place);
-    for (size_t from = 0, to = 0; rc == SL_OK && from < w->count; from = to) {
-        while (to < w->count && by_card(&all[from], &all[to]) == 0)
+    SL_TRY(sort_by_name(w, false, &all, err));
+    for (size_t from = 0, to = 0; from < all.count; from = to) {
+        const struct called first = called_at(&all, from);
+        for (to++; to < all.count && strcmp(called_at(&all, to).name, first.name) == 0;)
             to++;
-        rc = settle_alike(v, w, all + from, to - from, err);
+        for (size_t i = from; i < to; i++) {
+            const size_t index = called_at(&all, i).index;
+            struct sl_wanted_roll r = sl_wanted_at(w, index);
+            r.twin = called_at(&all, to - 1).locker != first.locker;
+            sl_table_set(&w->rolls, index, &r);
+        }
     }
-    free(all);
-    return rc;
+    return SL_OK;
 }
 
 sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_wanted *w,
@@ -204,40 +209,44 @@ sl_rc sl_wanted_settle(struct sl *sl, const struct sl_vault_open *o, struct sl_w
 {
     size_t count = 0;
 
+    sl_table_clear(&w->places);
     SL_TRY(sl_roster_settle(&w->paths, err));
-    for (size_t i = 0; i < w->count; i++)
-        if (w->rolls[i].whole)
-            w->rolls[i].count = 0;
-    SL_TRY(settle_names(o->vault, w, err));
-    SL_TRY(sl_roster_sound(&w->paths, err));
-    for (size_t i = 0; i < w->count; i++)
-        if (is_wanted(&w->rolls[i]))
-            w->rolls[count++] = w->rolls[i];
-    w->count = count;
-    for (size_t i = 0; i < w->count; i++)
+    for (size_t i = 0; i < w->rolls.count; i++) {
+        struct sl_wanted_roll r = sl_wanted_at(w, i);
+        r.count = r.whole ? 0 : r.count;
+        sl_table_set(&w->rolls, i, &r);
+    }
+    SL_TRY(settle_cards(w, err));
+    for (size_t i = 0; i < w->rolls.count; i++) {
+        const struct sl_wanted_roll r = sl_wanted_at(w, i);
+        if (r.whole || r.count > 0)
+            sl_table_set(&w->rolls, count++, &r);
+    }
+    sl_table_cut(&w->rolls, count);
+    SL_TRY(find_twins(w, err));
+    for (size_t i = 0; i < w->rolls.count; i++)
         SL_TRY(weigh(sl, o, w, i, err));
-    return SL_OK;
+    return sl_wanted_sound(w, err);
 }
 
-const char *sl_wanted_under(const struct sl_wanted *w, size_t index)
+sl_rc sl_wanted_one(struct sl *sl, const struct sl_vault_open *o, const struct sl_wanted *w,
+                    size_t index, struct sl_wanted_one *ret, struct sl_err *err)
 {
-    const struct sl_wanted_roll *r = &w->rolls[index];
+    const struct sl_wanted_roll r = sl_wanted_at(w, index);
+    struct sl_restore_in *in = &ret->in;
 
-    return r->twin != NULL ? r->twin : w->in_folders || w->count > 1 ? r->roll->name : NULL;
-}
-
-struct sl_restore_in sl_wanted_in(struct sl *sl, const struct sl_vault_open *o,
-                                  const struct sl_wanted *w, size_t index)
-{
-    const struct sl_wanted_roll *r = &w->rolls[index];
-    struct sl_restore_in in = sl_restore_of(sl, o, w->journal, r->roll);
-
-    if (r->only != NULL)
-        in.path = sl_view_of(r->only);
-    in.paths = r->count > 1 ? &w->paths : NULL;
-    in.path_group = r->group;
-    in.path_count = r->count;
-    in.under = sl_wanted_under(w, index);
-    in.card_only = w->proxies;
-    return in;
+    ret->roll = sl_roll_at(w->journal, r.roll);
+    *in = sl_restore_of(sl, o, w->journal, &ret->roll);
+    if (r.count == 1)
+        in->path = (struct sl_view){ (const uint8_t *)ret->path,
+                                     sl_roster_name(&w->paths, r.only, ret->path) };
+    in->paths = r.count > 1 ? &w->paths : NULL;
+    in->path_group = r.group;
+    in->path_count = r.count;
+    (void)snprintf(ret->under, sizeof ret->under, "%s%s%s",
+                   r.twin ? o->vault->lockers[ret->roll.locker].alias : "", r.twin ? "/" : "",
+                   ret->roll.name);
+    in->under = w->in_folders || w->rolls.count > 1 ? ret->under : NULL;
+    in->card_only = w->proxies;
+    return sl_wanted_sound(w, err);
 }

@@ -75,21 +75,25 @@ static bool has_all_of(const struct held *all, const struct held *some)
 
 static bool may_be(const struct sl_roll *other, const struct sl_roll *roll)
 {
-    return other != NULL && other != roll && other->whole && sl_journal_one_name(other, roll);
+    return other->index != roll->index && other->whole && sl_journal_one_name(other, roll);
 }
 
 sl_rc sl_vault_whole_roll(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
-                          const struct sl_roll *roll, const struct sl_roll **ret,
-                          struct sl_err *err)
+                          const struct sl_roll *roll, struct sl_roll *ret, struct sl_err *err)
 {
     struct held mine = { 0 };
     sl_rc rc = SL_OK;
     bool read = false;
 
-    *ret = NULL;
-    for (size_t i = j->roll_count; i-- > 0 && *ret == NULL && rc == SL_OK;) {
+    const struct sl_view name = { (const uint8_t *)roll->name, strcspn(roll->name, "~") };
+    const size_t first = sl_journal_seek_roll(j, roll->locker, name, false);
+
+    *ret = *roll;
+    for (size_t i = sl_journal_seek_roll(j, roll->locker, name, true);
+         i-- > first && ret->index == roll->index && rc == SL_OK;) {
+        const struct sl_roll namesake = sl_roll_at(j, i);
         struct held other = { 0 };
-        if (!may_be(&j->rolls[i], roll))
+        if (!may_be(&namesake, roll))
             continue;
         if (!read)
             rc = read_roll(sl, o, j, roll, &mine, err);
@@ -97,11 +101,11 @@ sl_rc sl_vault_whole_roll(struct sl *sl, const struct sl_vault_open *o, struct s
         if (!mine.lacks)
             break;
         if (rc == SL_OK)
-            rc = read_roll(sl, o, j, &j->rolls[i], &other, err);
+            rc = read_roll(sl, o, j, &namesake, &other, err);
         if (rc == SL_OK && !other.lacks && has_all_of(&other, &mine))
-            *ret = &j->rolls[i];
+            *ret = namesake;
         free(other.files);
     }
     free(mine.files);
-    return rc;
+    return sl_journal_unless_lost(j, rc, err);
 }

@@ -29,11 +29,6 @@
 #define SL_FILE_BYTES_MAX (UINT64_C(1) << 53)
 #define SL_ROLL_FILES_MAX UINT64_C(10000000)
 
-/* Up to so many rolls and entries, those of 100 TB, a journal leaves room for packs in the memory
- * that is promised. A longer one is read as well, and takes more. */
-#define SL_THRIFTY_ROLLS_MAX   15000u
-#define SL_THRIFTY_ENTRIES_MAX 200000u
-
 /* Parts of a roll (docs/format/part.md). */
 #define SL_PART_PACKS_MAX 64u
 #define SL_PART_MS_MAX    60000u

@@ -6,21 +6,28 @@
  *
  * Reading and changing return nothing, as with memory. Once a page could not be had, all that is
  * read is zero and nothing is changed any more: so ask sl_pager_sound() before anything is told
- * that came of reading. For one thread at a time.
+ * that came of reading. For one thread at a time, unless the pager has `turns`.
  */
 #pragma once
 
 #include "base/aside.h"
 
-#define SL_PAGER_HELD_BYTES (2u << 20) /* and 20 bytes for each page there is */
-#define SL_PAGER_HELD_LOW   128u       /* pages, for who has --low-memory and a pack beside them */
+#define SL_PAGER_HELD_BYTES (2u << 20)
+#define SL_PAGER_HELD_LOW   128u /* pages, for who has --low-memory and a pack beside them */
 
-struct sl_pager {                 /* zero but for the first two: nothing yet. It is not moved */
+struct sl_pager_turns { /* a lock, for a pager that threads share */
+    void (*begin)(void *who), (*end)(void *who);
+    void *who;
+};
+
+struct sl_pager {                 /* zero but for the first three: nothing yet. It is not moved */
     const struct sl_aside *aside; /* or NULL, which may change later; outlives it */
     size_t held_most;             /* pages in memory; 0: SL_PAGER_HELD_BYTES of them */
+    const struct sl_pager_turns *turns; /* or NULL; changed while one thread has it alone */
     struct sl_page *pages;
     size_t page_count, page_room;
-    uint32_t unused; /* a chain of pages that nobody has: number and 1 */
+    uint32_t unused[2]; /* chains of those that nobody has, plain ones and indices: number and 1 */
+    uint32_t places;    /* in the file, given out so far */
     struct sl_frame **frames;
     size_t frame_count, frame_room, hand;
     void *file;
@@ -29,6 +36,10 @@ struct sl_pager {                 /* zero but for the first two: nothing yet. It
 };
 /* SL_E_SYSTEM: some page could not be read back, or there was no memory for it. */
 sl_rc sl_pager_sound(const struct sl_pager *p, struct sl_err *err);
+/* It holds no more than so many pages from here on; where it has more, all go aside at once. */
+void sl_pager_shrink(struct sl_pager *p, size_t held_most);
+/* Bytes of memory that it takes, or will once what lies aside is read again. */
+size_t sl_pager_memory(const struct sl_pager *p);
 void sl_pager_clear(struct sl_pager *p); /* after all that shares it; the first two stay */
 
 struct sl_paged { /* zero but for `pager`: no bytes yet. It may be moved */
@@ -48,4 +59,5 @@ int sl_paged_compare(const struct sl_paged *b, size_t at, struct sl_view bytes);
 /* *ret is emptied, and gets them. Fails as appending to it does, or as the pager has. */
 sl_rc sl_paged_copy(const struct sl_paged *b, size_t at, size_t count, struct sl_buf *ret,
                     struct sl_err *err);
-void sl_paged_clear(struct sl_paged *b); /* `pager` stays */
+void sl_paged_cut(struct sl_paged *b, size_t len); /* to so many bytes, no more than it has */
+void sl_paged_clear(struct sl_paged *b);           /* `pager` stays */

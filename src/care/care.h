@@ -23,14 +23,15 @@ struct sl_care_in {
     /* Keepers (by place) that lie in some card's folder, as it looks here and now; NULL: none. */
     uint32_t (*in_cards)(const struct sl_os *os, const struct sl_vault *v);
     uint32_t lacking; /* for sl_care_recall: keepers (by place) that do not list all of the roll */
-    const char *const *again; /* later rolls of the same card that are not safe: their names */
+    char (*again)
+        [SL_ROLL_NAME_TEXT]; /* later rolls of the same card that are not safe: their names */
     size_t again_count;
 };
 
-/* Ask every keeper for proof of one roll of the journal (one of j->rolls or j->shut), and judge.
- * Writes nothing to any keeper. SL_OK: safe to format. SL_E_UNSAFE: ret->verdict says what is
- * missing. SL_E_BROKEN: something of it cannot be rebuilt from the keepers that answer. *ret is
- * filled in all three cases. */
+/* Ask every keeper for proof of one roll of the journal (a believed one, or else it is not safe),
+ * and judge. Writes nothing to any keeper. SL_OK: safe to format. SL_E_UNSAFE: ret->verdict says
+ * what is missing. SL_E_BROKEN: something of it cannot be rebuilt from the keepers that answer.
+ * *ret is filled in all three cases. */
 sl_rc sl_care_check(const struct sl_care_in *in, const struct sl_roll *roll, struct sl_checked *ret,
                     struct sl_err *err);
 
@@ -40,11 +41,16 @@ sl_rc sl_care_check(const struct sl_care_in *in, const struct sl_roll *roll, str
 sl_rc sl_care_recall(const struct sl_care_in *in, const struct sl_roll *roll,
                      struct sl_checked *ret, struct sl_err *err);
 
-/* The same for many rolls at once and without asking any keeper: an entry counts where a keeper
- * lists it. lacking[i]: keepers (by place) that do not list all of rolls[i]. ret[i]: it is safe;
- * that is no order to format its card. */
-sl_rc sl_care_glance(const struct sl_care_in *in, const struct sl_roll *rolls,
-                     const uint32_t *lacking, size_t count, bool *ret, struct sl_err *err);
+/* The same for many rolls, one after another, and without asking any keeper: an entry counts where
+ * a keeper lists it. The caller owns *ret; `in` outlives it. */
+struct sl_glancing;
+sl_rc sl_glancing_new(const struct sl_care_in *in, struct sl_glancing **ret, struct sl_err *err);
+void sl_glancing_free(struct sl_glancing *g);
+SL_OWNED(glancing)
+/* `lacking`: keepers (by place) that do not list all of it. *safe is no order to format its
+ * card. */
+sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
+                     bool *safe, struct sl_err *err);
 
 /* Give keeper `place` of the vault its shard of every pack that a believed part names, and every
  * entry of known authors, sealed afresh. What it has already stays and is not sent again, so a run

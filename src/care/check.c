@@ -37,121 +37,93 @@ static void count_pack(struct care *c, const struct look *l)
 
 /* What the roll needs: all entries of the sessions that it lies in and of that of its verdict,
  * those with the earlier parts that it refers to, and those that name the authors of all these.
- * Lists, since a glance asks this of every roll, and a roll needs few. */
+ * Tables of their indices. */
 struct wanted {
-    size_t *sessions, *entries; /* their indices; entries: once they are sorted, each once */
-    size_t session_count, session_room, entry_count, entry_room;
+    struct sl_table sessions, entries;
 };
-
-static sl_rc note(size_t **list, size_t *count, size_t *room, size_t index, struct sl_err *err)
-{
-    void *at = *list;
-
-    SL_TRY(sl_grow(&at, *count, room, sizeof **list, err));
-    *list = at;
-    (*list)[(*count)++] = index;
-    return SL_OK;
-}
-
-static sl_rc note_entry(struct wanted *w, size_t entry, struct sl_err *err)
-{
-    return note(&w->entries, &w->entry_count, &w->entry_room, entry, err);
-}
 
 static sl_rc note_author(const struct sl_journal *j, size_t session, struct wanted *w,
                          struct sl_err *err)
 {
-    const struct sl_journal_entry *named = sl_journal_named_by(j, session);
+    const size_t named = sl_journal_named_by(j, session);
 
-    return named != NULL ? note_entry(w, (size_t)(named - j->entries), err) : SL_OK;
+    return named < j->entry_count ? sl_table_add_number(&w->entries, named, err) : SL_OK;
 }
 
 static sl_rc note_session(const struct sl_journal *j, size_t session, struct wanted *w,
                           struct sl_err *err)
 {
-    size_t count = 0;
-    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
+    struct sl_journal_entry e;
 
-    for (size_t i = 0; i < w->session_count; i++)
-        if (w->sessions[i] == session)
-            return SL_OK;
-    SL_TRY(note(&w->sessions, &w->session_count, &w->session_room, session, err));
-    for (size_t i = 0; i < count; i++)
-        SL_TRY(note_entry(w, entries[i], err));
+    for (struct sl_session_walk walk = sl_session_walk(j, session); sl_session_next(&walk, &e);)
+        SL_TRY(sl_table_add_number(&w->entries, e.index, err));
     return note_author(j, session, w, err);
 }
 
-static sl_rc note_earlier(void *w, const struct sl_journal *j, const struct sl_journal_entry *part,
-                          struct sl_err *err)
+static sl_rc note_earlier(void *who, const struct sl_journal *j,
+                          const struct sl_journal_entry *part, struct sl_err *err)
 {
-    SL_TRY(note_entry(w, (size_t)(part - j->entries), err));
+    struct wanted *w = who;
+
+    SL_TRY(sl_table_add_number(&w->entries, part->index, err));
     return note_author(j, part->session, w, err);
 }
 
-static int by_index(const void *a, const void *b)
-{
-    size_t x = *(const size_t *)a, y = *(const size_t *)b;
-
-    return (x > y) - (x < y);
-}
-
-/* The caller frees both lists, after a failure too. */
 static sl_rc list_wanted(const struct sl_journal *j, const struct sl_roll *roll, struct wanted *w,
                          struct sl_err *err)
 {
-    size_t kept = 0;
-
     for (size_t i = 0; i < roll->part_count; i++) {
-        SL_TRY(note_session(j, j->entries[roll->parts[i]].session, w, err));
-        SL_TRY(sl_journal_each_earlier(j, &j->entries[roll->parts[i]], note_earlier, w, NULL, err));
+        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
+        SL_TRY(sl_table_add_number(&w->sessions, part.session, err));
+        SL_TRY(sl_journal_each_earlier(j, &part, note_earlier, w, NULL, err));
     }
-    if (roll->verdict != NULL)
-        SL_TRY(note_session(j, roll->verdict->session, w, err));
-    if (w->entry_count > 0)
-        qsort(w->entries, w->entry_count, sizeof *w->entries, by_index);
-    for (size_t i = 0; i < w->entry_count; i++)
-        if (i == 0 || w->entries[i] != w->entries[i - 1])
-            w->entries[kept++] = w->entries[i];
-    w->entry_count = kept;
-    return SL_OK;
+    if (roll->has_verdict)
+        SL_TRY(sl_table_add_number(&w->sessions, sl_entry_at(j, roll->verdict).session, err));
+    SL_TRY(sl_table_settle_numbers(&w->sessions, err));
+    for (size_t i = 0; i < w->sessions.count; i++)
+        SL_TRY(note_session(j, sl_table_number(&w->sessions, i), w, err));
+    return sl_table_settle_numbers(&w->entries, err);
 }
 
-static void count_slip(struct care *c, size_t i, size_t place, enum sl_held held)
+/* Whether it had a seat when the entry was written. */
+static bool was_given(const struct care *c, const struct sl_journal_entry *e, size_t place)
 {
-    const struct sl_journal *j = c->in->journal;
-    const struct sl_journal_entry *e = &j->entries[c->entries[i]];
-    struct sl_check_keeper *k = &c->checked->keepers[place];
+    const struct sl_session_brief s = sl_session_at(c->in->journal, e->session).explained;
     uint8_t number = 0;
     bool given = false;
 
-    (void)sl_shard_of(&j->sessions[e->session].explained, &c->in->vault->keepers[place], &number,
-                      &given);
+    (void)sl_shard_of(&s, &c->in->vault->keepers[place], &number, &given);
+    return given;
+}
+
+static void count_slip(struct care *c, size_t i, const struct sl_journal_entry *e, size_t place,
+                       enum sl_held held)
+{
+    struct sl_check_keeper *k = &c->checked->keepers[place];
+
     if (held <= SL_HELD_MEMORY)
-        __atomic_store_n(&c->there[i], true, __ATOMIC_RELAXED);
+        sl_table_set_number(&c->there, i, true);
     switch (held) {
     case SL_HELD_PROVED: k->proved_slips++; break;
     case SL_HELD_MEMORY: k->weak_slips++; break;
     case SL_HELD_LIES: k->lied_slips++; break;
     case SL_HELD_UNHEARD: k->away = true; break;
-    default: *(given ? &k->lacks_slips : &k->unfilled) += 1; break;
+    default: *(was_given(c, e, place) ? &k->lacks_slips : &k->unfilled) += 1; break;
     }
 }
 
-static sl_rc check_entries(struct care *c, const struct wanted *w, struct sl_err *err)
+static sl_rc check_entries(struct care *c, const struct sl_table *entries, struct sl_err *err)
 {
-    sl_rc rc = SL_OK;
-
-    c->entries = w->entries;
-    c->there = calloc(w->entry_count + 1, sizeof *c->there);
-    SL_TRY(sl_have(c->there, err));
-    if (c->glances)
-        sl_care_list_slips(c, w->entries, w->entry_count, count_slip);
-    else
-        rc = sl_care_prove_slips(c, w->entries, w->entry_count, count_slip, err);
-    c->checked->entries = w->entry_count;
-    for (size_t i = 0; rc == SL_OK && i < w->entry_count; i++)
-        c->checked->lost += c->there[i] ? 0 : 1;
-    free(c->there);
+    c->there = sl_table_of_numbers(c->in->journal->pager);
+    sl_rc rc = sl_table_grow(&c->there, entries->count, err);
+    if (rc == SL_OK && c->glances)
+        sl_care_list_slips(c, entries, count_slip);
+    else if (rc == SL_OK)
+        rc = sl_care_prove_slips(c, entries, count_slip, err);
+    c->checked->entries = entries->count;
+    for (size_t i = 0; rc == SL_OK && i < entries->count; i++)
+        c->checked->lost += sl_table_number(&c->there, i) != 0 ? 0 : 1;
+    sl_table_clear(&c->there);
     return rc;
 }
 
@@ -214,23 +186,24 @@ static void note_roll(const struct care *c, const struct sl_roll *roll)
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
                          struct sl_err *err)
 {
-    struct wanted w = { 0 };
+    struct sl_pager *pager = c->in->journal->pager;
+    struct wanted w = { sl_table_of_numbers(pager), sl_table_of_numbers(pager) };
 
     *ret = (struct sl_checked){ 0 };
     c->checked = ret;
     c->by_word = false;
     sl_pack_runs_clear(&c->packs);
-    SL_TRY(sl_journal_packs(c->in->journal, roll->parts, roll->part_count, &c->packs, err));
+    SL_TRY(sl_journal_packs(c->in->journal, roll, &c->packs, err));
     name_roll(c, roll, ret);
-    ret->said = roll->verdict != NULL;
+    ret->said = roll->has_verdict;
     ret->unbuilt = c->packs.lost;
 
     /* Its entries, at every keeper. */
     sl_rc rc = list_wanted(c->in->journal, roll, &w, err);
     if (rc == SL_OK)
-        rc = check_entries(c, &w, err);
-    free(w.sessions);
-    free(w.entries);
+        rc = check_entries(c, &w.entries, err);
+    sl_table_clear(&w.sessions);
+    sl_table_clear(&w.entries);
     SL_TRY(rc);
 
     /* Its packs, asked for now or remembered. */
@@ -246,6 +219,10 @@ sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_c
     /* The verdict. */
     sl_care_look_at_spool(c);
     sl_care_judge(c, roll, ret);
+    if (sl_journal_sound(c->in->journal, err) != SL_OK) {
+        ret->verdict = (struct sl_verdict){ 0 };
+        return SL_E_SYSTEM;
+    }
     memcpy(ret->verdict.number, roll->number, sizeof roll->number);
     if (ret->unbuilt + ret->lost > 0)
         return sl_fail(err, SL_E_BROKEN, "%s", ret->verdict.sentence);

@@ -43,8 +43,8 @@ static unsigned need_of(const struct care *c)
     const struct sl_journal *j = c->in->journal;
     unsigned need = c->in->vault->need;
 
-    for (size_t i = 0; i < c->packs.count; i++) { /* every session could have its own */
-        unsigned own = j->sessions[c->packs.at[i].session].explained.need;
+    for (size_t i = 0; i < c->packs.at.count; i++) { /* every session could have its own */
+        unsigned own = sl_session_at(j, sl_pack_run_at(&c->packs, i).session).explained.need;
         need = own > need ? own : need;
     }
     return need;
@@ -88,13 +88,13 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
 
     if (roll->revoked)
         sl_facts_know(f, SL_WHY_REVOKED);
-    if (roll->verdict == NULL)
+    if (!roll->has_verdict)
         sl_facts_know(f, SL_WHY_UNSAID);
     else if (are_copies(roll))
         tell_copies(roll, f);
     else
         sl_facts_take_word(f, roll->verdict_flags);
-    if (roll->verdict == NULL && roll->locker >= 0 && !roll->whole)
+    if (!roll->has_verdict && roll->locker >= 0 && !roll->whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
     if (roll->part_count == 0)
         sl_facts_know(f, SL_WHY_EMPTY);
@@ -120,8 +120,7 @@ void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_c
                       _("some keepers have proved it to the machine that offloaded it, by that "
                         "machine's word"));
     sl_verdict_judge(&f, &ret->verdict);
-    ret->verdict.kept =
-        are_copies(roll) && roll->verdict != NULL && lacks_nothing_else(&ret->verdict);
+    ret->verdict.kept = are_copies(roll) && roll->has_verdict && lacks_nothing_else(&ret->verdict);
     ret->verdict.packs = sl_care_wanted(c);
     ret->verdict.parts = roll->part_count;
 }

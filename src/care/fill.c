@@ -19,14 +19,14 @@
 static void name_of(const struct care *c, const struct look *l, uint8_t number, uint32_t attempt,
                     struct sl_object *ret)
 {
-    sl_object_of(&c->in->journal->sessions[l->session].names, SL_OBJECT_FULL,
-                 &c->in->vault->keepers[c->fill_place].id, l->pack.number, number, attempt, ret);
+    sl_object_by_wrapped(&l->pack.names, SL_OBJECT_FULL, &c->in->vault->keepers[c->fill_place].id,
+                         l->pack.number, number, attempt, ret);
 }
 
 /* Whether it holds this shard already, right: one read, where making it again would take k. */
 static bool has_it(struct care *c, struct hands *h, const struct look *l, uint8_t number)
 {
-    struct sl_shard_id id = { &l->pack.tags, l->pack.number, number };
+    struct sl_shard_id id = { &h->tag_key, l->pack.number, number };
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         enum sl_stock stock = SL_STOCK_NONE;
@@ -44,7 +44,7 @@ static bool has_it(struct care *c, struct hands *h, const struct look *l, uint8_
 }
 
 /* The object in h->other, by the names of its session. */
-static sl_rc put(struct care *c, struct hands *h, const struct sl_name_key *names,
+static sl_rc put(struct care *c, struct hands *h, const struct sl_wrapped_key *names,
                  enum sl_object_kind kind, uint64_t number, uint8_t shard, enum sl_held *ret,
                  struct sl_err *err)
 {
@@ -53,12 +53,13 @@ static sl_rc put(struct care *c, struct hands *h, const struct sl_name_key *name
     struct sl_putting p = { .pieces = &whole,
                             .count = 1,
                             .scratch = { h->other + c->made * SL_FULL_BYTES, SL_KEEPER_SCRATCH },
-                            .names = names,
+                            .names = &h->name_key,
                             .keeper = &info->id,
                             .number = number,
                             .shard = shard };
 
-    sl_object_of(names, kind, &info->id, number, shard, 0, &p.name);
+    SL_TRY(sl_keyring_secret(names, &h->name_key.bytes, err));
+    sl_object_of(p.names, kind, &info->id, number, shard, 0, &p.name);
     *ret = SL_HELD_TAKEN;
     sl_rc rc = sl_put(h->keepers[c->fill_place], &p, ret, err);
     if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_HELD_TAKEN)) { /* it may be read back */
@@ -75,7 +76,7 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
     uint8_t number = 0;
     bool given = false;
 
-    if (!sl_shard_of(l->pack.session, info, &number, &given))
+    if (!sl_shard_of(&l->pack.session, info, &number, &given))
         return sl_fail(err, SL_E_USAGE,
                        _("keeper '%s' has shard number %u, which another keeper has in an older "
                          "session"),
@@ -89,7 +90,7 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
         if (l->unbuilt)
             return SL_OK;
         SL_TRY(sl_care_rebuild(h, l, number, h->other, err));
-        return put(c, h, l->pack.names, SL_OBJECT_FULL, l->pack.number, number,
+        return put(c, h, &l->pack.names, SL_OBJECT_FULL, l->pack.number, number,
                    &l->got.said[c->fill_place].held, err);
     }
     bytes[c->fill_place] = h->other;
@@ -120,8 +121,9 @@ static sl_rc put_slip(struct care *c, const struct sl_journal_entry *e, struct s
     enum sl_held held = SL_HELD_MEMORY;
 
     SL_TRY(sl_care_reach(c, h, c->fill_place, err));
-    SL_TRY(put(c, h, &c->in->journal->sessions[e->session].names, SL_OBJECT_SLIP, e->number, 0,
-               &held, err));
+    const struct sl_wrapped_key names = sl_session_at(c->in->journal, e->session).names;
+    SL_TRY(sl_journal_sound(c->in->journal, err));
+    SL_TRY(put(c, h, &names, SL_OBJECT_SLIP, e->number, 0, &held, err));
     c->filled->weak += held == SL_HELD_MEMORY ? 1 : 0;
     return SL_OK;
 }
@@ -161,10 +163,12 @@ static sl_rc fill_entries(struct care *c, struct sl_err *err)
 {
     const struct sl_journal *j = c->in->journal;
 
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->sessions[j->entries[i].session].role != 0) /* strangers are given to nobody */
-            SL_TRY(fill_entry(c, &j->entries[i], err));
-    return SL_OK;
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (sl_session_at(j, e.session).role != 0) /* strangers are given to nobody */
+            SL_TRY(fill_entry(c, &e, err));
+    }
+    return sl_journal_sound(j, err);
 }
 
 /* ---- the whole ---- */
@@ -173,17 +177,15 @@ static sl_rc fill_entries(struct care *c, struct sl_err *err)
 static sl_rc all_packs(struct care *c, struct sl_err *err)
 {
     const struct sl_journal *j = c->in->journal;
-    uint32_t *parts = calloc(j->entry_count + 1, sizeof *parts);
-    size_t count = 0;
 
-    SL_TRY(sl_have(parts, err));
-    for (uint32_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind == SL_ENTRY_PART && j->entries[i].belief == SL_BELIEF_YES)
-            parts[count++] = i;
-    sl_rc rc = sl_journal_packs(j, parts, count, &c->packs, err);
-    free(parts);
-    c->filled->unbuilt += rc == SL_OK ? c->packs.lost : 0;
-    return rc;
+    c->packs = sl_pack_runs_none(j);
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
+            SL_TRY(sl_pack_runs_add(&c->packs, j, &e, err));
+    }
+    c->filled->unbuilt += c->packs.lost;
+    return sl_pack_runs_settle(&c->packs, err);
 }
 
 static sl_rc run(struct care *c, struct sl_err *err)

@@ -18,13 +18,15 @@ static enum sl_held held_at(const struct sl_journal *j, const struct sl_journal_
                                           : SL_HELD_LACKS;
 }
 
-void sl_care_list_slips(struct care *c, const size_t *entries, size_t count, slip_told *tell)
+void sl_care_list_slips(struct care *c, const struct sl_table *entries, slip_told *tell)
 {
     const struct sl_journal *j = c->in->journal;
 
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < entries->count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(entries, i));
         for (size_t place = 0; place < c->in->vault->keeper_count; place++)
-            tell(c, i, place, held_at(j, &j->entries[entries[i]], place));
+            tell(c, i, &e, place, held_at(j, &e, place));
+    }
 }
 
 static void know_keepers(struct care *c)
@@ -38,31 +40,40 @@ static void know_keepers(struct care *c)
     }
 }
 
-sl_rc sl_care_glance(const struct sl_care_in *in, const struct sl_roll *rolls,
-                     const uint32_t *lacking, size_t count, bool *ret, struct sl_err *err)
-{
-    struct sl_checked *one = calloc(1, sizeof *one); /* some 20 KiB */
-    struct care *c = calloc(1, sizeof *c);
-    struct sl_care_in knows = *in;
-    sl_rc rc = one != NULL && c != NULL ? SL_OK : sl_fail_memory(err);
+struct sl_glancing {
+    struct care care;
+    struct sl_care_in knows;
+    struct sl_checked one;
+};
 
-    if (rc == SL_OK) {
-        c->in = &knows;
-        c->recalls = c->glances = true;
-        know_keepers(c);
-    }
-    for (size_t i = 0; i < count && rc == SL_OK; i++) {
-        struct sl_err why = { 0 };
-        knows.lacking = lacking[i];
-        rc = sl_care_judge_roll(c, &rolls[i], one, &why);
-        ret[i] = rc == SL_OK;
-        rc = rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK : rc;
-        if (rc != SL_OK)
-            (void)sl_fail(err, rc, "%s", why.text);
-    }
-    if (c != NULL)
-        sl_pack_runs_clear(&c->packs);
-    free(c);
-    free(one);
-    return rc;
+sl_rc sl_glancing_new(const struct sl_care_in *in, struct sl_glancing **ret, struct sl_err *err)
+{
+    struct sl_glancing *g = calloc(1, sizeof *g);
+
+    SL_TRY(sl_have(g, err));
+    g->knows = *in;
+    g->care.in = &g->knows;
+    g->care.recalls = g->care.glances = true;
+    know_keepers(&g->care);
+    *ret = g;
+    return SL_OK;
+}
+
+void sl_glancing_free(struct sl_glancing *g)
+{
+    if (g != NULL)
+        sl_pack_runs_clear(&g->care.packs);
+    free(g);
+}
+
+sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
+                     bool *safe, struct sl_err *err)
+{
+    struct sl_err why = { 0 };
+
+    g->knows.lacking = lacking;
+    const sl_rc rc = sl_care_judge_roll(&g->care, roll, &g->one, &why);
+    *safe = rc == SL_OK;
+    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
+                                                                 : sl_fail(err, rc, "%s", why.text);
 }

@@ -14,6 +14,7 @@
 #define CARE_WORKERS_MAX 5u
 #define MEMORY_BYTES     (104u << 20) /* of 128 MiB: hands and journal; with --low-memory: */
 #define MEMORY_LOW_BYTES (38u << 20)
+#define THREADS_BYTES    (256u << 10) /* of one keeper */
 
 struct look { /* one pack */
     size_t session;
@@ -26,18 +27,20 @@ struct look { /* one pack */
 struct hands { /* what one worker has of its own */
     struct sl_keeper *keepers[SL_KEEPERS_MAX];
     struct sl_aead *tags;
-    uint8_t *other; /* shards that it makes */
+    struct sl_tag_key tag_key;   /* of the pack at hand */
+    struct sl_name_key name_key; /* of what is put */
+    uint8_t *other;              /* shards that it makes */
     struct look look;
 };
 
 struct care { /* one run */
     const struct sl_care_in *in;
     struct sl_hands *ready;
-    struct sl_gather *gather;         /* once packs are looked at */
-    struct sl_tag_key *tags;          /* by session of the journal; the gathering's */
+    struct sl_gather *gather; /* once packs are looked at */
+
     size_t made, workers, rooms;      /* shards that each worker has room for; of the gathering */
     uint8_t *scratch[SL_KEEPERS_MAX]; /* for proofs of slips */
-    bool rests; /* the journal, while packs are looked at: there is no room for both */
+
     bool down[SL_KEEPERS_MAX];
     struct sl_keeper_place where[SL_KEEPERS_MAX];
     char trouble[SL_KEEPERS_MAX][256]; /* the first of each */
@@ -56,12 +59,11 @@ struct care { /* one run */
     struct sl_err why;
     struct hands hands[CARE_WORKERS_MAX];
     struct sl_checked *checked; /* check.c */
-    const size_t *entries;      /* that are looked at */
-    bool *there;                /* atomic: some keeper gives that one */
+    struct sl_table there;      /* of each entry that is looked at: some keeper gives it */
     bool recalls;               /* packs are not read: recall.c */
     bool by_word;               /* ... and some proofs are the word of who offloaded them */
     bool glances;               /* nor are entries: glance.c; what was known of a roll: */
-    const struct sl_roll *known_of;
+    size_t known_of;            /* its index, and 1 */
     struct sl_proved_roll known;
     struct {
         bool looked, any, unknown, begun;
@@ -93,8 +95,7 @@ void sl_care_end(struct care *c);
 /* check.c: fill *ret for one roll, as sl_care_check() does; c->packs is cleared by the caller. */
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
                          struct sl_err *err);
-/* Run the work over every pack of c->packs; it may ask the journal nothing of entries. After
- * SL_E_SYSTEM nobody may: the journal perhaps still rests. */
+/* Run the work over every pack of c->packs. */
 sl_rc sl_care_packs(struct care *c, struct sl_err *err);
 
 /* Read any k shards of a pack, or as many as are right. */
@@ -104,14 +105,15 @@ sl_rc sl_care_rebuild(struct hands *h, const struct look *l, uint8_t number, uin
                       struct sl_err *err);
 /* Gather, and have every keeper prove its shard. */
 sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err);
-/* slips.c: read the slips of these entries (indices in the journal) at every keeper, and past its
- * cache. What keeper `place` has of entries[i] is told from several threads, each with a place of
- * its own. */
-typedef void slip_told(struct care *c, size_t i, size_t place, enum sl_held held);
-sl_rc sl_care_prove_slips(struct care *c, const size_t *entries, size_t count, slip_told *tell,
+/* slips.c: read the slips of these entries (a table of their indices) at every keeper, and past its
+ * cache. What keeper `place` has of `e`, number i of them, is told from several threads, each with
+ * a place of its own. */
+typedef void slip_told(struct care *c, size_t i, const struct sl_journal_entry *e, size_t place,
+                       enum sl_held held);
+sl_rc sl_care_prove_slips(struct care *c, const struct sl_table *entries, slip_told *tell,
                           struct sl_err *err);
 /* glance.c: the same by what keepers list, from this thread. */
-void sl_care_list_slips(struct care *c, const size_t *entries, size_t count, slip_told *tell);
+void sl_care_list_slips(struct care *c, const struct sl_table *entries, slip_told *tell);
 /* Does the keeper hold this slip under that name? For one keeper from one thread at a time. */
 enum sl_held sl_care_prove_one(struct care *c, struct hands *h, size_t place,
                                const struct sl_object *name, struct sl_view bytes,

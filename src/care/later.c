@@ -47,10 +47,10 @@ static size_t strike_known(const struct sl_journal *j, const struct sl_id *keepe
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++)
         for (size_t i = 0; i < j->entry_count && left > 0; i++) {
-            const struct sl_journal_entry *e = &j->entries[i];
+            const struct sl_journal_entry e = sl_entry_at(j, i);
             struct sl_object o;
-            sl_object_of(&j->sessions[e->session].names, SL_OBJECT_SLIP, keeper, e->number, 0,
-                         attempt, &o);
+            const struct sl_wrapped_key names = sl_session_at(j, e.session).names;
+            sl_object_by_wrapped(&names, SL_OBJECT_SLIP, keeper, e.number, 0, attempt, &o);
             size_t at = sl_names_place(slips, o.name);
             if (at == slips->count || struck[at])
                 continue;
@@ -99,17 +99,17 @@ static sl_rc look_at_spool(struct care *c, struct sl_err *err)
 static bool has_strangers(const struct care *c, const char *name)
 {
     const struct sl_journal *j = c->in->journal;
-    const size_t count = sl_journal_believed_rolls(j);
-    struct sl_id *known = calloc(count + 1, sizeof *known);
+    SL_AUTO_CLEAR(table) known = sl_table_new(j->pager, sizeof(struct sl_id));
     unsigned strangers = 0;
 
-    if (known == NULL)
-        return true;
-    for (size_t i = 0; i < count; i++)
-        known[i] = sl_journal_believed_roll(j, i)->id;
-    sl_rc rc = sl_state_strangers(c->in->home, c->in->vault, name, known, count, &strangers, NULL);
-    free(known);
-    return rc != SL_OK || strangers > 0;
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_id id = sl_roll_at(j, i).id;
+        if (sl_table_add(&known, &id, NULL) != SL_OK)
+            return true;
+    }
+    return sl_state_strangers(c->in->home, c->in->vault, name, NULL, &known, &strangers, NULL) !=
+               SL_OK ||
+           strangers > 0;
 }
 
 void sl_care_look_at_spool(struct care *c)
@@ -163,46 +163,31 @@ static void tell_begun(const struct care *c, const struct sl_roll *roll, struct 
 
 /* ---- what is in the journal ---- */
 
-/* Rolls whose names begin so stand together in the journal: where they end. */
-static size_t end_of_names(const struct sl_journal *j, int locker, const char *name, size_t len)
-{
-    size_t from = 0, to = j->roll_count;
-
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        const struct sl_roll *r = &j->rolls[middle];
-        if (r->locker < locker || (r->locker == locker && strncmp(r->name, name, len) <= 0))
-            from = middle + 1;
-        else
-            to = middle;
-    }
-    return from;
-}
-
 static bool is_later(const struct sl_roll *r, const struct sl_roll *than, size_t len)
 {
-    return r->whole && r->claimed >= than->claimed && r != than && !sl_id_same(&r->id, &than->id) &&
-           is_namesake(than, len, r);
+    return r->whole && r->claimed >= than->claimed && r->index != than->index &&
+           !sl_id_same(&r->id, &than->id) && is_namesake(than, len, r);
 }
 
 /* Nobody finishes an offload that was run again from its beginning. The last of them is named. */
 static void tell_later(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
 {
     const struct sl_journal *j = c->in->journal;
-    size_t len = strcspn(roll->name, "~");
+    const size_t len = strcspn(roll->name, "~");
+    const struct sl_view name = { (const uint8_t *)roll->name, len };
 
     if (roll->locker < 0)
         return;
-    for (size_t i = end_of_names(j, roll->locker, roll->name, len); i > 0; i--) {
-        const struct sl_roll *r = &j->rolls[i - 1];
-        if (r->locker != roll->locker || strncmp(r->name, roll->name, len) != 0)
+    for (size_t i = sl_journal_seek_roll(j, roll->locker, name, true); i > 0; i--) {
+        const struct sl_roll r = sl_roll_at(j, i - 1);
+        if (r.locker != roll->locker || strncmp(r.name, roll->name, len) != 0)
             return;
-        if (!is_later(r, roll, len))
+        if (!is_later(&r, roll, len))
             continue;
         sl_facts_tell(f, SL_REMARK_UNSAFE,
                       _("'%s' is a later offload of that name, and whole: where it is of the same "
                         "card, 'safelight check %s' tells whether that may be formatted"),
-                      r->name, sl_typed(r->name).text);
+                      r.name, sl_typed(r.name).text);
         return;
     }
 }

@@ -57,14 +57,14 @@ static void look_at_keepers(struct care *c)
 static void share_memory(struct care *c)
 {
     size_t budget = c->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t taken = sl_hands_memory(c->in->vault, SL_GATHER_HANDS) + c->in->beside;
+    size_t taken = sl_hands_memory(c->in->vault, SL_GATHER_HANDS) + c->in->beside +
+                   c->in->vault->keeper_count * THREADS_BYTES;
     size_t all =
         sl_journal_leaves(c->in->journal, budget > taken ? budget - taken : 0) / SL_FULL_BYTES;
-    size_t n = c->in->vault->keeper_count, k = 1, most = c->in->vault->net.connections;
+    size_t n = c->in->vault->keeper_count,
+           k = c->in->journal->need_most > 0 ? c->in->journal->need_most : 1;
+    size_t most = c->in->vault->net.connections;
 
-    for (size_t i = 0; i < c->in->journal->session_count; i++)
-        if (c->in->journal->sessions[i].explained.need > k)
-            k = c->in->journal->sessions[i].explained.need;
     c->made = c->filled != NULL || n <= k ? 1 : n - k;
     if (k + c->made >= all)
         c->made = all > k + 2 ? all - k - 1 : 1;
@@ -75,7 +75,6 @@ static void share_memory(struct care *c)
         c->workers = 1;
     size_t held = c->workers * (k + c->made), spare = all > held ? all - held : 1;
     c->rooms = c->workers * k + (spare < SL_GATHER_HANDS * n ? spare : SL_GATHER_HANDS * n);
-    c->rests = all <= held && sl_journal_would_rest(c->in->journal, c->in->home);
 }
 
 static sl_rc make_hands(const struct care *c, struct hands *h, struct sl_err *err)
@@ -91,15 +90,17 @@ static void clear_hands(struct hands *h)
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         sl_keeper_free(h->keepers[i]);
     sl_aead_free(h->tags);
+    sl_secret_free(h->tag_key.bytes);
+    sl_secret_free(h->name_key.bytes);
     free(h->other);
 }
 
 sl_rc sl_care_begin(struct care *c, const struct sl_care_in *in, struct sl_err *err)
 {
     c->in = in;
+    if (!c->recalls)
+        sl_journal_make_way(in->journal);
     share_memory(c);
-    c->tags = calloc(in->journal->session_count + 1, sizeof *c->tags);
-    SL_TRY(sl_have(c->tags, err));
     SL_TRY(make_hands(c, &c->hands[0], err));
     SL_TRY(sl_hands_new(in->os, in->vault, SL_PATIENCE_ANSWER, &c->ready, err));
     c->ready->way.voice = in->voice;
@@ -112,7 +113,7 @@ void sl_care_end(struct care *c)
 {
     sl_gather_free(c->gather);
     sl_gate_free(c->turn);
-    free(c->tags);
+
     sl_pack_runs_clear(&c->packs);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         free(c->scratch[i]);
@@ -126,19 +127,19 @@ void sl_care_end(struct care *c)
 sl_rc sl_care_gather(struct care *c, struct look *l, struct sl_err *err)
 {
     SL_TRY(sl_gather_pack(c->gather, &l->pack, &l->got, err));
-    l->unbuilt = l->got.count < l->pack.session->need;
+    l->unbuilt = l->got.count < l->pack.session.need;
     return SL_OK;
 }
 
 sl_rc sl_care_rebuild(struct hands *h, const struct look *l, uint8_t number, uint8_t *to,
                       struct sl_err *err)
 {
-    struct sl_shard_id id = { &l->pack.tags, l->pack.number, number };
+    struct sl_shard_id id = { &h->tag_key, l->pack.number, number };
     const uint8_t *from[SL_NEED_MAX];
 
-    for (unsigned i = 0; i < l->pack.session->need; i++)
+    for (unsigned i = 0; i < l->pack.session.need; i++)
         from[i] = l->got.object[i] + SL_SHARD_HEAD_BYTES;
-    SL_TRY(sl_code_rebuild(l->pack.session->need, l->got.number, from, number,
+    SL_TRY(sl_code_rebuild(l->pack.session.need, l->got.number, from, number,
                            to + SL_SHARD_HEAD_BYTES, err));
     sl_shard_head_make(h->tags, &id, to + SL_SHARD_HEAD_BYTES, to);
     return SL_OK;
@@ -161,7 +162,7 @@ sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct
         bool given = false;
         if (said[i].over)
             continue;
-        if (!sl_shard_of(l->pack.session, &c->in->vault->keepers[i], &number, &given)) {
+        if (!sl_shard_of(&l->pack.session, &c->in->vault->keepers[i], &number, &given)) {
             said[i] = (struct sl_said){ .over = true, .held = SL_HELD_LACKS, .unfilled = true };
             continue;
         }
@@ -181,34 +182,19 @@ sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct
 
 /* ---- all of them ---- */
 
-static sl_rc know_tags(struct care *c, size_t session, struct sl_err *err)
-{
-    struct sl_tag_key own = { 0 };
-
-    if (c->tags[session].bytes != NULL)
-        return SL_OK;
-    SL_TRY(sl_journal_tags(c->in->journal, session, &own, err));
-    return sl_gather_keep(c->gather, own, &c->tags[session], err);
-}
-
 static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err *err)
 {
-    const struct sl_journal *j = c->in->journal;
-
-    while (c->next_run < c->packs.count && c->next_pack == c->packs.at[c->next_run].count) {
+    *end = c->next_run == c->packs.at.count;
+    if (*end)
+        return SL_OK;
+    const struct sl_pack_run r = sl_pack_run_at(&c->packs, c->next_run);
+    const struct sl_journal_session s = sl_session_at(c->in->journal, r.session);
+    SL_TRY(sl_journal_sound(c->in->journal, err));
+    *l = (struct look){ .session = r.session, .pack = sl_session_pack(&s, r.first + c->next_pack) };
+    if (++c->next_pack == r.count) {
         c->next_run++;
         c->next_pack = 0;
     }
-    *end = c->next_run == c->packs.count;
-    if (*end)
-        return SL_OK;
-    const struct sl_pack_run *r = &c->packs.at[c->next_run];
-    SL_TRY(know_tags(c, r->session, err));
-    *l = (struct look){ .session = r->session,
-                        .pack = { .session = &j->sessions[r->session].explained,
-                                  .names = &j->sessions[r->session].names,
-                                  .tags = c->tags[r->session],
-                                  .number = r->first + c->next_pack++ } };
     return sl_voice_go_on(c->in->voice, err);
 }
 
@@ -238,7 +224,9 @@ static void look_at_packs(void *job, size_t worker)
     while (c->rc == SL_OK && (c->rc = next_pack(c, l, &end, &c->why)) == SL_OK && !end) {
         struct sl_err why = { 0 };
         sl_gate_unlock(c->turn);
-        sl_rc rc = c->work(c, h, l, &why);
+        sl_rc rc = sl_keyring_secret(&l->pack.tags, &h->tag_key.bytes, &why);
+        if (rc == SL_OK)
+            rc = c->work(c, h, l, &why);
         sl_gather_done(c->gather, &l->got);
         sl_gate_lock(c->turn);
         if (rc == SL_OK) {
@@ -269,34 +257,14 @@ static sl_rc start_gathering(struct care *c, struct sl_err *err)
     return sl_gather_new(&in, &c->gather, err);
 }
 
-/* ---- in turns with the journal ---- */
-
-static sl_rc make_room(struct care *c, struct sl_err *err)
-{
-    for (size_t i = 0; i < c->packs.count; i++) {
-        SL_TRY(sl_voice_go_on(c->in->voice, err));
-        SL_TRY(know_tags(c, c->packs.at[i].session, err));
-    }
-    sl_journal_rest(c->in->journal, c->in->home);
-    return SL_OK;
-}
-
-static sl_rc give_back(struct care *c, struct sl_err *err)
-{
-    sl_gather_forget(c->gather);
-    return sl_journal_wake(c->in->journal, err);
-}
-
 sl_rc sl_care_packs(struct care *c, struct sl_err *err)
 {
     if (c->gather == NULL)
         SL_TRY(start_gathering(c, err));
     c->next_run = 0;
     c->next_pack = 0;
-    if (c->rests)
-        SL_TRY(make_room(c, err));
+
     sl_crew_each(c->workers, c->workers, look_at_packs, c);
-    if (c->rests)
-        SL_TRY(give_back(c, err));
+
     return c->rc == SL_OK ? SL_OK : sl_fail(err, c->rc, "%s", c->why.text);
 }

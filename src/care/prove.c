@@ -38,21 +38,25 @@ void sl_prover_free(struct sl_prover *p)
     free(p);
 }
 
-static void note_slip(struct care *c, size_t i, size_t place, enum sl_held held)
+static void note_slip(struct care *c, size_t i, const struct sl_journal_entry *e, size_t place,
+                      enum sl_held held)
 {
     struct sl_prover *p = (struct sl_prover *)c; /* its first member */
 
     (void)i;
+    (void)e;
     if (held == SL_HELD_PROVED)
         (void)__atomic_or_fetch(&p->entry, 1u << place, __ATOMIC_RELAXED);
 }
 
 uint32_t sl_prover_entry(struct sl_prover *p, const struct sl_journal_entry *e)
 {
-    size_t entry = (size_t)(e - p->care.in->journal->entries);
+    SL_AUTO_CLEAR(table) one = sl_table_of_numbers(p->care.in->journal->pager);
 
     p->entry = 0;
-    return sl_care_prove_slips(&p->care, &entry, 1, note_slip, NULL) == SL_OK ? p->entry : 0;
+    if (sl_table_add_number(&one, e->index, NULL) != SL_OK)
+        return 0;
+    return sl_care_prove_slips(&p->care, &one, note_slip, NULL) == SL_OK ? p->entry : 0;
 }
 
 static sl_rc look_at(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
@@ -61,7 +65,7 @@ static sl_rc look_at(struct care *c, struct hands *h, struct look *l, struct sl_
     const uint8_t *from[SL_NEED_MAX];
     struct sl_proved_pack pack = { .session = l->session,
                                    .pack = l->pack.number,
-                                   .need = l->pack.session->need,
+                                   .need = l->pack.session.need,
                                    .number = l->got.number,
                                    .from = from };
 
@@ -79,10 +83,9 @@ static sl_rc look_at(struct care *c, struct hands *h, struct look *l, struct sl_
 static sl_rc list_packs(size_t session, const uint64_t *packs, size_t count,
                         struct sl_pack_runs *ret, struct sl_err *err)
 {
-    ret->at = calloc(count + 1, sizeof *ret->at);
-    SL_TRY(sl_have(ret->at, err));
+
     for (size_t i = 0; i < count; i++)
-        ret->at[ret->count++] = (struct sl_pack_run){ session, packs[i], 1 };
+        SL_TRY(sl_table_add(&ret->at, &(struct sl_pack_run){ session, packs[i], 1 }, err));
     ret->packs = count;
     return SL_OK;
 }
@@ -91,6 +94,7 @@ sl_rc sl_prover_packs(struct sl_prover *p, size_t session, const uint64_t *packs
                       sl_prover_each *each, void *who, struct sl_err *err)
 {
     sl_pack_runs_clear(&p->care.packs);
+    p->care.packs = sl_pack_runs_none(p->care.in->journal);
     SL_TRY(list_packs(session, packs, count, &p->care.packs, err));
     p->care.work = look_at;
     p->each = each;

@@ -34,9 +34,9 @@ static struct sl_proved_roll known_here(struct care *c, const struct sl_roll *ro
         return (struct sl_proved_roll){ 0 };
     if (!c->glances)
         return sl_proved_roll(c->in->home, c->in->vault, roll->last);
-    if (c->known_of != roll)
+    if (c->known_of != roll->index + 1)
         c->known = sl_proved_roll_before(c->in->home, c->in->vault, roll->last);
-    c->known_of = roll;
+    c->known_of = roll->index + 1;
     return c->known;
 }
 

@@ -166,33 +166,40 @@ static struct sl_cli_shown margin_of(const struct sl_status_roll *r, unsigned ne
     return s;
 }
 
-/* The roll of small copies that belongs to this one; NULL: there is none here. Rolls stand by
- * their names, so it is among the next that begin alike. */
-static const struct sl_status_roll *copies_of(const struct sl_status *s,
-                                              const struct sl_status_roll *r)
+struct shown { /* a status, for as long as it is */
+    const struct sl_status *s;
+    const struct sl_status_rolls *rolls;
+};
+
+struct roll {
+    struct sl_status_roll is;
+    bool small_copies; /* the roll of these can be restored from what keepers list */
+};
+
+/* Rolls stand by their names, so its small copies are among the next that begin alike. */
+static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct sl_err *err)
 {
+    const struct sl_status_roll *r = &ret->is;
     char name[sizeof r->roll + sizeof SL_PROXIES_END];
+    struct sl_status_roll next;
 
+    SL_TRY(sl_status_roll_at(all.rolls, number, &ret->is, err));
+    ret->small_copies = false;
     (void)snprintf(name, sizeof name, "%s" SL_PROXIES_END, r->roll);
-    for (const struct sl_status_roll *next = r + 1;
-         next < s->rolls + s->roll_count && next->readable &&
-         strcmp(next->locker, r->locker) == 0 && strncmp(next->roll, r->roll, strlen(r->roll)) == 0;
-         next++)
-        if (strcmp(next->roll, name) == 0)
-            return next;
-    return NULL;
-}
-
-/* Can it be restored from what keepers list? */
-static bool is_abroad(const struct sl_status *s, const struct sl_status_roll *r)
-{
-    return r != NULL && r->keepers_full >= s->need;
+    while (r->readable && ++number < all.s->roll_count) {
+        SL_TRY(sl_status_roll_at(all.rolls, number, &next, err));
+        if (strcmp(next.locker, r->locker) != 0 ||
+            strncmp(next.roll, r->roll, strlen(r->roll)) != 0)
+            break;
+        ret->small_copies |= strcmp(next.roll, name) == 0 && next.keepers_full >= all.s->need;
+    }
+    return SL_OK;
 }
 
 /* What set, director and whoever is abroad can all speak of; then what only keepers tell. */
-static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
-                       const struct sl_status_roll *r)
+static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const struct roll *roll)
 {
+    const struct sl_status_roll *r = &roll->is;
     char name[2 * sizeof(struct sl_cli_shown)];
 
     sl_cli_sentence(
@@ -206,13 +213,15 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
                     r->readable ? name : _("this home cannot read it"),
                     r->whole ? _("whole") : _("not whole"), r->keepers_full, sl_cli_counted(s),
                     margin_of(r, s->need).text);
-    if (r->readable && !is_abroad(s, r) && is_abroad(s, copies_of(s, r)))
+    if (r->keepers_full < s->need && roll->small_copies)
         sl_cli_print(o, "%s",
                      _("    its small copies are all there; the originals are on their way\n"));
 }
 
-static void print_rolls(struct sl_cli_out *o, const struct sl_status *s)
+static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *err)
 {
+    const struct sl_status *s = all.s;
+
     if (s->shut_parts > 0)
         sl_cli_print(o, _("parts of rolls in lockers that are not open here: %llu\n"),
                      (unsigned long long)s->shut_parts);
@@ -221,13 +230,18 @@ static void print_rolls(struct sl_cli_out *o, const struct sl_status *s)
                      ? _("rolls (may a card be formatted? safelight status NUMBER):\n")
                  : s->shut_parts == 0 ? _("no rolls\n")
                                       : "");
-    for (size_t i = 0; i < s->roll_count; i++)
-        print_roll(o, s, &s->rolls[i]);
+    for (size_t i = 0; i < s->roll_count; i++) {
+        struct roll r;
+        SL_TRY(roll_at(all, i, &r, err));
+        print_roll(o, s, &r);
+    }
+    return SL_OK;
 }
 
 /* Each with the one command that believes it and no other. */
-static void print_revoked(struct sl_cli *c, const struct sl_status *s)
+static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *err)
 {
+    const struct sl_status *s = all.s;
     char command[SL_CLI_COMMAND_BYTES] = "safelight kit believe ";
     struct sl_cli_out *o = &c->out;
 
@@ -240,20 +254,23 @@ static void print_revoked(struct sl_cli *c, const struct sl_status *s)
               "  the owner may have been told that the card is safe to format: ask them\n"
               "  the maker believes one roll, and no other, by:\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
-        const struct sl_revoked_roll *r = &s->revoked[i];
-        struct sl_cli_shown locker = sl_cli_show(r->is.locker), roll = sl_cli_show(r->is.roll);
-        sl_cli_print(o, _("  %s%s%s: %s, by '%s', %s\n"), locker.text, r->is.readable ? "/" : "",
-                     roll.text, r->is.whole ? _("whole") : _("not whole"),
-                     sl_cli_show(r->is.author).text, sl_cli_date(r->claimed).text);
-        if (r->entry[0] != '\0')
-            sl_cli_print(o, "    %s%.32s\n", command, r->entry);
+        struct sl_revoked_roll r;
+        SL_TRY(sl_status_revoked_at(all.rolls, i, &r, err));
+        struct sl_cli_shown locker = sl_cli_show(r.is.locker), roll = sl_cli_show(r.is.roll);
+        sl_cli_print(o, _("  %s%s%s: %s, by '%s', %s\n"), locker.text, r.is.readable ? "/" : "",
+                     roll.text, r.is.whole ? _("whole") : _("not whole"),
+                     sl_cli_show(r.is.author).text, sl_cli_date(r.claimed).text);
+        if (r.entry[0] != '\0')
+            sl_cli_print(o, "    %s%.32s\n", command, r.entry);
         else
             sl_cli_print(o, "%s", _("    no keeper that answers gives its beginning\n"));
     }
+    return SL_OK;
 }
 
-static void print(struct sl_cli *c, const struct sl_status *s)
+static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
 {
+    const struct sl_status *s = all.s;
     struct sl_cli_out *o = &c->out;
 
     sl_cli_print(o,
@@ -265,8 +282,8 @@ static void print(struct sl_cli *c, const struct sl_status *s)
     print_people(o, s);
     sl_cli_only_key(c, s->only_key);
     if (s->can_read) {
-        print_rolls(o, s);
-        print_revoked(c, s);
+        SL_TRY(print_rolls(o, all, err));
+        SL_TRY(print_revoked(c, all, err));
         sl_cli_print(o, _("journal: entries %llu, sessions %llu\n"), (unsigned long long)s->entries,
                      (unsigned long long)s->sessions);
     } else {
@@ -278,6 +295,7 @@ static void print(struct sl_cli *c, const struct sl_status *s)
                        "waiting here: %llu objects; rolls begun here and not yet safe: %u\n",
                        s->waiting_objects),
                     (unsigned long long)s->waiting_objects, s->unfinished);
+    return SL_OK;
 }
 
 static void write_roll(struct sl_json_pen *p, const struct sl_status_roll *r)
@@ -292,37 +310,45 @@ static void write_roll(struct sl_json_pen *p, const struct sl_status_roll *r)
     sl_json_u64(p, "packs", r->packs);
 }
 
-static void write_rolls(struct sl_json_pen *p, const struct sl_status *s)
+static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err *err)
 {
+    struct roll r;
+    sl_rc rc = SL_OK;
+
     sl_json_array(p, "rolls");
-    for (size_t i = 0; i < s->roll_count; i++) {
-        const struct sl_status_roll *r = &s->rolls[i];
+    for (size_t i = 0; i < all.s->roll_count && (rc = roll_at(all, i, &r, err)) == SL_OK; i++) {
         sl_json_object(p, NULL);
-        write_roll(p, r);
-        sl_json_u64(p, "keepers_full", r->keepers_full);
-        sl_json_u64(p, "may_be_lost", r->may_be_lost);
-        sl_json_i64(p, "claimed", r->claimed);
-        sl_json_u64(p, "bytes", r->bytes);
-        sl_json_u64(p, "at_most", r->at_most);
-        sl_json_bool(p, "safe_by_lists", r->safe_by_lists);
-        sl_json_bool(p, "small_copies", r->readable && is_abroad(s, copies_of(s, r)));
+        write_roll(p, &r.is);
+        sl_json_u64(p, "keepers_full", r.is.keepers_full);
+        sl_json_u64(p, "may_be_lost", r.is.may_be_lost);
+        sl_json_i64(p, "claimed", r.is.claimed);
+        sl_json_u64(p, "bytes", r.is.bytes);
+        sl_json_u64(p, "at_most", r.is.at_most);
+        sl_json_bool(p, "safe_by_lists", r.is.safe_by_lists);
+        sl_json_bool(p, "small_copies", r.small_copies);
         sl_json_end(p);
     }
     sl_json_end(p);
+    return rc;
 }
 
-static void write_revoked(struct sl_json_pen *p, const struct sl_status *s)
+static sl_rc write_revoked(struct sl_json_pen *p, struct shown all, struct sl_err *err)
 {
+    struct sl_revoked_roll r;
+    sl_rc rc = SL_OK;
+
     sl_json_array(p, "revoked_rolls");
-    for (size_t i = 0; i < s->revoked_count; i++) {
-        const struct sl_revoked_roll *r = &s->revoked[i];
+    for (size_t i = 0;
+         i < all.s->revoked_count && (rc = sl_status_revoked_at(all.rolls, i, &r, err)) == SL_OK;
+         i++) {
         sl_json_object(p, NULL);
-        write_roll(p, &r->is);
-        sl_json_i64(p, "claimed", r->claimed);
-        sl_json_word(p, "entry", r->entry);
+        write_roll(p, &r.is);
+        sl_json_i64(p, "claimed", r.claimed);
+        sl_json_word(p, "entry", r.entry);
         sl_json_end(p);
     }
     sl_json_end(p);
+    return rc;
 }
 
 static void write_people(struct sl_json_pen *p, const struct sl_status *s)
@@ -382,13 +408,27 @@ static void write_json(const struct sl_cli *c, struct sl_json_pen *p, const stru
         sl_json_end(p);
     }
     sl_json_end(p);
-    write_rolls(p, s);
-    write_revoked(p, s);
+}
+
+static sl_rc show(void *who, const struct sl_status *s, const struct sl_status_rolls *rolls,
+                  struct sl_err *err)
+{
+    const struct shown all = { s, rolls };
+    struct sl_cli *c = who;
+
+    sl_cli_bar_off(&c->out);
+    for (unsigned i = 0; i < s->keeper_count; i++)
+        sl_cli_keeper_warn(&c->out, &s->keepers[i]);
+    SL_TRY(print(c, all, err));
+    struct sl_json_pen *pen = sl_cli_pen(&c->out, "status");
+    write_json(c, pen, s);
+    SL_TRY(write_rolls(pen, all, err));
+    return write_revoked(pen, all, err);
 }
 
 sl_rc sl_cli_status(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_status status = { 0 };
+
     struct sl_check job = { .recall = true };
     bool all = false;
     const struct sl_cli_option own[] = {
@@ -406,14 +446,5 @@ sl_rc sl_cli_status(struct sl_cli *c, struct sl_err *err)
                        sl_typed(job.roll).text);
     if (job.roll != NULL)
         return sl_cli_judge_rolls(c, &job, "status", err);
-    SL_TRY(all ? sl_status_of(c->sl, &c->at, &status, err)
-               : sl_status_known(c->sl, &c->at, &status, err));
-    sl_cli_bar_off(&c->out);
-    for (unsigned i = 0; i < status.keeper_count; i++)
-        sl_cli_keeper_warn(&c->out, &status.keepers[i]);
-    print(c, &status);
-    struct sl_json_pen *pen = sl_cli_pen(&c->out, "status");
-    write_json(c, pen, &status);
-    sl_status_clear(&status);
-    return SL_OK;
+    return sl_status_show(c->sl, &c->at, all, show, c, err);
 }

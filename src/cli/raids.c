@@ -83,14 +83,6 @@ static void step(const struct steps *to, const char *words, const char *name, co
     to->each(to->who, command, of_whom);
 }
 
-static bool has_all(const struct sl_status *s, unsigned keeper)
-{
-    for (size_t i = 0; i < s->roll_count; i++)
-        if ((s->rolls[i].full >> keeper & 1) == 0)
-            return false;
-    return true;
-}
-
 static bool survives_any(const struct sl_status *s)
 {
     bool all = s->left > s->need;
@@ -111,7 +103,7 @@ static void next_steps(const struct steps *to, const struct sl_status *s)
     if (waits)
         step(to, "send", "", NULL);
     for (unsigned i = 0; i < s->keeper_count && s->can_read; i++)
-        if ((s->here >> i & 1) != 0 && s->lines[i].waiting == 0 && !has_all(s, i))
+        if ((s->here >> i & 1) != 0 && s->lines[i].waiting == 0 && (s->have_all >> i & 1) == 0)
             step(to, "keeper fill ", sl_typed(s->keepers[i].alias).text, NULL);
     if (!survives_any(s))
         step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the maker"));

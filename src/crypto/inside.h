@@ -16,12 +16,10 @@
 #include "crypto/sign.h"
 #include "crypto/words.h"
 
-struct sl_secret { /* `at` is guarded memory of its own, or a keyring's */
+struct sl_secret { /* `at` is guarded memory */
     size_t len;
     uint8_t *at;
 };
-
-#define SL_KEYRING_BLOCK_BYTES ((16u << 10) - 16) /* with libsodium's canary whole pages */
 
 /* Fetching by name costs microseconds and takes locks; contexts made from these do not. */
 struct sl_crypto_parts {

@@ -1,79 +1,76 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Secrets side by side in guarded blocks of a few pages. See keyring.h.
+ * ChaCha20 under the ring's key, each number once. No tag: a wrapped key stays in this process, or
+ * lies in a page that is sealed as a whole. See keyring.h.
  */
 #include "crypto/keyring.h"
 
-#include <assert.h>
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
-#include "crypto/inside.h"
-
-struct block {
-    struct block *before;
-    struct sl_secret *bytes;
-    struct sl_secret keys[]; /* what callers hold: never moved */
-};
 
 struct sl_keyring {
-    size_t len, each, used; /* of a secret; how many fit a block; how many are in the newest */
-    struct block *newest;
+    struct sl_secret *key;
+    uint64_t wrapped;
 };
 
-sl_rc sl_keyring_new(size_t len, struct sl_keyring **ret, struct sl_err *err)
+sl_rc sl_keyring_new(struct sl_keyring **ret, struct sl_err *err)
 {
-    assert(len >= 1 && len <= SL_KEYRING_LEN_MAX);
-    struct sl_keyring *r = calloc(1, sizeof *r);
+    SL_AUTO_FREE(keyring) *r = calloc(1, sizeof *r);
 
     SL_TRY(sl_have(r, err));
-    r->len = len;
-    r->each = SL_KEYRING_BLOCK_BYTES / len;
-    *ret = r;
-    return SL_OK;
-}
-
-static sl_rc add_block(struct sl_keyring *r, struct sl_err *err)
-{
-    struct block *b = calloc(1, sizeof *b + r->each * sizeof *b->keys);
-
-    SL_TRY(sl_have(b, err));
-    sl_rc rc = sl_secret_blank(SL_KEYRING_BLOCK_BYTES, &b->bytes, err);
-    if (rc != SL_OK) {
-        free(b);
-        return rc;
-    }
-    b->before = r->newest;
-    r->newest = b;
-    r->used = 0;
-    return SL_OK;
-}
-
-sl_rc sl_keyring_add(struct sl_keyring *r, struct sl_view from, struct sl_secret **ret,
-                     struct sl_err *err)
-{
-    assert(from.len == r->len);
-    if (r->newest == NULL || r->used == r->each)
-        SL_TRY(add_block(r, err));
-    assert(r->newest != NULL);
-    struct sl_secret *s = &r->newest->keys[r->used];
-    *s = (struct sl_secret){ r->len, sl_secret_fill(r->newest->bytes) + r->used * r->len };
-    memcpy(s->at, from.at, from.len);
-    r->used++;
-    *ret = s;
+    SL_TRY(sl_secret_new(crypto_stream_chacha20_KEYBYTES, &r->key, err));
+    *ret = SL_TAKE(r);
     return SL_OK;
 }
 
 void sl_keyring_free(struct sl_keyring *r)
 {
-    if (r == NULL)
-        return;
-    while (r->newest != NULL) {
-        struct block *b = r->newest;
-        r->newest = b->before;
-        sl_secret_free(b->bytes);
-        free(b);
-    }
+    if (r != NULL)
+        sl_secret_free(r->key);
     free(r);
+}
+
+static void turn(const struct sl_keyring *r, uint64_t number, const uint8_t *from, uint8_t *to)
+{
+    uint8_t nonce[crypto_stream_chacha20_NONCEBYTES];
+
+    memcpy(nonce, &number, sizeof nonce);
+    (void)crypto_stream_chacha20_xor(to, from, SL_WRAPPED_KEY_BYTES, nonce,
+                                     sl_secret_expose(r->key).at);
+}
+
+struct sl_wrapped_key sl_keyring_wrap(struct sl_keyring *r, const uint8_t key[SL_WRAPPED_KEY_BYTES])
+{
+    struct sl_wrapped_key k = { .ring = r, .number = ++r->wrapped };
+
+    turn(r, k.number, key, k.bytes);
+    return k;
+}
+
+void sl_keyring_unwrap(const struct sl_wrapped_key *k, uint8_t ret[SL_WRAPPED_KEY_BYTES])
+{
+    if (k->ring != NULL)
+        turn(k->ring, k->number, k->bytes, ret);
+    else
+        memset(ret, 0, SL_WRAPPED_KEY_BYTES);
+}
+
+sl_rc sl_keyring_secret(const struct sl_wrapped_key *k, struct sl_secret **ret, struct sl_err *err)
+{
+    if (*ret == NULL)
+        SL_TRY(sl_secret_blank(SL_WRAPPED_KEY_BYTES, ret, err));
+    sl_keyring_unwrap(k, sl_secret_fill(*ret));
+    return SL_OK;
+}
+
+void sl_mac_take_wrapped(struct sl_mac *m, const struct sl_wrapped_key *k)
+{
+    uint8_t key[SL_WRAPPED_KEY_BYTES];
+
+    sl_keyring_unwrap(k, key);
+    sl_mac_take(m, (struct sl_view){ key, sizeof key });
+    sl_wipe(key, sizeof key);
 }

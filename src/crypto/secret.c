@@ -18,10 +18,10 @@
 static atomic_bool unlocked;
 
 /* Guarded memory costs ten system calls, and every age file that is opened asks for a key and a
- * chunk of it; every roll that is looked into for a key of its session, and a ring to keep it on. A
+ * chunk of it; every roll that is looked into for a key of its session. A
  * few of these stay here once they are freed: wiped, guarded and locked. */
 static const size_t SPARE_LENGTHS[] = { SL_AGE_FILE_KEY_BYTES, SL_AGE_CHUNK_BYTES,
-                                        SL_AEAD_KEY_BYTES, SL_KEYRING_BLOCK_BYTES };
+                                        SL_AEAD_KEY_BYTES };
 #define LENGTHS (sizeof SPARE_LENGTHS / sizeof *SPARE_LENGTHS)
 static _Atomic(struct sl_secret *) all_spares[LENGTHS][SPARES];
 

@@ -256,8 +256,8 @@ static const struct sl_journal_entry *next_added(const struct sl_journal *j,
 {
     const struct sl_journal_entry *next = NULL;
 
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+    for (size_t i = 0; i < j->words.count; i++) {
+        const struct sl_journal_entry *e = &j->words.at[i];
         if (e->kind != SL_ENTRY_KEEPER || e->belief != SL_BELIEF_YES ||
             (last != NULL && by_claim(e, last) <= 0))
             continue;

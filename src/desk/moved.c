@@ -28,9 +28,9 @@ const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct 
 {
     const struct sl_journal_entry *last = NULL;
 
-    for (size_t i = 0; i < j->entry_count; i++) {
+    for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_keeper_deed deed;
         if (e->kind != SL_ENTRY_MOVED || e->belief != SL_BELIEF_YES ||
             (last != NULL && !is_later(e, last)) || /* DEED-21 */

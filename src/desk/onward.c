@@ -55,12 +55,12 @@ static void let_go(struct onward *w, size_t place)
 
     sl_sign_key_public(&w->vault->sign, mine);
     for (size_t i = 0; i < w->journal->entry_count; i++) {
-        const struct sl_journal_entry *e = &w->journal->entries[i];
-        const struct sl_journal_session *s = &w->journal->sessions[e->session];
+        const struct sl_journal_entry e = sl_entry_at(w->journal, i);
+        const struct sl_journal_session s = sl_session_at(w->journal, e.session);
         struct sl_object name;
-        if (!s->said || e->held == 0 || memcmp(s->explained.author, mine, sizeof mine) != 0)
+        if (!s.said || e.held == 0 || memcmp(s.explained.author, mine, sizeof mine) != 0)
             continue;
-        sl_object_of(&s->names, SL_OBJECT_SLIP, keeper, e->number, 0, 0, &name);
+        sl_object_by_wrapped(&s.names, SL_OBJECT_SLIP, keeper, e.number, 0, 0, &name);
         if (sl_spool_has(w->spool, keeper, false, &name))
             (void)sl_spool_leave(w->spool, SL_HELD_LACKS, &none, keeper, &name, NULL);
     }
@@ -164,12 +164,13 @@ static void carry_all(struct sl *sl, struct sl_journal *j)
         const struct sl_journal_keeper *k = &j->keepers[place];
         bool may = k->handle != NULL && !k->handle->reads_only && !sl_quiet_lately(sl, place);
         for (size_t i = 0; i < j->entry_count && may && k->behind > 0; i++) {
-            if ((j->entries[i].behind >> place & 1) == 0)
+            struct sl_journal_entry e = sl_entry_at(j, i);
+            if ((e.behind >> place & 1) == 0)
                 continue;
             if (carried++ == CARRIED_ONCE || sl_go_on(sl, NULL) != SL_OK)
                 return;
             /* A keeper that takes nothing of us is asked once: another home may. */
-            may = sl_journal_carry(j, place, &j->entries[i], NULL) == SL_OK;
+            may = sl_journal_carry(j, place, &e, NULL) == SL_OK;
         }
     }
 }

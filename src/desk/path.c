@@ -37,14 +37,16 @@ sl_rc sl_vault_must_read(const struct sl_vault_open *o, int locker, struct sl_er
                    alias, sl_typed(alias).text);
 }
 
-/* What "a001" most likely means. NULL: there is none; locker -1: in any. */
-static const char *alike(const struct sl_journal *j, int locker, struct sl_view name)
+/* What "a001" most likely means. False: there is none; locker -1: in any. */
+static bool alike(const struct sl_journal *j, int locker, struct sl_view name, struct sl_roll *ret)
 {
-    for (size_t i = 0; i < j->roll_count; i++)
-        if ((locker < 0 || j->rolls[i].locker == locker) && strlen(j->rolls[i].name) == name.len &&
-            strncasecmp(j->rolls[i].name, (const char *)name.at, name.len) == 0)
-            return j->rolls[i].name;
-    return NULL;
+    for (size_t i = 0; i < j->roll_count; i++) {
+        *ret = sl_roll_at(j, i);
+        if ((locker < 0 || ret->locker == locker) && strlen(ret->name) == name.len &&
+            strncasecmp(ret->name, (const char *)name.at, name.len) == 0)
+            return true;
+    }
+    return false;
 }
 
 /* "A001" without its locker, as check and status take it: a roll, if there is one of that name. */
@@ -52,28 +54,28 @@ static sl_rc find_roll(const struct sl_journal *j, struct sl_view name, struct s
                        struct sl_err *err)
 {
     char shown[SL_PLAIN_BYTES(SL_ALIAS_MAX)];
+    struct sl_roll meant;
 
     for (int locker = 0; locker < (int)j->vault->locker_count; locker++) {
-        const struct sl_roll *roll = sl_journal_roll(j, locker, name);
-        if (roll != NULL && ret->roll != NULL)
-            return sl_fail(err, SL_E_USAGE,
-                           _("several lockers have a roll '%s': say which, like %s/%s"), roll->name,
-                           j->vault->lockers[locker].alias, roll->name);
-        if (roll == NULL)
+        if (!sl_journal_roll(j, locker, name, &ret->is))
             continue;
-        ret->roll = roll;
+        if (ret->roll != NULL)
+            return sl_fail(err, SL_E_USAGE,
+                           _("several lockers have a roll '%s': say which, like %s/%s"),
+                           ret->is.name, j->vault->lockers[locker].alias, ret->is.name);
+        ret->roll = &ret->is;
         ret->locker = locker;
     }
     if (ret->roll != NULL)
         return SL_OK;
-    const char *meant = alike(j, -1, name);
+    const bool near = alike(j, -1, name, &meant);
     if (name.len > SL_ALIAS_MAX)
         name.len = SL_ALIAS_MAX;
     (void)sl_plain(name, shown, sizeof shown);
-    return meant != NULL
-               ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': is it '%s'?"), shown, meant)
-               : sl_fail(err, SL_E_MISSING, _("there is no locker '%s', and no roll of that name"),
-                         shown);
+    return near ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': is it '%s'?"), shown,
+                          meant.name)
+                : sl_fail(err, SL_E_MISSING, _("there is no locker '%s', and no roll of that name"),
+                          shown);
 }
 
 static void take_rest(const char *at, struct sl_vault_path *ret)
@@ -83,8 +85,8 @@ static void take_rest(const char *at, struct sl_vault_path *ret)
         ret->rest.len--;
 }
 
-sl_rc sl_vault_path_read(const struct sl_vault_open *o, const struct sl_journal *j,
-                         const char *what, struct sl_vault_path *ret, struct sl_err *err)
+static sl_rc read_path(const struct sl_vault_open *o, const struct sl_journal *j, const char *what,
+                       struct sl_vault_path *ret, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
 
@@ -105,18 +107,24 @@ sl_rc sl_vault_path_read(const struct sl_vault_open *o, const struct sl_journal 
     }
     if (roll.len == 0)
         return SL_OK;
-    ret->roll = sl_journal_roll(j, ret->locker, roll);
+    ret->roll = sl_journal_roll(j, ret->locker, roll, &ret->is) ? &ret->is : NULL;
     if (ret->roll == NULL) /* who lacks the key cannot see the rolls either */
         SL_TRY(sl_vault_must_read(o, ret->locker, err));
     if (ret->roll == NULL) {
-        const char *meant = alike(j, ret->locker, roll);
-        return meant != NULL
+        struct sl_roll meant;
+        return alike(j, ret->locker, roll, &meant)
                    ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': is it '%s'?"),
-                             sl_show(what).text, meant)
+                             sl_show(what).text, meant.name)
                    : sl_fail(err, SL_E_MISSING, _("there is no roll '%s'"), sl_show(what).text);
     }
     take_rest(at, ret);
     return SL_OK;
+}
+
+sl_rc sl_vault_path_read(const struct sl_vault_open *o, const struct sl_journal *j,
+                         const char *what, struct sl_vault_path *ret, struct sl_err *err)
+{
+    return sl_journal_unless_lost(j, read_path(o, j, what, ret, err), err);
 }
 
 sl_rc sl_vault_find(struct sl *sl, struct sl_vault_open *o, const char *what, struct sl_journal **j,
@@ -139,10 +147,9 @@ uint64_t sl_vault_shut_parts(const struct sl_journal *j)
 {
     uint64_t count = 0;
 
-    for (size_t i = 0; i < j->entry_count; i++)
-        count += j->entries[i].kind == SL_ENTRY_PART && j->entries[i].belief == SL_BELIEF_YES &&
-                         !j->entries[i].readable
-                     ? 1
-                     : 0;
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        count += e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES && !e.readable ? 1 : 0;
+    }
     return count;
 }

@@ -52,19 +52,20 @@ static bool is_it(const struct sl_sealed_locker *l, const struct sl_id *id, uint
 static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint32_t epoch,
                           struct sl_sealed_locker *ret, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
+    for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_locker_deed deed;
-        if (j->entries[i].kind != SL_ENTRY_LOCKER || j->entries[i].belief != SL_BELIEF_YES)
+        if (j->words.at[i].kind != SL_ENTRY_LOCKER || j->words.at[i].belief != SL_BELIEF_YES)
             continue;
-        SL_TRY(sl_journal_care(j, &j->entries[i], &body, err));
+        SL_TRY(sl_journal_care(j, &j->words.at[i], &body, err));
         if (sl_locker_deed_read(sl_buf_view(&body), &deed, NULL) == SL_OK &&
             deed.purpose == SL_LOCKER_REAL && sl_locker_read(deed.sealed, ret, NULL) == SL_OK &&
             is_it(ret, locker, epoch))
             return SL_OK;
     }
-    if (sl_texts_find(j, locker, ret) != NULL && is_it(ret, locker, epoch))
+    if (sl_texts_find(j, locker, ret) && is_it(ret, locker, epoch))
         return SL_OK;
+    SL_TRY(sl_journal_sound(j, err));
     return sl_fail(
         err, SL_E_MISSING,
         _("neither this home nor the journal knows that locker as sealed to the trustees"));
@@ -184,9 +185,9 @@ sl_rc sl_vault_acceptances(const struct sl_vault *v, struct sl_journal *j,
     SL_TRY(read_test(v, &t, err));
     ret->quorum = t.quorum;
     SL_TRY(sl_gathering_begin(&t.quorum, &t.locker, &g, err));
-    for (size_t i = 0; i < j->entry_count; i++) {
+    for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry *e = &j->words.at[i];
         if (e->kind != SL_ENTRY_ACCEPTED || e->belief != SL_BELIEF_YES)
             continue;
         sl_rc rc = sl_journal_care(j, e, &body, unread == SL_OK ? err : NULL);

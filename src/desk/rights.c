@@ -119,8 +119,8 @@ sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *
 {
     bool any = false;
 
-    for (size_t i = 0; i < j->entry_count && any_wanted(o->vault); i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+    for (size_t i = 0; i < j->words.count && any_wanted(o->vault); i++) {
+        const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_err why = { 0 };
         if (e->kind != SL_ENTRY_RIGHT || e->belief != SL_BELIEF_YES)
             continue;

@@ -32,25 +32,24 @@ sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                         : sl_fail(err, SL_E_MISSING, _("no trustee can open this text"));
 }
 
-const struct sl_journal_entry *sl_texts_find(struct sl_journal *j, const struct sl_id *id,
-                                             struct sl_sealed_locker *ret)
+bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_sealed_locker *ret)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        if (e->kind == SL_ENTRY_TELLING && e->belief == SL_BELIEF_YES && !e->unread &&
-            sl_texts_key(j, e, ret, NULL) == SL_OK && sl_id_same(&ret->locker, id))
-            return e;
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (e.kind == SL_ENTRY_TELLING && e.belief == SL_BELIEF_YES && !e.unread &&
+            sl_texts_key(j, &e, ret, NULL) == SL_OK && sl_id_same(&ret->locker, id))
+            return true;
     }
-    return NULL;
+    return false;
 }
 
 /* What was asked for it before the vault knew it. */
 static sl_rc know_requests(struct sl_journal *j, const struct sl_locker_info *l, int locker,
                            struct sl_err *err)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
+    for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_journal_entry *e = &j->entries[i];
+        struct sl_journal_entry *e = &j->words.at[i];
         struct sl_request_care about;
         if (e->kind != SL_ENTRY_REQUEST || e->locker >= 0 || e->unread || e->malformed)
             continue;
@@ -93,12 +92,12 @@ sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *n
                     struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry e = sl_entry_at(j, i);
         struct sl_sealed_locker key;
         char its[SL_TEXT_NAME];
         bool opened = false;
-        if (e->kind != SL_ENTRY_TELLING || e->belief != SL_BELIEF_YES || e->unread ||
-            sl_texts_key(j, e, &key, NULL) != SL_OK)
+        if (e.kind != SL_ENTRY_TELLING || e.belief != SL_BELIEF_YES || e.unread ||
+            sl_texts_key(j, &e, &key, NULL) != SL_OK)
             continue;
         sl_texts_name(&key.locker, its);
         if ((name != NULL && strcmp(name, its) != 0) ||
@@ -111,6 +110,7 @@ sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *n
         if (!opened)
             drop_last(o->vault);
     }
+    SL_TRY(sl_journal_sound(j, err));
     return name == NULL ? SL_OK
                         : sl_fail(err, SL_E_MISSING,
                                   _("no text that trustees can open is called '%s'\n"

@@ -16,9 +16,8 @@ void sl_texts_name(const struct sl_id *id, char ret[SL_TEXT_NAME]);
 /* The sealed key of a text in the journal. SL_E_MISSING: it has none. */
 sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                    struct sl_sealed_locker *ret, struct sl_err *err);
-/* The same by its id; NULL: no text has that. */
-const struct sl_journal_entry *sl_texts_find(struct sl_journal *j, const struct sl_id *id,
-                                             struct sl_sealed_locker *ret);
+/* The same by its id; false: no text has that. */
+bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_sealed_locker *ret);
 
 /* Take up the text of that name; NULL: all that were opened in this home. SL_E_MISSING: there is
  * none of that name. */

@@ -156,10 +156,8 @@ sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struc
         return sl_fail(err, SL_E_USAGE, _("a kit is of one production: --kit or --production"));
     ret->kit = at->kit != NULL;
     SL_TRY(sl_home_open(sl_os_of(sl), path, ret->kit, &ret->home, err));
-    if (at->low_memory) {
-        sl_home_rows_held(ret->home, SL_ROWS_HELD_LOW);
-        sl_home_names_held(ret->home, SL_NAMES_HELD_LOW);
-    }
+    if (at->low_memory)
+        sl_home_journal_held(ret->home, SL_JOURNAL_HELD_LOW);
     SL_TRY(at->kit != NULL ? open_kit(sl, at, ret, err)
                            : open_known(at, words != NULL ? words : sl->words, ret, err));
     if (!ret->kit)
@@ -244,8 +242,8 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     uint8_t mine[SL_SIGN_PUBLIC_BYTES];
 
     sl_sign_key_public(&o->vault->sign, mine);
-    for (size_t i = 0; i < j->entry_count && o->vault->person != NULL; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+    for (size_t i = 0; i < j->words.count && o->vault->person != NULL; i++) {
+        const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_err why = { 0 };
         if (e->kind != SL_ENTRY_GRANT || e->belief != SL_BELIEF_YES || e->locker < 0 ||
             o->vault->locker_identities[e->locker] != NULL ||
@@ -308,15 +306,6 @@ static void tell_oddities(struct sl *sl, const struct sl_journal *j)
                 (uintmax_t)j->unknown_kinds);
 }
 
-static void tell_of_memory(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j)
-{
-    if (o->low_memory && sl_journal_is_long(j))
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this production has more than %u rolls or %u entries: --low-memory may take "
-                  "more than 64 MiB, up to 2 MiB for every 1000 rolls beyond"),
-                SL_THRIFTY_ROLLS_MAX, SL_THRIFTY_ENTRIES_MAX);
-}
-
 static sl_rc load_journal(struct sl_vault_open *o, bool thorough, enum sl_patience patience,
                           struct sl_journal **ret, struct sl_err *err)
 {
@@ -350,7 +339,7 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
     }
     SL_TRY(sl_journal_recall(j, o->home, &o->voice, err));
     tell_oddities(sl, j);
-    tell_of_memory(sl, o, j);
+    SL_TRY(sl_journal_sound(j, err));
     *ret = SL_TAKE(j);
     return SL_OK;
 }

@@ -79,9 +79,10 @@ bool sl_quiet_lately(const struct sl *sl, size_t place);
 
 /* "camera/A001/CLIP": its pieces, each possibly empty. SL_E_MISSING where locker or roll do not
  * exist. */
-struct sl_vault_path {
+struct sl_vault_path {          /* it is not moved */
     int locker;                 /* -1: none was named */
-    const struct sl_roll *roll; /* NULL: none was named */
+    const struct sl_roll *roll; /* NULL: none was named; else: */
+    struct sl_roll is;
     struct sl_view rest;
 };
 sl_rc sl_vault_path_read(const struct sl_vault_open *o, const struct sl_journal *j,

@@ -27,31 +27,23 @@ static sl_rc see_pack(void *who, const struct sl_proved_pack *p, struct sl_err *
 }
 
 /* Packs of one part that follow one another. */
-static sl_rc prove_run(struct again *a, const struct sl_part_earlier *run, struct sl_err *err)
+static sl_rc prove_run(struct again *a, struct sl_part_earlier run, struct sl_err *err)
 {
-    const struct sl_journal_entry *e = NULL;
+    struct sl_journal_entry e = { 0 };
+    bool found = false;
     uint64_t packs[SL_PART_PACKS_MAX];
 
-    SL_TRY(sl_journal_part_of(a->journal, run->entry, &e, err));
-    a->proved &= e != NULL && e->belief == SL_BELIEF_YES ? sl_prover_entry(a->prover, e) : 0;
-    for (uint32_t done = 0, some = 0; done < run->pack_count && a->proved != 0; done += some) {
+    SL_TRY(sl_journal_part_of(a->journal, run.entry, &e, &found, err));
+    a->proved &= found && e.belief == SL_BELIEF_YES ? sl_prover_entry(a->prover, &e) : 0;
+    for (uint32_t done = 0, some = 0; done < run.pack_count && a->proved != 0; done += some) {
         uint64_t before = a->packs;
-        for (some = 0; some < SL_PART_PACKS_MAX && done + some < run->pack_count; some++)
-            packs[some] = run->first_pack + done + some;
-        SL_TRY(sl_prover_packs(a->prover, e->session, packs, some, see_pack, a, err));
+        for (some = 0; some < SL_PART_PACKS_MAX && done + some < run.pack_count; some++)
+            packs[some] = run.first_pack + done + some;
+        SL_TRY(sl_prover_packs(a->prover, e.session, packs, some, see_pack, a, err));
         if (a->packs != before + some)
             a->proved = 0;
     }
     return SL_OK;
-}
-
-static const struct sl_roll *find_roll(const struct sl_journal *j, const struct sl_id *id,
-                                       uint64_t parts)
-{
-    for (size_t i = 0; i < j->roll_count; i++)
-        if (sl_id_same(&j->rolls[i].id, id) && j->rolls[i].part_count >= parts)
-            return &j->rolls[i];
-    return NULL;
 }
 
 static sl_rc count_packs(const struct sl_journal *j, const struct sl_roll *roll, uint64_t *ret,
@@ -59,9 +51,10 @@ static sl_rc count_packs(const struct sl_journal *j, const struct sl_roll *roll,
 {
     for (size_t i = 0; i < roll->part_count; i++) {
         struct sl_part_says says;
-        SL_TRY(sl_journal_part_says(j, &j->entries[roll->parts[i]], &says, err));
+        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
+        SL_TRY(sl_journal_part_says(j, &part, &says, err));
         for (size_t n = 0; n < says.earlier_count; n++)
-            *ret += j->earlier[says.first_earlier + n].pack_count;
+            *ret += sl_part_refers_to(j, &says, n).pack_count;
     }
     return SL_OK;
 }
@@ -85,10 +78,12 @@ static sl_rc prove_roll(const struct sl_earlier_in *in, struct sl_journal *j,
     a.prover = prover;
     for (size_t i = 0; i < roll->part_count; i++) {
         struct sl_part_says says;
-        SL_TRY(sl_journal_part_says(j, &j->entries[roll->parts[i]], &says, err));
+        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
+        SL_TRY(sl_journal_part_says(j, &part, &says, err));
         for (size_t n = 0; n < says.earlier_count && a.proved != 0; n++)
-            SL_TRY(prove_run(&a, &j->earlier[says.first_earlier + n], err));
+            SL_TRY(prove_run(&a, sl_part_refers_to(j, &says, n), err));
     }
+    SL_TRY(sl_journal_sound(j, err));
     *proved = a.proved;
     return SL_OK;
 }
@@ -103,6 +98,10 @@ sl_rc sl_earlier_again(const struct sl_earlier_in *in, const struct sl_id *roll,
 
     *proved = 0;
     SL_TRY(sl_journal_load_at(in->home, in->vault, false, SL_PATIENCE_GLANCE, &quiet, &j, err));
-    const struct sl_roll *r = find_roll(j, roll, parts);
-    return r != NULL ? prove_roll(in, j, r, proved, err) : SL_OK;
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll r = sl_roll_at(j, i);
+        if (sl_id_same(&r.id, roll) && r.part_count >= parts)
+            return prove_roll(in, j, &r, proved, err);
+    }
+    return sl_journal_sound(j, err);
 }

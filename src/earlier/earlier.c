@@ -124,18 +124,20 @@ static sl_rc say_unknown(const struct finding *f, struct sl_err *why, struct sl_
     return SL_OK;
 }
 
-/* The name of the roll that has this file of the card; NULL: that cannot be told. */
+/* The name of the roll that has this file of the card; "": that cannot be told. */
 static sl_rc roll_with(const struct finding *f, const struct sl_earlier_file *file,
-                       const char **ret, struct sl_err *err)
+                       char ret[SL_ALIAS_MAX + 1], struct sl_err *err)
 {
-    const struct sl_journal_entry *e = NULL;
+    struct sl_journal_entry e = { 0 };
     struct sl_part_says says = { 0 };
+    bool found = false;
 
     if (file->count > 0)
-        SL_TRY(sl_journal_part_of(f->journal, f->parts[f->wanted[file->first].at.part], &e, err));
-    if (e != NULL)
-        SL_TRY(sl_journal_part_says(f->journal, e, &says, err));
-    *ret = says.body.roll_name;
+        SL_TRY(sl_journal_part_of(f->journal, f->parts[f->wanted[file->first].at.part], &e, &found,
+                                  err));
+    if (found)
+        SL_TRY(sl_journal_part_says(f->journal, &e, &says, err));
+    memcpy(ret, says.body.roll_name, sizeof says.body.roll_name);
     return SL_OK;
 }
 
@@ -143,23 +145,25 @@ static sl_rc know_names(const struct finding *f, struct sl_earlier *ret, struct 
 {
     const struct sl_earlier_in *in = f->in;
     const struct sl_journal *j = f->journal;
-    const char *other = "";
+    char name[SL_ALIAS_MAX + 1], other[SL_ALIAS_MAX + 1] = "";
 
     for (size_t i = 0; i < f->file_count; i++) {
-        const char *name = NULL;
-        SL_TRY(roll_with(f, &f->files[i], &name, err));
-        if (name != NULL && strcmp(name, in->name) == 0)
+
+        SL_TRY(roll_with(f, &f->files[i], name, err));
+        if (strcmp(name, in->name) == 0)
             return SL_OK;
-        other = name != NULL ? name : other;
+        if (name[0] != '\0')
+            memcpy(other, name, sizeof name);
     }
     (void)snprintf(ret->other_name, sizeof ret->other_name, "%s", other);
     for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll *r = &j->rolls[i];
-        ret->name_is_taken |= r->locker == in->locker && r->part_count > 0 &&
-                              memcmp(&r->id, &in->roll, sizeof r->id) != 0 &&
-                              strcmp(r->given_name, in->name) == 0;
+        const struct sl_roll r = sl_roll_at(j, i);
+        ret->name_is_taken |=
+            r.locker == in->locker && r.part_count > 0 &&
+            memcmp(&r.id, &in->roll, sizeof r.id) != 0 &&
+            sl_view_is((struct sl_view){ (const uint8_t *)r.name, strcspn(r.name, "~") }, in->name);
     }
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 static sl_rc find_files(struct finding *f, struct sl_earlier *ret, struct sl_err *err)

@@ -187,11 +187,17 @@ static sl_rc see_line(void *who, const struct sl_manifest_line *line, struct sl_
     return b->until == line->size ? finish(b, line, err) : SL_OK;
 }
 
-static int newest_first(const void *a, const void *b, void *who)
-{
-    const struct sl_journal *j = who;
-    const struct sl_roll *x = &j->rolls[*(const size_t *)a], *y = &j->rolls[*(const size_t *)b];
+struct aged { /* a roll */
+    int64_t claimed;
+    struct sl_id id;
+    size_t index;
+};
 
+static int newest_first(const void *a, const void *b, void *nobody)
+{
+    const struct aged *x = a, *y = b;
+
+    (void)nobody;
     if (x->claimed != y->claimed)
         return x->claimed > y->claimed ? -1 : 1;
     return memcmp(x->id.bytes, y->id.bytes, sizeof x->id.bytes);
@@ -236,18 +242,23 @@ static bool is_too_short(const struct finding *f, const struct sl_roll *r)
 sl_rc sl_earlier_known(struct finding *f, struct sl_err *err)
 {
     struct sl_journal *j = f->journal;
-    size_t *rolls = calloc(j->roll_count + 1, sizeof *rolls), count = 0;
-    sl_rc rc = SL_OK;
+    SL_AUTO_CLEAR(table) rolls = sl_table_new(j->pager, sizeof(struct aged));
 
-    SL_TRY(sl_have(rolls, err));
-    for (size_t i = 0; i < j->roll_count; i++)
-        if (j->rolls[i].locker == f->in->locker && !is_too_short(f, &j->rolls[i]))
-            rolls[count++] = i;
-    qsort_r(rolls, count, sizeof *rolls, newest_first, j);
-    for (size_t i = 0; i < count && rc == SL_OK && f->known_count < f->files_max; i++)
-        rc = read_roll(f, &j->rolls[rolls[i]], err);
-    free(rolls);
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll r = sl_roll_at(j, i);
+        if (r.locker == f->in->locker && !is_too_short(f, &r))
+            SL_TRY(sl_table_add(&rolls, &(struct aged){ r.claimed, r.id, i }, err));
+    }
+    SL_TRY(sl_table_sort(&rolls, newest_first, NULL, err));
+    if (rolls.count > 0) /* what they hold needs the memory */
+        sl_journal_make_way(j);
+    for (size_t i = 0; i < rolls.count && f->known_count < f->files_max; i++) {
+        struct aged next;
+        sl_table_get(&rolls, i, &next);
+        const struct sl_roll r = sl_roll_at(j, next.index);
+        SL_TRY(read_roll(f, &r, err));
+    }
     if (f->known_count > 0)
         qsort(f->known, f->known_count, sizeof *f->known, by_size_and_name);
-    return rc;
+    return sl_journal_sound(j, err);
 }

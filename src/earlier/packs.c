@@ -22,7 +22,7 @@ struct opening { /* one earlier part */
     const uint32_t *order; /* of what is wanted: that part's, sorted by pack and offset */
     size_t count;
     uint32_t entry; /* who has proved its entry */
-    size_t session;
+    struct sl_journal_session session;
     struct sl_part part;
 };
 
@@ -38,7 +38,7 @@ static sl_rc open_pack(const struct opening *o, const struct sl_proved_pack *p,
                        struct sl_slices *slices, struct sl_pack_opener **ret, struct sl_err *err)
 {
     struct sl_restore_pack pack = { .vault = o->f->in->vault,
-                                    .session = &o->f->journal->sessions[p->session].explained,
+                                    .session = &o->session.explained,
                                     .part = &o->part };
 
     for (size_t i = 0; i < o->part.pack_count; i++)
@@ -105,7 +105,7 @@ static sl_rc prove_packs(struct opening *o, struct sl_prover *prover, struct sl_
             return SL_OK;
         packs[count++] = pack;
     }
-    return sl_prover_packs(prover, o->session, packs, count, look_into, o, err);
+    return sl_prover_packs(prover, o->session.index, packs, count, look_into, o, err);
 }
 
 static bool is_of_locker(const struct sl_part *part, const struct sl_locker_info *locker)
@@ -118,21 +118,21 @@ static sl_rc prove_part(struct opening *o, struct sl_prover *prover, struct sl_e
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
     struct finding *f = o->f;
     uint32_t part = f->wanted[o->order[0]].at.part;
-    const struct sl_journal_entry *e = NULL;
-    struct sl_tag_key tags = { 0 };
+    struct sl_journal_entry e = { 0 };
+    bool found = false;
 
-    SL_TRY(sl_journal_part_of(f->journal, f->parts[part], &e, err));
-    if (e == NULL || e->belief != SL_BELIEF_YES)
+    SL_TRY(sl_journal_part_of(f->journal, f->parts[part], &e, &found, err));
+    if (!found || e.belief != SL_BELIEF_YES)
         return SL_OK;
-    sl_rc rc = sl_journal_part(f->journal, e, &body, &tags, NULL);
-    sl_secret_free(tags.bytes); /* the prover has its own */
-    o->session = e->session;
-    unsigned need = f->journal->sessions[e->session].explained.need;
+    sl_rc rc = sl_journal_part(f->journal, &e, &body, NULL);
+    o->session = sl_session_at(f->journal, e.session);
+    SL_TRY(sl_journal_sound(f->journal, err));
+    unsigned need = o->session.explained.need;
     if (rc != SL_OK || sl_part_read(sl_buf_view(&body), need, &o->part, NULL) != SL_OK ||
         !is_of_locker(&o->part, &f->in->vault->lockers[f->in->locker]) ||
         need > f->in->vault->need) /* the verdict's margin is for packs of that need */
         return SL_OK;
-    o->entry = sl_prover_entry(prover, e);
+    o->entry = sl_prover_entry(prover, &e);
     return prove_packs(o, prover, err);
 }
 

@@ -21,6 +21,7 @@ struct errand { /* a shard of a pack: to be fetched, or to be proved */
 struct hand { /* one handle to one keeper */
     struct sl_keeper *keeper;
     struct sl_aead *tags;
+    struct sl_tag_key key; /* of the errand at hand */
 };
 
 struct wish;
@@ -36,7 +37,6 @@ struct sl_gather {
     struct sl_gather_in in;
     const struct sl_os *os;
     const struct sl_vault *vault;
-    struct sl_keyring *keys;
     uint8_t *memory; /* of all rooms: large pages cost some slack for each piece of them */
     uint8_t **rooms; /* free ones; lent, with lanes, at the gate */
     size_t room_count;

@@ -10,8 +10,9 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "crypto/keyring.h"
 #include "fleet/errand.h"
+
+#define NEED_LOW_MAX 7u /* a larger pack may not fit 64 MiB */
 
 bool sl_shard_of(const struct sl_session_brief *s, const struct sl_keeper_info *keeper,
                  uint8_t *ret, bool *given)
@@ -84,6 +85,8 @@ sl_rc sl_hand_reach(struct sl_gather *g, struct hand *h, unsigned place, struct 
 {
     if (h->tags == NULL)
         SL_TRY(sl_aead_new(&h->tags, err));
+    if (h->key.bytes == NULL)
+        SL_TRY(sl_secret_blank(SL_WRAPPED_KEY_BYTES, &h->key.bytes, err));
     return h->keeper != NULL ? SL_OK : sl_hands_take(g->in.hands, place, &h->keeper, err);
 }
 
@@ -91,6 +94,7 @@ void sl_hand_clear(struct sl_gather *g, struct hand *h, unsigned place)
 {
     sl_hands_give(g->in.hands, place, h->keeper);
     sl_aead_free(h->tags);
+    sl_secret_free(h->key.bytes);
     *h = (struct hand){ 0 };
 }
 
@@ -98,7 +102,7 @@ void sl_hand_clear(struct sl_gather *g, struct hand *h, unsigned place)
 static sl_rc fetch_leaves(struct hand *h, const struct errand *e, const struct sl_object *name,
                           uint8_t *to, struct sl_err *err)
 {
-    struct sl_shard_id id = { &e->pack.tags, e->pack.number, e->number };
+    struct sl_shard_id id = { &h->key, e->pack.number, e->number };
     struct sl_shard_head head;
 
     SL_TRY(sl_keeper_get(h->keeper, name, 0, SL_SHARD_HEAD_BYTES, to, err));
@@ -124,7 +128,7 @@ static sl_rc fetch_leaves(struct hand *h, const struct errand *e, const struct s
 static sl_rc fetch_whole(struct hand *h, const struct errand *e, const struct sl_object *name,
                          uint8_t *to, struct sl_err *err)
 {
-    struct sl_shard_id id = { &e->pack.tags, e->pack.number, e->number };
+    struct sl_shard_id id = { &h->key, e->pack.number, e->number };
 
     SL_TRY(sl_keeper_get(h->keeper, name, 0, SL_FULL_BYTES, to, err));
     return sl_shard_check(h->tags, &id, (struct sl_view){ to, SL_FULL_BYTES }, NULL, err);
@@ -134,6 +138,7 @@ static sl_rc fetch_whole(struct hand *h, const struct errand *e, const struct sl
 static sl_rc fetch(struct hand *h, const struct errand *e, const struct sl_object *name,
                    uint8_t *to, enum sl_held *ret, struct sl_err *err)
 {
+    sl_keyring_unwrap(&e->pack.tags, sl_secret_fill(h->key.bytes));
     SL_TRY(e->leaves != 0 ? fetch_leaves(h, e, name, to, err) : fetch_whole(h, e, name, to, err));
     *ret = sl_keeper_is_far(h->keeper) ? SL_HELD_PROVED : SL_HELD_MEMORY;
     return SL_OK;
@@ -150,8 +155,8 @@ static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct errand *e
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_err why = { 0 };
         struct sl_object name;
-        sl_object_of(e->pack.names, SL_OBJECT_FULL, &g->vault->keepers[e->place].id, e->pack.number,
-                     e->number, attempt, &name);
+        sl_object_by_wrapped(&e->pack.names, SL_OBJECT_FULL, &g->vault->keepers[e->place].id,
+                             e->pack.number, e->number, attempt, &name);
         sl_rc rc = e->proves != NULL
                        ? sl_prove_held(h->keeper, &name, bytes, scratch, &ret->held, &why)
                        : fetch(h, e, &name, room, &ret->held, &why);
@@ -267,7 +272,7 @@ static unsigned candidates(const struct sl_gather *g, const struct sl_pack_at *p
         struct errand e = { .pack = *p, .place = place, .standing = standing_of(g, place) };
         bool given = false;
         if (said[place].asked || (g->in.never >> place & 1) != 0 ||
-            !sl_shard_of(p->session, &g->vault->keepers[place], &e.number, &given))
+            !sl_shard_of(&p->session, &g->vault->keepers[place], &e.number, &given))
             continue;
         e.added = !given;
         all[found++] = e;
@@ -287,7 +292,8 @@ static sl_rc begin(struct sl_gather *g, struct sl_err *err)
     size_t all = g->in.rooms;
 
     g->rooms = calloc(all, sizeof *g->rooms);
-    g->memory = sl_pages_new(all * SL_FULL_BYTES);
+    g->memory =
+        g->in.lean ? sl_pages_new_small(all * SL_FULL_BYTES) : sl_pages_new(all * SL_FULL_BYTES);
     if (g->rooms == NULL || g->memory == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards under way"));
     for (; g->room_count < all; g->room_count++)
@@ -336,7 +342,7 @@ sl_rc sl_gather_pack(struct sl_gather *g, const struct sl_pack_at *p, struct sl_
     if (g->rooms == NULL)
         SL_TRY(begin(g, err));
     unsigned count = candidates(g, p, ret->said, from);
-    return gather(g, from, count, p->session->need, ret, err);
+    return gather(g, from, count, p->session.need, ret, err);
 }
 
 sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
@@ -349,11 +355,11 @@ sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
     *ret = (struct sl_gathered){ 0 };
     if (g->rooms == NULL)
         SL_TRY(begin(g, err));
-    for (unsigned i = 0; i < p->session->need; i++)
+    for (unsigned i = 0; i < p->session.need; i++)
         want += leaves[i] != 0 ? 1 : 0;
     unsigned count = candidates(g, p, ret->said, all);
     for (unsigned i = 0; i < count; i++) {
-        if (all[i].number >= p->session->need || leaves[all[i].number] == 0 || all[i].standing > 1)
+        if (all[i].number >= p->session.need || leaves[all[i].number] == 0 || all[i].standing > 1)
             continue;
         from[found] = all[i];
         from[found++].leaves = leaves[all[i].number];
@@ -383,20 +389,12 @@ void sl_gather_done(struct sl_gather *g, struct sl_gathered *done)
 {
     for (; done->more > 0; done->more--)
         free(done->object[--done->count]);
+    for (size_t i = 0; g->in.lean && i < done->count; i++)
+        sl_pages_drop(done->object[i], SL_FULL_BYTES);
     if (g->gate != NULL)
         sl_gate_lock(g->gate);
     while (done->count > 0)
         g->rooms[g->room_count++] = done->object[--done->count];
-    if (g->gate != NULL)
-        sl_gate_unlock(g->gate);
-}
-
-void sl_gather_forget(struct sl_gather *g)
-{
-    if (g->gate != NULL)
-        sl_gate_lock(g->gate);
-    for (size_t i = 0; i < g->room_count; i++)
-        sl_pages_forget(g->rooms[i], SL_FULL_BYTES);
     if (g->gate != NULL)
         sl_gate_unlock(g->gate);
 }
@@ -420,7 +418,7 @@ sl_rc sl_gather_prove(struct sl_gather *g, const struct sl_pack_at *p,
     for (unsigned i = 0; i < g->vault->keeper_count; i++) {
         struct errand e = { .pack = *p, .place = i, .proves = bytes[i] };
         bool given = false;
-        if (bytes[i] == NULL || !sl_shard_of(p->session, &g->vault->keepers[i], &e.number, &given))
+        if (bytes[i] == NULL || !sl_shard_of(&p->session, &g->vault->keepers[i], &e.number, &given))
             continue;
         e.added = !given;
         from[count++] = e;
@@ -433,17 +431,6 @@ sl_rc sl_gather_prove(struct sl_gather *g, const struct sl_pack_at *p,
 }
 
 /* ---- start and end ---- */
-
-sl_rc sl_gather_keep(struct sl_gather *g, struct sl_tag_key own, struct sl_tag_key *kept,
-                     struct sl_err *err)
-{
-    sl_rc rc = SL_OK;
-
-    if (kept->bytes == NULL)
-        rc = sl_keyring_add(g->keys, sl_secret_expose(own.bytes), &kept->bytes, err);
-    sl_secret_free(own.bytes);
-    return rc;
-}
 
 sl_rc sl_gather_new(const struct sl_gather_in *in, struct sl_gather **ret, struct sl_err *err)
 {
@@ -460,7 +447,11 @@ sl_rc sl_gather_new(const struct sl_gather_in *in, struct sl_gather **ret, struc
         g->silent_ns[i] = silent ? g->heard_ns - 1 : 0;
         g->silence_ns[i] = UINT64_MAX;
     }
-    SL_TRY(sl_keyring_new(SL_SESSION_KEY_BYTES, &g->keys, err));
+    if (!in->seldom && g->vault->net.low_memory && g->vault->need > NEED_LOW_MAX &&
+        !in->hands->told_of_memory) {
+        in->hands->told_of_memory = true;
+        sl_hands_tell_memory(g->vault, in->voice);
+    }
     if (!in->seldom)
         SL_TRY(begin(g, err));
     *ret = SL_TAKE(g);
@@ -474,6 +465,5 @@ void sl_gather_free(struct sl_gather *g)
     sl_gather_end(g);
     free(g->memory);
     free(g->rooms);
-    sl_keyring_free(g->keys);
     free(g);
 }

@@ -10,6 +10,7 @@
  */
 #pragma once
 
+#include "crypto/keyring.h"
 #include "fleet/handles.h"
 #include "fleet/held.h"
 #include "format/session.h"
@@ -43,6 +44,7 @@ struct sl_gather_in {
     uint32_t last;  /* that are asked for a shard after the others, */
     uint32_t never; /* and never */
     bool one_thread;
+    bool lean;   /* rooms that nobody has take no memory; whoever has one may drop pages of it */
     bool eager;  /* shards will be wanted: every keeper is reached for at once */
     bool seldom; /* one thread asks, if any: memory and hands are there from its first pack on */
 };
@@ -52,15 +54,9 @@ sl_rc sl_gather_new(const struct sl_gather_in *in, struct sl_gather **ret, struc
 void sl_gather_free(struct sl_gather *g);
 SL_OWNED(gather)
 
-/* Keep the key of a session's tags in *kept for as long as the gathering lasts, unless it is there:
- * hands that nobody waits for still use it. Frees `own`, after a failure too. */
-sl_rc sl_gather_keep(struct sl_gather *g, struct sl_tag_key own, struct sl_tag_key *kept,
-                     struct sl_err *err);
-
-struct sl_pack_at { /* a pack, to whoever fetches it; what it points at outlives the gathering */
-    const struct sl_session_brief *session; /* how many shards suffice, and who has which */
-    const struct sl_name_key *names;
-    struct sl_tag_key tags; /* borrowed: sl_gather_keep() */
+struct sl_pack_at { /* a pack, to whoever fetches it; seats and keyring outlive the gathering */
+    struct sl_session_brief session; /* how many shards suffice, and who has which */
+    struct sl_wrapped_key names, tags;
     uint64_t number;
     size_t turn; /* see sl_gather_turn() */
 };
@@ -102,8 +98,6 @@ sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
 /* Every other shard that can be had, one after another. */
 void sl_gather_rest(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret);
 void sl_gather_done(struct sl_gather *g, struct sl_gathered *done);
-/* Rooms that nobody has take no memory until they are used again. */
-void sl_gather_forget(struct sl_gather *g);
 /* The others wait for this pack, each with what it has: it finds room in any case. */
 void sl_gather_turn(struct sl_gather *g, size_t turn);
 

@@ -4,6 +4,7 @@
  */
 #include "fleet/handles.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/say.h"
@@ -85,4 +86,16 @@ size_t sl_hands_memory(const struct sl_vault *v, unsigned each)
                  (size_t)each * (CONNECTION_BYTES + (kind->has_authorities ? AUTHORITY_BYTES : 0));
     }
     return bytes > 0 ? LIBRARY_BYTES + bytes : 0;
+}
+
+void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_voice *voice)
+{
+    char text[300];
+
+    (void)snprintf(
+        text, sizeof text,
+        _("--low-memory may take more than 64 MiB here: one pack has %u MiB, and each of "
+          "%zu keepers takes some more"),
+        v->need * (SL_FULL_BYTES >> 20), (size_t)v->keeper_count);
+    voice->say(voice->who, SL_SAY_WARNING, text);
 }

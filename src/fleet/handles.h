@@ -12,6 +12,7 @@
 struct sl_hands { /* outlives every handle that it gave */
     struct sl_way way;
     struct sl_keeper *ready[SL_KEEPERS_MAX][SL_HANDS_READY]; /* atomic */
+    bool told_of_memory; /* by a gathering, for all that follow */
 };
 
 /* The caller owns *ret. */
@@ -32,3 +33,5 @@ bool sl_hands_are_ready(const struct sl_hands *h, size_t place);
 /* About so much memory goes to speaking with far keepers, by so many handles for each: a journey
  * has that much less for packs. 0: all of them are folders. */
 size_t sl_hands_memory(const struct sl_vault *v, unsigned each);
+/* Warn that a pack of this production and its keepers may be too much for --low-memory. */
+void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_voice *voice);

@@ -10,6 +10,7 @@
 #include "base/hex.h"
 #include "base/say.h"
 #include "crypto/derive.h"
+#include "crypto/keyring.h"
 #include "format/inside.h"
 
 #define PURPOSE       "safelight/1 name"
@@ -41,16 +42,36 @@ static struct sl_view write_message(uint8_t *room, enum sl_object_kind kind,
     return sl_buf_view(&out);
 }
 
+static void name_by(struct sl_view key, enum sl_object_kind kind, struct sl_view message,
+                    struct sl_object *ret)
+{
+    uint8_t mac[SL_SHA256_BYTES];
+
+    sl_hmac_sha256(key, message, mac); /* NAME-1 */
+    ret->kind = kind;
+    memcpy(ret->name, mac, SL_NAME_BYTES);
+}
+
 void sl_object_of(const struct sl_name_key *key, enum sl_object_kind kind,
                   const struct sl_id *keeper, uint64_t number, uint8_t shard, uint32_t attempt,
                   struct sl_object *ret)
 {
-    uint8_t room[MESSAGE_BYTES], mac[SL_SHA256_BYTES];
+    uint8_t room[MESSAGE_BYTES];
 
-    sl_hmac_sha256(sl_secret_expose(key->bytes),
-                   write_message(room, kind, keeper, number, shard, attempt), mac); /* NAME-1 */
-    ret->kind = kind;
-    memcpy(ret->name, mac, SL_NAME_BYTES);
+    name_by(sl_secret_expose(key->bytes), kind,
+            write_message(room, kind, keeper, number, shard, attempt), ret);
+}
+
+void sl_object_by_wrapped(const struct sl_wrapped_key *key, enum sl_object_kind kind,
+                          const struct sl_id *keeper, uint64_t number, uint8_t shard,
+                          uint32_t attempt, struct sl_object *ret)
+{
+    uint8_t room[MESSAGE_BYTES], plain[SL_WRAPPED_KEY_BYTES];
+
+    sl_keyring_unwrap(key, plain);
+    name_by((struct sl_view){ plain, sizeof plain }, kind,
+            write_message(room, kind, keeper, number, shard, attempt), ret);
+    sl_wipe(plain, sizeof plain);
 }
 
 void sl_object_by(struct sl_mac *key, enum sl_object_kind kind, const struct sl_id *keeper,

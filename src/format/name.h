@@ -34,6 +34,12 @@ void sl_object_of(const struct sl_name_key *key, enum sl_object_kind kind,
                   const struct sl_id *keeper, uint64_t number, uint8_t shard, uint32_t attempt,
                   struct sl_object *ret);
 
+/* The same by a key that lies wrapped (crypto/keyring.h). */
+struct sl_wrapped_key;
+void sl_object_by_wrapped(const struct sl_wrapped_key *key, enum sl_object_kind kind,
+                          const struct sl_id *keeper, uint64_t number, uint8_t shard,
+                          uint32_t attempt, struct sl_object *ret);
+
 /* The same for many names of one key after another: sl_mac_take() has given it the name key. */
 void sl_object_by(struct sl_mac *key, enum sl_object_kind kind, const struct sl_id *keeper,
                   uint64_t number, uint8_t shard, uint32_t attempt, struct sl_object *ret);

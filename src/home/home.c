@@ -20,24 +20,14 @@ const struct sl_os *sl_home_os(const struct sl_home *h)
     return h->os;
 }
 
-void sl_home_rows_held(struct sl_home *h, size_t bytes)
+void sl_home_journal_held(struct sl_home *h, size_t bytes)
 {
-    h->rows_held = bytes;
+    h->journal_held = bytes;
 }
 
-size_t sl_home_rows_room(const struct sl_home *h)
+size_t sl_home_journal_room(const struct sl_home *h)
 {
-    return h->rows_held;
-}
-
-void sl_home_names_held(struct sl_home *h, size_t bytes)
-{
-    h->names_held = bytes;
-}
-
-size_t sl_home_names_room(const struct sl_home *h)
-{
-    return h->names_held;
+    return h->journal_held;
 }
 
 void sl_home_free(struct sl_home *h)
@@ -86,8 +76,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
 
     SL_TRY(sl_have(h, err));
     h->os = os;
-    h->rows_held = SL_ROWS_HELD;
-    h->names_held = SL_NAMES_HELD;
+    h->journal_held = SL_JOURNAL_HELD;
     (void)sl_plain(sl_view_of(path), h->shown, sizeof h->shown);
     if (strlen(path) >= SL_HOME_PATH)
         return sl_fail(err, SL_E_USAGE, _("the path of the home is too long"));

@@ -110,18 +110,12 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
 void sl_home_free(struct sl_home *h);
 SL_OWNED(home)
 
-/* Of rows that grow with a production (rows.h), so many bytes stay in memory from here on. A home
- * begins with SL_ROWS_HELD: room for what the parts of 100 TB say. */
-#define SL_ROWS_HELD     (25u << 20)
-#define SL_ROWS_HELD_LOW (256u << 10)
-void sl_home_rows_held(struct sl_home *h, size_t bytes);
-size_t sl_home_rows_room(const struct sl_home *h);
-/* The same of the names that keepers list, while the journal is read (journal/listing.h). A home
- * begins with room for those of 100 TB at five keepers. */
-#define SL_NAMES_HELD     (16u << 20)
-#define SL_NAMES_HELD_LOW (8u << 20)
-void sl_home_names_held(struct sl_home *h, size_t bytes);
-size_t sl_home_names_room(const struct sl_home *h);
+/* Of a journal that is read for it, so many bytes stay in memory from here on; the rest goes aside
+ * (journal/weight.c). A home begins with SL_JOURNAL_HELD: room for that of 100 TB. */
+#define SL_JOURNAL_HELD     (72u << 20)
+#define SL_JOURNAL_HELD_LOW (20u << 20)
+void sl_home_journal_held(struct sl_home *h, size_t bytes);
+size_t sl_home_journal_room(const struct sl_home *h);
 
 /* Load the production `alias` (NULL: the only one; SL_E_USAGE lists them if there are several).
  * The passphrase is asked for where the vault has one, and handed on in *words (NULL where there

@@ -20,7 +20,7 @@ struct sl_home {
     const struct sl_os *os;
     struct sl_shelf *shelf;
     char shown[SL_HOME_PATH];
-    size_t rows_held, names_held; /* see sl_home_rows_held() */
+    size_t journal_held; /* see sl_home_journal_held() */
 };
 
 bool sl_home_has(const struct sl_home *h, const char *path); /* a file */

@@ -12,7 +12,6 @@ sources = files(
   'person.c',
   'reach.c',
   'reseal.c',
-  'rows.c',
   'scratch.c',
   'sealed.c',
   'share.c',

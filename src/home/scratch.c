@@ -49,18 +49,12 @@ static sl_rc begin(const struct sl_scratch_place *at, size_t chunk_bytes, struct
     return SL_OK;
 }
 
-sl_rc sl_scratch_new_for_rows(struct sl_home *home, const struct sl_vault *v, size_t chunk_bytes,
-                              struct sl_scratch **ret, struct sl_err *err)
-{
-    const struct sl_scratch_place at = { .os = sl_home_os(home), .home = home, .vault = v };
-
-    return begin(&at, chunk_bytes, ret, err);
-}
-
 sl_rc sl_scratch_new(struct sl_home *home, const struct sl_vault *v, struct sl_scratch **ret,
                      struct sl_err *err)
 {
-    SL_TRY(sl_scratch_new_for_rows(home, v, CHUNK_BYTES, ret, err));
+    const struct sl_scratch_place at = { .os = sl_home_os(home), .home = home, .vault = v };
+
+    SL_TRY(begin(&at, CHUNK_BYTES, ret, err));
     (*ret)->holds_front = true;
     return SL_OK;
 }

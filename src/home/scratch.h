@@ -25,10 +25,6 @@ struct sl_scratch;
 /* `home` and `v` must outlive it. The caller owns *ret. */
 sl_rc sl_scratch_new(struct sl_home *home, const struct sl_vault *v, struct sl_scratch **ret,
                      struct sl_err *err);
-/* The same for rows.h: nothing of the beginning is held, and `chunk_bytes` (at most 64 KiB) are
- * sealed as one. A chunk for which the home has no room can still be read. */
-sl_rc sl_scratch_new_for_rows(struct sl_home *home, const struct sl_vault *v, size_t chunk_bytes,
-                              struct sl_scratch **ret, struct sl_err *err);
 void sl_scratch_free(struct sl_scratch *s); /* wipes it */
 SL_OWNED(scratch)
 

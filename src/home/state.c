@@ -455,23 +455,31 @@ sl_rc sl_state_forget(struct sl_home *h, const struct sl_vault *v, const char *r
 
 struct looking { /* whose states are these? */
     struct sl_state_place *place;
-    char front[ROLL_HEX]; /* of that name; "": of any */
-    const struct sl_id *known;
-    size_t known_count;
+    char front[ROLL_HEX];                /* of that name; "": of any */
+    const struct sl_id *one;             /* the roll that is known, or NULL; */
+    const struct sl_table *known;        /* and others, or NULL */
     unsigned strangers;                  /* of none of the known rolls */
     char found[ROLL_HEX + NAME_HEX + 8]; /* the last one that is, without ".state" */
 };
 
-static bool is_known(const struct looking *l, const uint8_t mark[MARK_BYTES])
+static bool is_of(const struct looking *l, const struct sl_id *roll, const uint8_t mark[MARK_BYTES])
 {
     uint8_t tag[OWN_BYTES];
 
-    for (size_t i = 0; i < l->known_count; i++) {
-        tag_roll(&l->place->key, &l->known[i], tag);
-        if (memcmp(tag, mark + MARK_BYTES - OWN_BYTES, sizeof tag) == 0)
-            return true;
+    tag_roll(&l->place->key, roll, tag);
+    return memcmp(tag, mark + MARK_BYTES - OWN_BYTES, sizeof tag) == 0;
+}
+
+static bool is_known(const struct looking *l, const uint8_t mark[MARK_BYTES])
+{
+    bool known = l->one != NULL && is_of(l, l->one, mark);
+
+    for (size_t i = 0; !known && l->known != NULL && i < l->known->count; i++) {
+        struct sl_id roll;
+        sl_table_get(l->known, i, &roll);
+        known = is_of(l, &roll, mark);
     }
-    return false;
+    return known;
 }
 
 static sl_rc look_at_state(void *who, const struct sl_os_entry *entry, struct sl_err *err)
@@ -508,10 +516,11 @@ static sl_rc look_at_states(struct sl_home *h, const struct sl_vault *v, const c
 }
 
 sl_rc sl_state_strangers(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                         const struct sl_id *known, size_t count, unsigned *ret, struct sl_err *err)
+                         const struct sl_id *one, const struct sl_table *known, unsigned *ret,
+                         struct sl_err *err)
 {
     SL_AUTO_FREE(state_place) *p = NULL;
-    struct looking l = { .known = known, .known_count = count };
+    struct looking l = { .one = one, .known = known };
 
     *ret = 0;
     SL_TRY(look_at_states(h, v, roll, &l, &p, err));
@@ -565,7 +574,7 @@ sl_rc sl_state_settle(struct sl_home *h, const struct sl_vault *v, const struct 
                       struct sl_err *err)
 {
     SL_AUTO_FREE(state_place) *p = NULL;
-    struct looking l = { .known = roll, .known_count = 1 };
+    struct looking l = { .one = roll };
     unsigned dropped = 0;
 
     SL_TRY(look_at_states(h, v, NULL, &l, &p, err));

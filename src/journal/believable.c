@@ -34,8 +34,10 @@ static sl_rc name_session(const struct sl_journal *j, size_t session, uint64_t e
     if (ret->count == SL_REVOKED_SESSIONS_MAX)
         return sl_fail(err, SL_E_BROKEN, _("this roll was gone on with over %u times"),
                        SL_REVOKED_SESSIONS_MAX);
-    memcpy(s->session, j->sessions[session].explained.session, sizeof s->session);
-    SL_TRY(sl_journal_hash(j, &j->entries[last], s->hash, err));
+    const struct sl_session_brief brief = sl_session_at(j, session).explained;
+    const struct sl_journal_entry e = sl_entry_at(j, last);
+    memcpy(s->session, brief.session, sizeof s->session);
+    SL_TRY(sl_journal_hash(j, &e, s->hash, err));
     s->entries = entries;
     ret->count++;
     return SL_OK;
@@ -46,18 +48,17 @@ static uint64_t entries_after(const struct sl_journal *j, size_t session, uint64
 {
     for (;;) {
         size_t next = sl_journal_find(j, session, ++number);
-        if (next == j->entry_count || j->entries[next].kind == SL_ENTRY_PART)
+        if (next == j->entry_count || sl_entry_at(j, next).kind == SL_ENTRY_PART)
             return number;
     }
 }
 
 static bool has_parts(const struct sl_journal *j, size_t session)
 {
-    size_t count = 0;
-    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
+    struct sl_journal_entry e;
 
-    for (size_t i = 0; i < count; i++)
-        if (j->entries[entries[i]].kind == SL_ENTRY_PART)
+    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);)
+        if (e.kind == SL_ENTRY_PART)
             return true;
     return false;
 }
@@ -66,7 +67,7 @@ static bool has_parts(const struct sl_journal *j, size_t session)
 static size_t run_after(const struct sl_journal *j, size_t session)
 {
     for (size_t i = 0; i < j->session_count; i++)
-        if (j->sessions[i].left != NULL && j->sessions[i].revoked && !has_parts(j, i) &&
+        if (sl_session_at(j, i).goes_on && sl_session_at(j, i).revoked && !has_parts(j, i) &&
             sl_journal_session_before(j, i) == session)
             return i;
     return j->session_count;
@@ -86,11 +87,11 @@ sl_rc sl_journal_believable(const struct sl_journal *j, const struct sl_journal_
     size_t at = last->session;
 
     ret->count = 0;
-    memcpy(ret->key, j->sessions[at].explained.author, sizeof ret->key);
+    memcpy(ret->key, sl_session_at(j, at).explained.author, sizeof ret->key);
     for (size_t steps = 0; at < j->session_count && steps < j->session_count; steps++) {
         SL_TRY(name_session(j, at, entries, ret, err));
-        const struct sl_journal_session *s = &j->sessions[at];
-        entries = s->left != NULL ? s->left->entries : 0;
+        const struct sl_journal_session s = sl_session_at(j, at);
+        entries = s.goes_on ? s.left.entries : 0;
         at = sl_journal_session_before(j, at);
         if (at == j->session_count && entries > 0)
             return not_all(err);
@@ -101,5 +102,5 @@ sl_rc sl_journal_believable(const struct sl_journal *j, const struct sl_journal_
         at = run_after(j, at);
     }
     qsort(ret->sessions, ret->count, sizeof ret->sessions[0], by_session); /* DEED-9 */
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }

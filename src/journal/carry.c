@@ -9,15 +9,30 @@
 #include "format/pen.h"
 #include "journal/inside.h"
 
-/* Sessions of members and trustees without a roll: a roll's entries go where its shards go. */
-static void find_said(struct sl_journal *j)
+/* Sessions of members and trustees without a roll: a roll's entries go where its shards go.
+ * False: there are no such people. */
+static bool find_said(struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->session_count; i++)
-        j->sessions[i].said =
-            j->sessions[i].role == SL_ROLE_MEMBER || j->sessions[i].role == SL_ROLE_TRUSTEE;
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind == SL_ENTRY_PART || j->entries[i].kind == SL_ENTRY_VERDICT)
-            j->sessions[j->entries[i].session].said = false;
+    bool any = false;
+
+    for (size_t i = 0; i < j->session_count; i++) {
+        struct sl_journal_session s = sl_session_at(j, i);
+        s.said = s.role == SL_ROLE_MEMBER || s.role == SL_ROLE_TRUSTEE;
+        if (s.said)
+            sl_session_keep(j, &s);
+        any |= s.said;
+    }
+    for (size_t i = 0; any && i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (e.kind != SL_ENTRY_PART && e.kind != SL_ENTRY_VERDICT)
+            continue;
+        struct sl_journal_session s = sl_session_at(j, e.session);
+        if (!s.said)
+            continue;
+        s.said = false;
+        sl_session_keep(j, &s);
+    }
+    return any;
 }
 
 /* Was this keeper given the entry, as far as can be known? Folders are written to alike: who
@@ -37,13 +52,15 @@ static void excuse(struct sl_journal *j, size_t place, struct sl_journal_entry *
     if (k->away || ((e->held | e->wrong) >> place & 1) != 0 || was_given(place, e, folders) ||
         sl_journal_where(j, k, e, NULL, &there))
         return;
-    (void)sl_shard_of(&j->sessions[e->session].explained, k->info, &number, &seat);
+    const struct sl_session_brief s = sl_session_at(j, e->session).explained;
+    (void)sl_shard_of(&s, k->info, &number, &seat);
     if (!seat)
         return;
     k->lacks--;
     if (e->belief != SL_BELIEF_YES && e->belief != SL_BELIEF_UNKNOWN_KIND)
         return; /* carried nowhere */
     e->behind |= 1u << place;
+    sl_entry_keep(j, e);
     k->behind++;
 }
 
@@ -51,12 +68,16 @@ void sl_journal_excuse(struct sl_journal *j)
 {
     uint32_t folders = 0;
 
-    find_said(j);
+    if (!find_said(j))
+        return;
     for (size_t i = 0; i < j->keeper_count; i++)
         folders |= sl_keeper_is_dialled(j->keepers[i].info->url) ? 0 : 1u << i;
-    for (size_t i = 0; i < j->entry_count; i++)
-        for (size_t k = 0; k < j->keeper_count && j->sessions[j->entries[i].session].said; k++)
-            excuse(j, k, &j->entries[i], folders);
+    for (size_t i = 0; i < j->entry_count; i++) {
+        struct sl_journal_entry e = sl_entry_at(j, i);
+        const bool said = sl_session_at(j, e.session).said;
+        for (size_t k = 0; said && k < j->keeper_count; k++)
+            excuse(j, k, &e, folders);
+    }
 }
 
 /* BACK-4: who has nothing but the words opens a way back by its file key, wherever it lies. */
@@ -100,12 +121,14 @@ static sl_rc put_anywhere(struct sl_journal *j, size_t place, const struct sl_jo
     struct sl_view whole = { j->room.slip, SL_SLIP_BYTES };
     sl_rc rc = SL_E_REFUSED;
     bool there = true;
+    const struct sl_wrapped_key names = sl_session_at(j, e->session).names;
 
+    SL_TRY(sl_journal_sound(j, err));
     for (uint32_t attempt = 0; rc == SL_E_REFUSED && there && attempt < SL_ATTEMPTS_MAX;
          attempt++) {
         struct sl_object name;
-        sl_object_of(&j->sessions[e->session].names, SL_OBJECT_SLIP, &j->vault->keepers[place].id,
-                     e->number, 0, attempt, &name);
+        sl_object_by_wrapped(&names, SL_OBJECT_SLIP, &j->vault->keepers[place].id, e->number, 0,
+                             attempt, &name);
         rc = sl_keeper_put(k, &name, &whole, 1, err);
         if (rc == SL_E_REFUSED && sl_keeper_holds(k, &name, &there, NULL) != SL_OK)
             there = false;
@@ -119,6 +142,7 @@ sl_rc sl_journal_carry(struct sl_journal *j, size_t place, struct sl_journal_ent
     SL_TRY(sl_journal_reseal(j, e, j->room.slip, err));
     SL_TRY(put_anywhere(j, place, e, err));
     e->behind &= ~(1u << place);
+    sl_entry_keep(j, e);
     j->keepers[place].behind--;
     return SL_OK;
 }

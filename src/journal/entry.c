@@ -1,48 +1,51 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where what entries say is kept. See entry.h.
+ * Where entries are kept, and what they say: each as long as its kind needs. See entry.h.
  */
 #include "journal/entry.h"
 
 #include <assert.h>
-#include <stdlib.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "base/say.h"
 #include "journal/inside.h"
 
-static const struct sl_entry_says NOTHING;
+/* ---- asked for ---- */
 
-bool sl_entry_has_row(const struct sl_journal_entry *e)
+struct sl_journal_entry sl_entry_at(const struct sl_journal *j, size_t index)
 {
-    return e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_VERDICT || e->kind == SL_ENTRY_OPENED ||
-           e->kind == SL_ENTRY_CLOSED;
+    struct sl_journal_entry e;
+
+    sl_paged_read(&j->told->entries, index * sizeof e, &e, sizeof e);
+    return e;
 }
 
-/* ---- asked for ---- */
+union entry_row sl_entry_row(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    union entry_row row;
+
+    memset(&row, 0, sizeof row);
+    sl_paged_read(&j->told->rows, e->row_at, &row, e->row_bytes);
+    return row;
+}
 
 sl_rc sl_journal_part_says(const struct sl_journal *j, const struct sl_journal_entry *e,
                            struct sl_part_says *ret, struct sl_err *err)
 {
-    static_assert(sizeof *ret == sizeof(union entry_row), "a part has the longest row");
+    *ret = sl_entry_row(j, e).part;
+    SL_TRY(sl_journal_sound(j, err));
     assert(e->kind == SL_ENTRY_PART);
-    return sl_rows_get(j->told->rows, e->row, ret, err);
+    return SL_OK;
 }
 
 sl_rc sl_journal_link(const struct sl_journal *j, const struct sl_journal_entry *e,
                       struct entry_link *ret, struct sl_err *err)
 {
-    union entry_row row;
-
-    if (!sl_entry_has_row(e)) {
-        memcpy(ret->hash, e->says->hash, sizeof ret->hash);
-        memcpy(ret->previous, e->says->previous, sizeof ret->previous);
-        ret->remembered = e->says->remembered;
-        return SL_OK;
-    }
-    SL_TRY(sl_rows_get(j->told->rows, e->row, &row, err));
-    *ret = row.link;
-    return SL_OK;
+    *ret = (struct entry_link){ 0 };
+    if (e->row_bytes > 0)
+        sl_paged_read(&j->told->rows, e->row_at, ret, sizeof *ret);
+    return sl_journal_sound(j, err);
 }
 
 sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
@@ -62,81 +65,56 @@ sl_rc sl_journal_has_hash(const struct sl_journal *j, size_t entry,
 
     *ret = false;
     if (entry == j->entry_count)
-        return SL_OK;
-    SL_TRY(sl_journal_hash(j, &j->entries[entry], own, err));
+        return sl_journal_sound(j, err);
+    const struct sl_journal_entry e = sl_entry_at(j, entry);
+    SL_TRY(sl_journal_hash(j, &e, own, err));
     *ret = memcmp(own, hash, sizeof own) == 0;
     return SL_OK;
 }
 
 /* ---- kept ---- */
 
-struct kept_says { /* in a chain of their own, for entries may be put aside */
-    struct sl_entry_says says;
-    struct kept_says *newer, *older;
-};
-
-static sl_rc keep_says(struct told *t, struct sl_journal_entry *e, const struct sl_entry_says *says,
-                       struct sl_err *err)
+void sl_entry_keep(struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    struct kept_says *own = malloc(sizeof *own);
-
-    SL_TRY(sl_have(own, err));
-    *own = (struct kept_says){ .says = *says, .older = t->says };
-    if (t->says != NULL)
-        t->says->newer = own;
-    t->says = own;
-    e->says = &own->says;
-    return SL_OK;
+    assert(e->says == NULL);
+    sl_paged_write(&j->told->entries, e->index * sizeof *e, e, sizeof *e);
 }
 
-sl_rc sl_entry_has_now(struct told *t, struct sl_journal_entry *e,
-                       const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+static size_t bytes_of(uint32_t kind, const union entry_row *row)
 {
-    struct sl_entry_says says = { 0 };
-
-    assert(e->unread);
-    memcpy(says.hash, hash, sizeof says.hash);
-    sl_entry_clear(t, e);
-    return keep_says(t, e, &says, err);
-}
-
-void sl_entry_clear(struct told *t, struct sl_journal_entry *e)
-{
-    if (sl_entry_has_row(e) || e->says == &NOTHING)
-        return;
-    struct kept_says *own = (struct kept_says *)(uintptr_t)e->says;
-    *(own->newer != NULL ? &own->newer->older : &t->says) = own->older;
-    if (own->older != NULL)
-        own->older->newer = own->newer;
-    free(own);
-    e->says = &NOTHING;
-}
-
-void sl_journal_free_says(struct told *t)
-{
-    while (t->says != NULL) {
-        struct kept_says *own = t->says;
-        t->says = own->older;
-        free(own);
+    switch (kind) {
+    case SL_ENTRY_PART:
+        return offsetof(struct sl_part_says, body.roll_name) + strlen(row->part.body.roll_name);
+    case SL_ENTRY_VERDICT: return sizeof row->verdict;
+    case SL_ENTRY_OPENED:
+    case SL_ENTRY_CLOSED: return sizeof row->link;
+    default: return offsetof(struct sl_entry_says, by);
     }
+}
+
+sl_rc sl_entry_keep_row(struct sl_journal *j, struct sl_journal_entry *e,
+                        const union entry_row *row, struct sl_err *err)
+{
+    e->row_at = j->told->rows.len & (UINT64_MAX >> 16);
+    e->row_bytes = (uint16_t)bytes_of(e->kind, row);
+    return sl_paged_put(&j->told->rows, row, e->row_bytes, err);
 }
 
 sl_rc sl_journal_append(struct sl_journal *j, const struct entry_read *read, struct sl_err *err)
 {
     struct sl_journal_entry e = read->is;
-    struct sl_journal_session *s = &j->sessions[e.session];
-    void *at = j->entries;
+    struct sl_journal_session s = sl_session_at(j, e.session);
 
-    SL_TRY(sl_grow(&at, j->entry_count, &j->entry_room, sizeof *j->entries, err));
-    j->entries = at;
-    if (sl_entry_has_row(&e))
-        SL_TRY(sl_rows_add(j->told->rows, &read->row, &e.row, err));
-    else if (e.unread)
-        e.says = &NOTHING;
-    else
-        SL_TRY(keep_says(j->told, &e, &read->says, err));
-    j->entries[j->entry_count++] = e;
-    if (s->entries <= e.number)
-        s->entries = e.number + (e.number < UINT64_MAX ? 1 : 0);
-    return sl_journal_index(j, err);
+    e.index = (uint32_t)j->entry_count;
+    if (!e.unread)
+        SL_TRY(sl_entry_keep_row(j, &e, &read->row, err));
+    SL_TRY(sl_paged_put(&j->told->entries, &e, sizeof e, err));
+    j->entry_count++;
+    if (s.entries <= e.number || e.kind == SL_ENTRY_CLOSED) {
+        if (s.entries <= e.number)
+            s.entries = e.number + (e.number < UINT64_MAX ? 1 : 0);
+        s.closed |= e.kind == SL_ENTRY_CLOSED;
+        sl_session_keep(j, &s);
+    }
+    return sl_journal_index(j, &e, err);
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * An entry as the journal knows it: what it is, who holds it, and what it says. Nearly all entries
- * of a production are parts of rolls, their verdicts, or open and close a session. What these say
- * may be put aside in the home (home/rows.h), so it has to be asked for. That can fail: with
- * SL_E_SYSTEM, which is held against no keeper.
+ * of a production are parts of rolls, their verdicts, or open and close a session. What they say
+ * may lie aside in the home, so it has to be asked for. That can fail: with SL_E_SYSTEM, which is
+ * held against no keeper. Only the few words of people are always at hand.
  */
 #pragma once
 
@@ -31,14 +31,21 @@ struct sl_entry_says { /* of all other kinds */
     uint32_t epoch;                   /* VOICE: of the quorum with that trustee */
     uint8_t trustee;                  /* VOICE, SAID: number of whose it is */
     bool is_voice;                    /* TEXT: it is a VOICE.txt, which care can read */
+    struct {                          /* its author, as the session has them */
+        uint8_t key[SL_SIGN_PUBLIC_BYTES];
+        const char *alias;
+        enum sl_role role;
+        bool revoked;
+    } by;
 };
 
 struct sl_part_body { /* what a part says to whoever opens its locker; zero to others */
     struct sl_id roll;
-    const char *roll_name;          /* the journal's; "" where it is not readable */
+
     uint8_t after[SL_SHA256_BYTES]; /* hash of the entry with the part before */
     uint64_t number, files, bytes;
     bool last;
+    char roll_name[SL_ALIAS_MAX + 1];
 };
 
 struct sl_part_says {
@@ -53,13 +60,11 @@ struct sl_part_says {
 struct sl_journal_entry {
     uint64_t number;
     int64_t claimed;
-    union {
-        const struct sl_entry_says *says; /* where it is `unread`, its hash at most */
-        struct {                          /* in its place, of PART, VERDICT, OPENED and CLOSED */
-            uint32_t row, pack_count;
-        };
-    };
-    uint32_t session; /* index */
+    const struct sl_entry_says *says;     /* NULL, unless it is one of some `struct sl_words` */
+    uint64_t row_at : 48, row_bytes : 16; /* where what it says is kept */
+    uint32_t index;                       /* its own */
+    uint32_t pack_count;                  /* of a part */
+    uint32_t session;                     /* index */
     uint32_t kind;
     uint32_t held;   /* bit i: keeper i of the vault holds this slip (listed, or opened) */
     uint32_t wrong;  /* bit i: it holds other bytes under this name */
@@ -80,3 +85,22 @@ sl_rc sl_journal_part_says(const struct sl_journal *j, const struct sl_journal_e
 /* The hash of an entry of any kind. */
 sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
                       uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
+
+/* ---- what people say; in words.c ---- */
+
+#define SL_KIND(kind) (1u << SL_ENTRY_##kind)
+/* Of these there are more with every card, every day or every statement. All other kinds that are
+ * known stand in the journal's `words`. */
+#define SL_KINDS_MANY                                                                              \
+    (SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) | SL_KIND(CHECKPOINT) |  \
+     SL_KIND(ALIVE) | SL_KIND(TELLING) | SL_KIND(DATED))
+
+struct sl_words { /* entries that were read, believed or not, in memory and with their `says` */
+    struct sl_journal_entry *at;
+    struct sl_entry_says *says;
+    size_t count;
+};
+/* Those of these kinds, in the journal's order. The caller clears *ret, after a failure too. */
+sl_rc sl_words_read(const struct sl_journal *j, uint32_t kinds, struct sl_words *ret,
+                    struct sl_err *err);
+void sl_words_clear(struct sl_words *w);

@@ -20,10 +20,10 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
     sl_rc rc = sl_fail(err, SL_E_MISSING, _("an entry of the journal is not listed there"));
 
     for (bool tried = false;
-         sl_journal_where(j, k, e, NULL, &there) && !(tried && there.at->state == LISTED_WRONG);
+         sl_journal_where(j, k, e, NULL, &there) && !(tried && there.at.state == LISTED_WRONG);
          tried = true) {
         *name = (struct sl_object){ .kind = SL_OBJECT_SLIP };
-        memcpy(name->name, there.name, SL_NAME_BYTES);
+        memcpy(name->name, there.at.name, SL_NAME_BYTES);
         rc = sl_journal_fetch(j, k, name, slip, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
             rc = sl_fail(err, SL_E_BROKEN, _("another entry stands under this name"));
@@ -31,7 +31,7 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
             return rc;
         sl_journal_wrong_at(&there);
     }
-    return rc;
+    return sl_journal_unless_lost(j, rc, err);
 }
 
 /* Until keepers were compared, whoever lists it may have it. */
@@ -64,6 +64,7 @@ static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
         bool lie = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
         k->lied += lie && j->compared ? 1 : 0; /* else that counts it */
     }
+    SL_TRY(sl_journal_sound(j, err));
     return sl_fail(err, SL_E_BROKEN, _("no keeper gives an entry that was there a moment ago: %s"),
                    why.text);
 }
@@ -73,22 +74,13 @@ struct openers {
     size_t count;
 };
 
-/* `tags` may be NULL. */
 static sl_rc open_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                       const struct openers *with, struct sl_buf *body, struct sl_tag_key *tags,
-                       struct sl_err *err)
+                       const struct openers *with, struct sl_buf *body, struct sl_err *err)
 {
     AUTO_OPENED opened = { 0 };
-    SL_AUTO_FREE(secret) *key = NULL;
 
     SL_TRY(fetch_again(j, e, &j->room.plain, &opened, err));
-    if (tags != NULL)
-        SL_TRY(sl_secret_copy((struct sl_view){ opened.session.tag_key, SL_SESSION_KEY_BYTES },
-                              &key, err));
-    SL_TRY(sl_slip_body(&opened.slip, &opened.record, with->at, with->count, body, err));
-    if (tags != NULL)
-        tags->bytes = SL_TAKE(key);
-    return SL_OK;
+    return sl_slip_body(&opened.slip, &opened.record, with->at, with->count, body, err);
 }
 
 sl_rc sl_journal_body(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *body,
@@ -97,7 +89,7 @@ sl_rc sl_journal_body(struct sl_journal *j, const struct sl_journal_entry *e, st
     struct openers with;
 
     with.count = sl_vault_openers(j->vault, with.at);
-    sl_rc rc = open_body(j, e, &with, body, NULL, err);
+    sl_rc rc = open_body(j, e, &with, body, err);
     sl_journal_forget_plain(&j->room);
     return rc;
 }
@@ -108,7 +100,7 @@ sl_rc sl_journal_body_with(struct sl_journal *j, const struct sl_journal_entry *
 {
     const struct openers with = { { identity }, 1 };
 
-    sl_rc rc = open_body(j, e, &with, body, NULL, err);
+    sl_rc rc = open_body(j, e, &with, body, err);
     sl_journal_forget_plain(&j->room);
     return rc;
 }
@@ -149,37 +141,27 @@ sl_rc sl_journal_body_by(struct sl_journal *j, const struct sl_journal_entry *e,
 
 /* As this home has read it; of a journal that was loaded thoroughly it remembers nothing. */
 static sl_rc part_again(struct sl_journal *j, const struct sl_journal_entry *e,
-                        const struct openers *with, struct sl_buf *body, struct sl_tag_key *tags,
-                        struct sl_err *err)
+                        const struct openers *with, struct sl_buf *body, struct sl_err *err)
 {
-    const struct sl_journal_session *s = &j->sessions[e->session];
-    AUTO_OPENED opened = { 0 };
-    SL_AUTO_FREE(secret) *key = NULL;
+    struct sl_slip slip = { 0 };
     struct entry_link link;
     struct sl_row row;
 
     SL_TRY(sl_journal_link(j, e, &link, err));
-    SL_TRY(sl_memory_row(j->memory, &s->remembered, &row, err));
-    SL_TRY(sl_session_read_again(row.bytes, j->vault->production, s->explained.session,
-                                 &opened.session, err));
-    SL_TRY(sl_secret_copy((struct sl_view){ opened.session.tag_key, SL_SESSION_KEY_BYTES }, &key,
-                          err));
     SL_TRY(sl_memory_row(j->memory, &link.remembered, &row, err));
-    SL_TRY(sl_memory_body(j->memory, &link.remembered, &row.body, &opened.slip.body, err));
-    SL_TRY(sl_slip_body(&opened.slip, &row.record, with->at, with->count, body, err));
-    tags->bytes = SL_TAKE(key);
-    return SL_OK;
+    SL_TRY(sl_memory_body(j->memory, &link.remembered, &row.body, &slip.body, err));
+    return sl_slip_body(&slip, &row.record, with->at, with->count, body, err);
 }
 
 sl_rc sl_journal_part(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *body,
-                      struct sl_tag_key *tags, struct sl_err *err)
+                      struct sl_err *err)
 {
     struct openers with;
 
     with.count = sl_vault_openers(j->vault, with.at);
-    if (j->memory != NULL && part_again(j, e, &with, body, tags, NULL) == SL_OK)
+    if (j->memory != NULL && part_again(j, e, &with, body, NULL) == SL_OK)
         return SL_OK;
-    sl_rc rc = open_body(j, e, &with, body, tags, err);
+    sl_rc rc = open_body(j, e, &with, body, err);
     sl_journal_forget_plain(&j->room);
     return rc;
 }
@@ -201,26 +183,6 @@ sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, st
     if (rc == SL_OK)
         rc = sl_buf_put(care, sl_slip_care_body(&opened.slip), err);
     sl_journal_forget_plain(&j->room);
-    return rc;
-}
-
-sl_rc sl_journal_tags(struct sl_journal *j, size_t session, struct sl_tag_key *ret,
-                      struct sl_err *err)
-{
-    sl_rc rc = sl_fail(err, SL_E_MISSING, _("no keeper gives an entry of that session"));
-    size_t count = 0;
-    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
-
-    for (size_t i = 0; i < count && rc != SL_OK && rc != SL_E_SYSTEM; i++) {
-        AUTO_OPENED opened = { 0 };
-        if (j->entries[entries[i]].held == 0)
-            continue;
-        rc = fetch_again(j, &j->entries[entries[i]], &j->room.plain, &opened, err);
-        if (rc == SL_OK)
-            rc = sl_secret_copy((struct sl_view){ opened.session.tag_key, SL_SESSION_KEY_BYTES },
-                                &ret->bytes, err);
-        sl_journal_forget_plain(&j->room);
-    }
     return rc;
 }
 

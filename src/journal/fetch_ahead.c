@@ -65,7 +65,7 @@ static void fetch(struct ahead *a, size_t errand, struct sl_keeper *handle, bool
     struct sl_object name = { .kind = SL_OBJECT_SLIP };
 
     s->why = (struct sl_err){ 0 };
-    memcpy(name.name, a->errands[errand].name, SL_NAME_BYTES);
+    memcpy(name.name, a->errands[errand].at.name, SL_NAME_BYTES);
     if (gone)
         (void)sl_fail(&s->why, SL_E_RETRY, _("it went away"));
     else

@@ -16,18 +16,20 @@
 /* At a time: a keeper may lie about all it lists. */
 #define ROWS_MAX ((size_t)2 * SL_SEEN_SESSIONS_MAX)
 
-static struct listed *find(struct sl_journal_keeper *k, const struct sl_head *row)
+static bool find(const struct sl_journal_keeper *k, const struct sl_head *row, struct listed *ret)
 {
-    return k->away ? NULL : sl_listing_find(k->listing, row->session);
+    return !k->away && sl_listing_find(k->listing, row->session, ret);
 }
 
 void sl_journal_doubt(struct sl_journal *j, const struct sl_seen *before)
 {
     for (size_t i = 0; i < before->count; i++)
         for (size_t k = 0; k < j->keeper_count; k++) {
-            struct listed *l = find(&j->keepers[k], &before->rows[i]);
-            if (l != NULL)
-                l->doubted = true;
+            struct listed at;
+            if (!find(&j->keepers[k], &before->rows[i], &at))
+                continue;
+            at.doubted = true;
+            sl_listing_keep(j->keepers[k].listing, &at);
         }
 }
 
@@ -40,10 +42,11 @@ static bool is_wrong(const struct listed *l)
 static bool may_be_wrong(struct sl_journal *j, const struct sl_head *row)
 {
     bool away = false, listed = false;
+    struct listed at;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
         away |= j->keepers[i].away;
-        listed |= find(&j->keepers[i], row) != NULL;
+        listed |= find(&j->keepers[i], row, &at);
     }
     return away && !listed;
 }
@@ -72,7 +75,7 @@ sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, str
     size_t most = before->count + 1;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        most += j->keepers[i].away ? 0 : j->keepers[i].listing->count;
+        most += j->keepers[i].away ? 0 : j->keepers[i].listing->rows.count;
     struct sl_seen s = { .rows = calloc(most < ROWS_MAX ? most : ROWS_MAX, sizeof *s.rows) };
     SL_TRY(sl_have(s.rows, err));
     for (size_t i = 0; i < before->count; i++)
@@ -80,14 +83,15 @@ sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, str
             s.rows[s.count++] = before->rows[i];
     for (size_t i = 0; i < j->keeper_count; i++) {
         const struct listing *l = j->keepers[i].listing;
-        for (size_t n = 0; !j->keepers[i].away && n < l->count; n++) {
-            if (!is_wrong(&l->at[n]))
+        for (size_t n = 0; !j->keepers[i].away && n < l->rows.count; n++) {
+            const struct listed at = sl_listing_at(l, n);
+            if (!is_wrong(&at))
                 continue;
             if (s.count == ROWS_MAX)
                 tidy(&s);
             struct sl_head *row = &s.rows[s.count++];
             *row = (struct sl_head){ .number = 1 };
-            memcpy(row->session, l->names.at[n], SL_NAME_BYTES);
+            memcpy(row->session, at.name, SL_NAME_BYTES);
         }
     }
     tidy(&s);

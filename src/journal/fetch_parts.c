@@ -13,49 +13,51 @@
 
 #define SHORT 256u /* entries: 16 MiB at each keeper */
 
-static void choose_others(const struct sl_journal *j, bool *chosen)
+/* `chosen` has indices of entries, in no order and some twice. */
+static sl_rc choose_others(const struct sl_journal *j, struct sl_table *chosen, struct sl_err *err)
 {
     uint64_t any = 0;
 
-    if (j->entry_count <= SHORT) {
-        memset(chosen, true, j->entry_count * sizeof *chosen);
-        return;
-    }
+    for (size_t i = 0; j->entry_count <= SHORT && i < j->entry_count; i++)
+        SL_TRY(sl_table_add_number(chosen, i, err));
+    if (j->entry_count <= SHORT)
+        return SL_OK;
     sl_random(&any, sizeof any);
-    chosen[any % j->entry_count] = true;
+    return sl_table_add_number(chosen, any % j->entry_count, err);
 }
 
 static sl_rc choose_part(void *chosen, const struct sl_journal *j,
                          const struct sl_journal_entry *part, struct sl_err *err)
 {
-    (void)err;
-    ((bool *)chosen)[part - j->entries] = true;
-    return SL_OK;
+    (void)j;
+    return sl_table_add_number(chosen, part->index, err);
 }
 
-/* The parts of a roll, with what they refer to, each once. */
-static sl_rc choose(const struct sl_journal *j, const struct sl_roll *roll, bool *chosen,
+/* The parts of a roll, with what they refer to. */
+static sl_rc choose(const struct sl_journal *j, const struct sl_roll *roll, struct sl_table *chosen,
                     struct sl_err *err)
 {
     for (size_t n = 0; n < roll->part_count; n++) {
-        chosen[roll->parts[n]] = true;
-        SL_TRY(sl_journal_each_earlier(j, &j->entries[roll->parts[n]], choose_part, chosen, NULL,
-                                       err));
+        const struct sl_journal_entry part = sl_roll_part(j, roll, n);
+        SL_TRY(choose_part(chosen, j, &part, err));
+        SL_TRY(sl_journal_each_earlier(j, &part, choose_part, chosen, NULL, err));
     }
     return SL_OK;
 }
 
 /* The names of some from *next on at all keepers, one of each in turn. */
-static size_t list(struct sl_journal *j, const bool *chosen, size_t *next, struct errand *ret)
+static size_t list(struct sl_journal *j, const struct sl_table *chosen, size_t *next,
+                   struct errand *ret)
 {
     size_t count = 0;
 
-    for (; *next < j->entry_count && count < ERRANDS_ONCE; ++*next)
-        for (size_t k = 0; k < j->keeper_count && chosen[*next]; k++)
-            if (!j->keepers[k].away &&
-                sl_journal_where(j, &j->keepers[k], &j->entries[*next], NULL, &ret[count]) &&
-                ret[count].at->state == LISTED_OPENED)
+    for (; *next < chosen->count && count < ERRANDS_ONCE; ++*next) {
+        const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(chosen, *next));
+        for (size_t k = 0; k < j->keeper_count; k++)
+            if (!j->keepers[k].away && sl_journal_where(j, &j->keepers[k], &e, NULL, &ret[count]) &&
+                ret[count].at.state == LISTED_OPENED)
                 count++;
+    }
     return count;
 }
 
@@ -65,8 +67,11 @@ static sl_rc is_known(const struct sl_journal *j, const struct errand *e,
     size_t at = sl_journal_find(j, sl_journal_session(j, s->session.session), s->record.number);
 
     SL_TRY(sl_journal_has_hash(j, at, s->hash, ret, err));
-    *ret = *ret && sl_journal_is_at(j, e, &j->entries[at]);
-    return SL_OK;
+    if (!*ret)
+        return SL_OK;
+    const struct sl_journal_entry known = sl_entry_at(j, at);
+    *ret = sl_journal_is_at(j, e, &known);
+    return sl_journal_sound(j, err);
 }
 
 static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
@@ -86,19 +91,19 @@ static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t
     return SL_OK;
 }
 
-static sl_rc read_all(struct sl_journal *j, const bool *chosen, const struct sl_voice *voice,
-                      bool *same, struct sl_err *err)
+static sl_rc read_all(struct sl_journal *j, const struct sl_table *chosen,
+                      const struct sl_voice *voice, bool *same, struct sl_err *err)
 {
     struct errand *some = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *some);
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_have(some, err));
-    for (size_t next = 0; rc == SL_OK && next < j->entry_count;) {
+    for (size_t next = 0; rc == SL_OK && next < chosen->count;) {
         size_t count = list(j, chosen, &next, some);
         if (count > 0)
             rc = sl_journal_ahead(j, some, count, compare, voice, err);
         for (size_t i = 0; i < count; i++)
-            *same &= some[i].at->state != LISTED_WRONG;
+            *same &= sl_listing_state(some[i].k->listing, &some[i].at) != LISTED_WRONG;
     }
     free(some);
     return rc;
@@ -107,35 +112,30 @@ static sl_rc read_all(struct sl_journal *j, const bool *chosen, const struct sl_
 sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *roll,
                       const struct sl_voice *voice, bool *same, struct sl_err *err)
 {
-    const struct sl_roll **rolls = calloc(j->roll_count + j->revoked_count + 1, sizeof(void *));
-    size_t count = 0;
+    SL_AUTO_CLEAR(table) rolls = sl_table_of_numbers(j->pager);
 
-    SL_TRY(sl_have(rolls, err));
-    for (size_t i = 0; i < j->roll_count + j->revoked_count; i++) {
-        const struct sl_roll *r = i < j->roll_count ? &j->rolls[i] : &j->revoked[i - j->roll_count];
-        if (roll != NULL ? r == roll : r->locker == locker)
-            rolls[count++] = r;
-    }
-    sl_rc rc = sl_journal_anew_rolls(j, rolls, count, voice, same, err);
-    free(rolls);
-    return rc;
+    if (roll != NULL)
+        SL_TRY(sl_table_add_number(&rolls, roll->index, err));
+    for (size_t i = 0; roll == NULL && i < sl_journal_all_rolls(j); i++)
+        if (sl_roll_at(j, i).locker == locker)
+            SL_TRY(sl_table_add_number(&rolls, i, err));
+    return sl_journal_anew_rolls(j, &rolls, voice, same, err);
 }
 
-sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_roll *const *rolls, size_t count,
+sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_table *rolls,
                             const struct sl_voice *voice, bool *same, struct sl_err *err)
 {
-    bool *chosen = calloc(j->entry_count + 1, sizeof *chosen);
-    sl_rc rc = SL_OK;
+    SL_AUTO_CLEAR(table) chosen = sl_table_of_numbers(j->pager);
 
-    SL_TRY(sl_have(chosen, err));
-    for (size_t i = 0; rc == SL_OK && i < count; i++)
-        rc = choose(j, rolls[i], chosen, err);
-    choose_others(j, chosen);
+    for (size_t i = 0; i < rolls->count; i++) {
+        const struct sl_roll roll = sl_roll_at(j, sl_table_number(rolls, i));
+        SL_TRY(choose(j, &roll, &chosen, err));
+    }
+    SL_TRY(choose_others(j, &chosen, err));
+    SL_TRY(sl_table_settle_numbers(&chosen, err));
     *same = true;
     sl_way_wait(&j->hands->way, SL_PATIENCE_ANSWER); /* as when it was loaded */
-    if (rc == SL_OK)
-        rc = read_all(j, chosen, voice, same, err);
+    sl_rc rc = read_all(j, &chosen, voice, same, err);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    free(chosen);
-    return rc;
+    return sl_journal_unless_lost(j, rc, err);
 }

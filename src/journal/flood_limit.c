@@ -7,7 +7,6 @@
  * flood; of the rest, what most keepers hold, and then what claims to be oldest.
  */
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
@@ -15,6 +14,7 @@
 
 struct rank {
     size_t session;
+    uint8_t author[SL_SIGN_PUBLIC_BYTES], bytes[SL_SESSION_BYTES];
     enum standing { MAY_WRITE, TAKEN_BACK, NOBODY } standing;
     bool vouched; /* something that is believed, and is not this author's, refers to it */
     int keepers;  /* that hold the same entry of it */
@@ -23,34 +23,34 @@ struct rank {
 
 struct sieve {
     struct sl_journal *j;
-    struct rank *ranks;
-    bool *vouched; /* by session */
-    size_t refers; /* the session of the part at hand */
+    struct sl_table ranks; /* by session, until they are sorted */
+    size_t refers;         /* the session of the part at hand */
 };
 
-static const uint8_t *author_of(const struct sl_journal *j, size_t session)
+static struct rank rank_at(const struct sieve *s, size_t row)
 {
-    return j->sessions[session].explained.author;
+    struct rank r;
+
+    sl_table_get(&s->ranks, row, &r);
+    return r;
 }
 
 /* ---- whose ---- */
 
 /* Keys that nobody named are drawn as easily as sessions: all of them are one author. */
-static int by_group(const struct sl_journal *j, const struct rank *a, const struct rank *b)
+static int by_group(const struct rank *a, const struct rank *b)
 {
     if (a->standing != b->standing)
         return a->standing < b->standing ? -1 : 1;
-    if (a->standing == NOBODY)
-        return 0;
-    return memcmp(author_of(j, a->session), author_of(j, b->session), SL_SIGN_PUBLIC_BYTES);
+    return a->standing == NOBODY ? 0 : memcmp(a->author, b->author, sizeof a->author);
 }
 
-static int by_rank(const void *x, const void *y, void *who)
+static int by_rank(const void *x, const void *y, void *nobody)
 {
     const struct rank *a = x, *b = y;
-    const struct sl_journal *j = who;
-    int order = by_group(j, a, b);
+    int order = by_group(a, b);
 
+    (void)nobody;
     if (order != 0)
         return order;
     if (a->vouched != b->vouched)
@@ -59,8 +59,7 @@ static int by_rank(const void *x, const void *y, void *who)
         return a->keepers > b->keepers ? -1 : 1;
     if (a->claimed != b->claimed)
         return a->claimed < b->claimed ? -1 : 1;
-    return memcmp(j->sessions[a->session].explained.session,
-                  j->sessions[b->session].explained.session, SL_SESSION_BYTES);
+    return memcmp(a->bytes, b->bytes, sizeof a->bytes);
 }
 
 static size_t limit_of(const struct rank *r)
@@ -71,56 +70,81 @@ static size_t limit_of(const struct rank *r)
 /* Sorted: where the group ends that begins at `from`. */
 static size_t end_of(const struct sieve *s, size_t from)
 {
+    const struct rank first = rank_at(s, from);
     size_t to = from + 1;
 
-    while (to < s->j->session_count && by_group(s->j, &s->ranks[from], &s->ranks[to]) == 0)
-        to++;
+    for (; to < s->ranks.count; to++) {
+        const struct rank next = rank_at(s, to);
+        if (by_group(&first, &next) != 0)
+            break;
+    }
     return to;
 }
 
-static void rank_all(struct sieve *s)
+static enum standing standing_of(const struct sl_journal_session *s)
+{
+    return s->role == 0 ? NOBODY : s->believed_below == 0 ? TAKEN_BACK : MAY_WRITE;
+}
+
+/* Most journals have fewer of each standing in all than one author may have. */
+static bool may_be_over(const struct sl_journal *j)
+{
+    size_t counts[NOBODY + 1] = { 0 };
+
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_session_at(j, i);
+        counts[standing_of(&s)]++;
+    }
+    return counts[MAY_WRITE] > SL_AUTHOR_SESSIONS_MAX ||
+           counts[TAKEN_BACK] > SL_DOUBTED_SESSIONS_MAX || counts[NOBODY] > SL_DOUBTED_SESSIONS_MAX;
+}
+
+static sl_rc rank_all(struct sieve *s, struct sl_err *err)
 {
     struct sl_journal *j = s->j;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session *x = &j->sessions[i];
-        s->ranks[i] = (struct rank){ .session = i,
-                                     .standing = x->role == 0             ? NOBODY
-                                                 : x->believed_below == 0 ? TAKEN_BACK
-                                                                          : MAY_WRITE,
-                                     .claimed = INT64_MAX };
+        const struct sl_journal_session x = sl_session_at(j, i);
+        struct rank r = { .session = i, .standing = standing_of(&x), .claimed = INT64_MAX };
+        memcpy(r.author, x.explained.author, sizeof r.author);
+        memcpy(r.bytes, x.explained.session, sizeof r.bytes);
+        SL_TRY(sl_table_add(&s->ranks, &r, err));
     }
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct rank *r = &s->ranks[j->entries[i].session];
-        int keepers = __builtin_popcount(j->entries[i].held);
-        r->keepers = keepers > r->keepers ? keepers : r->keepers;
-        if (!j->entries[i].unread && j->entries[i].claimed < r->claimed)
-            r->claimed = j->entries[i].claimed;
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        struct rank r = rank_at(s, e.session);
+        int keepers = __builtin_popcount(e.held);
+        r.keepers = keepers > r.keepers ? keepers : r.keepers;
+        if (!e.unread && e.claimed < r.claimed)
+            r.claimed = e.claimed;
+        sl_table_set(&s->ranks, e.session, &r);
     }
-}
-
-static bool is_over(struct sieve *s)
-{
-    bool over = false;
-
-    qsort_r(s->ranks, s->j->session_count, sizeof *s->ranks, by_rank, s->j);
-    for (size_t from = 0, to = 0; from < s->j->session_count; from = to) {
-        to = end_of(s, from);
-        over |= to - from > limit_of(&s->ranks[from]);
-    }
-    return over;
+    return SL_OK;
 }
 
 /* ---- what speaks for a session ---- */
 
+static void vouch(struct sieve *s, size_t session)
+{
+    struct rank r = rank_at(s, session);
+
+    r.vouched = true;
+    sl_table_set(&s->ranks, session, &r);
+}
+
+static void hear(struct sieve *s, size_t of, size_t by)
+{
+    if (!sl_journal_same_key(rank_at(s, of).author, rank_at(s, by).author))
+        vouch(s, of);
+}
+
 static void note_seen(void *who, const struct sl_journal *j,
                       const uint8_t session[SL_SESSION_BYTES], size_t by)
 {
-    struct sieve *s = who;
     size_t of = sl_journal_session(j, session);
 
-    if (of < j->session_count && !sl_journal_same_key(author_of(j, of), author_of(j, by)))
-        s->vouched[of] = true;
+    if (of < j->session_count)
+        hear(who, of, by);
 }
 
 static sl_rc note_referred(void *who, const struct sl_journal *j,
@@ -128,8 +152,9 @@ static sl_rc note_referred(void *who, const struct sl_journal *j,
 {
     struct sieve *s = who;
 
+    (void)j;
     (void)err;
-    note_seen(s, j, j->sessions[part->session].explained.session, s->refers);
+    hear(s, part->session, s->refers);
     return SL_OK;
 }
 
@@ -142,18 +167,15 @@ static sl_rc hear_others(struct sieve *s, struct sl_err *err)
     sl_journal_each_seen(j, note_seen, s);
     SL_TRY(sl_journal_sort_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        s->refers = e->session;
-        if (e->belief == SL_BELIEF_YES)
-            SL_TRY(sl_journal_each_earlier(j, e, note_referred, s, NULL, err));
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        s->refers = e.session;
+        if (e.belief == SL_BELIEF_YES)
+            SL_TRY(sl_journal_each_earlier(j, &e, note_referred, s, NULL, err));
     }
     for (size_t i = 0; i < t->author_count; i++)
-        s->vouched[t->authors[i].word.session] = true;
+        vouch(s, t->authors[i].word.session);
     for (size_t i = 0; i < t->taken_count; i++)
-        s->vouched[t->taken[i].word.session] = true;
-    for (size_t i = 0; i < j->session_count; i++)
-        s->ranks[i].vouched = s->vouched[s->ranks[i].session];
-    qsort_r(s->ranks, j->session_count, sizeof *s->ranks, by_rank, j);
+        vouch(s, t->taken[i].word.session);
     return SL_OK;
 }
 
@@ -176,83 +198,80 @@ static void choose(struct sieve *s)
     size_t most = j->over_sessions; /* that were put off */
 
     for (size_t from = 0, to = 0; from < j->session_count; from = to) {
+        const struct rank first = rank_at(s, from);
         size_t left = 0;
         to = end_of(s, from);
-        for (size_t i = from + limit_of(&s->ranks[from]); i < to; i++) {
-            if (s->ranks[i].vouched)
+        for (size_t i = from + limit_of(&first); i < to; i++) {
+            const struct rank r = rank_at(s, i);
+            if (r.vouched)
                 continue;
-            j->sessions[s->ranks[i].session].left_out = true;
+            struct sl_journal_session x = sl_session_at(j, r.session);
+            x.left_out = true;
+            x.newest = SIZE_MAX;
+            sl_session_keep(j, &x);
             left++;
         }
         j->over_sessions += left;
         if (left <= most)
             continue;
         most = left;
-        sl_journal_over_by(j, s->ranks[from].standing == NOBODY
-                                  ? NULL
-                                  : j->sessions[s->ranks[from].session].author);
+        sl_journal_over_by(j, first.standing == NOBODY ? NULL
+                                                       : sl_session_at(j, first.session).author);
     }
 }
 
-/* Of those that are left out, the ones that nothing can speak for are not read again. */
-static sl_rc pass_entries(struct sl_journal *j, struct sl_err *err)
+static void move_entry(struct sl_journal *j, struct sl_journal_entry e, struct sl_journal_session s,
+                       size_t to)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_session *s = &j->sessions[j->entries[i].session];
-        if (s->left_out && (s->role == 0 || s->believed_below == 0))
-            SL_TRY(sl_journal_pass(j, &j->entries[i], err));
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        uint8_t usual = 0;
+        if (j->keepers[i].listing == NULL)
+            continue;
+        sl_table_get(&j->keepers[i].listing->usual, e.index, &usual);
+        sl_table_set(&j->keepers[i].listing->usual, to, &usual);
     }
-    return SL_OK;
+    if (s.newest == e.index) {
+        s.newest = to;
+        sl_session_keep(j, &s);
+    }
+    e.index = (uint32_t)to;
+    sl_entry_keep(j, &e);
 }
 
-static void move_entry(struct sl_journal *j, size_t from, size_t to)
-{
-    j->entries[to] = j->entries[from];
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].listing != NULL)
-            j->keepers[i].listing->usual[to] = j->keepers[i].listing->usual[from];
-}
-
-/* The session's row stays: what others say of it is not missing. */
+/* The session's row stays: what others say of it is not missing. Of those that are left out, the
+ * ones that nothing can speak for are not read again. */
 static sl_rc drop_entries(struct sl_journal *j, struct sl_err *err)
 {
     size_t kept = 0;
 
     for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_journal_session *s = &j->sessions[j->entries[i].session];
-        if (s->newest == i)
-            s->newest = s->left_out ? SIZE_MAX : kept;
-        if (s->left_out)
-            sl_entry_clear(j->told, &j->entries[i]);
-        else
-            move_entry(j, i, kept++);
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_session s = sl_session_at(j, e.session);
+        if (s.left_out && standing_of(&s) != MAY_WRITE)
+            SL_TRY(sl_journal_pass(j, &e, err));
+        if (!s.left_out && kept++ < i)
+            move_entry(j, e, s, kept - 1);
     }
     j->over_entries += j->entry_count - kept;
     j->entry_count = kept;
-    return sl_journal_index_all(j, err);
+    sl_table_clear(&j->told->by_session);
+    return SL_OK;
 }
 
 static sl_rc sift(struct sieve *s, struct sl_err *err)
 {
-    rank_all(s);
-    if (!is_over(s))
-        return SL_OK;
+    SL_TRY(rank_all(s, err));
     SL_TRY(hear_others(s, err));
+    SL_TRY(sl_table_sort(&s->ranks, by_rank, NULL, err));
     choose(s);
-    SL_TRY(pass_entries(s->j, err));
     return drop_entries(s->j, err);
 }
 
 sl_rc sl_journal_limit(struct sl_journal *j, struct sl_err *err)
 {
-    struct sieve s = { .j = j };
+    struct sieve s = { .j = j, .ranks = sl_table_new(j->pager, sizeof(struct rank)) };
+    sl_rc rc = may_be_over(j) ? sift(&s, err) : SL_OK;
 
-    if (j->session_count <= SL_DOUBTED_SESSIONS_MAX)
-        return SL_OK;
-    s.ranks = calloc(j->session_count, sizeof *s.ranks);
-    s.vouched = calloc(j->session_count, sizeof *s.vouched);
-    sl_rc rc = s.ranks != NULL && s.vouched != NULL ? sift(&s, err) : sl_fail_memory(err);
-    free(s.ranks);
-    free(s.vouched);
+    sl_table_clear(&s.ranks);
     return rc;
 }

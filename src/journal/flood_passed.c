@@ -34,6 +34,11 @@ static int by_session(const void *a, const void *b)
     return order;
 }
 
+static struct listed listed_as(const struct sl_journal *j, const struct put_off *p)
+{
+    return sl_listing_at(j->keepers[p->keeper].listing, p->at);
+}
+
 /* ---- putting off ---- */
 
 sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struct sl_err *err)
@@ -41,17 +46,18 @@ sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struc
     struct told *t = j->told;
 
     for (size_t i = 0; i < past->count; i++) {
-        for (size_t k = 0; k < j->keeper_count; k++) {
+        for (uint32_t k = 0; k < j->keeper_count; k++) {
             void *at = t->put_off;
-            struct listed *l = j->keepers[k].away
-                                   ? NULL
-                                   : sl_listing_find(j->keepers[k].listing, past->rows[i].session);
-            if (l == NULL || l->state != LISTED_UNKNOWN)
+            struct listed l;
+            if (j->keepers[k].away ||
+                !sl_listing_find(j->keepers[k].listing, past->rows[i].session, &l) ||
+                l.state != LISTED_UNKNOWN)
                 continue;
             SL_TRY(sl_grow(&at, t->put_off_count, &t->put_off_room, sizeof *t->put_off, err));
             t->put_off = at;
-            t->put_off[t->put_off_count++] = (struct put_off){ .row = past->rows[i], .at = l };
-            l->state = LISTED_PUT_OFF;
+            t->put_off[t->put_off_count++] =
+                (struct put_off){ .row = past->rows[i], .keeper = k, .at = l.row };
+            sl_listing_mark(j->keepers[k].listing, &l, LISTED_PUT_OFF);
         }
     }
     if (t->put_off_count > 0)
@@ -94,7 +100,7 @@ static void speak_for(void *who, const struct sl_journal *j,
          i < t->put_off_count && memcmp(session_of(&t->put_off[i]), session, SESSION_PART) == 0;
          i++)
         t->put_off[i].again |=
-            !sl_journal_same_key(t->put_off[i].row.hash, j->sessions[by].explained.author);
+            !sl_journal_same_key(t->put_off[i].row.hash, sl_session_at(j, by).explained.author);
 }
 
 /* A part that is believed may refer to one that was put off: which, nobody can tell. */
@@ -102,10 +108,10 @@ static sl_rc lacks_earlier(struct sl_journal *j, bool *ret, struct sl_err *err)
 {
     SL_TRY(sl_journal_sort_parts(j, err));
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        const struct sl_journal_session *s = &j->sessions[e->session];
-        if (s->believed && e->number < s->believed_below)
-            SL_TRY(sl_journal_each_earlier(j, e, NULL, NULL, ret, err));
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        const struct sl_journal_session s = sl_session_at(j, e.session);
+        if (s.believed && e.number < s.believed_below)
+            SL_TRY(sl_journal_each_earlier(j, &e, NULL, NULL, ret, err));
     }
     return SL_OK;
 }
@@ -125,11 +131,12 @@ sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err)
     if (!j->people)
         SL_TRY(lacks_earlier(j, &all, err));
     for (size_t i = 0; i < t->put_off_count; i++) {
-        struct put_off *p = &t->put_off[i];
+        const struct put_off *p = &t->put_off[i];
+        const struct listed l = listed_as(j, p);
         if (all || p->again ||
             (sl_journal_role_of(j, p->row.hash, alias) != 0 && !sl_journal_revoked(j, p->row.hash)))
-            p->at->state = LISTED_UNKNOWN;
-        *more |= p->at->state == LISTED_UNKNOWN;
+            sl_listing_mark(j->keepers[p->keeper].listing, &l, LISTED_UNKNOWN);
+        *more |= listed_as(j, p).state == LISTED_UNKNOWN;
     }
     return SL_OK;
 }
@@ -156,7 +163,7 @@ void sl_journal_count_put_off(struct sl_journal *j)
     size_t kept = 0;
 
     for (size_t i = 0; i < t->put_off_count; i++)
-        if (t->put_off[i].at->state == LISTED_PUT_OFF)
+        if (listed_as(j, &t->put_off[i]).state == LISTED_PUT_OFF)
             t->put_off[kept++] = t->put_off[i];
     t->put_off_count = kept;
     for (size_t i = 0; i < kept; i++) {
@@ -170,12 +177,12 @@ void sl_journal_count_put_off(struct sl_journal *j)
         say_whose(j);
 }
 
-void sl_journal_settle_put_off(struct sl_journal *j)
+void sl_journal_settle_put_off(struct sl_journal *j, size_t keeper)
 {
     for (size_t i = 0; i < j->told->put_off_count; i++) {
         struct put_off *p = &j->told->put_off[i];
-        p->stays = p->at->state == LISTED_PUT_OFF;
-        p->at = NULL;
+        if (p->keeper == keeper)
+            p->stays = listed_as(j, p).state == LISTED_PUT_OFF;
     }
 }
 
@@ -183,10 +190,10 @@ void sl_journal_settle_put_off(struct sl_journal *j)
 
 sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
 {
-    const struct sl_session_brief *s = &j->sessions[e->session].explained;
+    const struct sl_session_brief s = sl_session_at(j, e->session).explained;
     struct told *t = j->told;
 
-    for (size_t i = 0; i < j->keeper_count; i++) {
+    for (size_t i = 0; i < j->keeper_count && t->passed_count < SL_SEEN_SESSIONS_MAX; i++) {
         struct errand there;
         void *at = t->passed;
         if ((e->held >> i & 1) == 0 || e->number == UINT64_MAX ||
@@ -196,9 +203,9 @@ sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, st
         t->passed = at;
         struct sl_head *row = &t->passed[t->passed_count++];
         row->number = e->number + 1;
-        memcpy(row->session, there.name, SL_NAME_BYTES);
-        memcpy(row->session + SL_NAME_BYTES, s->session, SESSION_PART);
-        memcpy(row->hash, s->author, sizeof row->hash);
+        memcpy(row->session, there.at.name, SL_NAME_BYTES);
+        memcpy(row->session + SL_NAME_BYTES, s.session, SESSION_PART);
+        memcpy(row->hash, s.author, sizeof row->hash);
     }
     return SL_OK;
 }

@@ -5,22 +5,21 @@
  */
 #pragma once
 
-#include "crypto/keyring.h"
 #include "fleet/handles.h"
-#include "home/rows.h"
-#include "journal/hashes.h"
+#include "home/scratch.h"
 #include "journal/listing.h"
 #include "journal/load.h"
 #include "journal/memory.h"
 #include "journal/memory_parts.h"
 #include "journal/once.h"
 #include "journal/orders.h"
+#include "journal/places.h"
 #include "journal/seen.h"
 
-struct put_off {        /* a slip that is not read again, unless something speaks for it */
-    struct sl_head row; /* see flood_passed.c */
-    struct listed *at;  /* until keepers were compared; */
-    bool stays;         /* from then on: it turned out to be no entry that is known */
+struct put_off {         /* a slip that is not read again, unless something speaks for it */
+    struct sl_head row;  /* see flood_passed.c */
+    uint32_t keeper, at; /* its row in that list, until keepers were compared; */
+    bool stays;          /* from then on: it turned out to be no entry that is known */
     bool again;
 };
 
@@ -76,7 +75,7 @@ struct named {           /* of one session, the newest entry that anybody names 
 #define BY_NOBODY SIZE_MAX
 
 struct verdict {
-    const struct sl_journal_entry *entry;
+    struct sl_journal_entry entry;
     struct sl_verdict_care said; /* `proved` has seats of the session, no others */
 };
 
@@ -86,42 +85,54 @@ struct loading_session {                /* what is needed of one only while entr
     uint32_t named_from, named_to; /* entries whose names are explained: see people_only.c */
 };
 
+struct of_session { /* an entry, by its session */
+    uint32_t session, entry;
+    uint64_t number;
+};
+
 struct told {
-    struct loading_session *loading; /* by session; NULL once keepers were compared */
-    size_t loading_room;
+    /* weight.c: where the tables lie, and whose turn it is to ask them */
+    struct sl_scratch_place place;
+    struct sl_pager pager;
+    struct sl_pager_turns turns;
+    /* entry.c: the entries, and what they say. sessions.c: the sessions, and their keys */
+    struct sl_paged entries, rows, sessions;
+    struct sl_keyring *keys;
+    struct sl_once once; /* seats and aliases of sessions */
+    struct sl_places session_places;
+    struct sl_places entry_places; /* until they are `settled` */
+    struct sl_table by_session;    /* of_session, in their order */
+    struct sl_table firsts;        /* numbers: where each session begins there, then the end */
+    struct sl_table loading;       /* loading_session; none once keepers were compared */
+    bool settled;
+    /* read.c: what makers say of people */
     struct author *authors;
     struct taken_back *taken;
     struct kept_back *kept;
-    struct heads_list *lists;
-    struct seen_head *heads;
-    uint32_t *head_places; /* open addressing over heads: index + 1 */
-    size_t head_place_room;
-    uint32_t *seen;      /* lists, end to end: indices of heads */
-    struct named *named; /* once counted: sorted by session, each once */
-    /* sessions.c: the sessions' keys for names; where each session stands; the entries of each */
-    struct sl_keyring *names;
-    uint64_t factors[2];
-    uint32_t *places; /* open addressing over the session's bytes: its index + 1 */
-    size_t place_room;
-    uint32_t *first_entry, *entries;
-    bool settled, heads_forgotten;
-    struct sl_scratch *aside;         /* rest.c: what is kept of each entry, and: */
-    struct sl_journal_entry *resting; /* where they belong */
-    struct kept_says *says;           /* entry.c: what other entries say, the newest first */
-    struct sl_rows *rows;             /* entry.c: what the entries of rolls say */
-    struct sl_hashes by_hash;         /* roll_packs.c: their entries */
-    struct unread *unread;            /* people_only.c */
-    size_t unread_count, unread_room;
-    struct sl_once once;      /* names of rolls; seats and aliases of sessions */
+    size_t author_count, author_room, taken_count, taken_room, kept_count, kept_room;
     struct sl_orders *orders; /* orders.c */
-    struct put_off *put_off;  /* by session */
-    struct sl_head *passed;   /* what this load left out, for the next; rows as in flood_passed.c */
+    /* heads.c */
+    struct sl_table lists, heads; /* heads_list; seen_head */
+    struct sl_table seen;         /* numbers: the lists end to end, by indices of heads */
+    struct sl_places head_places;
+    bool heads_forgotten;
+    struct sl_table named; /* missing.c; once counted: sorted by session, each once */
+    /* rolls.c: the rolls; the indices of their parts, end to end */
+    struct sl_table rolls, parts;
+    struct sl_table earlier;      /* sl_part_earlier: what parts refer to */
+    struct sl_places part_places; /* roll_packs.c: entries of parts, by their hash */
+    struct sl_table verdicts;     /* by the last part they name, until rolls are made */
+    struct sl_table unread;       /* people_only.c */
+    /* flood_passed.c: by session; what this load left out, for the next. As many as a home keeps */
+    struct put_off *put_off;
+    struct sl_head *passed;
     size_t put_off_count, put_off_room, passed_count, passed_room;
-    struct verdict *verdicts; /* verdicts.c: by the last part they name, until rolls are made */
-    size_t author_count, author_room, taken_count, taken_room, kept_count, kept_room, list_count,
-        list_room;
-    size_t verdict_count, head_count, head_room, seen_count, seen_room, named_count, named_room;
 };
+
+/* weight.c: make j->told, with empty tables; `home` may be NULL. Threads take turns at them only
+ * while it is said so: reading a journal is one thread's work. */
+sl_rc sl_journal_make_told(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
+void sl_journal_share(struct sl_journal *j, bool shared);
 void sl_journal_free_told(struct told *t);
 
 /* ---- one slip, opened ---- */
@@ -152,6 +163,7 @@ struct entry_link { /* what one of any kind has */
 
 union entry_row {
     struct entry_link link; /* each begins so */
+    struct sl_entry_says other;
     struct sl_part_says part;
     struct {
         struct entry_link link;
@@ -161,7 +173,6 @@ union entry_row {
 
 struct entry_read { /* all that is known of one, on its way into the journal */
     struct sl_journal_entry is;
-    struct sl_entry_says says;
     union entry_row row;
 };
 
@@ -172,19 +183,20 @@ sl_rc sl_journal_link(const struct sl_journal *j, const struct sl_journal_entry 
 /* `entry` is an index; entry_count has no hash. */
 sl_rc sl_journal_has_hash(const struct sl_journal *j, size_t entry,
                           const uint8_t hash[SL_SHA256_BYTES], bool *ret, struct sl_err *err);
-/* One that is `unread`, and was fetched after all. */
-sl_rc sl_entry_has_now(struct told *t, struct sl_journal_entry *e,
-                       const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
-bool sl_entry_has_row(const struct sl_journal_entry *e); /* and no `says` */
-void sl_entry_clear(struct told *t, struct sl_journal_entry *e);
-void sl_journal_free_says(struct told *t);
+union entry_row sl_entry_row(const struct sl_journal *j, const struct sl_journal_entry *e);
+/* A copy that was changed takes the place of what it was copied from. */
+void sl_entry_keep(struct sl_journal *j, const struct sl_journal_entry *e);
+void sl_session_keep(struct sl_journal *j, const struct sl_journal_session *s);
+/* What it says; *e knows where that is. */
+sl_rc sl_entry_keep_row(struct sl_journal *j, struct sl_journal_entry *e,
+                        const union entry_row *row, struct sl_err *err);
 
 /* sessions.c: the index of the session, or session_count. */
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
 /* What the journal keeps of a session, as long as it is there. */
 struct session_kept {
     struct sl_session_brief brief;
-    struct sl_name_key names;
+    struct sl_wrapped_key names, tags;
 };
 sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
                               struct session_kept *ret, struct sl_err *err);
@@ -198,17 +210,17 @@ sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct o
  * `most` at most. */
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
                      const struct sl_voice *voice, struct sl_err *err);
-sl_rc sl_journal_index_sessions(struct sl_journal *j, struct sl_err *err); /* all of them anew */
-/* For sl_journal_entries_of(), which has them in no order yet. */
+struct loading_session sl_session_loading(const struct sl_journal *j, size_t session);
+/* Into told->by_session, those that came since; and one of them there. */
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err);
-/* Once no entry comes or goes any more: by their numbers, which then needs no index. */
+struct of_session sl_journal_sorted(const struct sl_journal *j, size_t place);
+/* Once no entry comes or goes any more: from then on they are found by that order. */
 sl_rc sl_journal_settle_entries(struct sl_journal *j, struct sl_err *err);
 
 /* The index of the entry of that session and number, or entry_count. */
 size_t sl_journal_find(const struct sl_journal *j, size_t session, uint64_t number);
-/* Take the newest entry into what sl_journal_find() looks in. */
-sl_rc sl_journal_index(struct sl_journal *j, struct sl_err *err);
-sl_rc sl_journal_index_all(struct sl_journal *j, struct sl_err *err); /* anew */
+/* Take an entry into what sl_journal_find() looks in. */
+sl_rc sl_journal_index(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err);
 /* Remember the first trouble with a keeper. */
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text);
 /* A keeper whose line died says nothing of what it holds: it is away, not a liar. */
@@ -219,9 +231,7 @@ void sl_journal_went_away(struct sl_journal *j, struct sl_journal_keeper *k,
  * that did not come. Those of a keeper that went away are not handed over. */
 struct errand { /* a slip that a keeper lists */
     struct sl_journal_keeper *k;
-    uint8_t name[SL_NAME_BYTES];
-    struct listed *at;      /* its row there, or: */
-    struct listed stand_in; /* for one that is gone; so an errand is not copied */
+    struct listed at;
 };
 #define ERRANDS_ONCE 2048u /* of more, so many are made at a time */
 typedef sl_rc slip_taken(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
@@ -262,12 +272,15 @@ bool sl_journal_is_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN
 
 /* A part that is believed; with `revoked` also one that only its author's key speaks against. */
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked);
-bool sl_journal_has_revoked(const struct sl_journal *j); /* any of the latter */
 
-/* rolls.c: fill in what its first and last part say. */
+/* Put the rolls together from the entries. In rolls.c; and in roll_shut.c, of either sort. */
+sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_journal_make_shut(struct sl_journal *j, bool revoked, struct sl_err *err);
+
+/* rolls.c: fill in what its last part says. */
 sl_rc sl_journal_roll_ends(const struct sl_journal *j, struct sl_roll *r, struct sl_err *err);
 
-/* One more of those that are revoked, or else shut; the journal owns its parts then. */
+/* One roll more, behind all others. */
 sl_rc sl_journal_list_roll(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err);
 
 /* roll_shut.c: the session whose roll this one takes up, of the same author; or session_count. */
@@ -281,15 +294,17 @@ sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err);
 
 /* verdicts.c: those on the roll whose last part has that hash, believed or of a revoked key. */
 sl_rc sl_journal_sort_verdicts(struct sl_journal *j, struct sl_err *err);
-const struct verdict *sl_journal_verdicts_on(const struct sl_journal *j,
-                                             const uint8_t part[SL_SHA256_BYTES], size_t *count);
-/* Fill in what they say of a roll. Gives the one that counts, or NULL. */
-const struct verdict *sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll);
-void sl_journal_forget_verdicts(struct told *t); /* once all rolls have heard them */
+size_t sl_journal_first_verdict(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES]);
+/* That of number `at`. False: from there on they are on other rolls. */
+bool sl_journal_verdict_on(const struct sl_journal *j, const uint8_t part[SL_SHA256_BYTES],
+                           size_t at, struct verdict *ret);
+/* Fill in what they say of a roll. Gives what the one says that counts, or zero. */
+struct sl_verdict_care sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll);
 
 /* heads.c: keep what an entry has seen; compare, once everything is judged, what believed entries
  * have seen with what keepers give. */
-#define HEADS_KEPT_MAX (1u << 22) /* different ones, some 400 MiB; more is counted in heads_over */
+#define HEADS_KEPT_MAX                                                                             \
+    (1u << 22) /* different ones, some 400 MiB aside; more is counted in heads_over */
 sl_rc sl_journal_note_heads(struct sl_journal *j, const struct opened_slip *s,
                             const struct sl_journal_entry *e, struct sl_err *err);
 sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_at *ret,
@@ -310,16 +325,16 @@ sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err);
 struct sl_past {              /* what a home knows before it loads */
     struct sl_seen passed;    /* left out before where nothing speaks for it: flood_passed.c */
     struct sl_seen doubted;   /* names that had wrong bytes: fetch_doubted.c */
-    struct sl_memory *memory; /* or NULL. The journal takes both */
-    struct sl_parts *parts;
-    bool recalls;         /* there were `parts`: what is new of them is kept */
-    struct sl_home *home; /* where something can be put aside, or NULL */
-    bool people;          /* only what people say is asked for */
+    struct sl_memory *memory; /* or NULL. The journal takes it */
+    bool recalls;             /* what parts say is read from the home, and what is new of it kept */
+    struct sl_home *home;     /* where something can be put aside, or NULL */
+    bool people;              /* only what people say is asked for */
 };
 /* seen.c: read what this home knows, with `people` set before; what cannot be read is not known.
  * Remember what that load has found; trouble costs reading it again. */
 void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_vault *v,
                   bool thorough, const struct sl_voice *voice);
+void sl_past_give(struct sl_past *past, struct sl_journal *j); /* once that has its pager */
 void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_journal *j,
                   const struct sl_voice *voice);
 void sl_past_clear(struct sl_past *past);
@@ -333,7 +348,7 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
 sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struct sl_err *err);
 sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err);
 void sl_journal_count_put_off(struct sl_journal *j);
-void sl_journal_settle_put_off(struct sl_journal *j); /* before lists are made thin */
+void sl_journal_settle_put_off(struct sl_journal *j, size_t keeper); /* before its list is thin */
 bool sl_journal_is_put_off(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
 sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err);
 sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct sl_err *err);
@@ -370,9 +385,6 @@ bool sl_journal_is_at(const struct sl_journal *j, const struct errand *errand,
                       const struct sl_journal_entry *e);
 /* Other bytes came for it. */
 void sl_journal_wrong_at(const struct errand *e);
-
-/* weight.c: once nothing of it grows any more */
-void sl_journal_weigh(struct sl_journal *j);
 
 /* judge.c: who may do what. After everything is loaded, before keepers are compared: a stranger's
  * entries must accuse nobody. */

@@ -49,7 +49,7 @@ static sl_rc is_the_one(const struct sl_journal *j, size_t session, const struct
 {
     size_t last = sl_journal_find(j, session, kept->number - 1);
 
-    *ret = last == j->entry_count || j->entries[last].unread;
+    *ret = last == j->entry_count || sl_entry_at(j, last).unread;
     return *ret ? SL_OK : sl_journal_has_hash(j, last, kept->hash, ret, err);
 }
 
@@ -63,51 +63,58 @@ static sl_rc keep_listed(struct sl_journal *j, bool *more, struct sl_err *err)
         bool holds = false;
         if (session == j->session_count || !sl_journal_makers_word(j, &k->word))
             continue;
-        struct sl_journal_session *s = &j->sessions[session];
-        if (s->revoked && sl_journal_same_key(k->key, s->explained.author) &&
-            k->head.number > s->believed_below)
+        struct sl_journal_session s = sl_session_at(j, session);
+        if (s.revoked && sl_journal_same_key(k->key, s.explained.author) &&
+            k->head.number > s.believed_below)
             SL_TRY(is_the_one(j, session, &k->head, &holds, err));
-        if (holds)
-            s->believed_below = k->head.number;
-        *more |= holds;
+        if (!holds)
+            continue;
+        s.believed_below = k->head.number;
+        sl_session_keep(j, &s);
+        *more = true;
     }
     return SL_OK;
 }
 
 static sl_rc judge_session(struct sl_journal *j, size_t session, struct sl_err *err)
 {
-    struct sl_journal_session *s = &j->sessions[session];
+    struct sl_journal_session s = sl_session_at(j, session);
     char alias[SL_ALIAS_MAX + 1];
 
-    s->role = sl_journal_role_of(j, s->explained.author, alias);
+    s.role = sl_journal_role_of(j, s.explained.author, alias);
     /* DEED-11: no maker undoes makers and trustees: those order. */
-    s->revoked = sl_journal_has_ended(j, s->explained.author) ||
-                 ((s->role == SL_ROLE_CAPTURE || s->role == SL_ROLE_MEMBER) &&
-                  sl_journal_revoked(j, s->explained.author));
-    s->believed_below = s->revoked ? 0 : UINT64_MAX;
-    s->believed = s->role != 0 && !s->convicted;
-    return sl_once_keep(&j->told->once, sl_view_of(alias), &s->author, err);
+    s.revoked = sl_journal_has_ended(j, s.explained.author) ||
+                ((s.role == SL_ROLE_CAPTURE || s.role == SL_ROLE_MEMBER) &&
+                 sl_journal_revoked(j, s.explained.author));
+    s.believed_below = s.revoked ? 0 : UINT64_MAX;
+    s.believed = s.role != 0 && !s.convicted;
+    SL_TRY(sl_once_keep(&j->told->once, sl_view_of(alias), &s.author, err));
+    sl_session_keep(j, &s);
+    return SL_OK;
 }
 
 /* ---- entries ---- */
 
 /* VOICE-11: what a trustee says of texts stands under the own number. A founding's trustee may have
  * had a voice key passed on, which was signed. */
-static bool is_misnumbered(const struct sl_journal *j, const struct sl_journal_entry *e)
+static bool is_misnumbered(const struct sl_journal *j, const struct sl_journal_session *s,
+                           const struct sl_journal_entry *e)
 {
-    const uint8_t *author = j->sessions[e->session].explained.author;
     uint32_t epoch = 0;
 
-    if (e->kind != SL_ENTRY_SAID && (e->kind != SL_ENTRY_VOICE || e->says->epoch == 0))
+    if (e->kind != SL_ENTRY_SAID && e->kind != SL_ENTRY_VOICE)
         return false;
-    unsigned number = sl_journal_number_of(j, author, &epoch);
-    return number != e->says->trustee || (e->kind == SL_ENTRY_VOICE && epoch != e->says->epoch);
+    const struct sl_entry_says says = sl_entry_row(j, e).other;
+    if (e->kind == SL_ENTRY_VOICE && says.epoch == 0)
+        return false;
+    unsigned number = sl_journal_number_of(j, s->explained.author, &epoch);
+    return number != says.trustee || (e->kind == SL_ENTRY_VOICE && epoch != says.epoch);
 }
 
 static enum sl_entry_belief judge_entry(const struct sl_journal *j,
+                                        const struct sl_journal_session *s,
                                         const struct sl_journal_entry *e)
 {
-    const struct sl_journal_session *s = &j->sessions[e->session];
 
     if (s->role == 0)
         return SL_BELIEF_UNKNOWN_AUTHOR;
@@ -119,7 +126,7 @@ static enum sl_entry_belief judge_entry(const struct sl_journal *j,
         return SL_BELIEF_UNKNOWN_KIND;
     if (!sl_journal_may(s->role, e->kind))
         return SL_BELIEF_NOT_ALLOWED;
-    if (e->malformed || is_misnumbered(j, e))
+    if (e->malformed || is_misnumbered(j, s, e))
         return SL_BELIEF_MALFORMED;
     if (e->kind == SL_ENTRY_FOUNDING && (e->number != 0 || !e->founds)) /* ENTRY-9 */
         return SL_BELIEF_NOT_ALLOWED;
@@ -127,34 +134,45 @@ static enum sl_entry_belief judge_entry(const struct sl_journal *j,
 }
 
 /* A hole in a chain: an entry is known, the one before it is not, or is another. What was not read
- * has no hash. */
-static sl_rc count_gap(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
+ * has no hash. `before` is the one with the next lower number in its session, or NULL. */
+static bool is_gap(const struct sl_journal_entry *e, const struct entry_link *link,
+                   const struct sl_journal_entry *before, const struct entry_link *its)
 {
-    const struct sl_journal_session *s = &j->sessions[e->session];
-    struct entry_link link;
-
-    if (e->number == 0 || s->role == 0 || e->number >= s->believed_below)
-        return SL_OK;
-    size_t before = sl_journal_find(j, e->session, e->number - 1);
-    bool whole = before < j->entry_count;
-    if (whole && !e->unread && !j->entries[before].unread) {
-        SL_TRY(sl_journal_link(j, e, &link, err));
-        SL_TRY(sl_journal_has_hash(j, before, link.previous, &whole, err));
-    }
-    j->gaps += whole ? 0 : 1;
-    return SL_OK;
+    return e->number > 0 && (before == NULL || before->number != e->number - 1 ||
+                             (!e->unread && !before->unread &&
+                              memcmp(link->previous, its->hash, sizeof its->hash) != 0));
 }
 
-/* Whatever it says: what counts here is that the author's chain has come so far. */
-static void note_newest(struct sl_journal *j, size_t entry)
+/* Those of one session, from told->by_session[*next] on. Which is its newest is so whatever that
+ * says: what counts there is that the author's chain has come so far. */
+static sl_rc judge_entries(struct sl_journal *j, size_t *next, struct sl_err *err)
 {
-    const struct sl_journal_entry *e = &j->entries[entry];
-    struct sl_journal_session *s = &j->sessions[e->session];
+    struct sl_journal_session s = sl_session_at(j, sl_journal_sorted(j, *next).session);
+    struct sl_journal_entry before = { 0 };
+    struct entry_link link = { 0 };
 
-    if (!s->believed || e->number >= s->believed_below || e->unread)
-        return;
-    if (s->newest == SIZE_MAX || j->entries[s->newest].number < e->number)
-        s->newest = entry;
+    for (const size_t first = *next; *next < j->entry_count; ++*next) {
+        const struct of_session which = sl_journal_sorted(j, *next);
+        const struct entry_link its = link;
+        if (which.session != s.index)
+            break;
+        struct sl_journal_entry e = sl_entry_at(j, which.entry);
+        SL_TRY(sl_journal_link(j, &e, &link, err));
+        e.belief = (uint8_t)judge_entry(j, &s, &e);
+        sl_entry_keep(j, &e);
+        if (!sl_entry_kind_known(e.kind) && !e.unread)
+            j->unknown_kinds++;
+        else
+            j->unbelieved +=
+                e.belief != SL_BELIEF_YES && e.belief != SL_BELIEF_UNKNOWN_KIND ? 1 : 0;
+        if (s.role != 0 && e.number < s.believed_below)
+            j->gaps += is_gap(&e, &link, *next > first ? &before : NULL, &its) ? 1 : 0;
+        if (s.believed && e.number < s.believed_below && !e.unread)
+            s.newest = e.index;
+        before = e;
+    }
+    sl_session_keep(j, &s);
+    return sl_journal_sound(j, err);
 }
 
 /* Makers first, who say who the others are; and of makers who were taken back so much as those who
@@ -166,12 +184,12 @@ sl_rc sl_journal_judge_authors(struct sl_journal *j, struct sl_err *err)
 
     SL_TRY(sl_journal_hear_orders(j, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_journal_is_maker(j, j->sessions[i].explained.author, alias))
+        if (sl_journal_is_maker(j, sl_session_at(j, i).explained.author, alias))
             SL_TRY(judge_session(j, i, err));
     while (more)
         SL_TRY(keep_listed(j, &more, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (!sl_journal_is_maker(j, j->sessions[i].explained.author, alias))
+        if (!sl_journal_is_maker(j, sl_session_at(j, i).explained.author, alias))
             SL_TRY(judge_session(j, i, err));
     return keep_listed(j, &more, err);
 }
@@ -180,17 +198,9 @@ sl_rc sl_journal_judge(struct sl_journal *j, struct sl_err *err)
 {
     SL_TRY(sl_journal_judge_authors(j, err));
     for (size_t i = 0; i < j->session_count; i++)
-        j->convicted += j->sessions[i].role != 0 && j->sessions[i].convicted ? 1 : 0;
-    for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_journal_entry *e = &j->entries[i];
-        e->belief = (uint8_t)judge_entry(j, e);
-        if (!sl_entry_kind_known(e->kind) && !e->unread)
-            j->unknown_kinds++;
-        else
-            j->unbelieved +=
-                e->belief != SL_BELIEF_YES && e->belief != SL_BELIEF_UNKNOWN_KIND ? 1 : 0;
-        SL_TRY(count_gap(j, e, err));
-        note_newest(j, i);
-    }
+        j->convicted += sl_session_at(j, i).role != 0 && sl_session_at(j, i).convicted ? 1 : 0;
+    SL_TRY(sl_journal_sort_entries(j, err));
+    for (size_t next = 0; next < j->entry_count;)
+        SL_TRY(judge_entries(j, &next, err));
     return SL_OK;
 }

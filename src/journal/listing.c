@@ -1,52 +1,78 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sorted names, in memory or sealed in small chunks; and beside them a row for each. See listing.h.
+ * Sorted rows, and where each front begins among them. See listing.h.
  */
 #include "journal/listing.h"
 
+#include <endian.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define TOGETHER 32u /* names that are sealed as one: to find one, all of these are opened */
+#include "base/say.h"
+
+#define ROW_BYTES  offsetof(struct listed, row)
+#define EACH_FRONT 4u   /* names, at most on the average */
+#define AT_ONCE    128u /* rows: keepers list side by side, and take turns at the pager */
+
+/* Its first bytes, which nearly always tell names apart. */
+static uint64_t head_of(const uint8_t name[SL_NAME_BYTES])
+{
+    uint64_t head;
+
+    memcpy(&head, name, sizeof head);
+    return be64toh(head);
+}
+
+static int by_name(const void *a, const void *b, void *nobody)
+{
+    const uint64_t x = head_of(a), y = head_of(b);
+
+    (void)nobody;
+    return x != y ? (x > y) - (x < y) : memcmp(a, b, SL_NAME_BYTES);
+}
+
+static size_t front_of(const struct listing *l, const uint8_t name[SL_NAME_BYTES])
+{
+    return (size_t)(head_of(name) >> 32 >> (32 - l->bits));
+}
 
 /* ---- read ---- */
 
 struct reading {
     struct listing *l;
-    struct sl_names odd; /* of another length than a slip's */
+    uint8_t rows[AT_ONCE][ROW_BYTES];
+    size_t count;
 };
 
 static sl_rc note_slip(void *who, const struct sl_object *name, bool whole, struct sl_err *err)
 {
+    struct listed at = { .odd_size = !whole };
     struct reading *r = who;
 
-    if (!whole)
-        SL_TRY(sl_names_add(&r->odd, name->name, err));
-    return sl_names_add(&r->l->names, name->name, err);
+    memcpy(at.name, name->name, sizeof at.name);
+    memcpy(r->rows[r->count++], &at, ROW_BYTES);
+    if (r->count < AT_ONCE)
+        return SL_OK;
+    r->count = 0;
+    return sl_table_add_rows(&r->l->rows, r->rows, AT_ONCE, err);
 }
 
-static sl_rc read_all(struct reading *r, struct sl_keeper *k, struct sl_err *err)
-{
-    struct listing *l = r->l;
-
-    SL_TRY(sl_names_each(k, SL_OBJECT_SLIP, note_slip, r, err));
-    sl_names_sort(&l->names);
-    sl_names_sort(&r->odd);
-    l->at = calloc(l->names.count + 1, sizeof *l->at);
-    SL_TRY(sl_have(l->at, err));
-    l->count = l->listed = l->names.count;
-    for (size_t i = 0; r->odd.count > 0 && i < l->count; i++)
-        l->at[i].odd_size = sl_names_have(&r->odd, l->names.at[i]);
-    return SL_OK;
-}
-
-sl_rc sl_listing_read(struct sl_keeper *k, struct listing **ret, struct sl_err *err)
+sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct listing **ret,
+                      struct sl_err *err)
 {
     struct reading r = { .l = calloc(1, sizeof *r.l) };
 
     SL_TRY(sl_have(r.l, err));
-    sl_rc rc = read_all(&r, k, err);
-    sl_names_clear(&r.odd);
+    r.l->rows = sl_table_new(pager, ROW_BYTES);
+    r.l->fronts = sl_table_of_numbers(pager);
+    r.l->usual = sl_table_new(pager, 1);
+    sl_rc rc = sl_names_each(k, SL_OBJECT_SLIP, note_slip, &r, err);
+    if (rc == SL_OK)
+        rc = sl_table_add_rows(&r.l->rows, r.rows, r.count, err);
+    if (rc == SL_OK)
+        rc = sl_table_sort(&r.l->rows, by_name, NULL, err);
+    r.l->listed = r.l->unknown = r.l->rows.count;
     if (rc == SL_OK)
         *ret = r.l;
     else
@@ -54,102 +80,103 @@ sl_rc sl_listing_read(struct sl_keeper *k, struct listing **ret, struct sl_err *
     return rc;
 }
 
+sl_rc sl_listing_order(struct listing *l, struct sl_err *err)
+{
+    struct listed before = { 0 };
+
+    sl_table_clear(&l->fronts);
+    for (l->bits = 0; l->rows.count >> l->bits > EACH_FRONT;)
+        l->bits++;
+    for (size_t i = 0; i < l->rows.count; i++) {
+        struct listed at = sl_listing_at(l, i);
+        while (l->fronts.count <= front_of(l, at.name))
+            SL_TRY(sl_table_add_number(&l->fronts, i, err));
+        if (i == 0 || by_name(&before, &at, NULL) != 0) {
+            before = at;
+        } else if (at.odd_size && !before.odd_size) { /* listed twice: the first is found */
+            before.odd_size = true;
+            sl_listing_keep(l, &before);
+        }
+    }
+    while (l->fronts.count <= (size_t)1 << l->bits)
+        SL_TRY(sl_table_add_number(&l->fronts, l->rows.count, err));
+    return SL_OK;
+}
+
 void sl_listing_free(struct listing *l)
 {
     if (l == NULL)
         return;
-    free(l->at);
-    free(l->usual);
-    sl_names_clear(&l->names);
-    sl_scratch_free(l->aside);
+    sl_table_clear(&l->rows);
+    sl_table_clear(&l->fronts);
+    sl_table_clear(&l->usual);
     free(l);
-}
-
-size_t sl_listing_memory(const struct listing *l)
-{
-    return l->count * sizeof *l->at + l->names.count * SL_NAME_BYTES;
-}
-
-/* ---- aside ---- */
-
-static sl_rc seal_all(const struct listing *l, struct sl_scratch *to, struct sl_names *firsts)
-{
-    for (size_t i = 0; i < l->count; i += TOGETHER)
-        SL_TRY(sl_names_add(firsts, l->names.at[i], NULL));
-    return sl_scratch_put(to, (struct sl_view){ l->names.at[0], l->count * SL_NAME_BYTES }, NULL);
-}
-
-void sl_listing_put_aside(struct listing *l, struct sl_home *home, const struct sl_vault *v)
-{
-    SL_AUTO_FREE(scratch) *aside = NULL;
-    struct sl_names firsts = { 0 };
-
-    if (l->count == 0 ||
-        sl_scratch_new_for_rows(home, v, (size_t)TOGETHER * SL_NAME_BYTES, &aside, NULL) != SL_OK ||
-        seal_all(l, aside, &firsts) != SL_OK) {
-        sl_names_clear(&firsts);
-        return;
-    }
-    sl_names_clear(&l->names);
-    l->names = firsts;
-    l->aside = SL_TAKE(aside);
-}
-
-/* How many of them are not behind this one. */
-static size_t count_until(const struct sl_names *sorted, const uint8_t name[SL_NAME_BYTES])
-{
-    size_t from = 0, to = sorted->count;
-
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        if (memcmp(sorted->at[middle], name, SL_NAME_BYTES) <= 0)
-            from = middle + 1;
-        else
-            to = middle;
-    }
-    return from;
-}
-
-static struct listed *find_aside(struct listing *l, const uint8_t name[SL_NAME_BYTES])
-{
-    uint8_t together[TOGETHER][SL_NAME_BYTES];
-    const size_t chunks = count_until(&l->names, name);
-
-    if (chunks == 0 || l->failed.rc != SL_OK)
-        return NULL;
-    const size_t first = (chunks - 1) * TOGETHER, left = l->count - first;
-    const struct sl_names some = { .at = together, .count = left < TOGETHER ? left : TOGETHER };
-    if (sl_scratch_read(l->aside, (uint64_t)first * SL_NAME_BYTES, (uint8_t *)together,
-                        some.count * SL_NAME_BYTES, &l->failed) != SL_OK)
-        return NULL;
-    const size_t place = sl_names_place(&some, name);
-    return place < some.count ? &l->at[first + place] : NULL;
 }
 
 /* ---- looked in ---- */
 
-struct listed *sl_listing_find(struct listing *l, const uint8_t name[SL_NAME_BYTES])
+struct listed sl_listing_at(const struct listing *l, size_t row)
 {
+    struct listed at;
+
+    sl_table_get(&l->rows, row, &at);
+    at.row = (uint32_t)row;
+    return at;
+}
+
+bool sl_listing_find(const struct listing *l, const uint8_t name[SL_NAME_BYTES], struct listed *ret)
+{
+    uint8_t some[4 * EACH_FRONT][ROW_BYTES];
+    uint32_t span[2];
+
     if (l == NULL)
-        return NULL;
-    if (l->aside != NULL)
-        return find_aside(l, name);
-    const size_t place = sl_names_place(&l->names, name);
-    return place < l->count ? &l->at[place] : NULL;
+        return false;
+    sl_table_get_rows(&l->fronts, front_of(l, name), 2, span);
+    while (span[1] - span[0] > sizeof some / sizeof *some) { /* names that were made up */
+        const struct listed middle = sl_listing_at(l, span[0] + (span[1] - span[0]) / 2);
+        span[by_name(&middle, name, NULL) < 0 ? 0 : 1] = middle.row + 1;
+    }
+    sl_table_get_rows(&l->rows, span[0], span[1] - span[0], some);
+    for (uint32_t i = 0; i < span[1] - span[0]; i++) {
+        if (memcmp(some[i], name, SL_NAME_BYTES) != 0)
+            continue;
+        memcpy(ret, some[i], ROW_BYTES);
+        ret->row = span[0] + i;
+        return true;
+    }
+    return false;
 }
 
-void sl_listing_foresee(const struct listing *l, const uint8_t name[SL_NAME_BYTES])
+bool sl_listing_find_first(struct listing *l, size_t entry, const uint8_t name[SL_NAME_BYTES],
+                           struct listed *ret)
 {
-    sl_fronts_foresee(&l->names.fronts, l->names.at, SL_NAME_BYTES, name);
+    uint8_t usual = LISTED_UNKNOWN;
+
+    if (l != NULL && l->thin)
+        sl_table_get(&l->usual, entry, &usual);
+    if (usual != LISTED_UNKNOWN) {
+        *ret = (struct listed){ .stands_in = true, .state = usual & 7u };
+        memcpy(ret->name, name, sizeof ret->name);
+        sl_listed_is(ret, entry);
+        return true;
+    }
+    if (!sl_listing_find(l, name, ret))
+        return false;
+    if (!l->thin && !ret->first) {
+        ret->first = true;
+        sl_listing_keep(l, ret);
+    }
+    return true;
 }
 
-sl_rc sl_listing_name(const struct listing *l, size_t row, uint8_t ret[SL_NAME_BYTES],
-                      struct sl_err *err)
+enum listed_state sl_listing_state(const struct listing *l, const struct listed *at)
 {
-    if (l->aside != NULL)
-        return sl_scratch_read(l->aside, (uint64_t)row * SL_NAME_BYTES, ret, SL_NAME_BYTES, err);
-    memcpy(ret, l->names.at[row], SL_NAME_BYTES);
-    return SL_OK;
+    uint8_t usual = 0;
+
+    if (!at->stands_in)
+        return sl_listing_at(l, at->row).state;
+    sl_table_get(&l->usual, at->entry - 1u, &usual);
+    return usual;
 }
 
 void sl_listed_is(struct listed *at, size_t index)
@@ -159,41 +186,45 @@ void sl_listed_is(struct listed *at, size_t index)
 
 bool sl_listed_may_be_right(const struct listed *at)
 {
-    return at != NULL && at->state != LISTED_WRONG && !at->odd_size;
+    return at->state != LISTED_WRONG && !at->odd_size;
 }
 
-/* ---- thin ---- */
+/* ---- changed ---- */
 
-/* Their rows move to the front. */
-static sl_rc keep_unusual(struct listing *l, struct sl_names *kept, struct sl_err *err)
+void sl_listing_keep(struct listing *l, const struct listed *at)
 {
-    for (size_t i = 0; i < l->count; i++) {
-        const struct listed at = l->at[i];
-        uint8_t name[SL_NAME_BYTES];
-        if (at.state == LISTED_OPENED && at.first && at.entry > 0 && !at.doubted) {
-            l->usual[at.entry - 1] = LISTED_OPENED;
-            continue;
-        }
-        l->at[kept->count] = at;
-        SL_TRY(sl_listing_name(l, i, name, err));
-        SL_TRY(sl_names_add(kept, name, err));
+    l->unknown -= sl_listing_state(l, at) == LISTED_UNKNOWN ? 1 : 0;
+    sl_table_set(&l->rows, at->row, at);
+    if (at->state != LISTED_UNKNOWN)
+        return;
+    l->unknown++;
+    l->none_below = at->row < l->none_below ? at->row : l->none_below;
+}
+
+void sl_listing_mark(struct listing *l, const struct listed *at, enum listed_state state)
+{
+    if (at->stands_in) {
+        sl_table_set(&l->usual, at->entry - 1u, &(uint8_t){ state });
+        return;
     }
-    return SL_OK;
+    struct listed now = sl_listing_at(l, at->row);
+    now.state = state & 7;
+    sl_listing_keep(l, &now);
 }
 
 sl_rc sl_listing_thin(struct listing *l, size_t entries, struct sl_err *err)
 {
-    struct sl_names kept = { 0 };
+    size_t kept = 0;
 
-    l->usual = calloc(entries + 1, sizeof *l->usual);
-    SL_TRY(sl_have(l->usual, err));
-    sl_rc rc = keep_unusual(l, &kept, err);
-    sl_scratch_free(SL_TAKE(l->aside));
-    sl_names_clear(&l->names);
-    l->names = kept;
-    l->count = kept.count;
-    sl_fronts_of_sorted(&l->names.fronts, kept.at, kept.count, SL_NAME_BYTES);
-    void *fitting = realloc(l->at, (l->count + 1) * sizeof *l->at);
-    l->at = fitting != NULL ? fitting : l->at;
-    return rc;
+    SL_TRY(sl_table_grow(&l->usual, entries, err));
+    for (size_t i = 0; i < l->rows.count; i++) {
+        const struct listed at = sl_listing_at(l, i);
+        if (at.state == LISTED_OPENED && at.first && at.entry > 0 && !at.doubted)
+            sl_table_set(&l->usual, at.entry - 1u, &(uint8_t){ LISTED_OPENED });
+        else
+            sl_table_set(&l->rows, kept++, &at);
+    }
+    sl_table_cut(&l->rows, kept);
+    l->thin = true;
+    return sl_listing_order(l, err);
 }

@@ -7,7 +7,6 @@
  */
 #include "journal/load.h"
 
-#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,8 +17,6 @@
 #include "format/pen.h"
 #include "journal/inside.h"
 #include "journal/seen.h"
-
-#define AT_ONCE 16u /* names that are made before the first is looked for */
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -55,8 +52,8 @@ static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
     size_t session = sl_journal_session(j, r.session);
     if (session == j->session_count)
         return SL_OK;
-    ret->session = j->told->loading != NULL &&
-                   sl_same(j->told->loading[session].certified, s->explains, sizeof s->explains);
+    const struct loading_session loading = sl_session_loading(j, session);
+    ret->session = sl_same(loading.certified, s->explains, sizeof s->explains);
     return sl_journal_has_hash(j, sl_journal_find(j, session, r.number), s->hash, &ret->record,
                                err);
 }
@@ -113,19 +110,16 @@ static sl_rc add_entry(struct sl_journal *j, size_t session, const struct opened
                                     .kind = s->record.kind,
                                     .claimed = s->record.claimed,
                                     .has_body = !sl_all_zero(body), /* SLIP-10 */
-                                    .locker = -1 },
-                            .row.part = { .first_pack = 0 } }; /* all of the row is zero */
+                                    .locker = -1 } };
 
+    memset(&e.row, 0, sizeof e.row);
     sl_rc rc = sl_journal_read_entry(j, s, &e, err);
     if (rc == SL_E_SYSTEM)
         return rc;
     e.is.malformed = rc != SL_OK; /* its author's doing, not the keeper's: kept, not believed */
     e.is.readable = e.is.readable && !e.is.malformed;
     SL_TRY(sl_journal_note_heads(j, s, &e.is, err));
-    SL_TRY(sl_journal_append(j, &e, err));
-    if (e.is.kind == SL_ENTRY_CLOSED)
-        j->sessions[session].closed = true;
-    return SL_OK;
+    return sl_journal_append(j, &e, err);
 }
 
 sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct opened_slip *s,
@@ -137,8 +131,11 @@ sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct o
     if (entry == j->entry_count)
         return add_entry(j, session, s, err);
     SL_TRY(sl_journal_has_hash(j, entry, s->hash, &same, err));
-    if (!same)
-        j->sessions[session].convicted = true; /* two entries of one number, both signed */
+    if (same)
+        return SL_OK;
+    struct sl_journal_session twice = sl_session_at(j, session);
+    twice.convicted = true; /* two entries of one number, both signed */
+    sl_session_keep(j, &twice);
     return SL_OK;
 }
 
@@ -147,10 +144,11 @@ sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct o
 static bool named_right(struct sl_journal *j, size_t session, const struct sl_journal_keeper *k,
                         uint64_t number, const uint8_t name[SL_NAME_BYTES])
 {
+    const struct sl_wrapped_key key = sl_session_at(j, session).names;
+
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object o;
-        sl_object_of(&j->sessions[session].names, SL_OBJECT_SLIP, &k->info->id, number, 0, attempt,
-                     &o);
+        sl_object_by_wrapped(&key, SL_OBJECT_SLIP, &k->info->id, number, 0, attempt, &o);
         if (memcmp(o.name, name, SL_NAME_BYTES) == 0)
             return true;
     }
@@ -178,14 +176,15 @@ static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct 
         SL_TRY(sl_journal_keep_session(j, &s->session, &kept, err));
         SL_TRY(sl_journal_add_session(j, &kept, err));
     }
-    assert(j->told->loading != NULL); /* a session is there, and entries still come */
-    memcpy(j->told->loading[session].certified, s->explains, sizeof s->explains);
-    if (!named_right(j, session, e->k, s->record.number, e->name)) {
+    struct loading_session loading = sl_session_loading(j, session);
+    memcpy(loading.certified, s->explains, sizeof s->explains);
+    sl_table_set(&j->told->loading, session, &loading);
+    if (!named_right(j, session, e->k, s->record.number, e->at.name)) {
         sl_journal_trouble(e->k, _("a slip stands under a name that is not its own"));
         return SL_OK;
     }
     SL_TRY(sl_journal_take_entry(j, session, s, err));
-    e->at->state = LISTED_OPENED;
+    sl_listing_mark(e->k->listing, &e->at, LISTED_OPENED);
     if (j->memory != NULL)
         sl_memory_learn(j->memory, session, s);
     return SL_OK;
@@ -209,7 +208,7 @@ static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *
     struct sl_err why = *came;
     sl_rc rc = SL_OK;
 
-    e->at->state = why.rc == SL_E_SYSTEM ? LISTED_UNREAD : LISTED_WRONG;
+    sl_listing_mark(e->k->listing, &e->at, why.rc == SL_E_SYSTEM ? LISTED_UNREAD : LISTED_WRONG);
     if (why.rc == SL_OK &&
         sl_journal_open_slip(j, slip, &j->room.plain, &opened, &why) == SL_E_SYSTEM)
         rc = sl_fail(err, SL_E_SYSTEM, "%s", why.text);
@@ -221,73 +220,79 @@ static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *
     return rc;
 }
 
-/* At most AT_ONCE entries, of the session whose key `names` has. Nearly all stand under the name of
- * the first attempt. */
-static void explain_some(struct sl_journal *j, struct sl_journal_keeper *k, const uint32_t *entries,
-                         size_t count, struct sl_mac *names)
+/* An entry of the session whose key `names` has. Nearly all stand under the name of the first
+ * attempt. */
+static void explain_one(struct sl_journal *j, struct sl_journal_keeper *k, struct of_session which,
+                        struct sl_mac *names)
 {
-    struct sl_object first[AT_ONCE];
+    struct sl_object first;
+    struct errand there;
 
-    for (size_t i = 0; i < count; i++)
-        __builtin_prefetch(&j->entries[entries[i]].number);
-    for (size_t i = 0; i < count; i++) {
-        sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, j->entries[entries[i]].number, 0, 0,
-                     &first[i]);
-        sl_listing_foresee(k->listing, first[i].name);
+    sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, which.number, 0, 0, &first);
+    if (sl_listing_find(k->listing, first.name, &there.at) && sl_listed_may_be_right(&there.at)) {
+        there.at.first = true;
+    } else {
+        const struct sl_journal_entry e = sl_entry_at(j, which.entry);
+        if (!sl_journal_where(j, k, &e, names, &there))
+            return;
     }
-    for (size_t i = 0; i < count; i++) {
-        struct listed *at = sl_listing_find(k->listing, first[i].name);
-        struct errand other;
-        if (sl_listed_may_be_right(at))
-            at->first = true;
-        else if (sl_journal_where(j, k, &j->entries[entries[i]], names, &other))
-            at = other.at;
-        else
-            continue;
-        sl_listed_is(at, entries[i]);
-        if (at->state == LISTED_UNKNOWN && !at->doubted)
-            at->state = LISTED_PRESENT;
-    }
+    sl_listed_is(&there.at, which.entry);
+    if (there.at.state == LISTED_UNKNOWN && !there.at.doubted)
+        there.at.state = LISTED_PRESENT;
+    sl_listing_keep(k->listing, &there.at);
 }
 
 /* Session by session: to take another key costs as much as two names. */
 static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
+    size_t session = SIZE_MAX;
 
     SL_TRY(sl_mac_new(&names, err));
     SL_TRY(sl_journal_sort_entries(j, err));
-    for (size_t session = 0; session < j->session_count; session++) {
-        size_t count = 0;
-        const uint32_t *entries = sl_journal_entries_of(j, session, &count);
-        sl_mac_take(names, sl_secret_expose(j->sessions[session].names.bytes));
-        for (size_t i = 0; i < count; i += AT_ONCE)
-            explain_some(j, k, entries + i, count - i < AT_ONCE ? count - i : AT_ONCE, names);
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct of_session which = sl_journal_sorted(j, i);
+        if (which.session != session) {
+            const struct sl_wrapped_key key = sl_session_at(j, which.session).names;
+            sl_mac_take_wrapped(names, &key);
+            session = which.session;
+        }
+        explain_one(j, k, which, names);
     }
-    return SL_OK;
+    return sl_journal_sound(j, err);
+}
+
+/* Whether row `row` of that keeper's list is one that nobody explained; asked row after row. */
+static bool is_unknown(struct sl_journal_keeper *k, size_t row, struct errand *ret)
+{
+    struct listing *l = k->listing;
+
+    if (k->away || l->unknown == 0 || row < l->none_below || row >= l->rows.count)
+        return false;
+    *ret = (struct errand){ k, sl_listing_at(l, row) };
+    l->none_below += row == l->none_below && ret->at.state != LISTED_UNKNOWN ? 1 : 0;
+    return ret->at.state == LISTED_UNKNOWN;
 }
 
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
                      const struct sl_voice *voice, struct sl_err *err)
 {
     struct errand *errands = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *errands);
-    size_t count = 0, longest = 0;
+    size_t count = 0, from = SIZE_MAX, longest = 0;
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_have(errands, err));
     for (size_t i = first; i < last; i++) {
-        size_t listed = j->keepers[i].away ? 0 : j->keepers[i].listing->count;
-        longest = listed > longest ? listed : longest;
+        const struct listing *l = j->keepers[i].listing;
+        if (j->keepers[i].away || l->unknown == 0)
+            continue;
+        from = l->none_below < from ? l->none_below : from;
+        longest = l->rows.count > longest ? l->rows.count : longest;
     }
-    for (size_t n = 0; rc == SL_OK && n < longest; n++) {
-        for (size_t i = first; rc == SL_OK && i < last && count < most; i++) {
-            struct sl_journal_keeper *k = &j->keepers[i];
-            if (k->away || n >= k->listing->count || k->listing->at[n].state != LISTED_UNKNOWN)
-                continue;
-            errands[count] = (struct errand){ .k = k, .at = &k->listing->at[n] };
-            rc = sl_listing_name(k->listing, n, errands[count++].name, err);
-        }
-        if (rc != SL_OK || count == 0 || (count < ERRANDS_ONCE && n + 1 < longest))
+    for (size_t n = from; rc == SL_OK && n < longest && most > 0; n++) {
+        for (size_t i = first; i < last && count < most; i++)
+            count += is_unknown(&j->keepers[i], n, &errands[count]) ? 1 : 0;
+        if (count == 0 || (count < ERRANDS_ONCE && count < most && n + 1 < longest))
             continue;
         rc = sl_journal_ahead(j, errands, count, learn, voice, err);
         most -= count;
@@ -311,10 +316,10 @@ static sl_rc reach(void *who, size_t place, unsigned hand, struct sl_err *err)
         return SL_OK;
     }
     SL_TRY(sl_way_reach(&j->hands->way, place, &k->handle, err));
-    return sl_listing_read(k->handle, &k->listing, err);
+    return sl_listing_read(k->handle, j->pager, &k->listing, err);
 }
 
-static void ask_for_lists(struct sl_journal *j, bool thorough)
+static sl_rc ask_for_lists(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
     bool more = thorough && j->vault->net.connections == 0;
     const struct sl_asking_all all = { .places = UINT32_MAX,
@@ -325,9 +330,13 @@ static void ask_for_lists(struct sl_journal *j, bool thorough)
                                        .who = j };
     struct sl_answers answers;
 
+    sl_journal_share(j, true);
     sl_way_each(&j->hands->way, &all, &answers);
+    sl_journal_share(j, false);
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
+        if (k->listing != NULL)
+            SL_TRY(sl_listing_order(k->listing, err));
         if (answers.rc[i] == SL_OK)
             continue;
         k->away = true;
@@ -335,79 +344,80 @@ static void ask_for_lists(struct sl_journal *j, bool thorough)
         sl_keeper_free(k->handle);
         k->handle = NULL;
     }
-}
-
-/* As many lists stay in memory as the home holds there. */
-static void put_lists_aside(struct sl_journal *j, struct sl_home *home)
-{
-    size_t left = sl_home_names_room(home);
-
-    for (size_t i = 0; i < j->keeper_count; i++) {
-        struct listing *l = j->keepers[i].listing;
-        if (l != NULL && l->count * SL_NAME_BYTES > left)
-            sl_listing_put_aside(l, home, j->vault);
-        else if (l != NULL)
-            left -= l->count * SL_NAME_BYTES;
-    }
-}
-
-/* Our own disk may be why a name was not found: then no keeper is said to lack it. */
-static sl_rc lists_were_read(const struct sl_journal *j, struct sl_err *err)
-{
-    for (size_t i = 0; i < j->keeper_count; i++) {
-        const struct listing *l = j->keepers[i].listing;
-        if (l != NULL && l->failed.rc != SL_OK)
-            return sl_fail(err, l->failed.rc, "%s", l->failed.text);
-    }
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 /* ---- who holds what ---- */
 
 /* Names cost a hash each, and most were found before. By entry: its row + 1, or 0. */
-static uint32_t *found_before(const struct sl_journal *j, const struct listing *l)
+static sl_rc find_again(const struct sl_journal *j, const struct listing *l, struct sl_table *ret,
+                        struct sl_err *err)
 {
-    uint32_t *found = calloc(j->entry_count + 1, sizeof *found);
-
-    for (uint32_t i = 0; found != NULL && i < l->count && i < UINT32_MAX; i++)
-        if (l->at[i].entry > 0 && sl_listed_may_be_right(&l->at[i]))
-            found[l->at[i].entry - 1] = i + 1;
-    return found;
+    SL_TRY(sl_table_grow(ret, j->entry_count, err));
+    for (size_t i = 0; i < l->rows.count; i++) {
+        const struct listed at = sl_listing_at(l, i);
+        if (at.entry > 0 && sl_listed_may_be_right(&at))
+            sl_table_set_number(ret, at.entry - 1u, i + 1);
+    }
+    return SL_OK;
 }
 
-static void compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *names)
+/* `at` NULL: the keeper does not list it. */
+static void compare_entry(struct sl_journal *j, size_t place, struct sl_journal_entry *e,
+                          struct listed *at)
 {
     struct sl_journal_keeper *k = &j->keepers[place];
-    uint32_t *found = found_before(j, k->listing);
 
-    for (size_t i = 0; i < j->entry_count; i++) {
-        struct sl_journal_entry *e = &j->entries[i];
-        const struct sl_journal_session *s = &j->sessions[e->session];
-        struct listed *at = found != NULL && found[i] > 0 ? &k->listing->at[found[i] - 1] : NULL;
-        struct errand there;
-        if (at == NULL) {
-            sl_mac_take(names, sl_secret_expose(s->names.bytes));
-            at = sl_journal_where(j, k, e, names, &there) ? there.at : NULL;
-        }
-        bool known = s->role != 0; /* a stranger's word accuses nobody */
-        if (at == NULL && !has_seat(&s->explained, &k->info->id))
-            continue; /* added later: it was never given this one, unless care did */
-        if (at == NULL || at->state == LISTED_UNREAD) {
-            k->lacks += known ? 1 : 0;
-        } else if (at->state == LISTED_WRONG || at->odd_size) {
-            at->state = LISTED_WRONG;
-            e->wrong |= 1u << place;
-            k->lied += known ? 1 : 0;
-        } else {
-            at->state = LISTED_OPENED;
-            sl_listed_is(at, i);
-            e->held |= 1u << place;
-        }
+    if (at != NULL && at->state != LISTED_UNREAD && sl_listed_may_be_right(at)) {
+        at->state = LISTED_OPENED;
+        sl_listed_is(at, e->index);
+        sl_listing_keep(k->listing, at);
+        e->held |= 1u << place;
+        return;
     }
-    for (size_t i = 0; i < k->listing->count; i++)
-        k->foreign += k->listing->at[i].state == LISTED_WRONG ? 1 : 0;
-    free(found);
-    k->foreign -= k->lied; /* a name of ours with wrong bytes is a lie, not a foreign slip */
+    const struct sl_journal_session s = sl_session_at(j, e->session);
+    const bool known = s.role != 0; /* a stranger's word accuses nobody */
+    if (at == NULL && !has_seat(&s.explained, &k->info->id))
+        return; /* added later: it was never given this one, unless care did */
+    if (at == NULL || at->state == LISTED_UNREAD) {
+        k->lacks += known ? 1 : 0;
+    } else {
+        sl_listing_mark(k->listing, at, LISTED_WRONG);
+        e->wrong |= 1u << place;
+        k->lied += known ? 1 : 0;
+    }
+}
+
+static sl_rc compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *names,
+                            struct sl_err *err)
+{
+    SL_AUTO_CLEAR(table) found = sl_table_of_numbers(j->pager);
+    struct sl_journal_keeper *k = &j->keepers[place];
+
+    SL_TRY(find_again(j, k->listing, &found, err));
+    for (size_t i = 0; i < j->entry_count; i++) {
+        struct sl_journal_entry e = sl_entry_at(j, i);
+        const uint32_t row = sl_table_number(&found, i);
+        struct errand there;
+        if (row > 0) {
+            there.at = sl_listing_at(k->listing, row - 1);
+        } else {
+            const struct sl_wrapped_key key = sl_session_at(j, e.session).names;
+            sl_mac_take_wrapped(names, &key);
+        }
+        const bool listed = row > 0 || sl_journal_where(j, k, &e, names, &there);
+        compare_entry(j, place, &e, listed ? &there.at : NULL);
+        sl_entry_keep(j, &e);
+    }
+    return SL_OK;
+}
+
+/* A name of ours with wrong bytes is a lie, not a foreign slip. */
+static void count_foreign(struct sl_journal_keeper *k)
+{
+    for (size_t i = 0; i < k->listing->rows.count; i++)
+        k->foreign += sl_listing_at(k->listing, i).state == LISTED_WRONG ? 1 : 0;
+    k->foreign -= k->lied;
 }
 
 static sl_rc compare_keepers(struct sl_journal *j, struct sl_err *err)
@@ -415,14 +425,17 @@ static sl_rc compare_keepers(struct sl_journal *j, struct sl_err *err)
     SL_AUTO_FREE(mac) *names = NULL;
 
     SL_TRY(sl_mac_new(&names, err));
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (!j->keepers[i].away)
-            compare_keeper(j, i, names);
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        struct sl_journal_keeper *k = &j->keepers[i];
+        if (!k->away)
+            SL_TRY(compare_keeper(j, i, names, err));
+        sl_journal_settle_put_off(j, i);
+        if (k->listing != NULL)
+            SL_TRY(sl_listing_thin(k->listing, j->entry_count, err));
+        if (!k->away)
+            count_foreign(k);
+    }
     j->compared = true;
-    sl_journal_settle_put_off(j);
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].listing != NULL)
-            SL_TRY(sl_listing_thin(j->keepers[i].listing, j->entry_count, err));
     return SL_OK;
 }
 
@@ -467,9 +480,7 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
 {
     size_t away = 0;
 
-    ask_for_lists(j, thorough);
-    if (past->home != NULL)
-        put_lists_aside(j, past->home);
+    SL_TRY(ask_for_lists(j, thorough, err));
     tell_shut(j, voice);
     if (voice != NULL)
         SL_TRY(sl_voice_go_on(voice, err));
@@ -516,6 +527,21 @@ sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool tho
     return sl_journal_load_but(os, v, &nothing, thorough, SL_PATIENCE_ANSWER, voice, ret, err);
 }
 
+/* Once all was read and compared: what is asked of it from here on. */
+static sl_rc put_together(struct sl_journal *j, bool thorough, struct sl_err *err)
+{
+    sl_table_clear(&j->told->loading);
+    sl_journal_excuse(j);
+    SL_TRY(sl_journal_limit(j, err));
+    if (!thorough)
+        sl_journal_forget_heads(j->told);
+    SL_TRY(sl_journal_settle_entries(j, err));
+    SL_TRY(sl_journal_sort_parts(j, err));
+    if (!j->people)
+        SL_TRY(sl_journal_make_rolls(j, err));
+    return sl_words_read(j, ~(uint32_t)SL_KINDS_MANY, &j->words, err);
+}
+
 sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, struct sl_past *past,
                           bool thorough, enum sl_patience patience, const struct sl_voice *voice,
                           struct sl_journal **ret, struct sl_err *err)
@@ -529,40 +555,21 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     SL_TRY(sl_have(j, err));
     j->os = os;
     j->vault = v;
-    j->memory = SL_TAKE(past->memory);
-    j->parts = SL_TAKE(past->parts);
     j->people = past->people && !thorough;
     SL_TRY(sl_slip_room_make(&j->room, err));
-    j->told = calloc(1, sizeof *j->told);
-    SL_TRY(sl_have(j->told, err));
-    SL_TRY(sl_rows_new(past->home, v, sizeof(union entry_row), &j->told->rows, err));
-    sl_random(j->told->factors, sizeof j->told->factors);
-    j->told->factors[0] |= 1; /* an even one would waste places */
-    j->told->factors[1] |= 1;
+    SL_TRY(sl_journal_make_told(j, past->home, err));
+    sl_past_give(past, j);
     j->keeper_count = v->keeper_count;
     for (size_t i = 0; i < v->keeper_count; i++)
         j->keepers[i].info = &v->keepers[i];
     SL_TRY(sl_hands_new(os, v, patience, &j->hands, err));
-    sl_rc rc = read_and_compare(j, past, thorough, voice, err);
-    SL_TRY(lists_were_read(j, err));
-    SL_TRY(rc);
-    free(SL_TAKE(j->told->loading));
-    sl_journal_excuse(j);
-    SL_TRY(sl_journal_limit(j, err));
-    if (!thorough)
-        sl_journal_forget_heads(j->told);
-    SL_TRY(sl_journal_settle_entries(j, err));
-    SL_TRY(sl_journal_sort_parts(j, err));
-    SL_TRY(sl_journal_sort_verdicts(j, err));
-    if (!j->people) {
-        SL_TRY(sl_journal_make_rolls(j, err));
-        SL_TRY(sl_journal_make_shut(j, err));
-    }
-    sl_journal_forget_verdicts(j->told);
-    sl_journal_weigh(j);
+    /* Our own disk may be why a name was not found: then no keeper is said to lack it. */
+    SL_TRY(sl_journal_unless_lost(j, read_and_compare(j, past, thorough, voice, err), err));
+    SL_TRY(put_together(j, thorough, err));
     if (v->net.low_memory) /* their connections would lie idle beside the packs */
         sl_hands_let_go(j->hands);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
+    sl_journal_share(j, true);
     *ret = SL_TAKE(j);
     return SL_OK;
 }
@@ -572,14 +579,17 @@ static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorou
                      struct sl_journal **ret, struct sl_err *err)
 {
     struct sl_past past = { .people = people };
+    SL_AUTO_FREE(journal) *j = NULL;
 
     sl_past_open(&past, home, v, thorough, voice);
-    sl_rc rc = sl_journal_load_but(sl_home_os(home), v, &past, thorough, patience, voice, ret, err);
+    sl_rc rc = sl_journal_load_but(sl_home_os(home), v, &past, thorough, patience, voice, &j, err);
     if (rc == SL_OK)
-        sl_past_keep(&past, home, *ret, voice);
+        sl_past_keep(&past, home, j, voice);
     sl_past_clear(&past);
     sl_pages_return();
-    return rc;
+    SL_TRY(sl_journal_unless_lost(j, rc, err));
+    *ret = SL_TAKE(j);
+    return SL_OK;
 }
 
 sl_rc sl_journal_load_at(struct sl_home *home, const struct sl_vault *v, bool thorough,
@@ -616,23 +626,9 @@ void sl_journal_free(struct sl_journal *j)
     sl_hands_free(j->hands);
     sl_memory_free(j->memory);
     sl_parts_free(j->parts);
-    for (size_t i = 0; i < j->roll_count; i++)
-        free(j->rolls[i].parts);
-    for (size_t i = 0; i < j->shut_count; i++)
-        free(j->shut[i].parts);
-    for (size_t i = 0; i < j->revoked_count; i++)
-        free(j->revoked[i].parts);
-    free(j->shut);
-    free(j->revoked);
+    sl_words_clear(&j->words);
     sl_journal_free_told(j->told);
     sl_slip_room_clear(&j->room);
-    free(j->places);
-    free(j->earlier);
-    for (size_t i = 0; i < j->session_count; i++)
-        free(j->sessions[i].left);
-    free(j->sessions);
-    free(j->entries);
-    free(j->rolls);
     free(j);
     sl_pages_return();
 }

@@ -5,8 +5,10 @@
  * that everything else of it has a known name. What an entry says is believed only if its session's
  * author may write. A list never proves absence: it is compared with what others hold.
  *
- * Kept in memory: some 70 bytes an entry, what it says (entry.h), 220 a session and 280 a
- * roll; bodies are fetched again when they are needed, and so are the sessions' tag keys.
+ * Entries, sessions and rolls grow with a production, so they lie in tables (base/table.h) of which
+ * only a part is in memory, and are asked for as copies. Asking cannot fail; but once a page could
+ * not be read back from the home all copies are zero. So whoever tells or does something because of
+ * them asks sl_journal_sound() first. Bodies are fetched again when they are needed.
  */
 #pragma once
 
@@ -15,7 +17,9 @@
 #include "base/bytes.h"
 #include "base/os.h"
 #include "base/own.h"
+#include "base/table.h"
 #include "base/voice.h"
+#include "crypto/keyring.h"
 #include "fleet/patience.h"
 #include "format/part.h"
 #include "format/slip.h"
@@ -36,46 +40,47 @@ struct sl_left { /* a killed session, whose roll another takes up */
 };
 
 struct sl_journal_session {
-    struct sl_session_brief explained; /* for its keys see `names`, sl_journal_part() */
-    struct sl_name_key names;
-    const char *author;              /* alias, the journal's */
-    struct sl_left *left;            /* NULL: it takes up no roll */
-    uint64_t entries;                /* numbers seen are below this */
-    uint64_t believed_below;         /* only numbers below; UINT64_MAX unless revoked */
-    size_t newest;                   /* its newest entry, if its author counts; else SIZE_MAX */
-    struct sl_remembered remembered; /* what explains it, with its keys */
-    enum sl_role role;               /* of its author; 0: nobody that maker or founding named */
-    bool believed;  /* its author may write, and it signed no two entries of one number */
-    bool convicted; /* it did: proof against this session */
-    bool revoked;   /* its author's key was taken back */
-    bool said;      /* a member's or trustee's, and nothing of a roll: see carry.c */
-    bool closed;    /* its last entry is there */
-    bool left_out;  /* over a limit: its entries were counted, and are not here */
+    struct sl_session_brief explained;
+    struct sl_wrapped_key names, tags;
+    const char *author;      /* alias, the journal's */
+    struct sl_left left;     /* where it `goes_on` */
+    size_t index;            /* its own */
+    uint64_t entries;        /* numbers seen are below this */
+    uint64_t believed_below; /* only numbers below; UINT64_MAX unless revoked */
+    size_t newest;           /* its newest entry, if its author counts; else SIZE_MAX */
+    enum sl_role role;       /* of its author; 0: nobody that maker or founding named */
+    bool goes_on;            /* it takes up the roll of another */
+    bool believed;           /* its author may write, and it signed no two entries of one number */
+    bool convicted;          /* it did: proof against this session */
+    bool revoked;            /* its author's key was taken back */
+    bool said;               /* a member's or trustee's, and nothing of a roll: see carry.c */
+    bool closed;             /* its last entry is there */
+    bool left_out;           /* over a limit: its entries were counted, and are not here */
 };
 
 #define SL_ROLL_NAME_TEXT (SL_ALIAS_MAX + 16)
 
-struct sl_roll {        /* one offload, put together from its parts; its texts are the journal's */
-    struct sl_id id;    /* of one that cannot be read: as its verdict says, or zero */
-    const char *name;   /* "A001", "A001~2"; else the number of its first session */
-    const char *author; /* alias */
-    uint32_t *parts;    /* indices of entries */
-    size_t part_count;  /* parts 0..part_count-1, without a gap */
-    uint64_t packs;     /* of its own; see sl_journal_packs() */
-    int64_t claimed;    /* of its first part */
-    /* Where it has parts: the name that the first gives it, without "~2"; what the last says of
-     * all, and the hash of its entry. */
-    const char *given_name;
+struct sl_roll {                  /* one offload, put together from its parts */
+    size_t index;                 /* its own */
+    struct sl_id id;              /* of one that cannot be read: as its verdict says, or zero */
+    char name[SL_ROLL_NAME_TEXT]; /* "A001", "A001~2"; else the number of its first session */
+    const char *author;           /* alias, the journal's */
+    size_t first_part;            /* see sl_roll_part() */
+    size_t part_count;            /* parts 0..part_count-1, without a gap */
+    uint64_t packs;               /* of its own; see sl_journal_packs() */
+    int64_t claimed;              /* of its first part */
+    /* Where it has parts: what the last says of all, and the hash of its entry. */
     uint64_t files, bytes;
     uint8_t last[SL_SHA256_BYTES];
-    /* What the machine that offloaded it has said of it last (BODY-21), with these flags; NULL
-     * where there is nothing to be believed. */
-    const struct sl_journal_entry *verdict;
+    /* Where `has_verdict`: the entry, by its index, in which the machine that offloaded it has
+     * spoken of it last (BODY-21), and its flags. */
+    uint32_t verdict;
     uint32_t verdict_flags;
     /* Which keepers (by place in the vault) have proved all its packs to that machine, by its own
      * word: over all that it has said of the roll. */
     uint32_t proved;
     int locker;                       /* index in the vault; -1: one that this home cannot read */
+    bool has_verdict;                 /* that can be believed */
     bool whole;                       /* the last of its parts says so */
     bool revoked;                     /* nobody believes it: see struct sl_journal */
     char number[SL_ROLL_NUMBER_TEXT]; /* by which people speak of it */
@@ -103,16 +108,17 @@ void sl_slip_room_clear(struct sl_slip_room *r);
 struct sl_journal {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    size_t keeper_count, session_count, entry_count, roll_count, shut_count, revoked_count;
+    size_t keeper_count, session_count, entry_count;
+    /* Rolls stand in this order. Those that this home reads, by locker and name. Those in lockers
+     * that it cannot read (roll_shut.c). Those, readable or not, that end with a key that was taken
+     * back: whoever offloaded one was told that the card is safe, or is a thief. These are shown,
+     * and nothing else goes by them. */
+    size_t roll_count, shut_count, revoked_count;
     struct sl_journal_keeper keepers[SL_KEEPERS_MAX];
-    struct sl_journal_session *sessions;
-    struct sl_journal_entry *entries;
-    struct sl_roll *rolls;
-    struct sl_roll *shut; /* in lockers that this home cannot read; see roll_shut.c */
-    /* Rolls, readable or not, that end with a key that was taken back: whoever offloaded one was
-     * told that the card is safe, or is a thief. They are shown, and nothing else goes by them. */
-    struct sl_roll *revoked;
-    uint64_t packs; /* of all parts, believed or not */
+    struct sl_words words;  /* of all kinds but SL_KINDS_MANY */
+    struct sl_pager *pager; /* of its tables; for whatever else grows with it, from any thread */
+    uint64_t packs;         /* of all parts, believed or not */
+    unsigned need_most;     /* of any session */
     uint64_t unknown_kinds, unbelieved, gaps, convicted;
     /* Entries that somebody has seen, or that a chain has to have, and that no keeper gives; and
      * entries that somebody has seen otherwise than we do, which convicts nobody. The first of
@@ -123,16 +129,13 @@ struct sl_journal {
     /* What was over a limit for one author; and who has most of it, in words. */
     uint64_t over_sessions, over_entries;
     char over_text[128];
-    struct sl_part_earlier *earlier; /* packs of earlier parts that parts refer to */
-    size_t earlier_count, earlier_room;
     /* workspace */
-    size_t bytes; /* about so much memory it takes */
+
     struct sl_slip_room room;
-    size_t session_room, entry_room, roll_room, shut_room, revoked_room;
+
     bool compared; /* what keepers hold: `held` and `wrong` of entries */
     struct told *told;
-    uint32_t *places; /* while it is loaded, by (session, number): index of entry + 1 */
-    size_t place_room;
+
     /* For journeys that go on from here, too: a thorough load reaches for some at far keepers. */
     struct sl_hands *hands;
     struct sl_memory *memory; /* what this home has read before; NULL: nothing */
@@ -167,21 +170,41 @@ sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
 sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
                             const struct sl_voice *voice, struct sl_journal **ret,
                             struct sl_err *err);
-/* About so many of `budget` bytes are left beside what it takes, which grows with a production. */
-size_t sl_journal_leaves(const struct sl_journal *j, size_t budget);
-bool sl_journal_is_long(const struct sl_journal *j); /* beyond SL_THRIFTY_ROLLS_MAX, or entries */
 void sl_journal_free(struct sl_journal *j);
 SL_OWNED(journal)
 
-/* ---- while packs need the memory; in rest.c ---- */
+/* ---- copies, by their index; from any thread ---- */
 
-/* Whether its entries take more than the home holds of what grows with a production. */
-bool sl_journal_would_rest(const struct sl_journal *j, const struct sl_home *home);
-/* Put its entries aside in the home; where that has no room they stay. Until it is woken `entries`
- * is NULL, and nothing may be asked but of keepers, sessions and rolls. */
-void sl_journal_rest(struct sl_journal *j, struct sl_home *home);
-/* Nothing, unless it rests. SL_E_SYSTEM: it cannot be read back, and goes on resting. */
-sl_rc sl_journal_wake(struct sl_journal *j, struct sl_err *err);
+struct sl_journal_entry sl_entry_at(const struct sl_journal *j, size_t index);
+struct sl_journal_session sl_session_at(const struct sl_journal *j, size_t index);
+struct sl_roll sl_roll_at(const struct sl_journal *j, size_t index);
+size_t sl_journal_believed_rolls(const struct sl_journal *j); /* those before the revoked ones */
+size_t sl_journal_all_rolls(const struct sl_journal *j);
+/* The entry of part `number` of a roll. */
+struct sl_journal_entry sl_roll_part(const struct sl_journal *j, const struct sl_roll *roll,
+                                     size_t number);
+/* The entries of a session, in the order of their numbers. */
+struct sl_session_walk {
+    const struct sl_journal *j;
+    size_t next, end;
+};
+struct sl_session_walk sl_session_walk(const struct sl_journal *j, size_t session);
+bool sl_session_next(struct sl_session_walk *w, struct sl_journal_entry *ret); /* false: no more */
+/* Number `number` of the `earlier_count` runs of earlier packs that a part refers to. */
+struct sl_part_earlier sl_part_refers_to(const struct sl_journal *j,
+                                         const struct sl_part_says *part, size_t number);
+
+/* SL_E_SYSTEM: some copy was not what the journal has. That is held against no keeper. */
+sl_rc sl_journal_sound(const struct sl_journal *j, struct sl_err *err);
+/* For the end of a journey: it fails so, whatever else was concluded; else `rc`. */
+sl_rc sl_journal_unless_lost(const struct sl_journal *j, sl_rc rc, struct sl_err *err);
+
+/* ---- its memory; in weight.c ---- */
+
+/* Packs need it: from here on little of a long journal stays there. */
+void sl_journal_make_way(const struct sl_journal *j);
+/* About so many of `budget` bytes are left beside what it takes. */
+size_t sl_journal_leaves(const struct sl_journal *j, size_t budget);
 
 /* ---- one entry again; from any keeper that holds it ---- */
 
@@ -198,9 +221,9 @@ sl_rc sl_journal_body_with(struct sl_journal *j, const struct sl_journal_entry *
 sl_rc sl_journal_body_by(struct sl_journal *j, const struct sl_journal_entry *e,
                          struct sl_buf *body, const struct sl_age_identity **by,
                          struct sl_err *err);
-/* The body of a part of a roll, and the key of its session's tags, which the caller frees. */
+/* The body of a part of a roll. */
 sl_rc sl_journal_part(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *body,
-                      struct sl_tag_key *tags, struct sl_err *err);
+                      struct sl_err *err);
 /* Append the body for care, without its salt; nothing where there is none. */
 sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *care,
                       struct sl_err *err);
@@ -211,43 +234,45 @@ sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, s
                        struct sl_slip *slip, struct sl_record *record, struct sl_session *session,
                        struct sl_err *err);
 
-/* The key of a session's tags, from any entry of it; the caller frees it. Needs no locker. */
-sl_rc sl_journal_tags(struct sl_journal *j, size_t session, struct sl_tag_key *ret,
-                      struct sl_err *err);
-
-/* The entries of a session, by their numbers; borrowed. */
-const uint32_t *sl_journal_entries_of(const struct sl_journal *j, size_t session, size_t *count);
-
 /* Read the parts of a roll (NULL: of every roll of the locker), and those that they refer to, at
  * every keeper that lists them; of a short journal all entries. *same: each gave what was known of
  * them already. Where it is false a thorough load tells who lied, and what is to be believed then.
  * In fetch_parts.c. */
 sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *roll,
                       const struct sl_voice *voice, bool *same, struct sl_err *err);
-/* The same of several rolls together. */
-sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_roll *const *rolls, size_t count,
+/* The same of several rolls together: a table of numbers has their indices. */
+sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_table *rolls,
                             const struct sl_voice *voice, bool *same, struct sl_err *err);
 
 /* ---- the packs that parts need ---- */
+
+/* Pack `number` of a session, for fleet/gather.h. */
+struct sl_pack_at;
+struct sl_pack_at sl_session_pack(const struct sl_journal_session *s, uint64_t number);
 
 struct sl_pack_run { /* consecutive packs of one session */
     size_t session;
     uint64_t first, count;
 };
 struct sl_pack_runs {
-    struct sl_pack_run *at; /* sorted by session and number; none touches another */
-    size_t count;
-    uint64_t packs; /* in all of them */
-    uint64_t lost;  /* besides: referred to, and no keeper gives the entry of their part */
+    struct sl_table at; /* settled: sorted by session and number; none touches another */
+    uint64_t packs;     /* in all of them */
+    uint64_t lost;      /* besides: referred to, and no keeper gives the entry of their part */
 };
-/* What these parts (indices of entries) need, each pack once: their own, and those of earlier parts
- * in which files of theirs lie. The caller clears *ret. */
-sl_rc sl_journal_packs(const struct sl_journal *j, const uint32_t *parts, size_t count,
+/* What the parts of a roll need, each pack once: their own, and those of earlier parts in which
+ * files of theirs lie. The caller clears *ret, after a failure too. */
+sl_rc sl_journal_packs(const struct sl_journal *j, const struct sl_roll *roll,
                        struct sl_pack_runs *ret, struct sl_err *err);
+/* The same of any parts: add each, then settle once. */
+struct sl_pack_runs sl_pack_runs_none(const struct sl_journal *j);
+sl_rc sl_pack_runs_add(struct sl_pack_runs *r, const struct sl_journal *j,
+                       const struct sl_journal_entry *part, struct sl_err *err);
+sl_rc sl_pack_runs_settle(struct sl_pack_runs *r, struct sl_err *err);
+struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number);
 void sl_pack_runs_clear(struct sl_pack_runs *r);
-/* The part that some part refers to, by the hash of its entry; NULL: no keeper gives it. */
+/* The part that some part refers to, by the hash of its entry. Not *found: no keeper gives it. */
 sl_rc sl_journal_part_of(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                         const struct sl_journal_entry **ret, struct sl_err *err);
+                         struct sl_journal_entry *ret, bool *found, struct sl_err *err);
 /* Each that this entry refers to and that some keeper gives; *lost is set where there are others.
  * `each` and `lost` may be NULL. */
 typedef sl_rc sl_part_each(void *who, const struct sl_journal *j,
@@ -287,25 +312,26 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
 sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice,
                              struct sl_err *err);
 
-/* All that are believed, by one count: `rolls`, then `shut`. */
-size_t sl_journal_believed_rolls(const struct sl_journal *j);
-const struct sl_roll *sl_journal_believed_roll(const struct sl_journal *j, size_t number);
+/* Find a roll by locker and name ("A001~2"), a revoked one too. False: there is none. */
+bool sl_journal_roll(const struct sl_journal *j, int locker, struct sl_view name,
+                     struct sl_roll *ret);
+/* Of the rolls that this home reads and believes: where those of a locker begin whose names are not
+ * before `name`; `past`: nor begin with it. "A001~2" counts as "A001". */
+size_t sl_journal_seek_roll(const struct sl_journal *j, int locker, struct sl_view name, bool past);
 
-/* Find a roll by locker and name ("A001~2"), a revoked one too; NULL if there is none. */
-const struct sl_roll *sl_journal_roll(const struct sl_journal *j, int locker, struct sl_view name);
-
-/* Call it otherwise from here on; `name` is copied. */
-sl_rc sl_journal_call_roll(struct sl_journal *j, struct sl_roll *roll, const char *name,
-                           struct sl_err *err);
+/* Only those rolls stay for which `stays` says so, and by the name that it gives them. It is asked
+ * of each while the journal still has them all; shut ones stay in any case. */
+typedef bool sl_roll_stays(const struct sl_journal *j, struct sl_roll *roll, void *who);
+sl_rc sl_journal_sift_rolls(struct sl_journal *j, sl_roll_stays *stays, void *who,
+                            struct sl_err *err);
 
 /* Whether people call both alike: A001 and A001~2 of one locker. */
 bool sl_journal_one_name(const struct sl_roll *a, const struct sl_roll *b);
 
-/* The roll that somebody means by its number, however they typed it; NULL where it is no number, or
- * no roll's. A card that was offloaded again by the same name is the same. *other: a roll that
- * shares the number, or NULL. In roll_number.c. */
-const struct sl_roll *sl_journal_numbered(const struct sl_journal *j, const char *typed,
-                                          const struct sl_roll **other);
+/* The roll that somebody means by its number, however they typed it, and another that shares the
+ * number. A card that was offloaded again by the same name is the same. Returns how many of the two
+ * there are: 0 where it is no number, or no roll's. In roll_number.c. */
+unsigned sl_journal_numbered(const struct sl_journal *j, const char *typed, struct sl_roll ret[2]);
 
 /* The sessions, and how far, that the maker has to name so that the revoked roll which ends with
  * this part is believed and nothing else of its author: for sl_believed_deed_write(). SL_E_RETRY:
@@ -313,7 +339,3 @@ const struct sl_roll *sl_journal_numbered(const struct sl_journal *j, const char
 struct sl_revoked_deed;
 sl_rc sl_journal_believable(const struct sl_journal *j, const struct sl_journal_entry *last,
                             struct sl_revoked_deed *ret, struct sl_err *err);
-
-/* Put the rolls together from the entries; done by sl_journal_load. In rolls.c and roll_shut.c. */
-sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err);
-sl_rc sl_journal_make_shut(struct sl_journal *j, struct sl_err *err);

@@ -161,8 +161,8 @@ void sl_memory_free(struct sl_memory *m)
     forget_all(m);
     sl_fd_clear(&m->dir);
     free(m->held);
-    free(m->known);
-    free(m->written);
+    sl_table_clear(&m->known);
+    sl_table_clear(&m->written);
     free(m);
 }
 
@@ -202,33 +202,38 @@ static uint64_t front_of(const uint8_t hash[SL_SHA256_BYTES])
     return front;
 }
 
-static int by_value(const void *a, const void *b)
+static int by_value(const void *a, const void *b, void *nobody)
 {
     uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
+
+    (void)nobody;
 
     return x < y ? -1 : x > y ? 1 : 0;
 }
 
-sl_rc sl_memory_has(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+void sl_memory_begin(struct sl_memory *m, struct sl_pager *pager)
 {
-    void *at = m->known;
-
-    SL_TRY(sl_grow(&at, m->known_count, &m->known_room, sizeof *m->known, err));
-    m->known = at;
-    m->known[m->known_count++] = front_of(hash);
-    m->sorted = false;
-    return SL_OK;
+    m->known = sl_table_new(pager, sizeof(uint64_t));
+    m->written = sl_table_new(pager, sizeof(struct written));
 }
 
+sl_rc sl_memory_has(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err)
+{
+    m->sorted = false;
+    return sl_table_add(&m->known, &(uint64_t){ front_of(hash) }, err);
+}
+
+/* Where that cannot be told it is learned again. */
 static bool is_known(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES])
 {
-    uint64_t front = front_of(hash);
+    const uint64_t front = front_of(hash);
+    uint64_t there = ~front;
 
-    if (!m->sorted && m->known_count > 0)
-        qsort(m->known, m->known_count, sizeof *m->known, by_value);
-    m->sorted = true;
-    return m->known_count > 0 &&
-           bsearch(&front, m->known, m->known_count, sizeof *m->known, by_value) != NULL;
+    m->sorted = m->sorted || sl_table_sort(&m->known, by_value, NULL, NULL) == SL_OK;
+    const size_t at = sl_table_seek(&m->known, &front, by_value, NULL);
+    if (at < m->known.count)
+        sl_table_get(&m->known, at, &there);
+    return there == front;
 }
 
 /* ---- a new sheet ---- */
@@ -292,22 +297,12 @@ sl_rc sl_memory_make_ready(struct sl_memory *m, bool *new, struct sl_err *err)
 
 /* ---- learning ---- */
 
-static sl_rc written_of(struct sl_memory *m, size_t session, struct written **ret,
-                        struct sl_err *err)
+static struct written written_of(const struct sl_memory *m, size_t session)
 {
-    size_t room = m->written_count > 0 ? m->written_count : 64;
+    struct written w;
 
-    while (room <= session)
-        room *= 2;
-    if (room > m->written_count) {
-        struct written *more = realloc(m->written, room * sizeof *more);
-        SL_TRY(sl_have(more, err));
-        memset(more + m->written_count, 0, (room - m->written_count) * sizeof *more);
-        m->written = more;
-        m->written_count = room;
-    }
-    *ret = &m->written[session];
-    return SL_OK;
+    sl_table_get(&m->written, session, &w);
+    return w;
 }
 
 static sl_rc add_once(struct sl_memory *m, enum sl_row_kind kind,
@@ -328,22 +323,25 @@ static sl_rc learn(struct sl_memory *m, size_t session, const struct opened_slip
     struct sl_row row = { .kind = SL_ROW_ENTRY, .record = s->record, .bytes = s->slip.care_body };
     /* What is read again and again by who opens a locker. */
     bool body = s->record.kind == SL_ENTRY_PART || s->record.kind == SL_ENTRY_TELLING;
-    struct written *w = NULL;
+    struct written w;
     bool new = false;
 
     SL_TRY(sl_memory_make_ready(m, &new, err));
-    if (new && m->written_count > 0)
-        memset(m->written, 0, m->written_count * sizeof *m->written);
-    SL_TRY(written_of(m, session, &w, err));
-    if (w->session == 0)
-        SL_TRY(add_once(m, SL_ROW_SESSION, s->record.session, s->slip.session, &w->session, err));
+    if (new)
+        sl_table_clear(&m->written);
+    SL_TRY(sl_table_grow(&m->written, session + 1, err));
+    w = written_of(m, session);
+    SL_TRY(sl_pager_sound(m->written.bytes.pager, err));
+    if (w.session == 0)
+        SL_TRY(add_once(m, SL_ROW_SESSION, s->record.session, s->slip.session, &w.session, err));
     if (s->slip.heads.len > 0 &&
-        (w->heads == 0 || memcmp(w->heads_hash, s->record.heads, sizeof w->heads_hash) != 0)) {
-        SL_TRY(add_once(m, SL_ROW_HEADS, s->record.heads, s->slip.heads, &w->heads, err));
-        memcpy(w->heads_hash, s->record.heads, sizeof w->heads_hash);
+        (w.heads == 0 || memcmp(w.heads_hash, s->record.heads, sizeof w.heads_hash) != 0)) {
+        SL_TRY(add_once(m, SL_ROW_HEADS, s->record.heads, s->slip.heads, &w.heads, err));
+        memcpy(w.heads_hash, s->record.heads, sizeof w.heads_hash);
     }
-    row.session = w->session - 1;
-    row.heads = s->slip.heads.len > 0 ? w->heads : 0;
+    sl_table_set(&m->written, session, &w);
+    row.session = w.session - 1;
+    row.heads = s->slip.heads.len > 0 ? w.heads : 0;
     memcpy(row.key, s->hash, sizeof row.key);
     return sl_sheet_add(m->out, &row, body ? s->slip.body : (struct sl_view){ 0 }, NULL, err);
 }
@@ -359,8 +357,8 @@ void sl_memory_learn(struct sl_memory *m, size_t session, const struct opened_sl
 /* Whether the journal has too much of somebody who is in the sheet just written. */
 static bool has_left_out(const struct sl_memory *m, const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->session_count && i < m->written_count; i++)
-        if (m->written[i].session > 0 && j->sessions[i].left_out)
+    for (size_t i = 0; i < j->session_count && i < m->written.count; i++)
+        if (written_of(m, i).session > 0 && sl_session_at(j, i).left_out)
             return true;
     return false;
 }
@@ -376,8 +374,7 @@ bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j)
     else if (learned && (m->held_count >= SL_MEMORY_SHEETS || has_left_out(m, j)))
         sl_memory_merge(m, j);
     m->voice = NULL;
-    free(SL_TAKE(m->known)); /* nothing more is learned */
-    free(SL_TAKE(m->written));
-    m->known_count = m->known_room = m->written_count = 0;
+    sl_table_clear(&m->known); /* nothing more is learned */
+    sl_table_clear(&m->written);
     return m->trouble.rc == SL_OK;
 }

@@ -34,6 +34,8 @@ sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct s
                      struct sl_memory **ret, struct sl_err *err);
 void sl_memory_free(struct sl_memory *m);
 SL_OWNED(memory)
+/* Before a journal is read with it: what it notes of that lies in this pager, which outlives it. */
+void sl_memory_begin(struct sl_memory *m, struct sl_pager *pager);
 
 /* Remove all of it, durably; adds to *ret. `v` need have no more than its alias. */
 struct sl_forgotten {

@@ -38,17 +38,15 @@ struct sl_memory {
     struct sl_fd dir;
     struct held *held;
     size_t held_count, held_room;
-    uint64_t *known; /* the front of the hash of each entry that is there */
-    size_t known_count, known_room;
+    struct sl_table known; /* the front of the hash of each entry that is there */
     bool sorted;
     /* the sheet under way */
     char name[SL_FOLDER_TEXT], into[NAME_ROOM]; /* ""; else what it becomes, in place of another */
     int locker;                                 /* whose key seals it, or SL_SHEET_OF_HOME */
     struct sl_fd file;
     struct sl_sheet_out *out;
-    struct written *written;
-    size_t written_count;
-    struct sl_err trouble; /* nothing more is learned */
+    struct sl_table written; /* by session of the journal */
+    struct sl_err trouble;   /* nothing more is learned */
 };
 
 /* Open what is in the folder. */

@@ -18,33 +18,29 @@ struct copied { /* a session or a list of heads of the sheet that is read */
     uint32_t number; /* of its row in the new sheet, and 1; 0: none yet */
 };
 
-struct copies {
-    struct copied *at;
-    size_t count, room;
-};
-
 struct merging {
     struct sl_memory *m; /* as it is now, under the folder's lock */
     const struct sl_journal *j;
-    bool *there; /* by entry of the journal */
+    struct sl_table there; /* a byte for each entry of the journal */
     struct sl_sheet *from;
-    struct copies sessions, heads;
+    struct sl_table sessions, heads; /* copied */
 };
 
-static sl_rc note(struct copies *c, const struct copied *new, struct sl_err *err)
+static struct copied copied_at(const struct sl_table *t, size_t row)
 {
-    void *at = c->at;
+    struct copied c;
 
-    SL_TRY(sl_grow(&at, c->count, &c->room, sizeof *c->at, err));
-    c->at = at;
-    c->at[c->count++] = *new;
-    return SL_OK;
+    sl_table_get(t, row, &c);
+    return c;
 }
 
-static void forget_numbers(struct copies *c)
+static void forget_numbers(struct sl_table *t)
 {
-    for (size_t i = 0; i < c->count; i++)
-        c->at[i].number = 0;
+    for (size_t i = 0; i < t->count; i++) {
+        struct copied c = copied_at(t, i);
+        c.number = 0;
+        sl_table_set(t, i, &c);
+    }
 }
 
 static sl_rc make_ready(struct merging *g, struct sl_err *err)
@@ -59,15 +55,21 @@ static sl_rc make_ready(struct merging *g, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc copy_once(struct merging *g, struct copied *c, struct sl_err *err)
+/* *ret: the number of its row in the new sheet, and 1. */
+static sl_rc copy_once(struct merging *g, struct sl_table *t, size_t which, uint32_t *ret,
+                       struct sl_err *err)
 {
+    struct copied c = copied_at(t, which);
     struct sl_row row;
 
-    if (c->number > 0)
-        return SL_OK;
-    SL_TRY(sl_sheet_again(g->from, &c->at, &row, err));
-    SL_TRY(sl_sheet_add(g->m->out, &row, (struct sl_view){ 0 }, &c->number, err));
-    c->number++;
+    SL_TRY(sl_journal_sound(g->j, err));
+    if (c.number == 0) {
+        SL_TRY(sl_sheet_again(g->from, &c.at, &row, err));
+        SL_TRY(sl_sheet_add(g->m->out, &row, (struct sl_view){ 0 }, &c.number, err));
+        c.number++;
+        sl_table_set(t, which, &c);
+    }
+    *ret = c.number;
     return SL_OK;
 }
 
@@ -81,8 +83,12 @@ static sl_rc is_over(struct merging *g, const struct sl_row *row, size_t session
         return SL_OK;
     size_t at = sl_journal_find(g->j, session, row->record.number);
     SL_TRY(sl_journal_has_hash(g->j, at, row->key, &same, err));
-    *ret = same ? g->there[at] : g->j->sessions[session].left_out;
-    g->there[at] |= same;
+    if (same) {
+        sl_table_get(&g->there, at, ret);
+        sl_table_set(&g->there, at, &same);
+    } else {
+        *ret = sl_session_at(g->j, session).left_out;
+    }
     return SL_OK;
 }
 
@@ -93,18 +99,14 @@ static sl_rc copy_entry(struct merging *g, struct sl_row *row, struct sl_err *er
 
     if (row->session >= g->sessions.count || row->heads > g->heads.count)
         return sl_fail(err, SL_E_BROKEN, _("it has an entry of a session that it does not have"));
-    struct copied *session = &g->sessions.at[row->session];
-    SL_TRY(is_over(g, row, session->session, &over, err));
+    SL_TRY(is_over(g, row, copied_at(&g->sessions, row->session).session, &over, err));
     if (over)
         return SL_OK;
     SL_TRY(make_ready(g, err));
-    SL_TRY(copy_once(g, session, err));
-    row->session = session->number - 1;
-    if (row->heads > 0) {
-        struct copied *heads = &g->heads.at[row->heads - 1];
-        SL_TRY(copy_once(g, heads, err));
-        row->heads = heads->number;
-    }
+    SL_TRY(copy_once(g, &g->sessions, row->session, &row->session, err));
+    row->session--;
+    if (row->heads > 0)
+        SL_TRY(copy_once(g, &g->heads, row->heads - 1, &row->heads, err));
     if (row->body.bytes > 0)
         SL_TRY(sl_sheet_body(g->from, &row->body, &body, err));
     return sl_sheet_add(g->m->out, row, body, NULL, err);
@@ -115,7 +117,8 @@ static sl_rc copy_sheet(struct merging *g, struct sl_sheet *from, struct sl_err 
     struct sl_row row = { .kind = SL_ROW_SESSION };
 
     g->from = from;
-    g->sessions.count = g->heads.count = 0;
+    sl_table_clear(&g->sessions);
+    sl_table_clear(&g->heads);
     while (row.kind != SL_ROW_END) {
         struct copied new = { 0 };
         SL_TRY(sl_sheet_next(from, &row, &new.at, err));
@@ -123,7 +126,7 @@ static sl_rc copy_sheet(struct merging *g, struct sl_sheet *from, struct sl_err 
         if (row.kind == SL_ROW_ENTRY)
             SL_TRY(copy_entry(g, &row, err));
         else if (row.kind != SL_ROW_END)
-            SL_TRY(note(row.kind == SL_ROW_SESSION ? &g->sessions : &g->heads, &new, err));
+            SL_TRY(sl_table_add(row.kind == SL_ROW_SESSION ? &g->sessions : &g->heads, &new, err));
     }
     return SL_OK;
 }
@@ -173,7 +176,11 @@ void sl_memory_merge(const struct sl_memory *m, const struct sl_journal *j)
 {
     const struct sl_os *os = m->os;
     SL_AUTO_FREE(memory) *now = calloc(1, sizeof *now);
-    struct merging g = { .m = now, .j = j, .there = calloc(j->entry_count + 1, sizeof *g.there) };
+    struct merging g = { .m = now,
+                         .j = j,
+                         .there = sl_table_new(j->pager, sizeof(bool)),
+                         .sessions = sl_table_new(j->pager, sizeof(struct copied)),
+                         .heads = sl_table_new(j->pager, sizeof(struct copied)) };
 
     if (now != NULL) {
         *now = (struct sl_memory){
@@ -183,10 +190,10 @@ void sl_memory_merge(const struct sl_memory *m, const struct sl_journal *j)
         now->dir =
             (struct sl_fd){ os, os->open(os->self, m->dir.fd, ".", O_RDONLY | O_DIRECTORY, 0, 0) };
     }
-    if (now != NULL && g.there != NULL && now->dir.fd >= 0 &&
+    if (now != NULL && sl_table_grow(&g.there, j->entry_count, NULL) == SL_OK && now->dir.fd >= 0 &&
         os->lock(os->self, now->dir.fd) == 0 && sl_memory_look(now, NULL) == SL_OK)
         merge(&g);
-    free(g.there);
-    free(g.sessions.at);
-    free(g.heads.at);
+    sl_table_clear(&g.there);
+    sl_table_clear(&g.sessions);
+    sl_table_clear(&g.heads);
 }

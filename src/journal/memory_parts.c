@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,18 +19,20 @@
 #define LOCK_TRIES   500u
 #define LOCK_WAIT_MS 10u
 
-struct said { /* by a part's body */
+#define ROW_MAX (SL_SHA256_BYTES + SL_ALIAS_MAX + 64) /* bytes of what a body says */
+#define STEP    4u
+
+struct said { /* by a part's body; kept as far as it goes, from a multiple of STEP on */
     uint8_t entry[SL_SHA256_BYTES];
-    bool other; /* the locker does not open it: nothing else is known */
-    struct sl_part_body body;
+    uint8_t len; /* 0: the locker does not open it, and nothing else is known */
+    uint8_t bytes[ROW_MAX];
 };
 
 struct sl_parts {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    struct sl_once names;
-    struct sl_rows *said;
-    struct sl_hashes lockers[SL_LOCKERS_MAX]; /* their rows, by entry */
+    struct sl_paged said;
+    struct sl_places lockers[SL_LOCKERS_MAX]; /* where theirs are, in steps, by entry */
 };
 
 static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
@@ -45,7 +48,7 @@ static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
 static sl_rc write_row(struct sl_sheet_out *out, const struct sl_part_says *part, bool other,
                        struct sl_err *err)
 {
-    uint8_t room[SL_SHA256_BYTES + SL_ALIAS_MAX + 64];
+    uint8_t room[ROW_MAX];
     struct sl_buf bytes = sl_buf_fixed(room, sizeof room);
     struct sl_row row = { .kind = SL_ROW_PART };
     struct sl_pen p = sl_pen_to(&bytes, err);
@@ -66,76 +69,77 @@ static sl_rc write_row(struct sl_sheet_out *out, const struct sl_part_says *part
     return sl_sheet_add(out, &row, (struct sl_view){ 0 }, NULL, err);
 }
 
-static sl_rc read_row(struct sl_parts *p, const struct sl_row *row, struct said *ret,
-                      struct sl_err *err)
+static sl_rc read_body(struct sl_view bytes, struct sl_part_body *ret, struct sl_err *err)
 {
-    struct sl_cur c = sl_cur_over(row->bytes);
-    struct sl_part_body *b = &ret->body;
+    struct sl_cur c = sl_cur_over(bytes);
 
-    *ret = (struct said){ .other = row->bytes.len == 0 };
-    memcpy(ret->entry, row->key, sizeof ret->entry);
-    if (ret->other)
-        return SL_OK;
-    sl_cur_copy(&c, b->roll.bytes, sizeof b->roll.bytes);
-    sl_cur_copy(&c, b->after, sizeof b->after);
-    b->last = sl_cur_u8(&c) != 0;
-    b->number = sl_cur_u64(&c);
-    b->files = sl_cur_u64(&c);
-    b->bytes = sl_cur_u64(&c);
+    *ret = (struct sl_part_body){ 0 };
+    sl_cur_copy(&c, ret->roll.bytes, sizeof ret->roll.bytes);
+    sl_cur_copy(&c, ret->after, sizeof ret->after);
+    ret->last = sl_cur_u8(&c) != 0;
+    ret->number = sl_cur_u64(&c);
+    ret->files = sl_cur_u64(&c);
+    ret->bytes = sl_cur_u64(&c);
     struct sl_view name = sl_cur_take(&c, c.left);
-    if (c.spoilt || sl_alias_check(name, "", NULL) != SL_OK)
+    if (c.spoilt || name.len == 0 || name.len > SL_ALIAS_MAX)
         return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
-    return sl_once_keep(&p->names, name, &b->roll_name, err);
+    memcpy(ret->roll_name, name.at, name.len);
+    return SL_OK;
 }
 
 /* ---- reading ---- */
 
-static sl_rc entry_of(const void *who, uint32_t row, uint8_t ret[SL_SHA256_BYTES],
-                      struct sl_err *err)
+static sl_rc keep_row(struct sl_parts *p, struct sl_places *l, const struct sl_row *row,
+                      struct said *said, struct sl_err *err)
 {
-    struct said said;
+    const size_t at = p->said.len, bytes = offsetof(struct said, bytes) + row->bytes.len;
+    struct sl_part_body body;
 
-    SL_TRY(sl_rows_get(who, row, &said, err));
-    memcpy(ret, said.entry, sizeof said.entry);
-    return SL_OK;
+    if (row->bytes.len > 0) {
+        SL_TRY(read_body(row->bytes, &body, err));
+        if (sl_alias_check(sl_view_of(body.roll_name), "", NULL) != SL_OK)
+            return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
+        memcpy(said->bytes, row->bytes.at, row->bytes.len);
+    }
+    memcpy(said->entry, row->key, sizeof said->entry);
+    said->len = (uint8_t)row->bytes.len;
+    SL_TRY(sl_paged_put(&p->said, said, (bytes + STEP - 1) / STEP * STEP, err));
+    return sl_places_add(l, sl_places_key_of(said->entry), at / STEP, err);
 }
 
-static sl_rc read_rows(struct sl_parts *p, struct sl_hashes *l, struct sl_sheet *sheet,
+static sl_rc read_rows(struct sl_parts *p, struct sl_places *l, struct sl_sheet *sheet,
                        struct sl_err *err)
 {
     struct said said = { 0 };
     struct sl_row row;
 
     for (;;) {
-        uint32_t number = 0;
         SL_TRY(sl_sheet_next(sheet, &row, NULL, err));
         if (row.kind == SL_ROW_END)
             return SL_OK;
         if (l->count > 0 && memcmp(said.entry, row.key, sizeof row.key) >= 0)
             return sl_fail(err, SL_E_BROKEN, _("its rows are not in order"));
-        SL_TRY(read_row(p, &row, &said, err));
-        SL_TRY(sl_rows_add(p->said, &said, &number, err));
-        SL_TRY(sl_hashes_add(l, said.entry, number, err));
+        SL_TRY(keep_row(p, l, &row, &said, err));
     }
 }
 
 static void read_locker(struct sl_parts *p, int dir, int locker)
 {
     const struct sl_os *os = p->os;
-    struct sl_hashes *l = &p->lockers[locker];
+    struct sl_places *l = &p->lockers[locker];
     SL_AUTO_FREE(sheet) *sheet = NULL;
     char name[NAME_ROOM];
 
-    *l = (struct sl_hashes){ .hash_of = entry_of, .who = p->said };
+    *l = sl_places_new(p->said.pager);
     name_of(p->vault, locker, name);
     SL_AUTO_FD file = { os, os->open(os->self, dir, name, O_RDONLY | O_NOFOLLOW, 0, 0) };
     if (file.fd >= 0 && (sl_sheet_open(os, file.fd, p->vault, locker, &sheet, NULL) != SL_OK ||
                          read_rows(p, l, sheet, NULL) != SL_OK))
-        sl_hashes_clear(l);
+        sl_places_clear(l);
 }
 
-sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts **ret,
-                    struct sl_err *err)
+sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
+                    struct sl_parts **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(parts) *p = calloc(1, sizeof *p);
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
@@ -143,7 +147,7 @@ sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts
     SL_TRY(sl_have(p, err));
     p->os = sl_home_os(h);
     p->vault = v;
-    SL_TRY(sl_rows_new(h, v, sizeof(struct said), &p->said, err));
+    p->said.pager = pager;
     SL_TRY(sl_home_folder(h, v, "seen", &dir.fd, err));
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->locker_identities[i] != NULL)
@@ -157,70 +161,97 @@ void sl_parts_free(struct sl_parts *p)
     if (p == NULL)
         return;
     for (size_t i = 0; i < SL_LOCKERS_MAX; i++)
-        sl_hashes_clear(&p->lockers[i]);
-    sl_rows_free(p->said);
-    sl_once_clear(&p->names);
+        sl_places_clear(&p->lockers[i]);
+    sl_paged_clear(&p->said);
     free(p);
 }
 
-sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
-                    struct sl_part_told *ret, struct sl_err *err)
+static bool find(const struct sl_parts *p, size_t locker, const uint8_t hash[SL_SHA256_BYTES],
+                 struct said *ret)
 {
-    *ret = (struct sl_part_told){ .known = p != NULL, .locker = -1, .body.roll_name = "" };
-    for (size_t i = 0; p != NULL && i < p->vault->locker_count; i++) {
-        struct said said = { .other = true };
-        size_t row = SL_HASHES_NONE;
-        if (p->vault->locker_identities[i] == NULL)
-            continue;
-        SL_TRY(sl_hashes_find(&p->lockers[i], hash, &row, err));
-        if (row == SL_HASHES_NONE)
-            ret->known = false;
-        else
-            SL_TRY(sl_rows_get(p->said, (uint32_t)row, &said, err));
-        if (!said.other) {
-            *ret = (struct sl_part_told){ true, (int)i, said.body };
-            break;
-        }
-    }
-    return SL_OK;
-}
+    struct sl_places_look look = sl_places_look(&p->lockers[locker], sl_places_key_of(hash));
 
-/* ---- writing ---- */
-
-/* A locker's file has the parts whose bodies it opens, and those that no open one does. */
-static const struct sl_journal_entry *for_locker(const struct sl_journal *j, size_t by_hash,
-                                                 int locker)
-{
-    const struct sl_journal_entry *e = &j->entries[j->told->by_hash.at[by_hash].number];
-
-    return !e->readable || e->locker == locker ? e : NULL;
-}
-
-/* Whether one of them may not be in it. */
-static bool lacks_one(const struct sl_journal *j, int locker)
-{
-    for (size_t i = 0; i < j->told->by_hash.count; i++) {
-        const struct sl_journal_entry *e = for_locker(j, i, locker);
-        if (e != NULL && !e->recalled)
+    for (size_t at = 0; sl_places_next(&look, &at);) {
+        const size_t left = p->said.len - at * STEP;
+        sl_paged_read(&p->said, at * STEP, ret, left < sizeof *ret ? left : sizeof *ret);
+        if (memcmp(ret->entry, hash, sizeof ret->entry) == 0)
             return true;
     }
     return false;
 }
 
+sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
+                    struct sl_part_told *ret, struct sl_err *err)
+{
+    *ret = (struct sl_part_told){ .known = p != NULL, .locker = -1 };
+    for (size_t i = 0; p != NULL && i < p->vault->locker_count; i++) {
+        struct said said;
+        if (p->vault->locker_identities[i] == NULL)
+            continue;
+        if (!find(p, i, hash, &said)) {
+            ret->known = false;
+        } else if (said.len > 0) {
+            ret->known = true;
+            ret->locker = (int)i;
+            return read_body((struct sl_view){ said.bytes, said.len }, &ret->body, err);
+        }
+    }
+    return p != NULL ? sl_pager_sound(p->said.pager, err) : SL_OK;
+}
+
+/* ---- writing ---- */
+
+/* A locker's file has the parts whose bodies it opens, and those that no open one does. */
+static bool is_for(const struct sl_journal_entry *e, int locker)
+{
+    return e->kind == SL_ENTRY_PART && !e->malformed && (!e->readable || e->locker == locker);
+}
+
+/* Whether one of them may not be in it. */
+static bool lacks_one(const struct sl_journal *j, int locker)
+{
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (is_for(&e, locker) && !e.recalled)
+            return true;
+    }
+    return false;
+}
+
+struct hashed {
+    uint8_t hash[SL_SHA256_BYTES];
+    uint32_t entry;
+};
+
+static int by_hash(const void *a, const void *b, void *nobody)
+{
+    (void)nobody;
+    return memcmp(a, b, SL_SHA256_BYTES);
+}
+
 static sl_rc write_rows(struct sl_memory *m, const struct sl_journal *j, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(table) parts = sl_table_new(j->pager, sizeof(struct hashed));
+    struct hashed one;
     bool new = false;
 
-    SL_TRY(sl_memory_make_ready(m, &new, err));
-    for (size_t i = 0; i < j->told->by_hash.count; i++) {
-        const struct sl_journal_entry *e = for_locker(j, i, m->locker);
-        struct sl_part_says part;
-        if (e == NULL)
+    for (one.entry = 0; one.entry < j->entry_count; one.entry++) {
+        const struct sl_journal_entry e = sl_entry_at(j, one.entry);
+        if (!is_for(&e, m->locker))
             continue;
-        SL_TRY(sl_journal_part_says(j, e, &part, err));
-        SL_TRY(write_row(m->out, &part, !e->readable, err));
+        SL_TRY(sl_journal_hash(j, &e, one.hash, err));
+        SL_TRY(sl_table_add(&parts, &one, err));
     }
-    return SL_OK;
+    SL_TRY(sl_table_sort(&parts, by_hash, NULL, err));
+    SL_TRY(sl_memory_make_ready(m, &new, err));
+    for (size_t i = 0; i < parts.count; i++) {
+        struct sl_part_says part;
+        sl_table_get(&parts, i, &one);
+        const struct sl_journal_entry e = sl_entry_at(j, one.entry);
+        SL_TRY(sl_journal_part_says(j, &e, &part, err));
+        SL_TRY(write_row(m->out, &part, !e.readable, err));
+    }
+    return sl_journal_sound(j, err);
 }
 
 static sl_rc keep_locker(struct sl_home *h, struct sl_memory *m, const struct sl_journal *j,

@@ -18,18 +18,18 @@
 struct sl_parts;
 
 /* Read what is there. What cannot be read is as if it were not there, and is written anew. The
- * caller owns *ret. */
-sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_parts **ret,
-                    struct sl_err *err);
+ * caller owns *ret, which `pager` outlives. */
+sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
+                    struct sl_parts **ret, struct sl_err *err);
 void sl_parts_free(struct sl_parts *p);
 SL_OWNED(parts)
 
 struct sl_part_told {
-    bool known;               /* else its body has to be opened */
-    int locker;               /* -1: none that is open here opens it */
-    struct sl_part_body body; /* its name is borrowed */
+    bool known; /* else its body has to be opened */
+    int locker; /* -1: none that is open here opens it */
+    struct sl_part_body body;
 };
-/* What the body of this part says. `p` may be NULL. SL_E_SYSTEM: see home/rows.h. */
+/* What the body of this part says. `p` may be NULL. SL_E_SYSTEM: the pager is not sound. */
 sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
                     struct sl_part_told *ret, struct sl_err *err);
 

@@ -5,7 +5,7 @@
  * told too, and convicts nobody: who lies there cannot be known.
  */
 #include <stdio.h>
-#include <stdlib.h>
+
 #include <string.h>
 
 #include "base/say.h"
@@ -24,7 +24,7 @@ static const char *who_saw(const struct sl_journal *j, size_t by, char ret[WHO_R
         (void)snprintf(ret, WHO_ROOM, "%s", _("this home"));
         return ret;
     }
-    const char *alias = j->sessions[by].author;
+    const char *alias = sl_session_at(j, by).author;
     struct sl_view name = sl_view_of(alias);
     (void)snprintf(ret, WHO_ROOM, "'%.90s'", sl_plain(name, plain, sizeof plain));
     return ret;
@@ -33,7 +33,7 @@ static const char *who_saw(const struct sl_journal *j, size_t by, char ret[WHO_R
 /* Whose session it is, where that is known. */
 static const char *whose(const struct sl_journal *j, size_t session, char ret[WHO_ROOM])
 {
-    if (session < j->session_count && j->sessions[session].author[0] != '\0')
+    if (session < j->session_count && sl_session_at(j, session).author[0] != '\0')
         return who_saw(j, session, ret);
     (void)snprintf(ret, WHO_ROOM, "%s", _("somebody"));
     return ret;
@@ -85,7 +85,7 @@ static sl_rc compare(struct sl_journal *j, size_t session, const struct sl_head 
     size_t held = sl_journal_find(j, session, head->number - 1);
     bool same = false;
 
-    if (listed || held == j->entry_count || j->entries[held].unread)
+    if (listed || held == j->entry_count || sl_entry_at(j, held).unread)
         return SL_OK;
     SL_TRY(sl_journal_has_hash(j, held, head->hash, &same, err));
     if (!same)
@@ -97,17 +97,15 @@ static sl_rc compare(struct sl_journal *j, size_t session, const struct sl_head 
  * itself, has to have nothing; nor has what came after its key was taken back. */
 static uint64_t chain_of(const struct sl_journal *j, size_t session)
 {
-    const struct sl_journal_session *s = &j->sessions[session];
+    const struct sl_journal_session s = sl_session_at(j, session);
 
-    return s->believed && s->newest != SIZE_MAX ? j->entries[s->newest].number + 1 : 0;
+    return s.believed && s.newest != SIZE_MAX ? sl_entry_at(j, s.newest).number + 1 : 0;
 }
 
 sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t by,
                       struct sl_err *err)
 {
-    struct told *t = j->told;
-    struct named new = { *head, by };
-    void *at = t->named;
+    const struct named new = { *head, by };
 
     size_t session = sl_journal_session(j, head->session);
     if (session < j->session_count) {
@@ -115,17 +113,21 @@ sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t b
         if (head->number <= chain_of(j, session)) /* nearly all: it says nothing new */
             return SL_OK;
     }
-    SL_TRY(sl_grow(&at, t->named_count, &t->named_room, sizeof new, err));
-    t->named = at;
-    t->named[t->named_count++] = new;
-    return SL_OK;
+    return sl_table_add(&j->told->named, &new, err);
 }
 
-/* By session; of each, who saw most first. */
-static int by_session(const void *a, const void *b)
+static int by_session(const void *a, const void *b, void *nobody)
+{
+    (void)nobody;
+    return memcmp(((const struct named *)a)->head.session, ((const struct named *)b)->head.session,
+                  SL_SESSION_BYTES);
+}
+
+/* Of each session, who saw most first. */
+static int by_most_seen(const void *a, const void *b, void *nobody)
 {
     const struct named *x = a, *y = b;
-    int order = memcmp(x->head.session, y->head.session, SL_SESSION_BYTES);
+    int order = by_session(a, b, nobody);
 
     if (order == 0 && x->head.number != y->head.number)
         order = x->head.number > y->head.number ? -1 : 1;
@@ -134,24 +136,10 @@ static int by_session(const void *a, const void *b)
     return order;
 }
 
-static void each_once(struct told *t)
-{
-    size_t kept = 0;
-
-    if (t->named_count > 0)
-        qsort(t->named, t->named_count, sizeof *t->named, by_session);
-    for (size_t i = 0; i < t->named_count; i++)
-        if (kept == 0 || memcmp(t->named[kept - 1].head.session, t->named[i].head.session,
-                                SL_SESSION_BYTES) != 0)
-            t->named[kept++] = t->named[i];
-    t->named_count = kept;
-}
-
 /* ---- counting ---- */
 
 struct session_count {
     uint64_t entries; /* that there are */
-    uint64_t held;    /* of these, by any keeper */
     size_t by;        /* session that says so, its own where the chain does */
 };
 
@@ -161,43 +149,58 @@ static void add_missing(struct sl_journal *j, uint64_t more)
         j->missing = UINT64_MAX;
 }
 
+/* What others have seen of one session. */
+static void count_named(struct sl_journal *j, const struct named *n, struct sl_table *counts)
+{
+    const size_t session = sl_journal_session(j, n->head.session);
+    struct session_count c;
+
+    if (session == j->session_count && sl_journal_is_put_off(j, n->head.session))
+        return;
+    if (session == j->session_count) {
+        add_missing(j, n->head.number);
+        say_missing(j, session, n->head.number, n->by);
+        return;
+    }
+    sl_table_get(counts, session, &c);
+    if (!sl_session_at(j, session).left_out && n->head.number > c.entries)
+        sl_table_set(counts, session, &(struct session_count){ n->head.number, n->by });
+}
+
 sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err)
 {
-    struct session_count *counts = calloc(j->session_count + 1, sizeof *counts);
+    SL_AUTO_CLEAR(table) counts = sl_table_new(j->pager, sizeof(struct session_count));
+    struct sl_table *named = &j->told->named;
 
-    SL_TRY(sl_have(counts, err));
     j->missing = 0;
     j->missing_text[0] = '\0';
-
     for (size_t i = 0; i < j->session_count; i++)
-        counts[i] = (struct session_count){ .entries = chain_of(j, i), .by = i };
+        SL_TRY(sl_table_add(&counts, &(struct session_count){ chain_of(j, i), i }, err));
 
-    /* What others have seen of it. */
-    each_once(j->told);
-    for (size_t i = 0; i < j->told->named_count; i++) {
-        const struct named *n = &j->told->named[i];
-        size_t session = sl_journal_session(j, n->head.session);
-        if (session == j->session_count && sl_journal_is_put_off(j, n->head.session))
-            continue;
-        if (session == j->session_count) {
-            add_missing(j, n->head.number);
-            say_missing(j, session, n->head.number, n->by);
-        } else if (!j->sessions[session].left_out && n->head.number > counts[session].entries) {
-            counts[session].entries = n->head.number;
-            counts[session].by = n->by;
-        }
+    /* What others have seen. */
+    SL_TRY(sl_table_sort(named, by_most_seen, NULL, err));
+    sl_table_each_once(named, by_session, NULL);
+    for (size_t i = 0; i < named->count; i++) {
+        struct named n;
+        sl_table_get(named, i, &n);
+        count_named(j, &n, &counts);
     }
 
     /* And what keepers give. */
-    for (size_t i = 0; i < j->entry_count; i++) {
-        struct session_count *c = &counts[j->entries[i].session];
-        c->held += j->entries[i].number < c->entries ? 1 : 0;
-    }
-    for (size_t i = 0; i < j->session_count; i++)
-        if (counts[i].held < counts[i].entries) {
-            add_missing(j, counts[i].entries - counts[i].held);
-            say_missing(j, i, counts[i].entries, counts[i].by);
+    for (size_t i = 0, next = 0; i < j->session_count; i++) {
+        struct session_count c;
+        uint64_t held = 0;
+        sl_table_get(&counts, i, &c);
+        for (; next < j->entry_count; next++) {
+            const struct of_session which = sl_journal_sorted(j, next);
+            if (which.session != i)
+                break;
+            held += which.number < c.entries ? 1 : 0;
         }
-    free(counts);
-    return SL_OK;
+        if (held >= c.entries)
+            continue;
+        add_missing(j, c.entries - held);
+        say_missing(j, i, c.entries, c.by);
+    }
+    return sl_journal_sound(j, err);
 }

@@ -17,9 +17,9 @@
 
 static int64_t day_of_founding(const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].kind == SL_ENTRY_FOUNDING && j->entries[i].belief == SL_BELIEF_YES)
-            return j->entries[i].claimed;
+    for (size_t i = 0; i < j->words.count; i++)
+        if (j->words.at[i].kind == SL_ENTRY_FOUNDING && j->words.at[i].belief == SL_BELIEF_YES)
+            return j->words.at[i].claimed;
     return 0;
 }
 

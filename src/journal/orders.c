@@ -189,7 +189,8 @@ static struct sl_journal_order *order_of(const struct sl_orders *o,
 static sl_rc hear_order(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_view text,
                         struct sl_err *err)
 {
-    const uint8_t *author = j->sessions[e->session].explained.author;
+    const struct sl_session_brief by = sl_session_at(j, e->session).explained;
+    const uint8_t *author = by.author;
     struct sl_orders *o = j->told->orders;
     size_t theirs = 0;
     void *at = o->at;
@@ -214,7 +215,8 @@ static sl_rc hear_order(struct sl_journal *j, const struct sl_journal_entry *e, 
 static sl_rc hear_yes(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_view body,
                       struct sl_err *err)
 {
-    const uint8_t *author = j->sessions[e->session].explained.author;
+    const struct sl_session_brief by = sl_session_at(j, e->session).explained;
+    const uint8_t *author = by.author;
     struct sl_orders *o = j->told->orders;
     size_t theirs = 0;
     void *at = o->yeses;
@@ -384,7 +386,7 @@ static void take_ends(const struct sl_journal *j, struct sl_offices_in *in)
 
     for (size_t i = 0; i < j->told->taken_count; i++) {
         const struct taken_back *t = &j->told->taken[i];
-        size_t by = place_of(o, j->sessions[t->word.session].explained.author);
+        size_t by = place_of(o, sl_session_at(j, t->word.session).explained.author);
         size_t whom = place_of(o, t->key);
         if (by < SL_MAKERS_MAX && whom < SL_MAKERS_MAX)
             in->takes_back[by] |= 1u << whom;
@@ -417,14 +419,14 @@ static sl_rc hear_maker(struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_B
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry e = sl_entry_at(j, i);
         struct sl_err why = { 0 };
-        if (!sl_journal_is_makers_kind(e->kind) ||
-            !sl_journal_same_key(j->sessions[e->session].explained.author, key))
+        if (!sl_journal_is_makers_kind(e.kind) ||
+            !sl_journal_same_key(sl_session_at(j, e.session).explained.author, key))
             continue;
-        sl_rc rc = sl_journal_care(j, e, &care, &why);
+        sl_rc rc = sl_journal_care(j, &e, &care, &why);
         if (rc == SL_OK)
-            rc = sl_journal_read_again(j, e, sl_buf_view(&care), &why);
+            rc = sl_journal_read_again(j, &e, sl_buf_view(&care), &why);
         if (rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
     }
@@ -439,13 +441,13 @@ static sl_rc hear_waiting(struct sl_journal *j, bool *more, struct sl_err *err)
     size_t left = 0;
 
     for (size_t i = 0; i < o->waiting_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[o->waiting[i]];
-        if (sl_journal_role_of(j, j->sessions[e->session].explained.author, alias) == 0) {
+        const struct sl_journal_entry e = sl_entry_at(j, o->waiting[i]);
+        if (sl_journal_role_of(j, sl_session_at(j, e.session).explained.author, alias) == 0) {
             o->waiting[left++] = o->waiting[i];
             continue;
         }
         *more = true;
-        SL_TRY(hear(j, e, err));
+        SL_TRY(hear(j, &e, err));
     }
     o->waiting_count = left;
     return SL_OK;
@@ -456,9 +458,9 @@ static sl_rc line_up(struct sl_journal *j, struct sl_err *err)
     struct sl_orders *o = j->told->orders;
 
     for (; o->heard < j->entry_count; o->heard++) {
-        const struct sl_journal_entry *e = &j->entries[o->heard];
+        const struct sl_journal_entry e = sl_entry_at(j, o->heard);
         void *at = o->waiting;
-        if ((e->kind != SL_ENTRY_ORDER && e->kind != SL_ENTRY_YES) || e->unread)
+        if ((e.kind != SL_ENTRY_ORDER && e.kind != SL_ENTRY_YES) || e.unread)
             continue;
         SL_TRY(sl_grow(&at, o->waiting_count, &o->waiting_room, sizeof *o->waiting, err));
         o->waiting = at;

@@ -8,7 +8,7 @@
  * These count as listed: what is hidden or rolled back shows. What they say, and whether a kit
  * contradicts itself in them, is for whoever asks about rolls.
  */
-#include <stdlib.h>
+
 #include <string.h>
 
 #include "base/say.h"
@@ -24,33 +24,30 @@
 static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session, uint64_t number,
                       bool *listed, struct sl_err *err)
 {
-    struct told *t = j->told;
-    void *unread = t->unread;
+    struct sl_table *unread = &j->told->unread;
     bool named = false;
 
-    SL_TRY(sl_grow(&unread, t->unread_count, &t->unread_room, sizeof *t->unread, err));
-    t->unread = unread;
-    t->unread[t->unread_count] = (struct unread){ (uint32_t)session, (uint32_t)number };
     *listed = false;
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         struct sl_object o;
+        struct listed at;
         if (k->away)
             continue;
         sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, number, 0, 0, &o);
-        struct listed *at = sl_listing_find(k->listing, o.name);
-        if (!sl_listed_may_be_right(at))
+        if (!sl_listing_find(k->listing, o.name, &at) || !sl_listed_may_be_right(&at))
             continue;
         *listed = true;
-        if (at->state != LISTED_UNKNOWN || at->doubted || t->unread_count == LISTED_ENTRY_MAX)
+        if (at.state != LISTED_UNKNOWN || at.doubted || unread->count == LISTED_ENTRY_MAX)
             continue;
-        at->state = LISTED_NAMED;
-        at->first = true;
-        sl_listed_is(at, t->unread_count);
+        at.state = LISTED_NAMED;
+        at.first = true;
+        sl_listed_is(&at, unread->count);
+        sl_listing_keep(k->listing, &at);
         named = true;
     }
-    t->unread_count += named ? 1 : 0;
-    return SL_OK;
+    const struct unread u = { (uint32_t)session, (uint32_t)number };
+    return named ? sl_table_add(unread, &u, err) : SL_OK;
 }
 
 /* The names around an entry, each way up to one that nobody lists. What lies behind that is not
@@ -58,20 +55,22 @@ static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session
 static sl_rc name_around(struct sl_journal *j, struct sl_mac *names, size_t session,
                          uint64_t number, struct sl_err *err)
 {
-    struct loading_session *s = &j->told->loading[session];
+    struct loading_session s = sl_session_loading(j, session);
     uint64_t from = number, to = number;
     bool listed = false;
 
-    if ((number >= s->named_from && number < s->named_to) || number >= UINT32_MAX)
+    if ((number >= s.named_from && number < s.named_to) || number >= UINT32_MAX)
         return SL_OK;
-    sl_mac_take(names, sl_secret_expose(j->sessions[session].names.bytes));
+    const struct sl_wrapped_key key = sl_session_at(j, session).names;
+    sl_mac_take_wrapped(names, &key);
     SL_TRY(name_one(j, names, session, to++, &listed, err));
     for (listed = true; listed && to < UINT32_MAX; to += listed ? 1 : 0)
         SL_TRY(name_one(j, names, session, to, &listed, err));
     for (listed = true; listed && from > 0; from -= listed ? 1 : 0)
         SL_TRY(name_one(j, names, session, from - 1, &listed, err));
-    s->named_from = (uint32_t)from;
-    s->named_to = (uint32_t)to;
+    s.named_from = (uint32_t)from;
+    s.named_to = (uint32_t)to;
+    sl_table_set(&j->told->loading, session, &s);
     return SL_OK;
 }
 
@@ -83,12 +82,11 @@ static size_t how_many(const struct sl_journal *j)
 {
     size_t left = 0, explained = 1;
 
-    for (size_t i = 0; i < j->keeper_count; i++)
-        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->count; n++) {
-            bool unknown = j->keepers[i].listing->at[n].state == LISTED_UNKNOWN;
-            left += unknown ? 1 : 0;
-            explained += unknown ? 0 : 1;
-        }
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        const struct listing *l = j->keepers[i].listing;
+        left += j->keepers[i].away ? 0 : l->unknown;
+        explained += j->keepers[i].away ? 0 : l->rows.count - l->unknown;
+    }
     size_t sessions = left * j->session_count / explained;
     size_t once = sessions / 4 < ONCE_MOST ? sessions / 4 : ONCE_MOST;
     return left == 0 ? 0 : once > ONCE_LEAST ? once : ONCE_LEAST;
@@ -102,7 +100,9 @@ static sl_rc meet_sessions(struct sl_journal *j, const struct sl_voice *voice, s
     SL_TRY(sl_mac_new(&names, err));
     do {
         for (; named < j->entry_count; named++)
-            SL_TRY(name_around(j, names, j->entries[named].session, j->entries[named].number, err));
+            SL_TRY(name_around(j, names, sl_entry_at(j, named).session,
+                               sl_entry_at(j, named).number, err));
+        SL_TRY(sl_journal_sound(j, err));
         once = how_many(j);
         if (once > 0)
             SL_TRY(sl_journal_ask(j, 0, j->keeper_count, once, voice, err));
@@ -112,23 +112,32 @@ static sl_rc meet_sessions(struct sl_journal *j, const struct sl_voice *voice, s
 
 /* ---- what people say ---- */
 
+static struct unread unread_of(const struct sl_journal *j, const struct listed *at)
+{
+    struct unread u;
+
+    sl_table_get(&j->told->unread, at->entry - 1u, &u);
+    return u;
+}
+
 /* Each keeper gives its share of the entries, and in later turns what others could not give. */
 static bool choose(struct sl_journal *j, size_t turn)
 {
     bool any = false;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->count; n++) {
-            struct listed *at = &j->keepers[i].listing->at[n];
-            if (at->state != LISTED_NAMED)
+        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->rows.count; n++) {
+            struct listed at = sl_listing_at(j->keepers[i].listing, n);
+            if (at.state != LISTED_NAMED)
                 continue;
-            const struct unread *u = &j->told->unread[at->entry - 1];
-            if ((u->session + u->number + turn) % j->keeper_count != i ||
-                !sl_journal_is_person(j->sessions[u->session].role) ||
-                sl_journal_find(j, u->session, u->number) < j->entry_count)
+            const struct unread u = unread_of(j, &at);
+            if ((u.session + u.number + turn) % j->keeper_count != i ||
+                !sl_journal_is_person(sl_session_at(j, u.session).role) ||
+                sl_journal_find(j, u.session, u.number) < j->entry_count)
                 continue;
-            at->state = LISTED_UNKNOWN;
-            at->entry = 0;
+            at.state = LISTED_UNKNOWN;
+            at.entry = 0;
+            sl_listing_keep(j->keepers[i].listing, &at);
             any = true;
         }
     return any;
@@ -166,19 +175,20 @@ static sl_rc append_unread(struct sl_journal *j, const struct unread *u, struct 
 
 sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->keeper_count; i++)
-        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->count; n++) {
-            struct listed *at = &j->keepers[i].listing->at[n];
-            if (at->state != LISTED_NAMED)
+    for (size_t i = 0; i < j->keeper_count && j->told->unread.count > 0; i++)
+        for (size_t n = 0; !j->keepers[i].away && n < j->keepers[i].listing->rows.count; n++) {
+            struct listed at = sl_listing_at(j->keepers[i].listing, n);
+            if (at.state != LISTED_NAMED)
                 continue;
-            const struct unread *u = &j->told->unread[at->entry - 1];
-            size_t entry = sl_journal_find(j, u->session, u->number);
+            const struct unread u = unread_of(j, &at);
+            size_t entry = sl_journal_find(j, u.session, u.number);
             if (entry == j->entry_count)
-                SL_TRY(append_unread(j, u, err));
-            at->state = LISTED_PRESENT;
-            sl_listed_is(at, entry);
+                SL_TRY(append_unread(j, &u, err));
+            at.state = LISTED_PRESENT;
+            sl_listed_is(&at, entry);
+            sl_listing_keep(j->keepers[i].listing, &at);
         }
-    free(SL_TAKE(j->told->unread));
+    sl_table_clear(&j->told->unread);
     return SL_OK;
 }
 
@@ -187,14 +197,21 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 static sl_rc note_newest(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
                          struct sl_err *err)
 {
-    size_t session = sl_journal_session(j, s->session.session);
-    size_t at = sl_journal_find(j, session, s->record.number);
+    size_t at = sl_journal_find(j, sl_journal_session(j, s->session.session), s->record.number);
+    union entry_row row = { .other = { .epoch = 0 } };
 
-    if (at == j->entry_count || !j->entries[at].unread || !sl_journal_is_at(j, e, &j->entries[at]))
+    if (at == j->entry_count)
         return SL_OK;
-    SL_TRY(sl_entry_has_now(j->told, &j->entries[at], s->hash, err));
-    j->entries[at].claimed = s->record.claimed;
-    j->sessions[session].newest = at;
+    struct sl_journal_entry named = sl_entry_at(j, at);
+    if (!named.unread || !sl_journal_is_at(j, e, &named))
+        return SL_OK;
+    memcpy(row.other.hash, s->hash, sizeof s->hash);
+    SL_TRY(sl_entry_keep_row(j, &named, &row, err));
+    named.claimed = s->record.claimed;
+    sl_entry_keep(j, &named);
+    struct sl_journal_session its = sl_session_at(j, named.session);
+    its.newest = at;
+    sl_session_keep(j, &its);
     return SL_OK;
 }
 
@@ -223,12 +240,14 @@ static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl
     for (size_t i = 0; i < count; i++) {
         struct sl_journal_keeper *k = &j->keepers[(i + turn) % j->keeper_count];
         size_t session = sl_journal_session(j, heads[i].session);
-        const struct sl_journal_session *s = &j->sessions[session];
-        uint64_t entries = s->entries < s->believed_below ? s->entries : s->believed_below;
+        SL_TRY(sl_journal_sound(j, err));
+        const struct sl_journal_session s = sl_session_at(j, session);
+        uint64_t entries = s.entries < s.believed_below ? s.entries : s.believed_below;
         size_t newest = sl_journal_find(j, session, entries - 1);
-        if (k->away || newest == j->entry_count || newest == s->newest)
+        if (k->away || newest == j->entry_count || newest == s.newest)
             continue;
-        found += sl_journal_where(j, k, &j->entries[newest], NULL, &errands[found]) ? 1 : 0;
+        const struct sl_journal_entry e = sl_entry_at(j, newest);
+        found += sl_journal_where(j, k, &e, NULL, &errands[found]) ? 1 : 0;
     }
     return found > 0 ? sl_journal_ahead(j, errands, found, take_newest, voice, err) : SL_OK;
 }
@@ -241,5 +260,5 @@ sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice,
     for (size_t turn = 0; j->people && rc == SL_OK && turn < j->keeper_count; turn++)
         rc = read_some_newest(j, turn, voice, err);
     sl_way_wait(&j->hands->way, SL_PATIENCE_WORK);
-    return rc;
+    return sl_journal_unless_lost(j, rc, err);
 }

@@ -41,16 +41,17 @@ static sl_rc read_founding(struct reading *r, struct sl_err *err)
 
 static sl_rc read_opened(struct reading *r, struct sl_err *err)
 {
-    struct sl_journal_session *s = &r->j->sessions[r->e->session];
+
     struct sl_opened o;
 
     SL_TRY(sl_opened_read(r->care, &o, err));
     if (r->e->number != 0 || !o.goes_on)
-        return SL_OK;                  /* what a session goes on with is said at its beginning */
-    s->left = malloc(sizeof *s->left); /* once: an entry is taken in no second time */
-    SL_TRY(sl_have(s->left, err));
-    memcpy(s->left->session, o.left_session, sizeof s->left->session);
-    s->left->entries = o.left_entries;
+        return SL_OK; /* what a session goes on with is said at its beginning */
+    struct sl_journal_session s = sl_session_at(r->j, r->e->session);
+    s.goes_on = true;
+    memcpy(s.left.session, o.left_session, sizeof s.left.session);
+    s.left.entries = o.left_entries;
+    sl_session_keep(r->j, &s);
     return SL_OK;
 }
 
@@ -72,7 +73,7 @@ static sl_rc read_checkpoint(struct reading *r, struct sl_err *err)
  * a maker's, since nobody else's word could count. Whether it does is judged when all is read. */
 static bool is_makers(const struct reading *r)
 {
-    return sl_journal_may_be_maker(r->j, r->j->sessions[r->e->session].explained.author);
+    return sl_journal_may_be_maker(r->j, sl_session_at(r->j, r->e->session).explained.author);
 }
 
 static struct word word_of(const struct reading *r)
@@ -113,17 +114,16 @@ static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker
     memcpy(body->after, part->after, sizeof body->after);
     if (sl_alias_check(part->roll_name, "", NULL) != SL_OK)
         return sl_fail(err, SL_E_BROKEN, _("a roll has a name that no roll can have"));
-    return sl_once_keep(&r->j->told->once, part->roll_name, &body->roll_name, err);
+    memcpy(body->roll_name, part->roll_name.at, part->roll_name.len);
+    return SL_OK;
 }
 
-static sl_rc take_told(struct reading *r, const struct sl_part_told *told, struct sl_err *err)
+static void take_told(struct reading *r, const struct sl_part_told *told)
 {
     r->e->locker = (int16_t)told->locker;
     r->e->readable = told->locker >= 0;
     r->e->recalled = true;
     r->row->part.body = told->body;
-    return sl_once_keep(&r->j->told->once, sl_view_of(told->body.roll_name),
-                        &r->row->part.body.roll_name, err);
 }
 
 static void wiped_clear(struct sl_buf *b)
@@ -135,17 +135,11 @@ static void wiped_clear(struct sl_buf *b)
 
 static sl_rc note_earlier(struct reading *r, const struct sl_part_care *care, struct sl_err *err)
 {
-    struct sl_journal *j = r->j;
-    void *at = j->earlier;
+    struct sl_table *all = &r->j->told->earlier;
 
-    r->row->part.first_earlier = j->earlier_count;
-    for (size_t i = 0; i < care->earlier_count; i++) {
-        SL_TRY(sl_grow(&at, j->earlier_count, &j->earlier_room, sizeof *j->earlier, err));
-        j->earlier = at;
-        j->earlier[j->earlier_count++] = care->earlier[i];
-    }
+    r->row->part.first_earlier = all->count;
     r->row->part.earlier_count = care->earlier_count;
-    return SL_OK;
+    return sl_table_add_rows(all, care->earlier, care->earlier_count, err);
 }
 
 /* Opened by the key of the locker that it names, or not believed: who may write to one locker must
@@ -161,8 +155,10 @@ static sl_rc read_part_body(struct reading *r, struct sl_err *err)
         told = *r->s->told;
     else
         SL_TRY(sl_parts_tell(r->j->parts, r->s->hash, &told, err));
-    if (told.known)
-        return take_told(r, &told, err);
+    if (told.known) {
+        take_told(r, &told);
+        return SL_OK;
+    }
     for (size_t i = 0; i < v->locker_count; i++) {
         struct sl_part part;
         if (v->locker_identities[i] == NULL)
@@ -187,7 +183,6 @@ static sl_rc read_part(struct reading *r, struct sl_err *err)
 {
     struct sl_part_care care;
 
-    r->row->part.body.roll_name = "";
     SL_TRY(sl_part_care_read(r->care, &care, err));
     r->row->part.first_pack = care.first_pack;
     r->e->pack_count = (uint32_t)care.pack_count; /* PART-12 */
@@ -466,14 +461,13 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
         [SL_ENTRY_DEALT] = read_dealt,       [SL_ENTRY_TELLING] = read_telling,
         [SL_ENTRY_DATED] = read_dated,
     };
-    struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->says, &e->row };
+    struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->row.other, &e->row };
     const uint32_t kind = e->is.kind;
 
-    memcpy(e->says.hash, s->hash, sizeof s->hash);
     memcpy(e->row.link.hash, s->hash, sizeof s->hash);
-    memcpy(e->says.previous, s->record.previous, sizeof s->record.previous);
+
     memcpy(e->row.link.previous, s->record.previous, sizeof s->record.previous);
-    e->says.remembered = e->row.link.remembered = s->remembered;
+    e->row.link.remembered = s->remembered;
     return kind <= SL_ENTRY_KIND_LAST && readers[kind] != NULL ? readers[kind](&r, err) : SL_OK;
 }
 
@@ -486,7 +480,7 @@ sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry 
                             struct sl_view care, struct sl_err *err)
 {
     struct sl_journal_entry same = *e; /* nothing of it changes */
-    struct sl_entry_says says = *e->says;
+    struct sl_entry_says says = sl_entry_row(j, e).other;
     struct reading r = { .j = j, .care = care, .e = &same, .says = &says };
 
     return e->kind == SL_ENTRY_AUTHOR ? read_author(&r, err) : read_revoked(&r, err);

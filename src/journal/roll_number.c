@@ -15,10 +15,10 @@ void sl_journal_number(const struct sl_journal *j, size_t session, char ret[SL_R
         session = before;
         before = sl_journal_session_before(j, session);
     }
-    const struct sl_journal_session *s = &j->sessions[session];
+    const struct sl_journal_session s = sl_session_at(j, session);
     /* The first may be where nobody answers now: this one has its key. */
-    bool known = s->left == NULL || sl_journal_session(j, s->left->session) < j->session_count;
-    sl_roll_number(known ? s->explained.session : s->left->session, ret);
+    bool known = !s.goes_on || sl_journal_session(j, s.left.session) < j->session_count;
+    sl_roll_number(known ? s.explained.session : s.left.session, ret);
 }
 
 bool sl_journal_one_name(const struct sl_roll *a, const struct sl_roll *b)
@@ -29,34 +29,17 @@ bool sl_journal_one_name(const struct sl_roll *a, const struct sl_roll *b)
            memcmp(a->name, b->name, len) == 0;
 }
 
-struct meant { /* rolls that go by one number */
-    const char *number;
-    const struct sl_roll *one, *other;
-};
-
-static void look(const struct sl_roll *rolls, size_t count, struct meant *m)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(rolls[i].number, m->number) != 0)
-            continue;
-        if (m->one == NULL)
-            m->one = &rolls[i];
-        else if (m->other == NULL && !sl_journal_one_name(&rolls[i], m->one))
-            m->other = &rolls[i];
-    }
-}
-
-const struct sl_roll *sl_journal_numbered(const struct sl_journal *j, const char *typed,
-                                          const struct sl_roll **other)
+unsigned sl_journal_numbered(const struct sl_journal *j, const char *typed, struct sl_roll ret[2])
 {
     char number[SL_ROLL_NUMBER_TEXT];
-    struct meant m = { .number = number };
+    unsigned found = 0;
 
-    if (sl_roll_number_read(typed, number)) {
-        look(j->rolls, j->roll_count, &m);
-        look(j->shut, j->shut_count, &m);
-        look(j->revoked, j->revoked_count, &m);
+    if (!sl_roll_number_read(typed, number))
+        return 0;
+    for (size_t i = 0; i < sl_journal_all_rolls(j) && found < 2; i++) {
+        const struct sl_roll r = sl_roll_at(j, i);
+        if (strcmp(r.number, number) == 0 && (found == 0 || !sl_journal_one_name(&r, &ret[0])))
+            ret[found++] = r;
     }
-    *other = m.other;
-    return m.one;
+    return found;
 }

@@ -4,46 +4,50 @@
  * lie (PART-14). An earlier part is known by the hash of its entry, so it counts whatever has
  * become of its author since: what it holds was compared when it was referred to.
  */
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
+#include "fleet/gather.h"
 #include "journal/inside.h"
 
 /* ---- parts by the hash of their entry ---- */
 
-static sl_rc hash_of(const void *who, uint32_t entry, uint8_t ret[SL_SHA256_BYTES],
-                     struct sl_err *err)
-{
-    const struct sl_journal *j = who;
-
-    return sl_journal_hash(j, &j->entries[entry], ret, err);
-}
-
 sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err)
 {
-    struct sl_hashes *h = &j->told->by_hash;
-
-    sl_hashes_clear(h);
-    *h = (struct sl_hashes){ .hash_of = hash_of, .who = j };
-    for (uint32_t i = 0; i < j->entry_count; i++) {
+    sl_places_clear(&j->told->part_places);
+    j->packs = 0;
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
-        if (j->entries[i].kind != SL_ENTRY_PART || j->entries[i].malformed)
+        j->packs += e.pack_count;
+        if (e.kind != SL_ENTRY_PART || e.malformed)
             continue;
-        SL_TRY(hash_of(j, i, hash, err));
-        SL_TRY(sl_hashes_add(h, hash, i, err));
+        SL_TRY(sl_journal_hash(j, &e, hash, err));
+        SL_TRY(sl_places_add(&j->told->part_places, sl_places_key_of(hash), i, err));
     }
-    return sl_hashes_sort(h, err);
+    return SL_OK;
 }
 
 sl_rc sl_journal_part_of(const struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                         const struct sl_journal_entry **ret, struct sl_err *err)
+                         struct sl_journal_entry *ret, bool *found, struct sl_err *err)
 {
-    size_t entry = SL_HASHES_NONE;
+    struct sl_places_look look = sl_places_look(&j->told->part_places, sl_places_key_of(hash));
+    size_t at = 0;
 
-    SL_TRY(sl_hashes_find(&j->told->by_hash, hash, &entry, err));
-    *ret = entry != SL_HASHES_NONE ? &j->entries[entry] : NULL;
-    return SL_OK;
+    for (*found = false; !*found && sl_places_next(&look, &at);)
+        SL_TRY(sl_journal_has_hash(j, at, hash, found, err));
+    if (*found)
+        *ret = sl_entry_at(j, at);
+    return sl_journal_sound(j, err);
+}
+
+struct sl_part_earlier sl_part_refers_to(const struct sl_journal *j,
+                                         const struct sl_part_says *part, size_t number)
+{
+    struct sl_part_earlier x;
+
+    sl_table_get(&j->told->earlier, part->first_earlier + number, &x);
+    return x;
 }
 
 sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journal_entry *e,
@@ -51,15 +55,16 @@ sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journa
 {
     struct sl_part_says says;
 
-    if (e->kind != SL_ENTRY_PART || j->earlier_count == 0)
+    if (e->kind != SL_ENTRY_PART || j->told->earlier.count == 0)
         return SL_OK;
     SL_TRY(sl_journal_part_says(j, e, &says, err));
     for (size_t i = 0; i < says.earlier_count; i++) {
-        const struct sl_journal_entry *part = NULL;
-        SL_TRY(sl_journal_part_of(j, j->earlier[says.first_earlier + i].entry, &part, err));
-        if (part != NULL && each != NULL)
-            SL_TRY(each(who, j, part, err));
-        if (part == NULL && lost != NULL)
+        struct sl_journal_entry part;
+        bool found = false;
+        SL_TRY(sl_journal_part_of(j, sl_part_refers_to(j, &says, i).entry, &part, &found, err));
+        if (found && each != NULL)
+            SL_TRY(each(who, j, &part, err));
+        if (!found && lost != NULL)
             *lost = true;
     }
     return SL_OK;
@@ -67,107 +72,120 @@ sl_rc sl_journal_each_earlier(const struct sl_journal *j, const struct sl_journa
 
 /* ---- packs ---- */
 
-static int by_number(const void *a, const void *b)
+struct sl_pack_at sl_session_pack(const struct sl_journal_session *s, uint64_t number)
+{
+    return (struct sl_pack_at){
+        .session = s->explained, .names = s->names, .tags = s->tags, .number = number
+    };
+}
+
+struct sl_pack_runs sl_pack_runs_none(const struct sl_journal *j)
+{
+    return (struct sl_pack_runs){ .at = sl_table_new(j->pager, sizeof(struct sl_pack_run)) };
+}
+
+struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number)
+{
+    struct sl_pack_run run;
+
+    sl_table_get(&r->at, number, &run);
+    return run;
+}
+
+static int by_number(const void *a, const void *b, void *nobody)
 {
     const struct sl_pack_run *x = a, *y = b;
 
+    (void)nobody;
     if (x->session != y->session)
         return x->session < y->session ? -1 : 1;
     return x->first < y->first ? -1 : x->first > y->first ? 1 : 0;
 }
 
 /* Several parts may refer to one pack: each stands there once. */
-static void merge(struct sl_pack_runs *r)
+sl_rc sl_pack_runs_settle(struct sl_pack_runs *r, struct sl_err *err)
 {
+    struct sl_pack_run last = { 0 };
     size_t kept = 0;
 
-    qsort(r->at, r->count, sizeof *r->at, by_number);
-    for (size_t i = 0; i < r->count; i++) {
-        struct sl_pack_run *last = kept > 0 ? &r->at[kept - 1] : NULL;
-        const struct sl_pack_run *x = &r->at[i];
-        if (last == NULL || last->session != x->session || x->first > last->first + last->count) {
-            r->at[kept++] = *x;
-            continue;
-        }
-        uint64_t end = x->first + x->count;
-        if (end > last->first + last->count)
-            last->count = end - last->first;
-    }
-    r->count = kept;
+    SL_TRY(sl_table_sort(&r->at, by_number, NULL, err));
     r->packs = 0;
-    for (size_t i = 0; i < r->count; i++)
-        r->packs += r->at[i].count;
+    for (size_t i = 0; i < r->at.count; i++) {
+        const struct sl_pack_run x = sl_pack_run_at(r, i);
+        if (kept == 0 || last.session != x.session || x.first > last.first + last.count) {
+            last = (struct sl_pack_run){ x.session, x.first, 0 };
+            kept++;
+        }
+        if (x.first + x.count <= last.first + last.count)
+            continue;
+        r->packs += x.first + x.count - last.first - last.count;
+        last.count = x.first + x.count - last.first;
+        sl_table_set(&r->at, kept - 1, &last);
+    }
+    sl_table_cut(&r->at, kept);
+    return sl_pager_sound(r->at.bytes.pager, err);
 }
 
 /* Most go on where the one before ended: the parts of a roll take one place. */
-static sl_rc add_run(struct sl_pack_runs *r, size_t *room, struct sl_pack_run run,
-                     struct sl_err *err)
+static sl_rc add_run(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err)
 {
-    struct sl_pack_run *last = r->count > 0 ? &r->at[r->count - 1] : NULL;
-    void *at = r->at;
-
-    if (last != NULL && last->session == run.session && last->first + last->count == run.first) {
-        last->count += run.count;
+    if (run.count == 0)
         return SL_OK;
-    }
-    SL_TRY(sl_grow(&at, r->count, room, sizeof *r->at, err));
-    r->at = at;
-    r->at[r->count++] = run;
+    if (r->at.count == 0)
+        return sl_table_add(&r->at, &run, err);
+    struct sl_pack_run last = sl_pack_run_at(r, r->at.count - 1);
+    if (last.session != run.session || last.first + last.count != run.first)
+        return sl_table_add(&r->at, &run, err);
+    last.count += run.count;
+    sl_table_set(&r->at, r->at.count - 1, &last);
     return SL_OK;
 }
 
 /* The packs must be that part's own, or its entry is as good as gone. */
-static sl_rc add_earlier(const struct sl_journal *j, const struct sl_part_earlier *x,
-                         struct sl_pack_runs *r, size_t *room, struct sl_err *err)
+static sl_rc add_earlier(struct sl_pack_runs *r, const struct sl_journal *j,
+                         struct sl_part_earlier x, struct sl_err *err)
 {
-    const struct sl_journal_entry *e = NULL;
+    struct sl_journal_entry e = { 0 };
     struct sl_part_says says = { 0 };
+    bool found = false;
 
-    SL_TRY(sl_journal_part_of(j, x->entry, &e, err));
-    if (e != NULL)
-        SL_TRY(sl_journal_part_says(j, e, &says, err));
-    if (e == NULL || x->first_pack < says.first_pack ||
-        x->first_pack - says.first_pack > e->pack_count ||
-        x->pack_count > e->pack_count - (x->first_pack - says.first_pack)) {
-        r->lost += x->pack_count;
+    SL_TRY(sl_journal_part_of(j, x.entry, &e, &found, err));
+    if (found)
+        SL_TRY(sl_journal_part_says(j, &e, &says, err));
+    if (!found || x.first_pack < says.first_pack || x.first_pack - says.first_pack > e.pack_count ||
+        x.pack_count > e.pack_count - (x.first_pack - says.first_pack)) {
+        r->lost += x.pack_count;
         return SL_OK;
     }
-    return add_run(r, room, (struct sl_pack_run){ e->session, x->first_pack, x->pack_count }, err);
+    return add_run(r, (struct sl_pack_run){ e.session, x.first_pack, x.pack_count }, err);
 }
 
-static sl_rc add_part(const struct sl_journal *j, const struct sl_journal_entry *e,
-                      struct sl_pack_runs *r, size_t *room, struct sl_err *err)
+sl_rc sl_pack_runs_add(struct sl_pack_runs *r, const struct sl_journal *j,
+                       const struct sl_journal_entry *part, struct sl_err *err)
 {
     struct sl_part_says says;
 
-    SL_TRY(sl_journal_part_says(j, e, &says, err));
-    const struct sl_pack_run own = { e->session, says.first_pack, e->pack_count };
-    if (own.count > 0)
-        SL_TRY(add_run(r, room, own, err));
+    SL_TRY(sl_journal_part_says(j, part, &says, err));
+    SL_TRY(
+        add_run(r, (struct sl_pack_run){ part->session, says.first_pack, part->pack_count }, err));
     for (size_t i = 0; i < says.earlier_count; i++)
-        SL_TRY(add_earlier(j, &j->earlier[says.first_earlier + i], r, room, err));
+        SL_TRY(add_earlier(r, j, sl_part_refers_to(j, &says, i), err));
     return SL_OK;
 }
 
-sl_rc sl_journal_packs(const struct sl_journal *j, const uint32_t *parts, size_t count,
+sl_rc sl_journal_packs(const struct sl_journal *j, const struct sl_roll *roll,
                        struct sl_pack_runs *ret, struct sl_err *err)
 {
-    struct sl_pack_runs r = { 0 };
-    size_t room = 0;
-    sl_rc rc = SL_OK;
-
-    for (size_t i = 0; rc == SL_OK && i < count; i++)
-        rc = add_part(j, &j->entries[parts[i]], &r, &room, err);
-    if (rc != SL_OK)
-        sl_pack_runs_clear(&r);
-    if (r.count > 0)
-        merge(&r);
-    *ret = r;
-    return rc;
+    *ret = sl_pack_runs_none(j);
+    for (size_t i = 0; i < roll->part_count; i++) {
+        const struct sl_journal_entry part = sl_roll_part(j, roll, i);
+        SL_TRY(sl_pack_runs_add(ret, j, &part, err));
+    }
+    return sl_pack_runs_settle(ret, err);
 }
 
 void sl_pack_runs_clear(struct sl_pack_runs *r)
 {
-    free(r->at);
-    *r = (struct sl_pack_runs){ 0 };
+    sl_table_clear(&r->at);
+    r->packs = r->lost = 0;
 }

@@ -5,20 +5,18 @@
  * another in them. So care tells rolls apart and knows their packs.
  */
 #include <stdio.h>
-#include <stdlib.h>
-#include <string.h>
 
 #include "base/say.h"
 #include "journal/inside.h"
 
 size_t sl_journal_session_before(const struct sl_journal *j, size_t session)
 {
-    const struct sl_journal_session *s = &j->sessions[session];
+    const struct sl_journal_session s = sl_session_at(j, session);
 
-    size_t left = s->left != NULL ? sl_journal_session(j, s->left->session) : j->session_count;
+    size_t left = s.goes_on ? sl_journal_session(j, s.left.session) : j->session_count;
 
     if (left < j->session_count && left != session &&
-        sl_journal_same_key(j->sessions[left].explained.author, s->explained.author))
+        sl_journal_same_key(sl_session_at(j, left).explained.author, s.explained.author))
         return left;
     return j->session_count;
 }
@@ -32,115 +30,89 @@ static bool is_shut_part(const struct sl_journal_entry *e, bool revoked)
  * revoked itself. */
 static bool takes_up(const struct sl_journal_session *s, bool revoked)
 {
-    return s->left != NULL && s->believed && (revoked || s->believed_below > 0);
+    return s->goes_on && s->believed && (revoked || s->believed_below > 0);
 }
 
-/* Append the session's parts below `below`, in their order. */
-static void add_parts(const struct sl_journal *j, size_t session, uint64_t below,
-                      struct sl_roll *roll)
+/* Append the session's parts below `below`, in their order. *revoked: one of them is. */
+static sl_rc add_parts(struct sl_journal *j, size_t session, uint64_t below, struct sl_roll *roll,
+                       bool *revoked, struct sl_err *err)
 {
-    size_t count = 0;
-    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
+    struct sl_journal_entry e;
 
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *e = &j->entries[entries[i]];
-        if (e->number >= below || !is_shut_part(e, roll->revoked))
+    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);) {
+        if (e.number >= below || !is_shut_part(&e, roll->revoked))
             continue;
-        roll->parts[roll->part_count++] = entries[i];
-        roll->packs += e->pack_count;
+        SL_TRY(sl_table_add_number(&j->told->parts, e.index, err));
+        roll->part_count++;
+        roll->packs += e.pack_count;
+        *revoked |= e.belief == SL_BELIEF_REVOKED;
     }
+    return SL_OK;
 }
 
-/* It takes r->parts. */
-static sl_rc keep(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err)
+static void call_by_session(const struct sl_journal *j, size_t first, struct sl_roll *r)
 {
-    bool wanted = !r->revoked; /* else it may stand among those that are believed */
-    sl_rc rc = SL_OK;
-
-    for (size_t i = 0; i < r->part_count; i++)
-        wanted |= j->entries[r->parts[i]].belief == SL_BELIEF_REVOKED;
-    if (wanted)
-        rc = sl_journal_list_roll(j, r, err);
-    if (!wanted || rc != SL_OK)
-        free(r->parts);
-    return rc;
-}
-
-static sl_rc call_by_session(struct sl_journal *j, size_t first, struct sl_roll *r,
-                             struct sl_err *err)
-{
-    const uint8_t *at = j->sessions[first].explained.session;
-    char name[SL_ROLL_NAME_TEXT];
+    const struct sl_session_brief s = sl_session_at(j, first).explained;
 
     sl_journal_number(j, first, r->number);
-    (void)snprintf(name, sizeof name, "%02x%02x%02x%02x", at[0], at[1], at[2], at[3]);
-    return sl_journal_call_roll(j, r, name, err);
+    (void)snprintf(r->name, sizeof r->name, "%02x%02x%02x%02x", s.session[0], s.session[1],
+                   s.session[2], s.session[3]);
 }
 
-/* `chain` has room for every session: a chain never meets one twice. */
-static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, size_t *chain,
-                    struct sl_err *err)
+/* The roll that ends in session `leaf`. A thief's chain may be a ring. */
+static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, struct sl_err *err)
 {
-    struct sl_roll r = { .locker = -1, .revoked = revoked };
-    size_t count = 0, at = leaf;
+    SL_AUTO_CLEAR(table) chain = sl_table_of_numbers(j->pager);
+    struct sl_roll r = { .locker = -1, .revoked = revoked, .first_part = j->told->parts.count };
+    bool wanted = !revoked; /* else it may stand among those that are believed */
 
-    while (at < j->session_count && count < j->session_count) {
-        chain[count++] = at;
-        at = sl_journal_session_before(j, at);
+    for (size_t at = leaf; at < j->session_count && chain.count < j->session_count;
+         at = sl_journal_session_before(j, at))
+        SL_TRY(sl_table_add_number(&chain, at, err));
+    for (size_t i = chain.count; i > 0; i--) {
+        const uint64_t below =
+            i > 1 ? sl_session_at(j, sl_table_number(&chain, i - 2)).left.entries : UINT64_MAX;
+        SL_TRY(add_parts(j, sl_table_number(&chain, i - 1), below, &r, &wanted, err));
     }
-    size_t most = 1; /* never nothing */
-    for (size_t i = 0, entries = 0; i < count; i++, most += entries)
-        (void)sl_journal_entries_of(j, chain[i], &entries);
-    r.parts = calloc(most, sizeof *r.parts);
-    SL_TRY(sl_have(r.parts, err));
-    for (size_t i = count; i > 0; i--)
-        add_parts(j, chain[i - 1], i > 1 ? j->sessions[chain[i - 2]].left->entries : UINT64_MAX,
-                  &r);
-    sl_rc rc = sl_journal_roll_ends(j, &r, err);
-    if (rc == SL_OK && r.part_count > 0)
-        rc = call_by_session(j, chain[count - 1], &r, err);
-    if (rc != SL_OK || r.part_count == 0) {
-        free(r.parts);
-        return rc;
-    }
-    void *fitting = realloc(r.parts, r.part_count * sizeof *r.parts);
-    r.parts = fitting != NULL ? fitting : r.parts;
-    const struct sl_journal_entry *first = &j->entries[r.parts[0]];
-    r.claimed = first->claimed;
-    r.author = j->sessions[first->session].author;
-    const struct verdict *v = sl_journal_hear_verdicts(j, &r);
-    if (v != NULL) {
-        r.id = v->said.roll;
-        r.whole = (v->said.flags & SL_VERDICT_WHOLE) != 0;
-    }
-    return keep(j, &r, err);
+    if (r.part_count == 0 || !wanted)
+        return SL_OK;
+    SL_TRY(sl_journal_roll_ends(j, &r, err));
+    call_by_session(j, sl_table_number(&chain, chain.count - 1), &r);
+    const struct sl_journal_entry first = sl_roll_part(j, &r, 0);
+    r.claimed = first.claimed;
+    r.author = sl_session_at(j, first.session).author;
+    const struct sl_verdict_care said = sl_journal_hear_verdicts(j, &r);
+    r.id = said.roll;
+    r.whole = (said.flags & SL_VERDICT_WHOLE) != 0;
+    return sl_journal_list_roll(j, &r, err);
 }
 
-static sl_rc make_shut(struct sl_journal *j, bool revoked, struct sl_err *err)
-{
-    bool *taken_up = calloc(j->session_count + 1, sizeof *taken_up); /* never nothing */
-    size_t *chain = calloc(j->session_count + 1, sizeof *chain);
-    bool *parts = calloc(j->session_count + 1, sizeof *parts);
-    sl_rc rc = SL_OK;
+enum { HAS_PARTS = 1, TAKEN_UP = 2 }; /* of a session */
 
-    if (taken_up == NULL || chain == NULL || parts == NULL)
-        rc = sl_fail_memory(err);
-    for (size_t i = 0; rc == SL_OK && i < j->entry_count; i++)
-        parts[j->entries[i].session] |= is_shut_part(&j->entries[i], revoked);
-    for (size_t i = 0; rc == SL_OK && i < j->session_count; i++)
-        if (takes_up(&j->sessions[i], revoked))
-            taken_up[sl_journal_session_before(j, i)] = true; /* past the end where there is none */
-    for (size_t i = 0; rc == SL_OK && i < j->session_count; i++)
-        if ((parts[i] || takes_up(&j->sessions[i], revoked)) && !taken_up[i])
-            rc = follow(j, i, revoked, chain, err);
-    free(taken_up);
-    free(chain);
-    free(parts);
-    return rc;
+static void mark(struct sl_table *marks, size_t session, uint32_t what)
+{
+    sl_table_set_number(marks, session, sl_table_number(marks, session) | what);
 }
 
-sl_rc sl_journal_make_shut(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_make_shut(struct sl_journal *j, bool revoked, struct sl_err *err)
 {
-    SL_TRY(make_shut(j, false, err));
-    return sl_journal_has_revoked(j) ? make_shut(j, true, err) : SL_OK;
+    SL_AUTO_CLEAR(table) marks = sl_table_of_numbers(j->pager);
+
+    SL_TRY(sl_table_grow(&marks, j->session_count + 1, err)); /* the last: where there is none */
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (is_shut_part(&e, revoked))
+            mark(&marks, e.session, HAS_PARTS);
+    }
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_session_at(j, i);
+        if (!takes_up(&s, revoked))
+            continue;
+        mark(&marks, i, HAS_PARTS); /* those before it may */
+        mark(&marks, sl_journal_session_before(j, i), TAKEN_UP);
+    }
+    for (size_t i = 0; i < j->session_count; i++)
+        if (sl_table_number(&marks, i) == HAS_PARTS)
+            SL_TRY(follow(j, i, revoked, err));
+    return SL_OK;
 }

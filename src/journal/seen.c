@@ -211,24 +211,25 @@ static const struct sl_head *find_row(const struct sl_head **rows, size_t count,
 static sl_rc row_of(const struct sl_journal *j, size_t session, struct sl_head *ret,
                     struct sl_err *err)
 {
-    const struct sl_journal_session *s = &j->sessions[session];
+    const struct sl_journal_session s = sl_session_at(j, session);
 
-    if (s->newest == SIZE_MAX || j->entries[s->newest].number == UINT64_MAX)
+    if (s.newest == SIZE_MAX || sl_entry_at(j, s.newest).number == UINT64_MAX)
         return SL_OK;
-    ret->number = j->entries[s->newest].number + 1;
-    return sl_journal_hash(j, &j->entries[s->newest], ret->hash, err);
+    const struct sl_journal_entry newest = sl_entry_at(j, s.newest);
+    ret->number = newest.number + 1;
+    return sl_journal_hash(j, &newest, ret->hash, err);
 }
 
 /* How many entries are listed, where the newest was not read. */
 static sl_rc listed_row_of(const struct sl_journal *j, size_t session, struct sl_head *ret,
                            struct sl_err *err)
 {
-    const struct sl_journal_session *s = &j->sessions[session];
-    uint64_t entries = s->entries < s->believed_below ? s->entries : s->believed_below;
+    const struct sl_journal_session s = sl_session_at(j, session);
+    uint64_t entries = s.entries < s.believed_below ? s.entries : s.believed_below;
 
     (void)err;
-    if (j->people && s->believed &&
-        (s->newest == SIZE_MAX || entries > j->entries[s->newest].number + 1))
+    if (j->people && s.believed &&
+        (s.newest == SIZE_MAX || entries > sl_entry_at(j, s.newest).number + 1))
         ret->number = entries;
     return SL_OK;
 }
@@ -239,115 +240,115 @@ static const struct kept { /* in a file of its own */
                     struct sl_err *err);
 } ALL_KEPT[] = { { FILE_NAME, row_of }, { LISTED_NAME, listed_row_of } };
 
-struct owned { /* a row, and whose session it is: NULL where no keeper gives it */
-    const uint8_t *author;
+struct owned {  /* a row, and whose session it is */
+    bool given; /* by some keeper; else nobody knows that */
+    uint8_t author[SL_SIGN_PUBLIC_BYTES];
     size_t row;
 };
 
-static bool same_owner(const struct owned *a, const struct owned *b)
+static int by_author(const struct owned *a, const struct owned *b)
 {
-    return a->author == NULL || b->author == NULL ? a->author == b->author
-                                                  : sl_journal_same_key(a->author, b->author);
+    return a->given != b->given ? a->given - b->given
+                                : memcmp(a->author, b->author, sizeof a->author);
 }
 
 /* By author, the one seen last first. */
-static int by_owner(const void *x, const void *y)
+static int by_owner(const void *x, const void *y, void *nobody)
 {
     const struct owned *a = x, *b = y;
+    const int order = by_author(a, b);
 
-    if (!same_owner(a, b))
-        return a->author == NULL   ? -1
-               : b->author == NULL ? 1
-                                   : memcmp(a->author, b->author, SL_SIGN_PUBLIC_BYTES);
-    return a->row > b->row ? -1 : 1;
+    (void)nobody;
+    return order != 0 ? order : a->row > b->row ? -1 : 1;
 }
 
-/* How many rows stay where each author has `most`; the others are marked in `s`, if it is given. */
-static size_t stay(const struct owned *rows, size_t count, size_t most, struct sl_seen *s)
+/* How many rows stay where each author has `most`; the others become zero in `rows`, if these are
+ * given. */
+static size_t stay(const struct sl_table *owners, size_t most, struct sl_table *rows)
 {
+    struct owned before = { 0 }, one;
     size_t kept = 0, first = 0;
 
-    for (size_t i = 0; i < count; i++) {
-        first = i > 0 && same_owner(&rows[i - 1], &rows[i]) ? first : i;
+    for (size_t i = 0; i < owners->count; i++, before = one) {
+        sl_table_get(owners, i, &one);
+        first = i > 0 && by_author(&before, &one) == 0 ? first : i;
         if (i - first < most)
             kept++;
-        else if (s != NULL)
-            s->rows[rows[i].row].number = 0;
+        else if (rows != NULL)
+            sl_table_set(rows, one.row, &(struct sl_head){ 0 });
     }
     return kept;
 }
 
 /* Too many: whoever has most sessions loses the oldest. A flood by one key makes this home forget
  * nothing of the others. */
-static sl_rc forget(const struct sl_journal *j, struct sl_seen *s, struct sl_err *err)
+static sl_rc forget(const struct sl_journal *j, struct sl_table *rows, struct sl_err *err)
 {
-    size_t from = 0, to = SL_SEEN_SESSIONS_MAX, kept = 0;
+    SL_AUTO_CLEAR(table) owners = sl_table_new(j->pager, sizeof(struct owned));
+    size_t from = 0, to = SL_SEEN_SESSIONS_MAX;
 
-    if (s->count <= SL_SEEN_SESSIONS_MAX)
-        return SL_OK;
-    struct owned *rows = calloc(s->count, sizeof *rows);
-    SL_TRY(sl_have(rows, err));
-    for (size_t i = 0; i < s->count; i++) {
-        size_t session = sl_journal_session(j, s->rows[i].session);
-        rows[i].row = i;
-        if (session < j->session_count)
-            rows[i].author = j->sessions[session].explained.author;
+    for (size_t i = 0; i < rows->count; i++) {
+        struct sl_head row;
+        sl_table_get(rows, i, &row);
+        const size_t session = sl_journal_session(j, row.session);
+        struct owned one = { .given = session < j->session_count, .row = i };
+        if (one.given)
+            memcpy(one.author, sl_session_at(j, session).explained.author, sizeof one.author);
+        SL_TRY(sl_table_add(&owners, &one, err));
     }
-    qsort(rows, s->count, sizeof *rows, by_owner);
+    SL_TRY(sl_table_sort(&owners, by_owner, NULL, err));
     while (from < to) { /* the largest share for which there is room */
         size_t middle = to - (to - from) / 2;
-        if (stay(rows, s->count, middle, NULL) <= SL_SEEN_SESSIONS_MAX)
+        if (stay(&owners, middle, NULL) <= SL_SEEN_SESSIONS_MAX)
             from = middle;
         else
             to = middle - 1;
     }
-    (void)stay(rows, s->count, from, s);
-    free(rows);
-    for (size_t i = 0; i < s->count; i++)
-        if (s->rows[i].number > 0)
-            s->rows[kept++] = s->rows[i];
-    s->count = kept;
+    (void)stay(&owners, from, rows);
     return SL_OK;
 }
 
 /* What was remembered, raised to what is there now, and behind it what is new. *more: anything was
  * raised or is new. */
 static sl_rc join(const struct sl_journal *j, const struct kept *kept, const struct sl_seen *old,
-                  struct sl_seen *ret, bool *more, struct sl_err *err)
+                  struct sl_table *ret, bool *more, struct sl_err *err)
 {
-    struct sl_seen s = { .rows = calloc(old->count + j->session_count + 1, sizeof *s.rows) };
     const struct sl_head **rows = sorted_rows(old);
-    sl_rc rc = SL_OK;
 
-    if (s.rows == NULL || rows == NULL) {
-        free(s.rows);
-        free(rows);
-        return sl_fail_memory(err);
-    }
-    if (old->count > 0)
-        memcpy(s.rows, old->rows, old->count * sizeof *s.rows);
-    s.count = old->count;
+    SL_TRY(sl_have(rows, err));
+    sl_rc rc = sl_table_add_rows(ret, old->rows, old->count, err);
     for (size_t i = 0; rc == SL_OK && i < j->session_count; i++) {
         struct sl_head now = { 0 };
-        memcpy(now.session, j->sessions[i].explained.session, sizeof now.session);
+        memcpy(now.session, sl_session_at(j, i).explained.session, sizeof now.session);
         rc = kept->row_of(j, i, &now, err);
-        if (now.number == 0)
+        if (rc != SL_OK || now.number == 0)
             continue;
         const struct sl_head *was = find_row(rows, old->count, &now);
         if (was == NULL)
-            s.rows[s.count++] = now;
+            rc = sl_table_add(ret, &now, err);
         else if (was->number < now.number)
-            s.rows[was - old->rows] = now;
+            sl_table_set(ret, (size_t)(was - old->rows), &now);
         *more |= was == NULL || was->number < now.number;
     }
     free(rows);
-    if (rc == SL_OK)
-        rc = forget(j, &s, err);
-    if (rc == SL_OK)
-        *ret = s;
-    else
-        sl_seen_clear(&s);
     return rc;
+}
+
+/* As many of them as are remembered. The caller clears *ret, after a failure too. */
+static sl_rc take_rows(const struct sl_journal *j, struct sl_table *rows, struct sl_seen *ret,
+                       struct sl_err *err)
+{
+    const size_t most = rows->count < SL_SEEN_SESSIONS_MAX ? rows->count : SL_SEEN_SESSIONS_MAX;
+
+    if (rows->count > most)
+        SL_TRY(forget(j, rows, err));
+    ret->rows = calloc(most + 1, sizeof *ret->rows);
+    SL_TRY(sl_have(ret->rows, err));
+    for (size_t i = 0; i < rows->count && ret->count < most; i++) {
+        sl_table_get(rows, i, &ret->rows[ret->count]);
+        ret->count += ret->rows[ret->count].number > 0 ? 1 : 0;
+    }
+    return sl_journal_sound(j, err);
 }
 
 /* ---- recalling ---- */
@@ -404,14 +405,17 @@ static sl_rc recall_one(struct sl_journal *j, const struct place *p, const struc
                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen) old = { 0 }, now = { 0 };
+    SL_AUTO_CLEAR(table) joined = sl_table_new(j->pager, sizeof(struct sl_head));
     struct sl_err why = *locked;
     bool keep = false, more = false;
 
     remember(p, kept->name, j->vault, voice, &old, &keep);
     SL_TRY(compare(j, &old, err));
-    SL_TRY(join(j, kept, &old, &now, &more, err));
+    SL_TRY(join(j, kept, &old, &joined, &more, err));
     if (!more)
         return SL_OK;
+    sl_seen_clear(&old);
+    SL_TRY(take_rows(j, &joined, &now, err));
     if (why.rc == SL_OK && !keep)
         (void)store(p, kept->name, j->vault, &now, &why);
     if (why.rc != SL_OK)
@@ -455,7 +459,8 @@ static bool remember_all(const struct place *p, struct sl_journal *j, const stru
         (j->told->passed_count > 0 || now.count != past->passed.count))
         (void)store(p, PASSED_NAME, j->vault, &now, NULL);
     sl_seen_clear(&now);
-    if (sl_journal_doubted(j, &past->doubted, &now, NULL) == SL_OK)
+    if (sl_journal_doubted(j, &past->doubted, &now, NULL) == SL_OK &&
+        sl_journal_sound(j, NULL) == SL_OK)
         store_if_new(p, DOUBTED_NAME, j, &past->doubted, &now);
     sl_seen_clear(&now);
     return j->memory == NULL || sl_memory_keep(j->memory, j);
@@ -473,8 +478,16 @@ void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_va
         (void)load(&p, PASSED_NAME, v, &past->passed, NULL);
     (void)load(&p, DOUBTED_NAME, v, &past->doubted, NULL);
     (void)sl_memory_open(home, v, voice, &past->memory, NULL);
+    past->recalls = !thorough && !past->people;
+}
+
+void sl_past_give(struct sl_past *past, struct sl_journal *j)
+{
+    j->memory = SL_TAKE(past->memory);
+    if (j->memory != NULL)
+        sl_memory_begin(j->memory, j->pager);
     past->recalls =
-        !thorough && !past->people && sl_parts_open(home, v, &past->parts, NULL) == SL_OK;
+        past->recalls && sl_parts_open(past->home, j->vault, j->pager, &j->parts, NULL) == SL_OK;
 }
 
 void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_journal *j,
@@ -491,7 +504,7 @@ void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_jo
 
 void sl_past_clear(struct sl_past *past)
 {
-    sl_parts_free(past->parts);
+
     sl_memory_free(past->memory);
     sl_seen_clear(&past->passed);
     sl_seen_clear(&past->doubted);

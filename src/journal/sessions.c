@@ -5,57 +5,47 @@
  */
 #include <assert.h>
 #include <stdalign.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
 #include "journal/inside.h"
 
+struct sl_journal_session sl_session_at(const struct sl_journal *j, size_t index)
+{
+    struct sl_journal_session s;
+
+    sl_paged_read(&j->told->sessions, index * sizeof s, &s, sizeof s);
+    s.author = s.author != NULL ? s.author : "";
+    return s;
+}
+
+void sl_session_keep(struct sl_journal *j, const struct sl_journal_session *s)
+{
+    sl_paged_write(&j->told->sessions, s->index * sizeof *s, s, sizeof *s);
+}
+
+struct loading_session sl_session_loading(const struct sl_journal *j, size_t session)
+{
+    struct loading_session l = { 0 };
+
+    if (session < j->told->loading.count)
+        sl_table_get(&j->told->loading, session, &l);
+    return l;
+}
+
 /* ---- by their bytes ---- */
-
-/* Others choose these bytes. A factor that they cannot know keeps them from meeting together. */
-static size_t first_place(const struct told *t, const uint8_t session[SL_SESSION_BYTES])
-{
-    uint64_t some;
-
-    memcpy(&some, session, sizeof some);
-    return (size_t)(some * t->factors[0] >> 32) & (t->place_room - 1);
-}
-
-/* Where the session stands, or would. */
-static size_t place_of(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES])
-{
-    const struct told *t = j->told;
-    size_t p = first_place(t, session);
-
-    while (t->places[p] != 0 &&
-           memcmp(j->sessions[t->places[p] - 1].explained.session, session, SL_SESSION_BYTES) != 0)
-        p = (p + 1) & (t->place_room - 1);
-    return p;
-}
 
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES])
 {
-    size_t at = j->told->place_room > 0 ? j->told->places[place_of(j, session)] : 0;
+    struct sl_places_look look =
+        sl_places_look(&j->told->session_places, sl_places_key_of(session));
 
-    return at > 0 ? at - 1 : j->session_count;
-}
-
-sl_rc sl_journal_index_sessions(struct sl_journal *j, struct sl_err *err)
-{
-    struct told *t = j->told;
-    size_t room = 256;
-
-    while (room < j->session_count * 4)
-        room *= 2;
-    uint32_t *places = calloc(room, sizeof *places);
-    SL_TRY(sl_have(places, err));
-    free(t->places);
-    t->places = places;
-    t->place_room = room;
-    for (uint32_t i = 0; i < j->session_count; i++)
-        t->places[place_of(j, j->sessions[i].explained.session)] = i + 1;
-    return SL_OK;
+    for (size_t at = 0; sl_places_next(&look, &at);) {
+        const struct sl_journal_session s = sl_session_at(j, at);
+        if (memcmp(s.explained.session, session, SL_SESSION_BYTES) == 0)
+            return at;
+    }
+    return j->session_count;
 }
 
 sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
@@ -72,80 +62,89 @@ sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
                                             .seats = (const struct sl_seat *)kept };
     memcpy(ret->brief.session, s->session, sizeof s->session);
     memcpy(ret->brief.author, s->author, sizeof s->author);
-    if (t->names == NULL)
-        SL_TRY(sl_keyring_new(SL_SESSION_KEY_BYTES, &t->names, err));
-    return sl_keyring_add(t->names, (struct sl_view){ s->name_key, SL_SESSION_KEY_BYTES },
-                          &ret->names.bytes, err);
+    ret->names = sl_keyring_wrap(t->keys, s->name_key);
+    ret->tags = sl_keyring_wrap(t->keys, s->tag_key);
+    return SL_OK;
 }
 
 sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s, struct sl_err *err)
 {
+    const struct sl_journal_session new = { .explained = s->brief,
+                                            .names = s->names,
+                                            .tags = s->tags,
+                                            .index = j->session_count,
+                                            .believed_below = UINT64_MAX,
+                                            .newest = SIZE_MAX };
     struct told *t = j->told;
-    void *at = j->sessions, *loading = t->loading;
 
-    SL_TRY(sl_grow(&at, j->session_count, &j->session_room, sizeof *j->sessions, err));
-    j->sessions = at;
-    SL_TRY(sl_grow(&loading, j->session_count, &t->loading_room, sizeof *t->loading, err));
-    t->loading = loading;
-    t->loading[j->session_count] = (struct loading_session){ 0 };
-    j->sessions[j->session_count++] = (struct sl_journal_session){ .explained = s->brief,
-                                                                   .names = s->names,
-                                                                   .author = "",
-                                                                   .believed_below = UINT64_MAX,
-                                                                   .newest = SIZE_MAX };
-    if (j->session_count * 2 > t->place_room)
-        return sl_journal_index_sessions(j, err);
-    t->places[place_of(j, s->brief.session)] = (uint32_t)j->session_count;
-    return SL_OK;
+    SL_TRY(sl_paged_put(&t->sessions, &new, sizeof new, err));
+    SL_TRY(sl_table_grow(&t->loading, ++j->session_count, err));
+    j->need_most = s->brief.need > j->need_most ? s->brief.need : j->need_most;
+    return sl_places_add(&t->session_places, sl_places_key_of(s->brief.session), new.index, err);
 }
 
 /* ---- the entries of each ---- */
 
+struct of_session sl_journal_sorted(const struct sl_journal *j, size_t place)
+{
+    struct of_session o;
+
+    sl_table_get(&j->told->by_session, place, &o);
+    return o;
+}
+
+static int by_number(const void *a, const void *b, void *nobody)
+{
+    const struct of_session *x = a, *y = b;
+
+    (void)nobody;
+    if (x->session != y->session)
+        return x->session < y->session ? -1 : 1;
+    return (x->number > y->number) - (x->number < y->number);
+}
+
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
 {
     struct told *t = j->told;
-    uint32_t *first = calloc(j->session_count + 2, sizeof *first);
-    uint32_t *entries = calloc(j->entry_count + 1, sizeof *entries);
 
-    free(t->first_entry);
-    free(t->entries);
-    t->first_entry = first;
-    t->entries = entries;
-    if (first == NULL || entries == NULL)
-        return sl_fail_memory(err);
-    for (size_t i = 0; i < j->entry_count; i++)
-        first[j->entries[i].session + 2]++;
-    for (size_t i = 2; i < j->session_count + 2; i++)
-        first[i] += first[i - 1];
-    for (uint32_t i = 0; i < j->entry_count; i++) /* first[s + 1] ends where s + 1 begins */
-        entries[first[j->entries[i].session + 1]++] = i;
-    return SL_OK;
-}
-
-static int by_number(const void *a, const void *b, void *who)
-{
-    const struct sl_journal *j = who;
-    uint64_t x = j->entries[*(const uint32_t *)a].number;
-    uint64_t y = j->entries[*(const uint32_t *)b].number;
-
-    return (x > y) - (x < y);
+    if (t->by_session.count == j->entry_count)
+        return SL_OK;
+    for (size_t i = t->by_session.count; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        SL_TRY(sl_table_add(&t->by_session, &(struct of_session){ e.session, e.index, e.number },
+                            err));
+    }
+    return sl_table_sort(&t->by_session, by_number, NULL, err);
 }
 
 sl_rc sl_journal_settle_entries(struct sl_journal *j, struct sl_err *err)
 {
+    struct told *t = j->told;
+
+    sl_places_clear(&t->entry_places);
     SL_TRY(sl_journal_sort_entries(j, err));
-    const uint32_t *first = j->told->first_entry;
-    for (size_t i = 0; i < j->session_count; i++)
-        qsort_r(j->told->entries + first[i], first[i + 1] - first[i], sizeof *first, by_number, j);
-    free(SL_TAKE(j->places));
-    j->told->settled = true;
+    for (size_t i = 0; i <= j->entry_count; i++) {
+        const size_t session =
+            i < j->entry_count ? sl_journal_sorted(j, i).session : j->session_count;
+        while (t->firsts.count <= session)
+            SL_TRY(sl_table_add_number(&t->firsts, i, err));
+    }
+    t->settled = true;
     return SL_OK;
 }
 
-const uint32_t *sl_journal_entries_of(const struct sl_journal *j, size_t session, size_t *count)
+struct sl_session_walk sl_session_walk(const struct sl_journal *j, size_t session)
 {
-    const uint32_t *first = j->told->first_entry;
+    uint32_t span[2];
 
-    *count = first[session + 1] - first[session];
-    return j->told->entries + first[session];
+    sl_table_get_rows(&j->told->firsts, session, 2, span);
+    return (struct sl_session_walk){ j, span[0], span[1] };
+}
+
+bool sl_session_next(struct sl_session_walk *w, struct sl_journal_entry *ret)
+{
+    if (w->next == w->end)
+        return false;
+    *ret = sl_entry_at(w->j, sl_journal_sorted(w->j, w->next++).entry);
+    return true;
 }

@@ -53,12 +53,12 @@ static bool hears(struct sl_silence *s, const struct sl_journal *j, const struct
     bool ret = false;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session *one = &j->sessions[i];
-        if (one->newest == SIZE_MAX || !is_author(w, one->explained.author))
+        const struct sl_journal_session one = sl_session_at(j, i);
+        if (one.newest == SIZE_MAX || !is_author(w, one.explained.author))
             continue;
-        uint64_t number = j->entries[one->newest].number;
+        uint64_t number = sl_entry_at(j, one.newest).number;
         uint32_t entries = number < UINT32_MAX ? (uint32_t)number + 1 : UINT32_MAX;
-        struct sl_silence_session *was = find(s, one->explained.session);
+        struct sl_silence_session *was = find(s, one.explained.session);
         if (was == NULL) {
             rest += entries;
         } else if (was->entries < entries) {

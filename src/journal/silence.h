@@ -54,7 +54,7 @@ struct sl_wait {
 };
 void sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days);
 
-/* A look at the journal, at `now` by this machine's clock. */
+/* A look at the journal, at `now` by this machine's clock. It counts only where that is sound. */
 void sl_silence_look(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w,
                      int64_t now);
 /* Whole days of silence. */

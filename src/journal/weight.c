@@ -1,34 +1,124 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How much memory a journal takes once it is read: whoever moves packs beside it has what is left.
+ * The memory of a journal: its tables share one pager, which holds as much as the home says while
+ * the journal is read, and little once packs are moved beside it. See load.h.
  */
+#include <stdlib.h>
+
+#include "base/pages.h"
+#include "base/say.h"
+#include "flow/crew.h"
 #include "journal/inside.h"
 
-#define ENTRY_MORE_BYTES   24u  /* for each: in indices */
-#define SESSION_MORE_BYTES 400u /* its key, its roll */
+#define BESIDE_PACKS 2048u /* pages, 8 MiB: all of a journal of 10 TB */
 
-void sl_journal_weigh(struct sl_journal *j)
+static void begin_turn(void *gate)
 {
-    j->bytes = j->entry_count * (sizeof *j->entries + ENTRY_MORE_BYTES) +
-               j->session_count * (sizeof *j->sessions + SESSION_MORE_BYTES) +
-               sl_rows_memory(j->told->rows);
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        j->bytes += sl_entry_has_row(e) ? 0 : sizeof(struct sl_entry_says);
-        j->packs += e->kind == SL_ENTRY_PART ? e->pack_count : 0;
-    }
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].listing != NULL)
-            j->bytes += j->entry_count + sl_listing_memory(j->keepers[i].listing);
+    sl_gate_lock(gate);
+}
+
+static void end_turn(void *gate)
+{
+    sl_gate_unlock(gate);
+}
+
+static void make_tables(struct told *t, struct sl_pager *p)
+{
+    t->entries.pager = t->rows.pager = t->sessions.pager = p;
+    t->session_places = sl_places_new(p);
+    t->entry_places = sl_places_new(p);
+    t->by_session = sl_table_new(p, sizeof(struct of_session));
+    t->firsts = sl_table_of_numbers(p);
+    t->loading = sl_table_new(p, sizeof(struct loading_session));
+    t->lists = sl_table_new(p, sizeof(struct heads_list));
+    t->heads = sl_table_new(p, sizeof(struct seen_head));
+    t->seen = sl_table_of_numbers(p);
+    t->head_places = sl_places_new(p);
+    t->named = sl_table_new(p, sizeof(struct named));
+    t->rolls = sl_table_new(p, sizeof(struct sl_roll));
+    t->parts = sl_table_of_numbers(p);
+    t->earlier = sl_table_new(p, sizeof(struct sl_part_earlier));
+    t->part_places = sl_places_new(p);
+    t->verdicts = sl_table_new(p, sizeof(struct verdict));
+    t->unread = sl_table_new(p, sizeof(struct unread));
+}
+
+sl_rc sl_journal_make_told(struct sl_journal *j, struct sl_home *home, struct sl_err *err)
+{
+    const size_t held = home != NULL ? sl_home_journal_room(home) : SL_JOURNAL_HELD_LOW;
+    struct told *t = j->told = calloc(1, sizeof *t);
+    struct sl_gate *gate = NULL;
+
+    SL_TRY(sl_have(t, err));
+    t->pager.aside = home != NULL ? sl_scratch_aside(&t->place, home, j->vault)
+                                  : sl_scratch_homeless(&t->place, j->os);
+    t->pager.held_most = 1 + held / SL_ASIDE_PAGE_BYTES;
+    j->pager = &t->pager;
+    make_tables(t, j->pager);
+    SL_TRY(sl_gate_new(&gate, err));
+    t->turns = (struct sl_pager_turns){ begin_turn, end_turn, gate };
+    return sl_keyring_new(&t->keys, err);
+}
+
+void sl_journal_share(struct sl_journal *j, bool shared)
+{
+    j->pager->turns = shared ? &j->told->turns : NULL;
+}
+
+void sl_journal_free_told(struct told *t)
+{
+    if (t == NULL)
+        return;
+    struct sl_table *const tables[] = { &t->by_session, &t->firsts,   &t->loading,
+                                        &t->named,      &t->rolls,    &t->parts,
+                                        &t->earlier,    &t->verdicts, &t->unread };
+    for (size_t i = 0; i < sizeof tables / sizeof(struct sl_table *); i++)
+        sl_table_clear(tables[i]);
+    sl_paged_clear(&t->entries);
+    sl_paged_clear(&t->rows);
+    sl_paged_clear(&t->sessions);
+    sl_places_clear(&t->session_places);
+    sl_places_clear(&t->entry_places);
+    sl_places_clear(&t->part_places);
+    sl_journal_forget_heads(t);
+    sl_pager_clear(&t->pager);
+    sl_gate_free(t->turns.who);
+    free(t->authors);
+    free(t->taken);
+    free(t->kept);
+    free(t->put_off);
+    free(t->passed);
+    sl_keyring_free(t->keys);
+    sl_once_clear(&t->once);
+    sl_orders_free(t->orders);
+    free(t);
+}
+
+sl_rc sl_journal_sound(const struct sl_journal *j, struct sl_err *err)
+{
+    return sl_pager_sound(j->pager, err);
+}
+
+sl_rc sl_journal_unless_lost(const struct sl_journal *j, sl_rc rc, struct sl_err *err)
+{
+    if (j != NULL)
+        SL_TRY(sl_journal_sound(j, err));
+    return rc;
+}
+
+void sl_journal_make_way(const struct sl_journal *j)
+{
+    const size_t before = sl_pager_memory(j->pager);
+
+    sl_pager_shrink(j->pager, j->vault->net.low_memory ? SL_PAGER_HELD_LOW : BESIDE_PACKS);
+    if (sl_pager_memory(j->pager) < before)
+        sl_pages_return();
 }
 
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
 {
-    return budget > j->bytes ? budget - j->bytes : 0;
-}
+    const size_t bytes =
+        sl_pager_memory(j->pager) + j->words.count * (sizeof *j->words.at + sizeof *j->words.says);
 
-bool sl_journal_is_long(const struct sl_journal *j)
-{
-    return j->roll_count + j->shut_count + j->revoked_count > SL_THRIFTY_ROLLS_MAX ||
-           j->entry_count > SL_THRIFTY_ENTRIES_MAX;
+    return budget > bytes ? budget - bytes : 0;
 }

@@ -19,12 +19,12 @@ bool sl_journal_same_key(const uint8_t a[SL_SIGN_PUBLIC_BYTES],
 
 bool sl_journal_makers_word(const struct sl_journal *j, const struct word *w)
 {
-    const struct sl_journal_session *s = &j->sessions[w->session];
+    const struct sl_journal_session s = sl_session_at(j, w->session);
     char alias[SL_ALIAS_MAX + 1];
 
-    if (s->convicted || !sl_journal_is_maker(j, s->explained.author, alias))
+    if (s.convicted || !sl_journal_is_maker(j, s.explained.author, alias))
         return false;
-    return !sl_journal_has_ended(j, s->explained.author) || w->number < s->believed_below;
+    return !sl_journal_has_ended(j, s.explained.author) || w->number < s.believed_below;
 }
 
 /* One key named twice: what was said first counts, whichever keeper answers first. */
@@ -64,12 +64,11 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
     return (enum sl_role)a->who.role;
 }
 
-const struct sl_journal_entry *sl_journal_named_by(const struct sl_journal *j, size_t session)
+size_t sl_journal_named_by(const struct sl_journal *j, size_t session)
 {
-    const struct author *a = named(j, j->sessions[session].explained.author);
-    size_t at = a != NULL ? sl_journal_find(j, a->word.session, a->word.number) : j->entry_count;
+    const struct author *a = named(j, sl_session_at(j, session).explained.author);
 
-    return at < j->entry_count ? &j->entries[at] : NULL;
+    return a != NULL ? sl_journal_find(j, a->word.session, a->word.number) : j->entry_count;
 }
 
 bool sl_journal_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])

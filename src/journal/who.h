@@ -17,15 +17,17 @@ bool sl_journal_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PU
 bool sl_journal_has_ended(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Whether somebody who is to be named in that role would be taken for another by this name. */
 bool sl_journal_alias_taken(const struct sl_journal *j, const char *alias, enum sl_role role);
-/* The entry by which the maker named a session's author: without it nobody believes the session.
- * NULL where the founding did. */
-const struct sl_journal_entry *sl_journal_named_by(const struct sl_journal *j, size_t session);
+/* The index of the entry by which the maker named a session's author: without it nobody believes
+ * the session. entry_count where the founding did. */
+size_t sl_journal_named_by(const struct sl_journal *j, size_t session);
 
 /* The index of the entry of that session and number; entry_count: there is none. */
 size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t number);
 /* Since when it is known that others had seen each session, by its index: the earliest time that an
  * entry of theirs claims, who are no makers. INT64_MAX: nobody has. Whoever dates an entry back
- * cannot date back who saw it. Only of a thorough load. */
-void sl_journal_seen_since(const struct sl_journal *j, int64_t *ret);
+ * cannot date back who saw it. Only of a thorough load. The caller clears *ret, after a failure
+ * too. */
+sl_rc sl_journal_seen_since(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err);
+int64_t sl_seen_since(const struct sl_table *since, size_t session);
 /* How many entries a session has before the first that is missing. */
 uint64_t sl_journal_unbroken(const struct sl_journal *j, size_t session);

@@ -44,7 +44,7 @@ static sl_rc find_former(struct offload *o, struct left *ret, struct sl_err *err
     unsigned others = 0;
     size_t count = 0;
 
-    SL_TRY(sl_state_strangers(o->in->home, o->in->vault, o->in->roll, NULL, 0, &others, err));
+    SL_TRY(sl_state_strangers(o->in->home, o->in->vault, o->in->roll, NULL, NULL, &others, err));
     if (others == 0)
         return SL_OK;
     struct sl_card_former *formers = calloc(SL_CARD_FORMERS_MAX, sizeof *formers);

@@ -215,7 +215,7 @@ static void remark_others(const struct offload *o, struct sl_facts *f)
                       _("an earlier roll is called '%s' as well: is this the card that its tape "
                         "says?"),
                       o->in->roll);
-    if (sl_state_strangers(o->in->home, o->in->vault, o->in->roll, &o->state.roll, 1, &others,
+    if (sl_state_strangers(o->in->home, o->in->vault, o->in->roll, &o->state.roll, NULL, &others,
                            NULL) == SL_OK &&
         others > 0)
         sl_facts_tell(f, SL_REMARK,

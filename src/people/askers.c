@@ -124,7 +124,7 @@ sl_rc sl_asked_rows(const struct sl_journal *j, uint32_t kind, bool all, struct 
     struct sl_asked_row *rows = calloc(found + 1, sizeof *rows);
     SL_TRY(sl_have(rows, err));
     for (size_t i = 0; (e = sl_believed(j, kind, e)) != NULL; i++)
-        rows[i] = (struct sl_asked_row){ e, j->sessions[e->session].explained.author, 0, 0 };
+        rows[i] = (struct sl_asked_row){ e, e->says->by.key, 0, 0 };
 
     /* What one person asked for again counts once. Then: everybody's own, the newest first. */
     qsort(rows, found, sizeof *rows, by_author_and_thing);

@@ -14,11 +14,9 @@ const struct sl_journal_entry *sl_believed_about(const struct sl_journal *j, uin
     return e;
 }
 
-bool sl_believed_by(const struct sl_journal *j, const struct sl_journal_entry *e,
-                    const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+bool sl_believed_by(const struct sl_journal_entry *e, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    return e->belief == SL_BELIEF_YES &&
-           sl_same(j->sessions[e->session].explained.author, key, SL_SIGN_PUBLIC_BYTES);
+    return e->belief == SL_BELIEF_YES && sl_same(e->says->by.key, key, SL_SIGN_PUBLIC_BYTES);
 }
 
 bool sl_believed_mine(const struct sl_journal *j, const struct sl_vault *v, uint32_t kind,
@@ -30,7 +28,7 @@ bool sl_believed_mine(const struct sl_journal *j, const struct sl_vault *v, uint
     sl_sign_key_public(&v->sign, mine);
     do
         e = sl_believed_about(j, kind, hash, e);
-    while (e != NULL && !sl_believed_by(j, e, mine));
+    while (e != NULL && !sl_believed_by(e, mine));
     return e != NULL;
 }
 
@@ -54,6 +52,6 @@ void sl_believed_lockers(const struct sl_journal *j, const uint8_t key[SL_SIGN_P
         if (e->locker >= 0 && sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES))
             granted[e->locker] = true;
     while ((e = sl_believed(j, SL_ENTRY_REQUEST, e)) != NULL)
-        if (e->locker >= 0 && sl_believed_by(j, e, key))
+        if (e->locker >= 0 && sl_believed_by(e, key))
             asked[e->locker] = true;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The journal's entries that are believed, one kind at a time, and what several verbs ask of them.
+ * The journal's words that are believed, one kind at a time, and what several verbs ask of them.
  * No I/O. The journal may be NULL everywhere: no keeper answered, and nothing is said.
  */
 #pragma once
@@ -11,10 +11,10 @@
 static inline const struct sl_journal_entry *sl_believed(const struct sl_journal *j, uint32_t kind,
                                                          const struct sl_journal_entry *e)
 {
-    for (size_t i = e != NULL ? (size_t)(e - j->entries) + 1 : 0; j != NULL && i < j->entry_count;
+    for (size_t i = e != NULL ? (size_t)(e - j->words.at) + 1 : 0; j != NULL && i < j->words.count;
          i++)
-        if (j->entries[i].kind == kind && j->entries[i].belief == SL_BELIEF_YES)
-            return &j->entries[i];
+        if (j->words.at[i].kind == kind && j->words.at[i].belief == SL_BELIEF_YES)
+            return &j->words.at[i];
     return NULL;
 }
 /* The same of those about the request or text with that hash. */
@@ -23,8 +23,7 @@ const struct sl_journal_entry *sl_believed_about(const struct sl_journal *j, uin
                                                  const struct sl_journal_entry *e);
 
 /* Whether that key wrote it, and is believed. */
-bool sl_believed_by(const struct sl_journal *j, const struct sl_journal_entry *e,
-                    const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+bool sl_believed_by(const struct sl_journal_entry *e, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Whether this home has written one about that request or text. */
 bool sl_believed_mine(const struct sl_journal *j, const struct sl_vault *v, uint32_t kind,
                       const uint8_t hash[SL_SHA256_BYTES]);

@@ -40,20 +40,29 @@ static void add_lockers(const struct sl_journal *j, const uint8_t *key, struct s
     }
 }
 
-static bool has_begun(const struct sl_journal *j, const struct sl_roll *r, const uint8_t *key)
+static bool is_by(const struct sl_journal *j, struct sl_journal_entry e, const uint8_t *key)
 {
-    return r->part_count > 0 && sl_believed_by(j, &j->entries[r->parts[0]], key);
+    return e.belief == SL_BELIEF_YES &&
+           sl_same(sl_session_at(j, e.session).explained.author, key, SL_SIGN_PUBLIC_BYTES);
+}
+
+static bool has_begun(const struct sl_journal *j, struct sl_roll r, const uint8_t *key)
+{
+    return r.part_count > 0 && is_by(j, sl_roll_part(j, &r, 0), key);
 }
 
 static void add_deeds(const struct sl_journal *j, const uint8_t *key, struct sl_person_line *line)
 {
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (sl_believed_by(j, &j->entries[i], key) && j->entries[i].claimed > line->wrote)
-            line->wrote = j->entries[i].claimed;
-    for (size_t i = 0; i < j->roll_count; i++)
-        line->rolls += has_begun(j, &j->rolls[i], key) ? 1 : 0;
-    for (size_t i = 0; i < j->shut_count; i++)
-        line->rolls += has_begun(j, &j->shut[i], key) ? 1 : 0;
+    for (size_t i = 0; i < j->session_count; i++) {
+        struct sl_journal_entry e;
+        if (!sl_same(sl_session_at(j, i).explained.author, key, SL_SIGN_PUBLIC_BYTES))
+            continue;
+        for (struct sl_session_walk w = sl_session_walk(j, i); sl_session_next(&w, &e);)
+            if (e.belief == SL_BELIEF_YES && e.claimed > line->wrote)
+                line->wrote = e.claimed;
+    }
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++)
+        line->rolls += has_begun(j, sl_roll_at(j, i), key) ? 1 : 0;
 }
 
 static void add_offloaded(const struct sl_journal *j, const uint8_t *key,
@@ -62,8 +71,8 @@ static void add_offloaded(const struct sl_journal *j, const uint8_t *key,
     bool offloaded[SL_LOCKERS_MAX] = { false };
 
     for (size_t i = 0; i < j->roll_count; i++)
-        if (has_begun(j, &j->rolls[i], key))
-            offloaded[j->rolls[i].locker] = true;
+        if (has_begun(j, sl_roll_at(j, i), key))
+            offloaded[sl_roll_at(j, i).locker] = true;
     for (size_t i = 0; i < j->vault->locker_count; i++)
         if (offloaded[i])
             (void)snprintf(line->offloaded[line->offloaded_count++], sizeof line->offloaded[0],
@@ -79,9 +88,9 @@ struct keeper_days {
 
 static sl_rc read_days(struct sl_journal *j, struct keeper_days *ret, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
+    for (size_t i = 0; i < j->words.count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry *e = &j->words.at[i];
         struct sl_keeper_deed deed = { 0 };
         if (e->kind != SL_ENTRY_MOVED || e->belief != SL_BELIEF_YES)
             continue;
@@ -109,9 +118,9 @@ static bool knows(const struct sl_journal *j, const struct sl_namesake *kit,
                   const struct sl_id *keeper)
 {
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_session_brief *s = &j->sessions[i].explained;
-        if ((i == kit->session || sl_same(s->author, kit->key, sizeof s->author)) &&
-            writes_to(s, keeper))
+        const struct sl_session_brief s = sl_session_at(j, i).explained;
+        if ((i == kit->session || sl_same(s.author, kit->key, sizeof s.author)) &&
+            writes_to(&s, keeper))
             return true;
     }
     return false;
@@ -170,6 +179,7 @@ static sl_rc list(struct sl_home *home, const struct sl_vault *v, struct sl_jour
         if (!line.accepted && (line.role != SL_PERSON_MEMBER || line.wrote == 0))
             (void)snprintf(line.invitation_words, sizeof line.invitation_words, "%s",
                            sl_begun_words_for(&invited, all[i].key));
+        SL_TRY(sl_journal_sound(j, err));
         SL_TRY(each(who, &line, err));
     }
     return SL_OK;
@@ -187,6 +197,7 @@ static sl_rc list_past(struct sl_journal *j, const struct sl_namesake *all, size
             continue;
         describe(j, &all[i], &line);
         add_keepers(j, &all[i], &days, &line);
+        SL_TRY(sl_journal_sound(j, err));
         if (!line.keepers[place].known || line.keepers[place].moved)
             SL_TRY(each(who, &line, err));
     }

@@ -336,7 +336,7 @@ sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_ki
 struct revoking {
     struct sl_revoked_deed *deed;
     struct sl_scribe *scribe;
-    const uint64_t *most; /* by session: so many entries at most stay believed; NULL: all */
+    const struct sl_revoke_most *most; /* or NULL */
 };
 
 static int by_session(const void *a, const void *b)
@@ -364,23 +364,19 @@ static sl_rc note_session(struct revoking *r, const struct sl_journal *j, size_t
 {
     uint64_t believed = sl_journal_unbroken(j, session);
 
-    if (r->most != NULL && believed > r->most[session])
-        believed = r->most[session];
+    for (size_t i = 0; r->most != NULL && i < r->most->count; i++)
+        if (r->most->at[i].session == session && believed > r->most->at[i].entries)
+            believed = r->most->at[i].entries;
     if (believed == 0)
         return SL_OK;
     struct sl_revoked_session *s = &r->deed->sessions[r->deed->count++];
-    memcpy(s->session, j->sessions[session].explained.session, sizeof s->session);
+    memcpy(s->session, sl_session_at(j, session).explained.session, sizeof s->session);
     s->entries = believed;
-    SL_TRY(
-        sl_journal_hash(j, &j->entries[sl_journal_entry(j, session, believed - 1)], s->hash, err));
+    struct sl_journal_entry e = sl_entry_at(j, sl_journal_entry(j, session, believed - 1));
+    SL_TRY(sl_journal_hash(j, &e, s->hash, err));
     ret->sessions++;
-    size_t count = 0;
-    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
-    for (size_t i = 0; i < count; i++)
-        ret->parts +=
-            j->entries[entries[i]].kind == SL_ENTRY_PART && j->entries[entries[i]].number < believed
-                ? 1
-                : 0;
+    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);)
+        ret->parts += e.kind == SL_ENTRY_PART && e.number < believed ? 1 : 0;
     return r->deed->count == SL_REVOKED_SESSIONS_MAX ? say_revoked(r, err) : SL_OK;
 }
 
@@ -391,9 +387,10 @@ static sl_rc revoke(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j
     memcpy(r->deed->key, key, sizeof r->deed->key);
     SL_TRY(sl_scribe_open(sl, o->home, o->vault, j, false, &r->scribe, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_same(j->sessions[i].explained.author, key, SL_SIGN_PUBLIC_BYTES) &&
-            j->sessions[i].believed)
+        if (sl_same(sl_session_at(j, i).explained.author, key, SL_SIGN_PUBLIC_BYTES) &&
+            sl_session_at(j, i).believed)
             SL_TRY(note_session(r, j, i, ret, err));
+    SL_TRY(sl_journal_sound(j, err)); /* a session that is left out here is believed no more */
     if (r->deed->count > 0 || ret->sessions == 0)
         SL_TRY(say_revoked(r, err));
     SL_TRY(sl_scribe_close(r->scribe, err));
@@ -413,7 +410,7 @@ static void warn_of_away(struct sl *sl, const struct sl_journal *j, const char *
 }
 
 sl_rc sl_take_back_key(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], const uint64_t *most,
+                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_most *most,
                        struct sl_kit_revoked *ret, struct sl_err *err)
 {
     struct revoking r = { .deed = calloc(1, sizeof *r.deed), .most = most };

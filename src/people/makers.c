@@ -25,11 +25,10 @@ void sl_makers_clear(struct sl_makers *m)
 
 /* Whether that entry names the key of a trustee of this quorum. Two orders may have had one epoch:
  * later trustees speak for themselves. */
-static bool is_of(const struct sl_journal *j, const struct sl_journal_entry *e,
-                  const struct sl_quorum *q, unsigned number)
+static bool is_of(const struct sl_journal_entry *e, const struct sl_quorum *q, unsigned number)
 {
     return e->says->trustee == number && e->says->epoch == q->epoch &&
-           (q->epoch == 0 || sl_believed_by(j, e, q->keys[number - 1]));
+           (q->epoch == 0 || sl_believed_by(e, q->keys[number - 1]));
 }
 
 bool sl_makers_has_announced(const struct sl_journal *j, const struct sl_quorum *q, unsigned number,
@@ -38,7 +37,7 @@ bool sl_makers_has_announced(const struct sl_journal *j, const struct sl_quorum 
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
-        if (is_of(j, e, q, number) && sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES))
+        if (is_of(e, q, number) && sl_same(e->says->to, key, SL_SIGN_PUBLIC_BYTES))
             return true;
     return false;
 }
@@ -51,7 +50,7 @@ void sl_makers_announced(const struct sl_makers *m, const struct sl_journal *j,
     for (unsigned number = 1; number <= ret->count; number++) {
         const struct sl_journal_entry *first = NULL, *e = NULL;
         while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
-            if (is_of(j, e, &m->quorum, number) && (first == NULL || e->claimed < first->claimed))
+            if (is_of(e, &m->quorum, number) && (first == NULL || e->claimed < first->claimed))
                 first = e;
         if (first == NULL)
             continue;
@@ -195,7 +194,7 @@ sl_rc sl_makers_signers(struct sl_journal *j, const struct sl_quorum *q,
     sl_sha256_of(text, hash);
     while ((e = sl_believed_about(j, SL_ENTRY_SAID, hash, e)) != NULL) {
         struct sl_err why = { 0 };
-        if (e->says->trustee > q->count || !sl_believed_by(j, e, q->keys[e->says->trustee - 1]) ||
+        if (e->says->trustee > q->count || !sl_believed_by(e, q->keys[e->says->trustee - 1]) ||
             (ret->yes >> e->says->trustee & 1) != 0 || words[e->says->trustee]++ >= WORDS_MAX)
             continue;
         if (count_word(j, e, voice, text, ret, &why) == SL_E_SYSTEM)

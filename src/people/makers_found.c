@@ -94,7 +94,7 @@ static bool is_meant(struct sl_journal *j, const struct sl_journal_entry *e,
 {
     struct sl_signers s;
 
-    if (m->quorum.epoch == 0 && j->sessions[e->session].role == SL_ROLE_MAKER)
+    if (m->quorum.epoch == 0 && e->says->by.role == SL_ROLE_MAKER)
         return true;
     return sl_makers_signers(j, &m->quorum, voice, file, &s, NULL) == SL_OK &&
            (unsigned)__builtin_popcount(s.yes) >= voice->need;
@@ -172,7 +172,7 @@ static void tell_others(struct sl *sl, const struct sl_vault *v, struct sl_journ
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_text_care text;
         struct sl_voice_file voice;
-        if (!e->says->is_voice || j->sessions[e->session].role != SL_ROLE_MAKER ||
+        if (!e->says->is_voice || e->says->by.role != SL_ROLE_MAKER ||
             sl_same(e->says->request, known, sizeof known))
             continue;
         if (v->heirs.quorum_bytes > 0 && read_voice(j, e, &care, &text, &voice, NULL) == SL_OK &&

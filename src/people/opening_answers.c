@@ -75,7 +75,7 @@ static sl_rc requests_of_journal(struct sl_asking *a, struct sl_err *err)
     sl_sign_key_public(&a->open->vault->sign, mine);
     while ((e = sl_believed(a->journal, SL_ENTRY_REQUEST, e)) != NULL) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        if (e->locker == a->locker && sl_believed_by(a->journal, e, mine) &&
+        if (e->locker == a->locker && sl_believed_by(e, mine) &&
             sl_journal_body(a->journal, e, &body, NULL) == SL_OK)
             SL_TRY(note_request(a, sl_buf_view(&body), err));
     }

@@ -79,7 +79,7 @@ static sl_rc add(struct sl_handing *h, struct sl_journal *j, const struct sl_jou
                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
-    unsigned by = sl_quorum_number(&h->old->is, j->sessions[e->session].explained.author);
+    unsigned by = sl_quorum_number(&h->old->is, e->says->by.key);
     uint32_t before = h->dealings.false_by;
     struct sl_err why = { 0 };
 

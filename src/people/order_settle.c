@@ -17,9 +17,9 @@
 #include "people/people.h"
 #include "people/revoke.h"
 
-struct run {               /* of an old maker's home: a session that says who belongs to the film */
-    size_t session, first; /* first: its first such entry */
-    int64_t since;         /* others have seen it; INT64_MAX: nobody has */
+struct run { /* of an old maker's home: a session that says who belongs to the film */
+    const struct sl_journal_entry *first; /* its first such entry */
+    int64_t since;                        /* others have seen it; INT64_MAX: nobody has */
 };
 
 struct settling {
@@ -30,7 +30,7 @@ struct settling {
     uint8_t old[SL_MAKERS_MAX][SL_SIGN_PUBLIC_BYTES];
     size_t old_count;
     struct run *runs;
-    size_t run_count;
+    size_t run_count, run_room;
 };
 
 static void settling_clear(struct settling *s)
@@ -90,54 +90,60 @@ static bool is_word(const struct sl_journal *j, const struct sl_journal_entry *e
            e->kind == SL_ENTRY_KEEPER || e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
 }
 
-static void add_run(struct settling *s, size_t session, int64_t since)
+/* The run of a word's session begins with it, unless an earlier one is known. */
+static sl_rc add_to_run(struct settling *s, const struct sl_journal_entry *e, int64_t since,
+                        struct sl_err *err)
 {
-    const struct sl_journal *j = s->journal;
-    size_t count = 0;
-    const uint32_t *entries = sl_journal_entries_of(j, session, &count);
-    struct run *r = &s->runs[s->run_count];
+    void *at = s->runs;
 
-    *r = (struct run){ .session = session, .first = j->entry_count, .since = since };
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_journal_entry *e = &j->entries[entries[i]];
-        if (e->founds)
-            return; /* the founding itself stands, and whom it began with */
-        if (is_word(j, e) &&
-            (r->first == j->entry_count || e->number < j->entries[r->first].number))
-            r->first = entries[i];
+    for (size_t i = 0; i < s->run_count; i++) {
+        if (s->runs[i].first->session != e->session)
+            continue;
+        s->runs[i].first = e->number < s->runs[i].first->number ? e : s->runs[i].first;
+        return SL_OK;
     }
-    s->run_count += r->first < j->entry_count ? 1 : 0;
+    SL_TRY(sl_grow(&at, s->run_count, &s->run_room, sizeof *s->runs, err));
+    s->runs = at;
+    s->runs[s->run_count++] = (struct run){ .first = e, .since = since };
+    return SL_OK;
 }
 
-static int by_doubt(const void *a, const void *b, void *journal)
+/* The founding itself stands, and whom it began with. */
+static bool is_of_founding(const struct sl_journal *j, size_t session)
+{
+    struct sl_journal_entry e;
+
+    for (struct sl_session_walk w = sl_session_walk(j, session); sl_session_next(&w, &e);)
+        if (e.founds)
+            return true;
+    return false;
+}
+
+static int by_doubt(const void *a, const void *b)
 {
     const struct run *x = a, *y = b;
-    const struct sl_journal *j = journal;
-    int64_t one = j->entries[x->first].claimed, other = j->entries[y->first].claimed;
 
     if (x->since != y->since)
         return x->since > y->since ? -1 : 1;
-    return one != other ? (one > other ? -1 : 1) : (int)(y->session > x->session) * 2 - 1;
+    if (x->first->claimed != y->first->claimed)
+        return x->first->claimed > y->first->claimed ? -1 : 1;
+    return (int)(y->first->session > x->first->session) * 2 - 1;
 }
 
 static sl_rc find_runs(struct settling *s, struct sl_err *err)
 {
-    struct sl_journal *j = s->journal;
-    int64_t *since = calloc(j->session_count + 1, sizeof *since);
+    const struct sl_journal *j = s->journal;
+    SL_AUTO_CLEAR(table) since = { 0 };
 
-    SL_TRY(sl_have(since, err));
-    s->runs = calloc(j->session_count + 1, sizeof *s->runs);
-    if (s->runs == NULL) {
-        free(since);
-        return sl_have(s->runs, err);
+    SL_TRY(sl_journal_seen_since(j, &since, err));
+    for (size_t i = 0; i < j->words.count; i++) {
+        const struct sl_journal_entry *e = &j->words.at[i];
+        if (is_word(j, e) && is_there(s, e->says->by.key) && !is_of_founding(j, e->session))
+            SL_TRY(add_to_run(s, e, sl_seen_since(&since, e->session), err));
     }
-    sl_journal_seen_since(j, since);
-    for (size_t i = 0; i < j->session_count; i++)
-        if (is_there(s, j->sessions[i].explained.author))
-            add_run(s, i, since[i]);
-    free(since);
-    qsort_r(s->runs, s->run_count, sizeof *s->runs, by_doubt, j);
-    return SL_OK;
+    if (s->run_count > 0)
+        qsort(s->runs, s->run_count, sizeof *s->runs, by_doubt);
+    return sl_journal_sound(j, err);
 }
 
 /* ---- shown ---- */
@@ -193,19 +199,29 @@ static void tell_word(const struct settling *s, const struct sl_journal_entry *e
         add_line(run, "%s", _("makes a locker\n"));
 }
 
+/* The word of its session that comes next behind `e`; NULL: none does. */
+static const struct sl_journal_entry *word_after(const struct sl_journal *j,
+                                                 const struct sl_journal_entry *e)
+{
+    const struct sl_journal_entry *next = NULL;
+
+    for (const struct sl_journal_entry *w = j->words.at; w < j->words.at + j->words.count; w++)
+        if (w->session == e->session && w->number > e->number && is_word(j, w) &&
+            (next == NULL || w->number < next->number))
+            next = w;
+    return next;
+}
+
 static sl_rc show_runs(const struct settling *s, struct sl_err *err)
 {
-    const struct sl_journal *j = s->journal;
-
     for (size_t i = 0; i < s->run_count && s->job->each != NULL; i++) {
-        struct sl_order_run run = { .claimed = j->entries[s->runs[i].first].claimed,
+        const struct sl_journal_entry *e = s->runs[i].first;
+        struct sl_order_run run = { .claimed = e->claimed,
                                     .unseen = s->runs[i].since == INT64_MAX };
-        size_t count = 0;
-        const uint32_t *entries = sl_journal_entries_of(j, s->runs[i].session, &count);
-        (void)snprintf(run.who, sizeof run.who, "%s", j->sessions[s->runs[i].session].author);
-        for (size_t k = 0; k < count; k++)
-            if (is_word(j, &j->entries[entries[k]]))
-                tell_word(s, &j->entries[entries[k]], &run);
+        (void)snprintf(run.who, sizeof run.who, "%s", e->says->by.alias);
+        for (; e != NULL; e = word_after(s->journal, e))
+            tell_word(s, e, &run);
+        SL_TRY(sl_journal_sound(s->journal, err));
         SL_TRY(s->job->each(s->job->who, &run, err));
     }
     return SL_OK;
@@ -217,18 +233,17 @@ static sl_rc show_runs(const struct settling *s, struct sl_err *err)
 static sl_rc end_keys(struct settling *s, unsigned undone, struct sl_err *err)
 {
     struct sl_journal *j = s->journal;
-    uint64_t *most = malloc((j->session_count + 1) * sizeof *most);
-    sl_rc rc = sl_have(most, err);
+    const struct sl_revoke_most most = { calloc(undone + 1, sizeof *most.at), undone };
+    sl_rc rc = sl_have(most.at, err);
 
-    for (size_t i = 0; rc == SL_OK && i < j->session_count; i++)
-        most[i] = UINT64_MAX;
     for (size_t i = 0; rc == SL_OK && i < undone; i++)
-        most[s->runs[i].session] = j->entries[s->runs[i].first].number;
+        most.at[i] =
+            (struct sl_revoke_until){ s->runs[i].first->session, s->runs[i].first->number };
     for (size_t i = 0; rc == SL_OK && i < s->old_count; i++) {
         struct sl_kit_revoked wrote = { 0 };
-        rc = sl_take_back_key(s->sl, &s->open, j, s->old[i], most, &wrote, err);
+        rc = sl_take_back_key(s->sl, &s->open, j, s->old[i], &most, &wrote, err);
     }
-    free(most);
+    free(most.at);
     return rc;
 }
 

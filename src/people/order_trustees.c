@@ -31,10 +31,10 @@ static int64_t last_heard(const struct sl_journal *j, const uint8_t key[SL_SIGN_
     int64_t last = INT64_MIN;
 
     for (size_t i = 0; i < j->session_count; i++) {
-        const struct sl_journal_session *s = &j->sessions[i];
-        if (s->newest != SIZE_MAX && j->entries[s->newest].claimed > last &&
-            sl_same(s->explained.author, key, SL_SIGN_PUBLIC_BYTES))
-            last = j->entries[s->newest].claimed;
+        const struct sl_journal_session s = sl_session_at(j, i);
+        if (s.newest != SIZE_MAX && sl_entry_at(j, s.newest).claimed > last &&
+            sl_same(s.explained.author, key, SL_SIGN_PUBLIC_BYTES))
+            last = sl_entry_at(j, s.newest).claimed;
     }
     return last;
 }
@@ -169,6 +169,7 @@ static sl_rc ask(struct sl *sl, struct asking *a, struct sl_order_shown *ret, st
         SL_TRY(read_dealers(a->job->dealers, q, &a->is.dealers, err));
     else
         a->is.dealers = heard_last(a->journal, &q->is);
+    SL_TRY(sl_journal_sound(a->journal, err));
     const struct sl_journal_order *known = asked_before(a);
     SL_TRY(known != NULL
                ? sl_order_show(&a->open, a->journal, known, ret, err)

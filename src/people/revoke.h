@@ -12,8 +12,15 @@
 sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, enum sl_role role,
                    const char *name, bool again, uint8_t key[SL_SIGN_PUBLIC_BYTES],
                    struct sl_kit_revoked *ret, struct sl_err *err);
-/* The same for a key that is at hand. Of each session, by its index, so many entries at most stay
- * believed; `most` NULL: all that was written until now. */
+struct
+    sl_revoke_most { /* of these sessions, by their index, so many entries at most stay believed */
+    struct sl_revoke_until {
+        size_t session;
+        uint64_t entries;
+    } * at;
+    size_t count;
+};
+/* The same for a key that is at hand. `most` NULL: all that was written until now stays. */
 sl_rc sl_take_back_key(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], const uint64_t *most,
+                       const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_most *most,
                        struct sl_kit_revoked *ret, struct sl_err *err);

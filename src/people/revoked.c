@@ -64,8 +64,8 @@ void sl_revoked_left_out(struct sl *sl, const struct sl_journal *j, int locker)
 {
     uint64_t count = 0;
 
-    for (size_t i = 0; i < j->revoked_count; i++)
-        count += j->revoked[i].locker == locker ? 1 : 0;
+    for (size_t i = sl_journal_believed_rolls(j); i < sl_journal_all_rolls(j); i++)
+        count += sl_roll_at(j, i).locker == locker ? 1 : 0;
     if (count > 0)
         sl_tell(sl, SL_SAY_WARNING,
                 N_("%ju roll of this locker was written with a revoked key and is left out\n"
@@ -76,18 +76,12 @@ void sl_revoked_left_out(struct sl *sl, const struct sl_journal *j, int locker)
                 (uintmax_t)count);
 }
 
-sl_rc sl_revoked_fill(const struct sl_journal *j, struct sl_status *ret, struct sl_err *err)
+void sl_revoked_fill(struct sl_revoked_roll *to, const struct sl_journal *j,
+                     const struct sl_roll *r)
 {
-    ret->revoked = calloc(j->revoked_count + 1, sizeof *ret->revoked);
-    SL_TRY(sl_have(ret->revoked, err));
-    for (size_t i = 0; i < j->revoked_count; i++) {
-        const struct sl_roll *r = &j->revoked[i];
-        struct sl_revoked_roll *to = &ret->revoked[ret->revoked_count++];
-        sl_status_roll_fill(&to->is, j, r);
-        to->claimed = r->claimed;
-        roll_id(r, to->entry);
-    }
-    return SL_OK;
+    *to = (struct sl_revoked_roll){ .claimed = r->claimed };
+    sl_status_roll_fill(&to->is, j, r);
+    roll_id(r, to->entry);
 }
 
 /* ---- believed ---- */
@@ -104,9 +98,10 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
                        sl_show(id).text, ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         uint8_t hash[SL_SHA256_BYTES];
-        SL_TRY(sl_journal_hash(j, &j->entries[i], hash, err));
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        SL_TRY(sl_journal_hash(j, &e, hash, err));
         id_of(hash, own);
-        if (strncmp(own, id, len) != 0 || j->entries[i].kind != SL_ENTRY_PART)
+        if (strncmp(own, id, len) != 0 || e.kind != SL_ENTRY_PART)
             continue;
         *ret = i;
         return SL_OK;
@@ -152,13 +147,14 @@ sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char
     SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_MAKER, &open, err));
     SL_TRY(sl_vault_journal(sl, &open, true, &j, err));
     SL_TRY(find_part(j, entry, &at_entry, err));
-    const struct sl_journal_entry *last = &j->entries[at_entry];
-    SL_TRY(must_wait(last, err));
+    const struct sl_journal_entry last = sl_entry_at(j, at_entry);
+    SL_TRY(sl_journal_sound(j, err));
+    SL_TRY(must_wait(&last, err));
     struct sl_revoked_deed *deed = calloc(1, sizeof *deed); /* some 56 KiB */
     SL_TRY(sl_have(deed, err));
-    sl_rc rc = believe(sl, &open, j, last, deed, err);
-    (void)snprintf(ret->author, sizeof ret->author, "%s", j->sessions[last->session].author);
-    ret->claimed = last->claimed;
+    sl_rc rc = believe(sl, &open, j, &last, deed, err);
+    (void)snprintf(ret->author, sizeof ret->author, "%s", sl_session_at(j, last.session).author);
+    ret->claimed = last.claimed;
     ret->sessions = deed->count;
     free(deed);
     return rc;

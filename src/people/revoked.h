@@ -16,5 +16,6 @@ void sl_revoked_left_out(struct sl *sl, const struct sl_journal *j, int locker);
 /* What every roll has in `status`, but for what keepers hold of it (api/holdings.c). */
 void sl_status_roll_fill(struct sl_status_roll *to, const struct sl_journal *j,
                          const struct sl_roll *r);
-/* Into ret->revoked, which sl_status_clear() frees. */
-sl_rc sl_revoked_fill(const struct sl_journal *j, struct sl_status *ret, struct sl_err *err);
+/* The same of a revoked one. */
+void sl_revoked_fill(struct sl_revoked_roll *to, const struct sl_journal *j,
+                     const struct sl_roll *r);

@@ -94,7 +94,7 @@ static sl_rc judge(struct desk *d, struct paper *p, struct sl_err *err)
     p->locker = sl_vault_locker_of(v, &p->request.locker, p->request.locker_epoch);
     if (p->locker < 0 && d->journal != NULL) {
         struct sl_sealed_locker key;
-        if (sl_texts_find(d->journal, &p->request.locker, &key) != NULL)
+        if (sl_texts_find(d->journal, &p->request.locker, &key))
             sl_texts_name(&key.locker, p->statement);
     }
     return sl_request_check(&d->quorum, &p->sealed, &p->request, err);
@@ -103,13 +103,12 @@ static sl_rc judge(struct desk *d, struct paper *p, struct sl_err *err)
 static sl_rc from_journal(struct desk *d, const struct sl_journal_entry *e, struct paper *p,
                           struct sl_err *err)
 {
-    const struct sl_session_brief *s = &d->journal->sessions[e->session].explained;
 
     p->bytes = sl_buf_upto(SL_SLIP_BYTES);
     p->entry = e;
     SL_TRY(sl_journal_body(d->journal, e, &p->bytes, err));
     SL_TRY(judge(d, p, err));
-    if (!sl_same(p->request.requester, s->author, sizeof s->author))
+    if (!sl_same(p->request.requester, e->says->by.key, sizeof e->says->by.key))
         return sl_fail(err, SL_E_REFUSED, _("this request is signed by another than who wrote it"));
     return SL_OK;
 }
@@ -478,8 +477,8 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
                          "id, as `safelight requests` shows it"),
                        ID_LEAST);
     SL_TRY(sl_said_list(&d->open, add_shown, &s, err));
-    for (size_t i = 0; i < d->journal->entry_count; i++)
-        add_request(d, &d->journal->entries[i], &s);
+    for (size_t i = 0; i < d->journal->words.count; i++)
+        add_request(d, &d->journal->words.at[i], &s);
     while ((text = sl_believed(d->journal, SL_ENTRY_TEXT, text)) != NULL)
         add_text(text, &s);
     const struct meant *m = s.by_hash.count > 0 ? &s.by_hash : &s.by_id;

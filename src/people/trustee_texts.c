@@ -112,23 +112,16 @@ struct waits { /* what those who ask for one text want it to wait for: VOICE-13 
     bool others;          /* besides that one */
 };
 
-static const uint8_t *author_of(const struct sl_journal *j, const struct sl_journal_entry *e)
-{
-    return j->sessions[e->session].explained.author;
-}
-
 /* A trustee, and a key that was taken back, hold up nothing that somebody else asks for. */
 static bool is_weak(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    const struct sl_journal_session *s = &j->sessions[e->session];
-
-    return s->role == SL_ROLE_TRUSTEE || sl_journal_revoked(j, author_of(j, e));
+    return e->says->by.role == SL_ROLE_TRUSTEE || sl_journal_revoked(j, e->says->by.key);
 }
 
 static void add_wait(struct waits *w, const struct sl_journal *j, const struct sl_journal_entry *e,
                      unsigned days)
 {
-    const uint8_t *author = author_of(j, e);
+    const uint8_t *author = e->says->by.key;
 
     w->others |= w->first != NULL && !sl_same(w->first, author, SL_SIGN_PUBLIC_BYTES);
     w->first = author;
@@ -144,7 +137,7 @@ static bool may_wait(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
 
     while ((e = sl_believed_about(j, SL_ENTRY_TEXT, hash, e)) != NULL)
         if ((!is_weak(j, e) ||
-             (!w->others && sl_same(w->first, author_of(j, e), SL_SIGN_PUBLIC_BYTES))) &&
+             (!w->others && sl_same(w->first, e->says->by.key, SL_SIGN_PUBLIC_BYTES))) &&
             !is_given(j, e))
             return true;
     return false;
@@ -316,12 +309,12 @@ static const char *word_of(uint16_t purpose)
 static void show_who(const struct sl_askers *askers, const struct sl_journal_entry *e,
                      struct sl_text_line *line)
 {
-    const struct sl_journal_session *s = &askers->journal->sessions[e->session];
+
     struct sl_asker asks;
 
-    (void)snprintf(line->who, sizeof line->who, "%s", s->author);
+    (void)snprintf(line->who, sizeof line->who, "%s", e->says->by.alias);
     line->claimed = e->claimed;
-    sl_asker_of(askers, s->explained.author, &asks);
+    sl_asker_of(askers, e->says->by.key, &asks);
     line->revoked = asks.revoked;
     line->namesakes = asks.namesakes;
     line->named = asks.named;

@@ -85,11 +85,12 @@ sl_rc sl_vigil_look(struct sl *sl, const struct sl_vault_open *o, const struct s
     s->wait = w->days > s->wait ? w->days : s->wait; /* a keeper may hide the longest */
     if (os->clock(os->self, &now) == 0) {            /* without a clock no time passes */
         sl_silence_look(s, j, w, now.tv_sec);
-        keep(sl, o, hash, s);
+        if (sl_journal_sound(j, NULL) == SL_OK)
+            keep(sl, o, hash, s);
     }
     fill(s, line);
     free(s);
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 sl_rc sl_vigil_recall(struct sl *sl, const struct sl_vault_open *o,

@@ -73,7 +73,7 @@ static bool have_said(const struct sl_vault *v, const struct sl_journal *j,
         return is_known(v, j, d);
     sl_sign_key_public(&v->sign, mine);
     while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
-        if (sl_believed_by(j, e, mine) && sl_same(e->says->to, d->key, sizeof d->key))
+        if (sl_believed_by(e, mine) && sl_same(e->says->to, d->key, sizeof d->key))
             return true;
     return false;
 }

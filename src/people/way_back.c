@@ -67,6 +67,19 @@ static sl_rc write_body(struct sl_own_invitation *own, struct sl_buf *plain, str
 
 /* ---- which of the person's it is ---- */
 
+static sl_rc is_used(const struct sl_journal *j, const struct sl_name_key *names, bool *ret,
+                     struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *its = NULL;
+
+    for (size_t i = 0; i < j->session_count && !*ret; i++) {
+        const struct sl_journal_session s = sl_session_at(j, i);
+        SL_TRY(sl_keyring_secret(&s.names, &its, err));
+        *ret = sl_secret_same(its, names->bytes);
+    }
+    return sl_journal_sound(j, err);
+}
+
 /* The next number that no session of the journal was named by. */
 static sl_rc next_keys(const struct sl_journal *j, const struct sl_vault *v,
                        struct sl_way_back_keys *ret, unsigned *number, struct sl_err *err)
@@ -75,8 +88,7 @@ static sl_rc next_keys(const struct sl_journal *j, const struct sl_vault *v,
         __attribute__((cleanup(sl_way_back_keys_clear))) struct sl_way_back_keys keys = { 0 };
         bool used = false;
         SL_TRY(sl_way_back_keys(v->person, (uint8_t)(n - 1), &keys, err));
-        for (size_t i = 0; i < j->session_count && !used; i++)
-            used = sl_secret_same(j->sessions[i].names.bytes, keys.names.bytes);
+        SL_TRY(is_used(j, &keys.names, &used, err));
         if (!used)
             continue;
         if (n == SL_WAYS_BACK_MAX)

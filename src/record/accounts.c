@@ -75,12 +75,11 @@ static void take_sorted(struct sl_account *a, const struct sl_told *t)
     a->sorted = t;
 }
 
-static void put_together(const struct sl_journal *j, const struct sl_told_all *all,
-                         struct sl_account *a)
+static void put_together(const struct sl_told_all *all, struct sl_account *a)
 {
     for (size_t i = 0; i < all->count; i++) { /* oldest first: of equal ones the last counts */
         const struct sl_told *t = &all->at[i];
-        enum sl_role by = j->sessions[t->entry->session].role;
+        enum sl_role by = t->entry->says->by.role;
         if (t != a->told && is(t, "told") && t->entry->belief == SL_BELIEF_YES &&
             same(t->id, a->told->id))
             a->twice = true;
@@ -94,8 +93,7 @@ static void put_together(const struct sl_journal *j, const struct sl_told_all *a
     }
 }
 
-sl_rc sl_accounts_of(const struct sl_journal *j, const struct sl_told_all *all,
-                     struct sl_accounts *ret, struct sl_err *err)
+sl_rc sl_accounts_of(const struct sl_told_all *all, struct sl_accounts *ret, struct sl_err *err)
 {
     struct sl_accounts a = { .at = calloc(all->count + 1, sizeof *a.at) };
 
@@ -104,7 +102,7 @@ sl_rc sl_accounts_of(const struct sl_journal *j, const struct sl_told_all *all,
         if (is(&all->at[i], "file") || is(&all->at[i], "sorted")) /* TELL-6: others are shown */
             continue;
         a.at[a.count].told = &all->at[i];
-        put_together(j, all, &a.at[a.count++]);
+        put_together(all, &a.at[a.count++]);
     }
     *ret = a;
     return SL_OK;
@@ -139,18 +137,20 @@ sl_rc sl_accounts_find(const struct sl_accounts *a, const char *id, const struct
 
 /* Of several by one name ("told-...~2") it is one whose file has the right hash: who fetches it
  * looks. */
-const struct sl_roll *sl_account_roll(const struct sl_journal *j, const struct sl_told *file)
+bool sl_account_roll(const struct sl_journal *j, const struct sl_told *file, struct sl_roll *ret)
 {
     struct sl_view name = sl_telling_word(&file->says, "roll");
     /* Its text was told to others than read the locker in which it lies. */
     const bool sealed = sl_telling_word(&file->says, "sealed").len > 0;
 
-    for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll *r = &j->rolls[i];
-        if (r->whole && !r->revoked && (r->locker == file->locker || sealed) && name.len > 0 &&
-            strncmp(r->name, (const char *)name.at, name.len) == 0 &&
-            (r->name[name.len] == '\0' || r->name[name.len] == '~'))
-            return r;
+    for (int locker = 0; name.len > 0 && locker < (int)j->vault->locker_count; locker++) {
+        const size_t end =
+            locker == file->locker || sealed ? sl_journal_seek_roll(j, locker, name, true) : 0;
+        for (size_t i = sl_journal_seek_roll(j, locker, name, false); i < end; i++) {
+            *ret = sl_roll_at(j, i);
+            if (ret->whole && strcspn(ret->name, "~") == name.len)
+                return true;
+        }
     }
-    return NULL;
+    return false;
 }

@@ -72,7 +72,7 @@ static sl_rc find_about(struct adding *a, struct sl_err *err)
                          "here"),
                        sl_show(about).text);
     SL_TRY(sl_told_read(a->sl, &a->open, a->journal, &all, err));
-    SL_TRY(sl_accounts_of(a->journal, &all, &accounts, err));
+    SL_TRY(sl_accounts_of(&all, &accounts, err));
     SL_TRY(sl_accounts_find(&accounts, about, &found, err));
     struct sl_view id = sl_telling_word(&found->told->says, "id");
     (void)snprintf(a->about, sizeof a->about, "%.*s", (int)id.len, (const char *)id.at);

@@ -32,7 +32,7 @@ sl_rc sl_archive_open(struct sl *sl, const struct sl_home_at *at, struct sl_arch
     SL_TRY(sl_vault_journal(sl, &ret->open, false, &ret->journal, err));
     SL_TRY(sl_texts_take(&ret->open, ret->journal, NULL, err));
     SL_TRY(sl_told_read(sl, &ret->open, ret->journal, &ret->all, err));
-    SL_TRY(sl_accounts_of(ret->journal, &ret->all, &ret->accounts, err));
+    SL_TRY(sl_accounts_of(&ret->all, &ret->accounts, err));
     SL_TRY(sl_vault_home_path(at, home, sizeof home, err));
     SL_TRY(sl_authorities_read(sl, home, &ret->authorities, err));
     return sl_dates_read(sl, ret->journal, sl_buf_view(&ret->authorities.roots), &ret->dates, err);
@@ -60,7 +60,7 @@ static void tell_statements(struct sl *sl, const struct sl_archive *a)
         sl_tell(sl, SL_SAY_INFO,
                 _("a statement by '%s' can be opened by its trustees: safelight open %s --reason "
                   "TEXT"),
-                sl_show(a->journal->sessions[e->session].author).text, name);
+                sl_show(e->says->by.alias).text, name);
     }
 }
 

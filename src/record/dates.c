@@ -107,21 +107,21 @@ sl_rc sl_dates_read(struct sl *sl, struct sl_journal *j, struct sl_view roots, s
                     struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry e = sl_entry_at(j, i);
         void *at = ret->at;
-        if (e->kind != SL_ENTRY_DATED || e->unread || e->malformed)
+        if (e.kind != SL_ENTRY_DATED || e.unread || e.malformed)
             continue;
         SL_TRY(sl_go_on(sl, err));
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
         struct sl_dated_page *page = &ret->at[ret->count];
         *page = (struct sl_dated_page){ 0 };
-        if (read_one(j, e, roots, page, NULL) == SL_OK)
+        if (read_one(j, &e, roots, page, NULL) == SL_OK)
             ret->count++;
         else
             sl_buf_clear(&page->bytes);
     }
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 /* ---- lines ---- */

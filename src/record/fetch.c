@@ -106,10 +106,12 @@ sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct 
                        const char *name, struct sl_err *err)
 {
     AUTO_FETCHING f = { .to = to, .name = name, .file = file };
-    const struct sl_roll *roll = sl_account_roll(a->journal, file);
+    struct sl_roll roll;
+    const bool there = sl_account_roll(a->journal, file, &roll);
     char path[SL_STORY_NAME + 4];
 
-    if (roll == NULL)
+    SL_TRY(sl_journal_sound(a->journal, err));
+    if (!there)
         return sl_fail(err, SL_E_MISSING,
                        _("'%s' did not get through when it was told, or lies in a locker that is "
                          "not open here"),
@@ -124,7 +126,7 @@ sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct 
                                       .voice = &a->open.voice,
                                       .vault = a->open.vault,
                                       .journal = a->journal,
-                                      .roll = roll,
+                                      .roll = &roll,
                                       .path = sl_view_of(path),
                                       .low_memory = a->open.low_memory };
     struct sl_restored *done = calloc(1, sizeof *done); /* some 15 KiB */

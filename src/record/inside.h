@@ -96,6 +96,7 @@ struct sl_told { /* one TELLING entry that this home opens */
     struct sl_view id, about, what; /* of its words */
 };
 struct sl_told_all {
+    struct sl_words entries; /* of all texts */
     struct sl_told *at;
     size_t count, room;
     uint64_t shut; /* sealed to others: */
@@ -122,14 +123,13 @@ struct sl_accounts {
     struct sl_account *at;
     size_t count;
 };
-sl_rc sl_accounts_of(const struct sl_journal *j, const struct sl_told_all *all,
-                     struct sl_accounts *ret, struct sl_err *err);
+sl_rc sl_accounts_of(const struct sl_told_all *all, struct sl_accounts *ret, struct sl_err *err);
 void sl_accounts_clear(struct sl_accounts *a);
 /* The one whose id begins so. SL_E_MISSING, SL_E_USAGE: none, or several. */
 sl_rc sl_accounts_find(const struct sl_accounts *a, const char *id, const struct sl_account **ret,
                        struct sl_err *err);
-/* The roll that has a file of it, whole; NULL: there is none. */
-const struct sl_roll *sl_account_roll(const struct sl_journal *j, const struct sl_told *file);
+/* The roll that has a file of it, whole; false: there is none. */
+bool sl_account_roll(const struct sl_journal *j, const struct sl_told *file, struct sl_roll *ret);
 
 /* An account as the public face shows it: texts of its own, each ended by NUL. */
 struct sl_shown_account {

@@ -61,7 +61,8 @@ static void show_files(const struct sl_archive *at, const struct sl_account *a,
                        struct sl_shown_account *s)
 {
     for (size_t i = 0; i < a->file_count; i++) {
-        const bool there = sl_account_roll(at->journal, a->files[i]) != NULL;
+        struct sl_roll roll;
+        const bool there = sl_account_roll(at->journal, a->files[i], &roll);
         s->files[i] = (struct sl_record_file){
             .name = word(s, a->files[i], "name"),
             .sha256 = word(s, a->files[i], "sha256"),
@@ -100,7 +101,7 @@ sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
                       struct sl_shown_account *ret, struct sl_err *err)
 {
     const struct sl_vault *v = at->open.vault;
-    const struct sl_journal *j = at->journal;
+
     int64_t dated = 0;
     const struct sl_journal_entry *e = a->told->entry;
 
@@ -109,12 +110,13 @@ sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
     SL_TRY(sl_have(ret->files, err));
     SL_TRY(sl_wiped_new(room_for(a), &ret->texts, err));
     show_files(at, a, ret);
+    SL_TRY(sl_journal_sound(at->journal, err));
     ret->line = (struct sl_record_line){
         .id = word(ret, a->told, "id"),
         .about = word(ret, a->told, "about"),
         .text = put(ret, a->told->says.text),
         .locker = a->told->locker >= 0 ? v->lockers[a->told->locker].alias : "",
-        .author = j->sessions[e->session].author,
+        .author = e->says->by.alias,
         .day = e->claimed,
         .dated = dated,
         .sorted = a->sorted != NULL,

@@ -15,6 +15,7 @@ void sl_told_all_clear(struct sl_told_all *a)
         sl_wiped_clear(&a->at[i].body);
     free(a->at);
     free(a->shut_at);
+    sl_words_clear(&a->entries);
     *a = (struct sl_told_all){ 0 };
 }
 
@@ -73,12 +74,13 @@ static sl_rc note_shut(struct sl_told_all *a, const struct sl_journal_entry *e, 
 sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                    struct sl_told_all *ret, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+    SL_TRY(sl_words_read(j, SL_KIND(TELLING), &ret->entries, err));
+    for (size_t i = 0; i < ret->entries.count; i++) {
+        const struct sl_journal_entry *e = &ret->entries.at[i];
         struct sl_told one = { 0 };
         struct sl_err why = { 0 };
         void *at = ret->at;
-        if (e->kind != SL_ENTRY_TELLING || e->malformed || e->unread)
+        if (e->malformed)
             continue;
         SL_TRY(sl_go_on(sl, err));
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));

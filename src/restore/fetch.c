@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/pages.h"
 #include "base/say.h"
 #include "restore/inside.h"
 
@@ -18,6 +19,7 @@ struct opening {
     size_t in_part;
     struct sl_line *line; /* or NULL */
     struct span wanted;
+    bool spends; /* shards are used up by opening them */
     bool leaves; /* only these were gathered */
     bool unfit;  /* they had right tags, and did not open: somebody's shard is no part of it */
     struct sl_pack_at pack;
@@ -89,11 +91,19 @@ static sl_rc take_content(struct restore *r, struct cargo *c, struct sl_line *li
     return SL_OK;
 }
 
+static void spend(void *who, size_t at, size_t bytes)
+{
+    const struct sl_gathered *g = who;
+
+    for (unsigned i = 0; i < g->count; i++)
+        sl_pages_drop(g->object[i] + SL_SHARD_HEAD_BYTES + at, bytes);
+}
+
 static sl_rc open_over(struct opening *a, const unsigned *chosen, struct sl_err *err)
 {
     SL_AUTO_FREE(pack_opener) *o = NULL;
     const struct sl_part *part = &a->plan->part;
-    const struct sl_restore_pack p = { a->r->in->vault, a->pack.session, part,
+    const struct sl_restore_pack p = { a->r->in->vault, &a->pack.session, part,
                                        &part->packs[a->in_part] };
     const uint8_t *from[SL_NEED_MAX];
     uint8_t have[SL_NEED_MAX];
@@ -101,6 +111,8 @@ static sl_rc open_over(struct opening *a, const unsigned *chosen, struct sl_err 
 
     choose(a, chosen, have, from);
     SL_TRY(sl_restore_open(&p, have, from, &slices, &o, err));
+    if (a->spends)
+        return sl_pack_read_spending(o, a->cargo->content, spend, &a->cargo->got, err);
     return sl_pack_read_into(o, a->wanted.from, a->wanted.until - a->wanted.from,
                              a->cargo->content + a->wanted.from, err);
 }
@@ -161,7 +173,7 @@ static void add_leaves(uint64_t at, uint64_t until, uint64_t ret[SL_NEED_MAX])
 }
 
 /* Chunk 0 says which pack it is. False: it takes most of the pack, which is had sooner from whoever
- * answers. */
+ * answers; or leaves and their content would take more memory than a lean restore has. */
 static bool find_leaves(const struct opening *a, uint64_t ret[SL_NEED_MAX])
 {
     uint64_t first = (a->wanted.from + SL_PACK_HEAD_BYTES) / SL_AGE_CHUNK_BYTES;
@@ -174,7 +186,7 @@ static bool find_leaves(const struct opening *a, uint64_t ret[SL_NEED_MAX])
     add_leaves(first * SL_AGE_SEALED_CHUNK, end < all ? end : all, ret);
     for (unsigned i = 0; i < a->plan->need; i++)
         count += (unsigned)__builtin_popcountll(ret[i]);
-    return count < a->plan->need * SL_LEAVES * 7 / 8;
+    return count < a->plan->need * SL_LEAVES * (a->r->lean ? 4 : 7) / 8;
 }
 
 /* What was wrong with a keeper stays said where it is not asked again. */
@@ -221,12 +233,33 @@ static sl_rc open_gathered(struct opening *a, struct sl_err *err)
                           "pack %" PRIu64 ": only %u shards are right where %u are needed", count),
                        a->pack.number, count, a->plan->need);
     sl_rc rc = open_over(a, NULL, err);
-    if (rc == SL_E_BROKEN)
+    if (rc == SL_E_BROKEN && a->spends) /* no other choice can be tried with what is left */
+        a->unfit = true;
+    else if (rc == SL_E_BROKEN)
         return search(a, err);
     if (rc == SL_OK && a->unfit) { /* it was perhaps not asked again */
         sl_gather_rest(a->r->gather, &a->pack, &a->cargo->got);
         name_misfits(a, NULL);
     }
+    return rc;
+}
+
+static sl_rc open_whole(struct opening *a, struct sl_err *err)
+{
+    struct cargo *c = a->cargo;
+    struct sl_said before[SL_KEEPERS_MAX];
+
+    memcpy(before, c->got.said, sizeof before);
+    a->wanted =
+        (struct span){ 0, sl_pack_content_bytes(a->plan->need) }; /* who does not fit is seen */
+    a->spends = a->r->lean && !a->unfit;
+    sl_rc rc = sl_gather_pack(a->r->gather, &a->pack, &c->got, err);
+    keep_said(&c->got, before);
+    if (rc == SL_OK)
+        rc = take_content(a->r, c, a->line, err);
+    if (rc == SL_OK)
+        rc = open_gathered(a, err);
+    sl_gather_done(a->r->gather, &c->got);
     return rc;
 }
 
@@ -240,29 +273,20 @@ sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *
                          .in_part = s->in_part,
                          .line = line,
                          .wanted = s->wanted,
-                         .pack = { .session = &p->session->explained,
-                                   .names = &p->session->names,
-                                   .tags = p->tags,
-                                   .number = p->part.packs[s->in_part].number,
-                                   .turn = line != NULL ? c->stop : r->landed } };
-    struct sl_said before[SL_KEEPERS_MAX];
+                         .pack = sl_session_pack(&p->session, p->part.packs[s->in_part].number) };
     bool there = false;
+
+    a.pack.turn = line != NULL ? c->stop : r->landed;
 
     c->misfits = 0;
     c->got = (struct sl_gathered){ 0 };
+    if (r->lean)
+        sl_restore_forget_contents(r);
     sl_rc rc = open_leaves(&a, &there, err);
     if (rc != SL_OK || there)
         return rc;
-    memcpy(before, c->got.said, sizeof before);
-    a.wanted = (struct span){ 0, sl_pack_content_bytes(p->need) }; /* who does not fit is seen */
-    rc = sl_gather_pack(r->gather, &a.pack, &c->got, err);
-    keep_said(&c->got, before);
-    if (rc == SL_OK)
-        rc = take_content(r, c, line, err);
-    if (rc == SL_OK)
-        rc = open_gathered(&a, err);
-    sl_gather_done(r->gather, &c->got);
-    return rc;
+    rc = open_whole(&a, err);
+    return rc == SL_E_BROKEN && a.spends && a.unfit ? open_whole(&a, err) : rc;
 }
 
 void sl_fetch_tell(struct restore *r, const struct cargo *c)

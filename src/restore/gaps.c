@@ -91,18 +91,19 @@ static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
 
-    SL_TRY(sl_journal_packs(j, roll->parts, roll->part_count, &packs, err));
+    SL_TRY(sl_journal_packs(j, roll, &packs, err));
     *ret = (struct sl_gap){ .lacks = packs.lost };
-    for (size_t i = 0; i < packs.count; i++) {
-        const struct sl_pack_run *r = &packs.at[i];
-        const struct sl_journal_session *s = &j->sessions[r->session];
+    for (size_t i = 0; i < packs.at.count; i++) {
+        const struct sl_pack_run r = sl_pack_run_at(&packs, i);
+        const struct sl_journal_session s = sl_session_at(j, r.session);
         uint8_t shard = 0;
-        bool given = false, has = sl_shard_of(&s->explained, keeper, &shard, &given);
-        sl_mac_take(all->names, sl_secret_expose(s->names.bytes));
-        for (uint64_t p = 0; p < r->count; p++) {
+        bool given = false, has = sl_shard_of(&s.explained, keeper, &shard, &given);
+        SL_TRY(sl_journal_sound(j, err));
+        sl_mac_take_wrapped(all->names, &s.names);
+        for (uint64_t p = 0; p < r.count; p++) {
             enum sl_stock there = SL_STOCK_NONE;
             if (has)
-                SL_TRY(find(all, &keeper->id, shard, r->first + p, &there, err));
+                SL_TRY(find(all, &keeper->id, shard, r.first + p, &there, err));
             if (there == SL_STOCK_CUT)
                 ret->cut++;
             else if (there == SL_STOCK_NONE)
@@ -133,13 +134,14 @@ static sl_rc count_in_rolls(const struct sl_journal *j, size_t place, struct sha
                             struct sl_gaps *to, struct sl_err *err)
 {
     for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
         struct sl_gap one = { 0 };
-        SL_TRY(count_lacking(j, all, &j->vault->keepers[place], sl_journal_believed_roll(j, i),
-                             &one, err));
+        SL_TRY(count_lacking(j, all, &j->vault->keepers[place], &roll, &one, err));
         to->sum.lacks += one.lacks;
         to->sum.unfilled += one.unfilled;
         to->sum.cut += one.cut;
-        to->in_roll[i] = one.lacks + one.unfilled + one.cut > 0;
+        if (one.lacks + one.unfilled + one.cut > 0)
+            SL_TRY(sl_table_add_number(&to->rolls, i, err));
     }
     return SL_OK;
 }
@@ -151,14 +153,14 @@ sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
 
     SL_TRY(begin(j, place, &all, err));
     SL_TRY(read_list(&all, err));
-    struct sl_gaps g = { .in_roll = calloc(sl_journal_believed_rolls(j) + 1, sizeof *g.in_roll),
+    struct sl_gaps g = { .rolls = sl_table_of_numbers(j->pager),
                          .listed = sl_inventory_count(all.listed) };
-    SL_TRY(sl_have(g.in_roll, err));
+
     sl_rc rc = count_in_rolls(j, place, &all, &g, err);
     if (rc == SL_OK)
         *ret = g;
     else
-        free(g.in_roll);
+        sl_table_clear(&g.rolls);
     return rc;
 }
 
@@ -166,7 +168,7 @@ sl_rc sl_restore_has_one(const struct sl_journal *j, size_t place, const struct 
                          bool *ret, struct sl_err *err)
 {
     const struct sl_keeper_info *keeper = &j->vault->keepers[place];
-    const struct sl_pack_run *r = packs->at;
+    struct sl_pack_run r = { 0 };
     uint64_t any = 0;
     uint8_t shard = 0;
     bool given = false;
@@ -175,13 +177,18 @@ sl_rc sl_restore_has_one(const struct sl_journal *j, size_t place, const struct 
     if (*ret)
         return SL_OK;
     sl_random(&any, sizeof any);
-    for (any %= packs->packs; any >= r->count; r++)
-        any -= r->count;
-    const struct sl_journal_session *s = &j->sessions[r->session];
-    (void)sl_shard_of(&s->explained, keeper, &shard, &given);
+    any %= packs->packs;
+    for (size_t i = 0; i < packs->at.count && any >= r.count; i++) {
+        any -= r.count;
+        r = sl_pack_run_at(packs, i);
+    }
+    const struct sl_journal_session s = sl_session_at(j, r.session);
+    SL_TRY(sl_journal_sound(j, err));
+    (void)sl_shard_of(&s.explained, keeper, &shard, &given);
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !*ret; attempt++) {
         struct sl_object o;
-        sl_object_of(&s->names, SL_OBJECT_FULL, &keeper->id, r->first + any, shard, attempt, &o);
+        sl_object_by_wrapped(&s.names, SL_OBJECT_FULL, &keeper->id, r.first + any, shard, attempt,
+                             &o);
         SL_TRY(sl_keeper_holds(j->keepers[place].handle, &o, ret, err));
     }
     return SL_OK;

@@ -106,9 +106,8 @@ struct plan { /* what stands in a part's manifest, and in those that were joined
     struct sl_buf paths;
     struct sl_buf body; /* of the entry; the part's views point into it */
     struct sl_part part;
-    const struct sl_journal_session *session;
-    unsigned need;          /* of its packs */
-    struct sl_tag_key tags; /* the gathering's */
+    struct sl_journal_session session;
+    unsigned need; /* of its packs */
 };
 
 struct place_in_plan { /* how far a stage has come; each ordered stage has its own */
@@ -142,20 +141,21 @@ struct open_file { /* a file that does not fit one pack: written by one stage, n
 struct restore {
     const struct sl_restore_in *in;
     const struct sl_os *os;
-    bool looks;        /* at manifests only: nothing else of their packs will be wanted */
-    bool rests;        /* the journal, while packs come: both together would take too much */
+    bool looks; /* at manifests only: nothing else of their packs will be wanted */
+
     unsigned need_max; /* of every part: what cargoes have room for */
     struct sl_restored *ret;
     struct plan *plan;
     uint8_t *contents; /* of packs that are open */
     size_t content_count;
+    bool lean; /* no room for a pack and its shards: these give way as it is opened */
     bool opened[CONTENTS_MAX];         /* something to wipe was in it */
     struct sl_gate *gate;              /* for: */
     size_t landed;                     /* stops whose content nobody needs any more */
     struct cargo cargoes[CARGOES_MAX]; /* packs have them in turn: */
     size_t cargo_count;
     struct sl_gather *gather;
-    struct sl_tag_key *tags;          /* by session of the journal; the gathering's */
+
     uint64_t missing[SL_KEEPERS_MAX]; /* shards not given */
     struct lacking lacking[SL_KEEPERS_MAX];
     struct sl_crew *lookers; /* who find that out, while packs come */
@@ -266,10 +266,6 @@ void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms);
 /* Memory for packs under way, unless it is there: most manifests need none. */
 sl_rc sl_restore_contents(struct restore *r, struct sl_err *err);
 void sl_restore_forget_contents(struct restore *r);
-/* Around all that fetches packs. In between, the journal is not asked; afterwards nothing may be
- * left of what was opened. `rc`: what came of it, which is handed on. */
-void sl_restore_make_room(struct restore *r);
-sl_rc sl_restore_give_back(struct restore *r, sl_rc rc, struct sl_err *err);
 
 /* fetch.c */
 sl_rc sl_restore_fetch(void *job, void *item, struct sl_line *line, struct sl_err *err);

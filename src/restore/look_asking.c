@@ -17,7 +17,8 @@
 struct hand {
     struct sl_keeper *keeper;
     struct sl_aead *tags;
-    bool fresh; /* nothing was asked through this handle yet */
+    struct sl_tag_key key; /* of the pack at hand */
+    bool fresh;            /* nothing was asked through this handle yet */
 };
 
 static size_t run_bytes(const struct look_load *load)
@@ -71,7 +72,7 @@ static bool choose(const struct sl_looking *l, struct look_load *load, bool itse
         bool given = false, away = is_away(l, i, now) || (load->pack->lacked >> i & 1) != 0;
         uint8_t number = 0;
         if (((load->asked | load->pack->avoided) >> i & 1) != 0 || sl_vault_lost(v, i) ||
-            !sl_shard_of(load->pack->at.session, &v->keepers[i], &number, &given) ||
+            !sl_shard_of(&load->pack->at.session, &v->keepers[i], &number, &given) ||
             is_asked_for(load, number) || (itself && (number != load->slice || away)))
             continue;
         uint64_t rank = l->lanes[i].took_ns >> 4;
@@ -127,7 +128,7 @@ static void ask_others(struct sl_looking *l, struct look_load *load)
     unsigned place = 0;
 
     load->helped = true;
-    while (!l->quit && load->got + load->others < load->pack->at.session->need &&
+    while (!l->quit && load->got + load->others < load->pack->at.session.need &&
            choose(l, load, false, &place))
         ask(l, load, place);
 }
@@ -203,7 +204,7 @@ void sl_look_misfit(struct sl_looking *l, unsigned place)
 static void decode(struct sl_looking *l, struct look_load *load)
 {
     SL_AUTO_FREE(code) *code = NULL;
-    unsigned need = load->pack->at.session->need;
+    unsigned need = load->pack->at.session.need;
     uint8_t have[SL_NEED_MAX], want = (uint8_t)load->slice, *to = take_bytes(l);
     const uint8_t *from[SL_NEED_MAX];
 
@@ -240,7 +241,7 @@ static void take_right(struct sl_looking *l, struct look_ask *a)
     uint64_t ns = sl_look_now(l) - a->began_ns;
 
     lane->took_ns = lane->took_ns == 0 ? ns : (7 * lane->took_ns + ns) / 8;
-    if (load->settled || load->got == load->pack->at.session->need) {
+    if (load->settled || load->got == load->pack->at.session.need) {
         free_ask(l, a);
         return;
     }
@@ -250,7 +251,7 @@ static void take_right(struct sl_looking *l, struct look_ask *a)
         return;
     }
     load->from[load->got++] = a;
-    if (load->got < load->pack->at.session->need)
+    if (load->got < load->pack->at.session.need)
         return;
     note_late(l, load);
     decode(l, load);
@@ -282,14 +283,15 @@ static sl_rc get_leaves(struct sl_looking *l, struct hand *h, const struct look_
 {
     const struct look_load *load = a->load;
     const struct sl_pack_at *at = &load->pack->at;
-    struct sl_shard_id id = { &at->tags, at->number, load->number[a->place] };
+    struct sl_shard_id id = { &h->key, at->number, load->number[a->place] };
     size_t len = run_bytes(load);
     struct sl_object name;
 
     if (known != NULL)
         *ret = *known;
-    sl_object_of(at->names, SL_OBJECT_FULL, &l->in.vault->keepers[a->place].id, at->number,
-                 id.number, ret->attempt, &name);
+    sl_keyring_unwrap(&at->tags, sl_secret_fill(h->key.bytes));
+    sl_object_by_wrapped(&at->names, SL_OBJECT_FULL, &l->in.vault->keepers[a->place].id, at->number,
+                         id.number, ret->attempt, &name);
     bool together = known == NULL && load->first == 0;
     if (known == NULL) {
         SL_TRY(sl_keeper_get(h->keeper, &name, 0, SL_SHARD_HEAD_BYTES + (together ? len : 0),
@@ -340,6 +342,8 @@ static sl_rc reach(struct sl_looking *l, struct hand *h, unsigned place, struct 
 {
     if (h->tags == NULL)
         SL_TRY(sl_aead_new(&h->tags, err));
+    if (h->key.bytes == NULL)
+        SL_TRY(sl_secret_blank(SL_WRAPPED_KEY_BYTES, &h->key.bytes, err));
     if (h->keeper != NULL)
         return SL_OK;
     h->fresh = true;
@@ -436,6 +440,7 @@ static void work(void *job, size_t number)
         answer(l, &h, a);
     drop_handle(&h);
     sl_aead_free(h.tags);
+    sl_secret_free(h.key.bytes);
 }
 
 /* ---- beginning and end ---- */

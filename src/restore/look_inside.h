@@ -6,7 +6,7 @@
 
 #include "base/roster.h"
 #include "crypto/aead.h"
-#include "crypto/keyring.h"
+
 #include "fleet/gather.h"
 #include "flow/crew.h"
 #include "format/manifest.h"
@@ -17,6 +17,7 @@
 #define LOOK_PACKS     64u /* open at a time; with low memory */
 #define LOOK_PACKS_LOW 16u
 #define LOOK_PARTS     16u          /* likewise */
+#define LOOK_TREES     1024u        /* rolls whose names stay: others are read again */
 #define LOOK_RUN       8u           /* leaves that are asked for together at most */
 #define LOOK_AHEAD_MAX (2u << 20)   /* bytes */
 #define LOOK_SLACK     (512u << 10) /* who reads so near to the last place goes on in order */
@@ -54,9 +55,11 @@ struct look_files {         /* of a roll. What is paged is asked with the gate `
     size_t part_count, part_room;
 };
 
-struct look_tree {
-    const struct sl_roll *roll; /* never changes */
-    struct look_files *files;   /* atomic: NULL until somebody looks into it; then it stays */
+struct look_tree { /* a roll that somebody has looked into */
+    struct sl_roll roll;
+    struct look_files *files;
+    unsigned users;          /* atomic; more only with the gate `names` held */
+    struct look_tree *older; /* that was used before it; the same gate's */
 };
 
 /* The caller owns *ret. */
@@ -70,8 +73,8 @@ struct look_part { /* an entry's part, opened */
     struct sl_buf body;
     struct sl_part part; /* points into it */
     uint8_t entry[SL_SHA256_BYTES];
-    size_t session; /* of the journal */
-    uint64_t used;  /* 0: nobody ever */
+    struct sl_journal_session session;
+    uint64_t used; /* 0: nobody ever */
 };
 
 struct look_head { /* what a keeper's shard of a pack begins with, and which attempt that was */
@@ -81,8 +84,9 @@ struct look_head { /* what a keeper's shard of a pack begins with, and which att
 
 struct look_pack {
     struct sl_looking *l;
-    struct sl_pack_at at; /* session NULL: nothing is here */
-    struct sl_part part;  /* of the one that names it: locker, epoch, and this pack first */
+    size_t session; /* index in the journal, and 1; 0: nothing is here */
+    struct sl_pack_at at;
+    struct sl_part part; /* of the one that names it: locker, epoch, and this pack first */
     struct sl_buf header;
     uint64_t room; /* of its content, for files */
     unsigned users;
@@ -115,8 +119,8 @@ sl_rc sl_look_pack_read(struct sl_looking *l, struct look_pack *p, uint64_t offs
 enum look_state { LOOK_NOTHING, LOOK_COMING, LOOK_THERE, LOOK_LOST };
 
 struct look_load;
-struct look_leaf { /* a place in the cache */
-    const struct sl_session_brief *session;
+struct look_leaf {  /* a place in the cache */
+    size_t session; /* as its pack has it */
     uint64_t pack;
     uint64_t used; /* a count; of what is lost, when that was, in ns */
     uint8_t slice, leaf;
@@ -185,13 +189,11 @@ void sl_look_misfit(struct sl_looking *l, unsigned place); /* its shard is no pa
 
 struct sl_looking {
     struct sl_looking_in in;
-    struct look_tree *trees; /* one for each roll that can be read */
-    size_t tree_count;
-    struct sl_gate *journal; /* whose turn it is to ask it; taken before the other gate */
-    struct sl_gate *names;   /* whose turn it is to ask the pager; no other is taken with it held */
+    int64_t newest[SL_LOCKERS_MAX]; /* when the last roll of each locker was begun */
+    struct sl_gate *journal;        /* whose turn it is to ask it; taken before the other gate */
+    struct sl_gate *names; /* whose turn it is to ask the pager; no other is taken with it held */
     struct sl_pager pager;
-    struct sl_keyring *keys;
-    struct sl_tag_key *tags; /* by session of the journal */
+    struct look_tree *trees; /* the one that was used last; the same gate's */
 
     struct sl_gate *gate; /* for all that follows */
     struct look_part parts[LOOK_PARTS];

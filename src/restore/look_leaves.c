@@ -20,13 +20,13 @@ static struct look_leaf *ways_of(const struct sl_looking *l, const struct look_p
 {
     uint64_t h = p->at.number * SL_NEED_MAX * SL_LEAVES + (uint64_t)slice * SL_LEAVES + leaf;
 
-    h = (h ^ (uintptr_t)p->at.session >> 4) * UINT64_C(0x9e3779b97f4a7c15);
+    h = (h ^ (uint64_t)p->session << 32) * UINT64_C(0x9e3779b97f4a7c15);
     return l->leaves + (h >> 32) % (l->leaf_count / LOOK_WAYS) * LOOK_WAYS;
 }
 
 static bool is_of(const struct look_leaf *e, const struct look_pack *p)
 {
-    return e->state != LOOK_NOTHING && e->session == p->at.session && e->pack == p->at.number;
+    return e->state != LOOK_NOTHING && e->session == p->session && e->pack == p->at.number;
 }
 
 static struct look_leaf *find(const struct sl_looking *l, const struct look_pack *p, unsigned slice,
@@ -82,7 +82,7 @@ static bool take_place(struct sl_looking *l, struct look_pack *p, unsigned slice
         e = make_room(l, p, slice, leaf);
     if (e == NULL)
         return false;
-    *e = (struct look_leaf){ .session = p->at.session,
+    *e = (struct look_leaf){ .session = p->session,
                              .pack = p->at.number,
                              .slice = (uint8_t)slice,
                              .leaf = (uint8_t)leaf,

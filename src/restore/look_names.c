@@ -20,9 +20,9 @@ static bool is_locker(const struct sl_looking *l, uint64_t id)
            l->in.vault->locker_identities[id - FIRST_LOCKER] != NULL;
 }
 
-static uint64_t id_of(const struct sl_looking *l, const struct look_tree *t, size_t node)
+static uint64_t id_of(const struct sl_roll *roll, size_t node)
 {
-    return (uint64_t)(t - l->trees + 1) << 32 | node;
+    return (uint64_t)(roll->index + 1) << 32 | node;
 }
 
 static sl_rc missing(struct sl_err *err)
@@ -34,19 +34,21 @@ static sl_rc missing(struct sl_err *err)
 
 static void show_locker(const struct sl_looking *l, size_t locker, struct sl_look_thing *ret)
 {
-    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER + locker, .folder = true };
+    *ret = (struct sl_look_thing){ .id = FIRST_LOCKER + locker,
+                                   .folder = true,
+                                   .mtime_s = l->newest[locker] };
     (void)snprintf(ret->name, sizeof ret->name, "%s", l->in.vault->lockers[locker].alias);
-    for (size_t i = 0; i < l->tree_count; i++)
-        if (l->trees[i].roll->locker == (int)locker && l->trees[i].roll->claimed > ret->mtime_s)
-            ret->mtime_s = l->trees[i].roll->claimed;
 }
 
-static void show_roll(const struct sl_looking *l, const struct look_tree *t,
-                      struct sl_look_thing *ret)
+static sl_rc show_roll(const struct sl_looking *l, size_t index, struct sl_look_thing *ret,
+                       struct sl_err *err)
 {
-    *ret =
-        (struct sl_look_thing){ .id = id_of(l, t, 0), .folder = true, .mtime_s = t->roll->claimed };
-    (void)snprintf(ret->name, sizeof ret->name, "%s", t->roll->name);
+    const struct sl_roll roll = sl_roll_at(l->in.journal, index);
+
+    SL_TRY(sl_journal_sound(l->in.journal, err));
+    *ret = (struct sl_look_thing){ .id = id_of(&roll, 0), .folder = true, .mtime_s = roll.claimed };
+    (void)snprintf(ret->name, sizeof ret->name, "%s", roll.name);
+    return SL_OK;
 }
 
 /* `shown` may be NULL. */
@@ -65,7 +67,7 @@ static sl_rc node_at(struct sl_looking *l, const struct look_tree *t, size_t nod
     sl_gate_unlock(l->names);
     if (rc != SL_OK || shown == NULL)
         return rc;
-    *shown = (struct sl_look_thing){ .id = id_of(l, t, node),
+    *shown = (struct sl_look_thing){ .id = id_of(&t->roll, node),
                                      .folder = ret->folder,
                                      .bytes = ret->folder ? 0 : ret->size,
                                      .mtime_s = ret->mtime_s,
@@ -85,45 +87,109 @@ static sl_rc show_node(struct sl_looking *l, const struct look_tree *t, size_t n
 
 /* ---- a roll ---- */
 
-static sl_rc read_tree(struct sl_looking *l, struct look_tree *t, struct sl_err *err)
+static void free_tree(struct sl_looking *l, struct look_tree *t)
 {
-    struct look_files *files = NULL;
-    sl_rc rc = SL_OK;
+    if (t != NULL)
+        sl_look_files_free(l, t->files);
+    free(t);
+}
 
-    if (__atomic_load_n(&t->files, __ATOMIC_ACQUIRE) != NULL)
-        return SL_OK;
-    sl_gate_lock(l->journal);
-    if (__atomic_load_n(&t->files, __ATOMIC_RELAXED) == NULL) {
-        rc = sl_look_files_read(l, t->roll, &files, err);
-        __atomic_store_n(&t->files, files, __ATOMIC_RELEASE);
+static void leave_tree(struct look_tree **t)
+{
+    if (*t != NULL)
+        (void)__atomic_sub_fetch(&(*t)->users, 1, __ATOMIC_RELEASE);
+}
+
+#define AUTO_TREE __attribute__((cleanup(leave_tree))) struct look_tree
+
+/* That roll's, where it was read; it stays until it is left. */
+static struct look_tree *hold_tree(struct sl_looking *l, size_t roll)
+{
+    struct look_tree **at = &l->trees;
+
+    sl_gate_lock(l->names);
+    while (*at != NULL && (*at)->roll.index != roll)
+        at = &(*at)->older;
+    struct look_tree *t = *at;
+    if (t != NULL) {
+        *at = t->older;
+        t->older = l->trees;
+        l->trees = t;
+        (void)__atomic_add_fetch(&t->users, 1, __ATOMIC_RELAXED);
     }
-    sl_gate_unlock(l->journal);
-    return rc;
+    sl_gate_unlock(l->names);
+    return t;
 }
 
-/* The roll that a number is of, read where it is wanted. NULL: there is none. */
-static struct look_tree *tree_of(struct sl_looking *l, uint64_t id)
+/* One more. Where there are too many, the oldest goes that nobody holds. */
+static void keep_tree(struct sl_looking *l, struct look_tree *new)
 {
-    uint64_t number = id >> 32;
+    struct look_tree **oldest = NULL, *gone = NULL;
+    size_t count = 0;
 
-    return number > 0 && number <= l->tree_count ? &l->trees[number - 1] : NULL;
+    sl_gate_lock(l->names);
+    new->older = l->trees;
+    l->trees = new;
+    for (struct look_tree **at = &l->trees; *at != NULL; at = &(*at)->older)
+        if (++count > LOOK_TREES && __atomic_load_n(&(*at)->users, __ATOMIC_ACQUIRE) == 0)
+            oldest = at;
+    if (oldest != NULL) {
+        gone = *oldest;
+        *oldest = gone->older;
+    }
+    sl_gate_unlock(l->names);
+    free_tree(l, gone);
 }
 
+/* With the journal's gate held. */
+static sl_rc read_tree(struct sl_looking *l, size_t roll, struct look_tree **ret,
+                       struct sl_err *err)
+{
+    struct look_tree *t = calloc(1, sizeof *t);
+
+    SL_TRY(sl_have(t, err));
+    *t = (struct look_tree){ .roll = sl_roll_at(l->in.journal, roll), .users = 1 };
+    sl_rc rc = sl_look_files_read(l, &t->roll, &t->files, err);
+    if (rc != SL_OK) {
+        free(t);
+        return rc;
+    }
+    keep_tree(l, t);
+    *ret = t;
+    return SL_OK;
+}
+
+/* Whether a number is of some roll: that whose index is 1 less than its upper half. */
+static bool is_of_roll(const struct sl_looking *l, uint64_t id)
+{
+    return id >> 32 > 0 && id >> 32 <= l->in.journal->roll_count;
+}
+
+/* The caller leaves *tree, after a failure too. */
 static sl_rc find_node(struct sl_looking *l, uint64_t id, struct look_tree **tree, size_t *node,
                        struct sl_err *err)
 {
-    *tree = tree_of(l, id);
-    *node = id & UINT32_MAX;
-    if (*tree == NULL)
+    const size_t roll = (size_t)(id >> 32) - 1;
+
+    if (!is_of_roll(l, id))
         return missing(err);
-    SL_TRY(read_tree(l, *tree, err));
+    *node = id & UINT32_MAX;
+    *tree = hold_tree(l, roll);
+    if (*tree == NULL) {
+        sl_gate_lock(l->journal);
+        *tree = hold_tree(l, roll); /* another may have read it meanwhile */
+        sl_rc rc = *tree == NULL ? read_tree(l, roll, tree, err) : SL_OK;
+        sl_gate_unlock(l->journal);
+        SL_TRY(rc);
+    }
+    assert(*tree != NULL);
     return *node <= (*tree)->files->nodes.count ? SL_OK : missing(err);
 }
 
 sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret,
                     struct sl_err *err)
 {
-    struct look_tree *t = tree_of(l, id);
+    AUTO_TREE *t = NULL;
     size_t node = 0;
 
     if (id == SL_LOOK_TOP) {
@@ -134,41 +200,32 @@ sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret
         show_locker(l, id - FIRST_LOCKER, ret);
         return SL_OK;
     }
-    if (t != NULL && (id & UINT32_MAX) == 0) { /* without reading it */
-        show_roll(l, t, ret);
-        return SL_OK;
-    }
+    if (is_of_roll(l, id) && (id & UINT32_MAX) == 0) /* without reading it */
+        return show_roll(l, (size_t)(id >> 32) - 1, ret, err);
     SL_TRY(find_node(l, id, &t, &node, err));
     return show_node(l, t, node, ret, err);
 }
 
 /* ---- what lies in a folder ---- */
 
-/* Number `at` of the lockers, or of a locker's rolls. False: there are no more. */
-static bool show_above(const struct sl_looking *l, uint64_t folder, uint64_t at,
-                       struct sl_look_thing *ret)
+/* Number `at` of the lockers. False: there are no more. */
+static bool locker_at(const struct sl_looking *l, uint64_t at, struct sl_look_thing *ret)
 {
-    for (size_t i = 0; folder == SL_LOOK_TOP && i < l->in.vault->locker_count; i++) {
+    for (size_t i = 0; i < l->in.vault->locker_count; i++) {
         if (!is_locker(l, FIRST_LOCKER + i) || at-- > 0)
             continue;
         show_locker(l, i, ret);
         return true;
     }
-    for (size_t i = 0; folder != SL_LOOK_TOP && i < l->tree_count; i++) {
-        if (l->trees[i].roll->locker != (int)(folder - FIRST_LOCKER) || at-- > 0)
-            continue;
-        show_roll(l, &l->trees[i], ret);
-        return true;
-    }
     return false;
 }
 
-static sl_rc find_above(const struct sl_looking *l, uint64_t folder, struct sl_view name,
-                        struct sl_look_thing *ret, struct sl_err *err)
+static sl_rc find_locker(const struct sl_looking *l, struct sl_view name, struct sl_look_thing *ret,
+                         struct sl_err *err)
 {
     struct sl_look_thing thing;
 
-    for (uint64_t at = 0; show_above(l, folder, at, &thing); at++) {
+    for (uint64_t at = 0; locker_at(l, at, &thing); at++) {
         if (!sl_view_is(name, thing.name))
             continue;
         *ret = thing;
@@ -177,11 +234,49 @@ static sl_rc find_above(const struct sl_looking *l, uint64_t folder, struct sl_v
     return missing(err);
 }
 
+static sl_rc find_roll(const struct sl_looking *l, int locker, struct sl_view name,
+                       struct sl_look_thing *ret, struct sl_err *err)
+{
+    const struct sl_journal *j = l->in.journal;
+    struct sl_view rest = name;
+    const struct sl_view given = sl_view_until(&rest, '~');
+    const size_t end = sl_journal_seek_roll(j, locker, given, true);
+
+    for (size_t i = sl_journal_seek_roll(j, locker, given, false); i < end; i++)
+        if (sl_view_is(name, sl_roll_at(j, i).name))
+            return show_roll(l, i, ret, err);
+    return sl_journal_unless_lost(j, missing(err), err);
+}
+
+static sl_rc name_rolls(const struct sl_looking *l, int locker, uint64_t from, sl_look_each *each,
+                        void *who, struct sl_err *err)
+{
+    const struct sl_journal *j = l->in.journal;
+    const size_t first = sl_journal_seek_roll(j, locker, sl_view_of(""), false);
+    const size_t end = sl_journal_seek_roll(j, locker, sl_view_of(""), true);
+    struct sl_look_thing thing;
+
+    SL_TRY(sl_journal_sound(j, err));
+    for (; from < end - first; from++) {
+        SL_TRY(show_roll(l, first + from, &thing, err));
+        if (!each(who, from, &thing))
+            break;
+    }
+    return SL_OK;
+}
+
 struct kids { /* rows of a folder: the first that is not before a name; of "" also their end */
     struct look_tree *t;
     size_t first, end;
     bool is_named; /* the first has that name */
 };
+
+static void kids_clear(struct kids *k)
+{
+    leave_tree(&k->t);
+}
+
+#define AUTO_KIDS __attribute__((cleanup(kids_clear))) struct kids
 
 static sl_rc find_kids(struct sl_looking *l, uint64_t folder, struct sl_view name, struct kids *ret,
                        struct sl_err *err)
@@ -204,10 +299,12 @@ static sl_rc find_kids(struct sl_looking *l, uint64_t folder, struct sl_view nam
 sl_rc sl_looking_find(struct sl_looking *l, uint64_t folder, struct sl_view name,
                       struct sl_look_thing *ret, struct sl_err *err)
 {
-    struct kids k;
+    AUTO_KIDS k = { 0 };
 
-    if (folder == SL_LOOK_TOP || is_locker(l, folder))
-        return find_above(l, folder, name, ret, err);
+    if (folder == SL_LOOK_TOP)
+        return find_locker(l, name, ret, err);
+    if (is_locker(l, folder))
+        return find_roll(l, (int)(folder - FIRST_LOCKER), name, ret, err);
     SL_TRY(find_kids(l, folder, name, &k, err));
     return k.is_named ? show_node(l, k.t, k.first + 1, ret, err) : missing(err);
 }
@@ -216,10 +313,12 @@ sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_
                        void *who, struct sl_err *err)
 {
     struct sl_look_thing thing;
-    struct kids k;
+    AUTO_KIDS k = { 0 };
 
-    if (folder == SL_LOOK_TOP || is_locker(l, folder)) {
-        while (show_above(l, folder, from, &thing) && each(who, from, &thing))
+    if (is_locker(l, folder))
+        return name_rolls(l, (int)(folder - FIRST_LOCKER), from, each, who, err);
+    if (folder == SL_LOOK_TOP) {
+        while (locker_at(l, from, &thing) && each(who, from, &thing))
             from++;
         return SL_OK;
     }
@@ -270,7 +369,7 @@ static sl_rc lost(struct sl_looking *l, const struct look_tree *t, size_t node, 
 
     SL_TRY(show_node(l, t, node, &thing, err));
     (void)sl_plain(sl_view_of(thing.name), shown, sizeof shown);
-    return sl_fail(err, SL_E_BROKEN, _("roll '%s' lacks this part of '%s'"), t->roll->name, shown);
+    return sl_fail(err, SL_E_BROKEN, _("roll '%s' lacks this part of '%s'"), t->roll.name, shown);
 }
 
 /* Have what comes next brought, from piece `i` on, as far as somebody who reads in order wants it.
@@ -316,7 +415,7 @@ static uint64_t fetch_until(struct sl_looking *l, struct sl_look_pace *pace, uin
 sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *pace, uint64_t from,
                       size_t count, uint8_t *to, size_t *got, struct sl_err *err)
 {
-    struct look_tree *t = NULL;
+    AUTO_TREE *t = NULL;
     struct look_node n;
     size_t node = 0, i = 0;
 
@@ -354,16 +453,16 @@ sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *
 
 /* ---- beginning and end ---- */
 
-static sl_rc find_rolls(struct sl_looking *l, struct sl_err *err)
+static sl_rc date_lockers(struct sl_looking *l, struct sl_err *err)
 {
     const struct sl_journal *j = l->in.journal;
 
-    l->trees = calloc(j->roll_count + 1, sizeof *l->trees);
-    SL_TRY(sl_have(l->trees, err));
-    for (size_t i = 0; i < j->roll_count; i++)
-        if (j->rolls[i].locker >= 0 && l->in.vault->locker_identities[j->rolls[i].locker] != NULL)
-            l->trees[l->tree_count++].roll = &j->rolls[i];
-    return SL_OK;
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll r = sl_roll_at(j, i);
+        l->newest[r.locker] = r.claimed > l->newest[r.locker] ? r.claimed : l->newest[r.locker];
+    }
+    sl_journal_make_way(j);
+    return sl_journal_sound(j, err);
 }
 
 static sl_rc begin(struct sl_looking *l, struct sl_err *err)
@@ -371,7 +470,7 @@ static sl_rc begin(struct sl_looking *l, struct sl_err *err)
     SL_TRY(sl_gate_new(&l->journal, err));
     SL_TRY(sl_gate_new(&l->names, err));
     SL_TRY(sl_gate_new(&l->gate, err));
-    SL_TRY(find_rolls(l, err));
+    SL_TRY(date_lockers(l, err));
     SL_TRY(sl_look_packs_start(l, err));
     SL_TRY(sl_look_leaves_start(l, err));
     return sl_look_lanes_start(l, err);
@@ -396,9 +495,11 @@ void sl_looking_free(struct sl_looking *l)
     sl_look_lanes_end(l);
     sl_look_leaves_end(l);
     sl_look_packs_end(l);
-    for (size_t i = 0; i < l->tree_count; i++)
-        sl_look_files_free(l, l->trees[i].files);
-    free(l->trees);
+    while (l->trees != NULL) {
+        struct look_tree *t = l->trees;
+        l->trees = t->older;
+        free_tree(l, t);
+    }
     sl_pager_clear(&l->pager);
     sl_gate_free(l->names);
     sl_gate_free(l->gate);

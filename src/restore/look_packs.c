@@ -48,25 +48,17 @@ static void keep_part(struct sl_looking *l, const struct look_part *part)
 /* With the journal's gate held. */
 static sl_rc ask_part(struct sl_looking *l, struct look_part *p, struct sl_err *err)
 {
-    const struct sl_journal *j = l->in.journal;
-    const struct sl_journal_entry *e = NULL;
-    struct sl_tag_key own = { 0 };
-    sl_rc rc = SL_OK;
+    struct sl_journal_entry e;
+    bool found = false;
 
-    SL_TRY(sl_journal_part_of(j, p->entry, &e, err));
-    if (e == NULL)
+    SL_TRY(sl_journal_part_of(l->in.journal, p->entry, &e, &found, err));
+    if (!found)
         return sl_fail(err, SL_E_BROKEN,
                        _("an earlier roll has its content, and no keeper gives the entry of that"));
-    p->session = e->session;
+    p->session = sl_session_at(l->in.journal, e.session);
     p->body = sl_buf_upto(SL_SLIP_BYTES);
-    SL_TRY(sl_journal_part(l->in.journal, e, &p->body, &own, err));
-    if (l->tags[e->session].bytes == NULL)
-        rc = sl_keyring_add(l->keys, sl_secret_expose(own.bytes), &l->tags[e->session].bytes, err);
-    sl_secret_free(own.bytes);
-    if (rc == SL_OK)
-        rc = sl_part_read(sl_buf_view(&p->body), j->sessions[e->session].explained.need, &p->part,
-                          err);
-    return rc;
+    SL_TRY(sl_journal_part(l->in.journal, &e, &p->body, err));
+    return sl_part_read(sl_buf_view(&p->body), p->session.explained.need, &p->part, err);
 }
 
 /* Into l->parts, unless it is there. */
@@ -104,11 +96,10 @@ static void close_pack(struct look_pack *p)
     *p = (struct look_pack){ .l = p->l, .mine = mine };
 }
 
-static struct look_pack *find_pack(struct sl_looking *l, const struct sl_session_brief *session,
-                                   uint64_t number)
+static struct look_pack *find_pack(struct sl_looking *l, size_t session, uint64_t number)
 {
     for (size_t i = 0; i < l->pack_count; i++)
-        if (l->packs[i].at.session == session && l->packs[i].at.number == number)
+        if (l->packs[i].session == session && l->packs[i].at.number == number)
             return &l->packs[i];
     return NULL;
 }
@@ -127,7 +118,7 @@ static struct look_pack *find_free(struct sl_looking *l)
 static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_t number,
                       struct sl_err *err)
 {
-    const struct sl_journal_session *s = &p->l->in.journal->sessions[from->session];
+    const struct sl_journal_session *s = &from->session;
     const struct sl_part *part = &from->part;
     size_t i = 0;
 
@@ -143,10 +134,8 @@ static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_
     p->part.epoch = part->epoch;
     p->part.packs[0] = part->packs[i];
     p->part.packs[0].header = sl_buf_view(&p->header);
-    p->at = (struct sl_pack_at){ .session = &s->explained,
-                                 .names = &s->names,
-                                 .tags = p->l->tags[from->session],
-                                 .number = number };
+    p->session = s->index + 1;
+    p->at = sl_session_pack(s, number);
     return SL_OK;
 }
 
@@ -159,9 +148,9 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
 
     if (part == NULL)
         return SL_OK;
-    if (sl_vault_locker_of(l->in.vault, &part->part.locker, part->part.epoch) != t->roll->locker)
+    if (sl_vault_locker_of(l->in.vault, &part->part.locker, part->part.epoch) != t->roll.locker)
         return sl_fail(err, SL_E_BROKEN, _("it refers to a part in another locker"));
-    const struct sl_session_brief *session = &l->in.journal->sessions[part->session].explained;
+    const size_t session = part->session.index + 1;
     while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
         SL_TRY(sl_voice_go_on(l->in.voice, err));
         sl_gate_wait(l->gate, LOOK_TICK_MS);
@@ -169,7 +158,7 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
         if (part == NULL)
             return SL_OK;
     }
-    if (pack->at.session != session || pack->at.number != p->pack) {
+    if (pack->session != session || pack->at.number != p->pack) {
         close_pack(pack);
         sl_rc rc = describe(pack, part, p->pack, err);
         if (rc != SL_OK) {
@@ -224,7 +213,7 @@ void sl_look_pack_want(struct sl_looking *l, struct look_pack *p, uint64_t from,
 {
     uint64_t first = (from + SL_PACK_HEAD_BYTES) / SL_AGE_CHUNK_BYTES;
     uint64_t end = (until + SL_PACK_HEAD_BYTES - 1) / SL_AGE_CHUNK_BYTES + 1;
-    uint64_t all = p->at.session->need * (uint64_t)SL_SLICE_BYTES;
+    uint64_t all = p->at.session.need * (uint64_t)SL_SLICE_BYTES;
 
     sl_gate_lock(l->gate);
     if (!__atomic_load_n(&p->known, __ATOMIC_RELAXED)) /* chunk 0 says which pack it is */
@@ -248,7 +237,7 @@ static sl_rc from_leaves(void *who, uint64_t at, size_t len, uint8_t *scratch, s
 static sl_rc open_chunks(struct sl_looking *l, struct look_pack *p, uint64_t offset, size_t bytes,
                          uint8_t *to, struct sl_err *err)
 {
-    const struct sl_restore_pack named = { l->in.vault, p->at.session, &p->part,
+    const struct sl_restore_pack named = { l->in.vault, &p->at.session, &p->part,
                                            &p->part.packs[0] };
 
     p->starved = false;
@@ -308,9 +297,7 @@ sl_rc sl_look_pack_read(struct sl_looking *l, struct look_pack *p, uint64_t offs
 
 sl_rc sl_look_packs_start(struct sl_looking *l, struct sl_err *err)
 {
-    l->tags = calloc(l->in.journal->session_count + 1, sizeof *l->tags);
-    SL_TRY(sl_have(l->tags, err));
-    SL_TRY(sl_keyring_new(SL_SESSION_KEY_BYTES, &l->keys, err));
+
     size_t most = l->in.low_memory ? LOOK_PACKS_LOW : LOOK_PACKS;
     for (; l->pack_count < most; l->pack_count++) {
         l->packs[l->pack_count].l = l;
@@ -327,6 +314,4 @@ void sl_look_packs_end(struct sl_looking *l)
     }
     for (size_t i = 0; i < LOOK_PARTS; i++)
         clear_part(&l->parts[i]);
-    sl_keyring_free(l->keys);
-    free(l->tags);
 }

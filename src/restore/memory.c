@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Who gets the memory of a restore: packs that are open, shards on their way, and the journal. With
- * --low-memory there is room for one pack. A long journal and that pack take turns.
+ * --low-memory there is room for one pack. Where even that does not fit beside its shards, the
+ * restore is lean: one pack is fetched, opened and written, and only then the next.
  */
 #include <stdlib.h>
 
@@ -9,8 +10,9 @@
 #include "base/say.h"
 #include "restore/inside.h"
 
-#define FILE_BYTES 1200u  /* of each in a plan: its line, packed and read, and its way */
-#define PLAN_FILES 10000u /* about so many are in one plan at most */
+#define MEMORY_LOW_BYTES (50u << 20) /* of 64 MiB */
+#define FILE_BYTES       1200u       /* of each in a plan: its line, packed and read, and its way */
+#define PLAN_FILES       10000u      /* about so many are in one plan at most */
 
 /* Only the last part of a roll says how many files it has. */
 static size_t memory_of_plan(const struct sl_roll *roll)
@@ -24,9 +26,9 @@ static size_t memory_of(const struct restore *r)
     const struct sl_vault *v = r->in->vault;
     size_t hands = v->keeper_count * THREADS_BYTES + sl_hands_memory(v, SL_GATHER_HANDS);
     size_t taken = hands + memory_of_plan(r->in->roll);
-    size_t budget = MEMORY_BYTES > taken ? MEMORY_BYTES - taken : 0;
+    size_t all = r->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
 
-    return sl_journal_leaves(r->in->journal, r->in->low_memory ? 0 : budget);
+    return sl_journal_leaves(r->in->journal, all > taken ? all - taken : 0);
 }
 
 /* As many open packs as leave room for the shards of one more; far lines are slower than any stage,
@@ -52,6 +54,8 @@ void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms)
     size_t budget = memory_of(r), need = r->need_max;
     bool far = sl_hands_memory(r->in->vault, 1) > 0;
 
+    r->lean = sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES > budget;
+    budget = r->in->low_memory ? 0 : budget;
     r->content_count = contents_in(r, budget, far, packs);
     size_t used =
         r->content_count * sl_pack_content_bytes(r->need_max) + (need + 1) * SL_FULL_BYTES;
@@ -60,7 +64,7 @@ void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms)
     if (ahead <= *rooms / need)
         *rooms = (ahead > 0 ? ahead : 1) * need + 1;
     r->cargo_count = *rooms / need + 1 < CARGOES_MAX ? *rooms / need + 1 : CARGOES_MAX;
-    if (r->cargo_count < r->content_count)
+    if (r->cargo_count < r->content_count || r->lean)
         r->cargo_count = r->content_count;
 }
 
@@ -70,7 +74,8 @@ sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)
 
     if (r->contents != NULL)
         return SL_OK;
-    r->contents = sl_pages_new(r->content_count * content);
+    sl_journal_make_way(r->in->journal);
+    r->contents = r->lean ? sl_pages_new_small(content) : sl_pages_new(r->content_count * content);
     return r->contents != NULL ? SL_OK
                                : sl_fail(err, SL_E_SYSTEM, _("out of memory for packs under way"));
 }
@@ -84,23 +89,4 @@ void sl_restore_forget_contents(struct restore *r)
         sl_pages_forget(r->contents + i * content, content);
         r->opened[i] = false;
     }
-}
-
-/* ---- in turns with the journal ---- */
-
-void sl_restore_make_room(struct restore *r)
-{
-    if (!r->rests)
-        return;
-    sl_crew_join(SL_TAKE(r->lookers)); /* they ask it */
-    sl_journal_rest(r->in->journal, r->in->home);
-}
-
-sl_rc sl_restore_give_back(struct restore *r, sl_rc rc, struct sl_err *err)
-{
-    if (!r->rests)
-        return rc;
-    sl_restore_forget_contents(r);
-    SL_TRY(sl_journal_wake(r->in->journal, err));
-    return rc;
 }

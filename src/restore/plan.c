@@ -199,11 +199,8 @@ sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err)
 
     if (in.len > 0)
         return read_manifest(p, in, err);
-    sl_restore_make_room(r);
-    sl_rc rc = manifest_from_pack(r, p, &in, err);
-    if (rc == SL_OK)
-        rc = read_manifest(p, in, err);
-    return sl_restore_give_back(r, rc, err);
+    SL_TRY(manifest_from_pack(r, p, &in, err));
+    return read_manifest(p, in, err);
 }
 
 void sl_plan_free(struct plan *p)
@@ -226,16 +223,13 @@ sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct p
                    struct sl_err *err)
 {
     AUTO_PLAN *p = calloc(1, sizeof *p);
-    struct sl_tag_key own = { 0 };
 
     SL_TRY(sl_have(p, err));
     p->paths = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     p->body = sl_buf_upto(SL_SLIP_BYTES);
-    p->session = &r->in->journal->sessions[e->session];
-    p->need = p->session->explained.need;
-    SL_TRY(sl_journal_part(r->in->journal, e, &p->body, &own, err));
-    SL_TRY(sl_gather_keep(r->gather, own, &r->tags[e->session], err));
-    p->tags = r->tags[e->session];
+    p->session = sl_session_at(r->in->journal, e->session);
+    p->need = p->session.explained.need;
+    SL_TRY(sl_journal_part(r->in->journal, e, &p->body, err));
     SL_TRY(sl_part_read(sl_buf_view(&p->body), p->need, &p->part, err));
     *ret = SL_TAKE(p);
     return SL_OK;
@@ -243,10 +237,10 @@ sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct p
 
 sl_rc sl_plan_part(struct restore *r, size_t part, struct sl_err *err)
 {
-    struct sl_journal *j = r->in->journal;
+    const struct sl_journal_entry e = sl_roll_part(r->in->journal, r->in->roll, part);
 
     sl_plan_free(SL_TAKE(r->plan));
-    SL_TRY(sl_journal_wake(j, err)); /* where that failed before */
-    SL_TRY(sl_plan_open(r, &j->entries[r->in->roll->parts[part]], &r->plan, err));
+
+    SL_TRY(sl_plan_open(r, &e, &r->plan, err));
     return sl_plan_read(r, r->plan, err);
 }

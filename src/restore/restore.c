@@ -69,8 +69,7 @@ sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t cou
     r->next_stop = r->next_write = r->landed = 0;
     sl_gather_turn(r->gather, 0);
     memset(r->early_write, 0, sizeof r->early_write);
-    sl_restore_make_room(r);
-    return sl_restore_give_back(r, sl_line_run(stages, count, r->in->one_thread, r, err), err);
+    return sl_line_run(stages, count, r->in->one_thread, r, err);
 }
 
 void sl_restore_land(struct restore *r)
@@ -196,7 +195,7 @@ sl_rc sl_restore_lacking(const struct sl_restore_in *in, uint64_t *ret, struct s
 
     SL_TRY(sl_restore_prepare(in, false, &unread, &r, err));
     r->dest.fd = in->os->open(in->os->self, SL_OS_CWD, in->dest, O_RDONLY | O_DIRECTORY, 0, 0);
-    return count_wanted(r, ret, err);
+    return sl_journal_unless_lost(in->journal, count_wanted(r, ret, err), err);
 }
 
 /* Room for the whole roll suffices. Without it, or where the roll is not whole, the wanted files
@@ -329,11 +328,10 @@ static sl_rc start_gathering(struct restore *r, bool eager, size_t rooms, struct
                                .rooms = rooms,
                                .kept = r->need_max,
                                .one_thread = r->in->one_thread,
+                               .lean = r->lean,
                                .eager = eager,
                                .seldom = !eager };
 
-    r->tags = calloc(j->session_count + 1, sizeof *r->tags);
-    SL_TRY(sl_have(r->tags, err));
     for (size_t i = 0; i < j->keeper_count; i++)
         in.away |= j->keepers[i].away ? 1u << i : 0;
     return sl_gather_new(&in, &r->gather, err);
@@ -373,7 +371,7 @@ void sl_restore_clear(struct restore **owner)
         return;
     await_gaps(r);
     sl_gather_free(r->gather);
-    free(r->tags);
+
     drop_files(r);
     sl_open_file_free(r, r->carry);
     sl_plan_free(r->plan);
@@ -395,16 +393,17 @@ static sl_rc most_needed(const struct sl_restore_in *in, unsigned *ret, uint64_t
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
     const struct sl_journal *j = in->journal;
 
-    SL_TRY(sl_journal_packs(j, in->roll->parts, in->roll->part_count, &packs, err));
+    SL_TRY(sl_journal_packs(j, in->roll, &packs, err));
     *ret = 1;
-    for (size_t i = 0; i < in->roll->part_count + packs.count; i++) {
-        size_t session = i < in->roll->part_count ? j->entries[in->roll->parts[i]].session
-                                                  : packs.at[i - in->roll->part_count].session;
-        unsigned need = j->sessions[session].explained.need;
+    for (size_t i = 0; i < in->roll->part_count + packs.at.count; i++) {
+        size_t session = i < in->roll->part_count
+                             ? sl_roll_part(j, in->roll, i).session
+                             : sl_pack_run_at(&packs, i - in->roll->part_count).session;
+        unsigned need = sl_session_at(j, session).explained.need;
         *ret = need > *ret ? need : *ret;
     }
     *count = packs.packs;
-    return SL_OK;
+    return sl_journal_sound(j, err);
 }
 
 sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_restored *ret,
@@ -422,8 +421,8 @@ sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_r
     r->folders.aside = sl_scratch_aside(&r->scratch, in->home, in->vault);
     r->lost_cut = sl_buf_upto(SL_PATH_MAX);
     r->dest = r->temps = r->parent = r->existing_fd = (struct sl_fd){ in->os, -1 };
-    r->rests = eager && sl_journal_would_rest(in->journal, in->home);
-    SL_TRY(sl_journal_wake(in->journal, err)); /* where that failed at the roll before */
+    if (eager)
+        sl_journal_make_way(in->journal);
     SL_TRY(sl_gate_new(&r->gate, err));
     SL_TRY(most_needed(in, &r->need_max, &packs, err));
     SL_TRY(sl_sha256_new(&r->hash, err));
@@ -454,21 +453,25 @@ static void tell_namesakes(const struct restore *r, bool wanted)
 {
     const struct sl_journal *j = r->in->journal;
     const struct sl_roll *roll = r->in->roll;
-    size_t len = strcspn(roll->name, "~");
+    const struct sl_view name = { (const uint8_t *)roll->name, strcspn(roll->name, "~") };
     char text[400];
 
-    for (size_t i = 0; i < j->roll_count + j->revoked_count; i++) {
-        const struct sl_roll *other =
-            i < j->roll_count ? &j->rolls[i] : &j->revoked[i - j->roll_count];
-        if (other == roll || other->locker != roll->locker || !other->whole ||
-            strcspn(other->name, "~") != len || memcmp(other->name, roll->name, len) != 0)
+    const size_t end = sl_journal_seek_roll(j, roll->locker, name, true);
+    for (size_t i = sl_journal_seek_roll(j, roll->locker, name, false); i < sl_journal_all_rolls(j);
+         i++) {
+        if (i >= end && i < sl_journal_believed_rolls(j)) { /* on to the revoked ones */
+            i = sl_journal_believed_rolls(j) - 1;
+            continue;
+        }
+        const struct sl_roll other = sl_roll_at(j, i);
+        if (i == roll->index || !other.whole || !sl_journal_one_name(&other, roll))
             continue;
         (void)snprintf(text, sizeof text,
                        wanted ? _("roll '%s' is another offload of that name, and may hold what is "
                                   "missing")
                               : _("roll '%s' is another offload of that name: the card may have "
                                   "held more by then"),
-                       other->name);
+                       other.name);
         r->in->voice->say(r->in->voice->who, wanted ? SL_SAY_WARNING : SL_SAY_INFO, text);
     }
 }
@@ -524,6 +527,7 @@ sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, st
 
     /* What each keeper lacks by its own list, and what it listed and did not give. */
     await_gaps(r);
+    SL_TRY(sl_journal_sound(in->journal, err)); /* or a keeper would seem to be away */
     take_slip_reports(r); /* parts were read meanwhile: who gave wrong ones is known by now */
     for (size_t i = 0; i < in->vault->keeper_count; i++) {
         struct sl_keeper_report *report = &ret->keepers[i];
@@ -533,7 +537,7 @@ sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, st
         sl_first_line(report->first_trouble, sizeof report->first_trouble, l->trouble);
     }
     settle_missing(r);
-    return judge_restore(r, err);
+    return sl_journal_unless_lost(in->journal, judge_restore(r, err), err);
 }
 
 /* ---- looking only ---- */
@@ -602,10 +606,10 @@ static sl_rc show_all(const struct sl_restore_in *in, struct showing *s, struct 
     if (rc == SL_OK && s->line == NULL)
         rc = sl_fail_memory(err);
     for (size_t i = 0; rc == SL_OK && i < in->roll->part_count; i++) {
-        const struct sl_journal_entry *part = &in->journal->entries[in->roll->parts[i]];
+        const struct sl_journal_entry part = sl_roll_part(in->journal, in->roll, i);
         rc = sl_voice_go_on(in->voice, err);
         if (rc == SL_OK)
-            rc = sl_journal_hash(in->journal, part, s->part, err);
+            rc = sl_journal_hash(in->journal, &part, s->part, err);
         if (rc == SL_OK)
             rc = sl_plan_part(r, i, err);
         if (rc == SL_OK)

@@ -120,7 +120,8 @@ sl_rc sl_restore_gap(const struct sl_journal *j, size_t place, const struct sl_i
 
 struct sl_gaps {
     struct sl_gap sum;
-    bool *in_roll;   /* by sl_journal_believed_roll(): it has any. The caller frees it */
+    struct sl_table
+        rolls;       /* indices of believed ones that have any, rising. The caller clears it */
     uint64_t listed; /* shards that the keeper lists, of whatever roll */
 };
 /* The same of all rolls, by the keeper's list. */

@@ -16,19 +16,20 @@
 /* Its entry is fetched when something of it is wanted first, and judged once. */
 static void open_earlier(struct restore *r, struct plan_earlier *e)
 {
-    const struct sl_journal_entry *entry = NULL;
+    struct sl_journal_entry entry;
+    bool found = false;
 
     if (e->opened)
         return;
     e->opened = true;
-    if (sl_journal_part_of(r->in->journal, e->entry, &entry, &e->why) != SL_OK)
+    if (sl_journal_part_of(r->in->journal, e->entry, &entry, &found, &e->why) != SL_OK)
         return;
-    if (entry == NULL) {
+    if (!found) {
         (void)sl_fail(&e->why, SL_E_BROKEN,
                       _("an earlier roll has its content, and no keeper gives the entry of that"));
         return;
     }
-    if (sl_plan_open(r, entry, &e->plan, &e->why) != SL_OK)
+    if (sl_plan_open(r, &entry, &e->plan, &e->why) != SL_OK)
         return;
     if (!sl_id_same(&e->plan->part.locker, &r->plan->part.locker)) /* MANIFEST-21 */
         (void)sl_fail(&e->why, SL_E_BROKEN, _("it refers to a part in another locker"));

@@ -102,8 +102,7 @@ static sl_rc read_part(struct reading *t, size_t part, struct sl_err *err)
 {
     SL_TRY(sl_plan_part(t->r, part, err));
     SL_TRY(find_packs(t, err));
-    sl_restore_make_room(t->r);
-    return sl_restore_give_back(t->r, read_lines(t, err), err);
+    return read_lines(t, err);
 }
 
 sl_rc sl_restore_read(const struct sl_restore_in *in, const char *word,

@@ -12,6 +12,7 @@
 #include "base/voice.h"
 #include "crypto/aead.h"
 #include "home/home.h"
+#include "journal/copies.h"
 #include "journal/load.h"
 #include "shard/shard.h"
 
@@ -82,8 +83,8 @@ static inline void insider_lose(const struct insider *in, const struct sl_journa
 {
     for (unsigned number = 1; number <= in->vault->keeper_count; number++) {
         struct sl_object o;
-        sl_object_of(&in->journal->sessions[e->session].names, SL_OBJECT_SLIP,
-                     &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
+        sl_object_by_wrapped(&COPY(sl_session_at(in->journal, e->session))->names, SL_OBJECT_SLIP,
+                             &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
         world_must(unlink(insider_path(in, number, &o)) == 0, "a slip");
     }
 }
@@ -91,17 +92,17 @@ static inline void insider_lose(const struct insider *in, const struct sl_journa
 /* The only roll's first part: what tests of shards look at. */
 static inline const struct sl_journal_entry *insider_part(const struct insider *in)
 {
-    world_must(in->journal->roll_count > 0 && in->journal->rolls[0].part_count > 0, "a part");
-    return &in->journal->entries[in->journal->rolls[0].parts[0]];
+    world_must(in->journal->roll_count > 0 && sl_roll_at(in->journal, 0).part_count > 0, "a part");
+    return COPY(sl_roll_part(in->journal, COPY(sl_roll_at(in->journal, 0)), 0));
 }
 
 static inline const char *insider_shard(const struct insider *in, unsigned number, uint64_t pack)
 {
-    const struct sl_journal_session *s = &in->journal->sessions[insider_part(in)->session];
+    const struct sl_journal_session s = sl_session_at(in->journal, insider_part(in)->session);
     struct sl_object o;
 
-    sl_object_of(&s->names, SL_OBJECT_FULL, &in->vault->keepers[number - 1].id, pack,
-                 in->vault->keepers[number - 1].shard, 0, &o);
+    sl_object_by_wrapped(&s.names, SL_OBJECT_FULL, &in->vault->keepers[number - 1].id, pack,
+                         in->vault->keepers[number - 1].shard, 0, &o);
     return insider_path(in, number, &o);
 }
 
@@ -112,10 +113,9 @@ static inline void insider_forge(struct insider *in, unsigned number, uint64_t p
     uint8_t *object = malloc(SL_FULL_BYTES);
     int fd = open(insider_shard(in, number, pack), O_RDWR | O_CLOEXEC);
 
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    const struct sl_journal_session s = sl_session_at(in->journal, insider_part(in)->session);
 
-    insider_must(in, sl_journal_part(in->journal, insider_part(in), &body, &key, &in->err),
-                 "tag key");
+    insider_must(in, sl_keyring_secret(&s.tags, &key.bytes, &in->err), "tag key");
     world_must(object != NULL && fd >= 0 && pread(fd, object, SL_FULL_BYTES, 0) == SL_FULL_BYTES,
                "shard");
     object[SL_SHARD_HEAD_BYTES + at] ^= 0x40;

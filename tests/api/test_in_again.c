@@ -121,18 +121,18 @@ static void offload__refers_to_the_part_that_has_the_pack(void)
     insider_enter(&in, &w);
     insider_look(&in);
     CHECK_EQ(in.journal->roll_count, 3);
-    const struct sl_roll *first = &in.journal->rolls[0];
+    const struct sl_roll first = sl_roll_at(in.journal, 0);
     for (size_t i = 1; i < in.journal->roll_count; i++) {
-        const struct sl_roll *r = &in.journal->rolls[i];
+        const struct sl_roll r = sl_roll_at(in.journal, i);
         SL_AUTO_CLEAR(pack_runs) packs = { 0 };
-        CHECK_EQ(sl_journal_packs(in.journal, r->parts, r->part_count, &packs, NULL), SL_OK);
+        CHECK_EQ(sl_journal_packs(in.journal, &r, &packs, NULL), SL_OK);
         CHECK_EQ(packs.lost, 0);
         CHECK_EQ(packs.packs, 1 + 3); /* its own, and those of the first roll with the clips */
-        const struct sl_journal_entry *e = &in.journal->entries[r->parts[0]];
+        const struct sl_journal_entry e = sl_roll_part(in.journal, &r, 0);
         struct sl_part_says says = { 0 };
-        CHECK_EQ(sl_journal_part_says(in.journal, e, &says, NULL), SL_OK);
+        CHECK_EQ(sl_journal_part_says(in.journal, &e, &says, NULL), SL_OK);
         CHECK_EQ(says.earlier_count, 1);
-        CHECK(memcmp(in.journal->earlier[says.first_earlier].entry, first->last, SL_SHA256_BYTES) ==
+        CHECK(memcmp(sl_part_refers_to(in.journal, &says, 0).entry, first.last, SL_SHA256_BYTES) ==
               0);
     }
     insider_end(&in);
@@ -153,13 +153,13 @@ static void offload__speaks_of_no_seat_that_is_not_there(void)
     insider_enter(&in, &w);
     insider_look(&in);
     for (size_t i = 0; i < in.journal->entry_count; i++) {
-        const struct sl_journal_entry *e = &in.journal->entries[i];
+        const struct sl_journal_entry e = sl_entry_at(in.journal, i);
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_part_care says = { 0 };
-        if (e->kind != SL_ENTRY_PART)
+        if (e.kind != SL_ENTRY_PART)
             continue;
         parts++;
-        CHECK_EQ(sl_journal_care(in.journal, e, &care, NULL), SL_OK);
+        CHECK_EQ(sl_journal_care(in.journal, &e, &care, NULL), SL_OK);
         CHECK_EQ(sl_part_care_read(sl_buf_view(&care), &says, NULL), SL_OK);
         CHECK_EQ(says.proved, 7);
     }

@@ -6,6 +6,7 @@
 #include "api/again.h"
 #include "api/hostile.h"
 #include "care/care.h"
+#include "journal/inside.h"
 #include "restore/restore.h"
 
 /* ---- before: what keepers still have of an earlier roll ---- */
@@ -240,7 +241,8 @@ static void check__proves_it_without_a_key_that_reads(void)
                               .one_thread = true };
     for (unsigned lost = 0; lost < 2; lost++) {
         for (size_t i = 0; i < 2; i++) {
-            CHECK_EQ(sl_care_check(&job, &in.journal->shut[i], &c, NULL),
+            CHECK_EQ(sl_care_check(&job, COPY(sl_roll_at(in.journal, in.journal->roll_count + i)),
+                                   &c, NULL),
                      lost ? SL_E_UNSAFE : SL_OK);
             CHECK(c.packs == first.packs || c.packs == 1 + 3);
             CHECK(!c.readable);
@@ -273,12 +275,15 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
     insider_enter(&in, &w);
     insider_look(&in);
     struct sl_journal *j = in.journal;
-    const struct sl_roll *first = &j->rolls[0], *second = &j->rolls[1];
-    for (size_t i = 0; i < j->entry_count; i++)
-        if (j->entries[i].session == j->entries[first->parts[0]].session) {
-            j->entries[i].belief = SL_BELIEF_REVOKED;
-            j->entries[i].readable = false;
-        }
+    const struct sl_roll first = sl_roll_at(j, 0), *second = COPY(sl_roll_at(j, 1));
+    for (size_t i = 0; i < j->entry_count; i++) {
+        struct sl_journal_entry e = sl_entry_at(j, i);
+        if (e.session != sl_roll_part(j, &first, 0).session)
+            continue;
+        e.belief = SL_BELIEF_REVOKED;
+        e.readable = false;
+        sl_entry_keep(j, &e);
+    }
     struct sl_care_in care = { .os = world_os_start(&os),
                                .voice = &voice,
                                .home = in.home,
@@ -314,7 +319,7 @@ static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
         again_offload(&w, "A001", &v);
     CHECK_EQ(v.referred_files, 2);
     insider_enter(&in, &w);
-    sl_home_rows_held(in.home, 0);
+    sl_home_journal_held(in.home, 0);
     CHECK_EQ(
         sl_journal_load_at(in.home, in.vault, false, SL_PATIENCE_ANSWER, NULL, &in.journal, NULL),
         SL_OK);
@@ -330,7 +335,7 @@ static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
                                            .voice = &voice,
                                            .vault = in.vault,
                                            .journal = in.journal,
-                                           .roll = &in.journal->rolls[i],
+                                           .roll = COPY(sl_roll_at(in.journal, i)),
                                            .dest = world_path(&w, back) };
         CHECK_EQ(sl_restore_run(&out, &r, &w.err), SL_OK);
         CHECK(world_same(&w, "card", back));

@@ -650,13 +650,13 @@ static void recover__brings_the_cards_own_list_where_ours_is_lost(void)
     CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_OK);
     insider_enter(&in, &w);
     insider_look(&in);
-    const struct sl_roll *r = &in.journal->rolls[0];
-    CHECK(r->part_count > 2);
+    const struct sl_roll r = sl_roll_at(in.journal, 0);
+    CHECK(r.part_count > 2);
     const char *const run[] = {
         "sh", "-c", script, "recover", world_path(&w, "."), source != NULL ? source : ".", NULL
     };
-    for (size_t left = r->part_count; left > 1 && rc != 0 && rc != 77; left--) {
-        insider_lose(&in, &in.journal->entries[r->parts[left - 1]]);
+    for (size_t left = r.part_count; left > 1 && rc != 0 && rc != 77; left--) {
+        insider_lose(&in, COPY(sl_roll_part(in.journal, &r, left - 1)));
         rc = scene_run(run);
     }
     if (rc == 77)

@@ -311,24 +311,26 @@ static void left__is_who_has_everything_now(void)
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct sl_status_roll rolls[2] = { { .full = rows[i].full[0] },
-                                           { .full = rows[i].full[1] } };
+        SL_AUTO_CLEAR(pager) pager = { 0 };
+        SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(&pager);
         static struct sl_status s;
         s = (struct sl_status){ .need = 2, .keeper_count = 4, .raid_count = 1, .roll_count = 2 };
-        s.rolls = rolls;
+        for (unsigned k = 0; k < 2; k++)
+            CHECK_EQ(sl_table_add_number(&sets, rows[i].full[k], NULL), SL_OK);
         s.raids[0].keepers = 3;
         for (unsigned k = 0; k < 4; k++) {
             s.keepers[k].away = (rows[i].away >> k & 1) != 0;
             s.keepers[k].lied_slips = rows[i].lies >> k & 1;
         }
-        sl_keepers_left(&s);
+        sl_keepers_left(&s, &sets);
         if (s.left != rows[i].left || s.raids[0].left != rows[i].after_raid)
             printf("# %s: %u, %u\n", rows[i].why, s.left, s.raids[0].left);
         CHECK_EQ(s.left, rows[i].left);
         CHECK_EQ(s.raids[0].left, rows[i].after_raid);
         CHECK_EQ(s.raids[0].suffice, rows[i].suffice);
-        s.roll_count = 0; /* a home that cannot see what they hold: who answers */
-        sl_keepers_left(&s);
+        CHECK_EQ(s.have_all, s.here & rows[i].full[0] & rows[i].full[1]);
+        sl_table_clear(&sets); /* a home that cannot see what they hold: who answers */
+        sl_keepers_left(&s, &sets);
         CHECK_EQ(s.left, 4 - __builtin_popcount(rows[i].away | rows[i].lies));
     }
 }

@@ -4,6 +4,7 @@
  * and not from the order in which a home comes to read them.
  */
 #include "api/crew_inside.h"
+#include "journal/copies.h"
 #include "journal/orders.h"
 
 #define HEIR   "reza"
@@ -42,13 +43,14 @@ static void becomes_maker(struct crew *c, const char *who)
 /* The slips of an entry go out of every keeper's sight, or come back. */
 static void hide(const struct crew *c, const struct sl_journal *j, size_t entry, bool away)
 {
-    const struct sl_journal_entry *e = &j->entries[entry];
+    const struct sl_journal_entry e = sl_entry_at(j, entry);
 
     for (unsigned i = 0; i < j->keeper_count; i++) {
         char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT], there[FOLDER_TEXT * 3], aside[32];
         const struct sl_keeper_info *k = j->keepers[i].info;
         struct sl_object o;
-        sl_object_of(&j->sessions[e->session].names, SL_OBJECT_SLIP, &k->id, e->number, 0, 0, &o);
+        sl_object_by_wrapped(&COPY(sl_session_at(j, e.session))->names, SL_OBJECT_SLIP, &k->id,
+                             e.number, 0, 0, &o);
         sl_object_text(&o, text);
         sl_id_text(&k->id, id);
         (void)snprintf(there, sizeof there, "%.500s/%s/%s", k->url, id, text);

@@ -81,8 +81,8 @@ static void lose_slip(const struct insider *in, unsigned number)
     const struct sl_journal_entry *e = insider_part(in);
     struct sl_object o;
 
-    sl_object_of(&in->journal->sessions[e->session].names, SL_OBJECT_SLIP,
-                 &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
+    sl_object_by_wrapped(&COPY(sl_session_at(in->journal, e->session))->names, SL_OBJECT_SLIP,
+                         &in->vault->keepers[number - 1].id, e->number, 0, 0, &o);
     world_must(unlink(insider_path(in, number, &o)) == 0, "a slip");
 }
 

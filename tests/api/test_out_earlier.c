@@ -30,9 +30,9 @@ static const uint8_t *entry_of(const struct hostile *h, const char *locker, cons
     const struct sl_journal *j = h->in.journal;
 
     for (size_t i = 0; i < j->roll_count; i++)
-        if (strcmp(j->vault->lockers[j->rolls[i].locker].alias, locker) == 0 &&
-            strcmp(j->rolls[i].name, roll) == 0)
-            return j->rolls[i].last;
+        if (strcmp(j->vault->lockers[sl_roll_at(j, i).locker].alias, locker) == 0 &&
+            strcmp(sl_roll_at(j, i).name, roll) == 0)
+            return COPY(sl_roll_at(j, i))->last;
     world_must(false, roll);
     return NULL;
 }

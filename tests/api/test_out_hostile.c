@@ -468,7 +468,7 @@ static void one(struct insider *in, unsigned number, bool must_refuse, unsigned 
 
     (void)snprintf(name, sizeof name, "H%05u", number);
     const struct sl_roll *roll =
-        sl_journal_roll(in->journal, 0, (struct sl_view){ (const uint8_t *)name, 6 });
+        copy_of_roll(in->journal, 0, (struct sl_view){ (const uint8_t *)name, 6 });
     CHECK(roll != NULL);
     if (roll == NULL)
         return;

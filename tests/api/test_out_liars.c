@@ -286,15 +286,15 @@ static void restore__names_a_keeper_that_is_caught_on_the_way(void)
     insider_enter(&in, &w);
     insider_look(&in);
     const struct sl_journal_entry *e = insider_part(&in);
-    sl_object_of(&in.journal->sessions[e->session].names, SL_OBJECT_SLIP, &in.vault->keepers[0].id,
-                 e->number, 0, 0, &o);
+    sl_object_by_wrapped(&COPY(sl_session_at(in.journal, e->session))->names, SL_OBJECT_SLIP,
+                         &in.vault->keepers[0].id, e->number, 0, 0, &o);
     flip_at(insider_path(&in, 1, &o), 5000, 1);
     const struct sl_voice voice = sl_vault_voice(in.sl);
     const struct sl_restore_in job = { .os = sl_os_real(),
                                        .voice = &voice,
                                        .vault = in.vault,
                                        .journal = in.journal,
-                                       .roll = &in.journal->rolls[0],
+                                       .roll = COPY(sl_roll_at(in.journal, 0)),
                                        .dest = world_path(&w, "back") };
     CHECK_EQ(sl_restore_run(&job, &r, &in.err), SL_OK);
     CHECK(r.keepers[0].lied_slips == 1 && r.keepers[1].lied_slips == 0);
@@ -428,6 +428,22 @@ static void restore__finds_two_shards_with_forged_tags(void)
     world_end(&w);
 }
 
+/* With so large a pack and so little memory its shards are used up before the lie is seen. */
+static void lean_restore__finds_a_shard_with_forged_tags(void)
+{
+    struct world w = scene(8, 7);
+    unsigned found = 0;
+
+    w.low_memory = true;
+    comes_back(&w, "not at all", 0);
+    for (unsigned i = 0; i < 2; i++) {
+        finds(&w, 1u << (6 * i), 0, 3000000);
+        found += world_said(&w, "a shard with right tags is not part of its pack") ? 1 : 0;
+    }
+    CHECK_EQ(found, 2);
+    world_end(&w);
+}
+
 static void restore__says_so_when_no_choice_of_shards_opens(void)
 {
     struct world w = scene(3, 2);
@@ -451,6 +467,7 @@ int main(void)
         CASE(restore__is_not_troubled_by_what_else_lies_there),
         CASE(restore__names_two_liars_of_five),
         CASE(restore__finds_one_shard_with_forged_tags),
+        CASE(lean_restore__finds_a_shard_with_forged_tags),
         CASE(restore__says_so_when_no_choice_of_shards_opens),
         CASE(restore__sees_a_flipped_bit_wherever_it_is),
         CASE(restore__finds_two_shards_with_forged_tags),

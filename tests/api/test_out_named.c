@@ -241,8 +241,7 @@ static void restore__fails_where_the_list_of_its_paths_is_lost(void)
                                            .voice = &voice,
                                            .vault = in.vault,
                                            .journal = in.journal,
-                                           .roll =
-                                               sl_journal_roll(in.journal, 0, sl_view_of("A001")),
+                                           .roll = copy_of_roll(in.journal, 0, sl_view_of("A001")),
                                            .paths = &paths,
                                            .path_count = 2,
                                            .dest = world_path(&w, "back") };

@@ -6,6 +6,7 @@
  */
 #include "api/crew_inside.h"
 #include "base/hex.h"
+#include "journal/copies.h"
 #include "people/opening_answers.h"
 
 /* The editor does not read `camera`. */
@@ -207,9 +208,9 @@ static void lie(struct crew *c, const char *who)
     CHECK_EQ(sl_vault_journal(in.sl, &in.o, false, &j, NULL), SL_OK);
     for (size_t i = 0; j != NULL && i < j->entry_count && !found; i++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
-        if (j->entries[i].kind != SL_ENTRY_REQUEST)
+        if (sl_entry_at(j, i).kind != SL_ENTRY_REQUEST)
             continue;
-        CHECK_EQ(sl_journal_body(j, &j->entries[i], &body, NULL), SL_OK);
+        CHECK_EQ(sl_journal_body(j, COPY(sl_entry_at(j, i)), &body, NULL), SL_OK);
         CHECK_EQ(sl_request_read(sl_buf_view(&body), &r, NULL), SL_OK);
         found = true;
     }

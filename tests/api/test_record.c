@@ -177,20 +177,18 @@ static void a_telling__stands_alone_in_its_session_by_whole_days(void)
     const struct sl_home_at at = world_at(&w, "abroad");
     CHECK_EQ(sl_archive_open(sl, &at, &a, &w.err), SL_OK);
     for (size_t i = 0; i < a.all.count; i++) {
-        size_t count = 0, session = a.all.at[i].entry->session;
-        const uint32_t *of = sl_journal_entries_of(a.journal, session, &count);
-        for (size_t k = 0; k < count; k++) {
-            const struct sl_journal_entry *e = &a.journal->entries[of[k]];
-            tellings += e->kind == SL_ENTRY_TELLING ? 1 : 0;
-            CHECK(e->kind == SL_ENTRY_OPENED || e->kind == SL_ENTRY_CLOSED ||
-                  e->kind == SL_ENTRY_TELLING);
-            CHECK_EQ(e->claimed % 86400, 0);
+        struct sl_session_walk walk = sl_session_walk(a.journal, a.all.at[i].entry->session);
+        for (struct sl_journal_entry e; sl_session_next(&walk, &e);) {
+            tellings += e.kind == SL_ENTRY_TELLING ? 1 : 0;
+            CHECK(e.kind == SL_ENTRY_OPENED || e.kind == SL_ENTRY_CLOSED ||
+                  e.kind == SL_ENTRY_TELLING);
+            CHECK_EQ(e.claimed % 86400, 0);
         }
     }
     for (size_t i = 0; i < a.journal->entry_count; i++)
-        if (a.journal->entries[i].kind == SL_ENTRY_PART) {
+        if (sl_entry_at(a.journal, i).kind == SL_ENTRY_PART) {
             parts++;
-            CHECK_EQ(a.journal->entries[i].claimed % 86400, 0);
+            CHECK_EQ(sl_entry_at(a.journal, i).claimed % 86400, 0);
         }
     CHECK(tellings == 4 && parts == 1); /* two texts that are read, two in each one's session */
     sl_archive_clear(&a);

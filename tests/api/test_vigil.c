@@ -6,6 +6,7 @@
 #include "api/crew_inside.h"
 #include "format/speech.h"
 #include "home/noted.h"
+#include "journal/copies.h"
 #include "people/speak.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })
@@ -190,11 +191,11 @@ static sl_rc read_text(struct crew *c, const char *who)
 
     inside_enter(&in, c, who);
     inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
-    while (at < j->entry_count &&
-           (j->entries[at].kind != SL_ENTRY_TEXT || j->entries[at].says->is_voice))
+    while (at < j->words.count &&
+           (j->words.at[at].kind != SL_ENTRY_TEXT || j->words.at[at].says->is_voice))
         at++;
-    world_must(at < j->entry_count, "the text");
-    sl_rc rc = sl_journal_body(j, &j->entries[at], &body, NULL);
+    world_must(at < j->words.count, "the text");
+    sl_rc rc = sl_journal_body(j, &j->words.at[at], &body, NULL);
     inside_leave(&in);
     return rc;
 }

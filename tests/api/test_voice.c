@@ -5,6 +5,7 @@
  */
 #include "api/crew_inside.h"
 #include "format/speech.h"
+#include "journal/copies.h"
 #include "people/makers.h"
 #include "people/speak.h"
 
@@ -206,7 +207,8 @@ static void trustee__speaks_for_nobody_else(void) /* VOICE-11 */
     CHECK_EQ(sl_vault_journal(in.sl, &in.o, false, &j, &in.err), SL_OK);
     size_t found = 0;
     for (size_t i = 0; i < j->entry_count; i++)
-        found += j->entries[i].kind == SL_ENTRY_SAID && j->entries[i].belief == SL_BELIEF_MALFORMED;
+        found += sl_entry_at(j, i).kind == SL_ENTRY_SAID &&
+                 sl_entry_at(j, i).belief == SL_BELIEF_MALFORMED;
     CHECK_EQ(found, 1);
     inside_leave(&in);
     crew_end(&c);
@@ -303,9 +305,9 @@ static void no__is_not_told_from_a_yes_by_who_lacks_the_text(void)
     for (size_t i = 0; i < j->entry_count; i++) {
         SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
         struct sl_said_deed said;
-        if (j->entries[i].kind != SL_ENTRY_SAID)
+        if (sl_entry_at(j, i).kind != SL_ENTRY_SAID)
             continue;
-        CHECK_EQ(sl_journal_care(j, &j->entries[i], &care, NULL), SL_OK);
+        CHECK_EQ(sl_journal_care(j, COPY(sl_entry_at(j, i)), &care, NULL), SL_OK);
         CHECK_EQ(sl_said_deed_read(sl_buf_view(&care), &said, NULL), SL_OK);
         CHECK(may_be_signature(said.signature));
         count++;

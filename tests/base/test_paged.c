@@ -135,6 +135,42 @@ static void page__that_is_lost_spoils_the_pager_for_good(void)
     CHECK_EQ(sl_paged_copy(&b, 0, 1, &copy, NULL), SL_E_SYSTEM);
 }
 
+/* Every 1000th byte of 24 MiB is what its place makes it. */
+static bool goes_through(struct sl_paged *b, bool writes)
+{
+    bool right = true;
+
+    for (size_t i = 0; i < b->len / 1000; i++) {
+        const size_t at = i * 7919 % (b->len / 1000) * 1000;
+        uint8_t byte = (uint8_t)(at / 1000 % 251);
+        if (writes)
+            sl_paged_write(b, at, &byte, 1);
+        else
+            right &= sl_paged_compare(b, at, (struct sl_view){ &byte, 1 }) == 0;
+    }
+    return right;
+}
+
+static void many_bytes__leave_next_to_nothing_in_memory(void)
+{
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2000 };
+    SL_AUTO_CLEAR(paged) b = { .pager = &pager };
+    uint8_t byte = 1;
+
+    aside_disk = (struct aside_disk){ 0 };
+    CHECK_EQ(sl_paged_grow(&b, 24u << 20, NULL), SL_OK);
+    CHECK(goes_through(&b, true) && goes_through(&b, false) && pager.frame_count == 2000);
+    CHECK_EQ(pager.page_count, 256 + 23); /* those of the first MiB, and one for each other */
+    sl_pager_shrink(&pager, HELD);
+    CHECK_EQ(pager.frame_count, 0);
+    CHECK(goes_through(&b, false) && pager.frame_count == HELD);
+    sl_paged_cut(&b, 1500000);
+    CHECK(goes_through(&b, false) && sl_paged_grow(&b, 8u << 20, NULL) == SL_OK);
+    for (size_t at = 1500000; at < b.len && byte == 1; at += 1000)
+        byte = sl_paged_compare(&b, at, (struct sl_view){ (const uint8_t *)"", 1 }) == 0;
+    CHECK(byte == 1 && pager.page_count == 256 + 23);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -142,6 +178,7 @@ int main(void)
         CASE(paged__stays_in_memory_without_a_place_or_without_room),
         CASE(paged__writes_nothing_that_was_only_read),
         CASE(page__that_is_lost_spoils_the_pager_for_good),
+        CASE(many_bytes__leave_next_to_nothing_in_memory),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -4,6 +4,7 @@
  * and what the offloading machine has to have said.
  */
 #include "care/packs.h"
+#include "journal/copies.h"
 
 static sl_rc check(struct packs *p, struct sl_checked *ret)
 {
@@ -13,7 +14,7 @@ static sl_rc check(struct packs *p, struct sl_checked *ret)
     CHECK_EQ(p->journal->shut_count, 1);
     if (p->journal->shut_count != 1)
         return SL_E_MISSING;
-    return sl_care_check(&in, &p->journal->shut[0], ret, &err);
+    return sl_care_check(&in, COPY(sl_roll_at(p->journal, p->journal->roll_count)), ret, &err);
 }
 
 static void spoil(const struct packs *p, unsigned place, uint64_t pack)

@@ -8,48 +8,48 @@
 
 #define MANY 100000u
 
-static void keyring__keeps_a_hundred_thousand_keys_where_they_are(void)
+static void keyring__keeps_a_hundred_thousand_keys_wherever_they_lie(void)
 {
     SL_AUTO_FREE(keyring) *r = NULL;
-    struct sl_secret **keys = calloc(MANY, sizeof(struct sl_secret *));
-    uint8_t key[32] = { 0 };
+    struct sl_wrapped_key *keys = calloc(MANY, sizeof *keys);
+    uint8_t key[SL_WRAPPED_KEY_BYTES] = { 0 }, back[SL_WRAPPED_KEY_BYTES];
     unsigned wrong = 0;
 
-    CHECK_EQ(sl_keyring_new(sizeof key, &r, NULL), SL_OK);
+    CHECK_EQ(sl_keyring_new(&r, NULL), SL_OK);
     for (uint32_t i = 0; keys != NULL && i < MANY; i++) {
         memcpy(key + 28, &i, sizeof i);
-        if (sl_keyring_add(r, (struct sl_view){ key, sizeof key }, &keys[i], NULL) != SL_OK)
-            break;
+        keys[i] = sl_keyring_wrap(r, key);
     }
     for (uint32_t i = 0; keys != NULL && i < MANY; i++) {
         memcpy(key + 28, &i, sizeof i);
-        wrong += keys[i] == NULL || sl_secret_expose(keys[i]).len != sizeof key ||
-                 memcmp(sl_secret_expose(keys[i]).at, key, sizeof key) != 0;
+        sl_keyring_unwrap(&keys[i], back);
+        wrong += memcmp(back, key, sizeof key) != 0;
     }
-    CHECK_EQ(wrong, 0);
+    CHECK(keys != NULL && wrong == 0);
     free(keys);
 }
 
-static void keyring__takes_the_longest_keys(void)
+static void wrapped_key__says_nothing(void)
 {
-    SL_AUTO_FREE(keyring) *r = NULL;
-    uint8_t key[SL_KEYRING_LEN_MAX];
-    struct sl_secret *first = NULL, *other = NULL;
+    SL_AUTO_FREE(keyring) *one = NULL, *other = NULL;
+    SL_AUTO_FREE(secret) *back = NULL;
+    const uint8_t key[SL_WRAPPED_KEY_BYTES] = { 1, 2, 3 };
 
-    CHECK_EQ(sl_keyring_new(sizeof key, &r, NULL), SL_OK);
-    for (unsigned i = 0; i < 40; i++) {
-        memset(key, (int)i, sizeof key);
-        CHECK_EQ(
-            sl_keyring_add(r, (struct sl_view){ key, sizeof key }, i == 0 ? &first : &other, NULL),
-            SL_OK);
-    }
-    CHECK(sl_secret_expose(first).at[0] == 0 && sl_secret_expose(first).at[1023] == 0);
-    CHECK(sl_secret_expose(other).at[0] == 39 && sl_secret_expose(other).at[1023] == 39);
+    CHECK(sl_keyring_new(&one, NULL) == SL_OK && sl_keyring_new(&other, NULL) == SL_OK);
+    const struct sl_wrapped_key first = sl_keyring_wrap(one, key),
+                                again = sl_keyring_wrap(one, key);
+    CHECK(memcmp(first.bytes, key, 8) != 0 && memcmp(first.bytes, again.bytes, 8) != 0);
+    CHECK(memcmp(first.bytes, sl_keyring_wrap(other, key).bytes, 8) != 0);
+    CHECK_EQ(sl_keyring_secret(&again, &back, NULL), SL_OK);
+    CHECK(memcmp(sl_secret_expose(back).at, key, sizeof key) == 0);
+    CHECK_EQ(sl_keyring_secret(&(struct sl_wrapped_key){ 0 }, &back, NULL),
+             SL_OK); /* a lost page */
+    CHECK(memcmp(sl_secret_expose(back).at, (const uint8_t[sizeof key]){ 0 }, sizeof key) == 0);
 }
 
 static const struct check_case cases[] = {
-    CASE(keyring__keeps_a_hundred_thousand_keys_where_they_are),
-    CASE(keyring__takes_the_longest_keys),
+    CASE(keyring__keeps_a_hundred_thousand_keys_wherever_they_lie),
+    CASE(wrapped_key__says_nothing),
 };
 
 READY_MAIN(cases)

@@ -27,6 +27,7 @@ struct film {
     struct sl_seat seats[SL_KEEPERS_MAX];
     struct sl_name_key names;
     struct sl_tag_key tags;
+    struct sl_keyring *keys;
     uint32_t away; /* keepers, when the gathering begins */
     int silent;    /* listens where the last keeper is, and never answers */
 };
@@ -69,6 +70,7 @@ static void film_new(struct film *f)
     CHECK_EQ(sl_fleet_new(&f->vault->fleet, NULL), SL_OK);
     CHECK_EQ(sl_secret_new(SL_SESSION_KEY_BYTES, &f->names.bytes, NULL), SL_OK);
     CHECK_EQ(sl_secret_new(SL_SESSION_KEY_BYTES, &f->tags.bytes, NULL), SL_OK);
+    CHECK_EQ(sl_keyring_new(&f->keys, NULL), SL_OK);
     f->session.seats = f->seats;
     f->session.need = NEED;
     f->session.seat_count = KEEPERS;
@@ -103,6 +105,7 @@ static void film_end(struct film *f)
     stop(f);
     if (f->silent >= 0)
         (void)close(f->silent);
+    sl_keyring_free(f->keys);
     sl_secret_free(f->names.bytes);
     sl_secret_free(f->tags.bytes);
     sl_fleet_free(f->vault->fleet);
@@ -112,7 +115,10 @@ static void film_end(struct film *f)
 
 static struct sl_pack_at pack_at(const struct film *f, uint64_t number)
 {
-    return (struct sl_pack_at){ &f->session, &f->names, f->tags, number, 0 };
+    return (struct sl_pack_at){ f->session,
+                                sl_keyring_wrap(f->keys, sl_secret_expose(f->names.bytes).at),
+                                sl_keyring_wrap(f->keys, sl_secret_expose(f->tags.bytes).at),
+                                number, 0 };
 }
 
 /* What the keepers say of one pack; how many shards were right. */

@@ -10,6 +10,7 @@
 #include "format/pen.h"
 #include "format/speech.h"
 #include "format/telling.h"
+#include "journal/copies.h"
 #include "journal/pen.h"
 #include "quorum/order.h"
 #include "quorum/yes.h"
@@ -314,19 +315,30 @@ static inline const struct sl_journal_session *cast_session(const struct sl_jour
                                                             const struct sl_writing *w)
 {
     for (size_t i = 0; i < j->session_count; i++)
-        if (memcmp(j->sessions[i].explained.session, w->session.session, SL_SESSION_BYTES) == 0)
-            return &j->sessions[i];
+        if (memcmp(sl_session_at(j, i).explained.session, w->session.session, SL_SESSION_BYTES) ==
+            0)
+            return COPY(sl_session_at(j, i));
     printf("Bail out! a session is not there\n");
     exit(EXIT_FAILURE);
+}
+
+/* With what it says, where it is one of the journal's words. */
+static inline const struct sl_journal_entry *cast_word(const struct sl_journal *j, size_t index)
+{
+    for (size_t i = 0; i < j->words.count; i++)
+        if (j->words.at[i].index == index)
+            return &j->words.at[i];
+    return COPY(sl_entry_at(j, index));
 }
 
 static inline const struct sl_journal_entry *cast_entry(const struct sl_journal *j,
                                                         const struct sl_writing *w, uint64_t number)
 {
+    const size_t session = cast_session(j, w)->index;
+
     for (size_t i = 0; i < j->entry_count; i++)
-        if (&j->sessions[j->entries[i].session] == cast_session(j, w) &&
-            j->entries[i].number == number)
-            return &j->entries[i];
+        if (sl_entry_at(j, i).session == session && sl_entry_at(j, i).number == number)
+            return cast_word(j, i);
     return NULL;
 }
 

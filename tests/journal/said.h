@@ -5,6 +5,7 @@
 #pragma once
 
 #include "check.h"
+#include "journal/copies.h"
 #include "journal/inside.h"
 
 static inline struct entry_link said_link(const struct sl_journal *j,
@@ -48,10 +49,9 @@ static inline bool said_alike(const struct sl_journal *j, const struct sl_journa
         return a->pack_count == b->pack_count &&
                said_part(j, a).first_pack == said_part(k, b).first_pack &&
                said_same_body(said_part(j, a).body, said_part(k, b).body);
-    return sl_entry_has_row(a) ||
-           (a->says->trustee == b->says->trustee &&
-            memcmp(a->says->to, b->says->to, sizeof a->says->to) == 0 &&
-            memcmp(a->says->request, b->says->request, sizeof a->says->request) == 0);
+    const struct sl_entry_says one = sl_entry_row(j, a).other, other = sl_entry_row(k, b).other;
+    return one.trustee == other.trustee && memcmp(one.to, other.to, sizeof one.to) == 0 &&
+           memcmp(one.request, other.request, sizeof one.request) == 0;
 }
 
 static inline bool said_held_alike(const struct sl_journal_entry *a,

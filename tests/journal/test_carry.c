@@ -60,14 +60,16 @@ static void carry__brings_to_each_what_it_was_never_given(void)
         accuses(j, 0, 3, 0, 3);
         for (size_t i = 0; i < j->entry_count; i++)
             for (size_t k = 0; k < 2; k++)
-                if ((j->entries[i].behind >> k & 1) != 0)
-                    CHECK_EQ(sl_journal_carry(j, k, &j->entries[i], NULL), SL_OK);
+                if ((sl_entry_at(j, i).behind >> k & 1) != 0)
+                    CHECK_EQ(sl_journal_carry(
+                                 j, k, (struct sl_journal_entry[]){ sl_entry_at(j, i) }, NULL),
+                             SL_OK);
         accuses(j, 0, 0, 0, 0);
     }
     SL_AUTO_FREE(journal) *again = pen_read(&c.pen, true);
     accuses(again, 0, 0, 0, 0);
     for (size_t i = 0; i < again->entry_count; i++)
-        CHECK_EQ(again->entries[i].held, FOLDER | SERVER);
+        CHECK_EQ(sl_entry_at(again, i).held, FOLDER | SERVER);
     end(&c);
 }
 

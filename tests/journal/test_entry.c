@@ -54,7 +54,7 @@ static void scene_new(struct scene *s)
     }
     CHECK_EQ(sl_home_open(&disk.os, folder_path(s->c.pen.dir, "home"), true, &s->home, NULL),
              SL_OK);
-    sl_home_rows_held(s->home, 0);
+    sl_home_journal_held(s->home, 0);
 }
 
 static void scene_end(struct scene *s)
@@ -78,20 +78,21 @@ static void says_the_same(const struct sl_journal *j, const struct sl_journal *h
     for (size_t i = 0; i < j->keeper_count; i++)
         CHECK(j->keepers[i].lied + j->keepers[i].lacks + j->keepers[i].foreign == 0);
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        size_t session = sl_journal_session(held, j->sessions[e->session].explained.session);
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        size_t session = sl_journal_session(held, sl_session_at(j, e.session).explained.session);
         const struct sl_journal_entry *same =
-            &held->entries[sl_journal_find(held, session, e->number)];
-        CHECK(said_alike(j, e, held, same) && said_held_alike(e, same));
+            COPY(sl_entry_at(held, sl_journal_find(held, session, e.number)));
+        CHECK(said_alike(j, &e, held, same) && said_held_alike(&e, same));
     }
     CHECK_EQ(j->roll_count, 2);
     for (size_t i = 0; i < j->roll_count; i++) {
-        const struct sl_roll *a = &j->rolls[i], *b = &held->rolls[i];
-        const struct sl_journal_entry *last = NULL;
-        CHECK(strcmp(a->name, b->name) == 0 && strcmp(a->given_name, a->name) == 0);
-        CHECK(a->whole == (i == 0) && a->part_count == (i == 0 ? 5 : PARTS - 5));
-        CHECK_EQ(sl_journal_part_of(j, b->last, &last, NULL), SL_OK);
-        CHECK(last == &j->entries[a->parts[a->part_count - 1]]);
+        const struct sl_roll a = sl_roll_at(j, i), *b = COPY(sl_roll_at(held, i));
+        struct sl_journal_entry last = { 0 };
+        bool found = false;
+        CHECK(strcmp(a.name, b->name) == 0);
+        CHECK(a.whole == (i == 0) && a.part_count == (i == 0 ? 5 : PARTS - 5));
+        CHECK_EQ(sl_journal_part_of(j, b->last, &last, &found, NULL), SL_OK);
+        CHECK(found && last.index == sl_roll_part(j, &a, a.part_count - 1).index);
     }
 }
 
@@ -105,7 +106,7 @@ static void parts__put_aside_say_the_same(void)
     for (unsigned round = 0; round < 3; round++) {
         SL_AUTO_FREE(journal) *j = NULL;
         CHECK_EQ(look(&s, round == 2, &j), SL_OK);
-        CHECK(disk.reads > 0 && sl_rows_memory(j->told->rows) == 0);
+        CHECK(disk.reads > 0 && j->pager->frame_count == 1);
         CHECK(sl_journal_leaves(j, 1u << 20) > sl_journal_leaves(held, 1u << 20));
         says_the_same(j, held);
     }
@@ -126,7 +127,8 @@ static void parts__that_cannot_be_read_back_accuse_nobody(void)
             sl_rc rc = look(&s, thorough, &j);
             hit = disk.reads >= at;
             disk.fails_at = 0;
-            CHECK(rc == SL_OK || (hit && rc == SL_E_SYSTEM));
+
+            CHECK(hit ? rc == SL_E_SYSTEM : rc == SL_OK);
             if (rc == SL_OK)
                 says_the_same(j, held);
             failed += rc == SL_OK ? 0 : 1;
@@ -139,18 +141,20 @@ static void parts__that_cannot_be_read_back_accuse_nobody(void)
 static void anew__accuses_nobody_where_parts_cannot_be_read_back(void)
 {
     struct scene s;
-    struct sl_journal *j = NULL;
-    bool same = false;
+    unsigned at = 1;
 
     scene_new(&s);
-    CHECK_EQ(look(&s, false, &j), SL_OK);
-    for (disk.fails_at = 1, disk.reads = 1; disk.reads >= disk.fails_at - 1; disk.fails_at++) {
+    for (bool hit = true, same = false; hit; at++) {
+        SL_AUTO_FREE(journal) *j = NULL;
+        disk.fails_at = 0;
+        CHECK_EQ(look(&s, false, &j), SL_OK);
         disk.reads = 0;
+        disk.fails_at = at;
         sl_rc rc = sl_journal_anew(j, 0, NULL, NULL, &same, NULL);
-        CHECK(disk.reads >= disk.fails_at ? rc == SL_E_SYSTEM : rc == SL_OK && same);
+        hit = disk.reads >= at;
+        CHECK(hit ? rc == SL_E_SYSTEM : rc == SL_OK && same);
     }
-    CHECK(disk.fails_at > PARTS);
-    sl_journal_free(j);
+    CHECK(at > PARTS);
     scene_end(&s);
 }
 
@@ -206,7 +210,7 @@ static void lists__keep_what_is_unusual(void)
     spoil(&s, 3, 0);
     pen_lose(&s.c.pen, s.capture, 4, 1);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
-    CHECK(j->keepers[0].listing->count == 3 && j->keepers[1].listing->count == 0);
+    CHECK(j->keepers[0].listing->rows.count == 3 && j->keepers[1].listing->rows.count == 0);
     CHECK(sl_journal_listed(j, 0) == j->entry_count && sl_journal_listed(j, 1) == j->entry_count);
     CHECK(ask_first(j, &s, 1) == SL_OK && ask_first(j, &s, 2) == SL_OK);
     CHECK(ask_first(j, &s, 3) == SL_E_BROKEN && ask_first(j, &s, 4) == SL_E_MISSING);
@@ -245,8 +249,7 @@ static void lists__put_aside_accuse_the_same_or_fail(void)
     struct scene s;
 
     scene_new(&s);
-    sl_home_rows_held(s.home, SL_ROWS_HELD);
-    sl_home_names_held(s.home, 0);
+
     for (size_t i = 0; i < 30; i++) {
         const struct pen_part part = { .roll = { { 3 } }, .name = "A003", .number = i };
         pen_writes_part(&s.c.pen, s.capture, &part, hash);
@@ -289,12 +292,12 @@ static void slips__are_all_read_however_many_there_are(void)
         free(paths[i]);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK_EQ(j->keepers[1].lied, 1);
-    CHECK(j->roll_count == 3 && j->rolls[2].part_count == parts);
+    CHECK(j->roll_count == 3 && sl_roll_at(j, 2).part_count == parts);
     CHECK_EQ(j->entry_count, sl_journal_listed(j, 0));
     size_t last = j->entry_count - 1;
-    while (j->entries[last].kind != SL_ENTRY_PART)
+    while (sl_entry_at(j, last).kind != SL_ENTRY_PART)
         last--;
-    spoil(&s, j->entries[last].number, 0);
+    spoil(&s, sl_entry_at(j, last).number, 0);
     CHECK(sl_journal_anew(j, 0, NULL, NULL, &same, NULL) == SL_OK && !same);
     scene_end(&s);
 }

@@ -65,7 +65,7 @@ static void all_is_there(const struct sl_journal *j, uint32_t held)
     CHECK_EQ(j->entry_count, ENTRIES);
     CHECK_EQ(j->gaps + j->convicted + j->missing, 0);
     for (size_t i = 0; i < j->entry_count; i++)
-        CHECK_EQ(j->entries[i].held, held);
+        CHECK_EQ(sl_entry_at(j, i).held, held);
     for (size_t i = 0; i < j->keeper_count; i++)
         CHECK_EQ(j->keepers[i].lied + j->keepers[i].lacks + j->keepers[i].foreign, 0);
 }

@@ -142,7 +142,7 @@ static bool zero(const void *at, size_t len)
 static void again__leaves_no_session_key_in_plain_memory(void)
 {
     struct cast c;
-    struct sl_tag_key tags = { 0 };
+
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
 
     cast_new(&c);
@@ -152,12 +152,12 @@ static void again__leaves_no_session_key_in_plain_memory(void)
     CHECK(zero(mine->name_key, 32) && zero(mine->tag_key, 32));
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, true);
     const struct sl_journal_session *s = cast_session(j, c.pen.maker);
-    CHECK(sl_secret_same(s->names.bytes, c.pen.maker->names.bytes));
-    CHECK_EQ(sl_journal_part(j, cast_entry(j, c.pen.maker, 3), &body, &tags, NULL), SL_OK);
-    CHECK(tags.bytes != NULL && sl_secret_same(tags.bytes, c.pen.maker->tags.bytes));
+    CHECK(copy_is_key(&s->names, c.pen.maker->names.bytes));
+    CHECK_EQ(sl_journal_part(j, cast_entry(j, c.pen.maker, 3), &body, NULL), SL_OK);
+    CHECK(copy_is_key(&s->tags, c.pen.maker->tags.bytes));
     CHECK(body.len > 0);
     CHECK(zero(sl_secret_expose(j->room.guarded).at, SL_SLIP_BYTES)); /* no slip stays open */
-    sl_secret_free(tags.bytes);
+
     cast_end(&c);
 }
 

@@ -15,19 +15,21 @@ static void put_number(uint8_t name[SL_NAME_BYTES], uint32_t number)
 
 static void doubted__are_the_first_names_however_many_are_wrong(void)
 {
-    static uint8_t names[NAMES][SL_NAME_BYTES];
-    static struct listed rows[NAMES];
-    static struct listing listing = { .at = rows, .count = NAMES, .names.at = names };
+    SL_AUTO_CLEAR(pager) pager = { 0 };
+    static struct listing listing;
     static struct sl_journal j = { .keeper_count = 1, .keepers[0].listing = &listing };
     const struct sl_seen before = { 0 };
     struct sl_seen now = { 0 };
     unsigned wrong = 0;
 
+    listing.rows = sl_table_new(&pager, offsetof(struct listed, row));
     for (uint32_t i = 0; i < NAMES; i++) { /* the first come last */
-        put_number(names[i], NAMES - 1 - i);
-        rows[i].state = LISTED_WRONG;
+        struct listed at = { .state = LISTED_WRONG };
+        put_number(at.name, NAMES - 1 - i);
+        CHECK(sl_table_add(&listing.rows, &at, NULL) == SL_OK);
     }
     CHECK_EQ(sl_journal_doubted(&j, &before, &now, NULL), SL_OK);
+    sl_table_clear(&listing.rows);
     CHECK_EQ(now.count, SL_SEEN_SESSIONS_MAX);
     for (uint32_t i = 0; i < now.count; i++) {
         uint8_t want[SL_SESSION_BYTES] = { 0 };

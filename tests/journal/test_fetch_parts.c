@@ -4,6 +4,7 @@
  * it is noticed, although the journal was known before.
  */
 #include "journal/cast.h"
+#include "journal/copies.h"
 
 struct scene {
     struct cast c;
@@ -48,7 +49,8 @@ static bool is_same(const struct scene *s)
 {
     bool same = false;
 
-    CHECK_EQ(sl_journal_anew(s->j, s->j->rolls[0].locker, &s->j->rolls[0], NULL, &same, NULL),
+    CHECK_EQ(sl_journal_anew(s->j, sl_roll_at(s->j, 0).locker, COPY(sl_roll_at(s->j, 0)), NULL,
+                             &same, NULL),
              SL_OK);
     return same;
 }
@@ -60,7 +62,7 @@ static void anew__finds_what_is_right_at_every_keeper(void)
 
     scene_new(&s);
     CHECK(is_same(&s));
-    CHECK_EQ(sl_journal_anew(s.j, s.j->rolls[0].locker, NULL, NULL, &same, NULL), SL_OK);
+    CHECK_EQ(sl_journal_anew(s.j, sl_roll_at(s.j, 0).locker, NULL, NULL, &same, NULL), SL_OK);
     CHECK(same);
     scene_end(&s);
 }

@@ -48,11 +48,11 @@ static void limit__a_flood_under_drawn_keys_is_counted_and_left_out(void)
     CHECK(strcmp(j->over_text, "keys that nobody named") == 0);
     CHECK_EQ(cast_belief(j, w, 1), SL_BELIEF_YES);
     for (size_t i = 0; i < j->entry_count; i++) { /* each is still found where it lies */
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry e = sl_entry_at(j, i);
         struct sl_object name;
         struct sl_view bytes;
-        CHECK_EQ(sl_journal_slip_at(j, 1, e, &j->room, &name, &bytes, NULL),
-                 (e->held & OTHER) != 0 ? SL_OK : SL_E_MISSING);
+        CHECK_EQ(sl_journal_slip_at(j, 1, &e, &j->room, &name, &bytes, NULL),
+                 (e.held & OTHER) != 0 ? SL_OK : SL_E_MISSING);
     }
     sl_writing_free(w);
     cast_end(&c);

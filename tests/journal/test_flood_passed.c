@@ -123,9 +123,9 @@ static void passed__is_read_once_its_author_is_named(void)
 static const struct sl_head *left_out(const struct scene *s, const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->session_count; i++)
-        for (size_t k = 0; j->sessions[i].left_out && k < COUNT; k++)
-            if (memcmp(s->flood[k].session, j->sessions[i].explained.session, SL_SESSION_BYTES) ==
-                0)
+        for (size_t k = 0; sl_session_at(j, i).left_out && k < COUNT; k++)
+            if (memcmp(s->flood[k].session, sl_session_at(j, i).explained.session,
+                       SL_SESSION_BYTES) == 0)
                 return &s->flood[k];
     printf("Bail out! nothing was left out\n");
     exit(EXIT_FAILURE);
@@ -145,7 +145,8 @@ static void passed__is_read_once_somebody_has_seen_it(void)
         SL_AUTO_FREE(journal) *j = look(&s, false);
         bool there = false;
         for (size_t i = 0; i < j->entry_count; i++)
-            there |= memcmp(said_link(j, &j->entries[i]).hash, one->hash, sizeof one->hash) == 0;
+            there |= memcmp(said_link(j, COPY(sl_entry_at(j, i))).hash, one->hash,
+                            sizeof one->hash) == 0;
         CHECK(there);
         CHECK_EQ(j->over_sessions, 20);
         CHECK_EQ(j->unbelieved, COUNT);

@@ -3,9 +3,7 @@
  * What a keeper lists: a slip of another length was cut, one whose length is not said is asked for.
  * Names that are put aside are found as those in memory are.
  */
-#include "check.h"
-#include "fake/os_fault.h"
-#include "fake/vault.h"
+#include "fake/aside.h"
 #include "journal/listing.h"
 
 static const uint64_t SAID[] = { SL_SLIP_BYTES, 100, UINT64_MAX, UINT64_MAX };
@@ -47,37 +45,38 @@ static sl_rc get(struct sl_keeper *k, const struct sl_object *name, uint64_t fro
     return WHOLE[kind] ? SL_OK : sl_fail(err, SL_E_BROKEN, "another length");
 }
 
-static struct listing *read_so_many(size_t count)
+static struct listing *read_so_many(struct sl_pager *pager, size_t count)
 {
     static const struct sl_keeper_kind kind = { .scheme = "fake", .list = list, .get = get };
     struct sl_keeper handle = { .kind = &kind };
     struct listing *l = NULL;
 
     listed = count;
-    CHECK_EQ(sl_listing_read(&handle, &l, NULL), SL_OK);
+    CHECK_EQ(sl_listing_read(&handle, pager, &l, NULL), SL_OK);
     if (l == NULL)
         abort();
+    CHECK_EQ(sl_listing_order(l, NULL), SL_OK);
     return l;
 }
 
 /* Each under its name, and nothing before, between or behind them. */
 static bool has_all(struct listing *l)
 {
-    bool all = l->count == listed && sl_listing_find(l, name_of(2 * listed).name) == NULL;
+    struct listed at;
+    bool all = l->rows.count == listed && !sl_listing_find(l, name_of(2 * listed).name, &at);
 
-    for (size_t i = 0; i < listed && all; i++) {
-        uint8_t name[SL_NAME_BYTES];
-        all = sl_listing_find(l, name_of(2 * i).name) == NULL &&
-              sl_listing_find(l, name_of(2 * i + 1).name) == &l->at[i] &&
-              l->at[i].odd_size != WHOLE[i % KINDS] && sl_listing_name(l, i, name, NULL) == SL_OK &&
-              memcmp(name, name_of(2 * i + 1).name, sizeof name) == 0;
-    }
-    return all && l->failed.rc == SL_OK;
+    for (size_t i = 0; i < listed && all; i++)
+        all = !sl_listing_find(l, name_of(2 * i).name, &at) &&
+              sl_listing_find(l, name_of(2 * i + 1).name, &at) && at.row == i &&
+              at.odd_size != WHOLE[i % KINDS] &&
+              memcmp(sl_listing_at(l, i).name, name_of(2 * i + 1).name, sizeof at.name) == 0;
+    return all && sl_pager_sound(l->rows.bytes.pager, NULL) == SL_OK;
 }
 
 static void listing__asks_how_long_a_slip_is_where_that_is_not_said(void)
 {
-    struct listing *l = read_so_many(KINDS);
+    SL_AUTO_CLEAR(pager) pager = { 0 };
+    struct listing *l = read_so_many(&pager, KINDS);
 
     CHECK(has_all(l));
     sl_listing_free(l);
@@ -85,70 +84,42 @@ static void listing__asks_how_long_a_slip_is_where_that_is_not_said(void)
 
 /* ---- aside ---- */
 
-struct place {
-    char dir[FOLDER_TEXT];
-    struct os_fault disk;
-    struct sl_vault *vault;
-    struct sl_home *home;
-};
-
-static void place_new(struct place *p, uint64_t calls, uint64_t fails_at)
-{
-    folder_new(NULL, p->dir);
-    p->vault = fake_vault(p->dir, 2, 1);
-    os_fault_start(&p->disk, calls, FAULT_ERRNO, fails_at, EIO);
-    CHECK_EQ(sl_home_open(&p->disk.os, folder_path(p->dir, "home"), true, &p->home, NULL), SL_OK);
-}
-
-static void place_end(struct place *p)
-{
-    sl_home_free(p->home);
-    sl_vault_free(p->vault);
-    folder_remove(p->dir);
-}
-
+/* These names begin alike, as a keeper's would that makes them up. */
 static void names__put_aside_are_found_alike(void)
 {
-    static const size_t counts[] = { 0, 1, 31, 32, 33, 64, 1000 };
-    static struct place p;
+    static const size_t counts[] = { 0, 1, 31, 32, 33, 64, 128, 1000, 20000 };
 
-    place_new(&p, 0, 0);
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
-        struct listing *l = read_so_many(counts[i]);
-        const size_t before = sl_listing_memory(l);
-        sl_listing_put_aside(l, p.home, p.vault);
-        CHECK(has_all(l));
-        CHECK(counts[i] < 2 || sl_listing_memory(l) < before / 4);
+        SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 };
+        struct listing *l = read_so_many(&pager, counts[i]);
+        CHECK(has_all(l) && pager.frame_count <= 2);
         CHECK_EQ(sl_listing_thin(l, 0, NULL), SL_OK); /* none of them is usual */
-        CHECK(has_all(l) && l->aside == NULL);
+        CHECK(has_all(l));
         sl_listing_free(l);
     }
-    place_end(&p);
 }
 
 static void names__stay_where_the_home_takes_none(void)
 {
-    static struct place p;
-    struct listing *l = read_so_many(1000);
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 };
 
-    place_new(&p, FAULT_BIT(CALL_PWRITEV), 3);
-    sl_listing_put_aside(l, p.home, p.vault);
-    CHECK(l->aside == NULL && has_all(l));
+    aside_disk = (struct aside_disk){ .room = (size_t)2 * SL_ASIDE_PAGE_BYTES };
+    struct listing *l = read_so_many(&pager, 1000);
+    CHECK(pager.full && has_all(l));
     sl_listing_free(l);
-    place_end(&p);
 }
 
 static void names__that_cannot_be_read_back_are_not_just_absent(void)
 {
-    static struct place p;
-    struct listing *l = read_so_many(1000);
+    SL_AUTO_CLEAR(pager) pager = { .aside = &ASIDE, .held_most = 2 };
+    struct listed at;
 
-    place_new(&p, FAULT_BIT(CALL_PREADV), 1);
-    sl_listing_put_aside(l, p.home, p.vault);
-    CHECK(sl_listing_find(l, name_of(1).name) == NULL);
-    CHECK_EQ(l->failed.rc, SL_E_SYSTEM);
+    aside_disk = (struct aside_disk){ 0 };
+    struct listing *l = read_so_many(&pager, 1000);
+    aside_disk.fails_at = aside_disk.reads + 1;
+    CHECK(!sl_listing_find(l, name_of(1).name, &at));
+    CHECK_EQ(sl_pager_sound(&pager, NULL), SL_E_SYSTEM);
     sl_listing_free(l);
-    place_end(&p);
 }
 
 int main(void)

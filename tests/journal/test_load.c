@@ -4,6 +4,7 @@
  * and accuse nobody; a session that contradicts itself is convicted; what is missing or wrong at
  * one keeper is that keeper's.
  */
+#include "journal/copies.h"
 #include "journal/pen.h"
 
 #define SLIPS_MAX 64u
@@ -40,7 +41,7 @@ static void journal__keeps_and_counts_an_unknown_kind(void)
         CHECK_EQ(j->unknown_kinds, 1);
         CHECK_EQ(j->unbelieved, 0);
         for (size_t i = 0; i < j->entry_count; i++)
-            CHECK_EQ(j->entries[i].held, 7);
+            CHECK_EQ(sl_entry_at(j, i).held, 7);
     }
     pen_end(&p);
 }
@@ -110,8 +111,8 @@ static void journal__believes_an_author_as_far_as_the_role_goes(void)
     nobody_is_accused(j);
     CHECK_EQ(j->unbelieved, 3);
     CHECK_EQ(j->roll_count, 1);
-    CHECK(j->roll_count == 1 && strcmp(j->rolls[0].name, "A001") == 0 &&
-          strcmp(j->rolls[0].author, "set") == 0);
+    CHECK(j->roll_count == 1 && strcmp(sl_roll_at(j, 0).name, "A001") == 0 &&
+          strcmp(sl_roll_at(j, 0).author, "set") == 0);
     sl_writing_free(w);
     sl_writing_free(f);
     sl_secret_free(set.bytes);
@@ -145,7 +146,7 @@ static void journal__convicts_a_session_of_two_entries_of_one_number(void)
     pen_care(&p, p.maker, SL_ENTRY_CLOSED, (struct sl_view){ (const uint8_t *)"x", 1 }, 2);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
     CHECK_EQ(j->convicted, 1);
-    CHECK(j->sessions[0].convicted && !j->sessions[0].believed);
+    CHECK(sl_session_at(j, 0).convicted && !sl_session_at(j, 0).believed);
     CHECK_EQ(j->roll_count, 0); /* nothing of it is believed any more */
     for (size_t i = 0; i < count; i++)
         free(slips[i]);
@@ -412,8 +413,8 @@ static void journal__believes_no_part_that_names_another_locker_than_it_is_seale
     nobody_is_accused(j);
     CHECK_EQ(j->unbelieved, 1);
     CHECK_EQ(j->roll_count, 1);
-    CHECK(sl_journal_roll(j, 1, (struct sl_view){ (const uint8_t *)"A001", 4 }) == NULL);
-    CHECK(sl_journal_roll(j, 0, (struct sl_view){ (const uint8_t *)"B001", 4 }) != NULL);
+    CHECK(copy_of_roll(j, 1, (struct sl_view){ (const uint8_t *)"A001", 4 }) == NULL);
+    CHECK(copy_of_roll(j, 0, (struct sl_view){ (const uint8_t *)"B001", 4 }) != NULL);
     pen_end(&p);
 }
 
@@ -487,14 +488,15 @@ static void journal__opens_a_body_from_whoever_has_it(void)
     sl_id_draw(&part.roll);
     pen_writes_part(&p, p.maker, &part, hash);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
-    CHECK_EQ(sl_journal_body(j, &j->entries[0], &body, NULL), SL_OK);
+    CHECK_EQ(sl_journal_body(j, COPY(sl_entry_at(j, 0)), &body, NULL), SL_OK);
     CHECK(body.len > 0);
     for (unsigned i = 0; i < 2; i++) { /* wrong at the first: from the second; wrong at both: no */
         size_t count = pen_slips(&p, i, slips, SLIPS_MAX), before = body.len;
         CHECK_EQ(count, 1);
         scribble(slips[0]);
         free(slips[0]);
-        CHECK_EQ(sl_journal_body(j, &j->entries[0], &body, NULL), i == 0 ? SL_OK : SL_E_BROKEN);
+        CHECK_EQ(sl_journal_body(j, COPY(sl_entry_at(j, 0)), &body, NULL),
+                 i == 0 ? SL_OK : SL_E_BROKEN);
         CHECK(i == 0 ? body.len == 2 * before : body.len == before);
         CHECK(j->keepers[i].lied > 0);
     }

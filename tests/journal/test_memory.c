@@ -76,7 +76,7 @@ static size_t remembered(const struct sl_journal *j)
     size_t count = 0;
 
     for (size_t i = 0; i < j->entry_count; i++)
-        count += said_link(j, &j->entries[i]).remembered.sheet > 0 ? 1 : 0;
+        count += said_link(j, COPY(sl_entry_at(j, i))).remembered.sheet > 0 ? 1 : 0;
     return count;
 }
 
@@ -92,18 +92,18 @@ static void says_the_same(const struct scene *s, const struct sl_journal *j)
     CHECK_EQ(j->gaps, fresh->gaps);
     CHECK_EQ(j->convicted, fresh->convicted);
     CHECK_EQ(j->unbelieved, fresh->unbelieved);
-    CHECK_EQ(j->told->head_count, fresh->told->head_count);
+    CHECK_EQ(j->told->heads.count, fresh->told->heads.count);
     for (size_t i = 0; i < j->keeper_count; i++) {
         CHECK_EQ(j->keepers[i].lacks, fresh->keepers[i].lacks);
         CHECK_EQ(j->keepers[i].lied, fresh->keepers[i].lied);
         CHECK_EQ(j->keepers[i].foreign, fresh->keepers[i].foreign);
     }
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
-        size_t session = sl_journal_session(fresh, j->sessions[e->session].explained.session);
-        size_t at = sl_journal_find(fresh, session, e->number);
-        CHECK(at < fresh->entry_count && said_alike(j, e, fresh, &fresh->entries[at]) &&
-              said_held_alike(e, &fresh->entries[at]));
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        size_t session = sl_journal_session(fresh, sl_session_at(j, e.session).explained.session);
+        size_t at = sl_journal_find(fresh, session, e.number);
+        CHECK(at < fresh->entry_count && said_alike(j, &e, fresh, COPY(sl_entry_at(fresh, at))) &&
+              said_held_alike(&e, COPY(sl_entry_at(fresh, at))));
     }
 }
 
@@ -169,7 +169,7 @@ static void memory__is_asked_before_a_keeper(void)
 static void memory__gives_a_part_with_the_keys_of_its_session(void)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES), again = sl_buf_upto(SL_SLIP_BYTES);
-    struct sl_tag_key tags = { 0 }, same = { 0 };
+
     struct scene s;
 
     scene_new(&s);
@@ -177,15 +177,14 @@ static void memory__gives_a_part_with_the_keys_of_its_session(void)
     SL_AUTO_FREE(journal) *thorough = look(&s, true);
     SL_AUTO_FREE(journal) *j = look(&s, false);
     const struct sl_journal_entry *part = cast_entry(thorough, s.capture, 1);
-    CHECK_EQ(sl_journal_part(thorough, part, &body, &tags, NULL), SL_OK);
+    CHECK_EQ(sl_journal_part(thorough, part, &body, NULL), SL_OK);
     spoil_all(&s, 0);
     spoil_all(&s, 1);
-    CHECK_EQ(sl_journal_part(j, cast_entry(j, s.capture, 1), &again, &same, NULL), SL_OK);
+    CHECK_EQ(sl_journal_part(j, cast_entry(j, s.capture, 1), &again, NULL), SL_OK);
     CHECK(body.len > 0 && body.len == again.len && memcmp(body.at, again.at, body.len) == 0);
-    CHECK(same.bytes != NULL && sl_secret_same(tags.bytes, same.bytes));
-    CHECK_EQ(sl_journal_part(thorough, part, &again, &same, NULL), SL_E_BROKEN); /* asks keepers */
-    sl_secret_free(tags.bytes);
-    sl_secret_free(same.bytes);
+    CHECK(copy_is_key(&cast_session(j, s.capture)->tags, s.capture->tags.bytes));
+    CHECK_EQ(sl_journal_part(thorough, part, &again, NULL), SL_E_BROKEN); /* asks keepers */
+
     scene_end(&s);
 }
 
@@ -469,19 +468,20 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
 /* What the locker's file said of each part is what the journal says, and of nothing else. */
 static void parts_are_known(struct scene *s, bool known)
 {
+    SL_AUTO_CLEAR(pager) pager = { 0 };
     SL_AUTO_FREE(parts) *parts = NULL;
 
-    CHECK_EQ(sl_parts_open(s->home, s->c.pen.vault, &parts, NULL), SL_OK);
+    CHECK_EQ(sl_parts_open(s->home, s->c.pen.vault, &pager, &parts, NULL), SL_OK);
     SL_AUTO_FREE(journal) *j = look(s, false);
     CHECK(s->said[0] == '\0'); /* a damaged one costs opening them again */
     CHECK(j->parts == NULL);
     for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry *e = &j->entries[i];
+        const struct sl_journal_entry e = sl_entry_at(j, i);
         struct sl_part_told told = { 0 };
-        CHECK_EQ(sl_parts_tell(parts, said_link(j, e).hash, &told, NULL), SL_OK);
-        CHECK_EQ(told.known, known && e->kind == SL_ENTRY_PART);
+        CHECK_EQ(sl_parts_tell(parts, said_link(j, &e).hash, &told, NULL), SL_OK);
+        CHECK_EQ(told.known, known && e.kind == SL_ENTRY_PART);
         CHECK(!told.known ||
-              (told.locker == e->locker && said_same_body(told.body, said_part(j, e).body)));
+              (told.locker == e.locker && said_same_body(told.body, said_part(j, &e).body)));
     }
     says_the_same(s, j);
 }

@@ -141,9 +141,10 @@ static void sessions__keep_nothing_that_others_have(void)
     for (unsigned round = 0; round < 2; round++) { /* from keepers, from the home */
         SL_AUTO_FREE(journal) *j = ask_people(&s);
         CHECK_EQ(sl_journal_recall(j, s.home, NULL, NULL), SL_OK);
-        const struct sl_journal_session
-            *one = &j->sessions[sl_journal_session(j, s.kits[0]->session.session)],
-            *other = &j->sessions[sl_journal_session(j, s.kits[1]->session.session)];
+        const struct sl_journal_session *one = COPY(sl_session_at(
+                                            j, sl_journal_session(j, s.kits[0]->session.session))),
+                                        *other = COPY(sl_session_at(
+                                            j, sl_journal_session(j, s.kits[1]->session.session)));
         CHECK(one->author[0] != '\0' && one->author == other->author);
         CHECK(one->explained.seats == other->explained.seats);
         CHECK(memcmp(one->explained.seats, s.kits[0]->session.seats,
@@ -151,8 +152,8 @@ static void sessions__keep_nothing_that_others_have(void)
     }
     SL_AUTO_FREE(journal) *whole = pen_read(&s.c.pen, false);
     CHECK_EQ(sl_journal_recall(whole, s.home, NULL, NULL), SL_OK);
-    CHECK(whole->missing == 0 && whole->told->named_count == 0);
-    CHECK(whole->told->verdicts == NULL && whole->told->loading == NULL);
+    CHECK(whole->missing == 0 && whole->told->named.count == 0);
+    CHECK(whole->told->verdicts.count == 0 && whole->told->loading.count == 0);
     scene_end(&s);
 }
 
@@ -199,15 +200,15 @@ static void says_the_same(const struct sl_journal *j, const struct sl_journal *a
         CHECK_EQ(j->keepers[i].foreign, all->keepers[i].foreign);
     }
     for (size_t i = 0; i < all->entry_count; i++) {
-        const struct sl_journal_entry *e = &all->entries[i];
-        const struct sl_journal_session *s = &all->sessions[e->session];
+        const struct sl_journal_entry *e = COPY(sl_entry_at(all, i));
+        const struct sl_journal_session *s = COPY(sl_session_at(all, e->session));
         size_t at = sl_journal_find(j, sl_journal_session(j, s->explained.session), e->number);
         CHECK(at < j->entry_count);
         if (at == j->entry_count)
             continue;
-        CHECK_EQ(j->entries[at].held, e->held);
-        CHECK(said_alike(j, &j->entries[at], all, e) ||
-              (j->entries[at].unread && !sl_journal_is_person(s->role)));
+        CHECK_EQ(sl_entry_at(j, at).held, e->held);
+        CHECK(said_alike(j, COPY(sl_entry_at(j, at)), all, e) ||
+              (sl_entry_at(j, at).unread && !sl_journal_is_person(s->role)));
     }
 }
 

@@ -2,6 +2,7 @@
  *
  * Rolls put together from parts: chains, forks, holes, namesakes.
  */
+#include "journal/copies.h"
 #include "journal/pen.h"
 #include "journal/said.h"
 
@@ -17,7 +18,7 @@ static void part(struct sl_writing *w, const struct sl_id *roll, const char *nam
 
 static const struct sl_roll *roll(struct sl_journal *j, const char *name)
 {
-    return sl_journal_roll(j, 0, (struct sl_view){ (const uint8_t *)name, strlen(name) });
+    return copy_of_roll(j, 0, (struct sl_view){ (const uint8_t *)name, strlen(name) });
 }
 
 /* PART-19 */
@@ -36,7 +37,7 @@ static void roll__is_a_chain_of_parts(void)
     CHECK_EQ(r != NULL ? r->part_count : 0, 5);
     CHECK(roll(j, "A001~2") == NULL && roll(j, "B001") == NULL && roll(j, "A00") == NULL);
     for (size_t i = 0; r != NULL && i < r->part_count; i++)
-        CHECK_EQ(said_part(j, &j->entries[r->parts[i]]).body.number, i);
+        CHECK_EQ(said_part(j, COPY(sl_roll_part(j, r, i))).body.number, i);
     pen_end(&p);
 }
 
@@ -154,7 +155,8 @@ static void roll__of_a_name_that_is_taken_gets_a_number(void)
     CHECK(roll(j, "A001~4") == NULL && roll(j, "A002") != NULL && roll(j, "A002~2") == NULL);
     SL_AUTO_FREE(journal) *again = pen_read(&p, false);
     for (size_t i = 0; i < j->roll_count && again->roll_count == j->roll_count; i++)
-        CHECK(sl_id_same(&j->rolls[i].id, &again->rolls[i].id)); /* the same names every time */
+        CHECK(sl_id_same(&COPY(sl_roll_at(j, i))->id,
+                         &COPY(sl_roll_at(again, i))->id)); /* the same names every time */
     pen_end(&p);
 }
 
@@ -264,11 +266,11 @@ static void verdict__is_believed_of_its_own_roll_only(void)
     others.flags = SL_VERDICT_ALL;
     verdict(member, &others);
     SL_AUTO_FREE(journal) *none = pen_read(&p, true);
-    CHECK(roll(none, "A001") != NULL && roll(none, "A001")->verdict == NULL);
+    CHECK(roll(none, "A001") != NULL && !roll(none, "A001")->has_verdict);
     verdict(p.maker, &right);
     SL_AUTO_FREE(journal) *j = pen_read(&p, true);
     const struct sl_roll *of = roll(j, "A001");
-    CHECK(of != NULL && of->verdict != NULL && of->verdict_flags == 3);
+    CHECK(of != NULL && of->has_verdict && of->verdict_flags == 3);
     sl_writing_free(member);
     sl_secret_free(sign.bytes);
     pen_end(&p);
@@ -292,7 +294,7 @@ static void verdict__is_that_of_the_last_run(void)
         verdict(run[i], &v);
         SL_AUTO_FREE(journal) *j = pen_read(&p, true);
         const struct sl_roll *of = roll(j, "A001");
-        CHECK(of != NULL && of->verdict != NULL && of->verdict_flags == flags[i]);
+        CHECK(of != NULL && of->has_verdict && of->verdict_flags == flags[i]);
     }
     for (size_t i = 0; i < 4; i++)
         sl_writing_free(run[i]);
@@ -306,7 +308,7 @@ static void number__is_that_of_the_first_session(void)
     uint8_t hash[SL_SHA256_BYTES];
     struct sl_id id = { { 9 } }, other = { { 8 } };
     char first[SL_ROLL_NUMBER_TEXT], gone[SL_ROLL_NUMBER_TEXT];
-    const struct sl_roll *shares = NULL;
+    struct sl_roll shares[2];
 
     pen_new(&p, 3);
     pen_opened(&p, p.maker, PEN_ALL);
@@ -322,14 +324,14 @@ static void number__is_that_of_the_first_session(void)
     const struct sl_roll *a = roll(j, "A001"), *b = roll(j, "B001");
     CHECK(a != NULL && strcmp(a->number, first) == 0);
     CHECK(b != NULL && strcmp(b->number, gone) == 0);
-    CHECK(sl_journal_numbered(j, first, &shares) == a && shares == NULL);
-    CHECK(sl_journal_numbered(j, "A001", &shares) == NULL && shares == NULL);
+    CHECK(sl_journal_numbered(j, first, shares) == 1 && a != NULL && shares[0].index == a->index);
+    CHECK(sl_journal_numbered(j, "A001", shares) == 0);
     struct sl_age_identity *camera = SL_TAKE(p.vault->locker_identities[0]);
     SL_AUTO_FREE(journal) *shut = pen_read(&p, true); /* who cannot open the locker */
     p.vault->locker_identities[0] = camera;
     CHECK(shut->roll_count == 0 && shut->shut_count == 2);
-    CHECK(sl_journal_numbered(shut, first, &shares) != NULL && shares == NULL);
-    CHECK(sl_journal_numbered(shut, gone, &shares) != NULL && shares == NULL);
+    CHECK(sl_journal_numbered(shut, first, shares) == 1);
+    CHECK(sl_journal_numbered(shut, gone, shares) == 1);
     sl_writing_free(killed);
     sl_writing_free(last);
     sl_writing_free(behind);

@@ -195,11 +195,12 @@ static void revoked__rolls_are_shown_apart(void)
     cast_takes_back(&s.c, s.c.pen.maker, &s.c.capture, &s.heads[3], 1);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK(j->roll_count == 1 && j->revoked_count == 1);
-    CHECK(strcmp(j->rolls[0].name, "A001") == 0 && !j->rolls[0].revoked);
-    CHECK(strcmp(j->revoked[0].name, "A001~2") == 0 && j->revoked[0].revoked);
-    CHECK(j->revoked[0].whole && j->revoked[0].part_count == 1);
-    CHECK(j->entries[j->revoked[0].parts[0]].session ==
-          (size_t)(cast_session(j, s.later) - j->sessions));
+    CHECK(strcmp(sl_roll_at(j, 0).name, "A001") == 0 && !sl_roll_at(j, 0).revoked);
+    CHECK(strcmp(sl_roll_at(j, sl_journal_believed_rolls(j)).name, "A001~2") == 0 &&
+          sl_roll_at(j, sl_journal_believed_rolls(j)).revoked);
+    CHECK(sl_roll_at(j, sl_journal_believed_rolls(j)).whole &&
+          sl_roll_at(j, sl_journal_believed_rolls(j)).part_count == 1);
+    CHECK(sl_roll_part(j, COPY(sl_roll_at(j, 1)), 0).session == cast_session(j, s.later)->index);
     scene_end(&s);
 }
 
@@ -215,7 +216,7 @@ static void revoked__roll_takes_no_other_ones_name(void)
     cast_writes(&s.c, member, SL_ENTRY_PART); /* the last of three to be written */
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK(j->roll_count == 2 && j->revoked_count == 1);
-    CHECK(strcmp(j->revoked[0].name, "A001~3") == 0);
+    CHECK(strcmp(sl_roll_at(j, sl_journal_believed_rolls(j)).name, "A001~3") == 0);
     sl_writing_free(member);
     scene_end(&s);
 }
@@ -241,7 +242,7 @@ static void revoked__session_hides_no_shut_roll(void)
     }
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK(j->roll_count == 0 && j->shut_count == 1 && j->revoked_count == 2);
-    CHECK_EQ(j->shut_count > 0 ? j->shut[0].part_count : 0, 1);
+    CHECK_EQ(j->shut_count > 0 ? sl_roll_at(j, j->roll_count).part_count : 0, 1);
     sl_writing_free(thief);
     scene_end(&s);
 }

@@ -6,6 +6,7 @@
  *
  *     FIRST=100001 RUNS=10000000 test_people_vigil     other worlds, and more of them
  */
+#include "journal/inside.h"
 #include "journal/silence.h"
 #include "people/trustee_vigil.h"
 #include "voice/release.h"
@@ -39,12 +40,34 @@ static uint32_t number_from(const char *name, uint32_t otherwise)
 
 struct sight { /* enough of a journal for who counts silence */
     struct sl_journal journal;
-    struct sl_journal_session sessions[SESSIONS];
-    struct sl_journal_entry entries[SESSIONS];
+    struct told told;
 };
 
 static const uint8_t maker[SL_SIGN_PUBLIC_BYTES] = { 1 };
 static const struct sl_wait for_maker = { .days = WAIT, .author_count = 1, .authors = { maker } };
+
+static void unsee(struct sight *s)
+{
+    sl_paged_clear(&s->told.sessions);
+    sl_paged_clear(&s->told.entries);
+    sl_pager_clear(&s->told.pager);
+    s->journal.session_count = s->journal.entry_count = 0;
+}
+
+/* One session of the maker more, whose newest entry has that number. */
+static void see_session(struct sight *s, uint64_t number)
+{
+    struct sl_journal_session one = { .newest = s->journal.entry_count };
+    const struct sl_journal_entry newest = { .number = number };
+
+    s->journal.told = &s->told;
+    s->told.sessions.pager = s->told.entries.pager = &s->told.pager;
+    s->journal.session_count = ++s->journal.entry_count;
+    memcpy(one.explained.author, maker, sizeof maker);
+    memcpy(one.explained.session, &s->journal.session_count, sizeof s->journal.session_count);
+    CHECK(sl_paged_put(&s->told.sessions, &one, sizeof one, NULL) == SL_OK &&
+          sl_paged_put(&s->told.entries, &newest, sizeof newest, NULL) == SL_OK);
+}
 
 /* `wrote`: how many entries there are, five to a session. `away`: so many keepers. */
 static void see(struct sight *s, unsigned wrote, unsigned away)
@@ -52,17 +75,9 @@ static void see(struct sight *s, unsigned wrote, unsigned away)
     s->journal.keeper_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++)
         s->journal.keepers[i].away = i < away;
-    s->journal.sessions = s->sessions;
-    s->journal.entries = s->entries;
-    s->journal.session_count = s->journal.entry_count = 0;
-    for (unsigned i = 0; i < SESSIONS && i * 5 < wrote; i++) {
-        unsigned in_it = wrote - i * 5 < 5 ? wrote - i * 5 : 5;
-        s->sessions[i].newest = i;
-        memcpy(s->sessions[i].explained.author, maker, sizeof maker);
-        s->sessions[i].explained.session[0] = (uint8_t)(i + 1);
-        s->entries[i].number = in_it - 1;
-        s->journal.session_count = s->journal.entry_count = i + 1;
-    }
+    unsee(s);
+    for (unsigned i = 0; i < SESSIONS && i * 5 < wrote; i++)
+        see_session(s, (wrote - i * 5 < 5 ? wrote - i * 5 : 5) - 1);
 }
 
 /* ---- one world ---- */
@@ -237,23 +252,18 @@ static void silence__does_not_grow_while_the_line_is_cut(void)
 static void silence__ends_with_any_of_many_sessions(void)
 {
     const size_t count = SL_SILENCE_SESSIONS_MAX + 10;
-    static struct sl_journal_session sessions[SL_SILENCE_SESSIONS_MAX + 11];
-    static struct sl_journal_entry entries[SL_SILENCE_SESSIONS_MAX + 11];
-    static struct sl_journal j = { .sessions = sessions, .entries = entries };
+    static struct sight sight;
     static struct sl_silence s;
+    struct sl_journal *j = &sight.journal;
 
-    j.keeper_count = 1;
-    for (size_t i = 0; i <= count; i++) {
-        sessions[i].newest = i;
-        memcpy(sessions[i].explained.author, maker, sizeof maker);
-        memcpy(sessions[i].explained.session, &i, sizeof i);
-    }
-    j.session_count = count;
-    sl_silence_look(&s, &j, &for_maker, DAY);
-    sl_silence_look(&s, &j, &for_maker, 5 * (int64_t)DAY);
+    j->keeper_count = 1;
+    for (size_t i = 0; i < count; i++)
+        see_session(&sight, 0);
+    sl_silence_look(&s, j, &for_maker, DAY);
+    sl_silence_look(&s, j, &for_maker, 5 * (int64_t)DAY);
     CHECK_EQ(sl_silence_days(&s), 4);
-    j.session_count = count + 1; /* a new one */
-    sl_silence_look(&s, &j, &for_maker, 6 * (int64_t)DAY);
+    see_session(&sight, 0); /* a new one */
+    sl_silence_look(&s, j, &for_maker, 6 * (int64_t)DAY);
     CHECK_EQ(sl_silence_days(&s), 0);
     CHECK_EQ(s.heard, 1);
 }

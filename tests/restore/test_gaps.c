@@ -4,6 +4,7 @@
  * large production, or looked up in the keeper's list.
  */
 #include "care/packs.h"
+#include "journal/copies.h"
 #include "restore/restore.h"
 
 static void gaps__are_the_same_by_question_and_by_list(void)
@@ -27,7 +28,9 @@ static void gaps__are_the_same_by_question_and_by_list(void)
         j->packs += UINT64_C(1000000) * many; /* as if those of other rolls lay at the keepers */
         for (unsigned place = 0; place < SEATS; place++) {
             struct sl_gap gap;
-            CHECK_EQ(sl_restore_gap(j, place, &memory, &j->shut[0], &gap, NULL), SL_OK);
+            CHECK_EQ(
+                sl_restore_gap(j, place, &memory, COPY(sl_roll_at(j, j->roll_count)), &gap, NULL),
+                SL_OK);
             CHECK_EQ(gap.lacks, want[place].lacks);
             CHECK_EQ(gap.cut, want[place].cut);
             CHECK_EQ(gap.unfilled, 0);
@@ -37,9 +40,8 @@ static void gaps__are_the_same_by_question_and_by_list(void)
             struct sl_gaps all = { 0 };
             CHECK_EQ(sl_restore_gaps(j, place, &memory, &all, NULL), SL_OK);
             CHECK(all.sum.lacks == want[place].lacks && all.sum.cut == want[place].cut);
-            CHECK(all.in_roll != NULL &&
-                  all.in_roll[0] == (want[place].lacks + want[place].cut > 0));
-            free(all.in_roll);
+            CHECK_EQ(all.rolls.count, want[place].lacks + want[place].cut > 0);
+            sl_table_clear(&all.rolls);
         }
     }
     packs_end(&p);
@@ -77,9 +79,9 @@ static void gaps__are_found_in_a_list_that_is_put_aside(void)
     CHECK_EQ(sl_restore_gaps(j, 0, &room, &many, NULL), SL_OK);
     CHECK(atomic_load(&disk.calls) > 0);
     CHECK_EQ(many.listed, few.listed + SL_INVENTORY_LEAST);
-    CHECK(many.sum.lacks == 1 && many.sum.cut == 0 && many.in_roll[0]);
-    free(few.in_roll);
-    free(many.in_roll);
+    CHECK(many.sum.lacks == 1 && many.sum.cut == 0 && many.rolls.count == 1);
+    sl_table_clear(&few.rolls);
+    sl_table_clear(&many.rolls);
     sl_home_free(room.home);
     packs_end(&p);
 }
