@@ -28,7 +28,7 @@ struct parcel {
     struct sl_object name; /* attempt 0, or the first that nothing wrong stands under */
     struct sl_id group;    /* in the spool */
     struct sl_view pieces[2];
-    size_t count;
+    size_t count;       /* of these; 0: it has yet to be made */
     bool lent;          /* its pieces lie in the memory of its load */
     bool came;          /* by somebody's hand: it was there already */
     uint64_t roll_left; /* of its roll, objects that wait for this keeper, itself included */
@@ -92,7 +92,8 @@ struct sl_sending {
     struct sl_spool *spool, *spillers; /* of whoever gives; a handle serves one thread */
     uint8_t *rooms[SL_KEEPERS_MAX];    /* SL_SPOOL_ROOM bytes each, free ones */
     size_t room_count;
-    unsigned connected; /* to servers, now */
+    uint8_t *spillers_room; /* where shards are made: lanes may hold all others for long */
+    unsigned connected;     /* to servers, now */
     struct load *loads;
     struct queue to_spool;
     bool spilling;
@@ -117,6 +118,9 @@ struct parcel *sl_parcel_next(struct queue *q);
  * gate held, which the last of a load gives up meanwhile. */
 void sl_parcel_tell(struct sl_sending *s, struct parcel *p, enum sl_held held);
 void sl_parcel_over(struct sl_sending *s, struct sl_spool *spool, struct parcel *p);
+/* Make it in `room`, where it has no pieces. With the gate held, which is given up meanwhile.
+ * False: all has failed. */
+bool sl_parcel_make(struct sl_sending *s, struct parcel *p, uint8_t *room);
 bool sl_sending_stopped(const struct sl_sending *s); /* by whoever gives, or by the person */
 /* Somebody waits for memory, and lanes have all of it. With the gate held. */
 bool sl_sending_lacks_room(const struct sl_sending *s);

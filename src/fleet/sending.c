@@ -111,6 +111,44 @@ static void give_room(struct sl_sending *s, uint8_t *room)
     sl_gate_wake(s->in.gate);
 }
 
+static bool waits_for_room(const struct lane *l)
+{
+    return l->queue.head != NULL && l->queue.head->count == 0;
+}
+
+static bool has_parcel(const struct sl_sending *s, const struct lane *l)
+{
+    return l->queue.head != NULL && (!waits_for_room(l) || s->room_count > 0);
+}
+
+/* For what can wait. Of several the last one is for shards that have to be made. */
+static bool has_spare_room(const struct sl_sending *s)
+{
+    bool spare = s->room_count > (s->in.make != NULL && s->in.rooms > 1 ? 1 : 0);
+
+    for (size_t i = 0; spare && s->in.make != NULL && i < s->in.lane_count; i++)
+        spare = !waits_for_room(&s->lanes[i]);
+    return spare;
+}
+
+bool sl_parcel_make(struct sl_sending *s, struct parcel *p, uint8_t *room)
+{
+    struct sl_err why = { 0 };
+
+    if (p->count > 0)
+        return true;
+    sl_gate_unlock(s->in.gate);
+    sl_rc rc = s->in.make(s->in.who, &p->load->in, p->lane->number, room, &why);
+    sl_gate_lock(s->in.gate);
+    if (rc != SL_OK) {
+        sl_sending_fail(s, &why);
+        return false;
+    }
+    p->pieces[0] = (struct sl_view){ room, SL_FULL_BYTES };
+    p->count = 1;
+    return true;
+}
+
 bool sl_sending_lacks_room(const struct sl_sending *s)
 {
     return (s->wanted & SL_WANTED_ROOM) != 0 && s->packs >= s->in.packs;
@@ -139,10 +177,19 @@ static void carry(struct sl_sending *s, struct lane *l, struct parcel *p)
 {
     bool away = l->now.state == SL_LANE_AWAY, packed = p->load->in.kind == SL_OBJECT_FULL;
     bool copies = packed && !away && !s->in.one_thread && sl_sending_lacks_room(s);
-    uint8_t *room = copies ? take_room(s) : NULL;
+    const bool makes = p->count == 0;
+    uint8_t *room = makes || (copies && has_spare_room(s)) ? take_room(s) : NULL;
 
+    if (!sl_parcel_make(s, p, room)) {
+        sl_parcel_tell(s, p, SL_HELD_LACKS);
+        give_room(s, room);
+        sl_parcel_over(s, l->spool, p);
+        return;
+    }
     l->at = p;
-    if (room != NULL)
+    if (makes)
+        give_back(s, p);
+    else if (room != NULL)
         copy_out(s, p, room);
     if (away)
         p->state = PARCEL_SETTLED;
@@ -200,21 +247,21 @@ static bool needs_hand(const void *lane)
     const struct sl_sending *s = ((const struct lane_of *)lane)->s;
     const struct lane *l = ((const struct lane_of *)lane)->l;
 
-    return s->quit || l->queue.head != NULL || l->now.state == SL_LANE_AWAY ||
-           (l->waits != NOTHING_WAITS && s->room_count > 0);
+    return s->quit || has_parcel(s, l) || l->now.state == SL_LANE_AWAY ||
+           (l->waits != NOTHING_WAITS && has_spare_room(s));
 }
 
 static void lane_work(struct sl_sending *s, struct lane *l)
 {
     while (!s->quit) {
-        struct parcel *p = sl_parcel_next(&l->queue);
+        struct parcel *p = has_parcel(s, l) ? sl_parcel_next(&l->queue) : NULL;
         bool away = l->now.state == SL_LANE_AWAY;
         if (p != NULL) {
             carry(s, l, p);
         } else if (away) {
             sl_gate_wait(s->in.gate, probe_ms(s, l));
             probe(s, l);
-        } else if (l->waits != NOTHING_WAITS && s->room_count > 0) {
+        } else if (l->waits != NOTHING_WAITS && has_spare_room(s)) {
             uint8_t *room = take_room(s);
             sl_lane_push(s, l, room);
             give_room(s, room);
@@ -244,7 +291,7 @@ static void address(struct load *d, const struct sl_id *group, struct lane *l, s
         .lane = l, .load = d, .held = SL_HELD_WAITS, .group = *group, .lent = true
     };
     memcpy(p->pieces, d->in.to[l->number].pieces, sizeof p->pieces);
-    p->count = p->pieces[1].len > 0 ? 2 : 1;
+    p->count = p->pieces[1].len > 0 ? 2 : p->pieces[0].len > 0 ? 1 : 0;
     sl_object_of(d->in.names, d->in.kind, &l->info->id, d->in.number, d->in.to[l->number].shard, 0,
                  &p->name);
 }
@@ -402,7 +449,10 @@ static sl_rc make_rooms(struct sl_sending *s, struct sl_err *err)
         if (s->rooms[s->room_count++] == NULL)
             return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards under way"));
     }
-    return SL_OK;
+    if (s->in.make == NULL || s->in.one_thread)
+        return SL_OK;
+    s->spillers_room = sl_pages_new(SL_FULL_BYTES);
+    return sl_have(s->spillers_room, err);
 }
 
 /* Everything that waits, lane after lane, by this thread. */
@@ -477,6 +527,7 @@ void sl_sending_free(struct sl_sending *s)
     }
     for (size_t i = 0; i < s->room_count; i++)
         free(s->rooms[i]);
+    free(s->spillers_room);
     sl_spool_free(s->spool);
     sl_spool_free(s->spillers);
     sl_way_clear(&s->looks);

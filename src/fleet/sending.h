@@ -43,8 +43,8 @@ struct sl_load { /* one object for each keeper: the shards of a pack, or the sli
     void *of;
     struct {
         uint8_t shard;
-        struct sl_view pieces[2];
-    } to[SL_KEEPERS_MAX]; /* by lane */
+        struct sl_view pieces[2]; /* none: it is made when it is due */
+    } to[SL_KEEPERS_MAX];         /* by lane */
 };
 
 struct sl_sending_in { /* outlives the sending */
@@ -58,7 +58,7 @@ struct sl_sending_in { /* outlives the sending */
     struct sl_lane lanes[SL_KEEPERS_MAX]; /* as they are known before */
     size_t lane_count;
     int64_t begun_s; /* when the roll was begun whose objects are given; 0: none is */
-    size_t rooms;    /* objects that lanes may copy, to free the memory of their load */
+    size_t rooms;    /* objects that lanes may make, or copy to free the memory of their load */
     size_t packs; /* whose memory can be under way: whoever waits for room then waits for a lane */
     bool one_thread, low_memory;
     bool stays; /* sl_sending_finish() waits for who is away, too */
@@ -68,6 +68,9 @@ struct sl_sending_in { /* outlives the sending */
     void (*told)(void *who, const struct sl_load *l, size_t lane, const struct sl_object *name,
                  enum sl_held held);
     void (*freed)(void *who, const struct sl_load *l);
+    /* Asked without the gate, by several threads: the SL_FULL_BYTES of a shard that has no pieces,
+     * out of its load's memory. A failure is everybody's. NULL: all have pieces. */
+    sl_rc (*make)(void *who, const struct sl_load *l, size_t lane, uint8_t *to, struct sl_err *err);
 };
 
 struct sl_sending;

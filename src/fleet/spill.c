@@ -37,13 +37,16 @@ static void no_room(struct sl_sending *s, struct lane *l)
 static void spill(struct sl_sending *s, struct parcel *p)
 {
     struct lane *l = p->lane;
+    const size_t pieces = p->count;
 
     s->spilling = true;
+    const bool there = sl_parcel_make(s, p, s->spillers_room);
     sl_gate_unlock(s->in.gate);
-    bool kept = sl_parcel_spool(s, s->spillers, p);
+    bool kept = there && sl_parcel_spool(s, s->spillers, p);
     sl_gate_lock(s->in.gate);
     s->spilling = false;
-    if (!kept && l->now.state != SL_LANE_AWAY) { /* no room: so all wait for the keeper */
+    p->count = pieces;                                    /* that room is the next one's */
+    if (!kept && there && l->now.state != SL_LANE_AWAY) { /* no room: so all wait for the keeper */
         no_room(s, l);
         sl_parcel_queue(&l->queue, p);
         sl_gate_wake(s->in.gate);

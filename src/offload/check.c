@@ -5,6 +5,7 @@
  * here never reaches a keeper: a bad reader, bad memory, a bug. The card's first reading went into
  * the pack; so both readings and the sealed bytes are compared in one step. Then the key is wiped.
  */
+#include <assert.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -47,7 +48,8 @@ static sl_rc compare(void *who, uint64_t offset, struct sl_view plain, struct sl
 }
 
 /* Which k seats: a window that moves on by one with every pack, so that over any n packs each
- * shard was decoded from, and each was left out. */
+ * shard was decoded from, and each was left out. Where further slices are not kept, sealing has
+ * decoded them so, and found the payload: that is what is opened here. */
 static sl_rc choose(const struct offload *o, const struct flight *f, struct sl_slices *ret,
                     struct sl_err *err)
 {
@@ -55,10 +57,11 @@ static sl_rc choose(const struct offload *o, const struct flight *f, struct sl_s
     const uint8_t *from[SL_NEED_MAX];
     uint8_t have[SL_NEED_MAX];
 
+    assert(need <= SL_NEED_MAX);
     for (unsigned i = 0; i < need; i++) {
         size_t seat = (f->pack->head.number + i) % o->seat_count;
-        have[i] = o->session->session.seats[seat].shard;
-        from[i] = f->slices[seat];
+        have[i] = o->lean ? (uint8_t)i : o->session->session.seats[seat].shard;
+        from[i] = o->lean ? f->pack->payload + (size_t)i * SL_SLICE_BYTES : f->slices[seat];
     }
     return sl_slices_over(need, have, from, ret, err);
 }

@@ -87,11 +87,12 @@ struct part_plan { /* one part of the roll, from its first pack to its entry */
 
 struct flight {
     struct sl_pack *pack;
-    uint8_t *more;                         /* slices beyond the payload's, SL_SLICE_BYTES each */
-    uint8_t *heads;                        /* a head for every seat */
-    const uint8_t *slices[SL_KEEPERS_MAX]; /* of seat i: into the payload or `more` */
-    bool bare;                             /* carries no pack: it only closes its part */
-    bool closes;                           /* the last of its part */
+    uint8_t *more;  /* slices beyond the payload's, SL_SLICE_BYTES each */
+    uint8_t *heads; /* a head for every seat */
+    /* Of seat i: into the payload or `more`; NULL: see `lean`. */
+    const uint8_t *slices[SL_KEEPERS_MAX];
+    bool bare;   /* carries no pack: it only closes its part */
+    bool closes; /* the last of its part */
     struct part_plan *plan;
     size_t in_plan;   /* its place among the part's packs */
     uint64_t content; /* bytes of content in use */
@@ -163,6 +164,7 @@ struct offload {
     struct sl_ledger *ledger;
     struct sl_code *code;
     size_t more_count;
+    bool lean; /* flights have no further slices: each is made again when it leaves (memory.c) */
     size_t seat_count;
     struct known seats[SL_KEEPERS_MAX];
     struct flight flights[FLIGHTS_MAX];
@@ -275,6 +277,9 @@ sl_rc sl_flight_borrow(struct offload *o, struct sl_line *line, struct flight **
 
 /* seal.c, check.c, send.c */
 sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err *err);
+/* For lanes, where it is `lean` (fleet/sending.h). */
+sl_rc sl_offload_make(void *who, const struct sl_load *l, size_t seat, uint8_t *to,
+                      struct sl_err *err);
 sl_rc sl_offload_check(void *job, void *item, struct sl_line *line, struct sl_err *err);
 sl_rc sl_offload_hand(void *job, void *item, struct sl_line *line, struct sl_err *err);
 
@@ -367,6 +372,7 @@ void sl_offload_see_room(const struct offload *o, struct sl_err *err);
 /* memory.c: see an item of the first walk. Once earlier rolls were looked into: how many rooms the
  * lanes have, and how many flights there are. */
 void sl_offload_weigh(struct offload *o, const struct sl_card_item *item);
+bool sl_offload_is_lean(const struct offload *o); /* by its keepers alone */
 size_t sl_offload_rooms(const struct offload *o);
 size_t sl_offload_flights(const struct offload *o);
 size_t sl_offload_manifest_bytes(const struct offload *o); /* unpacked; there a part ends */

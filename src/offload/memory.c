@@ -3,21 +3,21 @@
  * Who gets the memory of an offload. Flights and rooms have what is left by all that grows with the
  * card's files and clips. The figures are by /proc/PID/smaps; tests/story/49 holds the sum.
  */
-#include <stdio.h>
-
-#include "base/say.h"
 #include "fleet/handles.h"
 #include "offload/inside.h"
 
 /* Of 128 MiB, and of 64. The rest is there for any card: libraries, and buffers for the second
  * reading and for proofs. */
-#define MEMORY_BYTES     (88u << 20)
-#define MEMORY_LOW_BYTES (34u << 20)
+#define MEMORY_BYTES      (88u << 20)
+#define MEMORY_LOW_BYTES  (34u << 20)
 /* With --low-memory, of what keepers take at least: above the first it is tight, the second is all
  * that leaves the card its share. */
-#define KEEPERS_TIGHT    (30u << 20)
-#define KEEPERS_MOST     (39u << 20)
-#define LANE_BYTES       (512u << 10) /* its thread, and what it reads back */
+#define KEEPERS_TIGHT     (30u << 20)
+#define KEEPERS_MOST      (39u << 20)
+/* Up to so much of that, a flight has all its shards; with --low-memory: */
+#define KEEPERS_WHOLE     (64u << 20)
+#define KEEPERS_WHOLE_LOW (36u << 20)
+#define LANE_BYTES        (512u << 10) /* its thread, and what it reads back */
 
 #define NAME_BYTES   128u /* of any file, with its hashes, while its folder is under way */
 #define FOLDER_BYTES (UINT64_C(7) * SL_SORTED_HELD_BYTES) /* at most: the rest is put aside */
@@ -32,31 +32,37 @@ static size_t least(uint64_t a, uint64_t b)
 
 /* ---- the keepers ---- */
 
+/* One flight, and what it takes for its shards to leave. */
+static size_t memory_with(const struct offload *o, size_t shards)
+{
+    return (shards + 1) * SL_FULL_BYTES + o->seat_count * LANE_BYTES +
+           sl_hands_memory(o->in->vault, 1);
+}
+
+/* To make a shard twice is more work, and lanes wait for rooms: so only where it has to
+ * be. The spool gets a room of its own then. */
+bool sl_offload_is_lean(const struct offload *o)
+{
+    return o->in->vault->need + 1u < o->seat_count &&
+           memory_with(o, o->seat_count) > (o->in->low_memory ? KEEPERS_WHOLE_LOW : KEEPERS_WHOLE);
+}
+
 static size_t flight_bytes(const struct offload *o)
 {
-    unsigned need = o->in->vault->need;
-    size_t more = o->seat_count > need ? o->seat_count - need : 0;
+    const size_t need = o->in->vault->need;
 
-    return (need + more) * (size_t)SL_FULL_BYTES;
+    return (sl_offload_is_lean(o) || o->seat_count < need ? need : o->seat_count) * SL_FULL_BYTES;
 }
 
 static size_t memory_of_keepers(const struct offload *o)
 {
-    return flight_bytes(o) + SL_SPOOL_ROOM + o->seat_count * LANE_BYTES +
-           sl_hands_memory(o->in->vault, 1);
+    return memory_with(o, flight_bytes(o) / SL_FULL_BYTES + (sl_offload_is_lean(o) ? 1 : 0));
 }
 
 void sl_offload_tell_memory(const struct offload *o)
 {
-    char text[300];
-
-    if (!o->in->low_memory || memory_of_keepers(o) <= KEEPERS_MOST)
-        return;
-    (void)snprintf(text, sizeof text,
-                   _("--low-memory may take more than 64 MiB here: each keeper takes 4 MiB, and "
-                     "there are %zu"),
-                   o->seat_count);
-    o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
+    if (o->in->low_memory && memory_of_keepers(o) > KEEPERS_MOST)
+        sl_hands_tell_memory(o->in->vault, o->in->voice);
 }
 
 /* ---- the card ---- */
@@ -92,6 +98,9 @@ static size_t budget_of(const struct offload *o)
     size_t all = o->in->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
     size_t others = memory_of_card(o) + sl_hands_memory(o->in->vault, 1);
 
+    if (sl_offload_is_lean(o)) /* the spool's room; and more lanes than these figures are of */
+        others += SL_FULL_BYTES + o->seat_count * LANE_BYTES;
+
     return all > others ? all - others : 0;
 }
 
@@ -99,6 +108,9 @@ static size_t budget_of(const struct offload *o)
 size_t sl_offload_rooms(const struct offload *o)
 {
     size_t budget = budget_of(o), one = flight_bytes(o);
+
+    if (sl_offload_is_lean(o) && budget >= FLIGHTS_MAX * (one + SL_SPOOL_ROOM))
+        one *= FLIGHTS_MAX; /* its lanes are too many for a room each: flights come first */
     size_t count = budget > one ? (budget - one) / SL_SPOOL_ROOM : 0;
 
     if (o->in->one_thread)

@@ -76,7 +76,8 @@ static sl_rc make_code(struct offload *o, struct sl_err *err)
 {
     uint8_t more[SL_KEEPERS_MAX];
 
-    for (size_t i = 0; i < o->seat_count; i++)
+    o->lean = sl_offload_is_lean(o);
+    for (size_t i = 0; i < o->seat_count && !o->lean; i++)
         if (o->seats[i].info->shard >= o->in->vault->need)
             more[o->more_count++] = o->seats[i].info->shard;
     return sl_code_new(o->in->vault->need, NULL, more, o->more_count, &o->code, err);
@@ -171,7 +172,8 @@ static sl_rc start_lanes(struct offload *o, struct sl_err *err)
                                 .low_memory = o->in->low_memory,
                                 .who = o,
                                 .told = sl_account_told,
-                                .freed = sl_account_freed };
+                                .freed = sl_account_freed,
+                                .make = sl_offload_is_lean(o) ? sl_offload_make : NULL };
 
     for (size_t i = 0; i < o->seat_count; i++)
         in.lanes[i] = o->seats[i].lane;

@@ -44,6 +44,8 @@ static sl_rc give(struct offload *o, struct flight *f, struct part_plan *p, stru
 
     for (size_t i = 0; i < o->seat_count; i++) {
         l.to[i].shard = o->session->session.seats[i].shard;
+        if (f->slices[i] == NULL)
+            continue;
         l.to[i].pieces[0] =
             (struct sl_view){ f->heads + i * SL_SHARD_HEAD_BYTES, SL_SHARD_HEAD_BYTES };
         l.to[i].pieces[1] = (struct sl_view){ f->slices[i], SL_SLICE_BYTES };

@@ -541,6 +541,81 @@ static void offload__with_a_full_spool_still_ends_right(void)
     world_end(&w);
 }
 
+/* ---- more keepers than there is room for their shards ---- */
+
+static void world_of_many(struct world *w)
+{
+    world_new(w, 8, 2);
+    w->threads = w->low_memory = true;
+    card_of(w, 4);
+}
+
+/* From shards that were made as they left, alone. */
+static void same_from_the_last_two(struct world *w)
+{
+    same_again(w);
+    folder_remove(world_path(w, "back"));
+    for (unsigned i = 1; i <= 6; i++)
+        world_hide(w, i, true);
+    CHECK_EQ(world_restore(w, NULL, "camera/A001", "back", NULL), SL_OK);
+    CHECK(world_same(w, "card", "back"));
+}
+
+/* It sits on the one room in which shards are made. */
+static void lean_offload__is_not_held_back_by_a_stuck_keeper(void)
+{
+    static struct slow s;
+    struct sl_talk talk = { .who = &s, .say = hear_nothing, .progress = let_go_when_pushing };
+    struct sl_verdict v = { 0 };
+    struct sl *sl = NULL;
+    struct world w;
+
+    world_of_many(&w);
+    const struct sl_os *os = slow_start(&s, "keepers/8", 0);
+    struct sl_offload job = world_offload_job(&w, "A001");
+    atomic_store(&s.hold, true);
+    CHECK_EQ(sl_start_on(os, &talk, &sl, &w.err), SL_OK);
+    CHECK_EQ(sl_offload_card(sl, &job, &v, &w.err), SL_OK);
+    sl_end(sl);
+    CHECK_EQ(v.proved, 8);
+    CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
+    same_from_the_last_two(&w);
+    world_end(&w);
+}
+
+static void lean_offload__spools_for_who_is_away(void)
+{
+    for (unsigned threads = 0; threads < 2; threads++) {
+        struct sl_verdict v = { 0 };
+        struct sl_sent sent;
+        struct world w;
+        world_of_many(&w);
+        w.threads = threads == 1;
+        world_hide(&w, 8, true);
+        CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
+        CHECK_EQ(v.proved, 7);
+        world_hide(&w, 8, false);
+        CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
+        same_from_the_last_two(&w);
+        world_end(&w);
+    }
+}
+
+static void lean_offload__with_a_full_spool_still_ends_right(void)
+{
+    static struct slow s;
+    struct sl_verdict v = { 0 };
+    struct world w;
+
+    world_of_many(&w);
+    const struct sl_os *os = slow_start(&s, "keepers/7", 300);
+    s.os.full[0] = "/spool/";
+    CHECK_EQ(world_offload(&w, os, "A001", &v), SL_OK);
+    CHECK_EQ(v.proved, 8);
+    same_from_the_last_two(&w);
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -556,6 +631,9 @@ int main(void)
         CASE(restore__keeps_to_the_number_of_connections),
         CASE(offload__in_lanes_outlives_a_kill),
         CASE(offload__with_a_full_spool_still_ends_right),
+        CASE(lean_offload__is_not_held_back_by_a_stuck_keeper),
+        CASE(lean_offload__spools_for_who_is_away),
+        CASE(lean_offload__with_a_full_spool_still_ends_right),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -58,12 +58,23 @@ static void flights__give_way_to_what_earlier_rolls_hold(void)
     free(e.files);
 }
 
+static void shards__are_made_twice_only_where_they_do_not_fit(void)
+{
+    struct offload *o = card_of(300, 1u << 30);
+
+    CHECK(!sl_offload_is_lean(o));
+    o->seat_count = SL_KEEPERS_MAX;
+    CHECK(sl_offload_is_lean(o));
+    CHECK_EQ(sl_offload_flights(o), FLIGHTS_MAX);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(flights__are_all_there_for_clips_and_large_frames),
         CASE(flights__give_way_to_the_manifest_of_small_files),
         CASE(flights__give_way_to_what_earlier_rolls_hold),
+        CASE(shards__are_made_twice_only_where_they_do_not_fit),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -36,6 +36,21 @@ journeys() { # journeys KEEPERS NEED MIB [OPTION]
 journeys 5 3 128
 journeys 5 3 64 --low-memory
 journeys 16 8 128
+journeys 14 6 64 --low-memory
+
+# The largest pack there is, and the most keepers. As many as may be are lost.
+largest() {
+    rm -rf abroad on-set keepers back && found 32 16 && mkdir two &&
+        head -c 70M card/footage.bin >two/packs.bin &&
+        below 128 offload two --to camera --roll L001 && below 128 check camera/L001 &&
+        for n in $(seq 16); do rm -r "keepers/$n"; done
+}
+that "any_16_of_32__offload_and_check_below_128" largest
+that "any_16_of_32__restore_below_128" below 128 restore camera/L001 back
+that "any_16_of_32__give_back_what_they_got" cmp two/packs.bin back/packs.bin
+that "any_16_of_32__are_said_to_take_more_than_64" \
+    says 'one pack has 64 MiB' abroad --low-memory restore camera/L001 again
+rm -rf two again
 
 # Thousands of clips fill a manifest and a report while all packs are under way. No program knows
 # them by their first bytes, so none is started.
@@ -51,14 +66,15 @@ clips() { # clips KEEPERS NEED MIB [OPTION]
 }
 that "clips__are_offloaded_below_128" clips 5 3 128
 that "clips__go_to_seven_folders_below_64" clips 7 5 64 --low-memory
+that "clips__go_to_fourteen_folders_below_64" clips 14 6 64 --low-memory
 too_many() {
-    says 'more than 64 MiB here: each keeper takes 4 MiB, and there are 8' \
+    says 'more than 64 MiB here: one pack has 32 MiB, and each of 9 keepers' \
         abroad --low-memory offload clips --to camera --roll C001 "$@"
 }
 rm -rf abroad on-set keepers clips/A.bin
-that "eight_keepers__have_a_production" found 8 3
-that "eight_keepers__are_warned_of_in_a_dry_run" too_many --dry-run
-that "eight_keepers__are_said_to_take_more" too_many
+that "large_packs__have_a_production" found 9 8
+that "large_packs__are_warned_of_in_a_dry_run" too_many --dry-run
+that "large_packs__are_said_to_take_more" too_many
 
 # Frames: more names and hashes in one folder than stay in memory, and more folders.
 frames() {
