@@ -31,10 +31,10 @@ class Film:
     def run(self, home: str, *argv: str, good: Sequence[int] = (0,)) -> common.Cost:
         return common.timed([*self.words, self.at / home, *argv], good=good, at=self.at)
 
-    def found(self, keepers: Sequence[str] = ()) -> None:
+    def found(self, keepers: Sequence[str] = (), need: int = NEED, count: int = KEEPERS) -> None:
         """With folders as keepers, unless others are given."""
-        init = ["--need", str(NEED), "--locker", "camera", "--quorum", "2", "--no-passphrase"]
-        for number in range(KEEPERS):
+        init = ["--need", str(need), "--locker", "camera", "--quorum", "2", "--no-passphrase"]
+        for number in range(count):
             (self.at / f"keeper-{number}").mkdir(parents=True, exist_ok=True)
             init += ["--keeper", keepers[number] if keepers else
                      f"k{number}={self.at}/keeper-{number},device=d{number}"]

@@ -20,7 +20,8 @@ Only where they are asked for:
   habits    an offload to five folders on a disk beside `cp` and `xxhsum` to two; root
   back      a restore to a disk beside `cp` of the same clips; root
   many      `ls` with ten times the usual entries, beside their lists; memory there; takes 12 GB
-  rolls     memory beside 100 TB in 15,000 rolls, and beside 10,000 rolls more; takes 16 GB
+  rolls     memory beside 100 TB in 15,000 rolls, and beside 50,000 rolls; takes 22 GB
+  layouts   memory with many keepers, of which many are needed
   frames    memory with 300,000 files in one folder, without lists of hashes and with them
   names     `status --all` of 10 TB, which reads all entries and lists all shards; 4 million files
   again     what a kit sends of a card that it has sent before
@@ -51,10 +52,11 @@ HERE = pathlib.Path(__file__).resolve().parent
 OF_ROOT = {"bare", "far", "own", "peers", "lines", "habits", "back"}
 LINES = ["ls", "requests", "status", "restore", "offload", "bare", "clip", "syncs", "far", "own",
          "peers", "memory", "lines"]
-MORE = ["habits", "back", "many", "rolls", "frames", "names", "again"]
-SPEED = ["habits", "peers", "back", "many", "rolls", "frames", "names", "again", "memory"]
+MORE = ["habits", "back", "many", "rolls", "layouts", "frames", "names", "again"]
+SPEED = ["habits", "peers", "back", "many", "rolls", "layouts", "frames", "names", "again",
+         "memory"]
 ADDRESSES = 512 * common.MIB
-ROLLS_MAX = 15_000  # SL_THRIFTY_ROLLS_MAX
+ROLLS = 15_000, 50_000  # eight cards on every day of five years; and of seventeen
 
 
 class Row(NamedTuple):
@@ -193,27 +195,36 @@ class Table:
         yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
 
     def rolls(self) -> Iterator[Row]:
-        """At the limit, with keepers that take more memory than folders do; then beyond it."""
+        """With keepers that take more memory than folders do."""
         def peaks(*more: str) -> list[float]:
             return [film.look("ed", *more, "status", "--json").peak,
                     *answers.peaks_beside_journal(film, *more)]
 
-        count, beyond = ROLLS_MAX // self.said.shrink, 10_000 // self.said.shrink
+        count, most = (rolls // self.said.shrink for rolls in ROLLS)
         with self.large(1, 1, True, parts=9, served=True) as film:
             film.grow(self.said.writer, count, True)
             first = film.look("ed", "--low-memory", "ls").peak
             usual, low = peaks(), peaks("--low-memory")
             film.parts = 1
-            film.grow(self.said.writer, count + beyond, True)
-            film.look("ed", "ls")
-            more = peaks("--low-memory")
-        each = max(b - a for a, b in zip(low, more, strict=True)) * common.MIB / beyond
+            film.grow(self.said.writer, most, True)
+            further = film.look("ed", "--low-memory", "ls").peak
+            more, more_low = peaks(), peaks("--low-memory")
         yield peak_row(f"status, offload, restore and check beside {count * 12:,} entries in "
                        f"{count:,} rolls, at five `safelight keep`", *usual)
         yield peak_row("the same", *low, low=True)
-        yield peak_row("an `ls` that reads all of them for the first time", first, low=True)
-        yield peak_row(f"the four beyond the limit, at {count + beyond:,} rolls", *more, low=True,
-                       why=f"each further roll takes up to {each:.0f} bytes, with its four entries")
+        yield peak_row(f"the four beside {count * 8 + most * 4:,} entries in {most:,} rolls", *more)
+        yield peak_row("the same", *more_low, low=True)
+        yield peak_row("an `ls` that reads the first and the further ones for the first time",
+                       first, further, low=True)
+
+    def layouts(self) -> Iterator[Row]:
+        for need, keepers, low in (16, 32, False), (5, 22, True), (6, 14, True), (16, 32, True):
+            with tempfile.TemporaryDirectory(dir=self.at) as folder:
+                film = answers.Film(self.said.safelight, pathlib.Path(folder))
+                film.found(need=need, count=keepers)
+                peaks = answers.peaks_beside_journal(film, *(["--low-memory"] if low else []))
+            yield peak_row(f"offload, restore and check with any {need} of {keepers} folders",
+                           *peaks, low=low, why=f"one pack of this production has {4 * need} MiB")
 
     def frames(self) -> Iterator[Row]:
         count = 300_000 // self.said.shrink
