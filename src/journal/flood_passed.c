@@ -39,6 +39,13 @@ static struct listed listed_as(const struct sl_journal *j, const struct put_off 
     return sl_listing_at(j->keepers[p->keeper].listing, p->at);
 }
 
+static bool is_listed(const struct sl_journal *j, const struct put_off *p, enum listed_state as)
+{
+    const struct listed l = listed_as(j, p);
+
+    return l.state == as;
+}
+
 /* ---- putting off ---- */
 
 sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struct sl_err *err)
@@ -136,7 +143,7 @@ sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err)
         if (all || p->again ||
             (sl_journal_role_of(j, p->row.hash, alias) != 0 && !sl_journal_revoked(j, p->row.hash)))
             sl_listing_mark(j->keepers[p->keeper].listing, &l, LISTED_UNKNOWN);
-        *more |= listed_as(j, p).state == LISTED_UNKNOWN;
+        *more |= is_listed(j, p, LISTED_UNKNOWN);
     }
     return SL_OK;
 }
@@ -163,7 +170,7 @@ void sl_journal_count_put_off(struct sl_journal *j)
     size_t kept = 0;
 
     for (size_t i = 0; i < t->put_off_count; i++)
-        if (listed_as(j, &t->put_off[i]).state == LISTED_PUT_OFF)
+        if (is_listed(j, &t->put_off[i], LISTED_PUT_OFF))
             t->put_off[kept++] = t->put_off[i];
     t->put_off_count = kept;
     for (size_t i = 0; i < kept; i++) {
@@ -182,7 +189,7 @@ void sl_journal_settle_put_off(struct sl_journal *j, size_t keeper)
     for (size_t i = 0; i < j->told->put_off_count; i++) {
         struct put_off *p = &j->told->put_off[i];
         if (p->keeper == keeper)
-            p->stays = listed_as(j, p).state == LISTED_PUT_OFF;
+            p->stays = is_listed(j, p, LISTED_PUT_OFF);
     }
 }
 

@@ -204,7 +204,7 @@ void sl_listing_keep(struct listing *l, const struct listed *at)
 void sl_listing_mark(struct listing *l, const struct listed *at, enum listed_state state)
 {
     if (at->stands_in) {
-        sl_table_set(&l->usual, at->entry - 1u, &(uint8_t){ state });
+        sl_table_set(&l->usual, at->entry - 1u, &(uint8_t){ (uint8_t)state });
         return;
     }
     struct listed now = sl_listing_at(l, at->row);

@@ -415,8 +415,10 @@ static sl_rc compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *n
 /* A name of ours with wrong bytes is a lie, not a foreign slip. */
 static void count_foreign(struct sl_journal_keeper *k)
 {
-    for (size_t i = 0; i < k->listing->rows.count; i++)
-        k->foreign += sl_listing_at(k->listing, i).state == LISTED_WRONG ? 1 : 0;
+    for (size_t i = 0; k->listing != NULL && i < k->listing->rows.count; i++) {
+        const struct listed l = sl_listing_at(k->listing, i);
+        k->foreign += l.state == LISTED_WRONG ? 1 : 0;
+    }
     k->foreign -= k->lied;
 }
 

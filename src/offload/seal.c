@@ -57,7 +57,7 @@ sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err
         shards[i] = shard_of(o, f, i);
     if (o->lean) /* the same window of seats as in check.c */
         SL_TRY(sl_shards_tag(*tags, f->pack->need, f->pack->payload, shards, o->seat_count,
-                             f->pack->head.number % o->seat_count, err));
+                             f->pack->head.number, err));
     else
         sl_shards_make(*tags, o->code, f->pack->payload, more, shards, o->seat_count);
     return sl_line_pass(line, f, err);

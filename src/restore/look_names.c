@@ -182,7 +182,7 @@ static sl_rc find_node(struct sl_looking *l, uint64_t id, struct look_tree **tre
         sl_gate_unlock(l->journal);
         SL_TRY(rc);
     }
-    assert(*tree != NULL);
+    assert(*tree != NULL && (*tree)->files != NULL);
     return *node <= (*tree)->files->nodes.count ? SL_OK : missing(err);
 }
 

@@ -183,9 +183,9 @@ static sl_rc leaves_begin(struct leaves *l, const struct sl_shard_new *shards, s
         further[more] = shards[i].id.number;
         l->of[i] = l->more[more++] = l->memory + i * SL_LEAF_BYTES;
     }
-    for (uint8_t i = 0; i < l->need; i++) {
+    for (unsigned i = 0; i < l->need; i++) {
         have[i] = shards[(first + i) % count].id.number;
-        data[i] = i;
+        data[i] = (uint8_t)i;
         l->back[i] = l->memory + (count + i) * SL_LEAF_BYTES;
     }
     SL_TRY(sl_code_new(l->need, NULL, further, more, &l->code, err));
@@ -219,7 +219,7 @@ sl_rc sl_shards_tag(struct sl_aead *a, unsigned need, const uint8_t *payload,
 {
     __attribute__((cleanup(leaves_clear))) struct leaves l = { .need = need };
 
-    assert(need <= SL_NEED_MAX && need <= count && count <= SL_KEEPERS_MAX);
+    assert(count > 0 && need <= SL_NEED_MAX && need <= count && count <= SL_KEEPERS_MAX);
     SL_TRY(leaves_begin(&l, shards, count, first, err));
     for (size_t i = 0; i < count; i++)
         begin_head(shards[i].head);

@@ -102,7 +102,8 @@ static void scene_end(struct scene *s)
 static struct sl_journal *load(struct scene *s, unsigned fails_at)
 {
     sl_journal_free(SL_TAKE(s->h.in.journal));
-    disk.fails_at = disk.reads = 0;
+    disk.fails_at = 0;
+    disk.reads = 0;
     CHECK_EQ(sl_journal_load_at(s->home, s->h.in.vault, false, SL_PATIENCE_ANSWER, NULL,
                                 &s->h.in.journal, NULL),
              SL_OK);
