@@ -46,22 +46,12 @@ struct sight { /* enough of a journal for who counts silence */
 static const uint8_t maker[SL_SIGN_PUBLIC_BYTES] = { 1 };
 static const struct sl_wait for_maker = { .days = WAIT, .author_count = 1, .authors = { maker } };
 
-static void unsee(struct sight *s)
-{
-    sl_paged_clear(&s->told.sessions);
-    sl_paged_clear(&s->told.entries);
-    sl_pager_clear(&s->told.pager);
-    s->journal.session_count = s->journal.entry_count = 0;
-}
-
 /* One session of the maker more, whose newest entry has that number. */
 static void see_session(struct sight *s, uint64_t number)
 {
     struct sl_journal_session one = { .newest = s->journal.entry_count };
     const struct sl_journal_entry newest = { .number = number };
 
-    s->journal.told = &s->told;
-    s->told.sessions.pager = s->told.entries.pager = &s->told.pager;
     s->journal.session_count = ++s->journal.entry_count;
     memcpy(one.explained.author, maker, sizeof maker);
     memcpy(one.explained.session, &s->journal.session_count, sizeof s->journal.session_count);
@@ -75,7 +65,11 @@ static void see(struct sight *s, unsigned wrote, unsigned away)
     s->journal.keeper_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++)
         s->journal.keepers[i].away = i < away;
-    unsee(s);
+    s->journal.told = &s->told;
+    s->told.sessions.pager = s->told.entries.pager = &s->told.pager;
+    sl_paged_cut(&s->told.sessions, 0);
+    sl_paged_cut(&s->told.entries, 0);
+    s->journal.session_count = s->journal.entry_count = 0;
     for (unsigned i = 0; i < SESSIONS && i * 5 < wrote; i++)
         see_session(s, (wrote - i * 5 < 5 ? wrote - i * 5 : 5) - 1);
 }
@@ -92,7 +86,6 @@ struct trustee {
 };
 
 struct world {
-    struct sight sight;
     struct trustee trustees[TRUSTEES];
     int arrest; /* day; LAST + 1: never */
     unsigned wrote, early;
@@ -102,6 +95,7 @@ struct world {
 static void look(struct world *w, struct trustee *t, int day)
 {
     struct sl_text_line line = { .who = "maker", .wait_days = WAIT };
+    static struct sight sight;
     unsigned away = draw(&w->seed, 8) == 0 ? KEEPERS - draw(&w->seed, 3) : draw(&w->seed, 2);
     unsigned shown = w->wrote;
     uint32_t looks = t->silence.looks;
@@ -112,8 +106,8 @@ static void look(struct world *w, struct trustee *t, int day)
     }
     if (draw(&w->seed, 6) == 0 && shown > 1) /* rolled back */
         shown -= draw(&w->seed, shown);
-    see(&w->sight, shown, away);
-    sl_silence_look(&t->silence, &w->sight.journal, &for_maker, (20000 + day + t->off) * DAY);
+    see(&sight, shown, away);
+    sl_silence_look(&t->silence, &sight.journal, &for_maker, (20000 + day + t->off) * DAY);
     if (shown > t->most) {
         t->most = shown;
         t->heard = day;
@@ -256,6 +250,7 @@ static void silence__ends_with_any_of_many_sessions(void)
     static struct sl_silence s;
     struct sl_journal *j = &sight.journal;
 
+    see(&sight, 0, 0);
     j->keeper_count = 1;
     for (size_t i = 0; i < count; i++)
         see_session(&sight, 0);
