@@ -94,19 +94,19 @@ static sl_rc look_at_spool(struct care *c, struct sl_err *err)
     return SL_OK;
 }
 
+static struct sl_id id_of_roll(const void *journal, size_t number)
+{
+    return sl_roll_at(journal, number).id;
+}
+
 /* Offloads of that name (NULL: of any) that this home began and the journal does not know: killed
  * before their first part arrived. */
 static bool has_strangers(const struct care *c, const char *name)
 {
     const struct sl_journal *j = c->in->journal;
-    SL_AUTO_CLEAR(table) known = sl_table_new(j->pager, sizeof(struct sl_id));
+    const struct sl_known_rolls known = { sl_journal_believed_rolls(j), id_of_roll, j };
     unsigned strangers = 0;
 
-    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
-        const struct sl_id id = sl_roll_at(j, i).id;
-        if (sl_table_add(&known, &id, NULL) != SL_OK)
-            return true;
-    }
     return sl_state_strangers(c->in->home, c->in->vault, name, NULL, &known, &strangers, NULL) !=
                SL_OK ||
            strangers > 0;

@@ -457,7 +457,7 @@ struct looking { /* whose states are these? */
     struct sl_state_place *place;
     char front[ROLL_HEX];                /* of that name; "": of any */
     const struct sl_id *one;             /* the roll that is known, or NULL; */
-    const struct sl_table *known;        /* and others, or NULL */
+    const struct sl_known_rolls *known;  /* and others, or NULL */
     unsigned strangers;                  /* of none of the known rolls */
     char found[ROLL_HEX + NAME_HEX + 8]; /* the last one that is, without ".state" */
 };
@@ -475,8 +475,7 @@ static bool is_known(const struct looking *l, const uint8_t mark[MARK_BYTES])
     bool known = l->one != NULL && is_of(l, l->one, mark);
 
     for (size_t i = 0; !known && l->known != NULL && i < l->known->count; i++) {
-        struct sl_id roll;
-        sl_table_get(l->known, i, &roll);
+        const struct sl_id roll = l->known->at(l->known->who, i);
         known = is_of(l, &roll, mark);
     }
     return known;
@@ -516,7 +515,7 @@ static sl_rc look_at_states(struct sl_home *h, const struct sl_vault *v, const c
 }
 
 sl_rc sl_state_strangers(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                         const struct sl_id *one, const struct sl_table *known, unsigned *ret,
+                         const struct sl_id *one, const struct sl_known_rolls *known, unsigned *ret,
                          struct sl_err *err)
 {
     SL_AUTO_FREE(state_place) *p = NULL;

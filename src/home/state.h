@@ -7,7 +7,6 @@
  */
 #pragma once
 
-#include "base/table.h"
 #include "crypto/derive.h"
 #include "format/slip.h"
 #include "home/home.h"
@@ -117,11 +116,16 @@ sl_rc sl_state_read(struct sl_view plain, struct sl_view slip_bytes, struct sl_r
                     struct sl_waiting_slip slips[SL_KEEPERS_MAX], size_t *count,
                     struct sl_err *err);
 
+struct sl_known_rolls { /* asked for only where a state is held against them */
+    size_t count;
+    struct sl_id (*at)(const void *who, size_t number);
+    const void *who;
+};
 /* How many offloads of that roll name (NULL: of any) were begun here, are not settled, and are
- * neither `one` nor among the ids in `known` (both may be NULL): what a verdict on those says
+ * neither `one` nor among the `known` (both may be NULL): what a verdict on those says
  * nothing of. */
 sl_rc sl_state_strangers(struct sl_home *h, const struct sl_vault *v, const char *roll,
-                         const struct sl_id *one, const struct sl_table *known, unsigned *ret,
+                         const struct sl_id *one, const struct sl_known_rolls *known, unsigned *ret,
                          struct sl_err *err);
 /* Was this card begun here by another roll name, not by this one, and is that roll not safe yet?
  * Its name, or "". */

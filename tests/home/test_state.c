@@ -359,11 +359,41 @@ static void state__is_found_in_whichever_place_it_was_left(void)
     CHECK_EQ(states(), 0);
 }
 
+static unsigned asked;
+
+static struct sl_id known_roll(const void *who, size_t number)
+{
+    asked++;
+    return number == 2 ? *(const struct sl_id *)who : (struct sl_id){ 0 };
+}
+
+/* A status asks once for every roll: all rolls for each would be their square. */
+static void strangers__are_held_against_rolls_only_where_the_name_is_theirs(void)
+{
+    struct sl_roll_state s = some_state(1);
+    struct sl_known_rolls known = { 2, known_roll, &s.roll };
+    unsigned count = 9;
+    struct opened o;
+
+    CHECK_EQ(open_it(&o), SL_OK);
+    CHECK_EQ(sl_state_save(o.place, &s, NULL, 0, NULL), SL_OK);
+    CHECK_EQ(sl_state_strangers(home, vault, "Z999", NULL, &known, &count, NULL), SL_OK);
+    CHECK(count == 0 && asked == 0);
+    CHECK_EQ(sl_state_strangers(home, vault, "A001", NULL, &known, &count, NULL), SL_OK);
+    CHECK(count == 1 && asked == 2);
+    known.count = 3;
+    CHECK_EQ(sl_state_strangers(home, vault, "A001", NULL, &known, &count, NULL), SL_OK);
+    CHECK_EQ(count, 0);
+    CHECK_EQ(sl_state_drop(o.place, NULL), SL_OK);
+    leave(&o);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(state__comes_back_with_its_slips),
         CASE(state__tells_the_cards_other_name),
+        CASE(strangers__are_held_against_rolls_only_where_the_name_is_theirs),
         CASE(state__is_found_only_by_who_has_card_and_key),
         CASE(state__does_not_open_with_any_byte_altered),
         CASE(state__is_sealed_afresh_every_time),
