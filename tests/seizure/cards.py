@@ -8,6 +8,9 @@ import pathlib
 import canary
 
 NAMES_IN_FOLDER = 250
+# The clip whose traces are looked for. Its size is a trace, too, and one of 16 KiB is met by
+# chance: two bytes of a shard's last tag before the zeroes of its head, five digits of a name.
+SOUGHT = {777: 1_124_544}
 
 
 def content(begin, count):
@@ -65,9 +68,9 @@ def long_card(top, mib):
     return card
 
 
-def wide_card(top, clips, clip_bytes):
+def wide_card(top, clips, clip_bytes, sizes=None):
     """A large clip, then many small ones in several folders, so that a roll has several parts; one
-    name of each folder is no text."""
+    name of each folder is no text. `sizes`: of some clips, by their numbers."""
     card = Card(top)
     card.clip(card.folder(0), 0, 3 << 20)
     folder = None
@@ -75,5 +78,6 @@ def wide_card(top, clips, clip_bytes):
         if (number - 1) % NAMES_IN_FOLDER == 0:
             folder = card.folder(number)
         strange = (number - 1) % NAMES_IN_FOLDER == NAMES_IN_FOLDER - 1
-        card.clip(folder, number, clip_bytes, b"not-utf8-\xff" if strange else None)
+        count = (sizes or {}).get(number, clip_bytes)
+        card.clip(folder, number, count, b"not-utf8-\xff" if strange else None)
     return card

@@ -36,7 +36,7 @@ def make_cards(words):
     top = pathlib.Path(words.dir)
     top.mkdir(parents=True, exist_ok=True)
     if words.petty:
-        cards.wide_card(top / "petty", PETTY_CLIPS, PETTY_BYTES)
+        cards.wide_card(top / "petty", PETTY_CLIPS, PETTY_BYTES, cards.SOUGHT)
         return []
     for name, card in (("long", cards.long_card(top / "long", LONG_MIB)),
                        ("wide", cards.wide_card(top / "wide", WIDE_CLIPS, WIDE_BYTES))):
