@@ -195,7 +195,8 @@ class Table:
         yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
 
     def rolls(self) -> Iterator[Row]:
-        """With keepers that take more memory than folders do."""
+        """With keepers that take more memory than folders do. The member may not write to them:
+        the offload goes to the spool, and stays unfinished."""
         def peaks(*more: str) -> list[float]:
             return [film.look("ed", *more, "status", "--json").peak,
                     *answers.peaks_beside_journal(film, *more)]

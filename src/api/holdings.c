@@ -7,7 +7,6 @@
 #include "api/holdings.h"
 
 #include <stdio.h>
-
 #include <string.h>
 
 #include "base/say.h"

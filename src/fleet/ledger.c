@@ -21,8 +21,10 @@
 #include "base/say.h"
 #include "crypto/derive.h"
 #include "fleet/inside.h"
+#include "fleet/ledger_rows.h"
+#include "home/scratch.h"
 
-#define TAG_BYTES   16u
+#define HELD_BYTES  (4u << 20) /* of rows: those of 100 GB in the spool; with --low-memory half */
 #define CHECK_BYTES 8u
 #define FACT_BYTES  (TAG_BYTES + 8u)
 #define ROW_BYTES   (FACT_BYTES + CHECK_BYTES)
@@ -32,11 +34,6 @@
 #define NAMES_ONCE  16u
 #define LOOKS       8u /* while others make one file of many */
 
-struct row {
-    uint8_t tag[TAG_BYTES];
-    uint32_t number, time;
-};
-
 struct file { /* somebody's, or ours */
     char name[FILE_TEXT];
     uint64_t read;
@@ -44,10 +41,7 @@ struct file { /* somebody's, or ours */
 
 struct book {
     const char *front; /* how names of its files begin */
-    struct row *rows;
-    size_t count, room;
-    uint32_t *slots; /* by tag: which row + 1; a power of two, at most half full */
-    size_t slot_count;
+    struct rows rows;
     uint32_t last; /* the highest number */
     uint32_t lost; /* the highest one up to it that is missing */
     uint32_t bad;  /* rows that were altered: of whatever number */
@@ -69,6 +63,8 @@ struct sl_ledger {
     bool dated; /* whether this home may know when */
     struct sl_fd dir;
     struct book books[BOOKS];
+    struct sl_scratch_place place; /* in the home of whoever opened it last */
+    struct sl_pager pager;         /* where it is not sound, all rows are lost */
 };
 
 /* ---- rows ---- */
@@ -138,83 +134,9 @@ static bool read_row(const struct sl_ledger *l, struct sl_view in, struct row *r
 
 /* ---- in memory ---- */
 
-static size_t slot_of(const struct book *b, const uint8_t tag[TAG_BYTES])
-{
-    uint64_t word = 0;
-
-    memcpy(&word, tag, sizeof word);
-    return (size_t)word & (b->slot_count - 1);
-}
-
-static void index_row(struct book *b, size_t row)
-{
-    size_t at = slot_of(b, b->rows[row].tag);
-
-    while (b->slots[at] != 0)
-        at = (at + 1) & (b->slot_count - 1);
-    b->slots[at] = (uint32_t)row + 1;
-}
-
-static sl_rc make_slots(struct book *b, struct sl_err *err)
-{
-    size_t count = b->slot_count > 0 ? b->slot_count * 2 : 64;
-
-    if (b->count * 2 < b->slot_count)
-        return SL_OK;
-    uint32_t *slots = calloc(count, sizeof *slots);
-    SL_TRY(sl_have(slots, err));
-    free(b->slots);
-    b->slots = slots;
-    b->slot_count = count;
-    for (size_t i = 0; i < b->count; i++)
-        index_row(b, i);
-    return SL_OK;
-}
-
-/* The next row of that tag behind slot *at, which begins as slot_of() says; NULL: none. */
-static const struct row *next_row(const struct book *b, const uint8_t tag[TAG_BYTES], size_t *at)
-{
-    while (b->slot_count > 0 && b->slots[*at] != 0) {
-        const struct row *r = &b->rows[b->slots[*at] - 1];
-        *at = (*at + 1) & (b->slot_count - 1);
-        if (memcmp(r->tag, tag, TAG_BYTES) == 0)
-            return r;
-    }
-    return NULL;
-}
-
-static const struct row *newest(const struct book *b, const uint8_t tag[TAG_BYTES])
-{
-    size_t at = b->slot_count > 0 ? slot_of(b, tag) : 0;
-    const struct row *best = NULL;
-
-    for (const struct row *r; (r = next_row(b, tag, &at)) != NULL;)
-        best = best == NULL || r->number > best->number ? r : best;
-    return best;
-}
-
-/* A merging that was killed leaves rows twice. */
-static bool is_there(const struct book *b, const struct row *row)
-{
-    size_t at = b->slot_count > 0 ? slot_of(b, row->tag) : 0;
-
-    for (const struct row *r; (r = next_row(b, row->tag, &at)) != NULL;)
-        if (r->number == row->number)
-            return true;
-    return false;
-}
-
 static sl_rc add_row(struct book *b, const struct row *row, struct sl_err *err)
 {
-    void *at = b->rows;
-
-    if (is_there(b, row))
-        return SL_OK;
-    SL_TRY(sl_grow(&at, b->count, &b->room, sizeof *b->rows, err));
-    b->rows = at;
-    SL_TRY(make_slots(b, err));
-    b->rows[b->count++] = *row;
-    index_row(b, b->count - 1);
+    SL_TRY(sl_ledger_rows_add(&b->rows, row, err));
     b->last = row->number > b->last ? row->number : b->last;
     return SL_OK;
 }
@@ -227,8 +149,10 @@ static sl_rc look_for_lost(struct book *b, struct sl_err *err)
     uint32_t missing = 0;
 
     SL_TRY(sl_have(seen, err));
-    for (size_t i = 0; i < b->count; i++)
-        seen[b->rows[i].number / 8] |= (uint8_t)(1u << b->rows[i].number % 8);
+    for (size_t i = 0; i < b->rows.all.count; i++) {
+        const uint32_t number = sl_ledger_row_at(&b->rows, i).number;
+        seen[number / 8] |= (uint8_t)(1u << number % 8);
+    }
     b->lost = 0;
     for (uint32_t i = 1; i <= b->last; i++)
         if ((seen[i / 8] >> i % 8 & 1) == 0) {
@@ -243,11 +167,10 @@ static sl_rc look_for_lost(struct book *b, struct sl_err *err)
 
 static void forget(struct book *b)
 {
-    free(b->rows);
-    free(b->slots);
+    sl_ledger_rows_clear(&b->rows);
     free(b->files);
     sl_fd_clear(&b->own);
-    *b = (struct book){ .front = b->front, .own = b->own };
+    *b = (struct book){ .front = b->front, .rows = b->rows, .own = b->own };
 }
 
 /* ---- files ---- */
@@ -340,14 +263,16 @@ static sl_rc look_once(struct sl_ledger *l, struct book *b, bool *gone, struct s
 /* See what others wrote. */
 static sl_rc look(struct sl_ledger *l, struct book *b, struct sl_err *err)
 {
-    size_t before = b->count + b->bad;
+    size_t before = b->rows.all.count + b->bad;
     bool gone = true;
 
     for (unsigned looks = 0; gone && looks < LOOKS; looks++) {
         gone = false;
         SL_TRY(look_once(l, b, &gone, err));
     }
-    return b->count + b->bad == before ? SL_OK : look_for_lost(b, err);
+    if (b->rows.all.count + b->bad != before)
+        SL_TRY(look_for_lost(b, err));
+    return sl_pager_sound(&l->pager, err);
 }
 
 static bool is_named(const struct sl_ledger *l, int fd, const char *name)
@@ -385,7 +310,8 @@ static sl_rc begin_file(struct sl_ledger *l, struct book *b, struct sl_err *err)
     return rc;
 }
 
-/* After any trouble nobody knows what of a file the disk has: the next rows begin another. */
+/* After any trouble nobody knows what of a file the disk has: the next rows begin another.
+ * `rows` NULL: the book's own. */
 static sl_rc append(struct sl_ledger *l, struct book *b, const struct row *rows, size_t count,
                     struct sl_err *err)
 {
@@ -396,7 +322,10 @@ static sl_rc append(struct sl_ledger *l, struct book *b, const struct row *rows,
     if (b->own.fd < 0)
         SL_TRY(begin_file(l, b, err));
     for (size_t i = 0; i < count && rc == 0; i++) {
-        write_row(l, &rows[i], row);
+        const struct row one = rows != NULL ? rows[i] : sl_ledger_row_at(&b->rows, i);
+        if (rows == NULL)
+            SL_TRY(sl_pager_sound(&l->pager, err));
+        write_row(l, &one, row);
         SL_TRY(sl_buf_put(&out, (struct sl_view){ row, sizeof row }, err));
         if (i + 1 < count && out.len < ROWS_ONCE * ROW_BYTES)
             continue;
@@ -428,6 +357,10 @@ static sl_rc begin(struct sl_home *h, const struct sl_vault *v, struct sl_ledger
     l->books[ROLLS] = (struct book){ .front = "roll-", .own = { l->os, -1 } };
     l->books[STAYS] = (struct book){ .front = "stay-", .own = { l->os, -1 } };
     l->books[LISTS] = (struct book){ .front = "list-", .own = { l->os, -1 } };
+    l->pager.aside = sl_scratch_aside(&l->place, h, v);
+    l->pager.held_most = HELD_BYTES / SL_ASIDE_PAGE_BYTES / (v->net.low_memory ? 2 : 1);
+    for (size_t i = 0; i < BOOKS; i++)
+        l->books[i].rows = sl_ledger_rows_new(&l->pager);
     sl_hkdf_sha256(sl_secret_expose(l->key.bytes), (struct sl_view){ 0 },
                    (struct sl_view){ (const uint8_t *)what, sizeof what }, l->check,
                    sizeof l->check);
@@ -452,6 +385,9 @@ sl_rc sl_ledger_open(struct sl_home *h, const struct sl_vault *v, struct sl_ledg
     if (f->ledger == NULL)
         rc = begin(h, v, &f->ledger, err);
     if (rc == SL_OK) {
+        sl_gate_lock(f->ledger->gate);
+        (void)sl_scratch_aside(&f->ledger->place, h, v);
+        sl_gate_unlock(f->ledger->gate);
         __atomic_add_fetch(&f->ledger->users, 1, __ATOMIC_RELAXED);
         *ret = f->ledger;
     }
@@ -467,6 +403,7 @@ void sl_ledger_free(struct sl_ledger *l)
         forget(&l->books[i]);
         sl_fd_clear(&l->books[i].own);
     }
+    sl_pager_clear(&l->pager);
     sl_fd_clear(&l->dir);
     sl_gate_free(l->gate);
     sl_wipe(l->check, sizeof l->check);
@@ -556,24 +493,25 @@ sl_rc sl_ledger_adopt(struct sl_ledger *l, const struct sl_old_fact *facts, size
 static bool find(const struct sl_ledger *l, const struct book *b, uint32_t among,
                  const struct sl_fact *f, enum sl_held *ret, int64_t *when)
 {
-    const struct row *best = NULL;
+    struct row best = { 0 };
 
     for (enum sl_held held = SL_HELD_PROVED; held <= SL_HELD_LIES; held++) {
         uint8_t tag[TAG_BYTES];
-        if (b->count == 0 || (among >> held & 1) == 0)
+        if (b->rows.all.count == 0 || (among >> held & 1) == 0)
             continue;
         tag_of(l, held, f->keeper, f->thing, f->of, tag);
-        const struct row *r = newest(b, tag);
-        if (r == NULL || (best != NULL && r->number < best->number))
+        const struct row r = sl_ledger_newest(&b->rows, tag);
+        if (r.number == 0 || r.number < best.number)
             continue;
         best = r;
         *ret = held;
     }
+    const uint32_t lost = sl_pager_sound(&l->pager, NULL) == SL_OK ? b->lost : UINT32_MAX;
     if (when != NULL)
-        *when = best != NULL ? best->time : 0;
-    if (b->lost > 0 && (best == NULL || best->number < b->lost))
-        *ret = best != NULL ? sl_held_worse(*ret, SL_HELD_UNHEARD) : SL_HELD_UNHEARD;
-    return best != NULL || b->lost > 0;
+        *when = best.time;
+    if (best.number < lost)
+        *ret = best.number > 0 ? sl_held_worse(*ret, SL_HELD_UNHEARD) : SL_HELD_UNHEARD;
+    return best.number > 0 || lost > 0;
 }
 
 bool sl_ledger_find(struct sl_ledger *l, uint32_t among, const struct sl_id *keeper,
@@ -629,7 +567,7 @@ static sl_rc merge(struct sl_ledger *l, struct book *b, struct sl_err *err)
 {
     leave_file(b);
     SL_TRY(look(l, b, err));
-    SL_TRY(append(l, b, b->rows, b->count, err));
+    SL_TRY(append(l, b, NULL, b->rows.all.count, err));
     for (size_t i = 0; i < b->file_count; i++)
         remove_file(l, &b->files[i]);
     b->file_count = 0;

@@ -7,7 +7,7 @@ sources = files(
   'inventory.c',
   'ledger.c',
   'ledger_old.c',
-  'ledger_proved.c',
+  'ledger_proved.c', 'ledger_rows.c',
   'minding.c',
   'outlook.c',
   'patience.c',

@@ -5,6 +5,8 @@
  */
 #include "fleet/ledger.h"
 
+#include <malloc.h>
+
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/wait.h>
@@ -346,6 +348,65 @@ static void ledger__stands_when_the_disk_fills_up_or_fails_at_any_call(void)
     any_call(FAULT_EVER, ENOSPC);
 }
 
+#define MANY 200000u /* rows: 4.8 MB, and 2 of slots */
+
+static size_t heap(void)
+{
+    const struct mallinfo2 now = mallinfo2();
+
+    return now.uordblks + now.hblkhd;
+}
+
+static int held_of_many(struct sl_ledger *l, uint32_t number)
+{
+    const uint32_t of[SL_ID_BYTES / 4] = { number };
+    enum sl_held ret = SL_HELD_LIES;
+
+    return sl_ledger_find(l, SL_AMONG_ALL, &vault->keepers[0].id, SL_THING_OBJECT,
+                          (const uint8_t *)of, &ret, NULL)
+               ? (int)ret
+               : -1;
+}
+
+/* What this process has put aside is gone. */
+static void cut_nameless_files(void)
+{
+    struct stat st;
+
+    for (int fd = 3; fd < 100; fd++)
+        if (fstat(fd, &st) == 0 && S_ISREG(st.st_mode) && st.st_nlink == 0 && st.st_size > 1 << 20)
+            CHECK_EQ(ftruncate(fd, 0), 0);
+}
+
+static void ledger__of_a_long_spool_lies_aside(void)
+{
+    static uint32_t names[MANY / 10][SL_ID_BYTES / 4];
+    static struct sl_fact facts[MANY / 10];
+    const struct sl_ledger_mark all = { 0, MANY };
+    const size_t before = heap();
+
+    vault->net.low_memory = true;
+    SL_AUTO_FREE(ledger) *l = anew();
+    vault->net.low_memory = false;
+    for (uint32_t i = 0; i < MANY; i++) {
+        const uint32_t at = i % (MANY / 10);
+        names[at][0] = i;
+        facts[at] = (struct sl_fact){ SL_HELD_PROVED, &vault->keepers[0].id, SL_THING_OBJECT,
+                                      (uint8_t *)names[at] };
+        if (at + 1 == MANY / 10)
+            CHECK_EQ(sl_ledger_note(l, facts, MANY / 10, NULL), SL_OK);
+    }
+    CHECK(heap() < before + (3u << 20));
+    for (uint32_t i = 0; i < MANY; i += 199)
+        CHECK_EQ(held_of_many(l, i), SL_HELD_PROVED);
+    CHECK(held_of_many(l, MANY) == -1 && sl_ledger_has_all(l, &all));
+    cut_nameless_files();
+    for (uint32_t i = 0; i < MANY; i += 199)
+        CHECK(held_of_many(l, i) != -1);
+    CHECK_EQ(held_of_many(l, MANY - 1), SL_HELD_UNHEARD);
+    CHECK(!sl_ledger_has_all(l, &all) && sl_ledger_tidy(l, true, NULL) == SL_E_SYSTEM);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -357,6 +418,7 @@ int main(void)
         CASE(ledger__misses_what_was_altered_or_cut_off),
         CASE(ledger__misses_a_file_that_is_gone),
         CASE(ledger__becomes_one_file_and_goes_with_its_rolls),
+        CASE(ledger__of_a_long_spool_lies_aside),
         CASE(ledger__stands_when_its_writer_is_killed_at_any_call),
         CASE(ledger__stands_when_the_disk_fills_up_or_fails_at_any_call),
     };
