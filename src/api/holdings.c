@@ -16,9 +16,11 @@
 #include "fleet/ledger_proved.h"
 #include "restore/restore.h"
 
-#define MEMORY_BYTES (104u << 20) /* of 128 MiB: journal and lists */
-#define LATER_MAX    64u          /* rolls since a list: with more it is read again */
-#define KNOWN        (SL_AMONG(SL_HELD_TAKEN) | SL_AMONG(SL_HELD_LACKS))
+#define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the journal's: */
+#define JOURNAL_BYTES     (32u << 20)
+#define JOURNAL_LOW_BYTES (12u << 20)
+#define LATER_MAX         64u /* rolls since a list: with more it is read again */
+#define KNOWN             (SL_AMONG(SL_HELD_TAKEN) | SL_AMONG(SL_HELD_LACKS))
 
 /* ---- what the ledger knows ---- */
 
@@ -249,10 +251,15 @@ static sl_rc ask_all(const struct sl_vault_open *o, struct asking *a, struct sl_
     return SL_OK;
 }
 
-/* Each name of a list is looked for: that is quicker in memory. */
+/* Each name of a list is looked for: that is quicker in memory. A long journal gives its own back
+ * first, for the holes that reading it left in the heap are of no use to keepers' threads. */
 static struct sl_inventory_room room_of(const struct sl_vault_open *o, const struct sl_journal *j)
 {
-    size_t left = sl_journal_leaves(j, o->low_memory ? 0 : MEMORY_BYTES);
+    const size_t hands = sl_hands_memory(o->vault, 1);
+
+    sl_journal_hold_at_most(j, o->low_memory ? JOURNAL_LOW_BYTES : JOURNAL_BYTES);
+    size_t left =
+        sl_journal_leaves(j, o->low_memory || hands > MEMORY_BYTES ? 0 : MEMORY_BYTES - hands);
 
     return (struct sl_inventory_room){ o->home, o->vault,
                                        left / j->keeper_count / SL_INVENTORY_NAME };

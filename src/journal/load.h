@@ -203,6 +203,7 @@ sl_rc sl_journal_unless_lost(const struct sl_journal *j, sl_rc rc, struct sl_err
 
 /* Packs need it: from here on little of a long journal stays there. */
 void sl_journal_make_way(const struct sl_journal *j);
+void sl_journal_hold_at_most(const struct sl_journal *j, size_t bytes); /* for anything else */
 /* About so many of `budget` bytes are left beside what it takes. */
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget);
 

@@ -10,7 +10,7 @@
 #include "flow/crew.h"
 #include "journal/inside.h"
 
-#define BESIDE_PACKS 2048u /* pages, 8 MiB: all of a journal of 10 TB */
+#define BESIDE_PACKS (8u << 20) /* all of a journal of 10 TB */
 
 static void begin_turn(void *gate)
 {
@@ -106,13 +106,20 @@ sl_rc sl_journal_unless_lost(const struct sl_journal *j, sl_rc rc, struct sl_err
     return rc;
 }
 
-void sl_journal_make_way(const struct sl_journal *j)
+void sl_journal_hold_at_most(const struct sl_journal *j, size_t bytes)
 {
     const size_t before = sl_pager_memory(j->pager);
 
-    sl_pager_shrink(j->pager, j->vault->net.low_memory ? SL_PAGER_HELD_LOW : BESIDE_PACKS);
+    sl_pager_shrink(j->pager, bytes / SL_ASIDE_PAGE_BYTES);
     if (sl_pager_memory(j->pager) < before)
         sl_pages_return();
+}
+
+void sl_journal_make_way(const struct sl_journal *j)
+{
+    const size_t low = (size_t)SL_PAGER_HELD_LOW * SL_ASIDE_PAGE_BYTES;
+
+    sl_journal_hold_at_most(j, j->vault->net.low_memory ? low : BESIDE_PACKS);
 }
 
 size_t sl_journal_leaves(const struct sl_journal *j, size_t budget)
