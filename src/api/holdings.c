@@ -16,7 +16,7 @@
 #include "fleet/ledger_proved.h"
 #include "restore/restore.h"
 
-#define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the journal's: */
+#define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the first: */
 #define JOURNAL_BYTES     (32u << 20)
 #define JOURNAL_LOW_BYTES (12u << 20)
 #define LATER_MAX         64u /* rolls since a list: with more it is read again */
