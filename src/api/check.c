@@ -15,6 +15,7 @@
 #include "fleet/spool.h"
 #include "home/state.h"
 #include "keeper/keeper.h"
+#include "people/home_copies.h"
 #include "restore/restore.h"
 #include "verdict/verdict.h"
 
@@ -298,6 +299,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
             j->revoked_count);
     struct sl_care_in in = { .os = sl_os_of(sl),
                              .doubt = doubt,
+                             .key_in_memory = sl_copies_key_in_memory(open.home, open.vault),
                              .voice = &open.voice,
                              .home = open.home,
                              .vault = open.vault,

@@ -19,6 +19,7 @@
 #include "fleet/spool.h"
 #include "home/state.h"
 #include "offload/small.h"
+#include "people/home_copies.h"
 
 /* ---- what an offload goes to ---- */
 
@@ -94,6 +95,9 @@ static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vaul
     SL_TRY(find_locker(open->vault, job->locker, &ret->locker, err));
     SL_TRY(without_bits(open->vault, job, &ret->without, err));
     ret->doubt = doubt_offload(sl, open, ret->locker);
+    ret->key_in_memory = sl_copies_key_in_memory(open->home, open->vault);
+    if (job->dry_run) /* a real run gives it as a reason */
+        sl_copies_warn(sl, open->home, open->vault);
     ret->voice = &open->voice;
     ret->home = open->home;
     ret->vault = open->vault;

@@ -73,6 +73,7 @@ static sl_rc still_waits(const struct sl_vault_open *o, struct sl_err *err)
 {
     char names[300];
 
+    sl_spool_warn_memory(o->home, o->vault, &o->voice);
     SL_TRY(name_waiting(o, names, sizeof names, err));
     if (o->vault->care_identity != NULL)
         return sl_fail(err, SL_E_RETRY,

@@ -67,6 +67,7 @@ static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl
     char doubt[SL_VAULT_DOUBT];
     const struct sl_care_in in = { .os = sl_os_of(sl),
                                    .doubt = doubt,
+                                   .key_in_memory = sl_copies_key_in_memory(o->home, o->vault),
                                    .voice = &o->voice,
                                    .home = o->home,
                                    .vault = o->vault,
@@ -315,8 +316,11 @@ static sl_rc look(struct sl *sl, const struct sl_home_at *at, bool all, struct s
     *s = (struct sl_status){ 0 };
     SL_TRY(sl_vault_open(sl, at, &open, err));
     describe(&open, s);
+    sl_copies_warn(sl, open.home, open.vault);
     SL_TRY(s->can_read ? read_all(sl, &open, all, s, &rolls, err) : ask_keepers(sl, &open, s, err));
     SL_TRY(count_spool(&open, s, err));
+    if (s->waiting_objects > 0)
+        sl_spool_warn_memory(open.home, open.vault, &open.voice);
     return show(who, s, &rolls, err);
 }
 

@@ -37,6 +37,9 @@ struct sl_os_space { /* of the file system that holds a folder */
     uint32_t cluster_bytes; /* of FAT and exFAT: what is in use is a number of these; else 0 */
     bool letters;           /* exFAT: a table of capital letters is in use, too, and has no name */
     bool in_memory;         /* tmpfs, zram: the medium is memory; nothing outlives a power cut */
+    /* An overlay whose upper layer cannot be reached from here, and behaves like a tmpfs. That is
+     * inferred: reason enough to warn, and too little to put a secret there. */
+    bool seems_in_memory;
     bool
         cached_below; /* what lies beneath reads through a cache of its own, which O_DIRECT does not
                           pass by: a program (FUSE), a container file on a loop device, ZFS */

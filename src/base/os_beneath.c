@@ -24,6 +24,8 @@
 #define RAMFS_KIND 0x858458f6
 #define FUSE_KIND  0x65735546
 
+#define TMPFS_NAME_BYTES 20 /* what each name adds to the size of a folder in a tmpfs */
+
 #define LEVELS_MAX 8u /* container file on partition on LVM on RAID ... */
 
 struct way { /* one walk down */
@@ -351,9 +353,55 @@ static void below_server(struct way *w, struct mounted *m)
     }
 }
 
+/* The names in a folder, "." and ".." among them. */
+static off_t count_names(int folder)
+{
+    int fd = openat(folder, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
+    off_t count = 0;
+
+    if (dir == NULL) {
+        if (fd >= 0)
+            (void)close(fd);
+        return 0;
+    }
+    while (readdir(dir) != NULL)
+        count++;
+    (void)closedir(dir);
+    return count;
+}
+
+/* A live system hides the upper layer of its overlay, and so does a container on a disk. But an
+ * overlay passes on that layer's numbers: a ramfs has no size, and a folder in a tmpfs has no
+ * blocks and a fixed size for each name. A folder that is in several layers has one link, and lists
+ * more names than the upper layer holds. */
+static bool behaves_like_memory(int fd)
+{
+    struct statfs s;
+    struct stat st;
+
+    if (fstatfs(fd, &s) != 0 || fstat(fd, &st) != 0)
+        return false;
+    if (s.f_blocks == 0)
+        return true;
+    if (!S_ISDIR(st.st_mode) || st.st_blocks != 0 || s.f_bfree != s.f_bavail ||
+        st.st_size % TMPFS_NAME_BYTES != 0)
+        return false;
+    const off_t upper = st.st_size / TMPFS_NAME_BYTES, all = count_names(fd);
+    return upper >= 2 && (st.st_nlink == 1 && s.f_files > 0 ? upper <= all : upper == all);
+}
+
+/* The path of the upper layer is from the time of mounting, and may lead elsewhere now. */
+static bool is_same_size(int one, int other)
+{
+    struct statfs a, b;
+
+    return fstatfs(one, &a) == 0 && fstatfs(other, &b) == 0 && a.f_blocks == b.f_blocks;
+}
+
 /* What lies on an overlay lies in the folder on top of it, where that can be reached from here. In
  * a live system it is memory, which newer kernels read with O_DIRECT. */
-static void below_layer(struct way *w, struct mounted *m)
+static void below_layer(struct way *w, int file, struct mounted *m)
 {
     char *top = strstr(m->options, ",upperdir=");
     int fd = -1;
@@ -363,8 +411,9 @@ static void below_layer(struct way *w, struct mounted *m)
         top[strcspn(top, ",")] = '\0';
         fd = open(top, O_PATH | O_DIRECTORY | O_CLOEXEC);
     }
-    if (fd < 0 || ++w->level > LEVELS_MAX) {
+    if (fd < 0 || !is_same_size(fd, file) || ++w->level > LEVELS_MAX) {
         w->unknown = w->ret->cached = true; /* then pages that are gone are the only proof */
+        w->ret->seems_in_memory |= top != NULL && behaves_like_memory(file);
     } else {
         below_file(w, fd);
         w->level--;
@@ -413,7 +462,7 @@ static void below_mount(struct way *w, int fd, bool by_program)
         return;
     }
     if (strcmp(m.type, "overlay") == 0) {
-        below_layer(w, &m);
+        below_layer(w, fd, &m);
         return;
     }
     if (m.source[0] != '/' || stat(m.source, &st) != 0 || !S_ISBLK(st.st_mode) ||

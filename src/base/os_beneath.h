@@ -11,6 +11,7 @@
 struct sl_beneath {
     char disks[SL_OS_DISK_TEXT]; /* as os->disk() gives them */
     bool in_memory;              /* some of it is memory: nothing there outlives a power cut */
+    bool seems_in_memory;        /* see struct sl_os_space */
     bool by_program;             /* a program serves the file system */
     bool cached;  /* something on the way down reads through a cache of its own (os.h) */
     bool zfs;     /* that is ZFS */

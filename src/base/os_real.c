@@ -305,6 +305,7 @@ static int real_space(void *, int fd, struct sl_os_space *ret)
         .all_bytes = (uint64_t)v.f_blocks * v.f_frsize,
         .free_files = v.f_files > 0 ? v.f_favail : UINT64_MAX,
         .in_memory = beneath.in_memory,
+        .seems_in_memory = beneath.seems_in_memory,
         .cached_below = beneath.cached,
         .by_program = beneath.by_program,
         .zfs = beneath.zfs,

@@ -18,8 +18,9 @@ struct sl_care_in {
     const struct sl_vault *vault;
     struct sl_journal *journal;
     bool one_thread, low_memory;
-    size_t beside;     /* bytes that the caller holds meanwhile: packs have that much less */
-    const char *doubt; /* why perhaps nobody can open a sealed locker; NULL or "": none is known */
+    size_t beside;      /* bytes that the caller holds meanwhile: packs have that much less */
+    const char *doubt;  /* why perhaps nobody can open a sealed locker; NULL or "": none is known */
+    bool key_in_memory; /* this home is the only key, and is in memory (SAFE-23) */
     /* Keepers (by place) that lie in some card's folder, as it looks here and now; NULL: none. */
     uint32_t (*in_cards)(const struct sl_os *os, const struct sl_vault *v);
     uint32_t lacking; /* for sl_care_recall: keepers (by place) that do not list all of the roll */

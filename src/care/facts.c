@@ -100,6 +100,8 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
         sl_facts_know(f, SL_WHY_EMPTY);
     if (in->doubt != NULL && in->doubt[0] != '\0' && !is_open(in->vault, roll))
         sl_facts_tell(f, SL_WHY_LOCKER, "%s", in->doubt);
+    if (in->key_in_memory)
+        sl_facts_know(f, SL_WHY_KEY_IN_MEMORY);
     for (size_t i = 0; i < in->again_count; i++)
         sl_facts_tell(f, SL_WHY_AGAIN,
                       _("the card was offloaded again, and its roll '%s' is not safe yet"),

@@ -23,6 +23,7 @@ struct said { /* one entry, as each keeper of the session gets it */
 
 struct sl_scribe {
     struct sl *sl;
+    struct sl_home *home;         /* borrowed */
     const struct sl_vault *vault; /* borrowed */
     struct sl_way way;
     struct sl_spool *spool;
@@ -83,6 +84,7 @@ static sl_rc open_scribe(struct sl *sl, struct sl_home *home, const struct sl_va
                        _("the trustees have ordered another maker, who took back the key of this "
                          "home: nobody would believe it"));
     b->sl = sl;
+    b->home = home;
     b->vault = v;
     SL_TRY(sl_spool_open(home, v, &b->spool, err));
     SL_TRY(sl_writing_new_named(sl_os_of(sl), v, names, &b->writing, err));
@@ -263,6 +265,7 @@ void sl_scribe_tell_away(const struct sl *sl, const struct sl_vault *v, size_t p
 /* All side by side; folders at hand in their order, for none of them keeps anybody waiting. */
 static void send_all(struct sl_scribe *b)
 {
+    bool waits = false;
     struct sl_asking_all all = { .hands = 1, .at_once = 1, .ask = send_to, .who = b };
     struct sl_answers answers;
 
@@ -284,7 +287,10 @@ static void send_all(struct sl_scribe *b)
             continue;
         }
         sl_scribe_tell_away(b->sl, b->vault, i, &answers.why[i]);
+        waits = true;
     }
+    if (waits)
+        sl_spool_warn_memory(b->home, b->vault, b->way.voice);
 }
 
 sl_rc sl_scribe_send(struct sl_scribe *b, struct sl_err *err)

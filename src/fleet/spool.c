@@ -14,6 +14,7 @@
 #include <string.h>
 
 #include "base/say.h"
+#include "base/voice.h"
 #include "crypto/derive.h"
 #include "fleet/inside.h"
 #include "home/state.h"
@@ -51,6 +52,16 @@ sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool
     (void)sl_spool_lay_out(*ret,
                            NULL); /* a disk that is full, or cannot be written to, may be read */
     return SL_OK;
+}
+
+void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v, const struct sl_voice *voice)
+{
+    if (sl_home_in_memory(h, v, "spool"))
+        voice->say(voice->who, SL_SAY_WARNING,
+                   _("the spool is in memory: data that waits for a keeper can fill the memory, "
+                     "and is lost when this computer is switched off\n"
+                     "  run 'safelight send' before you switch off, or use a home on a disk: "
+                     "--home DIR"));
 }
 
 sl_rc sl_spool_share(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err)

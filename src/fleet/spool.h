@@ -10,6 +10,7 @@
 #include "fleet/ledger.h"
 
 struct sl_spool;
+struct sl_voice;
 
 /* Open (make) the spool of a production. One handle serves one thread; any number of handles and
  * processes work side by side. The caller owns *ret. */
@@ -17,6 +18,10 @@ sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool
                     struct sl_err *err);
 void sl_spool_free(struct sl_spool *s);
 SL_OWNED(spool)
+
+/* Call this when something waits in the spool: it warns if the spool is in memory. */
+void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v,
+                          const struct sl_voice *voice);
 
 /* What this handle keeps from here on belongs to one roll, begun then (Unix time). In line it
  * stands together, behind older rolls and before younger ones. */
@@ -109,7 +114,6 @@ sl_rc sl_spool_date(struct sl_spool *s, const struct sl_id *keeper, const struct
 /* Put what waits for a keeper on a disk that somebody carries to it, the longest first. Where the
  * disk is full before the end that is said in *ret, and is no failure. */
 struct sl_disk_loaded;
-struct sl_voice;
 sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_voice *voice,
                      const struct sl_keeper_info *keeper, const char *disk,
                      struct sl_disk_loaded *ret, struct sl_err *err);

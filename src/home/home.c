@@ -441,3 +441,13 @@ sl_rc sl_home_folder(struct sl_home *h, const struct sl_vault *v, const char *na
     SL_TRY(sl_note(err, rc, _("writing to the home '%s'"), h->shown));
     return sl_home_find(h, v, name, ret, err);
 }
+
+bool sl_home_in_memory(struct sl_home *h, const struct sl_vault *v, const char *name)
+{
+    SL_AUTO_FD folder = { h->os, -1 };
+    struct sl_os_space space = { 0 };
+    const bool exists = sl_home_find(h, v, name, &folder.fd, NULL) == SL_OK;
+
+    return h->os->space(h->os->self, exists ? folder.fd : sl_shelf_dir(h->shelf), &space) == 0 &&
+           (space.in_memory || space.seems_in_memory);
+}

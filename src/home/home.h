@@ -159,6 +159,9 @@ sl_rc sl_home_folder(struct sl_home *h, const struct sl_vault *v, const char *na
 sl_rc sl_home_find(struct sl_home *h, const struct sl_vault *v, const char *name, int *ret,
                    struct sl_err *err);
 const struct sl_os *sl_home_os(const struct sl_home *h);
+/* Whether a folder of the production ("." for the one with its keys) is lost when the computer is
+ * switched off. For a folder that does not exist yet, the home itself is examined. */
+bool sl_home_in_memory(struct sl_home *h, const struct sl_vault *v, const char *name);
 
 /* ---- its keepers ---- */
 

@@ -204,6 +204,16 @@ void sl_account_miss(struct offload *o)
     sl_gate_unlock(o->gate);
 }
 
+static void warn_of_spool(struct offload *o)
+{
+    sl_gate_lock(o->gate);
+    const bool first_use = o->spool_grows && !o->spool_examined;
+    o->spool_examined |= first_use;
+    sl_gate_unlock(o->gate);
+    if (first_use)
+        sl_spool_warn_memory(o->in->home, o->in->vault, o->in->voice);
+}
+
 static sl_rc save_state(struct offload *o, const struct sl_entry_out *entry, struct sl_err *err)
 {
     struct sl_waiting_slip slips[SL_KEEPERS_MAX];
@@ -211,6 +221,7 @@ static sl_rc save_state(struct offload *o, const struct sl_entry_out *entry, str
     SL_TRY(sl_account_settle(o, err));
     SL_TRY(sl_account_save_owed(o, err));
     note_weak(o);
+    warn_of_spool(o);
     for (size_t i = 0; i < entry->count; i++)
         slips[i] = (struct sl_waiting_slip){ entry->keepers[i], entry->names[i],
                                              entry->slips + i * SL_SLIP_BYTES };
@@ -410,6 +421,9 @@ void sl_account_told(void *who, const struct sl_load *l, size_t seat, const stru
 
     if (held == SL_HELD_WAITS && sl_account_owe(o, &o->seats[seat].info->id, name, &why) != SL_OK)
         sl_sending_fail(o->sending, &why);
+    /* Entries pass through the spool for a moment whenever a run is resumed. */
+    o->spool_grows |= held == SL_HELD_WAITS &&
+                      (p != NULL || sl_sending_lane(o->sending, seat)->state == SL_LANE_AWAY);
     if (p == NULL) /* a slip */
         return;
     p->kept &= held == SL_HELD_LACKS ? ~(1u << seat) : UINT32_MAX;
@@ -457,6 +471,7 @@ static sl_rc look_through(struct offload *o, struct sl_err *err)
     sl_rc rc = SL_OK;
 
     sl_sending_say(o->sending);
+    warn_of_spool(o);
     sl_gate_lock(o->gate);
     bool show = sl_show_is_due(o);
     if (part_is_ready(o)) {

@@ -311,6 +311,8 @@ static void judge_with(const struct offload *o, bool mates, struct sl_verdict *v
     tell_volumes(o, mates, &f);
     if (o->in->doubt != NULL && o->in->doubt[0] != '\0')
         sl_facts_tell(&f, SL_WHY_LOCKER, "%s", o->in->doubt);
+    if (o->in->key_in_memory)
+        sl_facts_know(&f, SL_WHY_KEY_IN_MEMORY);
     sl_reports_tell(o, &f);
     remark_others(o, &f);
     remark_rest(o, &f);

@@ -180,6 +180,8 @@ struct offload {
     struct part_plan *plans; /* not yet written, in order; the gate's */
     bool only_words;         /* the roll is whole: this session says so, and holds nothing of it */
     bool homeless;           /* the home went away: what waits in it cannot be counted */
+    bool spool_grows;        /* by a shard, or for a keeper that is away; the gate's */
+    bool spool_examined;     /* for whether it is in memory: once, when it first grows */
     bool stopped;            /* by somebody, when all of the card was read */
     bool was_read;           /* every part is an entry: the clerk may go */
     struct sl_aead *seals[SEAL_WORKERS];

@@ -69,8 +69,9 @@ struct sl_offload_in {
     struct sl_report_wish report;        /* `dir` is the caller's: `taker` gets what goes there */
     const struct sl_report_taker *taker; /* of a copy of the report, with the verdict; or NULL */
     const char
-        *doubt;       /* why perhaps nobody can open what the locker gets; NULL or "": none known */
-    uint32_t without; /* bit i: leave keeper i of the vault out, by the person's own word */
+        *doubt; /* why perhaps nobody can open what the locker gets; NULL or "": none known */
+    bool key_in_memory; /* this home is the only key, and is in memory (SAFE-23) */
+    uint32_t without;   /* bit i: leave keeper i of the vault out, by the person's own word */
     const char *const *leave_out; /* paths on the card, by the person's own word (card/card.h) */
     size_t leave_out_count;
     const char *const *deleted; /* what lists on the card name, and the camera deleted: as above */

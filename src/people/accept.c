@@ -21,6 +21,7 @@
 #include "format/deeds.h"
 #include "home/keys.h"
 #include "home/opened.h"
+#include "people/home_copies.h"
 #include "people/invite_vouched.h"
 #include "people/invited.h"
 #include "people/makers.h"
@@ -408,6 +409,8 @@ static sl_rc store(struct accepting *a, struct sl_vault_open *o, struct sl_accep
     if (a->share.number > 0)
         SL_TRY(keep_share(a, a->vault, err));
     SL_TRY(keep_grants(a, o, ret, err));
+    if (a->found != NULL)
+        SL_TRY(sl_copies_restored(a->home, a->vault, err));
     return sl_home_store(a->home, a->vault, a->me.words, a->job->at.low_memory, err);
 }
 

@@ -16,6 +16,7 @@
 #include "desk/rights.h"
 #include "format/deeds.h"
 #include "people/founding.h"
+#include "people/home_copies.h"
 #include "people/invited.h"
 #include "voice/voice.h"
 #include "voice/withdrawal.h"
@@ -279,6 +280,7 @@ static sl_rc store_founding(struct founding *f, struct sl_home *home, const stru
     wipe_lockers(f->vault);
     SL_TRY(sl_home_store(home, f->vault, words, f->job->at.low_memory, err));
     sl_founding_try_out(f->sl, f->vault);
+    sl_copies_warn(f->sl, home, f->vault);
     SL_TRY(sl_scribe_send(b, err));
     return sl_begun_end(&f->begun, err);
 }

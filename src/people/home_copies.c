@@ -76,6 +76,16 @@ sl_rc sl_copies_paper(struct sl_home *h, const struct sl_age_identity *person, s
     return sl_home_productions(h, note_paper, &w, err);
 }
 
+/* The restore has proved both, so no verdict waits for a copy. A home on a disk withholds none, and
+ * still advises one. */
+sl_rc sl_copies_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+{
+    if (!sl_copies_key_in_memory(h, v))
+        return SL_OK;
+    SL_TRY(note_done(h, v, "way back", err));
+    return note_done(h, v, "paper", err);
+}
+
 sl_rc sl_copies_note(struct sl_home *h, const struct sl_vault *v, bool made, struct sl_err *err)
 {
     SL_AUTO_CLEAR(begun) b = { .home = h, .vault = v };
@@ -112,6 +122,34 @@ enum sl_only_key sl_copies_key(struct sl_home *h, const struct sl_vault *v)
     says(&b);
     (void)sl_begun_look(&b, NULL); /* what cannot be read says nothing */
     return b.ended ? SL_KEY_ELSEWHERE : b.again ? SL_KEY_PERHAPS : SL_KEY_HERE;
+}
+
+/* ---- in memory ---- */
+
+bool sl_copies_key_in_memory(struct sl_home *h, const struct sl_vault *v)
+{
+    return sl_vault_holds_lockers(v) && sl_home_in_memory(h, v, ".") &&
+           sl_copies_key(h, v) != SL_KEY_ELSEWHERE;
+}
+
+void sl_copies_warn(const struct sl *sl, struct sl_home *h, const struct sl_vault *v)
+{
+    if (sl_copies_key_in_memory(h, v))
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the only key to this film is in memory, and is lost when this computer is "
+                  "switched off\n"
+                  "  before you format any card, copy it to a disk: safelight home abroad --out "
+                  "DIR"));
+}
+
+bool sl_copies_counts(const struct sl *sl, struct sl_home *copy, const struct sl_vault *v)
+{
+    if (!sl_home_in_memory(copy, v, "."))
+        return true;
+    sl_tell(sl, SL_SAY_WARNING,
+            _("the new home is in memory, and is lost when this computer is switched off: it does "
+              "not count as a copy of the key"));
+    return false;
 }
 
 /* ---- two that are one ---- */
@@ -164,12 +202,13 @@ sl_rc sl_copies_draw(const struct sl_vault *from, struct sl_vault **ret, struct 
     return SL_OK;
 }
 
-sl_rc sl_copies_tell(struct sl_home *home, struct sl_vault *copy, struct sl_err *err)
+sl_rc sl_copies_tell(struct sl_home *home, struct sl_vault *copy, bool from_memory,
+                     struct sl_err *err)
 {
     for (size_t i = 0; i < copy->keeper_count; i++)
         if (sl_vault_lost(copy, i))
             SL_TRY(sl_lost_mark(home, copy, i, true, err));
-    return sl_copies_note(home, copy, true, err);
+    return from_memory ? SL_OK : sl_copies_note(home, copy, true, err);
 }
 
 struct sl_home_held {
@@ -177,6 +216,7 @@ struct sl_home_held {
     struct sl_vault *first, *copy; /* two keys for their states, else the same */
     struct sl_secret *words;
     enum sl_only_key key;
+    bool in_memory; /* the first is the only key, and is in memory */
     bool way_back;
     bool low_memory;
     char path[SL_PATH_MAX + 1u]; /* of the first */
@@ -210,6 +250,7 @@ static sl_rc hold(struct sl_home_held *h, const struct sl_home_at *at, struct sl
     SL_TRY(sl_vault_open_as(h->sl, at, SL_ROLE_MAKER, &open, err));
     SL_TRY(sl_copies_draw(open.vault, &h->copy, err));
     h->key = sl_copies_key(open.home, open.vault);
+    h->in_memory = sl_copies_key_in_memory(open.home, open.vault);
     h->way_back = open.vault->person != NULL && is_done(open.home, open.vault, "way back");
     h->low_memory = open.low_memory;
     h->words = SL_TAKE(open.words);
@@ -279,13 +320,16 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
 
     SL_TRY(find_folder(h, disk, ret, &home, &copied, err));
     if (!copied) {
-        SL_TRY(sl_copies_tell(home, h->copy, err));
+        SL_TRY(sl_copies_tell(home, h->copy, h->in_memory, err));
         SL_TRY(sl_home_store(home, h->copy, h->words, h->low_memory, err));
         SL_TRY(sl_home_read_back(home, h->copy, h->words, err));
     }
+    if (!sl_copies_counts(h->sl, home, h->copy))
+        return SL_OK;
     if (sl_home_open(sl_os_of(h->sl), h->path, false, &first, NULL) == SL_OK &&
         sl_home_knows(first, h->first->alias)) /* else its disk is out */
         (void)sl_copies_note(first, h->first, true, NULL);
     h->key = SL_KEY_ELSEWHERE;
+    h->in_memory = false;
     return SL_OK;
 }

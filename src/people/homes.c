@@ -77,10 +77,11 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     else
         SL_TRY(copy_opened(&open, home, to, err));
     if (!on_set)
-        SL_TRY(sl_copies_tell(home, to, err));
+        SL_TRY(sl_copies_tell(home, to, sl_copies_key_in_memory(open.home, open.vault), err));
     SL_TRY(sl_home_store(home, to, passphrase, job->at.low_memory, err));
-    if (!on_set) /* else it goes on saying that it is the only one */
+    if (!on_set && sl_copies_counts(sl, home, to)) /* else it goes on saying it is the only one */
         (void)sl_copies_note(open.home, open.vault, true, NULL);
+    sl_copies_warn(sl, open.home, open.vault);
     return SL_OK;
 }
 

@@ -301,6 +301,7 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
     SL_TRY(sl_begun_place(b, job->out, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &m.open, err));
     ret->only_key = sl_copies_key(m.open.home, m.open.vault);
+    sl_copies_warn(sl, m.open.home, m.open.vault);
     choose_lockers(&m);
     if (every)
         SL_TRY(name_anew(&m, err));

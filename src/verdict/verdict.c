@@ -48,6 +48,11 @@ static struct row row_of(enum sl_why why)
                                 _("the roll did not come to its end") },
         [SL_WHY_EMPTY] = { "damaged", 0, _("no part of the roll is there") },
         [SL_WHY_LOCKER] = { "locker", 0, NULL },
+        [SL_WHY_KEY_IN_MEMORY] = { "key-memory", 0,
+                                   _("the only key to this film is in memory, and is lost when "
+                                     "this computer is switched off: copy it to a disk (safelight "
+                                     "home abroad --out DIR), then run the same command again; the "
+                                     "card is not sent twice") },
         [SL_WHY_BEGUN] = { "offered-again", 0,
                            _("another offload of this name was begun here, and keepers have "
                              "nothing of it: run it again, with the card; where a later one holds "

@@ -36,6 +36,7 @@ enum sl_why {
     SL_WHY_UNFINISHED,
     SL_WHY_EMPTY,
     SL_WHY_LOCKER, /* told */
+    SL_WHY_KEY_IN_MEMORY,
     SL_WHY_BEGUN,
     SL_WHY_AGAIN, /* told */
     SL_WHY_ENTRIES,

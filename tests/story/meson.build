@@ -25,6 +25,8 @@ foreach story, suites : {
   '52-exfat': ['root'],
   '54-full-disk': ['root'],
   '55-dying-card': ['root'],
+  '55-key-in-memory': ['story', 'once'],
+  '55-live-system': ['root'],
   '53-lists': ['story', 'journey'],
   '56-clear': ['story', 'once'],
   '57-the-record': ['story', 'once'],
