@@ -299,7 +299,7 @@ struct sl_verdict { /* may the card be formatted? docs/safe-to-format.md */
     unsigned said_disks; /* it is safe only if so many disks are what the person said they are
                             (device=, primarycache=); 0: it is safe without that word, or not */
     /* It was no card: a folder of the person's, or small copies of a card, whose clips are another
-     * roll. Nobody should format anything for it. */
+     * roll. Nobody should format anything for it. A check sets it only if nothing is missing. */
     bool kept;
     struct sl_cleared cleared;
 };
@@ -464,6 +464,7 @@ struct sl_status_roll {
     /* All that a verdict wants, as it was proved before; but an entry counts where a keeper lists
      * it. Not to format a card by: sl_check_rolls(). */
     bool safe_by_lists;
+    bool kept; /* that is so, and it was no card: see struct sl_verdict */
 };
 /* A roll that was written with a key after that was revoked. Its owner may have been told that the
  * card is safe to format, or a thief wrote it: nobody believes it until the maker does. */

@@ -44,7 +44,7 @@ struct sl_checked {
     bool namesakes; /* other cards have this name, and were not asked for: say the number with it */
 };
 typedef sl_rc sl_check_each(void *who, const struct sl_checked *roll, struct sl_err *err);
-/* Shows each roll once it was checked. SL_OK: all of them are safe to format, or (small copies)
+/* Shows each roll once it was checked. SL_OK: all of them are safe to format, or (no card)
  * kept; SL_E_UNSAFE: some are not yet; SL_E_BROKEN: of some, something cannot be rebuilt;
  * SL_E_MISSING: there is no such roll. Writes nothing to any keeper. */
 sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *each, void *who,

@@ -220,10 +220,12 @@ static sl_rc check_all(struct checking *k, struct sl_err *err)
     SL_TRY(check_some(k, k->word != NULL ? sl_journal_all_rolls(j) : sl_journal_believed_rolls(j),
                       err));
     if (k->found == 0 && k->word != NULL)
-        return sl_fail(err, SL_E_MISSING,
-                       _("there is no roll '%s' that this home knows of\n"
-                         "  see: safelight status"),
-                       sl_show(k->word).text);
+        return sl_fail_kind(err,
+                            sl_fail(err, SL_E_MISSING,
+                                    _("there is no roll '%s' that this home knows of\n"
+                                      "  see: safelight status"),
+                                    sl_show(k->word).text),
+                            "no-roll");
     if (k->found == 0) /* "safe to format" is what a good end of a check means */
         return sl_fail(err, SL_E_MISSING, _("there is no roll yet that could be checked"));
     if (k->worst != SL_OK && k->found > 1) /* "this card" is one of several */

@@ -36,7 +36,7 @@ static const char *const KINDS[SL_ENTRY_KIND_LAST + 1] = {
     [SL_ENTRY_MOVED] = "moved",       [SL_ENTRY_DEALT] = "dealt",
     [SL_ENTRY_WAY_BACK] = "way-back", [SL_ENTRY_YES] = "yes",
     [SL_ENTRY_ORDER] = "order",       [SL_ENTRY_TELLING] = "telling",
-    [SL_ENTRY_DATED] = "dated",
+    [SL_ENTRY_DATED] = "dated",       [SL_ENTRY_QUALIFICATION] = "qualification",
 };
 
 static const char *kind_word(uint32_t kind)

@@ -49,9 +49,9 @@ sl_rc sl_glancing_new(const struct sl_care_in *in, struct sl_glancing **ret, str
 void sl_glancing_free(struct sl_glancing *g);
 SL_OWNED(glancing)
 /* `lacking`: keepers (by place) that do not list all of it. *safe is no order to format its
- * card. */
+ * card; *kept: it was no card, and nothing is missing. */
 sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
-                     bool *safe, struct sl_err *err);
+                     bool *safe, bool *kept, struct sl_err *err);
 
 /* Give keeper `place` of the vault its shard of every pack that a believed part names, and every
  * entry of known authors, sealed afresh. What it has already stays and is not sent again, so a run

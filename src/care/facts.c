@@ -4,8 +4,6 @@
  */
 #include "care/facts.h"
 
-#include <string.h>
-
 #include "base/say.h"
 #include "home/lost.h"
 
@@ -20,17 +18,20 @@ static enum sl_held held_by(const struct sl_check_keeper *k)
                                                   : SL_HELD_UNHEARD;
 }
 
-static void tell_keepers(const struct care *c, const struct sl_checked *checked, struct sl_facts *f)
+static void tell_keepers(const struct care *c, const struct sl_roll *roll,
+                         const struct sl_checked *checked, struct sl_facts *f)
 {
     f->speaker = c->recalls ? SL_SPEAKER_RECALLS : SL_SPEAKER_ASKED;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
         bool lied = k->lied_shards + k->lied_slips > 0;
+        const enum sl_disk_tie tie =
+            (roll->declared_apart >> i & 1) != 0 ? SL_DISK_BY_WORD : SL_DISK_APART;
         if (k->lost)
             continue;
         f->keepers[f->keeper_count++] =
             (struct sl_standing){ .seat = { &c->in->vault->keepers[i], &c->where[i] },
-                                  .tie = k->on_card ? SL_DISK_ON_CARD : SL_DISK_APART,
+                                  .tie = k->on_card ? SL_DISK_ON_CARD : tie,
                                   .sent = held_by(k),
                                   .shards = lied ? k->lied_shards : k->lacks_shards,
                                   .slips = lied ? k->lied_slips : k->lacks_slips,
@@ -56,12 +57,19 @@ static bool is_open(const struct sl_vault *v, const struct sl_roll *roll)
     return roll->locker >= 0 && v->locker_identities[roll->locker] != NULL;
 }
 
-/* Small copies of a card, by the roll's name: "A001-proxies", "A001-proxies~2". */
-static bool are_copies(const struct sl_roll *roll)
+/* BODY-27: earlier versions stored no qualification for proxy clips. */
+static bool may_be_old_proxies(const struct sl_roll *roll)
 {
-    const size_t end = sizeof SL_PROXIES_END - 1, len = strcspn(roll->name, "~");
+    return roll->has_verdict && roll->qualified == 0 &&
+           (roll->verdict_flags & SL_VERDICT_NOTHING) == 0;
+}
 
-    return len > end && memcmp(roll->name + len - end, SL_PROXIES_END, end) == 0;
+static enum sl_source source_of(const struct sl_roll *roll)
+{
+    if ((roll->qualified & SL_QUALIFIED_PROXIES) != 0 ||
+        (may_be_old_proxies(roll) && sl_name_is_of_proxies(roll->name)))
+        return SL_SOURCE_PROXIES;
+    return (roll->qualified & SL_QUALIFIED_FOLDER) != 0 ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
 }
 
 /* Whoever offloaded them says that the card's clips are not among them. */
@@ -72,14 +80,18 @@ static void tell_copies(const struct sl_roll *roll, struct sl_facts *f)
                   _("these are small copies: the clips of the card are another roll"));
 }
 
-/* Only that they are no card stands in the way. */
-static bool lacks_nothing_else(const struct sl_verdict *v)
+static void tell_qualification(const struct sl_roll *roll, struct sl_facts *f)
 {
-    for (unsigned i = 0; i < v->reason_count; i++)
-        if (strcmp(v->reason_kinds[i], "beside") != 0 &&
-            strcmp(v->reason_kinds[i], "repeated") != 0)
-            return false;
-    return true;
+    if (roll->qualification_unknown)
+        sl_facts_know(f, SL_WHY_QUALIFICATION);
+    if ((roll->qualified & SL_QUALIFIED_DELETED) != 0)
+        sl_facts_tell(f, SL_REMARK,
+                      _("the MHL on the card lists files that were not there: the person who "
+                        "offloaded it declared them deleted on purpose (--deleted)"));
+    if (roll->locker < 0 && may_be_old_proxies(roll))
+        sl_facts_tell(f, SL_REMARK_UNSAFE,
+                      _("if an earlier version stored this roll, it may hold only proxy clips: "
+                        "check it in a home that can open its locker"));
 }
 
 static void tell_roll(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
@@ -90,7 +102,7 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
         sl_facts_know(f, SL_WHY_REVOKED);
     if (!roll->has_verdict)
         sl_facts_know(f, SL_WHY_UNSAID);
-    else if (are_copies(roll))
+    else if (f->source == SL_SOURCE_PROXIES)
         tell_copies(roll, f);
     else
         sl_facts_take_word(f, roll->verdict_flags);
@@ -110,19 +122,20 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
 
 void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
 {
-    struct sl_facts f = { .need = need_of(c),
+    struct sl_facts f = { .source = source_of(roll),
+                          .need = need_of(c),
                           .unbuilt_packs = ret->unbuilt,
                           .lost_entries = ret->lost };
 
-    tell_keepers(c, ret, &f);
+    tell_keepers(c, roll, ret, &f);
     tell_roll(c, roll, &f);
+    tell_qualification(roll, &f);
     sl_care_tell_others(c, roll, &f);
     if (c->by_word)
         sl_facts_tell(&f, SL_REMARK,
                       _("some keepers have proved it to the machine that offloaded it, by that "
                         "machine's word"));
     sl_verdict_judge(&f, &ret->verdict);
-    ret->verdict.kept = are_copies(roll) && roll->has_verdict && lacks_nothing_else(&ret->verdict);
     ret->verdict.packs = sl_care_wanted(c);
     ret->verdict.parts = roll->part_count;
 }

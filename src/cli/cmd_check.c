@@ -4,6 +4,7 @@
  * not speak.
  */
 #include <stdio.h>
+#include <string.h>
 
 #include "base/say.h"
 #include "cli/cmd.h"
@@ -83,7 +84,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_checked *r, const c
     for (unsigned i = 0; i < r->keeper_count; i++)
         sl_cli_print(o, "  %-16s %s\n", sl_cli_show(r->keepers[i].alias).text,
                      word_for(&r->keepers[i]));
-    if (r->verdict.kept)
+    if (r->verdict.kept && !r->verdict.safe) /* proxy clips */
         print_kept(o, &r->verdict);
     else
         sl_cli_print_verdict(o, &r->verdict);
@@ -169,7 +170,7 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
         (void)snprintf(name, sizeof name, "%s/%s", roll->locker, roll->roll);
     else /* as whoever had the card knows it, too */
         (void)snprintf(name, sizeof name, "%s", known);
-    const bool kept = roll->verdict.kept; /* small copies: nobody formats a card for them */
+    const bool kept = roll->verdict.kept; /* no card: nobody formats anything for it */
     (kept ? sl_order_keep : sl_order_add)(&one, name, kept || roll->verdict.safe);
     (kept ? sl_order_keep : sl_order_add)(&s->cards, name, kept || roll->verdict.safe);
     sl_order_rests_on(&one, roll->verdict.said_disks);
@@ -180,6 +181,13 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
     print_roll(s->out, roll, s->all ? sl_order_line(&one, true).text : sl_cli_show(name).text);
     write_roll(s->pen, roll);
     return sl_cli_drain(s->out, err);
+}
+
+/* A wrong passphrase or a mistyped home says nothing about the card. An unknown roll does. */
+static bool is_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
+{
+    return rc == SL_E_USAGE || rc == SL_E_REFUSED ||
+           (rc == SL_E_MISSING && strcmp(err->kind, "no-roll") != 0);
 }
 
 sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *verb,
@@ -197,6 +205,8 @@ sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *ver
     sl_json_array(s.pen, "rolls");
     sl_rc rc = sl_check_rolls(c->sl, job, show, &s, err);
     sl_json_end(s.pen);
+    if (s.cards.all.count == 0 && is_unrelated_to_roll(rc, err))
+        sl_cli_order(&c->out, &s.cards);
     return rc;
 }
 

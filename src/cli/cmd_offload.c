@@ -172,8 +172,6 @@ static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *
     struct sl_order card = { 0 };
     unsigned dropped = 0;
 
-    sl_order_add(&card, roll, false); /* nobody will say that it is safe */
-    sl_cli_order(&c->out, &card);
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_fits(job->locker != NULL, false, "--to", "--forget", err));
     SL_TRY(sl_cli_fits(job->without_count > 0, false, "--without", "--forget", err));
@@ -182,6 +180,8 @@ static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *
     SL_TRY(sl_cli_fits(job->clear, false, "--clear", "--forget", err));
     SL_TRY(sl_cli_fits(job->proxies, false, "--proxies", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
+    sl_order_add(&card, roll, false); /* nobody will say that it is safe */
+    sl_cli_order(&c->out, &card);
     sl_cli_print(&c->out,
                  job->dry_run ? _("roll '%s' would be forgotten here: unfinished runs: %u\n")
                               : _("roll '%s' is forgotten here: unfinished runs: %u\n"),

@@ -37,6 +37,7 @@ static void show(struct sl_cli *c, const struct sl_report_got *got)
     }
     sl_json_end(pen);
     sl_cli_pen_verdict(pen, &got->verdict);
+    sl_json_bool(pen, "kept", got->verdict.kept);
 }
 
 sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
@@ -51,19 +52,16 @@ sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
         { 0 },
     };
 
-    sl_cli_order(&c->out, &card);
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_words(c, 1, 1, "ROLL", &job.roll, err));
-    sl_order_add(&card, job.roll, false);
-    sl_cli_order(&c->out, &card);
     if (job.out == NULL)
         SL_TRY(sl_cli_take_stdout(&c->out, "-", err));
     job.at = c->at;
     SL_TRY(sl_report_fetch(c->sl, &job, &got, err));
     sl_cli_bar_off(&c->out);
-    card = (struct sl_order){ 0 };
-    sl_order_add(&card, job.roll, got.verdict.safe);
+    (got.verdict.kept ? sl_order_keep : sl_order_add)(&card, job.roll, got.verdict.safe);
     sl_order_rests_on(&card, got.verdict.said_disks);
+    c->out.order_is_optional = true;
     sl_cli_order(&c->out, &card);
     if (job.out != NULL)
         show(c, &got);

@@ -206,7 +206,9 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
         r->number, sl_cli_date(r->claimed).text,
         sl_amount_of(r->at_most > 0 ? r->at_most : r->bytes).text, sl_cli_show(r->author).text,
-        r->safe_by_lists ? _("safe") : _("not safe yet"));
+        r->kept            ? _("kept")
+        : r->safe_by_lists ? _("safe")
+                           : _("not safe yet"));
     (void)snprintf(name, sizeof name, "%s/%s", sl_cli_show(r->locker).text,
                    sl_cli_show(r->roll).text);
     sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of it; %s\n"),
@@ -325,6 +327,7 @@ static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err 
         sl_json_u64(p, "bytes", r.is.bytes);
         sl_json_u64(p, "at_most", r.is.at_most);
         sl_json_bool(p, "safe_by_lists", r.is.safe_by_lists);
+        sl_json_bool(p, "kept", r.is.kept);
         sl_json_bool(p, "small_copies", r.small_copies);
         sl_json_end(p);
     }

@@ -41,6 +41,8 @@ struct sl_cli_order_shown sl_cli_order_shown(const struct sl_cli_out *o, bool en
 
 static void give_elsewhere(struct sl_cli_out *o, bool ended_well)
 {
+    if (o->order_is_optional && !ended_well)
+        return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
         sl_cli_say(o, SL_SAY_WARNING, sl_order_line(&o->order, ended_well).text);
     else
@@ -51,7 +53,7 @@ sl_rc sl_cli_order_give(struct sl_cli_out *o, sl_rc rc)
 {
     bool ended_well = rc == SL_OK || o->stands;
 
-    if (!o->ordering || o->json)
+    if (!o->ordering || o->json || (o->order_is_optional && !ended_well))
         return rc;
     if (!o->taken && o->broken.rc == SL_OK) {
         sl_cli_print(o, "%s\n", sl_cli_order_shown(o, ended_well, false).text);

@@ -43,11 +43,12 @@ struct sl_cli_out {
     struct sl_buf waiting;  /* for standard output */
     struct sl_json_pen pen;
     struct sl_err pen_err;
-    bool begun;           /* the pen's object is open */
-    struct sl_err broken; /* the first failure to write to standard output; rc 0: none */
-    char verdict[512];    /* that was printed last */
-    struct sl_buf warned; /* every warning of this run, a NUL behind each */
-    bool ordering;        /* this run speaks of cards: its last line is the order */
+    bool begun;             /* the pen's object is open */
+    struct sl_err broken;   /* the first failure to write to standard output; rc 0: none */
+    char verdict[512];      /* that was printed last */
+    struct sl_buf warned;   /* every warning of this run, a NUL behind each */
+    bool ordering;          /* this run speaks of cards: its last line is the order */
+    bool order_is_optional; /* nobody asked whether to format: a failure prints no verdict */
     struct sl_order order;
     bool stands; /* the order holds though the run fails: for something else that was wanted */
 };

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Small bodies for care: OPENED, CLOSED, AUTHOR, VERDICT, CHECKPOINT. See docs/format/bodies.md;
- * the founding has a file of its own.
+ * Small bodies for care: OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION, CHECKPOINT. See
+ * docs/format/bodies.md; the founding has a file of its own.
  */
 #include <string.h>
 
@@ -13,6 +13,7 @@
 #define CLOSED_MAGIC     "SLCLOSE\n"
 #define AUTHOR_MAGIC     "SLAUTHR\n"
 #define VERDICT_MAGIC    "SLVERDT\n"
+#define QUALIFY_MAGIC    "SLQUALI\n"
 #define CHECKPOINT_MAGIC "SLCHECK\n"
 
 static sl_rc judge_role(uint32_t role, struct sl_err *err)
@@ -201,6 +202,52 @@ sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struc
     SL_TRY(judge_verdict(&v, err));
     *ret = v;
     return SL_OK;
+}
+
+/* BODY-22 */
+static sl_rc judge_qualification(const struct sl_qualification *q, struct sl_err *err)
+{
+    const uint32_t source = q->flags & ~SL_QUALIFIED_DELETED;
+
+    if (source != SL_QUALIFIED_CARD && source != SL_QUALIFIED_FOLDER &&
+        source != SL_QUALIFIED_PROXIES)
+        return sl_fail(err, SL_E_BROKEN, _("a verdict's qualification has invalid flags 0x%x"),
+                       q->flags);
+    return SL_OK;
+}
+
+sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *out,
+                             struct sl_err *err)
+{
+    struct sl_pen p = sl_pen_to(out, err);
+
+    SL_TRY(judge_qualification(q, err));
+    sl_pen_stamp(&p, QUALIFY_MAGIC);
+    sl_pen_u32(&p, q->flags);
+    sl_pen_u32(&p, q->declared_apart);
+    return sl_pen_done(&p);
+}
+
+sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, struct sl_err *err)
+{
+    const char *what = _("a verdict's qualification");
+    struct sl_cur c = sl_cur_over(in);
+    struct sl_qualification q = { 0 };
+
+    SL_TRY(sl_stamp_read(&c, QUALIFY_MAGIC, what, err)); /* BODY-1 */
+    q.flags = sl_cur_u32(&c);
+    q.declared_apart = sl_cur_u32(&c);
+    SL_TRY(sl_cur_end(&c, what, err)); /* BODY-2 */
+    SL_TRY(judge_qualification(&q, err));
+    *ret = q;
+    return SL_OK;
+}
+
+bool sl_name_is_of_proxies(const char *roll)
+{
+    const size_t end = sizeof SL_PROXIES_END - 1, len = strcspn(roll, "~");
+
+    return len > end && memcmp(roll + len - end, SL_PROXIES_END, end) == 0;
 }
 
 sl_rc sl_checkpoint_read(struct sl_view in, struct sl_checkpoint *ret, struct sl_err *err)

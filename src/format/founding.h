@@ -115,6 +115,24 @@ sl_rc sl_verdict_care_write(const struct sl_verdict_care *v, struct sl_buf *out,
                             struct sl_err *err);
 sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struct sl_err *err);
 
+/* What a roll was read from: exactly one of the first three. */
+#define SL_QUALIFIED_CARD    1u
+#define SL_QUALIFIED_FOLDER  2u /* the user's own files */
+#define SL_QUALIFIED_PROXIES 4u /* proxy clips; the card's clips are another roll */
+#define SL_QUALIFIED_DELETED 8u /* the user declared that listed files were deleted on purpose */
+
+struct sl_qualification { /* care body of QUALIFICATION */
+    uint32_t flags;
+    /* Bit i: seat i of this session seemed to be on the card's disk, and device= says it is not. */
+    uint32_t declared_apart;
+};
+sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *out,
+                             struct sl_err *err);
+sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, struct sl_err *err);
+/* Whether a roll is named like the proxy clips of a card: "A001-proxies", "A001-proxies~2". That
+ * counts where there is no qualification (BODY-27). */
+bool sl_name_is_of_proxies(const char *roll);
+
 #define SL_CHECKPOINT_ENTRIES_MAX (UINT64_C(1) << 32)
 #define SL_CHECKPOINT_BYTES_MAX   (UINT64_C(1) << 40)
 #define SL_CHECKPOINT_PACKS_MAX   65536u

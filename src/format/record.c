@@ -16,7 +16,7 @@
 
 bool sl_entry_kind_known(uint32_t kind)
 {
-    return kind >= SL_ENTRY_FOUNDING && kind <= SL_ENTRY_KIND_LAST;
+    return kind >= SL_ENTRY_FOUNDING && kind <= SL_ENTRY_KIND_LAST && kind != SL_ENTRY_RESERVED;
 }
 
 void sl_record_write(const struct sl_record *r, uint8_t ret[SL_RECORD_BYTES])

@@ -43,7 +43,9 @@ enum sl_entry_kind {
     SL_ENTRY_ORDER = 25,    /* somebody asks the trustees for another maker, or for new trustees */
     SL_ENTRY_TELLING = 26,  /* what somebody told, for a locker or a person */
     SL_ENTRY_DATED = 27,    /* a page of lines, and who says when it was there */
-    SL_ENTRY_KIND_LAST = 27,
+    SL_ENTRY_RESERVED = 28, /* for lockers that are added later; not known yet */
+    SL_ENTRY_QUALIFICATION = 29, /* of the verdict that follows: no card, or a declaration */
+    SL_ENTRY_KIND_LAST = 29,     /* at most 31: sets of kinds are bits of a uint32_t */
 };
 bool sl_entry_kind_known(uint32_t kind); /* one of these */
 

@@ -93,7 +93,7 @@ sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry 
  * known stand in the journal's `words`. */
 #define SL_KINDS_MANY                                                                              \
     (SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) | SL_KIND(CHECKPOINT) |  \
-     SL_KIND(ALIVE) | SL_KIND(TELLING) | SL_KIND(DATED))
+     SL_KIND(ALIVE) | SL_KIND(TELLING) | SL_KIND(DATED) | SL_KIND(QUALIFICATION))
 
 struct sl_words { /* entries that were read, believed or not, in memory and with their `says` */
     struct sl_journal_entry *at;

@@ -169,6 +169,10 @@ union entry_row {
         struct entry_link link;
         struct sl_verdict_care said;
     } verdict;
+    struct {
+        struct entry_link link;
+        struct sl_qualification said;
+    } qualification;
 };
 
 struct entry_read { /* all that is known of one, on its way into the journal */
@@ -300,6 +304,11 @@ bool sl_journal_verdict_on(const struct sl_journal *j, const uint8_t part[SL_SHA
                            size_t at, struct verdict *ret);
 /* Fill in what they say of a roll. Gives what the one says that counts, or zero. */
 struct sl_verdict_care sl_journal_hear_verdicts(const struct sl_journal *j, struct sl_roll *roll);
+
+/* roll_proxies.c: for each session, 1 + the session whose roll of proxy clips it continues, or 0.
+ * Only for rolls that this home cannot read. *ret is an empty table of numbers. */
+sl_rc sl_journal_link_proxies(const struct sl_journal *j, bool revoked, struct sl_table *ret,
+                              struct sl_err *err);
 
 /* heads.c: keep what an entry has seen; compare, once everything is judged, what believed entries
  * have seen with what keepers give. */

@@ -20,11 +20,13 @@ static const uint32_t ALLOWED[SL_ROLE_LAST + 1] = {
                       MAY(ACCEPTED) /* passed on: a trustee has signed it */ | MAY(REVOKED) |
                       MAY(VERDICT) | MAY(VOICE) /* passed on, too */ | MAY(TEXT) | MAY(ALIVE) |
                       MAY(BELIEVED) | MAY(RIGHT) | MAY(MOVED) | MAY(WAY_BACK) |
-                      MAY(YES) /* passed on, too */ | MAY(ORDER) | MAY(TELLING) | MAY(DATED),
-    [SL_ROLE_CAPTURE] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TELLING),
+                      MAY(YES) /* passed on, too */ | MAY(ORDER) | MAY(TELLING) | MAY(DATED) |
+                      MAY(QUALIFICATION),
+    [SL_ROLE_CAPTURE] =
+        MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TELLING) | MAY(QUALIFICATION),
     [SL_ROLE_MEMBER] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(CHECKPOINT) | MAY(GRANT) |
                        MAY(REQUEST) | MAY(VERDICT) | MAY(TEXT) | MAY(ALIVE) | MAY(WAY_BACK) |
-                       MAY(ORDER) | MAY(TELLING) | MAY(DATED),
+                       MAY(ORDER) | MAY(TELLING) | MAY(DATED) | MAY(QUALIFICATION),
     [SL_ROLE_TRUSTEE] = MAY(OPENED) | MAY(CLOSED) | MAY(CHECKPOINT) | MAY(ANSWER) | MAY(ACCEPTED) |
                         MAY(VOICE) | MAY(TEXT) /* when every maker is silent */ | MAY(SAID) |
                         MAY(ALIVE) | MAY(DEALT) | MAY(WAY_BACK) | MAY(YES) | MAY(ORDER) |

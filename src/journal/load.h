@@ -79,6 +79,10 @@ struct sl_roll {                  /* one offload, put together from its parts */
     /* Which keepers (by place in the vault) have proved all its packs to that machine, by its own
      * word: over all that it has said of the roll. */
     uint32_t proved;
+    /* What qualifies these verdicts (BODY-24): SL_QUALIFIED_..., or 0; and the keepers (by place)
+     * that are apart from the card's disk only by device=. */
+    uint32_t qualified, declared_apart;
+    bool qualification_unknown;       /* the entry before its verdict is missing or unreadable */
     int locker;                       /* index in the vault; -1: one that this home cannot read */
     bool has_verdict;                 /* that can be believed */
     bool whole;                       /* the last of its parts says so */

@@ -31,6 +31,7 @@ sources = files(
   'read.c',
   'roll_number.c',
   'roll_packs.c',
+  'roll_proxies.c',
   'roll_shut.c',
   'rolls.c',
   'seen.c',

@@ -200,6 +200,11 @@ static sl_rc read_verdict(struct reading *r, struct sl_err *err)
     return SL_OK;
 }
 
+static sl_rc read_qualification(struct reading *r, struct sl_err *err)
+{
+    return sl_qualification_read(r->care, &r->row->qualification.said, err);
+}
+
 /* ---- deeds ---- */
 
 static sl_rc read_locker(struct reading *r, struct sl_err *err)
@@ -459,7 +464,7 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
         [SL_ENTRY_MOVED] = read_keeper,      [SL_ENTRY_WAY_BACK] = read_way_back,
         [SL_ENTRY_YES] = read_yes,           [SL_ENTRY_ORDER] = read_order,
         [SL_ENTRY_DEALT] = read_dealt,       [SL_ENTRY_TELLING] = read_telling,
-        [SL_ENTRY_DATED] = read_dated,
+        [SL_ENTRY_DATED] = read_dated,       [SL_ENTRY_QUALIFICATION] = read_qualification,
     };
     struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->row.other, &e->row };
     const uint32_t kind = e->is.kind;

@@ -59,19 +59,33 @@ static void call_by_session(const struct sl_journal *j, size_t first, struct sl_
                    s.session[2], s.session[3]);
 }
 
+/* The session before this one in its roll. `proxies` is from sl_journal_link_proxies(). */
+static size_t predecessor(const struct sl_journal *j, const struct sl_table *proxies,
+                          size_t session)
+{
+    const uint32_t link = sl_table_number(proxies, session);
+
+    return link > 0 ? link - 1 : sl_journal_session_before(j, session);
+}
+
 /* The roll that ends in session `leaf`. A thief's chain may be a ring. */
-static sl_rc follow(struct sl_journal *j, size_t leaf, bool revoked, struct sl_err *err)
+static sl_rc follow(struct sl_journal *j, const struct sl_table *proxies, size_t leaf, bool revoked,
+                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) chain = sl_table_of_numbers(j->pager);
     struct sl_roll r = { .locker = -1, .revoked = revoked, .first_part = j->told->parts.count };
     bool wanted = !revoked; /* else it may stand among those that are believed */
 
     for (size_t at = leaf; at < j->session_count && chain.count < j->session_count;
-         at = sl_journal_session_before(j, at))
+         at = predecessor(j, proxies, at))
         SL_TRY(sl_table_add_number(&chain, at, err));
     for (size_t i = chain.count; i > 0; i--) {
-        const uint64_t below =
-            i > 1 ? sl_session_at(j, sl_table_number(&chain, i - 2)).left.entries : UINT64_MAX;
+        const size_t next = i > 1 ? sl_table_number(&chain, i - 2) : j->session_count;
+        uint64_t below = UINT64_MAX;
+        if (next < j->session_count && sl_table_number(proxies, next) > 0)
+            r.qualified = SL_QUALIFIED_PROXIES; /* no other roll grows so */
+        else if (next < j->session_count)
+            below = sl_session_at(j, next).left.entries;
         SL_TRY(add_parts(j, sl_table_number(&chain, i - 1), below, &r, &wanted, err));
     }
     if (r.part_count == 0 || !wanted)
@@ -97,7 +111,9 @@ static void mark(struct sl_table *marks, size_t session, uint32_t what)
 sl_rc sl_journal_make_shut(struct sl_journal *j, bool revoked, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) marks = sl_table_of_numbers(j->pager);
+    SL_AUTO_CLEAR(table) proxies = sl_table_of_numbers(j->pager);
 
+    SL_TRY(sl_journal_link_proxies(j, revoked, &proxies, err));
     SL_TRY(sl_table_grow(&marks, j->session_count + 1, err)); /* the last: where there is none */
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
@@ -106,13 +122,13 @@ sl_rc sl_journal_make_shut(struct sl_journal *j, bool revoked, struct sl_err *er
     }
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_session_at(j, i);
-        if (!takes_up(&s, revoked))
+        if (!takes_up(&s, revoked) && sl_table_number(&proxies, i) == 0)
             continue;
         mark(&marks, i, HAS_PARTS); /* those before it may */
-        mark(&marks, sl_journal_session_before(j, i), TAKEN_UP);
+        mark(&marks, predecessor(j, &proxies, i), TAKEN_UP);
     }
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_table_number(&marks, i) == HAS_PARTS)
-            SL_TRY(follow(j, i, revoked, err));
+            SL_TRY(follow(j, &proxies, i, revoked, err));
     return SL_OK;
 }

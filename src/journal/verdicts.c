@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The verdict that the offloading machine left of a roll, readable or not, found by the roll's last
- * part.
+ * part; and the qualification in the entry before it.
  */
 #include <string.h>
 
@@ -88,18 +88,38 @@ static bool is_overtaken(const struct sl_journal *j, const struct sl_roll *roll,
     return false;
 }
 
-/* Who has proved, by place in the vault. */
-static uint32_t proved_by(const struct sl_journal *j, const struct verdict *v)
+/* Seats of the verdict's session, as places in the vault. */
+static uint32_t places_of(const struct sl_journal *j, const struct verdict *v, uint32_t seats)
 {
     const struct sl_session_brief s = sl_session_at(j, v->entry.session).explained;
-    uint32_t proved = 0;
+    uint32_t places = 0;
 
     for (size_t seat = 0; seat < s.seat_count; seat++)
         for (size_t place = 0; place < j->vault->keeper_count; place++)
-            if ((v->said.proved >> seat & 1) != 0 &&
+            if ((seats >> seat & 1) != 0 &&
                 sl_id_same(&s.seats[seat].keeper, &j->vault->keepers[place].id))
-                proved |= 1u << place;
-    return proved;
+                places |= 1u << place;
+    return places;
+}
+
+/* BODY-23 to BODY-25: add the verdict's qualification to the roll. A verdict does not say whether
+ * it has one, so false means that this cannot be known. */
+static bool qualify(const struct sl_journal *j, const struct verdict *v, struct sl_roll *roll)
+{
+    if (v->entry.number == 0)
+        return true;
+    const size_t at = sl_journal_find(j, v->entry.session, v->entry.number - 1);
+    if (at == j->entry_count)
+        return false;
+    const struct sl_journal_entry before = sl_entry_at(j, at);
+    if (before.kind != SL_ENTRY_QUALIFICATION)
+        return !before.unread;
+    if (before.malformed)
+        return false;
+    const struct sl_qualification said = sl_entry_row(j, &before).qualification.said;
+    roll->qualified |= said.flags;
+    roll->declared_apart |= places_of(j, v, said.declared_apart);
+    return true;
 }
 
 /* A later run read the card again, and may have seen more on it: its word counts, whatever an
@@ -115,10 +135,12 @@ struct sl_verdict_care sl_journal_hear_verdicts(const struct sl_journal *j, stru
          i++) {
         if (!speaks_of(j, &v, roll))
             continue;
-        roll->proved |= proved_by(j, &v);
-        if (is_overtaken(j, roll, first, &v) ||
-            (roll->has_verdict &&
-             __builtin_popcount(v.said.flags) >= __builtin_popcount(last.flags)))
+        roll->proved |= places_of(j, &v, v.said.proved);
+        const bool known = qualify(j, &v, roll);
+        if (is_overtaken(j, roll, first, &v))
+            continue;
+        roll->qualification_unknown |= !known;
+        if (roll->has_verdict && __builtin_popcount(v.said.flags) >= __builtin_popcount(last.flags))
             continue;
         last = v.said;
         roll->has_verdict = true;

@@ -262,6 +262,18 @@ sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *er
     return say(o, SL_ENTRY_OPENED, &body, err);
 }
 
+/* BODY-23: it is the entry before the verdict, and durable before that is written. */
+static sl_rc say_qualification(struct offload *o, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
+    struct sl_qualification says;
+
+    if (!sl_offload_qualification(o, &says))
+        return SL_OK;
+    SL_TRY(sl_qualification_write(&says, &body, err));
+    return say(o, SL_ENTRY_QUALIFICATION, &body, err);
+}
+
 /* For whoever can ask keepers that prove nothing to this machine. If it does not come about, the
  * same offload run again says it; the verdict spoken here does not depend on it. */
 void sl_offload_say_verdict(struct offload *o)
@@ -277,6 +289,8 @@ void sl_offload_say_verdict(struct offload *o)
 
     memcpy(says.last_part, o->state.last_part, sizeof says.last_part);
     sl_rc rc = sl_verdict_care_write(&says, &body, &why);
+    if (rc == SL_OK)
+        rc = say_qualification(o, &why);
     if (rc == SL_OK)
         rc = say(o, SL_ENTRY_VERDICT, &body, &why);
     if (rc != SL_OK)

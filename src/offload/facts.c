@@ -254,11 +254,19 @@ static void remark_rest(const struct offload *o, struct sl_facts *f)
                       o->of_system, o->of_system_shown);
 }
 
+/* The user's own files: no camera wrote them, and nobody formats their disk. */
+static bool is_folder(const struct offload *o)
+{
+    return o->in->given != NULL || (o->in->own && strcmp(o->maker.id, "unknown") == 0);
+}
+
 static void judge(const struct offload *o, struct sl_facts *f, struct sl_verdict *v)
 {
     for (unsigned i = 0; i < o->maker.remark_count; i++)
         sl_facts_tell(f, SL_REMARK_ON_CARD, "%s", o->maker.remarks[i]);
+    f->source = is_folder(o) ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
     sl_verdict_judge(f, v);
+    v->kept = is_folder(o); /* an offload tells this also while something is missing */
 }
 
 /* ---- who asks ---- */
@@ -272,6 +280,34 @@ uint32_t sl_offload_conditions(const struct offload *o)
     if (o->in->mate_count > 0) /* only this run knows both, and can say the order for the card */
         sl_facts_know(&f, SL_WHY_VOLUMES);
     return sl_verdict_word(&f);
+}
+
+/* A check cannot see the card, and counts the keepers on its disk as one disk more. That hides the
+ * condition only where the others are enough to restore from; with fewer, a check finds it too. */
+static uint32_t declared_apart(const struct offload *o)
+{
+    uint32_t seats = 0;
+    unsigned others = 0;
+
+    for (size_t i = 0; i < o->seat_count; i++) {
+        const enum sl_disk_tie tie = standing_of(o, &o->seats[i]).tie;
+        seats |= tie == SL_DISK_BY_WORD ? 1u << i : 0;
+        others += tie == SL_DISK_APART ? 1 : 0;
+    }
+    return others >= o->in->vault->need ? seats : 0;
+}
+
+bool sl_offload_qualification(const struct offload *o, struct sl_qualification *ret)
+{
+    const bool looks_like_proxies =
+        sl_name_is_of_proxies(o->in->roll) && (sl_offload_conditions(o) & SL_VERDICT_NOTHING) == 0;
+
+    ret->flags = o->in->copies != NULL ? SL_QUALIFIED_PROXIES
+                 : is_folder(o)        ? SL_QUALIFIED_FOLDER
+                                       : SL_QUALIFIED_CARD;
+    ret->flags |= o->lists.deleted > 0 ? SL_QUALIFIED_DELETED : 0;
+    ret->declared_apart = declared_apart(o);
+    return ret->flags != SL_QUALIFIED_CARD || ret->declared_apart != 0 || looks_like_proxies;
 }
 
 uint32_t sl_offload_proved(const struct offload *o)

@@ -364,6 +364,8 @@ void sl_offload_judge(const struct offload *o, struct sl_verdict *v);
 /* The same where nothing was sent: each keeper would be given so much. */
 void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, struct sl_verdict *v);
 uint32_t sl_offload_conditions(const struct offload *o); /* SL_VERDICT_... */
+/* What a later check must know besides. False: nothing, and no entry is needed (BODY-28). */
+bool sl_offload_qualification(const struct offload *o, struct sl_qualification *ret);
 /* Seats that have proved everything so far, and whose proofs others may take for a margin when the
  * card is formatted. */
 uint32_t sl_offload_proved(const struct offload *o);

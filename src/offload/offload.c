@@ -276,7 +276,6 @@ static void fill_numbers(const struct offload *o, struct sl_verdict *v)
     v->clips = o->maker.clips;
     v->mhl = sl_lists_numbers(o);
     (void)snprintf(v->card_type, sizeof v->card_type, "%s", o->maker.id);
-    v->kept = o->in->own && strcmp(o->maker.id, "unknown") == 0;
     v->packs = o->state.all_packs;
     v->parts = o->state.all_parts;
     v->resumed_bytes = o->resumed_bytes;

@@ -110,7 +110,12 @@ static unsigned count_disks(const struct sl_facts *f, struct sl_verdict *v)
                           "(primarycache=)",
                           cache),
                        cache);
-    if (card > 0)
+    if (card > 0 && f->speaker != SL_SPEAKER_HAD_CARD)
+        sl_verdict_add(v, NULL,
+                       _("the offloading machine saw keepers on the card's disk (%u): they count "
+                         "only because of device="),
+                       card);
+    else if (card > 0)
         sl_verdict_add(v, NULL,
                        N_("this machine sees %u keeper on the card's disk: that formatting the "
                           "card leaves it alone is your word (device=)",

@@ -7,6 +7,7 @@
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 #include "base/amount.h"
 #include "base/say.h"
@@ -61,6 +62,10 @@ static struct row row_of(enum sl_why why)
         [SL_WHY_ENTRIES] = { "offered-again", 0,
                              _("entries wait here that no keeper which answers has: a later "
                                "offload of this card may be among them: safelight send") },
+        [SL_WHY_QUALIFICATION] = { "unsaid", 0,
+                                   _("the entry before this roll's verdict is missing or cannot be "
+                                     "read, and may restrict it: connect the other keepers, or run "
+                                     "'safelight send' on the machine that offloaded it") },
         [SL_WHY_HOMELESS] = { "home-away", 0,
                               _("the home went away during the offload, and with it what waited "
                                 "there for keepers: when it is back run the same offload again") },
@@ -205,7 +210,7 @@ static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
     else if (f->unbuilt_packs + f->lost_entries > 0)
         (void)snprintf(to, room, _("damaged: %s cannot be rebuilt from the keepers that answer"),
                        sl_packs_of(f->unbuilt_packs, f->lost_entries).text);
-    else if (v->safe)
+    else if (v->safe || v->kept)
         (void)snprintf(to, room, _("any %u of the %u keepers that proved may be lost"),
                        v->may_be_lost, v->proved);
     else if (v->proved > 0)
@@ -219,14 +224,16 @@ static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
 static void say_sentence(struct sl_verdict *v)
 {
     (void)snprintf(v->sentence, sizeof v->sentence,
-                   v->safe ? _("safe to format: %s; %s") : _("%s: do not format this card"),
+                   v->kept   ? _("kept: %s; %s")
+                   : v->safe ? _("safe to format: %s; %s")
+                             : _("%s: do not format this card"),
                    v->margin, v->place);
 }
 
 void sl_verdict_take_back(struct sl_verdict *v, const char *word, const char *margin,
                           const char *says)
 {
-    v->safe = false;
+    v->safe = v->kept = false;
     v->said_disks = 0;
     v->place[0] = '\0';
     sl_verdict_add(v, word, "%s", says);
@@ -247,6 +254,16 @@ static void judge_card(const struct sl_facts *f, struct sl_verdict *v)
     if (f->lost_entries > 0)
         sl_verdict_add(v, "damaged", _("no keeper that answers gives %s"),
                        sl_packs_of(0, f->lost_entries).text);
+}
+
+/* Proxy clips are not the whole card, and that is no fault of theirs. */
+static bool only_lacks_the_card(const struct sl_verdict *v)
+{
+    for (unsigned i = 0; i < v->reason_count; i++)
+        if (strcmp(v->reason_kinds[i], "beside") != 0 &&
+            strcmp(v->reason_kinds[i], "repeated") != 0)
+            return false;
+    return true;
 }
 
 void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
@@ -271,10 +288,12 @@ void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
         say(f, SL_REMARK_UNSAFE, v);
     say(f, SL_REMARK_ON_CARD, v);
     v->safe = may_say && enough && v->reason_count == 0;
+    v->kept = f->source == SL_SOURCE_PROXIES ? may_say && enough && only_lacks_the_card(v)
+                                             : f->source == SL_SOURCE_FOLDER && v->safe;
     v->said_disks = v->safe ? v->said_disks : 0;
     say_margin(f, v);
     v->place[0] = '\0';
-    if (v->safe)
+    if (v->safe || v->kept)
         say_place(v);
     say_sentence(v);
 }

@@ -20,6 +20,13 @@ enum sl_speaker {
     SL_SPEAKER_LOOKED,   /* has sent nothing (a dry run): never says "safe" */
 };
 
+/* What a roll was read from. */
+enum sl_source {
+    SL_SOURCE_CARD,
+    SL_SOURCE_FOLDER,  /* the user's own files: "kept" replaces "safe to format" */
+    SL_SOURCE_PROXIES, /* "kept" too, and never safe: the card's clips are another roll */
+};
+
 /* What withholds the verdict whatever keepers prove, in the order in which it is said. verdict.c
  * has the words; some are told by who knows them: which file, which list. */
 enum sl_why {
@@ -40,6 +47,7 @@ enum sl_why {
     SL_WHY_BEGUN,
     SL_WHY_AGAIN, /* told */
     SL_WHY_ENTRIES,
+    SL_WHY_QUALIFICATION,
     SL_WHY_HOMELESS,
     SL_WHY_GOES_ON, /* of a machine that may only write; or: */
     SL_WHY_FORGOTTEN,
@@ -66,6 +74,7 @@ struct sl_standing {          /* one keeper, as far as this roll is concerned */
 
 struct sl_facts {
     enum sl_speaker speaker;
+    enum sl_source source;
     bool kit;      /* its commands are typed with --kit */
     unsigned need; /* so many shards give a pack back */
     size_t keeper_count;
@@ -85,8 +94,8 @@ struct sl_facts {
 void sl_facts_know(struct sl_facts *f, enum sl_why why);
 void sl_facts_tell(struct sl_facts *f, enum sl_why why, const char *fmt, ...) SL_PRINTF(3, 4);
 
-/* Fill what a verdict says: all from `safe` to `far`, and reason_kinds. What the card holds and
- * what became of it are the caller's to fill. */
+/* Fill what a verdict says: all from `safe` to `far`, reason_kinds and `kept`. What the card holds
+ * and what became of it are the caller's to fill. */
 void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *ret);
 
 /* It was safe, and what became of the card since takes that back: a reason with its stable word,

@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How care is asked for, and what a raid leaves it: tests/story/9*.sh.
-unit_tests = ['check', 'fill']
-unfilled = ['check', 'fill']
+unit_tests = ['check', 'fill', 'qualification']
+unfilled = ['check', 'fill', 'qualification']

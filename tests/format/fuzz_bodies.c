@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: the bodies of entries: founding, opened, closed, author, verdict, checkpoint. What
- * is believed is written back the same.
+ * Fuzz target: the bodies of entries: founding, opened, closed, author, verdict, qualification,
+ * checkpoint. What is believed is written back the same.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -26,6 +26,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_author author;
     struct sl_checkpoint checkpoint;
     struct sl_verdict_care verdict;
+    struct sl_qualification qualification;
     struct sl_err err;
 
     if (sl_founding_read(in, &founding, &err) == SL_OK)
@@ -38,6 +39,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         must_be(in, &back, sl_author_write(&author, &back, &err));
     if (sl_verdict_care_read(in, &verdict, &err) == SL_OK)
         must_be(in, &back, sl_verdict_care_write(&verdict, &back, &err));
+    if (sl_qualification_read(in, &qualification, &err) == SL_OK)
+        must_be(in, &back, sl_qualification_write(&qualification, &back, &err));
     (void)sl_checkpoint_read(in, &checkpoint, &err);
     return 0;
 }

@@ -512,6 +512,28 @@ static void verdict__refuses_each_damaged_field(void)
     }
 }
 
+/* BODY-1, BODY-2, BODY-22 */
+static void qualification__reads_what_it_writes_and_nothing_else(void)
+{
+    const struct sl_qualification q = { SL_QUALIFIED_FOLDER, UINT32_MAX };
+    SL_AUTO_CLEAR(buf) b = sl_buf_upto(256);
+    struct sl_qualification back = { 0 };
+
+    CHECK_EQ(sl_qualification_write(&q, &b, NULL), SL_OK);
+    CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK(back.flags == q.flags && back.declared_apart == q.declared_apart);
+    for (size_t len = 0; len < b.len; len++)
+        CHECK_EQ(sl_qualification_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
+    for (uint8_t flags = 0; flags < 32; flags++) {
+        const bool valid = flags < 16 && __builtin_popcount(flags & 7u) == 1;
+        b.at[12] = flags;
+        CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), valid ? SL_OK : SL_E_BROKEN);
+    }
+    b.at[12] = SL_QUALIFIED_CARD;
+    CHECK_EQ(sl_buf_put(&b, view_of("", 1), NULL), SL_OK);
+    CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -531,6 +553,7 @@ int main(void)
         CASE(checkpoint__is_read_within_its_limits),
         CASE(verdict__reads_what_it_writes_and_nothing_else),
         CASE(verdict__refuses_each_damaged_field),
+        CASE(qualification__reads_what_it_writes_and_nothing_else),
     };
 
     fixed_start();

@@ -433,6 +433,17 @@ static void example__verdict(void)
     page_holds_it("bodies");
 }
 
+static void example__qualification(void)
+{
+    SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
+    const struct sl_qualification q = { SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED, 5 };
+
+    begin();
+    CHECK_EQ(sl_qualification_write(&q, &b, NULL), SL_OK);
+    dump("qualification", sl_buf_view(&b));
+    page_holds_it("bodies");
+}
+
 static void example__age(void)
 {
     const struct sl_age_recipient to = fixed_recipient(FIXED_LOCKER);
@@ -473,6 +484,7 @@ int main(void)
         CASE(example__bodies),
         CASE(example__checkpoint),
         CASE(example__verdict),
+        CASE(example__qualification),
         CASE(example__part_and_manifest),
         CASE(example__founding_with_a_quorum),
         CASE(example__deeds),

@@ -249,6 +249,7 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     struct sl_answer_care answer = { .request = { 9, 9 } };
     struct sl_accepted_deed accepted = { some };
     struct sl_verdict_care verdict = { .parts = 1, .need = 2 };
+    struct sl_qualification qualification = { .flags = SL_QUALIFIED_FOLDER };
 
     struct sl_head head = { .number = 1 };
     struct sl_right_deed right = { .token = { request.request, sizeof request.request } };
@@ -271,6 +272,7 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     case SL_ENTRY_MOVED: return sl_moved_deed_write(&keeper, out, NULL);
     case SL_ENTRY_RIGHT: return sl_right_deed_write(&right, out, NULL);
     case SL_ENTRY_VERDICT: return sl_verdict_care_write(&verdict, out, NULL);
+    case SL_ENTRY_QUALIFICATION: return sl_qualification_write(&qualification, out, NULL);
     case SL_ENTRY_ORDER: return cast_order(c, &order, out);
     case SL_ENTRY_YES: return cast_yes(c, 1, out);
     case SL_ENTRY_DEALT: return cast_dealt(out);

@@ -301,6 +301,75 @@ static void verdict__is_that_of_the_last_run(void)
     pen_end(&p);
 }
 
+/* One run of a roll of proxy clips as earlier versions wrote it: a session, a part, a verdict. */
+static void proxies_run(const struct sl_sign_key *author, uint8_t id, uint64_t number, bool last,
+                        uint8_t hash[SL_SHA256_BYTES])
+{
+    struct sl_verdict_care v = { .flags = SL_VERDICT_READING | SL_VERDICT_PACKS,
+                                 .roll = { { id } },
+                                 .parts = number + 1,
+                                 .need = 2 };
+    struct sl_vault as = *p.vault;
+    struct sl_writing *w = NULL;
+
+    as.sign = *author;
+    CHECK_EQ(sl_writing_new(sl_os_real(), &as, &w, NULL), SL_OK);
+    pen_opened(&p, w, PEN_ALL);
+    part(w, &v.roll, "A001-proxies", number, last, hash);
+    v.flags |= last ? SL_VERDICT_WHOLE : 0;
+    memcpy(v.last_part, hash, sizeof v.last_part);
+    verdict(w, &v);
+    sl_writing_free(w);
+}
+
+static struct sl_journal *read_without_locker(void)
+{
+    struct sl_age_identity *locker = SL_TAKE(p.vault->locker_identities[0]);
+    struct sl_journal *j = pen_read(&p, true);
+
+    p.vault->locker_identities[0] = locker;
+    return j;
+}
+
+/* BODY-26 */
+static void proxies__of_several_runs_are_one_roll_without_the_locker(void)
+{
+    uint8_t one[SL_SHA256_BYTES] = { 0 }, two[SL_SHA256_BYTES] = { 0 };
+
+    pen_new(&p, 3);
+    for (uint64_t number = 0; number < 3; number++) {
+        proxies_run(&p.vault->sign, 1, number, number == 2, one);
+        proxies_run(&p.vault->sign, 2, number, number == 2, two);
+    }
+    SL_AUTO_FREE(journal) *j = read_without_locker();
+    CHECK_EQ(j->shut_count, 2);
+    for (size_t i = 0; i < j->shut_count; i++) {
+        const struct sl_roll r = sl_roll_at(j, i);
+        CHECK(r.whole && r.has_verdict && r.part_count == 3);
+        CHECK_EQ(r.qualified, SL_QUALIFIED_PROXIES);
+    }
+    pen_end(&p);
+}
+
+/* BODY-26 */
+static void proxies__are_not_continued_by_another_author(void)
+{
+    uint8_t hash[SL_SHA256_BYTES] = { 0 };
+    struct sl_sign_key other = { 0 };
+
+    pen_new(&p, 3);
+    sl_writing_free(pen_author(&p, &other));
+    pen_names_author(&p, p.maker, &other, SL_ROLE_CAPTURE);
+    proxies_run(&p.vault->sign, 1, 0, false, hash);
+    proxies_run(&other, 1, 1, true, hash);
+    SL_AUTO_FREE(journal) *j = read_without_locker();
+    CHECK_EQ(j->shut_count, 2);
+    for (size_t i = 0; i < j->shut_count; i++)
+        CHECK(!sl_roll_at(j, i).whole && sl_roll_at(j, i).qualified == 0);
+    sl_secret_free(other.bytes);
+    pen_end(&p);
+}
+
 /* SESSION-7: an offload that was interrupted goes on in other sessions, and the number stays. */
 static void number__is_that_of_the_first_session(void)
 {
@@ -353,6 +422,8 @@ int main(void)
         CASE(roll__of_a_name_that_is_no_folders_is_not_believed),
         CASE(verdict__is_believed_of_its_own_roll_only),
         CASE(verdict__is_that_of_the_last_run),
+        CASE(proxies__of_several_runs_are_one_roll_without_the_locker),
+        CASE(proxies__are_not_continued_by_another_author),
         CASE(number__is_that_of_the_first_session),
     };
 

@@ -408,6 +408,38 @@ static void full_disk__is_named_where_nothing_else_is(void)
     scene_end(&s);
 }
 
+/* BODY-28 */
+static void qualification__is_written_only_where_a_check_needs_it(void)
+{
+    struct sl_qualification q;
+    struct scene s;
+
+    scene_new(&s);
+    CHECK(!sl_offload_qualification(&s.o, &q));
+    s.o.lists.deleted = 1;
+    CHECK(sl_offload_qualification(&s.o, &q));
+    CHECK_EQ(q.flags, SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED);
+    s.o.lists.deleted = 0;
+    s.in.roll = "A001-proxies";
+    CHECK(!sl_offload_qualification(&s.o, &q));
+    left_one_out(&s);
+    CHECK(sl_offload_qualification(&s.o, &q) && q.flags == SL_QUALIFIED_CARD);
+    scene_end(&s);
+    for (unsigned tied = 1; tied <= KEEPERS; tied++) {
+        struct sl_keeper_info labelled = { .labels = "device=other" };
+        scene_new(&s);
+        (void)snprintf(s.o.lies.disk, sizeof s.o.lies.disk, "sdx");
+        for (unsigned i = 0; i < tied; i++) {
+            s.o.seats[i].info = &labelled;
+            (void)snprintf(s.o.seats[i].lane.where.disk, SL_OS_DISK_TEXT, "sdx");
+        }
+        const bool needed = KEEPERS - tied >= NEED;
+        CHECK_EQ(sl_offload_qualification(&s.o, &q), needed);
+        CHECK_EQ(q.declared_apart, needed ? (1u << tied) - 1 : 0);
+        scene_end(&s);
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -419,6 +451,7 @@ int main(void)
         CASE(remarks__are_made_where_they_are_true),
         CASE(dry_run__says_what_each_keeper_would_be_given),
         CASE(full_disk__is_named_where_nothing_else_is),
+        CASE(qualification__is_written_only_where_a_check_needs_it),
     };
 
     vault = fake_vault("/d", KEEPERS, NEED);

@@ -80,6 +80,7 @@ foreach story, suites : {
   '91-plugged-in': ['root'],
   '97-once-as-root': ['root'],
   '92-check-shut': ['story', 'once'],
+  '92-no-card': ['story', 'once'],
   '92-keeper-lost': ['story', 'once'],
   '92-keeper-moved': ['story', 'once'],
   # What a seizure finds: most of the work is searching, and the memory of a running program takes

@@ -46,6 +46,8 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         const char *kind, *piece;
     } rows[] = {
         /* SAFE-1 */ { SL_WHY_CACHED, "memory", "as it was told" },
+        /* SAFE-23 */ { SL_WHY_KEY_IN_MEMORY, "key-memory", "safelight home abroad" },
+        /* SAFE-24 */ { SL_WHY_QUALIFICATION, "unsaid", "the entry before" },
         { SL_WHY_UNREAD, "reading", "may have come from memory, or that a manifest" },
         /* SAFE-2 */ { SL_WHY_LISTS, "lists", "as it was told" },
         /* SAFE-3 */ { SL_WHY_UNCHECKED, "unchecked", "has not checked every pack" },

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Links the sessions of a roll of proxy clips in a home that cannot open its locker (BODY-26). Such
+ * a roll grows over several runs, and only the encrypted parts name the part before. But each run
+ * ends with a verdict that names the roll and counts its parts and packs so far.
+ */
+#include <string.h>
+
+#include "journal/inside.h"
+
+struct progress { /* of a roll, at the end of a run that did not finish it */
+    struct {      /* compared as bytes; it has no padding */
+        uint8_t author[SL_SIGN_PUBLIC_BYTES];
+        struct sl_id roll;
+        uint64_t parts, packs;
+    } key;
+    uint32_t session;
+};
+
+static int by_key(const void *a, const void *b, void *nobody)
+{
+    const struct progress *x = a, *y = b;
+
+    (void)nobody;
+    return memcmp(&x->key, &y->key, sizeof x->key);
+}
+
+static struct progress progress_of(const struct sl_journal *j, const struct verdict *v)
+{
+    struct progress p = {
+        .key = { .roll = v->said.roll, .parts = v->said.parts, .packs = v->said.packs },
+        .session = v->entry.session
+    };
+
+    memcpy(p.key.author, sl_session_at(j, p.session).explained.author, sizeof p.key.author);
+    return p;
+}
+
+/* A verdict on proxy clips always says that something of the card was left out. */
+static bool may_be_on_proxies(const struct verdict *v, bool revoked)
+{
+    return (v->said.flags & SL_VERDICT_NOTHING) == 0 &&
+           (revoked || v->entry.belief == SL_BELIEF_YES);
+}
+
+/* Subtract the parts that the run wrote itself, over all its sessions if it was killed and resumed.
+ * `session` becomes the first of them. */
+static struct progress before_run(const struct sl_journal *j, struct progress p, bool revoked)
+{
+    uint64_t below = UINT64_MAX;
+    struct sl_journal_entry e;
+
+    for (size_t at = p.session, steps = 0; at < j->session_count && steps < j->session_count;
+         at = sl_journal_session_before(j, at), steps++) {
+        for (struct sl_session_walk w = sl_session_walk(j, at); sl_session_next(&w, &e);) {
+            if (e.number >= below || e.readable || !sl_journal_counts_part(&e, revoked))
+                continue;
+            p.key.parts--;
+            p.key.packs -= e.pack_count;
+        }
+        below = sl_session_at(j, at).left.entries;
+        p.session = (uint32_t)at;
+    }
+    return p;
+}
+
+static sl_rc list_unfinished(const struct sl_journal *j, bool revoked, struct sl_table *ret,
+                             struct sl_err *err)
+{
+    struct verdict v;
+
+    for (size_t i = 0; i < j->told->verdicts.count; i++) {
+        sl_table_get(&j->told->verdicts, i, &v);
+        if (!may_be_on_proxies(&v, revoked) || (v.said.flags & SL_VERDICT_WHOLE) != 0)
+            continue;
+        const struct progress p = progress_of(j, &v);
+        SL_TRY(sl_table_add(ret, &p, err));
+    }
+    return sl_table_sort(ret, by_key, NULL, err);
+}
+
+sl_rc sl_journal_link_proxies(const struct sl_journal *j, bool revoked, struct sl_table *ret,
+                              struct sl_err *err)
+{
+    SL_AUTO_CLEAR(table) unfinished = sl_table_new(j->pager, sizeof(struct progress));
+    struct progress earlier;
+    struct verdict v;
+
+    SL_TRY(sl_table_grow(ret, j->session_count, err));
+    SL_TRY(list_unfinished(j, revoked, &unfinished, err));
+    for (size_t i = 0; unfinished.count > 0 && i < j->told->verdicts.count; i++) {
+        sl_table_get(&j->told->verdicts, i, &v);
+        if (!may_be_on_proxies(&v, revoked))
+            continue;
+        const struct progress start = before_run(j, progress_of(j, &v), revoked);
+        const size_t at = sl_table_seek(&unfinished, &start, by_key, NULL);
+        if (start.key.parts >= v.said.parts || at == unfinished.count)
+            continue;
+        sl_table_get(&unfinished, at, &earlier);
+        if (by_key(&earlier, &start, NULL) == 0)
+            sl_table_set_number(ret, start.session, earlier.session + 1);
+    }
+    return sl_journal_sound(j, err);
+}
