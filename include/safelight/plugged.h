@@ -25,12 +25,30 @@ struct sl_plugged {
     char trouble[480];   /* why it could not be read to the end; "" */
     bool half_cleared;   /* clearing it was interrupted: film can still be found on it */
     uint64_t all_bytes;  /* its size */
+    /* Why its file system is a poor choice for a keeper: a stable word (docs/json.md) and a
+     * message. Both are "" for a card, and where nothing is wrong. */
+    const char *warning_kind, *warning;
 };
 typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl_err *err);
 /* Show everything that is mounted beneath /media, /run/media and /mnt, but for what other machines
  * serve, and disks in memory. Names are read, no file is opened, nothing is written. A disk that
  * cannot be read is shown with its trouble. */
 sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *each, void *who, struct sl_err *err);
+
+struct sl_unmounted {
+    const char *device;      /* "/dev/sdb1" */
+    const char *label;       /* any bytes, not escaped; "": none, or unknown */
+    const char *file_system; /* "ntfs", "exfat", ...; "": unknown */
+    uint64_t bytes;
+    const char *reason_kind; /* stable: "ntfs", "encrypted" or "other" */
+    const char *reason;      /* the likely cause, and on a second line what to do */
+};
+typedef sl_rc sl_unmounted_each(void *who, const struct sl_unmounted *one, struct sl_err *err);
+/* Show every volume of a removable disk that is plugged in but not mounted. */
+sl_rc sl_plugged_unmounted(struct sl *sl, sl_unmounted_each *each, void *who, struct sl_err *err);
+
+/* Test whether a keeper could store footage in `folder`: write one file there, and remove it. */
+sl_rc sl_plugged_test(struct sl *sl, const char *folder, struct sl_err *err);
 
 /* The folders alone, at once: nothing that is plugged in is touched. One may be shown twice. */
 typedef sl_rc sl_plugged_folder(void *who, const char *folder, struct sl_err *err);

@@ -12,6 +12,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "base/file_system.h"
 #include "base/mounts.h"
 #include "card/card.h"
 #include "card/maker.h"
@@ -176,7 +177,7 @@ static sl_rc show_one(void *who, const char *folder, struct sl_err *err)
     struct listing *l = who;
     const struct sl_os *os = l->sl->os;
     SL_AUTO_FREE(card) *card = NULL;
-    struct sl_plugged one = { .folder = folder };
+    struct sl_plugged one = { .folder = folder, .warning_kind = "", .warning = "" };
     struct sl_os_space space = { 0 };
     struct sl_err why = { 0 };
 
@@ -198,6 +199,11 @@ static sl_rc show_one(void *who, const char *folder, struct sl_err *err)
     }
     if (rc != SL_OK)
         (void)snprintf(one.trouble, sizeof one.trouble, "%s", why.text);
+    if (rc == SL_OK && !one.card) {
+        const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
+        one.warning_kind = warning.kind;
+        one.warning = warning.text;
+    }
     number_roll(l, one.roll);
     return l->each(l->who, &one, err);
 }

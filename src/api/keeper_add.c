@@ -71,6 +71,7 @@ static sl_rc plan(struct sl *sl, const struct sl_keeper_add *job, struct sl_vaul
     SL_TRY(sl_keeper_kind_of(v->keepers[place].url, &kind, err));
     SL_TRY(sl_access_apart(sl, &job->at, &v->keepers[place], err));
     SL_TRY(sl_access_pin(sl, &job->at, v, place, err));
+    sl_access_warn_of_disk(sl, &v->keepers[place]);
     sl_id_draw(&v->keepers[place].id);
     SL_TRY(draw_shard(v, j, &v->keepers[place].shard, err));
     v->keeper_count++;

@@ -212,6 +212,8 @@ static sl_rc move(struct sl *sl, const struct sl_keeper_move *job, struct sl_vau
     SL_TRY(find(sl, o->vault, place, err));
     if (moves) /* two that lay together always can have a new key */
         SL_TRY(sl_moved_apart(sl, o->vault, place, err));
+    if (moves)
+        sl_access_warn_of_disk(sl, k);
     if (worded) {
         SL_TRY(sl_keeper_words_try(sl, o->vault, place, err));
         SL_TRY(sl_keeper_words_keep(sl, o, place, whose, err));

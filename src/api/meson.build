@@ -4,6 +4,7 @@ sources = files(
   'check.c',
   'clear.c',
   'clip_name.c',
+  'disks.c',
   'entries.c',
   'find.c',
   'hand_over.c',

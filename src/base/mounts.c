@@ -19,6 +19,7 @@ enum word { DEVICE = 3, TOP = 4, FOLDER = 5, OPTIONS = 6 }; /* which of a line i
 struct mount {
     char folder[PATH_MAX];
     struct sl_view device, top, source; /* "8:17", "/", "/dev/sdb1" */
+    struct sl_view id;                  /* the line up to its folder */
     bool served, read_only;
 };
 
@@ -103,6 +104,7 @@ static bool next_mount(struct sl_view *rest, struct mount *ret)
                 continue;
             ret->device = words[DEVICE];
             ret->top = words[TOP];
+            ret->id = (struct sl_view){ words[1].at, (size_t)(words[FOLDER].at - words[1].at) };
             ret->read_only = has_ro(words[OPTIONS]);
             read_tail(line, ret);
             if (read_folder(words[FOLDER], ret->folder))
@@ -150,6 +152,29 @@ sl_rc sl_mounts_plugged(const struct sl_mounts *m, sl_mounts_each *each, void *w
         if (is_plugged(at.folder) && !at.served)
             SL_TRY(each(who, at.folder, err));
     return SL_OK;
+}
+
+sl_rc sl_mounts_plugged_ids(const struct sl_mounts *m, sl_mounts_each_id *each, void *who,
+                            struct sl_err *err)
+{
+    struct sl_view rest = sl_buf_view(&m->text);
+    struct mount at;
+
+    while (next_mount(&rest, &at))
+        if (is_plugged(at.folder) && !at.served)
+            SL_TRY(each(who, at.folder, at.id, err));
+    return SL_OK;
+}
+
+bool sl_mounts_has_source(const struct sl_mounts *m, const char *device)
+{
+    struct sl_view rest = sl_buf_view(&m->text);
+    struct mount at;
+
+    while (next_mount(&rest, &at))
+        if (sl_view_is(at.source, device))
+            return true;
+    return false;
 }
 
 void sl_mounts_where(const struct sl_mounts *m, uint64_t device, struct sl_mounts_where *ret)

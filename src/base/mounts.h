@@ -25,6 +25,16 @@ typedef sl_rc sl_mounts_each(void *who, const char *folder, struct sl_err *err);
 sl_rc sl_mounts_plugged(const struct sl_mounts *m, sl_mounts_each *each, void *who,
                         struct sl_err *err);
 
+/* The same walk, with a text that changes when something else is mounted on the same folder: the
+ * mount's number, its device and the folder of that device. */
+typedef sl_rc sl_mounts_each_id(void *who, const char *folder, struct sl_view id,
+                                struct sl_err *err);
+sl_rc sl_mounts_plugged_ids(const struct sl_mounts *m, sl_mounts_each_id *each, void *who,
+                            struct sl_err *err);
+
+/* Is this device ("/dev/sdb1") mounted anywhere? */
+bool sl_mounts_has_source(const struct sl_mounts *m, const char *device);
+
 /* Where the file system with this st_dev is mounted, as this process sees it. */
 struct sl_mounts_where {
     unsigned count;

@@ -53,7 +53,9 @@ struct sl_os_space { /* of the file system that holds a folder */
      * option; NULL: all are. */
     const char *unhide;
     bool bound; /* of a disk that can be unplugged only a folder is mounted here, not its top */
-    char device[64]; /* where `unhide` or `bound`: "/dev/sdb1", or "" */
+    char device[64]; /* what is mounted: "/dev/sdb1", or "" */
+    bool ntfs;       /* mounted by one of the kernel's NTFS drivers */
+    bool read_only;
 };
 
 #define SL_OS_VOLUMES_MAX 64u /* of one disk; more are not told of */
@@ -63,6 +65,13 @@ struct sl_os_volume { /* a partition */
     uint64_t bytes;
     bool mine;     /* the file lies on it */
     bool reserved; /* EFI's, or reserved: nobody's files */
+};
+
+struct sl_os_removable {       /* a partition of a removable disk, or such a disk that has none */
+    char device[40], disk[40]; /* "/dev/sdb1", "/dev/sdb" */
+    uint64_t number;           /* as st_rdev */
+    uint64_t bytes;
+    bool loop; /* an image file */
 };
 
 enum sl_os_system { SL_OS_SYSTEM_OTHER, SL_OS_SYSTEM_FAT, SL_OS_SYSTEM_EXFAT };
@@ -145,6 +154,10 @@ struct sl_os {
      * whole disk, or the disk stays in the machine. -1 where that cannot be known. */
     ssize_t (*volumes)(void *self, int fd, struct sl_os_volume *ret, size_t room);
     int (*medium)(void *self, int fd, struct sl_os_medium *ret);
+    /* All removable volumes, mounted or not, sorted by name; returns how many, up to `max`. Tiny
+     * and reserved ones are left out, and those that another device is built on (LUKS, RAID). No
+     * disk is read. */
+    size_t (*removable)(void *self, struct sl_os_removable *ret, size_t max);
 
     int (*clock)(void *self, struct timespec *ret); /* wall clock; a claim, nothing depends on it */
     uint64_t (*monotonic_ns)(void *self);

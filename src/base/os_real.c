@@ -35,6 +35,7 @@
 #define EXFAT_KIND 0x2011bab0
 #define BTRFS_KIND 0x9123683e
 #define UDF_KIND   0x15013346
+#define NTFS_KIND  0x5346544e
 #define NTFS3_KIND 0x7366746e
 
 #define OPEN_RACES_MAX 100u
@@ -311,6 +312,8 @@ static int real_space(void *, int fd, struct sl_os_space *ret)
         .zfs = beneath.zfs,
         .unplugs = beneath.unplugs,
         .keeps_atime = (v.f_flag & (ST_NOATIME | ST_RDONLY)) != 0,
+        .ntfs = s.f_type == NTFS3_KIND || s.f_type == NTFS_KIND,
+        .read_only = (v.f_flag & ST_RDONLY) != 0,
     };
     know_clusters(&v, s.f_type, ret);
     know_mount(fd, &s, ret);
@@ -402,6 +405,11 @@ static ssize_t real_volumes(void *, int fd, struct sl_os_volume *ret, size_t roo
     return sl_beneath_plugged(fd, &plugged) != 0
                ? sl_volumes_of(&plugged, "/run/udev/data", ret, room)
                : 0;
+}
+
+static size_t real_removable(void *, struct sl_os_removable *ret, size_t max)
+{
+    return sl_removable_volumes("/sys", "/run/udev/data", ret, max);
 }
 
 static int real_medium(void *, int fd, struct sl_os_medium *ret)
@@ -565,6 +573,7 @@ const struct sl_os *sl_os_real(void)
         .disk = real_disk,
         .volumes = real_volumes,
         .medium = real_medium,
+        .removable = real_removable,
         .clock = real_clock,
         .monotonic_ns = real_monotonic_ns,
         .sleep_ms = real_sleep_ms,

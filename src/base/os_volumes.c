@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #define SECTOR        512u /* in which /sys counts, whatever the disk's own are */
@@ -24,6 +25,7 @@
 #define GPT_MARK      "EFI PART"
 #define GPT_ROW_BYTES 128u
 #define GPT_ROWS_MAX  128u
+#define VOLUME_LEAST  (16u << 20) /* smaller partitions hold boot loaders and the like */
 
 /* ---- kinds ---- */
 
@@ -210,6 +212,74 @@ ssize_t sl_volumes_of(const struct sl_beneath_plugged *of, const char *udev,
     }
     (void)closedir(dir);
     return (ssize_t)count;
+}
+
+/* ---- those of every removable disk ---- */
+
+/* Does a name in `folder` begin with `prefix`? */
+static bool has_entry(const char *folder, const char *prefix)
+{
+    struct dirent *d = NULL;
+    bool found = false;
+    DIR *dir = opendir(folder);
+
+    while (dir != NULL && !found && (d = readdir(dir)) != NULL)
+        found = d->d_name[0] != '.' && strncmp(d->d_name, prefix, strlen(prefix)) == 0;
+    if (dir != NULL)
+        (void)closedir(dir);
+    return found;
+}
+
+static bool describe_removable(const char *sys, const char *udev, const char *name,
+                               struct sl_os_removable *ret)
+{
+    char folder[1024], holders[sizeof folder + 16], number[32], kind[40] = "";
+    struct sl_beneath_plugged on;
+
+    (void)snprintf(folder, sizeof folder, "%s/class/block/%s", sys, name);
+    (void)snprintf(holders, sizeof holders, "%s/holders", folder);
+    const uint64_t bytes = read_number(folder, "size") * SECTOR;
+    if (bytes < VOLUME_LEAST || !read_text(folder, "dev", number, sizeof number) ||
+        has_entry(holders, "") || has_entry(folder, name)) /* sdb has its partition sdb1 */
+        return false;
+    struct sl_view rest = sl_view_of(number);
+    const unsigned major_number = (unsigned)sl_view_number(sl_view_until(&rest, ':'));
+    const unsigned minor_number = (unsigned)sl_view_number(rest);
+    sl_beneath_plugged_device(sys, major_number, minor_number, &on);
+    if (on.disk[0] == '\0' || (ask_udev(udev, number, kind) && sl_volume_kind_is_reserved(kind)))
+        return false;
+    const char *disk = strrchr(on.disk, '/') + 1;
+    *ret = (struct sl_os_removable){ .number = makedev(major_number, minor_number),
+                                     .bytes = bytes,
+                                     .loop = strncmp(disk, "loop", 4) == 0 };
+    (void)snprintf(ret->device, sizeof ret->device, "/dev/%.32s", name);
+    (void)snprintf(ret->disk, sizeof ret->disk, "/dev/%.32s", disk);
+    return true;
+}
+
+static int by_device(const void *a, const void *b)
+{
+    return strcmp(((const struct sl_os_removable *)a)->device,
+                  ((const struct sl_os_removable *)b)->device);
+}
+
+size_t sl_removable_volumes(const char *sys, const char *udev, struct sl_os_removable *ret,
+                            size_t max)
+{
+    char folder[PATH_MAX];
+    struct dirent *d = NULL;
+    size_t count = 0;
+
+    (void)snprintf(folder, sizeof folder, "%s/class/block", sys);
+    DIR *dir = opendir(folder);
+    if (dir == NULL)
+        return 0;
+    while (count < max && (d = readdir(dir)) != NULL)
+        if (d->d_name[0] != '.' && describe_removable(sys, udev, d->d_name, &ret[count]))
+            count++;
+    (void)closedir(dir);
+    qsort(ret, count, sizeof *ret, by_device);
+    return count;
 }
 
 /* ---- the medium ---- */

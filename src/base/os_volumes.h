@@ -12,6 +12,10 @@
 ssize_t sl_volumes_of(const struct sl_beneath_plugged *of, const char *udev,
                       struct sl_os_volume *ret, size_t room);
 
+/* As os->removable(), by the trees at `sys` ("/sys") and `udev`. */
+size_t sl_removable_volumes(const char *sys, const char *udev, struct sl_os_removable *ret,
+                            size_t max);
+
 /* All but the file system, of the disk in `of`. */
 void sl_medium_of(const struct sl_beneath_plugged *of, struct sl_os_medium *ret);
 

@@ -131,6 +131,7 @@ static sl_rc ask_stick(struct sticks *s, bool named, const struct stick **ret, s
     while (which == 0) {
         s->count = 0;
         SL_TRY(sl_plugged_list(s->cli->sl, note, s, err));
+        SL_TRY(sl_cli_explain_unmounted(s->cli, err));
         which = named ? find_named(s) : 0;
         if (which > 0)
             break;

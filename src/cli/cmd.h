@@ -61,6 +61,10 @@ struct sl_cli_rows {
     unsigned count;
 };
 
+/* "/dev/sdb1 (LABEL, 2 TB)" */
+struct sl_unmounted;
+struct sl_cli_shown sl_cli_unmounted_name(const struct sl_unmounted *u);
+
 /* Whether a keeper did anything but answer rightly; say so on standard error (nothing where it
  * did); all reports as an array "keepers". */
 bool sl_cli_keeper_troubled(const struct sl_keeper_report *k);

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/say.h"
+#include "cli/cmd.h"
 
 #define ROOM_LEAST     UINT64_C(1000000000) /* a disk with less has no room for one clip */
 #define TRUSTEES_LEAST 3u /* of one or two, one arrest opens everything or blocks it for ever */
@@ -100,13 +101,28 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
                        d->used ? _("; a production has a folder there, perhaps of a founding "
                                    "that failed")
                                : "");
+        if (one->warning[0] != '\0')
+            sl_cli_explain(o, _("  warning: %s\n"), one->warning);
     }
     return SL_OK;
+}
+
+static sl_rc note_unmounted(void *who, const struct sl_unmounted *one, struct sl_err *)
+{
+    sl_cli_explain(who, _("%s is plugged in, but not mounted: %s\n"),
+                   sl_cli_unmounted_name(one).text, one->reason);
+    return SL_OK;
+}
+
+sl_rc sl_cli_explain_unmounted(struct sl_cli *c, struct sl_err *err)
+{
+    return sl_plugged_unmounted(c->sl, note_unmounted, &c->out, err);
 }
 
 static sl_rc look_around(struct planning *p, struct sl_err *err)
 {
     SL_TRY(sl_plugged_list(p->cli->sl, note, p, err));
+    SL_TRY(sl_cli_explain_unmounted(p->cli, err));
     if (p->count == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("no disk is plugged in that could keep the film\n"
@@ -527,5 +543,8 @@ sl_rc sl_cli_plan(struct sl_cli *c, struct sl_cli_plan *ret, struct sl_err *err)
                            &p, ret->production, err));
     SL_TRY(write_words(&p, err));
     tell_command(&p);
-    return sl_cli_last_yes(c, _("Nothing is written yet. Type yes to found it"), err);
+    SL_TRY(sl_cli_last_yes(c, _("Nothing is written yet. Type yes to found it"), err));
+    for (unsigned i = 0; i < p.keeper_count && !ret->job.dry_run; i++)
+        SL_TRY(sl_plugged_test(c->sl, keeper(&p, i)->folder, err));
+    return SL_OK;
 }

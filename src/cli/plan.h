@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A founding without words: the disks that are plugged in, asked for one by one, become the words
- * that init would have been given. Nothing is written here.
+ * that init would have been given. Nothing is written here but a test file after the last yes.
  */
 #pragma once
 
@@ -20,8 +20,12 @@ struct sl_cli_plan {
     const char *keeper_at[SL_CLI_PLAN_DISKS], *trustee_at[SL_TRUSTEES_MAX];
 };
 
-/* Ask until the last yes. SL_E_CANCELLED: it was not given; SL_E_MISSING: too few disks. */
+/* Ask until the last yes, then test that each keeper's disk can store footage. SL_E_CANCELLED: the
+ * yes was not given; SL_E_MISSING: too few disks. */
 sl_rc sl_cli_plan(struct sl_cli *c, struct sl_cli_plan *ret, struct sl_err *err);
+
+/* List the disks that are plugged in but not mounted, each with the likely reason. */
+sl_rc sl_cli_explain_unmounted(struct sl_cli *c, struct sl_err *err);
 
 /* SL_OK where a file can be written in that folder; nothing is left there. */
 sl_rc sl_cli_may_write(const struct sl_os *os, const char *folder, struct sl_err *err);

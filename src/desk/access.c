@@ -4,8 +4,10 @@
  */
 #include "desk/access.h"
 
+#include <fcntl.h>
 #include <string.h>
 
+#include "base/file_system.h"
 #include "base/say.h"
 #include "desk/files.h"
 #include "format/deeds.h"
@@ -118,6 +120,21 @@ sl_rc sl_access_apart(struct sl *sl, const struct sl_home_at *at, const struct s
                    _("keeper '%s' lies in the home itself: whoever takes the one has both\n"
                      "  name a folder elsewhere, best on another disk"),
                    k->alias);
+}
+
+void sl_access_warn_of_disk(struct sl *sl, const struct sl_keeper_info *k)
+{
+    const struct sl_os *os = sl_os_of(sl);
+    struct sl_os_space space = { 0 };
+
+    if (sl_keeper_is_dialled(k->url))
+        return;
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, k->url, O_RDONLY | O_DIRECTORY, 0, 0) };
+    if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
+        return; /* the caller reports that when it opens the keeper */
+    const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
+    if (warning.kind[0] != '\0')
+        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
 }
 
 /* ---- to others ---- */

@@ -25,6 +25,9 @@ sl_rc sl_access_pin(struct sl *sl, const struct sl_home_at *at, struct sl_vault 
 sl_rc sl_access_apart(struct sl *sl, const struct sl_home_at *at, const struct sl_keeper_info *k,
                       struct sl_err *err);
 
+/* Warn where this keeper is a folder on an unsuitable file system, such as NTFS. */
+void sl_access_warn_of_disk(struct sl *sl, const struct sl_keeper_info *k);
+
 /* Hand the words of `from` on to `to`, as far as they are for who only writes; and the proxy. `to`
  * has the keepers of `from` or some of them, in their order, and no words yet. No label stays that
  * names a person or a place. */

@@ -246,6 +246,9 @@ sl_rc sl_keeper_pace(struct sl_keeper *k, struct sl_keeper_pace *ret, struct sl_
  * says no: a limit on its way, a full disk and a wrong credential are found here, not on set. */
 sl_rc sl_keeper_must_take(struct sl_keeper *k, struct sl_err *err);
 
+/* Could a keeper in `folder` store a shard? Nothing is left there. */
+sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struct sl_err *err);
+
 /* Choose between copies: the one in `root` stays the keeper's folder, and each other one that is
  * plugged in gets another name, durably: nothing in it is touched. *ret counts them. SL_E_MISSING:
  * there is none in `root`. */

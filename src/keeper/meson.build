@@ -9,6 +9,7 @@ sources = files(
   'dir.c',
   'dir_find.c',
   'dir_list.c',
+  'dir_write_test.c',
   'disks.c',
   'fronts.c',
   'keep.c',

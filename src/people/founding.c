@@ -68,6 +68,7 @@ static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_va
             return sl_fail(err, SL_E_USAGE, _("keepers '%s' and '%s' are the same place"),
                            v->keepers[i].alias, k->alias);
     }
+    sl_access_warn_of_disk(sl, k);
     sl_id_draw(&k->id);
     k->shard = (uint8_t)v->keeper_count++;
     return SL_OK;

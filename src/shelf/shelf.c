@@ -231,7 +231,7 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
                          "replacing another\n"
                          "  an exFAT disk: remove the package exfat-fuse, and plug it in again "
                          "(the system reads it better itself)\n"
-                         "  any other: take one with ext4, xfs or btrfs"));
+                         "  any other: use a disk formatted as exFAT, ext4, xfs or btrfs"));
     return sl_fail_errno(err, _("'%s' cannot get its name"), path);
 }
 

@@ -41,7 +41,7 @@ static sl_rc list(void)
     return rc;
 }
 
-static bool in_memory;
+static bool in_memory, ntfs, read_only;
 
 /* Wherever this machine has its temporary files. */
 static int space_of_disk(void *self, int fd, struct sl_os_space *ret)
@@ -49,6 +49,8 @@ static int space_of_disk(void *self, int fd, struct sl_os_space *ret)
     int rc = sl_os_real()->space(self, fd, ret);
 
     ret->in_memory = in_memory;
+    ret->ntfs = ntfs;
+    ret->read_only = read_only;
     return rc;
 }
 
@@ -57,7 +59,7 @@ static void begin(void)
     folder_new(NULL, top);
     os = *sl_os_real();
     os.space = space_of_disk;
-    in_memory = false;
+    in_memory = ntfs = read_only = false;
     plugged_begin(&os, top);
 }
 
@@ -191,6 +193,26 @@ static void plugged__a_disk_of_a_keeper_is_no_card(void)
     folder_remove(top);
 }
 
+/* As the kernel's NTFS drivers report it. A card is never a keeper, so it gets no warning. */
+static void plugged__warns_of_a_disk_that_is_ntfs_or_read_only(void)
+{
+    begin();
+    plugged_add("/media/ana/RED", "ntfs3");
+    plugged_add("/media/ana/CARD", "ntfs3");
+    put("/media/ana/CARD/DCIM/100CANON", "MVI_0001.MP4");
+    CHECK_EQ(list(), SL_OK);
+    CHECK(strcmp(shown.is[0].warning_kind, "") == 0);
+    read_only = true;
+    CHECK_EQ(list(), SL_OK);
+    CHECK(strcmp(shown.is[0].warning_kind, "read-only") == 0);
+    ntfs = true;
+    CHECK_EQ(list(), SL_OK);
+    CHECK(strcmp(shown.is[0].warning_kind, "ntfs") == 0);
+    CHECK(strstr(shown.is[0].warning, "formatted as exFAT") != NULL);
+    CHECK(strcmp(shown.is[1].warning_kind, "") == 0);
+    folder_remove(top);
+}
+
 static void plugged__shows_once_what_is_mounted_twice_and_says_what_is_shut(void)
 {
     begin();
@@ -226,6 +248,7 @@ int main(void)
         CASE(plugged__no_two_cards_are_proposed_one_name),
         CASE(plugged__a_card_without_clips_is_still_a_card),
         CASE(plugged__a_disk_of_a_keeper_is_no_card),
+        CASE(plugged__warns_of_a_disk_that_is_ntfs_or_read_only),
         CASE(plugged__shows_once_what_is_mounted_twice_and_says_what_is_shut),
         CASE(plugged__memory_is_no_disk),
     };

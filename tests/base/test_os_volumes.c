@@ -161,6 +161,51 @@ static void medium__is_a_card_only_where_it_was_made_to_be_taken_out(void)
     folder_remove(root);
 }
 
+/* A block device at devices/PATH, which is also found by its name and by its number. */
+static void block_device(const char *path, const char *number, const char *sectors)
+{
+    const char *name = strrchr(path, '/') + 1;
+    char at[FOLDER_TEXT * 2], to[FOLDER_TEXT * 2];
+
+    (void)snprintf(at, sizeof at, "devices/%s/dev", path);
+    make(at, number);
+    (void)snprintf(at, sizeof at, "devices/%s/size", path);
+    make(at, sectors);
+    (void)snprintf(at, sizeof at, "devices/%s/partition", path);
+    if (strlen(name) > strlen("sda"))
+        make(at, "1\n");
+    (void)snprintf(to, sizeof to, "%s/devices/%s", root, path);
+    (void)snprintf(at, sizeof at, "%s/class/block/%s", root, name);
+    CHECK_EQ(symlink(to, at), 0);
+    (void)snprintf(at, sizeof at, "%s/dev/block/%s", root, number);
+    CHECK_EQ(symlink(to, at), 0);
+}
+
+static void removable__lists_the_volumes_that_could_be_mounted(void)
+{
+    struct sl_os_removable v[4];
+    char udev[FOLDER_TEXT + 8];
+
+    folder_new(NULL, root);
+    make("class/block/.keep", "");
+    make("dev/block/.keep", "");
+    block_device("ata1/sda", "8:0", "900000"); /* built in */
+    block_device("usb1/sdb", "8:16", "900000");
+    block_device("usb1/sdb/sdb1", "8:17", "200000");
+    make("udev/b8:17", "E:ID_PART_ENTRY_TYPE=0xef\n");
+    block_device("usb1/sdb/sdb2", "8:18", "300000");
+    block_device("usb1/sdb/sdb3", "8:19", "300000");
+    make("devices/usb1/sdb/sdb3/holders/dm-0", ""); /* unlocked LUKS */
+    block_device("usb2/sdc", "8:32", "0");          /* an empty card reader */
+    block_device("usb3/sdd", "8:48", "500000");     /* without a partition table */
+    (void)snprintf(udev, sizeof udev, "%s/udev", root);
+    CHECK_EQ(sl_removable_volumes(root, udev, v, 4), 2);
+    CHECK(strcmp(v[0].device, "/dev/sdb2") == 0 && strcmp(v[0].disk, "/dev/sdb") == 0);
+    CHECK_EQ(v[0].bytes, UINT64_C(300000) * 512);
+    CHECK(strcmp(v[1].device, "/dev/sdd") == 0 && !v[1].loop);
+    folder_remove(root);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -168,6 +213,7 @@ int main(void)
         CASE(volumes__under_a_file_system_over_the_whole_disk_are_none),
         CASE(table__says_which_partition_is_efis),
         CASE(medium__is_a_card_only_where_it_was_made_to_be_taken_out),
+        CASE(removable__lists_the_volumes_that_could_be_mounted),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

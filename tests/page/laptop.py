@@ -19,6 +19,7 @@ from typing import Any, Callable, Sequence
 
 SAFELIGHT = os.environ["SAFELIGHT"]
 PATIENCE = 180  # seconds, on a machine that has other things to do
+NTFS = ("mkfs.ntfs", "--quick", "--force")
 
 
 class Skip(Exception):
@@ -45,6 +46,8 @@ class Laptop:
             folder.mkdir()
         self.mounted: list[str] = []
         self.started: list[subprocess.Popen[str]] = []
+        self.loops: dict[str, str] = {}
+        self.mount("-t", "tmpfs", "none", "/sys/class/block")  # hides other tests' loop devices
         self.mount("-t", "tmpfs", "-o", "mode=755", "none", str(self.memory))
         self.env = {"HOME": str(self.person), "XDG_RUNTIME_DIR": str(self.memory), "DISPLAY": ":77",
                     "TMPDIR": str(top / "tmp"), "PATH": f"{top}/bin:/usr/bin:/bin",
@@ -62,6 +65,30 @@ class Laptop:
             one.mkdir(parents=True, exist_ok=True)
         self.mount("--bind", str(self.top / (folder or name)), str(where))
         return str(where)
+
+    def attach(self, name: str, *mkfs: str) -> str:
+        """Plug in a disk of 2 GB with a real file system, and do not mount it. Its device."""
+        if not all(map(os.path.exists, ("/dev/loop-control", "/dev/fuse"))):
+            raise Skip("no loop devices, or no FUSE")
+        if shutil.which(mkfs[0]) is None:
+            raise Skip(f"no {mkfs[0]} is here")
+        image = self.top / f"{name}.img"
+        image.touch()
+        os.truncate(image, 2_000_000_000)
+        subprocess.run([*mkfs, image], check=True, capture_output=True)
+        device = subprocess.check_output(["losetup", "-f", "--show", image], text=True).strip()
+        self.loops[name] = device
+        loop = os.path.basename(device)
+        os.symlink(f"/sys/devices/virtual/block/{loop}", f"/sys/class/block/{loop}")
+        return device
+
+    def plug_through(self, driver: str, name: str) -> str:
+        """Mount a disk that is attached, with a FUSE driver."""
+        where = f"/media/mina/{name}"
+        os.makedirs(where, exist_ok=True)
+        subprocess.run([driver, self.loops[name], where], check=True, capture_output=True)
+        self.mounted.append(where)
+        return where
 
     def pull(self, name: str) -> None:
         """Without asking."""
@@ -123,6 +150,8 @@ class Laptop:
             process.wait(PATIENCE)
         for where in reversed(self.mounted):
             subprocess.run(["umount", "-l", where], check=False)
+        for device in self.loops.values():
+            subprocess.run(["losetup", "-d", device], check=False)
 
 
 def run_cases(name: str, cases: Sequence[Callable[[Laptop], None]]) -> int:

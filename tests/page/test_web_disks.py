@@ -1,0 +1,99 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the command says of unsuitable disks, to the window and in the terminal: real NTFS and exFAT
+volumes on loop devices. No browser takes part. Prints TAP.
+
+usage: test_web_disks.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import contextlib
+import os
+import pathlib
+import pty
+import subprocess
+import sys
+
+from laptop import NTFS, PATIENCE, SAFELIGHT, Laptop, Skip, run_cases
+
+
+def warnings(laptop: Laptop, *words: str) -> str:
+    """Standard error of a command that succeeds."""
+    run = laptop.start("--home", "maker", *words)
+    said = run.communicate(timeout=PATIENCE)[1]
+    assert run.returncode == 0, said
+    return said
+
+
+def guided_init(laptop: Laptop, *answers: str) -> str:
+    """All that the terminal shows, as one line."""
+    ours, theirs = pty.openpty()
+    run = subprocess.Popen([SAFELIGHT, "init", "--no-passphrase"], env=laptop.env, stdin=theirs,
+                           stdout=theirs, stderr=theirs, start_new_session=True, text=True)
+    laptop.started.append(run)
+    os.close(theirs)
+    shown, left = b"", list(answers)
+    with contextlib.suppress(OSError):  # the terminal is closed
+        while True:
+            shown += os.read(ours, 4096)
+            if shown.endswith(b": "):
+                assert left, shown.decode()
+                os.write(ours, left.pop(0).encode() + b"\n")
+    os.close(ours)
+    assert run.wait(PATIENCE) != 0
+    return " ".join(shown.decode().split())
+
+
+def ntfs_is_warned_against(laptop: Laptop) -> None:
+    """By `cards`, `init` and `keeper add`; and no other keeper is."""
+    laptop.attach("WIN", *NTFS)
+    disk = laptop.plug_through("ntfs-3g", "WIN")
+    plain = laptop.plug("RED")
+    cards = laptop.say("", "cards")
+    assert [one.get("warning_kind") for one in cards["plugged"]] == ["ntfs", None]
+    assert cards["unmounted"] == []
+    os.mkdir(f"{disk}/more")
+    said = warnings(laptop, "init", "film", "--keeper", f"win={disk}", "--keeper", f"red={plain}",
+                    "--need", "1", "--locker", "camera", "--no-passphrase")
+    assert "keeper 'win': the disk is formatted as NTFS" in said and "as exFAT" in said
+    assert "keeper 'red'" not in said
+    assert "formatted as NTFS" in warnings(laptop, "keeper", "add", f"more={disk}/more")
+
+
+def a_disk_that_is_not_mounted_is_listed(laptop: Laptop) -> None:
+    """By its signature; and by udev's database, which is all that an ordinary user can read."""
+    device = laptop.attach("WIN", *NTFS)
+    [one] = laptop.say("", "cards", exits=3)["unmounted"]
+    assert (one["device"], one["reason_kind"], one["bytes"]) == (device, "ntfs", 2_000_000_000)
+    shown = guided_init(laptop)
+    assert f"{device} (2.0 GB) is plugged in, but not mounted: it is NTFS" in shown, shown
+    assert "dirty" in shown
+    laptop.mount("-t", "tmpfs", "none", "/run")
+    os.makedirs("/run/udev/data")
+    number = os.stat(device).st_rdev
+    entry = pathlib.Path(f"/run/udev/data/b{os.major(number)}:{os.minor(number)}")
+    entry.write_text("E:ID_FS_LABEL=BACKUP\nE:ID_FS_TYPE=crypto_LUKS\n")
+    [one] = laptop.say("", "cards", exits=3)["unmounted"]
+    assert (one["label"], one["reason_kind"]) == ("BACKUP", "encrypted")
+    for hidden in ("E:ID_FS_TYPE=swap\n", "E:ID_FS_TYPE=vfat\nE:ID_PART_ENTRY_TYPE=0xef\n"):
+        entry.write_text(hidden)
+        assert laptop.say("", "cards", exits=3)["unmounted"] == []
+
+
+def guided_init_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
+    """And the write test leaves nothing behind, whether it passes or fails."""
+    laptop.attach("FUSED", "mkfs.exfat")
+    disks = [laptop.plug("KEY"), laptop.plug("RED"),
+             laptop.plug_through("mount.exfat-fuse", "FUSED")]
+    if laptop.start("cards", "--test", disks[2]).wait() == 0:
+        raise Skip("this version of exfat-fuse stores footage")
+    laptop.say("", "cards", "--test", disks[1])
+    shown = guided_init(laptop, "0", "1", "2 3", "red", "fused", "", "", "", "yes")
+    assert "warning: the disk is mounted by exfat-fuse" in shown
+    assert f"while testing whether '{disks[2]}' can store footage" in shown, shown
+    assert not any(map(os.listdir, disks))
+
+
+if __name__ == "__main__":
+    sys.exit(run_cases("disks", [ntfs_is_warned_against, a_disk_that_is_not_mounted_is_listed,
+                                 guided_init_refuses_a_disk_that_stores_nothing]))
