@@ -46,6 +46,7 @@ struct sl_progress {
     uint64_t read_bytes, checked_bytes, held_bytes;
     unsigned keeper_count; /* 0: this journey gives nothing to keepers */
     const struct sl_progress_keeper *keepers;
+    uint32_t refusing; /* bit i: keepers[i] is present and stores nothing; a full disk, say */
 };
 
 struct sl_talk {

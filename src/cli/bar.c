@@ -233,6 +233,8 @@ static void write_keepers(struct sl_json_pen *pen, const struct sl_progress *p)
         sl_json_u64(pen, "waiting_bytes", k->waiting_bytes);
         sl_json_bool(pen, "away", k->away);
         sl_json_bool(pen, "unproved", k->unproved);
+        if ((p->refusing >> i & 1) != 0)
+            sl_json_bool(pen, "refuses", true);
         sl_json_end(pen);
     }
     sl_json_end(pen);

@@ -191,8 +191,10 @@ void sl_lane_gave_up(struct sl_sending *s, struct lane *l, sl_rc rc, const struc
         l->now.state = SL_LANE_AWAY;
         l->away_ns = s->in.os->monotonic_ns(s->in.os->self);
     }
-    if (rc != SL_E_CANCELLED)
+    if (rc != SL_E_CANCELLED) {
         sl_lane_trouble(l, why);
+        l->now.refuses = sl_lane_is_refusal(rc);
+    }
     sl_gate_wake(s->in.gate);
     sl_gate_unlock(s->in.gate);
 }
@@ -252,7 +254,7 @@ void sl_lane_took(struct sl_sending *s, struct lane *l, enum sl_object_kind kind
 
     sl_gate_lock(s->in.gate);
     *due -= *due < bytes ? *due : bytes;
-    l->stuck = false;
+    l->stuck = l->now.refuses = false;
     if (s->in.stays && !l->now.said) /* what the line did, and is over */
         l->now.trouble[0] = '\0';
     sl_gate_unlock(s->in.gate);

@@ -33,7 +33,14 @@ struct sl_lane {    /* what is known of the way to one keeper */
     struct sl_keeper_place where;
     char trouble[256]; /* the first, in one line */
     bool said;         /* that was */
+    bool refuses;      /* the keeper was present at its last failure, and took nothing since */
 };
+
+/* Does this failure come from a keeper that is present, rather than from one that is absent? */
+static inline bool sl_lane_is_refusal(sl_rc rc)
+{
+    return rc == SL_E_SYSTEM || rc == SL_E_REFUSED || rc == SL_E_USAGE;
+}
 
 struct sl_load { /* one object for each keeper: the shards of a pack, or the slips of an entry */
     enum sl_object_kind kind;

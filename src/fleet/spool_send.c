@@ -280,6 +280,7 @@ static void show(struct sl_sending *s, const struct sl_sent *since)
         const struct lane *l = &s->lanes[i];
         uint64_t due = l->now.due_bytes, all = due > l->due_before ? due : l->due_before;
         keepers[i] = sl_lane_progress(&l->now, l->info->alias, all - due, all);
+        p.refusing |= l->now.refuses ? 1u << i : 0;
         p.all_bytes += due;
     }
     sl_gate_unlock(s->in.gate);

@@ -44,6 +44,7 @@ static void note_look(struct offload *o, struct known *k, sl_rc rc, const struct
     char text[300];
 
     l->state = rc != SL_OK ? SL_LANE_AWAY : SL_LANE_KEEPS_UP; /* its lane looks again, in a while */
+    l->refuses = sl_lane_is_refusal(rc);
     if (rc == SL_OK)
         return;
     (void)snprintf(l->trouble, sizeof l->trouble, "%.*s", (int)strcspn(why->text, "\n"), why->text);

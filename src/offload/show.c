@@ -115,6 +115,7 @@ static void fill_in(const struct offload *o, struct sl_progress *p,
         uint64_t due = least(of_card(o, l->due_bytes), o->checked_bytes);
         keepers[i] =
             sl_lane_progress(l, o->seats[i].info->alias, least(o->checked_bytes - due, all), all);
+        p->refusing |= l->refuses ? 1u << i : 0;
     }
     p->held_bytes = held_by(keepers, o->seat_count, o->in->vault->need + 1u);
 }
