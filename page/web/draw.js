@@ -5,9 +5,9 @@
 // typed, and a clip goes on playing. Whatever comes from outside becomes text, and nothing else.
 "use strict";
 
-/* global _, digits, locale, part */
-/* exported alias, amount, bar, big, button, field, form, itSaid, listed, moment, noAlias, question,
-   say, soft, submit, typed, warning, wrong */
+/* global _, digits, locale, part, warningsPanel */
+/* exported alias, amount, bar, big, button, clockTime, field, form, itSaid, listed, moment,
+   noAlias, question, reveal, say, soft, submit, typed, warning, wrong */
 
 /** @typedef {Node | string | false | undefined} One */
 /** @typedef {One | One[] | (One | One[])[]} Piece */
@@ -75,6 +75,11 @@ function amount(bytes) {
         style: "unit", unit: units[step], maximumFractionDigits: value < 10 ? 1 : 0,
         unitDisplay: document.dir === "rtl" ? "long" : "short", // Latin letters would turn it
     }).format(value);
+}
+
+/** @param {number} ms since 1970 */
+function clockTime(ms) {
+    return new Intl.DateTimeFormat(locale(), { timeStyle: "short" }).format(ms);
 }
 
 /** @param {string[]} names */
@@ -249,21 +254,35 @@ function liken(now, next) {
 /** What is shown. `above` stays over every screen of a journey. */
 const stage = {
     journey: 0, name: "", view: /** @type {View} */ (() => []),
-    above: /** @type {View} */ (() => []),
+    above: /** @type {View} */ (() => []), toReveal: "",
 };
+
+/**
+ * Scroll an element into view as soon as it is drawn.
+ * @param {string} selector
+ */
+function reveal(selector) {
+    stage.toReveal = selector;
+}
 
 function draw() {
     const screen = part("screen");
     const other = screen.dataset.name !== stage.name;
     headings = 0;
     follow(screen, make("main", {}, make("div", { id: "above" }, stage.above()),
-        make("div", { id: "at-" + stage.name }, stage.view())));
+        make("div", { id: "at-" + stage.name }, stage.view()), warningsPanel()));
     screen.dataset.name = stage.name;
     const first = screen.querySelector("h1");
     document.title = first === null ? "Safelight" : first.textContent + APART + "Safelight";
     if (other)
         (screen.querySelector("input, textarea") ? /** @type {HTMLElement} */ (
             screen.querySelector("input, textarea")) : first)?.focus({ preventScroll: true });
+    const revealed = stage.toReveal && screen.querySelector(stage.toReveal);
+    if (revealed) {
+        stage.toReveal = "";
+        window.scrollTo(0, 0);
+        revealed.scrollIntoView({ block: "nearest" });
+    }
 }
 
 /**

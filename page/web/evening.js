@@ -5,11 +5,11 @@
 // are for the terminal.
 "use strict";
 
-/* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, draw, field, form, go,
-   heading, held, isKnown, keyOf, lookAround, make, moment, named, noAlias, onSet, picture, post,
-   question, readers, run, say, shelfOf, soft, submit, trouble, typed, unlock, warning, within,
-   world, writing, wrong */
-/* exported carryOn, firstEvening */
+/* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, diskWarnings, draw, field,
+   form, go, heading, held, isKnown, itSaid, keyOf, lookAround, make, moment, named, noAlias, onSet,
+   picture, post, question, readers, remedyFor, run, say, shelfOf, soft, submit, trouble, typed,
+   unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world, writing, wrong */
+/* exported carryOn, copyKey, firstEvening */
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
 const HOME_BYTES = 8e6;
@@ -44,7 +44,7 @@ function diskNote(disk) {
         (disk.trouble && say(_("%s cannot be read."), disk.name)) ||
         (disk.keepers > 0 && _("keeps a film already")) ||
         (readers().some((key) => key.disk?.path === disk.path) && _("has a key already")) ||
-        (disk.free_bytes < KEEPER_BYTES && _("too small for film"));
+        (disk.free_bytes < KEEPER_BYTES && _("too small for film")) || warningLabel(disk);
 }
 
 /**
@@ -64,6 +64,7 @@ function askDisks() {
         big(_("Three at least: two or more for the film, and one for its key.")),
         soft(_("What lies on them already stays as it is.")),
         shelfOf(world.disks.map((disk) => picture(disk, diskNote(disk)))),
+        diskWarnings(world.disks), unmountedDisks(),
         enough() ? button("on", _("These are all"), () => done(1), "main")
             : warning(_("Plug in one more. For the key a small stick will do.")),
         soft(_("For trustees, or keepers far away, use the terminal: safelight init"))]);
@@ -105,6 +106,7 @@ function askKeepers(plan) {
             shelfOf(all.map((disk) => picture(disk, plan.keepers.includes(disk)
                 ? _("keeps the film") : diskNote(disk) || _("left out"),
             { onclick: () => turn(disk), "aria-pressed": String(plan.keepers.includes(disk)) }))),
+            diskWarnings(plan.keepers),
             plan.keepers.length >= 2 && button("on", _("Go on"), () => done(1), "main"),
             back(done)]);
 }
@@ -223,7 +225,7 @@ function askLastYes(plan) {
             plan.lost)),
         keys.some((disk) => looksLike(disk, [...plan.keepers, ...keys])) &&
             warning(_("A key may lie on a part of another disk here. Make sure that it does not.")),
-        soft(_("Nothing is written yet.")),
+        diskWarnings(plan.keepers), soft(_("Nothing is written yet.")),
         button("yes", _("Yes, make it"), () => done(1), "main"), back(done)]);
 }
 
@@ -261,17 +263,19 @@ async function wordsOnPaper(home) {
 /**
  * @param {Told} home
  * @param {Told | undefined} chosen
+ * @param {string} [passphrase] of the copy
  * @returns {Promise<Told | undefined>} the disk with the copy; nothing: it is on paper
  */
-async function secondKey(home, chosen) {
+async function secondKey(home, chosen, passphrase = home.passphrase) {
     const some = () => sticks().filter((disk) => isKnown() && disk.path !== home.disk?.path);
     for (let to = chosen; ; to = undefined) {
         to = to || await question("copy", (done) => [
             heading(some().length > 0 ? _("Where does the second copy of the key go?")
                 : _("Plug in a second stick for a copy of the key")),
-            big(_("If the only key is lost, so is the film."), " ", _("Leave the first one in.")),
+            big(_("If the only key is lost, so is the film."), " ",
+                home.disk && _("Leave the first one in.")),
             shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(disk) }))),
-            some().some((disk) => looksLike(disk, [home.disk])) && warning(
+            unmountedDisks(), some().some((disk) => looksLike(disk, [home.disk])) && warning(
                 _("A key may lie on a part of another disk here. Make sure that it does not.")),
             button("paper", _("I have no stick: 24 words on paper instead"), () => done())]);
         if (to === undefined && await wordsOnPaper(home))
@@ -279,11 +283,24 @@ async function secondKey(home, chosen) {
         if (to === undefined)
             continue;
         moment();
-        const answer = await run("copy", { disk: to.path }, home, [home.passphrase]);
+        const answer = await run("copy", { disk: to.path }, home, [passphrase]);
         if (answer.exit === 0)
             return to;
         await trouble(() => _("The key has no copy yet"), answer);
     }
+}
+
+/**
+ * For a key that is only in memory. Its copy gets a passphrase even if the key has none.
+ * @param {Told} home
+ * @returns {Promise<boolean>} false: the person went back
+ */
+async function copyKey(home) {
+    const plan = /** @type {Plan} */ ({ film: home.passphrase });
+    if (!plan.film && await askFilm(plan) === -1)
+        return false;
+    await secondKey(home, undefined, plan.film);
+    return true;
 }
 
 /**
@@ -331,6 +348,28 @@ async function carryOn(key) {
         : leaveKit(home, passphrase, [home.disk, second]);
 }
 
+/**
+ * `init` only warns of a disk that stores nothing, when the production exists already.
+ * @param {Plan} plan
+ * @returns {Promise<boolean>} every keeper's disk has passed the write test
+ */
+async function testDisks(plan) {
+    moment(() => _("Leave all disks plugged in"));
+    for (const disk of plan.keepers) {
+        const answer = await run("test-disk", { disk: disk.path });
+        if (answer.exit === 0)
+            continue;
+        await question("bad-disk", (done) => [
+            heading(say(_("Cannot store footage: %s."), disk.name)),
+            make("div box", {}, answer.error
+                ? [big(remedyFor(answer.error)), itSaid([answer.error])] : whatFailed(answer)),
+            soft(_("The production was not made")),
+            button("again", _("Choose the disks again"), done, "main")]);
+        return false;
+    }
+    return true;
+}
+
 /** @param {Plan} plan */
 function found(plan) {
     /** @type {Object<string, string>} */
@@ -344,7 +383,6 @@ function found(plan) {
         if (looksLike(disk, plan.keepers))
             paths["device" + i] = bytesOf(plan.names[i]);
     });
-    moment(() => _("Leave all disks plugged in"));
     return run("init", paths, { passphrase: plan.film });
 }
 
@@ -355,6 +393,10 @@ async function firstEvening() {
     for (let at = 0, way = 1; ; at += way) {
         if (at < steps.length) {
             way = await steps[at](plan) || way;
+            continue;
+        }
+        if (!await testDisks(plan)) {
+            at = -1; // back to the first question
             continue;
         }
         const answer = await found(plan);

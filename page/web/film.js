@@ -6,8 +6,8 @@
 
 /* global _, amount, APART, begin, big, button, chooseKey, date, digits, draw, ending, field, form,
    givingAbove, go, heading, itSaid, make, named, nameOf, pathOf, pause, post, readers, run,
-   saveRoll, say, sealClip, show, soft, stage, submit, trouble, typed, unlock, warning, whatFailed,
-   within */
+   saveRoll, say, sealClip, show, soft, stage, submit, trouble, typed, unlock, unmountedDisks,
+   warning, whatFailed, within */
 /* exported leaveFilm */
 
 const SOUND = /\.(wav|bwf|mp3|m4a|aac|flac|ogg|opus)$/i;
@@ -267,7 +267,7 @@ function filmView() {
 
 function noReader() {
     return [heading(_("Plug in the stick with the key of the film")),
-        big(_("Without it this laptop can show nothing, to you or to anybody."))];
+        big(_("Without it this laptop can show nothing, to you or to anybody.")), unmountedDisks()];
 }
 
 /** @param {Told} [again] the key that it was shown with a moment ago */

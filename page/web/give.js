@@ -6,8 +6,8 @@
 
 /* global _, amount, back, bar, begin, big, blankDisks, button, bytesOf, field, form, heading, hear,
    itSaid, make, moment, named, nameOf, pathOf, picture, post, progressOf, question, run, say,
-   shelfOf, sixNumbers, stopButton, submit, timeLeft, trouble, typed, warning, whatFailed, within,
-   world, wrong */
+   shelfOf, sixNumbers, stopButton, submit, timeLeft, trouble, typed, unmountedDisks, warning,
+   whatFailed, within, world, wrong */
 /* exported givingAbove, saveRoll, sealClip */
 
 const CARD_BYTES = 16000; // of a person's card, with a mail around it
@@ -36,7 +36,7 @@ async function saveRoll(roll, key) {
     warning(_("There the film lies open: whoever takes that disk can watch it.")),
     shelfOf(plainDisks().map((one) => one.free_bytes < roll.bytes
         ? picture(one, _("too small for film")) : picture(one, "", { onclick: () => done(one) }))),
-    back(done)]);
+    unmountedDisks(), back(done)]);
     if (disk !== -1)
         await handOff(begin("restore",
             { what: roll.path, disk: disk.path, name: bytesOf(roll.name) }, key));
@@ -98,9 +98,10 @@ async function sealClip(clip, key) {
         await handOff(begin("seal", { what: clip.path, text, place, name }, key));
 }
 
-/** What is being saved or sealed, or was, until somebody has read that. */
+/** What is being saved or sealed, or was, until somebody has read that; the newest first. */
 function givingAbove() {
-    return world.runs.filter((one) => ["restore", "seal"].includes(one.errand)).map((one) => {
+    const runs = world.runs.filter((one) => ["restore", "seal"].includes(one.errand));
+    return runs.reverse().map((one) => {
         const answer = world.answers.get(one.run), at = progressOf(one);
         const name = nameOf(pathOf(one, "name")), id = "run-" + one.run;
         if (answer === undefined)

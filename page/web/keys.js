@@ -163,5 +163,6 @@ function shelfOf(...pictures) {
 
 /** Nothing is ever written on a card. */
 function blankDisks() {
-    return world.disks.filter((disk) => !disk.card && !disk.trouble);
+    return world.disks.filter((disk) => !disk.card && !disk.trouble &&
+        disk.warning_kind !== "read-only");
 }

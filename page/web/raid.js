@@ -3,9 +3,9 @@
 // What one raid would cost, a line a raid, as `status` says it; and the pages for other people.
 "use strict";
 
-/* global _, answerOf, begin, big, button, bytesOf, chooseKey, draw, ending, go, heading, held,
-   itSaid, listed, make, moment, named, noKit, post, readers, run, say, show, soft, trouble,
-   warning, whatFailed, within, writers, writing */
+/* global _, answerOf, awayWords, begin, big, button, bytesOf, chooseKey, diskOf, draw, ending, go,
+   heading, held, itSaid, listed, make, moment, named, noKit, pathOf, post, readers, run, say, show,
+   soft, trouble, unmountedDisks, warning, whatFailed, within, writers, writing */
 /* exported forOthers, oneRaid */
 
 /** A kit will do for both. What is unlocked already is taken without a question. */
@@ -47,14 +47,14 @@ async function oneRaid() {
         await trouble(() => _("What would one raid cost?"), status);
         return go(oneRaid);
     }
-    const away = status.keepers.filter((/** @type {Told} */ one) => one.away && !one.lost)
-        .map((/** @type {Told} */ one) => one.name);
+    const away = status.keepers.filter((/** @type {Told} */ one) => one.away && !one.lost);
+    const present = away.some((/** @type {Told} */ one) => diskOf(pathOf(one, "place")));
     const raids = [...status.raids].sort((a, b) => a.suffice - b.suffice).filter((raid, i, all) =>
         raid.what === "machine" || // the others once, though a disk may be all of its country
         all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
     return show("raid", () => [heading(_("What would one raid cost?")),
-        away.length > 0 && warning([say(_("Out of reach: %s."), listed(away)), " ",
-            _("Who is out of reach is not counted below.")]),
+        away.length > 0 && [warning([awayWords(away.map((/** @type {Told} */ one) => one.name),
+            present), " ", _("These keepers are not counted below.")]), unmountedDisks()],
         status.only_key === "yes" && make("div tape", {}, make("p", {},
             _("The key has no copy yet"), ". ", _("If the only key is lost, so is the film."))),
         raids.map((raid) => raidLine(raid, status)),

@@ -5,7 +5,8 @@
 // base 64.
 "use strict";
 
-/* global draw, keyOf, leftAlone, stage, textOf, theEnd */
+/* global addWarning, draw, keyOf, leftAlone, noteRunWarnings, noteWarnings, stage, textOf,
+   theEnd */
 /* exported hear, isKnown, progressOf, run */
 
 /** @typedef {Object<string, any>} Told an object of --json (docs/json.md), or of the server */
@@ -15,8 +16,12 @@ const world = {
     runs: /** @type {Told[]} */ ([]), // those that every window sees
     answers: /** @type {Map<number, Told>} */ (new Map()), // of those that have ended
     disks: /** @type {Told[]} */ ([]), // as `cards` says them
+    unmounted: /** @type {Told[]} */ ([]), // likewise
+    volumeChanges: -1,
     keys: /** @type {Told[]} */ ([]), // kits and homes
 };
+
+const AUTOMOUNT_MS = 1500; // a desktop has mounted a new disk by then, if it can
 
 /** @param {string} text */
 function bytesOf(text) {
@@ -157,6 +162,9 @@ function noteAround(cards, found) {
         world.plugs = -1;
     world.disks = (cards.plugged || []).map((/** @type {Told} */ disk) =>
         ({ ...disk, path: pathOf(disk, "folder"), name: nameOf(pathOf(disk, "folder")) }));
+    world.unmounted = cards.unmounted || [];
+    if (cards.error && cards.code !== "missing") // "missing": nothing is plugged in
+        addWarning(cards.error);
     world.person = pathOf(found, "person");
     world.keys = (found.keys || []).map(keyOf);
     draw();
@@ -179,15 +187,21 @@ async function hear() {
     const turn = ++asked;
     world.touched = false;
     const state = answerOf((await post("/state", { touched })).text);
+    if (state.session >= world.session) // also from a late reply: they are sent only once
+        noteWarnings(state);
     if (state.session === undefined || turn < heard)
         return;
     heard = turn;
     const alone = world.session !== 0 && state.session !== world.session;
     const plugged = state.plugs !== world.plugs;
+    if (world.volumeChanges >= 0 && state.volume_changes !== world.volumeChanges && !plugged)
+        pause(AUTOMOUNT_MS).then(lookAround);
     Object.assign(world, { session: state.session, plugs: state.plugs, windows: state.windows,
+        volumeChanges: state.volume_changes,
         runs: state.runs.sort((/** @type {Told} */ a, /** @type {Told} */ b) => a.run - b.run) });
     if (alone)
         leftAlone();
+    noteRunWarnings();
     if (plugged)
         lookAround();
     for (const one of world.runs)

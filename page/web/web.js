@@ -4,9 +4,9 @@
 // has the command run, and shows what that said.
 "use strict";
 
-/* global _, big, button, draw, firstEvening, follow, forOthers, heading, hear, held, leaveFilm,
-   make, moment, offerLanguages, oneRaid, onSet, part, pause, post, show, stage, theFilm, translate,
-   world, writing */
+/* global _, big, button, draw, firstEvening, follow, forgetCards, forgetWarnings, forOthers,
+   heading, hear, held, leaveFilm, make, moment, offerLanguages, oneRaid, onSet, part, pause, post,
+   show, stage, theFilm, translate, world, writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -41,6 +41,8 @@ function go(to, key) {
 
 function forgetAll() {
     held.clear();
+    forgetCards();
+    forgetWarnings();
     world.answers.clear();
     writing.cards.clear();
     writing.names.clear();

@@ -23,6 +23,7 @@ static const struct web_errand ERRANDS[] = {
     { "offload", WEB_SHARED | WEB_CARD, { "offload", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED, { "send" } },
     /* the first evening */
+    { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
     { "init",
       WEB_KEYLESS,
       { "init", "--home={disk}/safelight", "{keepers}", "--need={need}", "--locker=camera", "--",

@@ -31,17 +31,24 @@ struct web_errand { /* a row of the table in errands.c */
     const char *words[8];
 };
 
+/* The command's warnings, as the lines of JSON in which it prints them. */
+struct web_warnings {
+    struct sl_buf lines;
+    unsigned omitted; /* those that did not fit */
+};
+
 struct web_window {
     char key[WEB_TOKEN_TEXT]; /* "": this place is free */
     uint64_t heard_ns;
     struct web_wish wish;
+    struct web_warnings warnings; /* of its own runs, until it next asks for the state */
 };
 
 struct web_run {
     unsigned id; /* 0: this place is free */
     const struct web_errand *errand;
-    const struct web_window *window; /* that waits for it; NULL: none does, or it is shared */
-    unsigned session;                /* in which it may be seen */
+    struct web_window *window; /* that waits for it; NULL: none does, or it is shared */
+    unsigned session;          /* in which it may be seen */
     struct sl_child child;
     bool ended, stopped, shown;
     int status;
@@ -51,6 +58,7 @@ struct web_run {
     char key[SL_PATH_MAX + 1], disk[SL_PATH_MAX + 1];
     char name[SL_PATH_MAX + 1];           /* its roll, or what it is about */
     struct sl_buf answer, line, progress; /* standard output; of standard error, and the newest */
+    struct web_warnings warnings;         /* of a shared run */
 };
 
 struct web_ticket {
@@ -71,8 +79,11 @@ struct web {
     bool touched;          /* in this session */
     uint64_t touched_ns;   /* by the clock that stands still while the lid is shut */
     int64_t touched_s;     /* and by the one that does not */
-    struct sl_buf plugged; /* folders, a NUL behind each */
+    struct sl_buf plugged; /* each mount's folder and id, a NUL behind each */
     unsigned plugs;        /* how often they changed */
+    struct sl_buf volumes; /* the same of removable volumes, mounted or not: device and size */
+    unsigned volume_changes;
+    uint64_t volumes_ns; /* when they were last listed */
     unsigned runs_begun, tickets_drawn;
     struct web_window windows[WEB_WINDOWS_MAX];
     struct web_run runs[WEB_RUNS_MAX];
@@ -103,12 +114,17 @@ web_route web_state, web_leave;
 /* A window for this start token; NULL where it is none, or was used. */
 struct web_window *web_window_admit(struct web *w, struct sl_view token);
 struct web_window *web_window_of(struct web *w, struct sl_view key);
-bool web_is_plugged(const struct web *w, const char *folder);
-/* Whether `path` lies on something that is plugged in. */
-bool web_lies_on_a_disk(const struct web *w, const char *path);
 int64_t web_now_s(const struct web *w);
 /* Hear the runs, look at disks and clock. Takes the latch. False: nobody needs the server. */
 bool web_tick(struct web *w);
+
+/* ---- disks.c ---- */
+
+bool web_is_plugged(const struct web *w, const char *folder);
+/* Whether `path` lies on something that is plugged in. */
+bool web_lies_on_a_disk(const struct web *w, const char *path);
+/* Note what has changed, and mark the runs whose cards were pulled or may have been replaced. */
+void web_look_at_disks(struct web *w);
 
 /* ---- errands.c ---- */
 
@@ -129,6 +145,14 @@ void web_run_interrupt(struct web_run *r);
 /* Nobody waits for it any more. */
 void web_run_orphan(struct web_run *r);
 void web_run_clear(struct web *w, struct web_run *r);
+
+/* ---- warnings.c ---- */
+
+/* Keep a line of standard error if it is a warning: with a shared run, or else for its window. */
+void web_warnings_note(struct web_run *r, struct sl_view line);
+/* As members of the object that is open. */
+void web_warnings_write(struct sl_json_pen *pen, const struct web_warnings *w);
+void web_warnings_clear(struct web_warnings *w);
 
 /* ---- keys.c; without the latch ---- */
 

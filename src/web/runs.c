@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Runs of the command, one process each: stopping one is its Ctrl-C, and a crash is its own. Of
- * what it prints the answer is kept until a window has it, and of its progress the newest line.
+ * what it prints the answer is kept until a window has it, of its progress the newest line, and
+ * its warnings (warnings.c).
  */
 #include <errno.h>
 #include <stdio.h>
@@ -36,6 +37,7 @@ void web_run_clear(struct web *w, struct web_run *r)
     sl_buf_clear(&r->answer);
     sl_buf_clear(&r->line);
     sl_buf_clear(&r->progress);
+    web_warnings_clear(&r->warnings);
     for (struct web_ticket *t = w->tickets; t < w->tickets + WEB_TICKETS_MAX; t++)
         if (t->run == r->id)
             sl_wipe(t, sizeof *t);
@@ -70,6 +72,7 @@ static void note_said(struct web_run *r, struct sl_view said)
             r->progress.len = 0;
             (void)sl_buf_put(&r->progress, sl_buf_view(&r->line), NULL);
         }
+        web_warnings_note(r, sl_buf_view(&r->line));
         r->line.len = 0;
     }
 }

@@ -1,19 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is there: windows that come and go, disks that are plugged in, and whether somebody has
+ * Who is there: windows that come and go, and whether somebody has
  * touched the laptop lately. When nobody has, the session ends: its windows forget passphrase and
  * screen, mounts end, tickets are void, and what was done is seen only with the passphrase again.
  */
-#include <safelight/plugged.h>
-
 #include <string.h>
 
 #include "crypto/secret.h"
 #include "web/inside.h"
 
-#define SECOND_NS   UINT64_C(1000000000)
-#define UNHEARD_NS  (600 * SECOND_NS) /* a browser lets a hidden page speak once a minute */
-#define PLUGGED_MAX (1u << 20)
+#define SECOND_NS  UINT64_C(1000000000)
+#define UNHEARD_NS (600 * SECOND_NS) /* a browser lets a hidden page speak once a minute */
 
 int64_t web_now_s(const struct web *w)
 {
@@ -45,6 +42,8 @@ static void end_if_alone(struct web *w)
     w->touched = false;
     w->session++;
     sl_wipe(w->tickets, sizeof w->tickets);
+    for (struct web_window *v = w->windows; v < w->windows + WEB_WINDOWS_MAX; v++)
+        web_warnings_clear(&v->warnings);
     for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
         if (r->id != 0 && r->ended && r->superseded)
             web_run_clear(w, r);
@@ -84,6 +83,7 @@ static void close_window(struct web *w, struct web_window *v)
     for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
         if (r->id != 0 && r->window == v)
             web_run_orphan(r);
+    web_warnings_clear(&v->warnings);
     sl_wipe(v, sizeof *v);
 }
 
@@ -112,68 +112,12 @@ static unsigned count_windows(struct web *w)
     return count;
 }
 
-/* ---- what is plugged in ---- */
-
-static bool has_folder(struct sl_view folders, const char *folder)
-{
-    while (folders.len > 0)
-        if (sl_view_is(sl_view_until(&folders, '\0'), folder))
-            return true;
-    return false;
-}
-
-bool web_is_plugged(const struct web *w, const char *folder)
-{
-    return has_folder(sl_buf_view(&w->plugged), folder);
-}
-
-bool web_lies_on_a_disk(const struct web *w, const char *path)
-{
-    for (struct sl_view rest = sl_buf_view(&w->plugged); rest.len > 0;) {
-        struct sl_view one = sl_view_until(&rest, '\0');
-        if (strncmp(path, (const char *)one.at, one.len) == 0 &&
-            (path[one.len] == '/' || path[one.len] == '\0'))
-            return true;
-    }
-    return false;
-}
-
-static sl_rc note_folder(void *who, const char *folder, struct sl_err *err)
-{
-    return sl_buf_put(who, (struct sl_view){ (const uint8_t *)folder, strlen(folder) + 1 }, err);
-}
-
-/* A verdict is about the card as it was. Once that was out and something was put in, it may be the
- * same card with new clips on it. */
-static void look_at_disks(struct web *w)
-{
-    SL_AUTO_CLEAR(buf) now = sl_buf_upto(PLUGGED_MAX);
-    bool fresh = false;
-
-    if (sl_plugged_folders(w->sl, note_folder, &now, NULL) != SL_OK ||
-        (now.len == w->plugged.len &&
-         (now.len == 0 || memcmp(now.at, w->plugged.at, now.len) == 0)))
-        return;
-    for (struct sl_view rest = sl_buf_view(&now); rest.len > 0;)
-        fresh |= !web_is_plugged(w, (const char *)sl_view_until(&rest, '\0').at);
-    const struct sl_buf before = w->plugged;
-    w->plugged = now;
-    now = before;
-    w->plugs++;
-    for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++) {
-        if (r->id == 0 || (r->errand->is & WEB_CARD) == 0)
-            continue;
-        r->pulled |= !web_is_plugged(w, r->disk);
-        r->superseded |= r->pulled && fresh;
-    }
-}
-
 /* ---- all of it ---- */
 
 bool web_tick(struct web *w)
 {
     sl_latch_take(w->os, &w->latch);
-    look_at_disks(w);
+    web_look_at_disks(w);
     end_if_alone(w);
     bool needed = count_windows(w) > 0;
     for (struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++) {
@@ -203,6 +147,7 @@ static void write_run(struct sl_json_pen *pen, const struct web_run *r)
     sl_json_bool(pen, "superseded", r->superseded);
     sl_json_name(pen, "progress", "progress64",
                  r->progress.len > 0 ? sl_buf_view(&r->progress) : sl_view_of(""));
+    web_warnings_write(pen, &r->warnings);
     sl_json_end(pen);
 }
 
@@ -217,7 +162,10 @@ unsigned web_state(const struct web_asked *a)
         touch(w);
     sl_json_u64(a->pen, "session", w->session);
     sl_json_u64(a->pen, "plugs", w->plugs);
+    sl_json_u64(a->pen, "volume_changes", w->volume_changes);
     sl_json_u64(a->pen, "windows", count_windows(w));
+    web_warnings_write(a->pen, &a->window->warnings);
+    web_warnings_clear(&a->window->warnings);
     sl_json_array(a->pen, "runs");
     for (const struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
         if (web_run_is_seen(w, r, NULL) && (r->errand->is & WEB_SHARED) != 0)

@@ -245,6 +245,9 @@ sl_rc sl_web_open(struct sl *sl, const struct sl_web *job, struct sl_web_done *r
         stop_serving(o, &turn);
     sl_fd_clear(&o->serves);
     sl_buf_clear(&o->web.plugged);
+    sl_buf_clear(&o->web.volumes);
+    for (unsigned i = 0; i < WEB_WINDOWS_MAX; i++)
+        web_warnings_clear(&o->web.windows[i].warnings);
     sl_web_place_clear(&o->place);
     free(o);
     return rc;

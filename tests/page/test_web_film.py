@@ -243,6 +243,7 @@ def one_raid_and_the_pages_for_others(laptop: Laptop) -> None:
     window.reads("Everything in France: the film would be lost.")
     window.reads("The disk Berlin: the film is not lost.")
     window.reads("Out of reach: Oslo.")
+    window.shows("keeper 'Oslo' is away", "#warnings li")
     window.look("raid")
     window.click("forOthers")
     window.has("#at-others")

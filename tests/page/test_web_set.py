@@ -11,9 +11,10 @@ import pathlib
 import re
 import signal
 import socket
+import subprocess
 import sys
 
-from laptop import PATIENCE, Laptop, run_cases, until
+from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
@@ -58,6 +59,7 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     window.reads("Clips: 2")
     window.reads("What was shot since is not")  # the list of cards may come a moment before
     assert window.count(".safe") == 0
+    assert window.text().count("Only if the production confirms") == 2
     window.look("next-card")
     assert all(one.startswith(("http://127.0.0.1:", "data:")) for one in window.requests)
     window.close()
@@ -102,14 +104,24 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     window = Window(laptop)
     window.click(GO)
     window.reads("A001: safe to format, if 5 disks are what you said", "h1")
+    assert window.filled() == {"amber"} and "take it off" not in window.text()
+    assert "this machine sees 5 of these keepers on a disk that they share" in window.text()
+    window.click("confirm")
+    window.shows("Then take it off", ".banner")
+    assert window.filled() == {"amber"} and "if 5 disks are what you said" in window.text("h1")
+    assert re.search("what you said.*confirmed by the production", window.text(".paper"))
+    window.click("unconfirm")
+    window.shows("Leave the tape on", ".banner")
     window.run("window.real = [...world.answers][0]")
 
     def answered(fields: str) -> str:
         window.run(f"world.answers.set(real[0], {{ ...real[1], {fields} }}); draw()")
         return window.text()
     assert "A001: safe to format\n" in answered("said_disks: 0")
+    assert window.filled() == {"green"}
     window.look("safe-alone")
-    for fields in ("safe: false", "safe: 'true'", "exit: 7", "dry_run: true", "verb: 'check'"):
+    for fields in ("safe: false", "safe: 'true'", "exit: 7", "dry_run: true", "verb: 'check'",
+                   "reason_kinds: ['new']"):
         assert "safe to format" not in answered(fields) and window.count(".safe") == 0, fields
     for kind, words in {"card-read": "Do not let the camera repair it", "disk-full": "is full",
                         "card-changed": "Something wrote on the card", "memory": "from memory",
@@ -117,7 +129,107 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
                         "revoked": "Ask them for a new kit", "new": "as it was said"}.items():
         assert words in answered(f"safe: false, exit: 7, reason_kinds: ['{kind}'], "
                                  "reasons: ['as it was said']"), kind
+    assert "a new one" in answered("safe: false, exit: 7, reason_kinds: ['waits', 'new'], "
+                                   "reasons: ['it waits', 'a new one']")
     window.look("other-reason")
+
+
+def the_last_click_is_in_view(laptop: Laptop) -> None:
+    """Three cards on small screens: green, red, a retry, and a swap on one mount point."""
+    laptop.found()
+    laptop.kit()
+    for name, reel in (("ONE", "A001"), ("TWO", "A002"), ("THREE", "A003"), ("FOUR", "A004")):
+        laptop.card(name, reel)
+    for name in ("ONE", "TWO", "THREE"):
+        laptop.plug(name)
+    window = Window(laptop)
+    window.size(1366, 768)
+    # All keepers here are on one disk, so no real verdict is unconditional.
+    window.run("world.answers.set = (run, answer) => "
+               "Map.prototype.set.call(world.answers, run, { ...answer, said_disks: 0 })")
+
+    def bring(roll: str) -> None:
+        window.click(f"#cards form:has([value={roll}]) {GO}")
+
+    def move_keepers(old: str, new: str) -> None:
+        for city in ("Berlin", "Lisbon"):
+            (laptop.top / (city + old)).rename(laptop.top / (city + new))
+    bring("A001")
+    window.shows("A001: safe to format", ".banner")
+    assert window.filled() == {"green"}
+    move_keepers("", "-away")
+    bring("A002")
+    window.shows("Not yet safe", ".banner")
+    window.shows("A002: red tape stays on", ".banner")
+    window.shows("is the disk plugged in?", "#warnings li")
+    assert not window.filled()
+    window.size(800, 480)
+    window.speak("fa")
+    bring("A003")
+    window.has("[data-does=again]", 2)
+    window.shows("A003", ".banner")
+    move_keepers("-away", "")
+    window.size(390, 600)
+    window.click("#run-%d [data-does=again]" % window.run("world.runs[1].run"))
+    window.shows("A002", ".safe")
+    window.shows("A003", "#red-cards")
+    assert not window.filled()
+    window.speak("en")
+    laptop.plug("THREE", "FOUR")  # the server never sees this folder without a card
+    bring("A004")
+    window.shows("A004: safe to format", ".banner")
+    window.shows("A003: red tape stays on", "#red-cards")
+    assert not window.filled()
+    second = Window(laptop)
+    second.size(1366, 768)
+    second.shows("A004: safe to format", ".banner")
+    second.shows("A003: red tape stays on", "#red-cards")
+
+
+def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
+    """It is read-only; and then another one is plugged in but not mounted."""
+    disks = [laptop.plug(name) for name in ("RED", "BLUE")]
+    laptop.found("maker", "--keeper", f"red={disks[0]},device=1",
+                 "--keeper", f"blue={disks[1]},device=2")
+    laptop.kit()
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    for disk in disks:
+        subprocess.run(["mount", "-o", "remount,bind,ro", disk], check=True)
+    window = Window(laptop)
+    window.click(GO)
+    window.reads("Cannot store footage: red, blue.", ".box")
+    assert "write-protect" in window.text(".box") and "reach" not in window.text()
+    window.reads("Read-only file system", "#warnings")
+    window.click("warnings-read")
+    assert window.count("#warnings") == 0 and "Read-only file system" in window.text(".box")
+    for name in ("RED", "BLUE"):
+        laptop.pull(name)
+    laptop.attach("RED", *NTFS)
+    window.reads("is plugged in, but not mounted. It is NTFS")
+    window.click("again")
+    window.reads("Cannot be opened: red, blue.", ".box")
+    assert "chkdsk" in window.text(".box") and "reach" not in window.text()
+
+
+def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
+    """As on a live system, whose spool is in memory too."""
+    laptop.mount("-t", "tmpfs", "none", str(laptop.person))
+    laptop.found("")
+    (laptop.top / "Oslo").rename(laptop.top / "away")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    laptop.plug("STICK")
+    window = Window(laptop, "--low-memory")
+    window.click(GO)
+    window.reads("The only key is in memory", ".box")
+    assert window.text("h1") == "A001: red tape stays on"
+    window.reads("Before you switch off", "#warnings")
+    window.click("copy-key")
+    choose_passphrase(window, "film-passphrase")
+    window.click("disk-STICK")
+    window.reads("A001: safe to format", "h1")
+    assert (laptop.top / "STICK/safelight").is_dir()
 
 
 def a_keeper_sleeps(laptop: Laptop) -> None:
@@ -382,6 +494,46 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     the_first_card(laptop, window, film, "OLD")
 
 
+def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
+    """It warns of NTFS and goes on with it, and shows what `init` warns of."""
+    laptop.attach("FUSED", "mkfs.exfat")
+    fused = laptop.plug_through("mount.exfat-fuse", "FUSED")
+    if laptop.start("cards", "--test", fused).wait() == 0:
+        raise Skip("this version of exfat-fuse stores footage")
+    laptop.attach("WIN", *NTFS)
+    laptop.plug("OLD")
+    laptop.plug("RED")
+    window = Window(laptop, "--low-memory")
+    window.click("found")
+    window.reads("is plugged in, but not mounted. It is NTFS")
+    window.reads("FUSED — It is mounted by exfat-fuse")
+
+    def to_the_last_yes(*names: str) -> None:
+        window.answer("names", **{f"keeper_{i}": name for i, name in enumerate(names)})
+        window.answer("name")
+        choose_passphrase(window, "film-passphrase")
+        choose_passphrase(window, "laptop-passphrase")
+        window.has("#at-last-yes")
+    window.click("on")
+    window.click("disk-OLD")
+    to_the_last_yes("fused", "red")
+    window.click("yes")
+    window.reads("Cannot store footage: FUSED.", "h1")
+    assert "remove the package exfat-fuse" in window.text(".box .big")
+    assert not any(os.listdir(f"/media/mina/{name}") for name in ("FUSED", "OLD", "RED"))
+    laptop.pull("FUSED")
+    laptop.plug_through("ntfs-3g", "WIN")
+    window.click("again")
+    window.reads("WIN — NTFS can stay broken")
+    window.click("on")
+    window.click("disk-OLD")
+    to_the_last_yes("red", "win")
+    assert "Use a disk formatted as exFAT" in window.text()
+    window.click("yes")
+    window.has("#at-copy")
+    window.reads("keeper 'win': the disk is formatted as NTFS", "#warnings")
+
+
 def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
     """Three keepers; the stick for the copy comes when the window was closed."""
     for name in ("RED", "BLUE", "GREY", "OLD"):
@@ -421,10 +573,13 @@ def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         two_cards_with_one_click_each, red_with_two_keepers_away,
-        green_only_where_this_run_said_safe, a_keeper_sleeps,
+        green_only_where_this_run_said_safe, the_last_click_is_in_view,
+        a_disk_that_stores_nothing_is_not_out_of_reach, a_key_in_memory_is_copied_first,
+        a_keeper_sleeps,
         the_window_is_closed_in_the_middle_of_a_card,
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
         a_revoked_key_is_told, three_empty_disks_become_a_production,
+        setup_refuses_a_disk_that_stores_nothing,
         the_first_evening_goes_on_after_a_break, every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen]))

@@ -28,6 +28,15 @@ WATCH = """window.seen = new Set(); setInterval(() => {
     if (document.querySelector(".safe")) seen.add("green");
 }, 100)"""
 
+# By the colours that are painted, not by class names.
+FILLED = r"""[...document.querySelectorAll("main *")].filter((one) => one.offsetHeight > 60)
+    .map((one) => getComputedStyle(one).backgroundColor.match(/[\d.]+/g).map(Number))
+    .map(([r, g, b]) => g > r + 50 && g > b + 30 ? "green"
+        : r > 200 && g > 170 && b < 60 && "amber").filter(Boolean)"""
+IN_VIEW = """((one) => { const box = one.getBoundingClientRect();
+    return [box.top + 2, box.bottom - 2].every((y) =>
+        one.contains(document.elementFromPoint(box.x + box.width / 2, y))); })"""
+
 
 class Window(Browser):
     """One click on the icon."""
@@ -89,6 +98,16 @@ class Window(Browser):
     def reads(self, words: str, where: str = "main") -> None:
         """Wait until that stands there."""
         until(lambda: words in self.text(where), lambda: (words, self.text(), self.complaints))
+
+    def shows(self, words: str, what: str) -> None:
+        """Wait until such an element has these words, is within the window and is not covered."""
+        until(lambda: self.run(f"""[...document.querySelectorAll({json.dumps(what)})]
+            .filter((one) => one.innerText.includes({json.dumps(words)})).some({IN_VIEW})"""),
+              lambda: (words, "is not in view", self.text()))
+
+    def filled(self) -> set[str]:
+        """Which of "green" and "amber" fill a large area of the page."""
+        return set(self.run(FILLED))
 
     def click(self, what: str) -> None:
         """With the mouse; a bare word is what a button does."""

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What is wrong with a disk that is plugged in, and what to do about it, in the reader's language.
+// The command finds the cause (`safelight cards`); an unknown cause is shown in its own words.
+"use strict";
+
+/* global _, amount, APART, itSaid, listed, make, named, say, warning, world */
+/* exported awayWords, diskWarnings, remedyFor, unmountedDisks, warningLabel */
+
+function useKernelExfat() {
+    return _("Keep exFAT, remove the package exfat-fuse, and plug the disk in again.");
+}
+
+/**
+ * Short, for the picture of a disk.
+ * @param {Told} disk
+ */
+function warningLabel(disk) {
+    return disk.warning_kind && (disk.warning_kind === "read-only" ? _("read-only")
+        : _("not recommended for footage"));
+}
+
+/**
+ * One paragraph for each of these disks that should not hold a keeper.
+ * @param {Told[]} disks
+ */
+function diskWarnings(disks) {
+    const useExfat = _("Use a disk formatted as exFAT. Formatting erases a disk.");
+    /** @type {Object<string, string[]>} */
+    const known = {
+        "ntfs": [_("NTFS can stay broken after the disk is unplugged during a write."), useExfat],
+        "exfat-fuse": [_("It is mounted by exfat-fuse, which may be unable to store footage."),
+            useKernelExfat()],
+        "fuse": [_("It is probably NTFS, or mounted by exfat-fuse. Neither is reliable."),
+            _("Use a disk formatted as exFAT, and remove the package exfat-fuse.")],
+        "read-only": [_("It is read-only."), remedyFor("Read-only file system")],
+    };
+    return disks.filter((disk) => disk.warning_kind).map((disk) => make("div warning", {},
+        make("b", {}, named(disk.name)), APART,
+        known[disk.warning_kind]?.join(" ") || itSaid([disk.warning])));
+}
+
+function unmountedDisks() {
+    const open = _("Open it in the file manager.");
+    /** @type {Object<string, string[]>} */
+    const known = {
+        ntfs: [_("It is NTFS, which may be left dirty by unplugging or by Windows."), open,
+            _("If that fails, repair it on Windows with chkdsk.")],
+        encrypted: [_("It is encrypted and locked."), open],
+        other: [_("It was ejected or never opened, or this laptop cannot read it."), open],
+    };
+    return world.unmounted.map((disk) => warning([
+        make("b", {}, say(_("%s (%s) is plugged in, but not mounted."), disk.label || disk.device,
+            amount(disk.bytes))), " ", known[disk.reason_kind]?.join(" ") || named(disk.reason)]));
+}
+
+/**
+ * A keeper may be on a disk that is not mounted, and that disk is not out of reach.
+ * @param {string[]} keepers
+ * @param {boolean} [present] one of them is known to be on a disk that is plugged in
+ */
+function awayWords(keepers, present) {
+    return say(present || world.unmounted.length > 0 ? _("Cannot be opened: %s.")
+        : _("Out of reach: %s."), listed(keepers));
+}
+
+/**
+ * What to do about a disk that stores nothing.
+ * @param {string} message the command's, which is in English
+ */
+function remedyFor(message) {
+    if (/can neither link a file/.test(message))
+        return _("Its file system cannot store footage. If it is exFAT:") + " " + useKernelExfat();
+    if (/No space left|quota exceeded/.test(message))
+        return _("It is full. Make room on it, or ask the production for another disk.");
+    if (/Read-only file system/.test(message))
+        return _("Check its write-protect switch, repair it, or use another disk.");
+    return _("Read its message below, and tell the production.");
+}

@@ -1,0 +1,378 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The progress and the verdict of each card that was clicked. colourOf() is the one place where a
+// card becomes amber or green, and cardsAbove() decides which card comes first.
+"use strict";
+
+/* global _, again, amount, APART, awayWords, bar, big, button, clockTime, copyKey, diskOf, draw,
+   go, heading, hear, itSaid, listed, locale, make, named, nameOf, onSet, pathOf, post, progressOf,
+   remedyFor, reveal, say, soft, unmountedDisks, warning, warningsOf, world, writing */
+/* exported cardsAbove, earlierCards, forgetCards */
+
+const SLOW_MS = 10000; // for so long nothing has moved
+
+const clicks = {
+    newest: 0, // the last run that was begun, in any window
+    last: 0, // the run that was clicked last
+    revealed: "", // its state when it was last scrolled into view
+    confirmed: /** @type {Set<number>} */ (new Set()), // amber runs that the production vouched for
+};
+
+function forgetCards() {
+    Object.assign(clicks, { newest: 0, last: 0, revealed: "", confirmed: new Set() });
+}
+
+/**
+ * Only the answer of this very run counts, and never a bar. A verdict that rests on what somebody
+ * declared is amber, also after it was confirmed: the laptop has still not checked it.
+ * @param {Told} one
+ */
+function colourOf(one) {
+    const answer = world.answers.get(one.run);
+    if (answer === undefined || answer.verb !== "offload" || answer.exit !== 0 ||
+        answer.safe !== true || answer.dry_run !== false || answer.reason_kinds.length > 0)
+        return "red";
+    return answer.said_disks === 0 ? "green" : "amber";
+}
+
+function offloads() {
+    return world.runs.filter((one) => one.errand === "offload");
+}
+
+/** @param {Told} one */
+function timeOf(one) {
+    return clockTime(one.ended_s * 1000);
+}
+
+/** @param {Told} card */
+function cardWords(card) {
+    return [say(_("Card %s"), card.name), card.card && [APART, named(card.maker), APART,
+        say(_("Clips: %s"), card.clips), APART, named(amount(card.bytes))]];
+}
+
+// ---- working ----
+
+/** Since when something stands where it stands. @type {Map<string, [number, number]>} */
+const standing = new Map();
+
+/**
+ * @param {string} what
+ * @param {number} at
+ */
+function isSlow(what, at) {
+    const [was, since] = standing.get(what) || [-1, 0];
+    if (was !== at)
+        standing.set(what, [at, performance.now()]);
+    return was === at && performance.now() - since > SLOW_MS;
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} keeper
+ */
+function keeperState(one, keeper) {
+    const all = keeper.all_bytes > 0 && keeper.done_bytes >= keeper.all_bytes;
+    if (keeper.refuses)
+        return _("cannot store footage");
+    if (keeper.away)
+        return one.ended ? _("not available") : _("away, is tried again");
+    if (all && keeper.waiting_bytes === 0 && !keeper.unproved)
+        return _("holds it, proved");
+    if (one.ended)
+        return _("has not proved it");
+    return isSlow(one.run + "/" + keeper.name, keeper.done_bytes) ? _("slow") : _("on its way");
+}
+
+/** @param {Told} one */
+function keeperBars(one) {
+    return (progressOf(one).keepers || []).map((/** @type {Told} */ keeper) =>
+        bar(named(keeper.name), keeper.done_bytes, keeper.all_bytes, keeperState(one, keeper)));
+}
+
+/** @param {Told} at */
+function timeLeft(at) {
+    const minutes = new Intl.NumberFormat(locale(),
+        { style: "unit", unit: "minute", unitDisplay: "long" });
+    return at.left_s > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(at.left_s / 60)))];
+}
+
+/**
+ * @param {Told} one
+ * @param {...any} words
+ */
+function redTape(one, ...words) {
+    return make("div tape banner", {}, heading(say(_("%s: red tape stays on"), one.name), true),
+        words.length > 0 && make("p", {}, words));
+}
+
+/** @param {Told} one */
+function stopButton(one) {
+    const stop = () => {
+        if (one.errand === "offload")
+            clicks.last = one.run;
+        return post("/stop", { run: one.run }).then(hear);
+    };
+    return one.stopped ? big(_("It stops in a few seconds."))
+        : [button("stop", _("Stop for now"), stop),
+            make("span soft", {}, _("It goes on later where it stopped."))];
+}
+
+/** @param {Told} one */
+function working(one) {
+    const at = progressOf(one), done = at.read_bytes ?? at.done_bytes ?? 0;
+    const moved = (at.keepers || []).reduce((/** @type {number} */ sum, /** @type {Told} */ to) =>
+        sum + to.done_bytes, done + (at.checked_bytes || 0));
+    const sleeps = isSlow(String(one.run), moved);
+    return [redTape(one, _("Leave the card and the laptop alone."), !sleeps && timeLeft(at)),
+        sleeps && warning([_("A keeper or the card does not answer. It may be asleep."), " ",
+            _("Leave everything plugged in: it is tried again.")]),
+        bar(_("From the card"), done, at.all_bytes || 0,
+            at.all_bytes > 0 && say(_("%s of %s"), amount(done), amount(at.all_bytes))),
+        keeperBars(one), stopButton(one)];
+}
+
+// ---- the verdict ----
+
+/**
+ * Names of the run's keepers.
+ * @param {Told} one
+ * @param {(keeper: Told) => boolean} which
+ * @returns {string[]}
+ */
+function keepersOf(one, which) {
+    return (progressOf(one).keepers || []).filter(which).map((/** @type {Told} */ to) => to.name);
+}
+
+/**
+ * @param {Told} one
+ * @param {string} keeper
+ */
+function warningsAbout(one, keeper) {
+    return warningsOf(one).filter((text) => text.startsWith(`keeper '${keeper}'`));
+}
+
+/**
+ * A keeper is called out of reach only if nothing suggests that its disk is plugged in.
+ * @param {Told} one
+ */
+function keeperAdvice(one) {
+    const refusing = keepersOf(one, (to) => to.refuses);
+    const away = keepersOf(one, (to) => to.away && !to.refuses);
+    const absent = away.length > 0 && awayWords(away);
+    const plug = _("If it is a disk, plug it in and try again.");
+    const remedy = (/** @type {string} */ name) => [refusing.length > 1 && [named(name), APART],
+        remedyFor(String(warningsAbout(one, name)))];
+    if (refusing.length > 0)
+        return [say(_("Cannot store footage: %s."), listed(refusing)), ...refusing.map(remedy),
+            ...absent ? [[absent, " ", plug]] : []];
+    return [absent || _("A keeper cannot be reached."), plug,
+        _("Otherwise take the card out, keep it on you, and go on with the next one.")];
+}
+
+/**
+ * What is in the way, and what to do now: by the first of these that is so.
+ * @param {Told} one
+ * @param {Told} answer
+ * @returns {any[]} nothing: the command's own words have to do
+ */
+function advice(one, answer) {
+    const has = (/** @type {string[]} */ ...kinds) =>
+        kinds.some((kind) => (answer.reason_kinds || []).includes(kind));
+    const tell = _("Keep the card on you, and tell the production.");
+    if (one.stopped)
+        return [_("You have stopped it."), _("It goes on later where it stopped.")];
+    if (one.pulled && answer.safe === undefined)
+        return [_("The card was pulled out too early."), _("Put it in again.")];
+    if (has("card-read"))
+        return [_("The card cannot be read."), _("Try another reader, then another cable."),
+            _("Do not let the camera repair it.")];
+    if (has("card-changed"))
+        return [_("Something wrote on the card, or it was pulled."), _("Put it in again.")];
+    if (has("disk-full"))
+        return [_("This laptop is full."), _("Make room on it, then try again.")];
+    if (has("revoked") || /took back the key/.test(String(answer.reasons)))
+        return [_("The production has revoked the key of this laptop."),
+            _("Ask them for a new kit. Until then, format no card.")];
+    if (has("key-memory"))
+        return [_("The only key is in memory, and is lost when this laptop is switched off."),
+            _("Leave the laptop on, and copy the key to a stick.")];
+    if (has("keepers-away", "waits"))
+        return keeperAdvice(one);
+    if (has("cannot-prove", "unproved"))
+        return [_("This laptop cannot see the proof."),
+            say(_("Read this number to the production, and wait for their word: %s"),
+                answer.number)];
+    if (has("memory"))
+        return [_("The second reading may have come from memory."), tell];
+    if (has("keeper-memory"))
+        return [_("A disk has the footage, but its copy cannot be verified."), tell];
+    return answer.exit === -1 ? [_("It broke off. Nothing is lost."),
+        _("It goes on later where it stopped.")] : [];
+}
+
+/** @param {Told} answer */
+function remarks(answer) {
+    return answer.remarks?.length > 0 && [soft(_("Remarks")), itSaid(answer.remarks)];
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function retryButton(one, answer) {
+    const key = writing.key;
+    const copyFirst = async (/** @type {Told} */ home) => {
+        const copied = await copyKey(home);
+        go(onSet);
+        return copied && !one.pulled && again(one);
+    };
+    return key && [
+        answer.reason_kinds?.includes("key-memory") && !key.kit &&
+            button("copy-key", _("Copy the key"), () => go(() => copyFirst(key)), "main"),
+        !one.pulled && button("again", _("Try again"), () => again(one), "main")];
+}
+
+/**
+ * Advice covers one reason at most, so the command's own sentences are always shown too.
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function notYet(one, answer) {
+    const [what, ...steps] = advice(one, answer);
+    const words = itSaid(answer.reasons?.length > 0 ? answer.reasons : [answer.error]);
+    const few = (answer.reason_kinds || []).includes("too-few") && answer.proved <= answer.need;
+    return [redTape(one, few ? say(_("Not yet safe: %s of %s keepers have it, and %s must."),
+        answer.proved, answer.keepers, answer.need + 1) : _("Do not format this card.")),
+    make("div box", {}, what ? [heading(what), steps.map((step) => big(step))]
+        : [heading(_("Keep the card on you, and tell the production.")), words],
+    itSaid(keepersOf(one, (to) => to.refuses).flatMap((name) => warningsAbout(one, name))),
+    keepersOf(one, (to) => to.away).length > 0 && unmountedDisks()),
+    retryButton(one, answer),
+    answer.safe !== undefined && keeperBars(one), what && words, remarks(answer)];
+}
+
+/**
+ * The verdict as one line, with its condition.
+ * @param {Told} one
+ */
+function safeLine(one) {
+    return colourOf(one) === "green" ? say(_("%s: safe to format"), one.name)
+        : say(_("%s: safe to format, if %s disks are what you said"), one.name,
+            world.answers.get(one.run)?.said_disks);
+}
+
+/**
+ * How an amber verdict is settled, as the camera assistant's sheet has it: the production says
+ * whether the disks are what was declared.
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function settle(one, answer) {
+    const toggle = () => {
+        if (!clicks.confirmed.delete(one.run))
+            clicks.confirmed.add(one.run);
+        clicks.last = one.run;
+        draw();
+    };
+    if (clicks.confirmed.has(one.run))
+        return button("unconfirm", _("Withdraw the confirmation"), toggle, "link");
+    return make("div box", {},
+        heading(say(_("Ask the production: are these keepers on %s different disks?"),
+            answer.said_disks)),
+        big(named(listed(keepersOf(one, (to) => !to.away && !to.refuses && !to.unproved)))),
+        button("confirm", _("The production says yes"), toggle),
+        soft(_("If not, keep the card. The production must add a keeper on another disk.")),
+        itSaid(answer.remarks));
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} answer
+ * @param {boolean} allGreen otherwise green is only an outline, lest it be read for another card
+ */
+function safe(one, answer, allGreen) {
+    const amber = colourOf(one) === "amber", confirmed = amber && clicks.confirmed.has(one.run);
+    const look = amber ? "amber" : allGreen ? "green" : "outline";
+    return [make("div safe banner " + look, {}, heading(safeLine(one), true),
+        confirmed && make("p", {}, _("The production has confirmed it. The laptop cannot check.")),
+        make("p", {}, amber && !confirmed
+            ? _("The laptop cannot see that. Leave the tape on until the production confirms it.")
+            : [say(_("Does the tape say %s?"), one.name), " ",
+                _("Then take it off, and format the card in the camera.")])),
+    amber && settle(one, answer), big(_("Write this on the card report:")),
+    make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one)),
+        confirmed && [APART, _("confirmed by the production")]),
+    answer.far === 0 && soft(_("All copies are on this table. Take one disk elsewhere today.")),
+    (!amber || confirmed) && remarks(answer)];
+}
+
+// ---- all cards ----
+
+/** @param {Told} one */
+function isCurrent(one) {
+    return !one.superseded || !one.ended;
+}
+
+/** A card that was taken out still counts, until a later run has its name. */
+function countedCards() {
+    return offloads().filter((one, i, all) =>
+        isCurrent(one) || !all.slice(i + 1).some((later) => later.name === one.name));
+}
+
+/** Cards that were taken out before something else was plugged in, newest first. */
+function earlierCards() {
+    const line = (/** @type {Told} */ one) => {
+        const number = world.answers.get(one.run)?.number;
+        if (colourOf(one) === "red")
+            return countedCards().includes(one) && soft(say(_("%s: red tape stays on"), one.name));
+        return soft(say(_("Earlier: %s, number %s, was safe at %s. What was shot since is not."),
+            one.name, number, timeOf(one)), colourOf(one) === "amber" && [" ", make("b amber", {},
+            clicks.confirmed.has(one.run)
+                ? _("The production has confirmed it. The laptop cannot check.")
+                : say(_("Only if the production confirms that these are %s different disks."),
+                    world.answers.get(one.run)?.said_disks))]);
+    };
+    return offloads().filter((one) => !isCurrent(one) && world.answers.has(one.run)).reverse()
+        .map(line);
+}
+
+/**
+ * Scroll to the first card after a click on it, and again when its verdict comes.
+ * @param {Told} first
+ * @param {boolean} pushedDown by the line that names the red cards
+ */
+function keepInView(first, pushedDown) {
+    const state = [first.run, first.stopped, world.answers.has(first.run),
+        clicks.confirmed.has(first.run), pushedDown].join();
+    if (first.run === clicks.last && state !== clicks.revealed)
+        reveal(`#run-${first.run} .banner`);
+    clicks.revealed = state;
+}
+
+/**
+ * Every card that is read or was judged, the one that was clicked last on top. It needs no
+ * passphrase: a window may have been closed.
+ */
+function cardsAbove() {
+    const newest = Math.max(0, ...offloads().map((one) => one.run));
+    if (newest > clicks.newest)
+        clicks.newest = clicks.last = newest;
+    const rank = (/** @type {Told} */ one) => one.run === clicks.last ? newest + 1 : one.run;
+    const shown = offloads().filter(isCurrent).sort((a, b) => rank(b) - rank(a));
+    const red = countedCards().filter((one) => colourOf(one) === "red");
+    const namesRed = red.length > 0 && (shown.length !== 1 || red.some((one) => one !== shown[0]));
+    const allGreen = red.length === 0 && !(writing.status.unfinished > 0) &&
+        shown.every((one) => colourOf(one) === "green");
+    const section = (/** @type {Told} */ one) => {
+        const answer = world.answers.get(one.run), path = pathOf(one, "disk");
+        const card = (!one.pulled && diskOf(path)) || { name: nameOf(path) };
+        return make("section", { id: "run-" + one.run }, soft(cardWords(card)),
+            make("div", { "aria-live": answer ? "polite" : "off" }, answer === undefined
+                ? working(one) : colourOf(one) === "red" ? notYet(one, answer)
+                    : safe(one, answer, allGreen)));
+    };
+    if (shown.length > 0)
+        keepInView(shown[0], namesRed);
+    return [namesRed && make("p tape", { id: "red-cards" },
+        say(_("%s: red tape stays on"), listed(red.map((one) => one.name)))), shown.map(section)];
+}

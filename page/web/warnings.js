@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The command's warnings. hear() collects those of every run, and draw() shows them at the bottom
+// of every screen until somebody has read them, so no screen has to ask for its own.
+"use strict";
+
+/* global _, answerOf, APART, button, clockTime, draw, itSaid, listed, make, named, nameOf, pathOf,
+   say, world */
+/* exported addWarning, forgetWarnings, noteRunWarnings, noteWarnings, warningsPanel */
+
+/**
+ * @typedef {{text: string, omitted: number, run: number, name: string, time: number}} Warning
+ * `run` is 0 unless the run is shared. `omitted` counts warnings that the server could not keep.
+ */
+
+let unread = /** @type {Warning[]} */ ([]); // newest first
+/** By shared run: how many of its warnings were noted, and omitted. @type {Map<number, Told>} */
+const noted = new Map();
+
+/**
+ * @param {string} text
+ * @param {Told} [one] the shared run that it comes from
+ * @param {number} [omitted]
+ */
+function addWarning(text, one = { run: 0 }, omitted = 0) {
+    const name = nameOf(pathOf(one, "name"));
+    unread = [{ text, omitted, run: one.run, name, time: Date.now() },
+        ...unread.filter((old) => old.text !== text || old.run !== one.run)];
+}
+
+/**
+ * @param {Told} from the server's state, or a shared run in it
+ * @returns {string[]}
+ */
+function warningsOf(from) {
+    return from.warnings.map((/** @type {string} */ line) => answerOf(line).text);
+}
+
+/**
+ * Those of this window's own runs. The server sends each of them once.
+ * @param {Told} state
+ */
+function noteWarnings(state) {
+    warningsOf(state).forEach((text) => addWarning(text));
+    if (state.warnings_omitted > 0)
+        addWarning("", undefined, state.warnings_omitted);
+}
+
+/** Those of shared runs. A run that was repeated or closed takes its warnings with it. */
+function noteRunWarnings() {
+    unread = unread.filter((old) => old.run === 0 || world.runs.some((one) => one.run === old.run));
+    for (const one of world.runs) {
+        const before = noted.get(one.run) || { count: 0, omitted: 0 };
+        warningsOf(one).slice(before.count).forEach((text) => addWarning(text, one));
+        if (one.warnings_omitted > before.omitted)
+            addWarning("", one, one.warnings_omitted);
+        noted.set(one.run, { count: one.warnings.length, omitted: one.warnings_omitted });
+    }
+}
+
+function forgetWarnings() {
+    unread = [];
+    noted.clear();
+}
+
+/** @param {Warning[]} same from different runs */
+function warningRow(same) {
+    const { text, omitted, time } = same[0];
+    const names = [...new Set(same.map((one) => one.name).filter(Boolean))];
+    return make("li", {}, make("span soft", {}, named(clockTime(time)),
+        names.length > 0 && [APART, named(listed(names))]),
+    omitted > 0 ? make("p", {},
+        say(_("Warnings not shown: %s. Run the command in a terminal to see all."), omitted))
+        : make("div", {}, text.startsWith("the spool is in memory") && make("b", {},
+            _("Before you switch off, click “Send what waits here” under Cards.")),
+        itSaid([text])));
+}
+
+function warningsPanel() {
+    /** @type {Map<string, Warning[]>} */
+    const byText = new Map();
+    for (const one of unread)
+        byText.set(one.text, [...byText.get(one.text) || [], one]);
+    const read = () => {
+        unread = [];
+        draw();
+    };
+    return byText.size > 0 && make("section", { id: "warnings", "aria-labelledby": "warned" },
+        make("div", {}, make("b", { id: "warned" }, say(_("Warnings: %s"), byText.size)),
+            button("warnings-read", _("I have read them"), read)),
+        make("ul", { tabindex: 0, "aria-live": "polite" }, [...byText.values()].map(warningRow)));
+}
