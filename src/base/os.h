@@ -160,7 +160,8 @@ struct sl_os {
     size_t (*removable)(void *self, struct sl_os_removable *ret, size_t max);
 
     int (*clock)(void *self, struct timespec *ret); /* wall clock; a claim, nothing depends on it */
-    uint64_t (*monotonic_ns)(void *self);
+    uint64_t (*monotonic_ns)(void *self); /* stands still while the computer is suspended */
+    uint64_t (*suspended_ns)(void *self); /* total time in suspend since it was switched on */
     void (*sleep_ms)(void *self, unsigned ms);
     int (*random)(void *self, void *to, size_t count); /* all of it, from the kernel, or -1 */
     /* Run argv[0] (PATH is searched) with stdin from /dev/null, stdout into *out (NULL: to

@@ -432,12 +432,25 @@ static int real_clock(void *, struct timespec *ret)
     return clock_gettime(CLOCK_REALTIME, ret);
 }
 
-static uint64_t real_monotonic_ns(void *)
+static uint64_t read_clock_ns(clockid_t which)
 {
     struct timespec t = { 0 };
 
-    (void)clock_gettime(CLOCK_MONOTONIC, &t);
+    (void)clock_gettime(which, &t);
     return (uint64_t)t.tv_sec * UINT64_C(1000000000) + (uint64_t)t.tv_nsec;
+}
+
+static uint64_t real_monotonic_ns(void *)
+{
+    return read_clock_ns(CLOCK_MONOTONIC);
+}
+
+/* In this order, a delay between the two readings cannot pass for a suspend. */
+static uint64_t real_suspended_ns(void *)
+{
+    uint64_t all = read_clock_ns(CLOCK_BOOTTIME), awake = read_clock_ns(CLOCK_MONOTONIC);
+
+    return all > awake ? all - awake : 0;
 }
 
 static void real_sleep_ms(void *, unsigned ms)
@@ -576,6 +589,7 @@ const struct sl_os *sl_os_real(void)
         .removable = real_removable,
         .clock = real_clock,
         .monotonic_ns = real_monotonic_ns,
+        .suspended_ns = real_suspended_ns,
         .sleep_ms = real_sleep_ms,
         .random = real_random,
         .run = sl_programs_run,

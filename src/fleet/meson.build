@@ -12,6 +12,7 @@ sources = files(
   'outlook.c',
   'patience.c',
   'put.c',
+  'retry.c',
   'sending.c',
   'spill.c',
   'spool.c',

@@ -11,6 +11,7 @@
 #include "fleet/turns.h"
 
 #define TICK_MS 50u
+#define SOON_MS 2000u /* between probes for a keeper that somebody waits for */
 
 enum parcel_state {
     PARCEL_DUE,      /* neither at its keeper nor in the spool */
@@ -68,8 +69,9 @@ struct lane {
     uint64_t busy_ns;       /* atomic: since when an object is under way; 0: none is */
     uint64_t moved_ns;      /* atomic: when bytes last got through */
     uint64_t through_bytes; /* atomic: so many did */
+    uint64_t stuck_ns;      /* when `stuck` was set */
     struct sl_turn turn;
-    bool stuck;  /* none do: nobody waits for it until it has taken something */
+    bool stuck;  /* none do: only retry.c waits for it, until it has taken something */
     bool placed; /* where it is was seen when it had taken something, or was back */
     /* Of its own thread: */
     struct sl_keeper *keeper;
@@ -105,6 +107,8 @@ struct sl_sending {
     uint64_t looked_ns;    /* at the line, ... */
     struct sl_width width; /* ... which takes so many objects at a time */
     uint64_t shared;       /* the `sent` of whoever had the last turn */
+    uint64_t retry_ns;     /* when all other lanes had first finished; 0: not yet */
+    bool retries;          /* sl_sending_finish() waits for keepers to come back */
     struct minding minding;
     bool quit, failed;
     struct sl_err first;
@@ -124,6 +128,7 @@ bool sl_parcel_make(struct sl_sending *s, struct parcel *p, uint8_t *room);
 bool sl_sending_stopped(const struct sl_sending *s); /* by whoever gives, or by the person */
 /* Somebody waits for memory, and lanes have all of it. With the gate held. */
 bool sl_sending_lacks_room(const struct sl_sending *s);
+bool sl_lane_has_work(const struct lane *l);
 void sl_lane_trouble(struct lane *l, const struct sl_err *why);
 
 /* deliver.c: the gate is not held */
@@ -149,6 +154,9 @@ void sl_lane_push(struct sl_sending *s, struct lane *l, uint8_t *room);
 void sl_sending_mind(struct sl_sending *s);
 /* Nothing gets through to anybody: then no keeper is to blame. */
 bool sl_line_is_silent(const struct sl_sending *s);
+
+/* retry.c: the lanes that are still worth waiting for, one bit each; with the gate held */
+uint32_t sl_lanes_to_retry(const struct sl_sending *s);
 
 /* spill.c */
 void sl_sending_spill(struct sl_sending *s);

@@ -11,9 +11,8 @@
 #include "fleet/gather.h"
 #include "fleet/parcel.h"
 
-#define PROBE_MS    10000u       /* between looks whether a keeper that failed is back; ... */
-#define SOON_MS     2000u        /* ... where nothing else is done: first so, ... */
-#define LATER_MS    20000u       /* ... each time twice as long, and this at most */
+#define PROBE_MS    10000u       /* between looks whether a keeper that failed is back */
+#define LATER_MS    20000u       /* with `stays` that time doubles from SOON_MS, up to this */
 #define GRACE_MS    5000u        /* for slips to be safe, when somebody said stop */
 #define SCRATCH     (2u << 20)   /* that a lane reads back at once: half a shard, ... */
 #define SCRATCH_LOW (256u << 10) /* ... or this, with --low-memory */
@@ -211,6 +210,8 @@ static unsigned probe_ms(const struct sl_sending *s, const struct lane *l)
 {
     unsigned ms = SOON_MS << (l->looked < 4 ? l->looked : 4);
 
+    if (s->retries)
+        return SOON_MS;
     return !s->in.stays ? PROBE_MS : ms < LATER_MS ? ms : LATER_MS;
 }
 
@@ -218,9 +219,10 @@ static unsigned probe_ms(const struct sl_sending *s, const struct lane *l)
 static void probe(struct sl_sending *s, struct lane *l)
 {
     uint64_t now = s->in.os->monotonic_ns(s->in.os->self);
+    bool ends = (s->wanted & SL_WANTED_END) != 0 && !s->in.stays && !s->retries;
     struct sl_keeper_place where;
 
-    if (l->now.state != SL_LANE_AWAY || ((s->wanted & SL_WANTED_END) != 0 && !s->in.stays) ||
+    if (l->now.state != SL_LANE_AWAY || ends ||
         now - l->away_ns < probe_ms(s, l) * UINT64_C(1000000))
         return;
     sl_keeper_free(SL_TAKE(l->keeper));
@@ -384,6 +386,11 @@ const struct sl_lane *sl_sending_lane(const struct sl_sending *s, size_t lane)
 const char *sl_sending_spool_trouble(const struct sl_sending *s)
 {
     return s->spool_trouble;
+}
+
+bool sl_lane_has_work(const struct lane *l)
+{
+    return l->at != NULL || l->queue.head != NULL || l->waits != NOTHING_WAITS;
 }
 
 void sl_lane_trouble(struct lane *l, const struct sl_err *why)

@@ -14,7 +14,8 @@
 #include "flow/crew.h"
 #include "keeper/disks.h"
 
-#define SL_SHOW_MS 200u /* between two looks at how far it is */
+#define SL_SHOW_MS      200u   /* between two looks at how far it is */
+#define SL_STALL_MAX_MS 50000u /* more for a stalled keeper that is needed: a minute in all */
 
 enum sl_lane_state {
     SL_LANE_KEEPS_UP, /* it is given what comes */
@@ -78,6 +79,9 @@ struct sl_sending_in { /* outlives the sending */
     /* Asked without the gate, by several threads: the SL_FULL_BYTES of a shard that has no pieces,
      * out of its load's memory. A failure is everybody's. NULL: all have pieces. */
     sl_rc (*make)(void *who, const struct sl_load *l, size_t lane, uint8_t *to, struct sl_err *err);
+    /* Asked without the gate, by sl_sending_finish(): are the keepers that have finished too few?
+     * NULL: stalled and unreachable keepers are waited for only after a sleep. */
+    bool (*needs_more)(void *who);
 };
 
 struct sl_sending;
@@ -95,8 +99,8 @@ sl_rc sl_sending_give(struct sl_sending *s, const struct sl_load *l, struct sl_e
 /* Wait until every slip that was given is at its keeper, in the spool, or lost. SL_E_CANCELLED
  * where that does not come about. */
 sl_rc sl_sending_settle(struct sl_sending *s, struct sl_err *err);
-/* All was given: wait while lanes still bring keepers up, and tell how it goes. SL_E_CANCELLED when
- * stopped. */
+/* All was given: wait while lanes still bring keepers up, and tell how it goes. Keepers that are
+ * needed are tried again for a limited time. SL_E_CANCELLED when stopped. */
 sl_rc sl_sending_finish(struct sl_sending *s, struct sl_err *err);
 
 /* With the gate held: */

@@ -6,7 +6,8 @@
  * caught up.
  *
  * Some lines let small requests pass and swallow what is large: then a keeper answers, and takes
- * nothing. It is named, what it should have is written to the spool, and nobody waits for it.
+ * nothing. It is named, and what it should have is written to the spool. Whether the command waits
+ * for it at the end is decided in retry.c.
  */
 #include "base/say.h"
 #include "fleet/parcel.h"
@@ -83,13 +84,8 @@ static void spill_lane(struct sl_sending *s, struct lane *l)
 
 /* ---- who takes nothing ---- */
 
-static bool has_work(const struct lane *l)
-{
-    return l->at != NULL || l->queue.head != NULL || l->waits != NOTHING_WAITS;
-}
-
 /* A folder moves no bytes that could be counted: its disk may just be slow. */
-static bool takes_nothing(const struct lane *l, uint64_t now)
+static bool takes_nothing(const struct lane *l, uint64_t woke, uint64_t now)
 {
     uint64_t since = __atomic_load_n(&l->busy_ns, __ATOMIC_RELAXED);
     uint64_t moved = __atomic_load_n(&l->moved_ns, __ATOMIC_RELAXED);
@@ -97,27 +93,29 @@ static bool takes_nothing(const struct lane *l, uint64_t now)
     if (since == 0 || l->now.state == SL_LANE_AWAY || !sl_keeper_is_dialled(l->info->url))
         return false;
     since = moved > since ? moved : since;
+    since = woke > since ? woke : since;
     return now > since && now - since >= STUCK_MS * UINT64_C(1000000);
 }
 
 /* True: something was done. */
 static bool see_stuck(struct sl_sending *s, uint64_t now)
 {
+    uint64_t woke = sl_net_woke_ns(s->in.os, &s->in.vault->net);
     bool done = false;
 
     for (size_t i = 0; i < s->in.lane_count; i++) {
         struct lane *l = &s->lanes[i];
         struct sl_err why = { 0 };
-        if (!l->stuck && (!takes_nothing(l, now) || sl_line_is_silent(s)))
+        if (!l->stuck && (!takes_nothing(l, woke, now) || sl_line_is_silent(s)))
             continue;
         if (!l->stuck) {
             (void)sl_fail(&why, SL_E_RETRY,
                           _("nothing has got through for %u s: a line may let small requests pass "
-                            "and swallow large ones; what it lacks waits here, and nobody waits "
-                            "for it"),
+                            "and swallow large ones; what it lacks waits here"),
                           STUCK_MS / 1000);
             sl_lane_trouble(l, &why);
             l->stuck = done = true;
+            l->stuck_ns = now;
         }
         if (lag(l) > 0 && !s->no_room) {
             spill_lane(s, l);
@@ -171,17 +169,21 @@ static bool look(struct sl_sending *s, uint64_t passed_ns)
 
 void sl_sending_spill(struct sl_sending *s)
 {
-    uint64_t last = 0;
+    uint64_t last = 0, waited_from = 0; /* the latter is 0 unless a timed wait just ended */
 
     while (!s->quit) {
         struct parcel *p = sl_parcel_next(&s->to_spool);
         if (p != NULL) {
             spill(s, p);
+            waited_from = 0;
             continue;
         }
         uint64_t now = s->in.os->monotonic_ns(s->in.os->self), passed = last > 0 ? now - last : 0;
         uint64_t most = UINT64_C(4000000) * TICK_MS; /* a look that came late was no waiting */
         last = now;
+        if (waited_from != 0)
+            sl_net_note_gap(&s->in.vault->net, waited_from, now);
+        waited_from = 0;
         if (now - s->looked_ns >= WATCH_MS * UINT64_C(1000000)) {
             sl_turns_look(s, now - s->looked_ns);
             s->looked_ns = now;
@@ -193,7 +195,8 @@ void sl_sending_spill(struct sl_sending *s)
         bool ticks = s->wanted != 0;
         bool works = false;
         for (size_t i = 0; i < s->in.lane_count; i++)
-            works |= has_work(&s->lanes[i]);
+            works |= sl_lane_has_work(&s->lanes[i]);
+        waited_from = ticks || works ? now : 0;
         sl_gate_wait(s->in.gate, ticks ? TICK_MS : works ? WATCH_MS : 0);
         if (!ticks) /* nobody waited until then */
             last = 0;

@@ -293,16 +293,58 @@ static bool moves(const struct sl_sending *s)
 
     for (size_t i = 0; i < s->in.lane_count; i++) {
         const struct lane *l = &s->lanes[i];
-        moves |= (s->in.stays || (l->now.state != SL_LANE_AWAY && !l->stuck)) &&
-                 (l->queue.head != NULL || l->at != NULL || l->waits != NOTHING_WAITS);
+        moves |=
+            (s->in.stays || (l->now.state != SL_LANE_AWAY && !l->stuck)) && sl_lane_has_work(l);
     }
     return moves && !s->failed;
 }
 
+/* Wait a moment and report progress. With the gate held, which is given up meanwhile. */
+static sl_rc wait_a_moment(struct sl_sending *s, const struct sl_sent *since, struct sl_err *err)
+{
+    if (s->in.stays || s->retries) /* each lane looks at the clock, and then for its keeper */
+        sl_gate_wake(s->in.gate);
+    sl_gate_wait(s->in.gate, SL_SHOW_MS);
+    sl_gate_unlock(s->in.gate);
+    show(s, since);
+    sl_sending_say(s);
+    if (s->in.stays)
+        sl_sending_mind(s);
+    sl_rc rc = sl_voice_go_on(s->in.voice, err);
+    sl_gate_lock(s->in.gate);
+    return rc;
+}
+
+/* All other lanes have finished. Returns the lanes to wait for, or 0. The gate is as above. */
+static uint32_t needed_lanes(struct sl_sending *s)
+{
+    if (s->retry_ns == 0)
+        s->retry_ns = s->in.os->monotonic_ns(s->in.os->self);
+    uint32_t lanes = sl_lanes_to_retry(s);
+    if (lanes == 0 || s->in.needs_more == NULL)
+        return lanes;
+    sl_gate_unlock(s->in.gate);
+    bool needed = s->in.needs_more(s->in.who);
+    sl_gate_lock(s->in.gate);
+    return needed ? lanes : 0;
+}
+
+static sl_rc wait_for_lanes(struct sl_sending *s, const struct sl_sent *since, struct sl_err *err)
+{
+    for (;;) {
+        while (moves(s))
+            SL_TRY(wait_a_moment(s, since, err));
+        uint32_t needed = needed_lanes(s);
+        s->retries = needed != 0;
+        if (needed == 0 && !moves(s))
+            return sl_sending_failed(s, err);
+        while (needed != 0 && sl_lanes_to_retry(s) == needed && !moves(s))
+            SL_TRY(wait_a_moment(s, since, err));
+    }
+}
+
 sl_rc sl_sending_finish(struct sl_sending *s, struct sl_err *err)
 {
-    sl_rc rc = SL_OK;
-
     if (s->in.one_thread)
         return SL_OK;
     sl_sending_count(s);
@@ -311,23 +353,7 @@ sl_rc sl_sending_finish(struct sl_sending *s, struct sl_err *err)
     for (size_t i = 0; i < s->in.lane_count; i++)
         s->lanes[i].due_before = s->lanes[i].now.due_bytes;
     s->wanted |= SL_WANTED_END;
-    while (rc == SL_OK && moves(s)) {
-        sl_gate_wait(s->in.gate, SL_SHOW_MS);
-        sl_gate_unlock(s->in.gate);
-        show(s, &since);
-        sl_sending_say(s);
-        if (s->in.stays)
-            sl_sending_mind(s);
-        if (s->in.stays) { /* each lane looks at the clock, and then for its keeper */
-            sl_gate_lock(s->in.gate);
-            sl_gate_wake(s->in.gate);
-            sl_gate_unlock(s->in.gate);
-        }
-        rc = sl_voice_go_on(s->in.voice, err);
-        sl_gate_lock(s->in.gate);
-    }
-    if (rc == SL_OK)
-        rc = sl_sending_failed(s, err);
+    sl_rc rc = wait_for_lanes(s, &since, err);
     sl_gate_unlock(s->in.gate);
     sl_sending_say(s);
     return rc;

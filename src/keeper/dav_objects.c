@@ -197,11 +197,6 @@ sl_rc sl_dav_prove(struct sl_keeper *k, const struct sl_object *name, const stru
 
 /* ---- writing ---- */
 
-static unsigned tries_of(const struct dav_keeper *d)
-{
-    return d->rules != NULL && d->rules->tries > 0 ? d->rules->tries : SL_NET_TRIES_MAX;
-}
-
 static sl_rc upload_once(struct dav_keeper *d, const char *draft, const struct sl_view *pieces,
                          size_t count, struct sl_err *err)
 {
@@ -231,7 +226,7 @@ static sl_rc upload(struct dav_keeper *d, const struct sl_view *pieces, size_t c
                     char draft[SL_DAV_TEXT], struct sl_err *err)
 {
     uint64_t silence_ns = sl_net_silence_ms(d->net) * UINT64_C(1000000);
-    unsigned tries = tries_of(d), silences = 0;
+    unsigned silences = 0;
 
     for (unsigned tried = 1;; tried++) {
         uint64_t began = d->os->monotonic_ns(d->os->self);
@@ -242,7 +237,7 @@ static sl_rc upload(struct dav_keeper *d, const struct sl_view *pieces, size_t c
         silences += d->os->monotonic_ns(d->os->self) - began >= silence_ns;
         if (rc != SL_E_CANCELLED)
             sl_dav_drop(d, draft);
-        if (rc != SL_E_RETRY || tried >= tries || silences >= SL_NET_SILENCES_MAX)
+        if (rc != SL_E_RETRY || !sl_net_tries_again(d->os, d->rules, tried, silences))
             return rc;
         SL_TRY(sl_net_back_off(d->os, d->rules, tried, err));
     }
@@ -315,7 +310,7 @@ static sl_rc place(struct dav_keeper *d, const struct sl_object *o, const char *
                    const struct sl_view *pieces, size_t count, bool *moved, struct sl_err *err)
 {
     struct sl_dav_turn turn = { 0 };
-    unsigned tries = tries_of(d);
+    unsigned waits = 0;
     bool made = false;
 
     for (unsigned tried = 1;; tried++) {
@@ -331,7 +326,7 @@ static sl_rc place(struct dav_keeper *d, const struct sl_object *o, const char *
             rc = not_our_turn(d, o, pieces, count, &there, err);
             if (there || turn.others > SL_DAV_OTHERS_MAX)
                 return rc;
-            tries++; /* waiting is no try */
+            waits++; /* waiting is no try */
         } else if (a.status == 412 || (a.status == 404 && made)) {
             /* 404: an earlier asking, whose answer was lost, may have moved it. */
             return same_stands_there(d, o, pieces, count, err);
@@ -345,7 +340,7 @@ static sl_rc place(struct dav_keeper *d, const struct sl_object *o, const char *
         } else if (rc == SL_OK) {
             rc = sl_dav_no(d, &a, err);
         }
-        if (rc != SL_E_RETRY || tried >= tries)
+        if (rc != SL_E_RETRY || !sl_net_tries_again(d->os, d->rules, tried - waits, 0))
             return rc;
         SL_TRY(sl_net_back_off(d->os, d->rules, tried, err));
     }

@@ -183,6 +183,7 @@ static sl_rc s3_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, st
     struct s3_keeper *k = s3_mine(keeper);
 
     k->os = at->os;
+    k->rules = at->net;
     k->access = at->access;
     SL_TRY(set_up(k, at, err));
     return at->create ? sl_keeper_named(keeper, greet(k, err), err) : SL_OK;

@@ -34,6 +34,7 @@ enum s3_as { S3_AS_WRITER, S3_AS_READER, S3_AS_ANY };
 struct s3_keeper {
     struct sl_keeper keeper;
     const struct sl_os *os;
+    const struct sl_net_rules *rules; /* may be NULL */
     struct sl_net *net;
     struct sl_keeper_trust trust;
     const struct sl_secret *access;

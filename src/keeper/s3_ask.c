@@ -290,8 +290,8 @@ static sl_rc ask_signed(struct s3_keeper *k, const struct s3_call *call,
     return SL_OK;
 }
 
-sl_rc sl_keeper_s3_ask(struct s3_keeper *k, const struct s3_call *call, struct s3_said *ret,
-                       struct sl_err *err)
+static sl_rc sign_and_ask(struct s3_keeper *k, const struct s3_call *call, struct s3_said *ret,
+                          struct sl_err *err)
 {
     struct s3_said said = { 0 };
     struct sl_s3_signed *s = malloc(sizeof *s);
@@ -311,4 +311,23 @@ sl_rc sl_keeper_s3_ask(struct s3_keeper *k, const struct s3_call *call, struct s
     if (rc == SL_OK)
         *ret = said;
     return rc;
+}
+
+/* A signature expires after minutes, so a request that was repeated after a sleep is refused. */
+sl_rc sl_keeper_s3_ask(struct s3_keeper *k, const struct s3_call *call, struct s3_said *ret,
+                       struct sl_err *err)
+{
+    size_t start = call->grow != NULL ? call->grow->len : 0;
+    struct s3_said said = { 0 };
+    uint64_t woke = 0;
+
+    do {
+        if (call->grow != NULL)
+            call->grow->len = start;
+        woke = sl_net_woke_ns(k->os, k->rules);
+        SL_TRY(sign_and_ask(k, call, &said, err));
+    } while ((said.a.status == 400 || said.a.status == 403) &&
+             sl_net_woke_ns(k->os, k->rules) != woke);
+    *ret = said;
+    return SL_OK;
 }

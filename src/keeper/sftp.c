@@ -87,7 +87,7 @@ static sl_rc reach(struct sftp_keeper *k, enum sftp_as as, struct sl_err *err)
     struct sl_net_peer peer;
 
     k->ssh = login->ssh;
-    if (k->ssh != NULL && !sl_ssh_is_lost(k->ssh))
+    if (k->ssh != NULL && !sl_ssh_is_lost(k->ssh) && !sl_ssh_is_stale(k->ssh))
         return SL_OK;
     sl_ssh_free(SL_TAKE(login->ssh));
     k->ssh = NULL;
@@ -114,8 +114,6 @@ static sl_rc reach(struct sftp_keeper *k, enum sftp_as as, struct sl_err *err)
 sl_rc sl_sftp_do(struct sftp_keeper *k, enum sftp_as as, sftp_job job, void *what,
                  struct sl_err *err)
 {
-    unsigned tries = k->net != NULL && k->net->tries > 0 ? k->net->tries : SL_NET_TRIES_MAX;
-
     unsigned ms = k->net != NULL && k->net->silence_ms > 0 ? k->net->silence_ms : SL_NET_SILENCE_MS;
     unsigned silences = 0;
 
@@ -131,7 +129,7 @@ sl_rc sl_sftp_do(struct sftp_keeper *k, enum sftp_as as, sftp_job job, void *wha
         if (!lost && k->net != NULL && k->net->brief)
             sl_ssh_free(SL_TAKE(k->logins[as].ssh));
         silences += k->os->monotonic_ns(k->os->self) - began >= ms * UINT64_C(1000000);
-        if (rc != SL_E_RETRY || !lost || tried >= tries || silences >= SL_NET_SILENCES_MAX)
+        if (rc != SL_E_RETRY || !lost || !sl_net_tries_again(k->os, k->net, tried, silences))
             return rc;
         SL_TRY(sl_net_back_off(k->os, k->net, tried, err));
     }

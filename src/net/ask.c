@@ -194,8 +194,22 @@ static void unset_request(CURL *curl)
     (void)curl_easy_setopt(curl, CURLOPT_CURLU, NULL);
 }
 
+/* A connection that was kept through a sleep may be dead without any sign of it. */
+static sl_rc drop_stale_connection(struct sl_net *n, struct sl_err *err)
+{
+    CURL *old = n->asks;
+
+    if (!sl_net_is_stale(n))
+        return SL_OK;
+    SL_TRY(sl_net_dialler(n, &n->asks, err));
+    curl_easy_cleanup(old);
+    n->woke_ns = sl_net_woke_ns(n->os, n->rules);
+    return SL_OK;
+}
+
 static sl_rc try_once(struct sl_net *n, struct asking *a, struct sl_err *err)
 {
+    SL_TRY(drop_stale_connection(n, err));
     CURL *curl = n->asks;
 
     if (!set_request(n, a) || !sl_net_trip_begin(n, curl, a->q)) {
@@ -205,6 +219,7 @@ static sl_rc try_once(struct sl_net *n, struct asking *a, struct sl_err *err)
     sl_rc rc = set_login(n, a, err);
     if (rc == SL_OK) {
         CURLcode code = curl_easy_perform(curl);
+        (void)sl_net_watch(n); /* a sleep can end the transfer before libcurl reports progress */
         rc = code == CURLE_OK || n->trip.end == SL_NET_ENOUGH ? after_login(n, a, err)
                                                               : sl_net_trouble(n, curl, code, err);
     }
@@ -241,7 +256,6 @@ sl_rc sl_net_ask(struct sl_net *n, const struct sl_net_request *q, struct sl_net
                  struct sl_err *err)
 {
     __attribute__((cleanup(asking_clear))) struct asking a = { .q = q };
-    unsigned tries = n->rules->tries != 0 ? n->rules->tries : SL_NET_TRIES_MAX;
     size_t grow_start = q->grow != NULL ? q->grow->len : 0;
     unsigned silences = 0;
 
@@ -250,7 +264,7 @@ sl_rc sl_net_ask(struct sl_net *n, const struct sl_net_request *q, struct sl_net
         sl_rc rc = try_once(n, &a, err);
         bool passes = rc == SL_E_RETRY || (rc == SL_OK && sl_net_may_pass(n->trip.got.status));
         silences += n->trip.end == SL_NET_SILENT;
-        if (!passes || !q->again || tried >= tries || silences >= SL_NET_SILENCES_MAX) {
+        if (!passes || !q->again || !sl_net_tries_again(n->os, n->rules, tried, silences)) {
             if (rc == SL_OK)
                 *ret = n->trip.got;
             return rc;

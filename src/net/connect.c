@@ -23,6 +23,7 @@ static sl_rc try_once(struct sl_net *n, const char *url, int *fd, struct sl_err 
     curl_easy_cleanup(n->stream);
     n->stream = NULL;
     n->handed_over = false;
+    n->woke_ns = sl_net_woke_ns(n->os, n->rules);
     SL_TRY(sl_net_dialler(n, &n->stream, err));
     curl = n->stream;
     if (!sl_net_trip_begin(n, curl, NULL) || !SET(CURLOPT_URL, url) ||
@@ -30,6 +31,7 @@ static sl_rc try_once(struct sl_net *n, const char *url, int *fd, struct sl_err 
         !SET(CURLOPT_CLOSESOCKETFUNCTION, close_stream) || !SET(CURLOPT_CLOSESOCKETDATA, n))
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for a connection"));
     CURLcode code = curl_easy_perform(curl);
+    (void)sl_net_watch(n); /* a sleep can end the attempt before libcurl reports progress */
     if (code == CURLE_OK)
         code = curl_easy_getinfo(curl, CURLINFO_ACTIVESOCKET, &got);
     if (code == CURLE_OK && got == CURL_SOCKET_BAD)
@@ -42,7 +44,6 @@ static sl_rc try_once(struct sl_net *n, const char *url, int *fd, struct sl_err 
 
 sl_rc sl_net_connect(struct sl_net *n, const char *host, unsigned port, int *fd, struct sl_err *err)
 {
-    unsigned tries = n->rules->tries != 0 ? n->rules->tries : SL_NET_TRIES_MAX;
     char url[400];
     struct sl_url u;
 
@@ -54,7 +55,7 @@ sl_rc sl_net_connect(struct sl_net *n, const char *host, unsigned port, int *fd,
     (void)snprintf(n->where, sizeof n->where, "%s:%u", host, port);
     for (unsigned tried = 1;; tried++) {
         sl_rc rc = try_once(n, url, fd, err);
-        if (rc != SL_E_RETRY || tried >= tries)
+        if (rc != SL_E_RETRY || !sl_net_tries_again(n->os, n->rules, tried, 0))
             return rc;
         SL_TRY(sl_net_back_off(n->os, n->rules, tried, err));
     }

@@ -173,6 +173,7 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
     n->os = os;
     n->socket = -1;
     n->rules = rules != NULL ? rules : &n->none;
+    n->woke_ns = sl_net_woke_ns(os, rules);
     if (trust != NULL)
         n->trust = *trust;
     n->pin.is_set = n->trust.has_pin;

@@ -3,7 +3,7 @@
  * The dialler from inside. handle.c: a handle and how it dials; ask.c: one request, asked until it
  * is answered; trip.c: one try of it, watched (what libcurl calls back); pace.c: waiting;
  * connect.c: a bare stream; outage.c: a line that dies for a while; trouble.c: what went wrong, in
- * words; address.c: addresses.
+ * words; address.c: addresses; sleep.c: noticing that the computer slept.
  */
 #pragma once
 
@@ -26,6 +26,7 @@ enum sl_net_end {
     SL_NET_ON,
     SL_NET_STOPPED,  /* the person asked */
     SL_NET_SILENT,   /* nothing moved */
+    SL_NET_STALE,    /* nothing moved after a sleep */
     SL_NET_SLOW,     /* too little moved */
     SL_NET_SLOW_TOP, /* headers that do not end */
     SL_NET_TOP,      /* more headers than allowed */
@@ -48,6 +49,7 @@ struct sl_net_trip {
     uint64_t moved, moved_ns;         /* bytes seen to move, and when that was last more */
     uint64_t window_moved, window_ns; /* the same when the window of slowness began */
     uint64_t top_ns;                  /* when headers began; 0: not, or done */
+    uint64_t woke_ns;                 /* the last sleep that these times allow for */
     bool asked;
 };
 
@@ -66,11 +68,13 @@ struct sl_net {
     socklen_t proxy_len;
     struct sockaddr_storage proxy_at; /* the only place that a socket may reach, if proxied */
     CURL *asks, *stream;
-    bool handed_over;   /* the stream: somebody else closes it */
-    int socket;         /* that was opened last */
-    uint64_t through;   /* what the other end has said that it got there */
-    uint64_t told_ns;   /* when somebody heard last that nothing moves */
-    unsigned long auth; /* CURLAUTH_ that this server was seen to want; 0: not known */
+    bool handed_over;    /* the stream: somebody else closes it */
+    int socket;          /* that was opened last */
+    uint64_t through;    /* what the other end has said that it got there */
+    uint64_t told_ns;    /* when somebody heard last that nothing moves */
+    uint64_t watched_ns; /* the last call of sl_net_watch() */
+    uint64_t woke_ns;    /* sl_net_woke_ns() when the connection was opened */
+    unsigned long auth;  /* CURLAUTH_ that this server was seen to want; 0: not known */
     struct sl_net_trip trip;
     char where[320]; /* host:port, for messages */
     char said[CURL_ERROR_SIZE];

@@ -27,6 +27,8 @@
 #define SL_NET_IGNORED_MAX  65536u /* of a body that nobody asked for (an error's page), then cut */
 #define SL_NET_CONNECT_MS   30000u /* for a connection to stand, TLS and proxy included */
 #define SL_NET_TRIES_MAX    5u     /* of one request, the first included */
+#define SL_NET_WAKE_MS      60000u /* after a sleep, failed tries are repeated for this long */
+#define SL_NET_STALE_MS     5000u  /* of silence end a connection that was open during a sleep */
 #define SL_NET_CA_MAX       65536u /* of a private authority's certificates, PEM */
 #define SL_NET_FINGERPRINT  32u    /* SHA-256 */
 
@@ -35,11 +37,18 @@ struct sl_net_pace {
     uint64_t up_ns, down_ns; /* os->monotonic_ns at which all that was moved is paid for */
 };
 
+/* When this computer last woke up. Shared by all threads; see sl_net_woke_ns(). */
+struct sl_net_sleep {
+    uint64_t woke_ns, suspended_ns; /* atomic */
+};
+
 /* How the world is reached; the same for every keeper of a production and for every verb. */
 struct sl_net_rules {
     char proxy[SL_NET_PROXY_MAX + 1];  /* "": none; else socks5h://[name:password@]ADDRESS:PORT */
     uint64_t up_bytes_s, down_bytes_s; /* 0: no limit; shared by all handles with this pace */
     struct sl_net_pace *pace;          /* needed with a limit; outlives the handles */
+    struct sl_net_sleep *sleep;        /* NULL: sleep goes unnoticed; outlives the handles */
+    bool optional;                     /* the answer is not worth extra tries after a sleep */
     unsigned connections;              /* 0: as the journey likes; else so many at a time */
     bool brief;                        /* no connection outlives what it was opened for */
     bool low_memory;                   /* fewer bytes pass at once */
@@ -177,10 +186,29 @@ void sl_net_outlast(const struct sl_net *n, int fd, uint64_t since_ns);
 void sl_net_note_quiet(struct sl_net *n, uint64_t since_ns);
 /* Did the person ask for an end? `rules` may be NULL. */
 bool sl_net_stopped(const struct sl_net_rules *rules);
+/* Does another try follow after `tried` failed ones, of which `silences` timed out? Always, for
+ * SL_NET_WAKE_MS after a sleep. `rules` may be NULL. */
+bool sl_net_tries_again(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
+                        unsigned silences);
 /* Wait before try number `tried` + 1 of anything: exponential, with jitter from `os`, at most a
  * minute. SL_E_CANCELLED when stopped meanwhile. */
 sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
                       struct sl_err *err);
+
+/* ---- sleep: a suspend, or a process that was stopped. `rules` may be NULL. ---- */
+
+void sl_net_sleep_begin(const struct sl_os *os, struct sl_net_sleep *ret);
+/* os->monotonic_ns when the last sleep was noticed, or 0. A silence counts only from then on. */
+uint64_t sl_net_woke_ns(const struct sl_os *os, const struct sl_net_rules *rules);
+bool sl_net_just_woke(const struct sl_os *os, const struct sl_net_rules *rules);
+/* The caller meant to wait a second at most since `from_ns`. A much longer gap was a sleep. */
+void sl_net_note_gap(const struct sl_net_rules *rules, uint64_t from_ns, uint64_t now_ns);
+/* While a handle is in use, call sl_net_watch() at least once a second; it returns
+ * sl_net_woke_ns(). Call sl_net_watch_begin() after any longer pause that was intended. */
+void sl_net_watch_begin(struct sl_net *n);
+uint64_t sl_net_watch(struct sl_net *n);
+/* Was this handle's connection opened before the last sleep? */
+bool sl_net_is_stale(const struct sl_net *n);
 
 /* ---- addresses ---- */
 

@@ -41,10 +41,12 @@ void sl_net_note_quiet(struct sl_net *n, uint64_t since_ns)
 
 bool sl_net_wait(const struct sl_os *os, const struct sl_net_rules *rules, uint64_t ms)
 {
-    uint64_t until = os->monotonic_ns(os->self) + ms * 1000000u;
+    uint64_t last = os->monotonic_ns(os->self), until = last + ms * 1000000u;
 
     while (!sl_net_stopped(rules)) {
         uint64_t now = os->monotonic_ns(os->self);
+        sl_net_note_gap(rules, last, now);
+        last = now;
         if (now >= until)
             return true;
         uint64_t left = (until - now + 999999u) / 1000000u;
@@ -97,11 +99,25 @@ sl_rc sl_net_moved(const struct sl_net *n, bool up, size_t bytes, uint64_t *held
     return on ? SL_OK : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
+bool sl_net_tries_again(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
+                        unsigned silences)
+{
+    unsigned tries = rules != NULL && rules->tries != 0 ? rules->tries : SL_NET_TRIES_MAX;
+
+    return (tried < tries && silences < SL_NET_SILENCES_MAX) ||
+           (rules != NULL && !rules->optional && sl_net_just_woke(os, rules));
+}
+
 sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_rules *rules, unsigned tried,
                       struct sl_err *err)
 {
     uint64_t longest = FIRST_MS, dice = 0;
 
+    if (rules != NULL && sl_net_just_woke(os, rules)) {
+        tried = tried < 2 ? tried : 2; /* the network may be back at any moment */
+        if (rules->moved_ns != NULL)   /* or a minute of failed tries would look like progress */
+            __atomic_store_n(rules->moved_ns, 0, __ATOMIC_RELAXED);
+    }
     for (unsigned i = 1; i < tried && longest < LONGEST_MS; i++)
         longest *= 2;
     if (longest > LONGEST_MS)

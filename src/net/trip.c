@@ -31,6 +31,7 @@ static bool pay(struct sl_net_trip *t, bool up, size_t bytes)
 
     t->moved_ns += held;
     t->window_ns += held;
+    t->net->watched_ns += held;
     if (!on)
         end(t, SL_NET_STOPPED);
     return on;
@@ -272,15 +273,28 @@ static uint64_t got_through(const struct sl_net_trip *t, uint64_t given)
     return through;
 }
 
+/* Time asleep is not the server's fault, so every limit starts again. */
+static void allow_for_sleep(struct sl_net_trip *t)
+{
+    uint64_t woke = sl_net_watch(t->net);
+
+    if (woke == t->woke_ns)
+        return;
+    t->woke_ns = woke;
+    t->moved_ns = t->window_ns = t->net->watched_ns;
+    t->top_ns = t->top_ns != 0 ? t->moved_ns : 0;
+}
+
 static int tick(void *who, curl_off_t down_all, curl_off_t down, curl_off_t up_all, curl_off_t up)
 {
     struct sl_net_trip *t = who;
     uint64_t moved = (uint64_t)down + got_through(t, (uint64_t)up) + t->header_bytes;
-    uint64_t now = now_ns(t);
     uint64_t silence = sl_net_silence_ms(t->net) * MS;
 
     (void)down_all;
     (void)up_all;
+    allow_for_sleep(t);
+    uint64_t now = t->net->watched_ns;
     if (sl_net_stopped(t->net->rules))
         end(t, SL_NET_STOPPED);
     if (moved != t->moved) {
@@ -289,6 +303,8 @@ static int tick(void *who, curl_off_t down_all, curl_off_t down, curl_off_t up_a
         sl_net_note_moved(t->net);
     } else if (now > t->moved_ns && now - t->moved_ns >= silence) {
         end(t, SL_NET_SILENT);
+    } else if (t->woke_ns != t->net->woke_ns && now >= t->moved_ns + SL_NET_STALE_MS * MS) {
+        end(t, SL_NET_STALE);
     } else {
         sl_net_note_quiet(t->net, t->moved_ns);
     }
@@ -333,8 +349,9 @@ bool sl_net_trip_begin(struct sl_net *n, CURL *curl, const struct sl_net_request
 {
     struct sl_net_trip *t = &n->trip;
 
-    *t = (struct sl_net_trip){ .net = n, .q = q };
-    t->moved_ns = t->window_ns = now_ns(t);
+    *t = (struct sl_net_trip){ .net = n, .q = q, .woke_ns = n->woke_ns };
+    sl_net_watch_begin(n);
+    t->moved_ns = t->window_ns = n->watched_ns;
     t->grow_start = q != NULL && q->grow != NULL ? q->grow->len : 0;
     n->said[0] = '\0';
     return SET(CURLOPT_READFUNCTION, give) && SET(CURLOPT_READDATA, t) &&

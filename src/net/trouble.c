@@ -28,6 +28,9 @@ static sl_rc ended(struct sl_net *n, struct sl_err *err)
     case SL_NET_SILENT:
         return sl_fail(err, SL_E_RETRY, _("nothing came from '%s', nothing went there, for %u s"),
                        n->where, silence_s);
+    case SL_NET_STALE:
+        return sl_fail(err, SL_E_RETRY, _("the connection to '%s' was lost during a sleep"),
+                       n->where);
     case SL_NET_SLOW:
         return sl_fail(err, SL_E_RETRY, _("'%s' moves less than %u KiB in %u s"), n->where,
                        SL_NET_SLOW_BYTES / 1024, silence_s * 5 / 2);

@@ -318,6 +318,19 @@ uint32_t sl_offload_proved(const struct offload *o)
     return sl_verdict_proved(&f);
 }
 
+bool sl_offload_has_too_few(const struct offload *o)
+{
+    struct sl_facts f = { 0 };
+    struct sl_verdict v = { 0 };
+
+    tell_keepers(o, &f);
+    sl_verdict_judge(&f, &v);
+    for (unsigned i = 0; i < v.reason_count; i++)
+        if (strcmp(v.reason_kinds[i], "too-few") == 0)
+            return true;
+    return false;
+}
+
 struct sl_proved_roll sl_offload_proofs(const struct offload *o)
 {
     struct sl_proved_roll ret = { 0 };

@@ -30,7 +30,7 @@ struct asking { /* one keeper, by a thread of its own */
 struct holdings { /* what is known of one keeper */
     struct sl_keeper *keeper;
     const struct sl_keeper_info *info;
-    bool lists;
+    bool lists, optional; /* the latter as in struct sl_net_rules */
     struct sl_inventory *shards, *slips;
     struct sl_spool *spool;
 };
@@ -165,6 +165,7 @@ static sl_rc find_each(const struct offload *o, size_t seat, const struct holdin
     r->g = g;
     r->vault = *o->in->vault;
     r->vault.net.tries = TRIES;
+    r->vault.net.optional = h->optional;
     r->vault.net.silence_ms = SILENCE_MS;
     r->place = o->seats[seat].lane.place;
     r->hands = alone(o) ? 1 : g->count < HANDS ? (size_t)g->count : HANDS;
@@ -226,9 +227,12 @@ static sl_rc ask(const struct asking *a, size_t seat, struct sl_err *err)
     SL_TRY(sl_spool_open(o->in->home, o->in->vault, &spool, err));
     SL_TRY(sl_inventory_new(&room, &shards, err));
     SL_TRY(sl_inventory_new(&room, &slips, err));
-    struct holdings h = {
-        .keeper = k, .info = o->seats[seat].info, .shards = shards, .slips = slips, .spool = spool
-    };
+    struct holdings h = { .keeper = k,
+                          .info = o->seats[seat].info,
+                          .shards = shards,
+                          .slips = slips,
+                          .spool = spool,
+                          .optional = a->vault->net.optional };
     sl_rc rc = read_lists(&h, err);
     if (!h.lists) { /* its hands have lines of their own */
         sl_keeper_free(k);
@@ -281,6 +285,12 @@ static bool somebody_to_ask(const struct offload *o)
     return false;
 }
 
+static bool lacks_keepers(struct offload *o)
+{
+    sl_offload_count(o);
+    return sl_offload_has_too_few(o);
+}
+
 sl_rc sl_holds_ask(struct offload *o, struct sl_err *err)
 {
     if (o->parts_before == 0 || !somebody_to_ask(o))
@@ -296,6 +306,8 @@ sl_rc sl_holds_ask(struct offload *o, struct sl_err *err)
     }
     *vault = *o->in->vault; /* borrowed keys and all */
     vault->net.tries = 1;
+    /* A keeper that does not answer before the lanes start is asked again at the end. */
+    vault->net.optional = o->sending == NULL || !lacks_keepers(o);
     *a = (struct asking){ .o = o, .vault = vault };
     sl_crew_each(o->seat_count, alone(o) ? 1 : ASKED_AT_ONCE, ask_seat, a);
     for (size_t i = 0; i < o->seat_count; i++)

@@ -371,6 +371,8 @@ bool sl_offload_qualification(const struct offload *o, struct sl_qualification *
 uint32_t sl_offload_proved(const struct offload *o);
 struct sl_proved_roll sl_offload_proofs(const struct offload *o); /* for whoever asks later */
 /* A run ended with *err: where the home's disk has no room for an object more, that is its kind. */
+/* Would the verdict be withheld now because too few keepers have proved the roll? */
+bool sl_offload_has_too_few(const struct offload *o);
 void sl_offload_see_room(const struct offload *o, struct sl_err *err);
 
 /* memory.c: see an item of the first walk. Once earlier rolls were looked into: how many rooms the

@@ -155,6 +155,12 @@ void sl_offload_count(struct offload *o)
     }
 }
 
+static bool needs_more(void *who)
+{
+    sl_offload_count(who);
+    return sl_offload_has_too_few(who);
+}
+
 static sl_rc start_lanes(struct offload *o, struct sl_err *err)
 {
     struct sl_sending_in in = { .os = o->os,
@@ -173,7 +179,8 @@ static sl_rc start_lanes(struct offload *o, struct sl_err *err)
                                 .who = o,
                                 .told = sl_account_told,
                                 .freed = sl_account_freed,
-                                .make = sl_offload_is_lean(o) ? sl_offload_make : NULL };
+                                .make = sl_offload_is_lean(o) ? sl_offload_make : NULL,
+                                .needs_more = needs_more };
 
     for (size_t i = 0; i < o->seat_count; i++)
         in.lanes[i] = o->seats[i].lane;
@@ -199,8 +206,8 @@ static sl_rc run_line(struct offload *o, bool goes_on, struct sl_err *err)
     return rc;
 }
 
-/* The card is read. Keepers that still move are given what waits for them; not those that are away,
- * and no longer than whoever sits here likes. */
+/* The card is read. Keepers that still move are given what waits for them. Those that do not are
+ * tried again only if the verdict needs them. The user can stop this at any time. */
 static sl_rc push_on(struct offload *o, bool say, struct sl_err *err)
 {
     struct sl_err why = { 0 };

@@ -134,6 +134,7 @@ sl_rc sl_ssh_login(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *
     if (rc != SL_OK && !enough)
         return rc;
     if (taken) {
+        sl_net_watch_begin(s->dial);
         sl_ssh_moved(s);
         return SL_OK;
     }

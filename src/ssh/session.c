@@ -48,6 +48,7 @@ static const struct {
 
 void sl_ssh_moved(struct sl_ssh *s)
 {
+    (void)sl_net_watch(s->dial);
     s->moved_ns = s->os->monotonic_ns(s->os->self);
     s->useful = s->counted.in_bytes;
     s->step = 0;
@@ -68,8 +69,12 @@ sl_rc sl_ssh_wait(struct sl_ssh *s, struct sl_err *err)
     bool to_write = (ssh_get_status(s->session) & SSH_WRITE_PENDING) != 0;
     unsigned silence = sl_net_silence_ms(s->dial);
     int fd = ssh_get_fd(s->session); /* closed by libssh where it gave up */
-    uint64_t through = s->through;
+    uint64_t through = s->through, woke = sl_net_watch(s->dial);
 
+    if (woke > s->moved_ns) /* time asleep is not the server's fault */
+        s->moved_ns = woke;
+    if (sl_net_is_stale(s->dial) && silence > SL_NET_STALE_MS)
+        silence = SL_NET_STALE_MS;
     if (sl_net_got_through(s->dial, fd, &through) && through > s->through)
         s->moved_ns = s->os->monotonic_ns(s->os->self);
     s->through = through;
@@ -270,6 +275,11 @@ void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret)
 bool sl_ssh_is_lost(const struct sl_ssh *s)
 {
     return s->lost;
+}
+
+bool sl_ssh_is_stale(const struct sl_ssh *s)
+{
+    return sl_net_is_stale(s->dial);
 }
 
 bool sl_ssh_forbade(const struct sl_ssh *s)

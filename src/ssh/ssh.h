@@ -69,6 +69,8 @@ sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned po
 
 void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret); /* whom it reached */
 bool sl_ssh_is_lost(const struct sl_ssh *s); /* no further use: open another */
+/* The computer slept since this session began: its connection may be dead without any sign. */
+bool sl_ssh_is_stale(const struct sl_ssh *s);
 bool sl_ssh_forbade(
     const struct sl_ssh *s);               /* the last call failed: this account may not do that */
 bool sl_ssh_syncs(const struct sl_ssh *s); /* the server can sync (fsync@openssh.com) */

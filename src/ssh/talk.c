@@ -21,6 +21,8 @@ static sl_rc pay(struct sl_ssh *s, bool up, size_t bytes, struct sl_err *err)
 
     if (rc != SL_OK)
         s->lost = true; /* in the middle of a packet */
+    if (held_ns > 0)
+        sl_net_watch_begin(s->dial);
     s->moved_ns += held_ns;
     s->until_ns += s->until_ns != 0 ? held_ns : 0;
     return rc;
@@ -166,6 +168,7 @@ sl_rc sl_ssh_begin(struct sl_ssh *s, struct sl_err *err)
 
     if (s->lost)
         return sl_fail(err, SL_E_RETRY, _("the connection is gone"));
+    sl_net_watch_begin(s->dial);
     sl_ssh_moved(s); /* nobody was asked anything while it lay idle */
     while (s->unanswered > 0)
         SL_TRY(sl_ssh_next(s, &a, err));

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['seal_faults', 'journey', 'in_lanes', 'in_hunt_lanes', 'keepers_added', 'keep',
   'number', 'send', 'keepers_tried', 'plugged', 'holdings', 'in_queue', 'quiet',
-  'statement',
+  'statement', 'in_sleep',
   'scrub', 'tell_page']
 slow_tests = ['in_bad', 'in_hidden', 'in_lists', 'in_reports', 'in_verdict', 'in_twice', 'in_again',
               'in_again_safe', 'in_deceived', 'in_part', 'in_room', 'in_on_card', 'in_card',

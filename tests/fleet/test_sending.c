@@ -7,6 +7,7 @@
 #include "fleet/parcel.h"
 #include "home/a_home.h"
 
+#define SECOND  UINT64_C(1000000000)
 #define LOOK_NS (UINT64_C(4000000) * TICK_MS) /* the most that one look counts for */
 
 static uint8_t bytes[SL_FULL_BYTES];
@@ -211,12 +212,118 @@ static void lane__that_takes_nothing_is_named_and_not_waited_for(void)
     scene_end(&c);
 }
 
+/* The second lane has had a shard on its way to a server since the clock's first tick. */
+static struct lane *remote_lane(struct scene *c)
+{
+    static struct sl_keeper_info remote;
+    struct lane *l = &c->s.lanes[1];
+
+    remote = vault->keepers[1];
+    (void)snprintf(remote.url, sizeof remote.url, "davs://far.example/film");
+    l->info = &remote;
+    l->at = &c->load.parcels[1];
+    l->busy_ns = clock_ns;
+    return l;
+}
+
+static void lane__is_not_stalled_by_time_asleep(void)
+{
+    static struct scene c;
+    struct sl_net_sleep record;
+    struct sl_crew *crew = NULL;
+
+    scene_new(&c);
+    struct lane *l = remote_lane(&c);
+    sl_net_sleep_begin(&c.os, &record);
+    vault->net.sleep = &record;
+    CHECK_EQ(sl_crew_start(1, spill, leave, &c.s, &crew, NULL), SL_OK);
+    sl_gate_lock(c.s.in.gate);
+    let_look(&c.s, 0);
+    for (unsigned sleeps = 0; sleeps < 2; sleeps++) {
+        clock_ns += 3600 * SECOND;
+        let_look(&c.s, 0);
+        for (unsigned i = 0; i < 4; i++) {
+            clock_ns += 2 * SECOND;
+            let_look(&c.s, 0);
+        }
+        CHECK(!l->stuck);
+    }
+    clock_ns += 2 * SECOND;
+    while (c.told == 0)
+        let_look(&c.s, 0);
+    CHECK(l->stuck);
+    sl_gate_unlock(c.s.in.gate);
+    leave(&c.s);
+    sl_crew_join(crew);
+    vault->net.sleep = NULL;
+    scene_end(&c);
+}
+
+static bool is_needed(void *who)
+{
+    return *(bool *)who;
+}
+
+static void pass_a_while(void *who, enum sl_level level, const char *text)
+{
+    struct lane *l = who;
+
+    (void)level;
+    (void)text;
+    clock_ns += 20 * SECOND;
+    l->now.said = false; /* so that the next wait comes here again */
+}
+
+static void lane__that_is_stalled_is_awaited_only_if_needed_and_not_for_ever(void)
+{
+    static struct scene c;
+    bool needed = false;
+
+    scene_new(&c);
+    struct lane *l = remote_lane(&c);
+    const struct sl_voice voice = { .who = l, .say = pass_a_while };
+    c.s.in.voice = &voice;
+    c.s.in.needs_more = is_needed;
+    c.s.in.who = &needed;
+    c.s.spool = c.s.spillers;
+    l->stuck = true;
+    l->stuck_ns = clock_ns;
+    (void)snprintf(l->now.trouble, sizeof l->now.trouble, "stalled");
+    CHECK_EQ(sl_sending_finish(&c.s, NULL), SL_OK);
+    CHECK_EQ(clock_ns / SECOND, 20); /* only the last report */
+    needed = true;
+    l->stuck_ns = clock_ns = 1;
+    CHECK_EQ(sl_sending_finish(&c.s, NULL), SL_OK);
+    CHECK_EQ(clock_ns / SECOND, 80);
+    scene_end(&c);
+}
+
+/* It may have come back during the hours that the other lanes took. */
+static void lane__that_is_away_is_probed_once_more(void)
+{
+    static struct scene c;
+
+    scene_new(&c);
+    struct lane *l = remote_lane(&c);
+    c.s.in.needs_more = is_needed;
+    l->now.state = SL_LANE_AWAY;
+    l->away_ns = clock_ns;
+    c.s.retry_ns = clock_ns += 3600 * SECOND;
+    CHECK_EQ(sl_lanes_to_retry(&c.s), 2);
+    l->away_ns = clock_ns;
+    CHECK_EQ(sl_lanes_to_retry(&c.s), 0);
+    scene_end(&c);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(spiller__counts_only_while_somebody_waits),
         CASE(lane__owes_no_less_for_a_late_proof),
         CASE(lane__that_takes_nothing_is_named_and_not_waited_for),
+        CASE(lane__is_not_stalled_by_time_asleep),
+        CASE(lane__that_is_stalled_is_awaited_only_if_needed_and_not_for_ever),
+        CASE(lane__that_is_away_is_probed_once_more),
     };
 
     return home_run(NULL, cases, sizeof cases / sizeof *cases);

@@ -93,6 +93,9 @@ class Store(http.server.BaseHTTPRequestHandler):
         if self.bucket == "lent" and self.headers.get("x-amz-security-token") != "the token/+=":
             self.refuse(403, "InvalidAccessKeyId")
             return False
+        if self.bucket == "in-2020" and not self.headers["x-amz-date"].startswith("2020"):
+            self.refuse(403, "RequestTimeTooSkewed")
+            return False
         if self.bucket in REFUSALS:
             self.refuse(*REFUSALS[self.bucket])
             return False

@@ -464,10 +464,63 @@ static void s3__uses_each_key_for_its_part(void)
     sl_secret_free(reader);
 }
 
+static time_t wall_s;
+static uint64_t suspended_ns;
+
+static int read_wall(void *self, struct timespec *ret)
+{
+    (void)self;
+    *ret = (struct timespec){ .tv_sec = wall_s };
+    return 0;
+}
+
+static uint64_t read_suspended(void *self)
+{
+    (void)self;
+    return suspended_ns;
+}
+
+/* Called while a request is under way: the computer sleeps into the year 2020. */
+static bool sleep_once(void *who)
+{
+    (void)who;
+    wall_s = 1577840000;
+    suspended_ns = UINT64_C(7200000000000);
+    return false;
+}
+
+static void s3__signs_again_after_a_sleep(void)
+{
+    SL_AUTO_FREE(keeper) *k = NULL;
+    struct sl_os os = *sl_os_real();
+    struct sl_net_sleep record = { 0 };
+    struct sl_net_rules rules = { .tries = 1, .sleep = &record };
+    struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
+    char url[256];
+    const struct sl_keeper_at at = { .os = &os,
+                                     .net = &rules,
+                                     .url = url,
+                                     .labels = "",
+                                     .access = access_words,
+                                     .folder = &OBJECTS_FOLDER };
+
+    (void)snprintf(url, sizeof url, "s3://127.0.0.1:%s/in-2020", s3_line(dir, "port"));
+    wall_s = 1577840000 - 7200;
+    os.clock = read_wall;
+    os.suspended_ns = read_suspended;
+    CHECK_EQ(sl_keeper_open(&at, &k, NULL), SL_OK);
+    if (k == NULL)
+        return;
+    rules.stopped = sleep_once;
+    CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
+    CHECK_EQ(object_get(k, &o, 0), SL_OK);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(s3__says_what_is_wrong_and_what_to_do),
+        CASE(s3__signs_again_after_a_sleep),
         CASE(s3__proves_only_what_the_store_holds),
         CASE(s3__sends_the_checksum_that_a_locking_bucket_wants),
         CASE(s3__shows_the_token_of_keys_that_are_lent),

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['address', 'outage', 'proxy']
+unit_tests = ['address', 'outage', 'proxy', 'sleep']
 slow_tests = ['http', 'limits', 'tls']
 fuzzers = ['address']
 
