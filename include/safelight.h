@@ -326,7 +326,8 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
                        size_t count, sl_queue_each *each, void *who, struct sl_err *err);
 /* Whoever waits for the verdicts has them: what `remember` kept is forgotten. Without this (a kill)
  * the same offload goes on, sends nothing twice, and says them again. Does not fail: what stays by
- * mistake only makes the next run look at that card again. */
+ * mistake only makes the next run look at that card again. After a queue that ended with
+ * SL_E_CANCELLED, the same queue still sends nothing twice, until another offload is done. */
 void sl_offload_done(struct sl *sl);
 
 /* End a clearing that was interrupted, on a card without clips: that needs no home and no keeper.

@@ -225,7 +225,9 @@ static void offload_one(struct sl *sl, struct sl_offload_in *in, const struct sl
 struct sl_unheard {
     struct sl_vault_open open;
     struct sl_state_place **states; /* room for one of each card; NULL: it was not safe */
+    struct sl_small **smalls;       /* likewise; NULL: it has no proxy clips */
     size_t count;
+    bool stopped; /* before every card was safe: the user will probably repeat the command */
 };
 
 static void sl_unheard_free(struct sl_unheard *r)
@@ -234,7 +236,10 @@ static void sl_unheard_free(struct sl_unheard *r)
         return;
     for (size_t i = 0; r->states != NULL && i < r->count; i++)
         sl_state_place_free(r->states[i]);
+    for (size_t i = 0; r->smalls != NULL && i < r->count; i++)
+        sl_small_free(r->smalls[i]);
     free(r->states);
+    free(r->smalls);
     sl_vault_open_clear(&r->open);
     free(r);
 }
@@ -248,20 +253,32 @@ static sl_rc sl_unheard_new(size_t count, struct sl_unheard **ret, struct sl_err
     r->count = count;
     r->states = calloc(count, sizeof(struct sl_state_place *));
     SL_TRY(sl_have(r->states, err));
+    r->smalls = calloc(count, sizeof(struct sl_small *));
+    SL_TRY(sl_have(r->smalls, err));
     *ret = SL_TAKE(r);
     return SL_OK;
 }
 
+/* A caller that waits for the exit code does not have the verdict yet. So everything that waits for
+ * the disk comes first, while a repeated command still finds the states. */
 void sl_offload_done(struct sl *sl)
 {
     SL_AUTO_FREE(unheard) *r = SL_TAKE(sl->unheard);
     SL_AUTO_FREE(spool) *spool = NULL;
     bool any = false;
 
-    for (size_t i = 0; r != NULL && i < r->count; i++)
+    for (size_t i = 0; r != NULL && i < r->count; i++) {
+        if (r->smalls[i] != NULL)
+            sl_small_forget(r->smalls[i], true);
         if (r->states[i] != NULL)
-            any |= sl_state_drop(r->states[i], NULL) == SL_OK;
-    if (any && sl_spool_open(r->open.home, r->open.vault, &spool, NULL) == SL_OK)
+            (void)sl_state_retire(r->states[i], NULL);
+        any |= r->states[i] != NULL;
+    }
+    if (!any || r->stopped)
+        return;
+    (void)sl_spool_open(r->open.home, r->open.vault, &spool, NULL);
+    (void)sl_state_drop_retired(r->open.home, r->open.vault, NULL);
+    if (spool != NULL)
         (void)sl_spool_tidy(spool, NULL);
 }
 
@@ -319,17 +336,14 @@ static void small_last(struct sl_small **smalls, const struct sl_turn *turns, si
             sl_small_make(smalls[i]);
         if (smalls[i] != NULL)
             sl_small_end(smalls[i], rc == SL_OK);
-        sl_small_free(smalls[i]);
     }
-    free(smalls);
 }
 
 static sl_rc offload_all(struct sl *sl, const struct sl_offload *job, struct sl_offload_in *in,
-                         struct sl_turn *turns, size_t count, sl_queue_each *each, void *who,
-                         struct sl_err *err)
+                         struct sl_turn *turns, struct sl_small **smalls, size_t count,
+                         sl_queue_each *each, void *who, struct sl_err *err)
 {
-    struct sl_small **smalls = calloc(count, sizeof(void *));
-    sl_rc rc = sl_have(smalls, err);
+    sl_rc rc = SL_OK;
     size_t told = 0;
 
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
@@ -345,8 +359,10 @@ static sl_rc offload_all(struct sl *sl, const struct sl_offload *job, struct sl_
             rc = tell_ready(turns, count, i + 1, &told, each, who, err);
         }
     }
-    if (smalls != NULL)
-        small_last(smalls, turns, count);
+    small_last(smalls, turns, count);
+    for (size_t i = 0; i < count && !job->remember; i++)
+        if (smalls[i] != NULL)
+            sl_small_forget(smalls[i], false);
     return rc;
 }
 
@@ -409,13 +425,15 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     for (size_t i = 0; rc == SL_OK && wishes != NULL && i < count; i++)
         turns[i].clears = &wishes[i];
     if (rc == SL_OK)
-        rc = offload_all(sl, job, &in, turns, count, each, who, err);
-    if (rc == SL_OK && job->remember) {
-        sl_offload_done(sl); /* of an earlier queue */
-        sl->unheard = SL_TAKE(r);
-    }
+        rc = offload_all(sl, job, &in, turns, r->smalls, count, each, who, err);
+    bool remembers = rc == SL_OK && job->remember;
     if (rc == SL_OK)
         rc = sum_up(turns, count, err);
+    if (remembers) {
+        sl_offload_done(sl); /* of an earlier queue */
+        r->stopped = rc == SL_E_CANCELLED;
+        sl->unheard = SL_TAKE(r);
+    }
     sl_turns_free(turns, count);
     free(places);
     free(wishes);

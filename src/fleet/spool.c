@@ -560,7 +560,7 @@ static sl_rc tidy_folder(struct names *n, void *who, struct sl_err *err)
 sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err)
 {
     struct tidying t = { .spool = s };
-    unsigned unfinished = 0;
+    bool has_states = false;
 
     for (size_t i = 0; i < s->vault->keeper_count; i++) {
         uint64_t waiting = 0;
@@ -571,6 +571,6 @@ sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err)
             SL_TRY(sl_spool_by_hand(s, t.keeper, false, err));
         t.left += waiting;
     }
-    SL_TRY(sl_state_count(s->home, s->vault, &unfinished, err));
-    return sl_ledger_tidy(s->ledger, t.left == 0 && unfinished == 0, err);
+    SL_TRY(sl_state_any(s->home, s->vault, &has_states, err));
+    return sl_ledger_tidy(s->ledger, t.left == 0 && !has_states, err);
 }

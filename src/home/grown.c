@@ -6,12 +6,14 @@
  */
 #include "home/grown.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/hex.h"
 #include "base/say.h"
 #include "crypto/aead.h"
+#include "home/state_inside.h"
 #include "shelf/shelf.h"
 
 #define MAGIC       "SLGROWN1"
@@ -27,7 +29,7 @@ struct place { /* of one card's file */
     struct sl_shelf *shelf;
     const struct sl_secret *key;
     const uint8_t *card;
-    char name[NAME_ROOM];
+    char name[NAME_ROOM], retired[NAME_ROOM];
 };
 
 static void place_clear(struct place *p)
@@ -55,6 +57,8 @@ static sl_rc find_place(struct sl_home *h, const struct sl_vault *v, const uint8
     SL_TRY(sl_buf_put(&info, sl_view_of(roll), err));
     draw(ret, sl_buf_view(&info), name, sizeof name);
     sl_hex_write((struct sl_view){ name, sizeof name }, ret->name);
+    memcpy(ret->retired, ret->name, 2 * NAME_BYTES);
+    memcpy(ret->retired + 2 * NAME_BYTES, STATE_RETIRED, sizeof STATE_RETIRED);
     memcpy(ret->name + 2 * NAME_BYTES, ".grown", sizeof ".grown");
     SL_TRY(sl_home_folder(h, v, "state", &dir, err));
     sl_rc rc = sl_shelf_new(sl_home_os(h), dir, &ret->shelf, err);
@@ -74,6 +78,17 @@ static sl_rc keyed(const struct place *p, const uint8_t fresh[FRESH_BYTES], stru
     sl_aead_key(*ret, key);
     sl_wipe(key, sizeof key);
     return SL_OK;
+}
+
+/* SL_OK as well where there is no such file. */
+static sl_rc rename_file(const struct sl_os *os, const struct place *p, const char *from,
+                         const char *to, struct sl_err *err)
+{
+    int dir = sl_shelf_dir(p->shelf);
+
+    return os->renameat(os->self, dir, from, dir, to, true) == 0 || errno == ENOENT
+               ? SL_OK
+               : sl_fail_errno(err, _("cannot write to the home"));
 }
 
 /* ---- what nobody came back for ---- */
@@ -139,6 +154,9 @@ sl_rc sl_grown_get(struct sl_home *h, const struct sl_vault *v, const uint8_t ca
     SL_AUTO_FREE(aead) *open = NULL;
 
     SL_TRY(find_place(h, v, card, locker, roll, &p, err));
+    uint64_t bytes = 0;
+    if (sl_shelf_bytes(p.shelf, p.name, &bytes, NULL) == SL_E_MISSING)
+        SL_TRY(rename_file(sl_home_os(h), &p, p.retired, p.name, err));
     SL_TRY(sl_shelf_read(p.shelf, p.name, &file, err));
     if (file.len < FRONT_BYTES + SL_AEAD_TAG_BYTES || memcmp(file.at, MAGIC, MAGIC_BYTES) != 0)
         return SL_E_MISSING;
@@ -148,6 +166,16 @@ sl_rc sl_grown_get(struct sl_home *h, const struct sl_vault *v, const uint8_t ca
     if (!sl_aead_open(open, NONCE, (struct sl_view){ 0 }, sealed, len, sealed + len, sealed))
         return SL_E_MISSING;
     return sl_buf_put(ret, (struct sl_view){ sealed, len }, err);
+}
+
+sl_rc sl_grown_retire(struct sl_home *h, const struct sl_vault *v,
+                      const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                      const char *roll, struct sl_err *err)
+{
+    __attribute__((cleanup(place_clear))) struct place p = { 0 };
+
+    SL_TRY(find_place(h, v, card, locker, roll, &p, err));
+    return rename_file(sl_home_os(h), &p, p.name, p.retired, err);
 }
 
 sl_rc sl_grown_drop(struct sl_home *h, const struct sl_vault *v,

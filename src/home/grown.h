@@ -21,6 +21,10 @@ sl_rc sl_grown_put(struct sl_home *h, const struct sl_vault *v, const uint8_t ca
 sl_rc sl_grown_get(struct sl_home *h, const struct sl_vault *v, const uint8_t card[SL_SHA256_BYTES],
                    const struct sl_id *locker, const char *roll, struct sl_buf *ret,
                    struct sl_err *err);
+/* Leave it to sl_state_drop_retired(). Until then sl_grown_get() still finds it. */
+sl_rc sl_grown_retire(struct sl_home *h, const struct sl_vault *v,
+                      const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                      const char *roll, struct sl_err *err);
 /* Forget it; SL_OK as well where there is none. */
 sl_rc sl_grown_drop(struct sl_home *h, const struct sl_vault *v,
                     const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,

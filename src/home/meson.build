@@ -17,6 +17,7 @@ sources = files(
   'share.c',
   'state.c',
   'state_plain.c',
+  'state_retired.c',
   'strength.c',
   'vault.c',
 )

@@ -17,36 +17,18 @@
 #include "base/hex.h"
 #include "base/say.h"
 #include "crypto/aead.h"
-#include "home/state_inside.h"
-#include "shelf/shelf.h"
+#include "home/state_place.h"
 
-#define MAGIC_BYTES 8u
-#define FRESH_BYTES 32u /* of these the last are the roll's */
-#define OWN_BYTES   8u
-#define MARK_BYTES  (MAGIC_BYTES + FRESH_BYTES) /* no two files begin with the same */
 #define FRONT_BYTES (MARK_BYTES + STATE_PLAIN_BYTES + SL_AEAD_TAG_BYTES)
 #define FILE_ROOM   (FRONT_BYTES + SL_KEEPERS_MAX * SL_SLIP_BYTES)
 #define OWED_ROOM   (512u << 20)
-#define NAME_HEX    33u
-#define ROLL_BYTES  8u /* of a name: which roll, for who has the state key */
-#define ROLL_HEX    (2 * ROLL_BYTES + 1)
 #define LOCK_TRIES  16u
 
 static const uint8_t MAGIC[MAGIC_BYTES] = { 'S', 'L', 'S', 'T', 'A', 'T', 'E', '1' };
 
-struct sl_state_place {
-    const struct sl_os *os;
-    struct sl_shelf *shelf;
-    struct sl_fd lock;
-    struct sl_state_key key; /* borrowed from the vault */
-    uint8_t card[SL_SHA256_BYTES];
-    uint8_t mark[MARK_BYTES]; /* how the file began that was read or saved last; zero: none */
-    char file[ROLL_HEX + NAME_HEX + 8], lock_file[ROLL_HEX + NAME_HEX + 8];
-};
-
 /* The lock's file goes with the state: removed while the lock is held, so whoever locks it later
- * sees that it has no name any more (lock_place). */
-static void leave_place(struct sl_state_place *p)
+ * sees that it has no name any more (sl_state_place_lock). */
+void sl_state_place_leave(struct sl_state_place *p)
 {
     uint64_t bytes = 0;
 
@@ -59,7 +41,7 @@ void sl_state_place_free(struct sl_state_place *p)
 {
     if (p == NULL)
         return;
-    leave_place(p);
+    sl_state_place_leave(p);
     sl_shelf_free(p->shelf);
     sl_wipe(p->card, sizeof p->card);
     free(p);
@@ -100,6 +82,7 @@ static sl_rc name_place(struct sl_state_place *p, const struct sl_id *locker, co
     name_roll(&p->key, roll, front);
     (void)snprintf(p->file, sizeof p->file, "%s-%s.state", front, hex);
     (void)snprintf(p->lock_file, sizeof p->lock_file, "%s-%s.lock", front, hex);
+    (void)snprintf(p->retired_file, sizeof p->retired_file, "%s" STATE_RETIRED, hex);
     return SL_OK;
 }
 
@@ -258,7 +241,7 @@ static bool still_named(const struct sl_state_place *p)
 }
 
 /* *ret: false when another offload works there. */
-static sl_rc lock_place(struct sl_state_place *p, bool *ret, struct sl_err *err)
+sl_rc sl_state_place_lock(struct sl_state_place *p, bool *ret, struct sl_err *err)
 {
     for (unsigned tries = 0; tries < LOCK_TRIES; tries++) {
         int fd = p->os->open(p->os->self, sl_shelf_dir(p->shelf), p->lock_file,
@@ -294,8 +277,8 @@ static sl_rc open_states(struct sl_home *h, const struct sl_vault *v, struct sl_
 }
 
 /* `card` NULL: for who looks at files without opening them. */
-static sl_rc new_place(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
-                       struct sl_state_place **ret, struct sl_err *err)
+sl_rc sl_state_place_new(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
+                         struct sl_state_place **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(state_place) *p = calloc(1, sizeof *p);
 
@@ -308,6 +291,13 @@ static sl_rc new_place(struct sl_home *h, const struct sl_vault *v, const uint8_
     return SL_OK;
 }
 
+bool sl_state_has_file(const struct sl_state_place *p, const char *file)
+{
+    uint64_t bytes = 0;
+
+    return sl_shelf_bytes(p->shelf, file, &bytes, NULL) != SL_E_MISSING;
+}
+
 /* Go to the first place that nobody works on and that holds a state (`with_state`), or to the first
  * that nobody works on. *at_it: there is such a place. */
 static sl_rc choose_place(struct sl_state_place *p, const struct sl_id *locker, const char *roll,
@@ -317,11 +307,13 @@ static sl_rc choose_place(struct sl_state_place *p, const struct sl_id *locker, 
     for (unsigned slot = 0; slot < SL_STATE_SLOTS_MAX && !*at_it; slot++) {
         uint64_t bytes = 0;
         SL_TRY(name_place(p, locker, roll, slot, err));
-        if (with_state && sl_shelf_bytes(p->shelf, p->file, &bytes, NULL) == SL_E_MISSING)
+        if (with_state && !sl_state_has_file(p, p->file) && !sl_state_has_file(p, p->retired_file))
             continue;
-        SL_TRY(lock_place(p, at_it, err));
+        SL_TRY(sl_state_place_lock(p, at_it, err));
+        if (*at_it && with_state)
+            SL_TRY(sl_state_revive(p, err));
         if (*at_it && with_state && sl_shelf_bytes(p->shelf, p->file, &bytes, NULL) != SL_OK) {
-            leave_place(p); /* finished a moment ago */
+            sl_state_place_leave(p); /* finished a moment ago */
             *at_it = false;
         }
     }
@@ -338,7 +330,7 @@ sl_rc sl_state_open(struct sl_home *h, const struct sl_vault *v,
     SL_AUTO_FREE(state_place) *p = NULL;
     bool at_it = false;
 
-    SL_TRY(new_place(h, v, card, &p, err));
+    SL_TRY(sl_state_place_new(h, v, card, &p, err));
     assert(p != NULL);
     SL_TRY(choose_place(p, locker, roll, true, &at_it, err));
     if (!at_it)
@@ -380,16 +372,20 @@ bool sl_state_stands(const struct sl_state_place *p)
            memcmp(mark, p->mark, sizeof mark) == 0;
 }
 
-sl_rc sl_state_drop(struct sl_state_place *p, struct sl_err *err)
+sl_rc sl_state_drop_owed(struct sl_state_place *p, struct sl_err *err)
 {
     char owed[sizeof p->file];
 
-    sl_rc rc = sl_shelf_remove(p->shelf, p->file, err);
-    if (rc != SL_OK && rc != SL_E_MISSING)
-        return rc;
     owed_file(p, owed);
-    rc = sl_shelf_remove(p->shelf, owed, err);
+    sl_rc rc = sl_shelf_remove(p->shelf, owed, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
+}
+
+sl_rc sl_state_drop(struct sl_state_place *p, struct sl_err *err)
+{
+    sl_rc rc = sl_shelf_remove(p->shelf, p->retired ? p->retired_file : p->file, err);
+
+    return rc == SL_OK || rc == SL_E_MISSING ? sl_state_drop_owed(p, err) : rc;
 }
 
 /* ---- all states of a home ---- */
@@ -428,12 +424,12 @@ static sl_rc forget_one(struct sl_state_place *p, const char *name, bool dry_run
 
     (void)snprintf(p->file, sizeof p->file, "%s.state", name);
     (void)snprintf(p->lock_file, sizeof p->lock_file, "%s.lock", name);
-    SL_TRY(lock_place(p, &at_it, err));
+    SL_TRY(sl_state_place_lock(p, &at_it, err));
     if (!at_it)
         return sl_fail(err, SL_E_RETRY, _("an offload of this roll is under way"));
     sl_rc rc = dry_run ? SL_OK : sl_state_drop(p, err);
     *dropped += rc == SL_OK ? 1 : 0;
-    leave_place(p);
+    sl_state_place_leave(p);
     return rc;
 }
 
@@ -444,7 +440,7 @@ sl_rc sl_state_forget(struct sl_home *h, const struct sl_vault *v, const char *r
     struct forgetting f = { .count = 0 };
 
     *dropped = 0;
-    SL_TRY(new_place(h, v, NULL, &p, err));
+    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
     assert(p != NULL);
     name_roll(&v->state, roll, f.front);
     SL_TRY(sl_shelf_list(p->shelf, "", note_state, &f, err));
@@ -504,7 +500,7 @@ static sl_rc look_at_states(struct sl_home *h, const struct sl_vault *v, const c
 {
     SL_AUTO_FREE(state_place) *p = NULL;
 
-    SL_TRY(new_place(h, v, NULL, &p, err));
+    SL_TRY(sl_state_place_new(h, v, NULL, &p, err));
     assert(p != NULL);
     if (roll != NULL)
         name_roll(&v->state, roll, l->front);
@@ -563,7 +559,7 @@ sl_rc sl_state_other_name(struct sl_home *h, const struct sl_vault *v,
     SL_AUTO_FREE(state_place) *p = NULL;
 
     ret[0] = '\0';
-    SL_TRY(new_place(h, v, card, &p, err));
+    SL_TRY(sl_state_place_new(h, v, card, &p, err));
     assert(p != NULL);
     struct same same = { .place = p, .roll = roll, .name = ret };
     return sl_shelf_list(p->shelf, "", open_state, &same, err);

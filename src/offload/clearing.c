@@ -111,6 +111,8 @@ static sl_rc clear(struct offload *o, struct sl_verdict *v, struct deed *d, enum
         return SL_OK;
     o->in->voice->say(o->in->voice->who, SL_SAY_INFO,
                       _("the film is safe, and the card is being cleared: leave it in its reader"));
+    /* A cleared card cannot open its state, and a kill must not leave the roll "unfinished". */
+    (void)sl_state_retire(o->place, NULL);
     let_go(o);
     return sl_clear_run(&in, &d->now, &d->begun, err);
 }

@@ -30,8 +30,15 @@ void sl_copies_begin(struct offload *o)
     s->unproved = c->unproved;
     s->took = c->took;
     s->begun_s = c->begun_s;
-    o->reader.files = c->files;
-    o->reader.bytes = c->bytes;
+    sl_copies_count_earlier(o);
+}
+
+void sl_copies_count_earlier(struct offload *o)
+{
+    if (o->in->copies == NULL)
+        return;
+    o->reader.files = o->in->copies->chain->files;
+    o->reader.bytes = o->in->copies->chain->bytes;
 }
 
 bool sl_copies_grow(const struct offload *o)
@@ -70,7 +77,7 @@ static void note_chain(const struct offload *o, struct sl_roll_chain *ret)
     memcpy(ret->last_part, s->last_part, sizeof ret->last_part);
 }
 
-sl_rc sl_copies_end(struct offload *o, struct sl_err *err)
+void sl_copies_end(struct offload *o)
 {
     const struct owed *owed = (const struct owed *)o->owed.at;
     struct timespec now = { 0 };
@@ -84,7 +91,5 @@ sl_rc sl_copies_end(struct offload *o, struct sl_err *err)
         (void)sl_spool_date(o->spool, &owed[i].keeper, &name, YEAR_1980_S + since, NULL);
     }
     note_chain(o, o->in->copies->chain);
-    sl_rc rc = sl_state_drop(o->place, err);
-    (void)sl_spool_tidy(o->spool, NULL); /* what stays is only clutter */
-    return rc;
+    *o->in->copies->state = SL_TAKE(o->place);
 }

@@ -211,12 +211,14 @@ uint64_t sl_looks_bytes_each(const struct offload *o); /* that each keeper will 
 /* copies.c: a roll of small copies */
 /* It is begun, or gone on with after other runs. */
 void sl_copies_begin(struct offload *o);
+/* The roll's totals include the files of the runs before this one. */
+void sl_copies_count_earlier(struct offload *o);
 bool sl_copies_grow(const struct offload *o); /* this run does not end its roll */
 /* An earlier run has told of the folder at hand. */
 bool sl_copies_know_folder(const struct offload *o);
-/* All of it is at keepers or in the spool: it goes before what else waits there, and nothing is to
- * be remembered of it here but the chain. */
-sl_rc sl_copies_end(struct offload *o, struct sl_err *err);
+/* All of it is at keepers or in the spool: it goes before what else waits there. The caller
+ * gets the chain and the state. */
+void sl_copies_end(struct offload *o);
 
 /* clearing.c */
 /* Note which card it is, for whoever may clear it at the end. */
@@ -369,10 +371,10 @@ bool sl_offload_qualification(const struct offload *o, struct sl_qualification *
 /* Seats that have proved everything so far, and whose proofs others may take for a margin when the
  * card is formatted. */
 uint32_t sl_offload_proved(const struct offload *o);
-struct sl_proved_roll sl_offload_proofs(const struct offload *o); /* for whoever asks later */
-/* A run ended with *err: where the home's disk has no room for an object more, that is its kind. */
 /* Would the verdict be withheld now because too few keepers have proved the roll? */
 bool sl_offload_has_too_few(const struct offload *o);
+struct sl_proved_roll sl_offload_proofs(const struct offload *o); /* for whoever asks later */
+/* A run ended with *err: where the home's disk has no room for an object more, that is its kind. */
 void sl_offload_see_room(const struct offload *o, struct sl_err *err);
 
 /* memory.c: see an item of the first walk. Once earlier rolls were looked into: how many rooms the

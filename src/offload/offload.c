@@ -425,8 +425,10 @@ static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err
     }
     SL_TRY(sl_account_settle(o, err));
     SL_TRY(end_session(o, err));
-    if (o->in->copies != NULL)
-        return sl_copies_end(o, err);
+    if (o->in->copies != NULL) {
+        sl_copies_end(o);
+        return SL_OK;
+    }
     note_proofs(o);
     fill_numbers(o, v);
     sl_offload_judge(o, v);

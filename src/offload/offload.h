@@ -44,6 +44,7 @@ struct sl_offload_copies {
     bool grows;                  /* more is to come: the roll does not end with this run */
     const char *const *before;   /* paths that the chain's runs wrote: their folders are known */
     size_t before_count;
+    struct sl_state_place **state; /* gets the run's state, to be dropped once `chain` is saved */
 };
 
 struct sl_offload_in {

@@ -129,6 +129,7 @@ static sl_rc walk_again(struct offload *o, bool *agrees, struct sl_err *err)
 
     *agrees = false;
     r->compares = o->state.whole;
+    sl_copies_count_earlier(o);
     SL_TRY(sl_lists_begin(o, !r->compares, err));
     SL_TRY(sl_reports_begin(o, err));
     if (r->compares)

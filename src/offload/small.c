@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/say.h"
+#include "fleet/spool.h"
 #include "home/grown.h"
 #include "journal/load.h"
 #include "keeper/keeper.h"
@@ -37,7 +38,7 @@ static uint64_t hash_of(const struct sl_clip *c)
     return ret;
 }
 
-sl_rc sl_small_note(struct sl_small *s, struct sl_err *err)
+static sl_rc save_note(struct sl_small *s, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_GROWN_BYTES_MAX);
     struct note note;
@@ -54,6 +55,26 @@ sl_rc sl_small_note(struct sl_small *s, struct sl_err *err)
     }
     return sl_grown_put(s->in.home, s->in.vault, s->identity,
                         &s->in.vault->lockers[s->in.locker].id, s->roll, sl_buf_view(&text), err);
+}
+
+static void tidy_spool(const struct sl_small *s)
+{
+    SL_AUTO_FREE(spool) *spool = NULL;
+
+    if (sl_spool_open(s->in.home, s->in.vault, &spool, NULL) == SL_OK)
+        (void)sl_spool_tidy(spool, NULL); /* what stays is only clutter */
+}
+
+/* In this order, a run that is killed finds the note or the state, and sends nothing twice. */
+sl_rc sl_small_note(struct sl_small *s, struct sl_err *err)
+{
+    SL_AUTO_FREE(state_place) *state = SL_TAKE(s->state);
+
+    SL_TRY(save_note(s, err));
+    if (state != NULL)
+        SL_TRY(sl_state_drop(state, err));
+    tidy_spool(s);
+    return SL_OK;
 }
 
 static void recall(struct sl_small *s)
@@ -251,6 +272,7 @@ void sl_small_free(struct sl_small *s)
 {
     if (s == NULL)
         return;
+    sl_state_place_free(s->state);
     sl_clips_clear(&s->clips);
     free(s->done);
     free(s->before);
@@ -275,8 +297,8 @@ sl_rc sl_small_write(struct sl_small *s, const struct sl_picked_file *files, siz
     bool needs_card = count > 0 && files[0].from != NULL;
     SL_TRY(sl_picked_new(s->in.os, needs_card ? s->in.card : "/", files, count, now.tv_sec, &card,
                          err));
-    struct sl_offload_copies copies = { sl_picked_os(card), &s->chain, grows, s->before,
-                                        s->before_count };
+    struct sl_offload_copies copies = { sl_picked_os(card), &s->chain,       grows,
+                                        s->before,          s->before_count, &s->state };
     struct sl_verdict *unused = calloc(1, sizeof *unused);
     SL_TRY(sl_have(unused, err));
     s->in.copies = &copies;
@@ -328,7 +350,6 @@ void sl_small_first(struct sl_small *s)
 
 void sl_small_end(struct sl_small *s, bool held)
 {
-    const struct sl_id *locker = &s->in.vault->lockers[s->in.locker].id;
     unsigned dropped = 0;
     bool all = true;
 
@@ -340,6 +361,16 @@ void sl_small_end(struct sl_small *s, bool held)
         (void)sl_small_note(s, NULL);
     if (held) /* of a run that was killed while it wrote copies: nobody can go on with it */
         (void)sl_state_forget(s->in.home, s->in.vault, s->roll, false, &dropped, NULL);
-    if (held && all)
+    s->complete = held && all;
+}
+
+void sl_small_forget(struct sl_small *s, bool retire)
+{
+    const struct sl_id *locker = &s->in.vault->lockers[s->in.locker].id;
+
+    if (!s->complete)
+        return;
+    if (!retire ||
+        sl_grown_retire(s->in.home, s->in.vault, s->identity, locker, s->roll, NULL) != SL_OK)
         (void)sl_grown_drop(s->in.home, s->in.vault, s->identity, locker, s->roll, NULL);
 }

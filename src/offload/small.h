@@ -27,6 +27,9 @@ void sl_small_first(struct sl_small *s);
  * the vault. Clips that have none in the end are named. */
 void sl_small_make(struct sl_small *s);
 
-/* The card's offload is over; where it is `held`, and every clip has its small copy, nothing is to
- * be remembered. */
+/* The card's offload is over. Where it is `held`, the roll of proxy clips ends too. */
 void sl_small_end(struct sl_small *s, bool held);
+
+/* The verdict was delivered. If the card is held and every clip has its proxy, remove the record of
+ * which ones were sent, or `retire` it as sl_state_retire() does. */
+void sl_small_forget(struct sl_small *s, bool retire);

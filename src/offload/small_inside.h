@@ -24,11 +24,13 @@ struct sl_small {
     const char *held_as; /* the card's own roll */
     char roll[SL_ALIAS_MAX + 1];
     struct sl_roll_chain chain;
-    bool ended; /* the chain's roll has its last part */
+    bool ended;                   /* the chain's roll has its last part */
+    bool complete;                /* the card is held, and every clip has its proxy */
+    struct sl_state_place *state; /* of the last run, until sl_small_note() */
 };
 
 /* Write these files into the roll; `grows`: more is to come. */
 sl_rc sl_small_write(struct sl_small *s, const struct sl_picked_file *files, size_t count,
                      bool grows, struct sl_err *err);
-/* Keep what a killed run would need to know. */
+/* After each sl_small_write(): keep what a killed run would need to know. */
 sl_rc sl_small_note(struct sl_small *s, struct sl_err *err);
