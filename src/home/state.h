@@ -107,9 +107,9 @@ bool sl_state_stands(const struct sl_state_place *p);
 /* The roll is safe: nothing needs to be remembered. The place stays locked until it is freed; the
  * lock's file goes with it. */
 sl_rc sl_state_drop(struct sl_state_place *p, struct sl_err *err);
-/* The user was told that the roll is safe. Rename its state, durably, so that it no longer counts as
- * unfinished and its file name no longer depends on the roll's name alone. The same offload still
- * finds it, until sl_state_drop_retired(). */
+/* The user was told that the roll is safe. Rename its state, durably, so that it no longer counts
+ * as unfinished and its file name no longer has the roll's tag. The same offload still finds it,
+ * until sl_state_drop_retired(). */
 sl_rc sl_state_retire(struct sl_state_place *p, struct sl_err *err);
 /* Remove all retired files of this production, also those of earlier runs, and lock files that a
  * kill left behind. Not durable. */
