@@ -72,8 +72,8 @@ struct sl_record_line {
     int64_t day;        /* on which that was, by its own word: seconds since 1970 */
     int64_t dated;      /* since when two authorities know it; 0: they do not */
     bool sorted;        /* somebody has */
-    /* Somebody else wrote another text under the same id: nobody can tell which was meant, and
-     * neither leaves. */
+    /* Somebody else wrote another text under the same id: this one does not leave, unless it
+     * was sorted by its whole name, or before the other was written. */
     bool twice;
     bool believed; /* its author may write, and was not taken back */
     struct sl_record_sorted as;

@@ -10,6 +10,7 @@
 #include "api/keepers.h"
 #include "base/say.h"
 #include "desk/access.h"
+#include "desk/added_keepers.h"
 #include "desk/moved.h"
 #include "desk/rights.h"
 #include "desk/scribe.h"
@@ -18,25 +19,31 @@
 #include "people/begun.h"
 #include "people/everybody.h"
 
-/* The next shard number that no keeper has, in the vault or in any session. */
+/* The lowest shard number that no keeper has, in the vault or in any session. Any key can name
+ * every number in its sessions; then one that no trusted session has, or at last any that is free
+ * in the vault, will do (DEED-18). */
 static sl_rc draw_shard(const struct sl_vault *v, const struct sl_journal *j, uint8_t *ret,
                         struct sl_err *err)
 {
-    bool taken[256] = { false };
+    enum { FREE, IN_A_SESSION, IN_A_TRUSTED_SESSION, WITH_FOOTAGE, IN_THE_VAULT };
+    uint8_t use[256] = { FREE };
     unsigned number = 0;
 
-    for (size_t i = 0; i < v->keeper_count; i++)
-        taken[v->keepers[i].shard] = true;
-    for (size_t n = 0; n < j->session_count; n++) {
-        const struct sl_journal_session s = sl_session_at(j, n);
+    for (size_t n = 0; n < j->entry_count; n++) {
+        const struct sl_journal_entry e = sl_entry_at(j, n);
+        const struct sl_journal_session s = sl_session_at(j, e.session);
+        const uint8_t level = e.belief != SL_BELIEF_YES ? IN_A_SESSION
+                              : e.kind != SL_ENTRY_PART ? IN_A_TRUSTED_SESSION
+                                                        : WITH_FOOTAGE;
         for (size_t i = 0; i < s.explained.seat_count && s.role != 0; i++)
-            taken[s.explained.seats[i].shard] = true;
+            if (use[s.explained.seats[i].shard] < level)
+                use[s.explained.seats[i].shard] = level;
     }
     SL_TRY(sl_journal_sound(j, err));
-    while (number < 256 && taken[number])
-        number++;
-    if (number == 256)
-        return sl_fail(err, SL_E_USAGE, _("every shard number was given to a keeper already"));
+    for (size_t i = 0; i < v->keeper_count; i++)
+        use[v->keepers[i].shard] = IN_THE_VAULT;
+    for (unsigned i = 1; i < 256; i++)
+        number = use[i] < use[number] ? i : number;
     *ret = (uint8_t)number;
     return SL_OK;
 }
@@ -59,7 +66,7 @@ static sl_rc read_words(struct sl *sl, const struct sl_keeper_add *job, struct s
 
 /* Into the open vault: its last place, which the caller takes back where nothing comes of it. */
 static sl_rc plan(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault *v,
-                  const struct sl_journal *j, const struct sl_keeper_info *spec, struct sl_err *err)
+                  const struct sl_keeper_info *spec, struct sl_err *err)
 {
     const struct sl_keeper_kind *kind = NULL;
     size_t place = v->keeper_count;
@@ -73,7 +80,6 @@ static sl_rc plan(struct sl *sl, const struct sl_keeper_add *job, struct sl_vaul
     SL_TRY(sl_access_pin(sl, &job->at, v, place, err));
     sl_access_warn_of_disk(sl, &v->keepers[place]);
     sl_id_draw(&v->keepers[place].id);
-    SL_TRY(draw_shard(v, j, &v->keepers[place].shard, err));
     v->keeper_count++;
     return SL_OK;
 }
@@ -199,8 +205,11 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     if (known) {
         SL_TRY(same_place(open.vault, place, &spec, err));
     } else {
+        SL_TRY(draw_shard(open.vault, j, &spec.shard, err));
+        if (open.vault->keeper_count == SL_KEEPERS_MAX)
+            SL_TRY(sl_added_keepers_make_room(sl, &open, j, err));
         place = open.vault->keeper_count;
-        SL_TRY(plan(sl, job, open.vault, j, &spec, err));
+        SL_TRY(plan(sl, job, open.vault, &spec, err));
         SL_TRY(sl_moved_apart(sl, open.vault, place, err));
     }
     if (job->dry_run)

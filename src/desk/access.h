@@ -39,9 +39,3 @@ void sl_access_warn(struct sl *sl, const struct sl_vault *v);
 
 /* Are these words in their one form, and none of the writing part's own (DEED-14)? */
 bool sl_access_is_readers(struct sl_view words);
-
-/* Show the keepers that the maker added (KEEPER) and this vault does not know yet, and keep them in
- * the home, for whoever opens it next. What cannot be taken up, or kept, is said. SL_E_SYSTEM: out
- * of memory. */
-sl_rc sl_access_take_keepers(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
-                             struct sl_err *err);

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'access.c',
+  'added_keepers.c',
   'files.c',
+  'keeper_claims.c',
   'moved.c',
   'namesakes.c',
   'office.c',

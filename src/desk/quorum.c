@@ -12,6 +12,7 @@
 #include "format/deeds.h"
 #include "home/keys.h"
 #include "journal/orders.h"
+#include "journal/who.h"
 #include "quorum/answer.h"
 
 sl_rc sl_vault_first_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
@@ -49,21 +50,36 @@ static bool is_it(const struct sl_sealed_locker *l, const struct sl_id *id, uint
     return sl_id_same(&l->locker, id) && l->epoch == epoch;
 }
 
+/* An administrator can write any id into a LOCKER entry. So a statement, whose id nobody can
+ * choose, comes first; then the founding's own entry; then the smaller hash. */
 static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint32_t epoch,
                           struct sl_sealed_locker *ret, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->words.count; i++) {
+    const struct sl_journal_entry *best = NULL;
+
+    if (sl_texts_find(j, locker, ret) && is_it(ret, locker, epoch))
+        return SL_OK;
+    for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
         struct sl_locker_deed deed;
-        if (j->words.at[i].kind != SL_ENTRY_LOCKER || j->words.at[i].belief != SL_BELIEF_YES)
+        struct sl_sealed_locker one;
+        if (e->kind != SL_ENTRY_LOCKER || e->belief != SL_BELIEF_YES)
             continue;
-        SL_TRY(sl_journal_care(j, &j->words.at[i], &body, err));
-        if (sl_locker_deed_read(sl_buf_view(&body), &deed, NULL) == SL_OK &&
-            deed.purpose == SL_LOCKER_REAL && sl_locker_read(deed.sealed, ret, NULL) == SL_OK &&
-            is_it(ret, locker, epoch))
+        SL_TRY(sl_journal_care(j, e, &body, err));
+        if (sl_locker_deed_read(sl_buf_view(&body), &deed, NULL) != SL_OK ||
+            deed.purpose != SL_LOCKER_REAL || sl_locker_read(deed.sealed, &one, NULL) != SL_OK ||
+            !is_it(&one, locker, epoch))
+            continue;
+        if (sl_journal_is_founding(j, e->session)) {
+            *ret = one;
             return SL_OK;
+        }
+        if (sl_entry_wins_tie(e, best)) {
+            best = e;
+            *ret = one;
+        }
     }
-    if (sl_texts_find(j, locker, ret) && is_it(ret, locker, epoch))
+    if (best != NULL)
         return SL_OK;
     SL_TRY(sl_journal_sound(j, err));
     return sl_fail(

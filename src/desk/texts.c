@@ -5,22 +5,17 @@
 #include "desk/texts.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/hex.h"
 #include "base/say.h"
 #include "format/deeds.h"
+#include "format/telling.h"
 #include "home/opened.h"
 
-#define NAME_BYTES 4u /* of the id, in a name */
-
-void sl_texts_name(const struct sl_id *id, char ret[SL_TEXT_NAME])
-{
-    char hex[SL_HEX_TEXT(NAME_BYTES) + 1] = "";
-
-    sl_hex_write((struct sl_view){ id->bytes, NAME_BYTES }, hex);
-    (void)snprintf(ret, SL_TEXT_NAME, "text-%s", hex);
-}
+#define PREFIX     "text-"
+#define NAME_BYTES 4u /* of the id, in a short name */
 
 sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                    struct sl_sealed_locker *ret, struct sl_err *err)
@@ -32,16 +27,117 @@ sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                         : sl_fail(err, SL_E_MISSING, _("no trustee can open this text"));
 }
 
+/* Whether entry `index` is a trusted statement; *key is its sealed key then. */
+static bool is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key)
+{
+    const struct sl_journal_entry e = sl_entry_at(j, index);
+
+    return e.kind == SL_ENTRY_TELLING && e.belief == SL_BELIEF_YES && !e.unread &&
+           sl_texts_key(j, &e, key, NULL) == SL_OK;
+}
+
+/* An id belongs to one session (TELL-3); of several keys there, the first counts. */
 bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_sealed_locker *ret)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.kind == SL_ENTRY_TELLING && e.belief == SL_BELIEF_YES && !e.unread &&
-            sl_texts_key(j, &e, ret, NULL) == SL_OK && sl_id_same(&ret->locker, id))
+    struct sl_sealed_locker key;
+    struct sl_journal_entry e;
+    struct sl_id its;
+
+    for (size_t i = 0; i < j->session_count; i++) {
+        sl_telling_key_id(sl_session_at(j, i).explained.session, &its);
+        if (!sl_id_same(&its, id))
+            continue;
+        for (struct sl_session_walk w = sl_session_walk(j, i); sl_session_next(&w, &e);) {
+            if (!is_statement(j, e.index, &key))
+                continue;
+            *ret = key;
             return true;
+        }
     }
     return false;
 }
+
+/* ---- names ---- */
+
+static int by_id(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct sl_id));
+}
+
+void sl_text_ids_clear(struct sl_text_ids *ids)
+{
+    free(ids->at);
+    *ids = (struct sl_text_ids){ 0 };
+}
+
+sl_rc sl_text_ids_read(struct sl_journal *j, struct sl_text_ids *ret, struct sl_err *err)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < j->entry_count; i++) {
+        struct sl_sealed_locker key;
+        void *at = ret->at;
+        if (!is_statement(j, i, &key))
+            continue;
+        SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
+        ret->at = at;
+        ret->at[ret->count++] = key.locker;
+    }
+    if (ret->count > 0)
+        qsort(ret->at, ret->count, sizeof *ret->at, by_id);
+    for (size_t i = 0; i < ret->count; i++)
+        if (count == 0 || !sl_id_same(&ret->at[count - 1], &ret->at[i]))
+            ret->at[count++] = ret->at[i];
+    ret->count = count;
+    return sl_journal_sound(j, err);
+}
+
+static void write_name(const struct sl_id *id, size_t bytes, char ret[SL_TEXT_NAME])
+{
+    char hex[SL_HEX_TEXT(SL_ID_BYTES) + 1] = "";
+
+    sl_hex_write((struct sl_view){ id->bytes, bytes }, hex);
+    (void)snprintf(ret, SL_TEXT_NAME, PREFIX "%.32s", hex);
+}
+
+void sl_texts_name(const struct sl_text_ids *all, const struct sl_id *id, char ret[SL_TEXT_NAME])
+{
+    size_t alike = 0;
+
+    for (size_t i = 0; i < all->count; i++)
+        alike += memcmp(all->at[i].bytes, id->bytes, NAME_BYTES) == 0 ? 1 : 0;
+    write_name(id, alike > 1 ? SL_ID_BYTES : NAME_BYTES, ret);
+}
+
+/* TELL-12: a writer can try session keys until eight digits are those of another's statement. */
+static sl_rc find_named(const struct sl_text_ids *all, const char *name, struct sl_id *ret,
+                        struct sl_err *err)
+{
+    const size_t len = strlen(name);
+    size_t count = 0;
+
+    for (size_t i = 0; i < all->count && len >= strlen(PREFIX) + SL_HEX_TEXT(NAME_BYTES); i++) {
+        char whole[SL_TEXT_NAME];
+        write_name(&all->at[i], SL_ID_BYTES, whole);
+        if (strncmp(whole, name, len) != 0)
+            continue;
+        *ret = all->at[i];
+        count++;
+    }
+    if (count == 1)
+        return SL_OK;
+    if (count > 1)
+        return sl_fail(err, SL_E_USAGE,
+                       _("%zu statements are called '%s'\n"
+                         "  for their authors and whole names, see: safelight record list"),
+                       count, name);
+    return sl_fail(err, SL_E_MISSING,
+                   _("no text that trustees can open is called '%s'\n"
+                     "  see: safelight record list"),
+                   sl_show(name).text);
+}
+
+/* ---- among the lockers ---- */
 
 /* What was asked for it before the vault knew it. */
 static sl_rc know_requests(struct sl_journal *j, const struct sl_locker_info *l, int locker,
@@ -61,9 +157,8 @@ static sl_rc know_requests(struct sl_journal *j, const struct sl_locker_info *l,
     return SL_OK;
 }
 
-/* *opened: this home has its key. */
 static sl_rc add(struct sl_vault_open *o, const struct sl_sealed_locker *key, const char *name,
-                 bool *opened, struct sl_err *err)
+                 struct sl_err *err)
 {
     struct sl_vault *v = o->vault;
     int at = (int)v->locker_count;
@@ -76,44 +171,43 @@ static sl_rc add(struct sl_vault_open *o, const struct sl_sealed_locker *key, co
     (void)snprintf(l->alias, sizeof l->alias, "%s", name);
     SL_TRY(sl_age_recipient_read(sl_view_of(key->recipient), &l->recipient, err));
     v->locker_identities[at] = NULL;
-    *opened = sl_opened_load(o->home, v, at, &v->locker_identities[at], NULL) == SL_OK &&
-              v->locker_identities[at] != NULL;
+    (void)sl_opened_load(o->home, v, at, &v->locker_identities[at], NULL);
     v->locker_count++;
     return SL_OK;
 }
 
-static void drop_last(struct sl_vault *v)
+/* A statement that was not opened here takes no place, and its key is not even parsed: whatever
+ * anybody writes, the record can still be read and sorted. */
+static sl_rc take_opened(struct sl_vault_open *o, struct sl_journal *j,
+                         const struct sl_text_ids *all, struct sl_err *err)
 {
-    v->locker_count--;
-    sl_age_identity_free(SL_TAKE(v->locker_identities[v->locker_count]));
+    for (size_t i = 0; i < all->count; i++) {
+        struct sl_sealed_locker key;
+        char name[SL_TEXT_NAME];
+        if (sl_vault_locker_of(o->vault, &all->at[i], 0) >= 0 ||
+            !sl_opened_has_key(o->home, o->vault, &all->at[i], 0) ||
+            !sl_texts_find(j, &all->at[i], &key))
+            continue;
+        sl_texts_name(all, &key.locker, name);
+        SL_TRY(add(o, &key, name, err));
+    }
+    return sl_journal_sound(j, err);
 }
 
 sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *name,
                     struct sl_err *err)
 {
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        struct sl_sealed_locker key;
-        char its[SL_TEXT_NAME];
-        bool opened = false;
-        if (e.kind != SL_ENTRY_TELLING || e.belief != SL_BELIEF_YES || e.unread ||
-            sl_texts_key(j, &e, &key, NULL) != SL_OK)
-            continue;
-        sl_texts_name(&key.locker, its);
-        if ((name != NULL && strcmp(name, its) != 0) ||
-            sl_vault_locker_of(o->vault, &key.locker, key.epoch) >= 0)
-            continue;
-        SL_TRY(add(o, &key, its, &opened, err));
-        if (name != NULL)
-            return know_requests(j, &o->vault->lockers[o->vault->locker_count - 1],
-                                 (int)o->vault->locker_count - 1, err);
-        if (!opened)
-            drop_last(o->vault);
-    }
-    SL_TRY(sl_journal_sound(j, err));
-    return name == NULL ? SL_OK
-                        : sl_fail(err, SL_E_MISSING,
-                                  _("no text that trustees can open is called '%s'\n"
-                                    "  see: safelight record list"),
-                                  sl_show(name).text);
+    SL_AUTO_CLEAR(text_ids) all = { 0 };
+    struct sl_sealed_locker key;
+    struct sl_id id;
+
+    SL_TRY(sl_text_ids_read(j, &all, err));
+    if (name == NULL)
+        return take_opened(o, j, &all, err);
+    SL_TRY(find_named(&all, name, &id, err));
+    if (!sl_texts_find(j, &id, &key))
+        return sl_fail(err, SL_E_RETRY, _("no keeper gives '%s' now"), name);
+    SL_TRY(add(o, &key, name, err));
+    const int place = (int)o->vault->locker_count - 1;
+    return know_requests(j, &o->vault->lockers[place], place, err);
 }

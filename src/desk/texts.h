@@ -9,10 +9,18 @@
 #include "desk/vault.h"
 #include "quorum/locker.h"
 
-#define SL_TEXT_NAME 14u /* "text-1a2b3c4d" and NUL */
+#define SL_TEXT_NAME 38u /* "text-", the 32 digits of an id and NUL */
 
-/* By which people ask for it. */
-void sl_texts_name(const struct sl_id *id, char ret[SL_TEXT_NAME]);
+struct sl_text_ids { /* of all trusted statements; sorted, each once */
+    struct sl_id *at;
+    size_t count, room;
+};
+/* The caller clears *ret, after a failure too. */
+sl_rc sl_text_ids_read(struct sl_journal *j, struct sl_text_ids *ret, struct sl_err *err);
+void sl_text_ids_clear(struct sl_text_ids *ids);
+
+/* By which people ask for it: eight digits, or all where another statement has the same eight. */
+void sl_texts_name(const struct sl_text_ids *all, const struct sl_id *id, char ret[SL_TEXT_NAME]);
 /* The sealed key of a text in the journal. SL_E_MISSING: it has none. */
 sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                    struct sl_sealed_locker *ret, struct sl_err *err);
@@ -20,6 +28,6 @@ sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
 bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_sealed_locker *ret);
 
 /* Take up the text of that name; NULL: all that were opened in this home. SL_E_MISSING: there is
- * none of that name. */
+ * none of that name. SL_E_USAGE: it fits several (TELL-12). */
 sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *name,
                     struct sl_err *err);

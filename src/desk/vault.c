@@ -10,6 +10,7 @@
 
 #include "base/say.h"
 #include "desk/access.h"
+#include "desk/added_keepers.h"
 #include "desk/files.h"
 #include "desk/moved.h"
 #include "desk/namesakes.h"
@@ -327,7 +328,7 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
     sl_namesakes_tell(sl, j);
     SL_TRY(take_grants(sl, o, j, &taken, err));
     SL_TRY(sl_rights_take(sl, o, j, &taken, err));
-    SL_TRY(sl_access_take_keepers(sl, o, j, err));
+    SL_TRY(sl_added_keepers_take(sl, o, j, patience, err));
     sl_office_take(sl, o, j);
     if (patience != SL_PATIENCE_GLANCE)
         sl_moved_take(sl, o, j, &taken);

@@ -15,12 +15,17 @@
 
 static const char CLOSED[] = "closed"; /* in the place of an identity */
 
-static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
+static void name_by_id(const struct sl_id *locker, uint32_t epoch, char ret[NAME_ROOM])
 {
     char id[SL_FOLDER_TEXT];
 
-    sl_id_text(&v->lockers[locker].id, id);
-    (void)snprintf(ret, NAME_ROOM, "%s-%u", id, v->lockers[locker].epoch);
+    sl_id_text(locker, id);
+    (void)snprintf(ret, NAME_ROOM, "%s-%u", id, epoch);
+}
+
+static void name_of(const struct sl_vault *v, int locker, char ret[NAME_ROOM])
+{
+    name_by_id(&v->lockers[locker].id, v->lockers[locker].epoch, ret);
 }
 
 static sl_rc judge(const struct sl_vault *v, int locker, const struct sl_age_identity *identity,
@@ -68,6 +73,17 @@ sl_rc sl_opened_load(struct sl_home *h, const struct sl_vault *v, int locker,
     SL_TRY(judge(v, locker, identity, err));
     *ret = SL_TAKE(identity);
     return SL_OK;
+}
+
+bool sl_opened_has_key(struct sl_home *h, const struct sl_vault *v, const struct sl_id *locker,
+                       uint32_t epoch)
+{
+    SL_AUTO_FREE(secret) *text = NULL;
+    char name[NAME_ROOM];
+
+    name_by_id(locker, epoch, name);
+    return sl_drawer_get(h, v, SL_DRAWER_OPEN, name, &text, NULL) == SL_OK &&
+           !sl_view_is(sl_secret_expose(text), CLOSED);
 }
 
 /* ---- closing ---- */

@@ -16,6 +16,9 @@ sl_rc sl_opened_keep(struct sl_home *h, const struct sl_vault *v, int locker,
  * caller owns it. */
 sl_rc sl_opened_load(struct sl_home *h, const struct sl_vault *v, int locker,
                      struct sl_age_identity **ret, struct sl_err *err);
+/* Whether the drawer has a key for a locker that need not be in the vault. */
+bool sl_opened_has_key(struct sl_home *h, const struct sl_vault *v, const struct sl_id *locker,
+                       uint32_t epoch);
 
 /* Forget its key and remember that it was closed, in one step. */
 sl_rc sl_opened_close(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);

@@ -104,3 +104,7 @@ struct sl_words { /* entries that were read, believed or not, in memory and with
 sl_rc sl_words_read(const struct sl_journal *j, uint32_t kinds, struct sl_words *ret,
                     struct sl_err *err);
 void sl_words_clear(struct sl_words *w);
+/* Whether `e` has a smaller hash than `best`, or `best` is NULL. Both are of some `struct
+ * sl_words`. Use it to choose among equal entries: their order in the journal is the order of
+ * reading, which a writer controls. */
+bool sl_entry_wins_tie(const struct sl_journal_entry *e, const struct sl_journal_entry *best);

@@ -12,6 +12,7 @@ sources = files(
   'flood_passed.c',
   'heads.c',
   'judge.c',
+  'keeper_use.c',
   'listing.c',
   'load.c',
   'memory.c',

@@ -4,6 +4,7 @@
  */
 #include "journal/silence.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/say.h"
@@ -29,24 +30,66 @@ static struct sl_silence_session *find(struct sl_silence *s, const uint8_t *sess
     return new;
 }
 
+/* Where the key is among the authors, or belongs. */
+static size_t place_of(const struct sl_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    size_t low = 0, high = w->author_count;
+
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2;
+        if (memcmp(w->authors[middle], key, SL_SIGN_PUBLIC_BYTES) < 0)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
 static bool is_author(const struct sl_wait *w, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    for (size_t i = 0; i < w->author_count; i++)
-        if (sl_journal_same_key(w->authors[i], key))
-            return true;
-    return false;
+    const size_t place = place_of(w, key);
+
+    return place < w->author_count && sl_journal_same_key(w->authors[place], key);
 }
 
-void sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days)
+sl_rc sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
+                  struct sl_err *err)
 {
-    if (days == 0)
-        return;
+    void *at = w->authors;
+
+    if (days > 0 && !is_author(w, author)) {
+        const size_t place = place_of(w, author);
+        SL_TRY(sl_grow(&at, w->author_count, &w->author_room, sizeof *w->authors, err));
+        w->authors = at;
+        memmove(w->authors + place + 1, w->authors + place,
+                (w->author_count++ - place) * sizeof *w->authors);
+        w->authors[place] = author;
+    }
     w->days = days > w->days ? days : w->days;
-    if (w->author_count < SL_WAIT_AUTHORS_MAX && !is_author(w, author))
-        w->authors[w->author_count++] = author;
+    return SL_OK;
 }
 
-/* Whether a believed entry of an author's is there that was not there before. */
+void sl_wait_clear(struct sl_wait *w)
+{
+    free(w->authors);
+    *w = (struct sl_wait){ 0 };
+}
+
+static uint64_t fingerprint(const uint8_t session[SL_SESSION_BYTES], uint32_t entries)
+{
+    uint8_t both[SL_SESSION_BYTES + sizeof entries], hash[SL_SHA256_BYTES];
+    uint64_t ret = 0;
+
+    memcpy(both, session, SL_SESSION_BYTES);
+    memcpy(both + SL_SESSION_BYTES, &entries, sizeof entries);
+    sl_sha256_of((struct sl_view){ both, sizeof both }, hash);
+    memcpy(&ret, hash, sizeof ret);
+    return ret;
+}
+
+/* Whether a believed entry of an author's is there that was not there before. VIGIL-5: counting the
+ * entries that do not fit the table would not do. Once somebody's junk is revoked or hidden, the
+ * count would stay below its highest value however much a living author wrote. */
 static bool hears(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w)
 {
     uint64_t rest = 0;
@@ -60,16 +103,15 @@ static bool hears(struct sl_silence *s, const struct sl_journal *j, const struct
         uint32_t entries = number < UINT32_MAX ? (uint32_t)number + 1 : UINT32_MAX;
         struct sl_silence_session *was = find(s, one.explained.session);
         if (was == NULL) {
-            rest += entries;
+            rest += fingerprint(one.explained.session, entries);
         } else if (was->entries < entries) {
             was->entries = entries;
             ret = true;
         }
     }
-    if (rest <= s->rest)
-        return ret;
+    ret |= rest != s->rest;
     s->rest = rest;
-    return true;
+    return ret;
 }
 
 static bool most_answered(const struct sl_journal *j)

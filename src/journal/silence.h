@@ -15,7 +15,7 @@
  *   8       the first look, seconds since 1970 by the home's clock
  *   8       the last one
  *   8       seconds of silence
- *   8       entries of the author's sessions that are not below
+ *   8       fingerprint of the authors' sessions that are not below; 0: there are none
  *   12 each the first 8 bytes of a session, how many entries of it were seen (4)
  */
 #pragma once
@@ -34,7 +34,7 @@ struct sl_silence { /* all zero: there was no look yet */
     int64_t first, last;
     uint64_t seconds;
     /* What was seen of the author: keepers that roll back, and give it again, are no sign of life.
-     * Who has more sessions than that is counted by the sum of the others. */
+     * Sessions that do not fit here share one fingerprint; any change of it ends the silence. */
     uint64_t rest;
     size_t session_count;
     struct sl_silence_session {
@@ -43,16 +43,16 @@ struct sl_silence { /* all zero: there was no look yet */
     } sessions[SL_SILENCE_SESSIONS_MAX];
 };
 
-#define SL_WAIT_AUTHORS_MAX 16u
-
 /* What the journal says of a text's wait. Each who asked for one has to be silent: nobody's word
- * takes the place of another's. Of more than there is room for, the first count. */
+ * takes the place of another's (VIGIL-5). */
 struct sl_wait {
     unsigned days; /* the longest; 0: it waits for nothing */
-    size_t author_count;
-    const uint8_t *authors[SL_WAIT_AUTHORS_MAX]; /* keys, borrowed from the journal */
+    size_t author_count, author_room;
+    const uint8_t **authors; /* keys, borrowed from the journal; sorted, each once */
 };
-void sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days);
+sl_rc sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
+                  struct sl_err *err);
+void sl_wait_clear(struct sl_wait *w);
 
 /* A look at the journal, at `now` by this machine's clock. It counts only where that is sound. */
 void sl_silence_look(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w,

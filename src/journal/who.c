@@ -107,6 +107,13 @@ bool sl_journal_alias_taken(const struct sl_journal *j, const char *alias, enum 
     return false;
 }
 
+bool sl_journal_is_founding(const struct sl_journal *j, size_t session)
+{
+    const size_t first = sl_journal_find(j, session, 0);
+
+    return first < j->entry_count && sl_entry_at(j, first).founds;
+}
+
 size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t number)
 {
     return sl_journal_find(j, session, number);

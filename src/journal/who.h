@@ -21,6 +21,8 @@ bool sl_journal_alias_taken(const struct sl_journal *j, const char *alias, enum 
  * the session. entry_count where the founding did. */
 size_t sl_journal_named_by(const struct sl_journal *j, size_t session);
 
+/* Whether the production was founded in that session. */
+bool sl_journal_is_founding(const struct sl_journal *j, size_t session);
 /* The index of the entry of that session and number; entry_count: there is none. */
 size_t sl_journal_entry(const struct sl_journal *j, size_t session, uint64_t number);
 /* Since when it is known that others had seen each session, by its index: the earliest time that an

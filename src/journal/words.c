@@ -53,3 +53,8 @@ void sl_words_clear(struct sl_words *w)
     free(w->says);
     *w = (struct sl_words){ 0 };
 }
+
+bool sl_entry_wins_tie(const struct sl_journal_entry *e, const struct sl_journal_entry *best)
+{
+    return best == NULL || memcmp(e->says->hash, best->says->hash, sizeof e->says->hash) < 0;
+}

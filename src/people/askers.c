@@ -52,7 +52,7 @@ static int newer_first(const struct sl_asked_row *x, const struct sl_asked_row *
 {
     if (x->entry->claimed != y->entry->claimed)
         return x->entry->claimed > y->entry->claimed ? -1 : 1;
-    return x->entry > y->entry ? -1 : x->entry < y->entry;
+    return memcmp(x->entry->says->hash, y->entry->says->hash, sizeof x->entry->says->hash);
 }
 
 static int by_author(const void *a, const void *b)
@@ -135,9 +135,12 @@ sl_rc sl_asked_rows(const struct sl_journal *j, uint32_t kind, bool all, struct 
         if (all || rows[i].rank < SL_ASKED_NEWEST)
             rows[shown++] = rows[i];
 
-    /* What several asked for stands where the first of them has it. */
-    qsort(rows, shown, sizeof *rows, by_thing);
-    shown = each_once(rows, shown, true);
+    /* A text that several asked for is listed once. A request has one author: another author's
+     * entry that cites its hash is forged, and must not take its row. */
+    if (kind == SL_ENTRY_TEXT) {
+        qsort(rows, shown, sizeof *rows, by_thing);
+        shown = each_once(rows, shown, true);
+    }
     qsort(rows, shown, sizeof *rows, by_rank);
     *ret = rows;
     *count = shown;

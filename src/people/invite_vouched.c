@@ -87,7 +87,7 @@ static sl_rc fill_sealed(struct vouching *w, struct sl_journal *j, struct sl_err
             deed.purpose != SL_LOCKER_REAL || sl_locker_read(deed.sealed, &locker, NULL) != SL_OK)
             continue;
         int place = sl_vault_locker_of(v, &locker.locker, locker.epoch);
-        if (place < 0 || v->sealed[place].len > 0)
+        if (place < 0 || v->sealed[place].len > 0 || !sl_journal_is_founding(j, e->session))
             continue;
         v->sealed[place] = sl_buf_upto(SL_CARRIED_MAX);
         SL_TRY(sl_buf_put(&v->sealed[place], deed.sealed, err));

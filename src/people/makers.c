@@ -13,8 +13,6 @@
 #include "people/believed.h"
 #include "voice/letter.h"
 
-#define WORDS_MAX 16u /* of one trustee on one text that are looked at */
-
 void sl_makers_clear(struct sl_makers *m)
 {
     sl_buf_clear(&m->file);
@@ -50,7 +48,7 @@ void sl_makers_announced(const struct sl_makers *m, const struct sl_journal *j,
     for (unsigned number = 1; number <= ret->count; number++) {
         const struct sl_journal_entry *first = NULL, *e = NULL;
         while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
-            if (is_of(e, &m->quorum, number) && (first == NULL || e->claimed < first->claimed))
+            if (is_of(e, &m->quorum, number) && sl_entry_wins_tie(e, first))
                 first = e;
         if (first == NULL)
             continue;
@@ -88,6 +86,31 @@ bool sl_makers_is_announced(const struct sl_makers *m, const struct sl_vault *v,
 
     return m->number > 0 && own_key(v, mine) &&
            sl_makers_has_announced(j, &m->quorum, m->number, mine);
+}
+
+uint32_t sl_makers_key_conflicts(const struct sl_makers *m, const struct sl_vault *v,
+                                 const struct sl_journal *j, struct sl_voice_file *voice)
+{
+    const bool knows_own = sl_makers_is_announced(m, v, j) && (voice->has >> m->number & 1) != 0 &&
+                           own_key(v, voice->keys[m->number - 1]);
+    uint32_t conflicts = 0;
+
+    for (unsigned i = 1; i <= voice->count; i++) {
+        const struct sl_journal_entry *e = NULL;
+        if ((voice->has >> i & 1) == 0 || (knows_own && i == m->number))
+            continue;
+        while ((e = sl_believed(j, SL_ENTRY_VOICE, e)) != NULL)
+            if (is_of(e, &m->quorum, i) &&
+                !sl_same(e->says->to, voice->keys[i - 1], SL_SIGN_PUBLIC_BYTES))
+                conflicts |= 1u << i;
+    }
+    const uint32_t single = voice->has & ~conflicts;
+    for (unsigned i = 1; i <= voice->count; i++)
+        for (unsigned k = 1; k < i; k++)
+            if ((single >> i & single >> k & 1) != 0 &&
+                sl_same(voice->keys[i - 1], voice->keys[k - 1], SL_SIGN_PUBLIC_BYTES))
+                conflicts |= 1u << i | 1u << k;
+    return conflicts;
 }
 
 /* ---- a voice ---- */
@@ -160,9 +183,11 @@ sl_rc sl_makers_key(const struct sl_makers *m, const struct sl_vault *v,
 
 /* ---- who has signed ---- */
 
+/* *counted becomes `e` if it holds a valid signature. */
 static sl_rc count_word(struct sl_journal *j, const struct sl_journal_entry *e,
                         const struct sl_voice_file *voice, struct sl_view text,
-                        struct sl_signers *s, struct sl_err *err)
+                        struct sl_signers *s, const struct sl_journal_entry **counted,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_ssh_signature one;
@@ -179,6 +204,7 @@ static sl_rc count_word(struct sl_journal *j, const struct sl_journal_entry *e,
         return SL_OK;
     s->yes |= 1u << said.number;
     s->by[said.number - 1] = one;
+    *counted = e;
     return SL_OK;
 }
 
@@ -187,17 +213,19 @@ sl_rc sl_makers_signers(struct sl_journal *j, const struct sl_quorum *q,
                         struct sl_signers *ret, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
-    unsigned words[SL_TRUSTEES_MAX + 1] = { 0 };
+    const struct sl_journal_entry *counted[SL_TRUSTEES_MAX + 1] = { 0 };
     uint8_t hash[SL_SHA256_BYTES];
 
     *ret = (struct sl_signers){ 0 };
     sl_sha256_of(text, hash);
     while ((e = sl_believed_about(j, SL_ENTRY_SAID, hash, e)) != NULL) {
         struct sl_err why = { 0 };
-        if (e->says->trustee > q->count || !sl_believed_by(e, q->keys[e->says->trustee - 1]) ||
-            (ret->yes >> e->says->trustee & 1) != 0 || words[e->says->trustee]++ >= WORDS_MAX)
+        const unsigned number = e->says->trustee;
+        /* VOICE-17: no limit, or a stolen key could bury its owner's signature under junk. */
+        if (number > q->count || !sl_believed_by(e, q->keys[number - 1]) ||
+            !sl_entry_wins_tie(e, counted[number]))
             continue;
-        if (count_word(j, e, voice, text, ret, &why) == SL_E_SYSTEM)
+        if (count_word(j, e, voice, text, ret, &counted[number], &why) == SL_E_SYSTEM)
             return sl_fail(err, SL_E_SYSTEM, "%s", why.text);
     }
     ret->no &= ~ret->yes;

@@ -48,6 +48,10 @@ bool sl_makers_is_announced(const struct sl_makers *m, const struct sl_vault *v,
 /* The keys that trustees announced: fills keys and `has` of *ret, and counts who is wanted. */
 void sl_makers_announced(const struct sl_makers *m, const struct sl_journal *j,
                          struct sl_voice_file *ret);
+/* VOICE-18: the trustees in `voice` who announced several keys, or the same key as another; bit i
+ * is number i. A trustee's home knows its own key, and puts it into `voice`. */
+uint32_t sl_makers_key_conflicts(const struct sl_makers *m, const struct sl_vault *v,
+                                 const struct sl_journal *j, struct sl_voice_file *voice);
 /* Hold a voice against the quorum and (`j` not NULL) against what trustees announced. SL_E_REFUSED
  * says which line is wrong. */
 sl_rc sl_makers_judge(const struct sl_makers *m, const struct sl_journal *j,

@@ -27,26 +27,44 @@ static sl_rc find_trustee(const struct sl_makers *m, const char *name, unsigned 
     return sl_fail(err, SL_E_MISSING, _("there is no trustee '%s'"), sl_show(name).text);
 }
 
-/* VOICE-3: who is left out is left out for good, so the maker says whom. */
-static sl_rc judge_missing(const struct sl_makers *m, const struct sl_voice_get *job,
-                           const struct sl_voice_file *voice, struct sl_err *err)
+static void name_trustees(const struct sl_makers *m, uint32_t set, char *ret, size_t room)
+{
+    ret[0] = '\0';
+    for (unsigned i = 1; i <= m->quorum.count; i++) {
+        size_t used = strlen(ret);
+        if ((set >> i & 1) != 0)
+            (void)snprintf(ret + used, room - used, " %s", m->trustees[i - 1].alias);
+    }
+}
+
+/* VOICE-3, VOICE-18: who is left out is left out for good, so the maker says whom. */
+static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
+                         const struct sl_journal *j, const struct sl_voice_get *job,
+                         struct sl_voice_file *voice, struct sl_err *err)
 {
     uint32_t without = 0;
-    char names[300] = "";
+    char names[300];
 
+    sl_makers_announced(m, j, voice);
+    const uint32_t certain = voice->has & ~sl_makers_key_conflicts(m, v, j, voice);
     for (size_t i = 0; i < job->without_count; i++) {
         unsigned number = 0;
         SL_TRY(find_trustee(m, job->without[i], &number, err));
-        if ((voice->has >> number & 1) != 0)
+        if ((certain >> number & 1) != 0)
             return sl_fail(err, SL_E_USAGE, _("trustee '%s' has a key: nobody is left out who has"),
                            m->trustees[number - 1].alias);
         without |= 1u << number;
     }
-    for (unsigned i = 1; i <= voice->count; i++) {
-        size_t used = strlen(names);
-        if (((voice->has | without) >> i & 1) == 0)
-            (void)snprintf(names + used, sizeof names - used, " %s", m->trustees[i - 1].alias);
-    }
+    voice->has &= ~without;
+    name_trustees(m, sl_makers_key_conflicts(m, v, j, voice), names, sizeof names);
+    if (names[0] != '\0')
+        return sl_fail(err, SL_E_REFUSED,
+                       _("these trustees announced several signing keys, or the same one:%s\n"
+                         "  a trustee's home may be stolen; call them\n"
+                         "  a trustee who runs this command gets their own key into the file\n"
+                         "  to leave one out for good: --without NAME"),
+                       names);
+    name_trustees(m, ~(voice->has | without), names, sizeof names);
     if (names[0] == '\0')
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
@@ -63,8 +81,7 @@ static sl_rc make(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
     struct sl_voice_file voice;
 
-    sl_makers_announced(m, j, &voice);
-    SL_TRY(judge_missing(m, job, &voice, err));
+    SL_TRY(choose_keys(m, o->vault, j, job, &voice, err));
     SL_TRY(sl_voice_file_write(&voice, &file, err));
     bool first = m->quorum.epoch == 0, mine = false;
     bool makers = first && o->vault->role == SL_ROLE_MAKER; /* VOICE-12, VOICE-14 */

@@ -35,11 +35,13 @@ struct desk { /* a trustee at work */
     struct sl_journal *journal; /* NULL: no keeper answered */
     struct sl_quorum quorum;
     struct sl_askers askers;
+    struct sl_text_ids statements; /* read when a request is about one */
 };
 
 static void desk_clear(struct desk *d)
 {
     sl_askers_clear(&d->askers);
+    sl_text_ids_clear(&d->statements);
     sl_journal_free(d->journal);
     sl_vault_open_clear(&d->open);
 }
@@ -92,10 +94,12 @@ static sl_rc judge(struct desk *d, struct paper *p, struct sl_err *err)
                            err));
     SL_TRY(sl_locker_check(&d->quorum, &p->sealed, err));
     p->locker = sl_vault_locker_of(v, &p->request.locker, p->request.locker_epoch);
-    if (p->locker < 0 && d->journal != NULL) {
-        struct sl_sealed_locker key;
-        if (sl_texts_find(d->journal, &p->request.locker, &key))
-            sl_texts_name(&key.locker, p->statement);
+    struct sl_sealed_locker key;
+    if (p->locker < 0 && d->journal != NULL &&
+        sl_texts_find(d->journal, &p->request.locker, &key)) {
+        if (d->statements.count == 0)
+            SL_TRY(sl_text_ids_read(d->journal, &d->statements, err));
+        sl_texts_name(&d->statements, &key.locker, p->statement);
     }
     return sl_request_check(&d->quorum, &p->sealed, &p->request, err);
 }
@@ -208,6 +212,25 @@ static bool is_for_me(struct desk *d, const struct sl_journal_entry *e)
     return sl_journal_body(d->journal, e, &body, NULL) != SL_E_REFUSED;
 }
 
+/* An entry only claims the hash of its request. Of the author's entries that claim the same hash as
+ * `listed`, prefer one that really holds that request, so that junk hides nothing. */
+static const struct sl_journal_entry *entry_with_request(struct desk *d,
+                                                         const struct sl_journal_entry *listed)
+{
+    const uint8_t *hash = listed->says->request;
+    const struct sl_journal_entry *e = NULL, *best = NULL;
+
+    while ((e = sl_believed_about(d->journal, SL_ENTRY_REQUEST, hash, e)) != NULL) {
+        struct paper p = { 0 };
+        if (sl_believed_by(e, listed->says->by.key) && sl_entry_wins_tie(e, best) &&
+            from_journal(d, e, &p, NULL) == SL_OK &&
+            sl_same(p.request.hash, hash, sizeof p.request.hash))
+            best = e;
+        sl_buf_clear(&p.bytes);
+    }
+    return best != NULL ? best : listed;
+}
+
 static sl_rc list_request(struct desk *d, const struct round *r, const struct sl_asked_row *row,
                           struct sl_err *err)
 {
@@ -215,7 +238,7 @@ static sl_rc list_request(struct desk *d, const struct round *r, const struct sl
     struct sl_request_line line;
     struct sl_err why = { 0 };
 
-    sl_rc rc = from_journal(d, row->entry, &p, &why);
+    sl_rc rc = from_journal(d, entry_with_request(d, row->entry), &p, &why);
     if (rc == SL_OK) {
         show(d, &p, &line);
         line.production = d->open.vault->alias;

@@ -13,7 +13,6 @@
 #include "desk/files.h"
 #include "desk/onward.h"
 #include "format/speech.h"
-#include "journal/who.h"
 #include "people/believed.h"
 #include "people/joint_trustee.h"
 #include "people/letters.h"
@@ -36,6 +35,12 @@ struct asked { /* a text at hand */
     bool unread; /* an entry that asks for it is known, and no keeper gives it: it may wait */
     struct sl_request note; /* by which the home remembers what was shown: hash and ID */
 };
+
+static void asked_clear(struct asked *a)
+{
+    sl_buf_clear(&a->body);
+    sl_wait_clear(&a->wait);
+}
 
 /* ---- reading ---- */
 
@@ -112,20 +117,26 @@ struct waits { /* what those who ask for one text want it to wait for: VOICE-13 
     bool others;          /* besides that one */
 };
 
-/* A trustee, and a key that was taken back, hold up nothing that somebody else asks for. */
-static bool is_weak(const struct sl_journal *j, const struct sl_journal_entry *e)
+static void waits_clear(struct waits *w)
 {
-    return e->says->by.role == SL_ROLE_TRUSTEE || sl_journal_revoked(j, e->says->by.key);
+    sl_wait_clear(&w->counts);
+    sl_wait_clear(&w->weak);
 }
 
-static void add_wait(struct waits *w, const struct sl_journal *j, const struct sl_journal_entry *e,
-                     unsigned days)
+/* A trustee, and a key that was taken back, hold up nothing that somebody else asks for. */
+static bool is_weak(const struct sl_journal_entry *e)
+{
+    return e->says->by.role == SL_ROLE_TRUSTEE || e->says->by.revoked;
+}
+
+static sl_rc add_wait(struct waits *w, const struct sl_journal_entry *e, unsigned days,
+                      struct sl_err *err)
 {
     const uint8_t *author = e->says->by.key;
 
     w->others |= w->first != NULL && !sl_same(w->first, author, SL_SIGN_PUBLIC_BYTES);
     w->first = author;
-    sl_wait_add(is_weak(j, e) ? &w->weak : &w->counts, author, days);
+    return sl_wait_add(is_weak(e) ? &w->weak : &w->counts, author, days, err);
 }
 
 /* One that keepers damaged may hold a wait, and is feared as if it did: not that of the weak, where
@@ -136,11 +147,21 @@ static bool may_wait(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_believed_about(j, SL_ENTRY_TEXT, hash, e)) != NULL)
-        if ((!is_weak(j, e) ||
+        if ((!is_weak(e) ||
              (!w->others && sl_same(w->first, e->says->by.key, SL_SIGN_PUBLIC_BYTES))) &&
             !is_given(j, e))
             return true;
     return false;
+}
+
+static bool is_shown_before(const struct sl_journal_entry *e, unsigned days,
+                            const struct sl_journal_entry *best, unsigned best_days)
+{
+    if (best == NULL)
+        return true;
+    if (is_weak(e) != is_weak(best))
+        return is_weak(best);
+    return days != best_days ? days > best_days : sl_entry_wins_tie(e, best);
 }
 
 /* Any entry that asks for it will do: one that names this text and holds another hides nothing. Of
@@ -150,7 +171,7 @@ static sl_rc from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYT
                           struct asked *a, struct sl_err *err)
 {
     const struct sl_journal_entry *best = NULL, *last = NULL, *e = NULL;
-    struct waits w = { 0 };
+    __attribute__((cleanup(waits_clear))) struct waits w = { 0 };
     sl_rc rc = SL_E_MISSING;
     unsigned days = 0;
 
@@ -159,10 +180,8 @@ static sl_rc from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYT
         last = e;
         if (rc != SL_OK)
             continue;
-        add_wait(&w, j, e, a->text.wait_days);
-        bool stronger = best != NULL && is_weak(j, best) && !is_weak(j, e);
-        if (best != NULL && !stronger &&
-            (is_weak(j, e) != is_weak(j, best) || a->text.wait_days <= days))
+        SL_TRY(add_wait(&w, e, a->text.wait_days, err));
+        if (!is_shown_before(e, a->text.wait_days, best, days))
             continue;
         best = e;
         days = a->text.wait_days;
@@ -170,8 +189,10 @@ static sl_rc from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYT
     if (rc == SL_E_SYSTEM || best == NULL)
         return rc;
     a->entry = best;
-    a->wait = w.others || w.counts.days > 0 ? w.counts : w.weak;
     a->idle = w.others ? w.weak.days : 0;
+    struct sl_wait *wait = w.others || w.counts.days > 0 ? &w.counts : &w.weak;
+    a->wait = *wait;
+    *wait = (struct sl_wait){ 0 };
     a->unread = a->unread && may_wait(j, hash, &w);
     return rc == SL_OK && best == last ? SL_OK : from_entry(j, best, a, err);
 }
@@ -424,7 +445,7 @@ sl_rc sl_text_list(struct sl *sl, struct sl_vault_open *o, const struct sl_asker
         if (!is_due(o, askers->journal, &v, rows[i].entry))
             continue;
         rc = list_one(sl, o, askers, &rows[i], &a, each, who, err);
-        sl_buf_clear(&a.body);
+        asked_clear(&a);
     }
     free(rows);
     sl_voices_clear(&v);
@@ -577,6 +598,6 @@ sl_rc sl_text_answer(struct sl *sl, struct sl_vault_open *o, const struct sl_ask
     ret->text = true;
     sl_request_text(&a.note, ret->line.id);
     sl_voices_clear(&v);
-    sl_buf_clear(&a.body);
+    asked_clear(&a);
     return rc;
 }

@@ -80,17 +80,18 @@ sl_rc sl_gathering_add(struct sl_gathering *g, const struct sl_request *request,
 
     SL_TRY(sl_answer_fits(&asked, a, err));
     uint32_t bit = 1u << a->number;
+    /* Verified first: a false answer is named whether it comes before or after the true one. */
+    sl_rc rc = a->says == SL_ANSWER_SAYS_NO ? SL_OK : sl_answer_true(&asked, a, err);
+    if (rc != SL_OK) {
+        g->false_by |= bit;
+        return rc;
+    }
     if ((g->yes & bit) != 0) /* QUORUM-26 */
         return sl_fail(err, SL_E_REFUSED, _("trustee %u said yes already, and counts once"),
                        a->number);
     if (a->says == SL_ANSWER_SAYS_NO) {
         g->no |= bit;
         return SL_OK;
-    }
-    sl_rc rc = sl_answer_true(&asked, a, err);
-    if (rc != SL_OK) {
-        g->false_by |= bit;
-        return rc;
     }
     g->parts[a->number] = a->part;
     g->yes |= bit;

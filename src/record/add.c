@@ -73,7 +73,8 @@ static sl_rc find_about(struct adding *a, struct sl_err *err)
                        sl_show(about).text);
     SL_TRY(sl_told_read(a->sl, &a->open, a->journal, &all, err));
     SL_TRY(sl_accounts_of(&all, &accounts, err));
-    SL_TRY(sl_accounts_find(&accounts, about, &found, err));
+    size_t with_that_id = 0;
+    SL_TRY(sl_accounts_find_id(a->sl, &accounts, about, &found, &with_that_id, err));
     struct sl_view id = sl_telling_word(&found->told->says, "id");
     (void)snprintf(a->about, sizeof a->about, "%.*s", (int)id.len, (const char *)id.at);
     return SL_OK;

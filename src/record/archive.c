@@ -48,20 +48,24 @@ static sl_rc show_one(const struct sl_archive *a, const struct sl_account *one,
 }
 
 /* Statements that wait for their trustees: by whom, from when, and how to ask. */
-static void tell_statements(struct sl *sl, const struct sl_archive *a)
+static sl_rc tell_statements(struct sl *sl, const struct sl_archive *a, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(text_ids) all = { 0 };
+
+    SL_TRY(sl_text_ids_read(a->journal, &all, err));
     for (size_t i = 0; i < a->all.shut; i++) {
         const struct sl_journal_entry *e = a->all.shut_at[i];
         struct sl_sealed_locker key;
         char name[SL_TEXT_NAME];
         if (e->belief != SL_BELIEF_YES || sl_texts_key(a->journal, e, &key, NULL) != SL_OK)
             continue;
-        sl_texts_name(&key.locker, name);
+        sl_texts_name(&all, &key.locker, name);
         sl_tell(sl, SL_SAY_INFO,
                 _("a statement by '%s' can be opened by its trustees: safelight open %s --reason "
                   "TEXT"),
                 sl_show(e->says->by.alias).text, name);
     }
+    return SL_OK;
 }
 
 sl_rc sl_record_list(struct sl *sl, const struct sl_home_at *at, sl_record_each *each, void *who,
@@ -74,8 +78,7 @@ sl_rc sl_record_list(struct sl *sl, const struct sl_home_at *at, sl_record_each 
     for (size_t i = 0; i < a.accounts.count; i++)
         SL_TRY(show_one(&a, &a.accounts.at[i], each, who, err));
     *shut = a.all.shut;
-    tell_statements(sl, &a);
-    return SL_OK;
+    return tell_statements(sl, &a, err);
 }
 
 /* ---- files ---- */
@@ -102,7 +105,7 @@ sl_rc sl_record_show(struct sl *sl, const struct sl_home_at *at, const char *id,
     const struct sl_account *one = NULL;
 
     SL_TRY(sl_archive_open(sl, at, &a, err));
-    SL_TRY(sl_accounts_find(&a.accounts, id, &one, err));
+    SL_TRY(sl_accounts_find(sl, &a.accounts, id, &one, err));
     SL_TRY(show_one(&a, one, each, who, err));
     return out != NULL ? fetch_all(sl, &a, one, out, err) : SL_OK;
 }

@@ -11,7 +11,7 @@
 #include "desk/files.h"
 #include "media/cage.h"
 #include "record/bundle.h"
-#include "record/inside.h"
+#include "record/consent.h"
 #include "record/proof.h"
 #include "record/sheets.h"
 
@@ -72,7 +72,7 @@ static sl_rc choose_named(struct exporting *e, struct sl_err *err)
 
     for (size_t i = 0; i < job->id_count; i++) {
         const struct sl_account *a = NULL;
-        SL_TRY(sl_accounts_find(&e->archive.accounts, job->ids[i], &a, err));
+        SL_TRY(sl_accounts_find(e->sl, &e->archive.accounts, job->ids[i], &a, err));
         if (!is_allowed(e, a))
             return sl_fail(err, SL_E_REFUSED,
                            job->court
@@ -275,6 +275,8 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     SL_TRY(judge_job(sl, job, err));
     SL_TRY(sl_archive_open(sl, &job->at, &e.archive, err));
     SL_TRY(choose(&e, err));
+    for (size_t i = 0; i < e.count; i++)
+        sl_consent_warn(sl, &e.archive.all, e.chosen[i].account);
     SL_TRY(put_in_order(&e, err));
     SL_TRY(sl_proofs_begin(&e.archive, &to, job->court, &e.proofs, err));
     SL_TRY(job->card != NULL ? sl_bundle_for(sl, job->card, job->out, &to, err)

@@ -16,8 +16,8 @@
 
 #define PLAIN_MAX (SL_AGE_STREAM_SLACK + ((size_t)8 << 20)) /* more than keepers give at once */
 
-struct fetching { /* on its way out */
-    struct sl_bundle *to;
+struct fetching {         /* on its way out */
+    struct sl_bundle *to; /* NULL: it is only hashed */
     const char *name;
     const struct sl_told *file;
     struct sl_age_identity *by; /* of who opens its text */
@@ -51,13 +51,15 @@ static sl_rc begin(void *who, uint64_t bytes, struct sl_err *err)
     struct fetching *f = who;
     uint64_t told = sl_view_number(sl_telling_word(&f->file->says, "bytes"));
 
+    if (f->to == NULL)
+        return SL_OK;
     return sl_bundle_begin(f->to, f->name, f->reader != NULL ? told : bytes, err);
 }
 
 static sl_rc give(struct fetching *f, struct sl_view bytes, struct sl_err *err)
 {
     sl_sha256_put(f->hash, bytes);
-    return sl_bundle_put(f->to, bytes, err);
+    return f->to != NULL ? sl_bundle_put(f->to, bytes, err) : SL_OK;
 }
 
 static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
@@ -84,10 +86,10 @@ static sl_rc end(struct fetching *f, struct sl_err *err)
     }
     sl_sha256_now(f->hash, sum);
     sl_hex_write((struct sl_view){ sum, sizeof sum }, have);
-    return sl_view_is(want, have)
-               ? sl_bundle_end(f->to, err)
-               : sl_fail(err, SL_E_REFUSED,
-                         _("the roll has another file by this name than the one that was told"));
+    if (!sl_view_is(want, have))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the roll has another file by this name than the one that was told"));
+    return f->to != NULL ? sl_bundle_end(f->to, err) : SL_OK;
 }
 
 static sl_rc start(struct fetching *f, const struct sl_vault *v, struct sl_err *err)
@@ -102,31 +104,24 @@ static sl_rc start(struct fetching *f, const struct sl_vault *v, struct sl_err *
     return sl_age_reader_new(&with, &f->reader, err);
 }
 
-sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct sl_bundle *to,
-                       const char *name, struct sl_err *err)
+static sl_rc fetch_from(struct sl_archive *a, const struct sl_told *file,
+                        const struct sl_roll *roll, struct sl_bundle *to, const char *name,
+                        struct sl_err *err)
 {
     AUTO_FETCHING f = { .to = to, .name = name, .file = file };
-    struct sl_roll roll;
-    const bool there = sl_account_roll(a->journal, file, &roll);
     char path[SL_STORY_NAME + 4];
 
-    SL_TRY(sl_journal_sound(a->journal, err));
-    if (!there)
-        return sl_fail(err, SL_E_MISSING,
-                       _("'%s' did not get through when it was told, or lies in a locker that is "
-                         "not open here"),
-                       name);
     if (!sl_account_names(file, path))
         return sl_fail(err, SL_E_BROKEN, _("a file of this text has a name that none has"));
     if (is_sealed(file))
         memcpy(path + strlen(path), ".age", sizeof ".age");
     SL_TRY(start(&f, a->open.vault, err));
     const struct sl_restore_taker taker = { .who = &f, .begin = begin, .put = put };
-    const struct sl_restore_in in = { .os = sl_os_of(to->sl),
+    const struct sl_restore_in in = { .os = a->journal->os,
                                       .voice = &a->open.voice,
                                       .vault = a->open.vault,
                                       .journal = a->journal,
-                                      .roll = &roll,
+                                      .roll = roll,
                                       .path = sl_view_of(path),
                                       .low_memory = a->open.low_memory };
     struct sl_restored *done = calloc(1, sizeof *done); /* some 15 KiB */
@@ -136,6 +131,27 @@ sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct 
     if (rc == SL_OK)
         rc = end(&f, err);
     return rc == SL_OK ? rc : sl_note(err, rc, _("fetching '%s'"), name);
+}
+
+/* Any key that writes can give a roll the same name. Of several, the one with the right file is
+ * found first, because nothing can be taken back from a bundle. */
+sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct sl_bundle *to,
+                       const char *name, struct sl_err *err)
+{
+    struct sl_roll roll, next;
+    const bool there = sl_account_roll(a->journal, file, 0, &roll);
+
+    for (size_t nth = 1; there && sl_account_roll(a->journal, file, nth, &next) &&
+                         fetch_from(a, file, &roll, NULL, name, NULL) != SL_OK;
+         nth++)
+        roll = next;
+    SL_TRY(sl_journal_sound(a->journal, err));
+    if (!there)
+        return sl_fail(err, SL_E_MISSING,
+                       _("'%s' did not get through when it was told, or lies in a locker that is "
+                         "not open here"),
+                       name);
+    return fetch_from(a, file, &roll, to, name, err);
 }
 
 /* Whoever could write the entry chose the name: it must stay one. */

@@ -93,8 +93,11 @@ struct sl_told { /* one TELLING entry that this home opens */
     int locker;
     struct sl_buf body;
     struct sl_telling says;
-    struct sl_view id, about, what; /* of its words */
+    struct sl_view id, about, what;      /* of its words */
+    char fingerprint[SL_RECORD_ID_TEXT]; /* unlike its id, nobody can copy it: TELL-10 */
 };
+/* Whether `t` is trusted, and refers to the id of `text` from the same locker. */
+bool sl_told_is_about(const struct sl_told *t, const struct sl_told *text);
 struct sl_told_all {
     struct sl_words entries; /* of all texts */
     struct sl_told *at;
@@ -108,7 +111,7 @@ sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                    struct sl_told_all *ret, struct sl_err *err);
 void sl_told_all_clear(struct sl_told_all *a);
 
-/* What is known of one text: its files, and what the newest `sorted` says. */
+/* What is known of one text: its files, and what its current sortings say. */
 enum { SL_MAY_COURT = 1, SL_MAY_FUND = 2, SL_MAY_FILES = 4 };
 struct sl_account {
     const struct sl_told *told, *sorted; /* sorted: NULL where nobody did */
@@ -125,11 +128,18 @@ struct sl_accounts {
 };
 sl_rc sl_accounts_of(const struct sl_told_all *all, struct sl_accounts *ret, struct sl_err *err);
 void sl_accounts_clear(struct sl_accounts *a);
-/* The one whose id begins so. SL_E_MISSING, SL_E_USAGE: none, or several. */
-sl_rc sl_accounts_find(const struct sl_accounts *a, const char *id, const struct sl_account **ret,
-                       struct sl_err *err);
-/* The roll that has a file of it, whole; false: there is none. */
-bool sl_account_roll(const struct sl_journal *j, const struct sl_told *file, struct sl_roll *ret);
+/* The one that is called so: the beginning of its id, perhaps with "~" and the beginning of its
+ * fingerprint. Untrusted texts count only if no trusted one fits. If several fit, they are listed.
+ * SL_E_MISSING, SL_E_USAGE: none, or several. In named.c. */
+sl_rc sl_accounts_find(struct sl *sl, const struct sl_accounts *all, const char *name,
+                       const struct sl_account **ret, struct sl_err *err);
+/* The same where only the id matters: *count texts have it, and *ret is one of them. */
+sl_rc sl_accounts_find_id(struct sl *sl, const struct sl_accounts *all, const char *name,
+                          const struct sl_account **ret, size_t *count, struct sl_err *err);
+sl_rc sl_accounts_ambiguous(const char *name, size_t count, struct sl_err *err); /* SL_E_USAGE */
+/* Number `nth` (from 0) of the whole rolls with the name that a file gives; false: none. */
+bool sl_account_roll(const struct sl_journal *j, const struct sl_told *file, size_t nth,
+                     struct sl_roll *ret);
 
 /* An account as the public face shows it: texts of its own, each ended by NUL. */
 struct sl_shown_account {

@@ -62,7 +62,7 @@ static void show_files(const struct sl_archive *at, const struct sl_account *a,
 {
     for (size_t i = 0; i < a->file_count; i++) {
         struct sl_roll roll;
-        const bool there = sl_account_roll(at->journal, a->files[i], &roll);
+        const bool there = sl_account_roll(at->journal, a->files[i], 0, &roll);
         s->files[i] = (struct sl_record_file){
             .name = word(s, a->files[i], "name"),
             .sha256 = word(s, a->files[i], "sha256"),

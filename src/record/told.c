@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hex.h"
 #include "base/say.h"
 #include "record/inside.h"
 
@@ -28,6 +29,27 @@ static int locker_of(const struct sl_vault *v, const struct sl_age_identity *by)
     return -1;
 }
 
+bool sl_told_is_about(const struct sl_told *t, const struct sl_told *text)
+{
+    return t->locker == text->locker && t->entry->belief == SL_BELIEF_YES &&
+           t->about.len == text->id.len && memcmp(t->about.at, text->id.at, text->id.len) == 0;
+}
+
+/* TELL-10. It is keyed because sortings are published: it must lead to no entry (TELL-4). */
+static sl_rc write_fingerprint(const struct sl_age_identity *by, const struct sl_journal_entry *e,
+                               char ret[SL_RECORD_ID_TEXT], struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *key = NULL;
+    uint8_t bytes[SL_ID_BYTES];
+
+    SL_TRY(sl_age_identity_secret(by, &key, err));
+    sl_hkdf_sha256(sl_secret_expose(key), (struct sl_view){ e->says->hash, sizeof e->says->hash },
+                   sl_view_of("safelight/1 text fingerprint"), bytes, sizeof bytes);
+    sl_hex_write((struct sl_view){ bytes, sizeof bytes }, ret);
+    ret[SL_RECORD_ID_TEXT - 1] = '\0';
+    return SL_OK;
+}
+
 static sl_rc read_one(struct sl_vault_open *o, struct sl_journal *j,
                       const struct sl_journal_entry *e, struct sl_told *ret, struct sl_err *err)
 {
@@ -41,6 +63,7 @@ static sl_rc read_one(struct sl_vault_open *o, struct sl_journal *j,
         sl_wiped_new(room.len + 1, &body, err)); /* most texts are short, and there may be many */
     SL_TRY(sl_buf_put(&body, sl_buf_view(&room), err));
     SL_TRY(sl_telling_read(sl_buf_view(&body), &ret->says, err));
+    SL_TRY(write_fingerprint(by, e, ret->fingerprint, err));
     ret->id = sl_telling_word(&ret->says, "id");
     ret->about = sl_telling_word(&ret->says, "about");
     ret->what = sl_telling_word(&ret->says, "what");

@@ -7,6 +7,7 @@ slow_tests = ['in_bad', 'in_hidden', 'in_lists', 'in_reports', 'in_verdict', 'in
               'in_again_safe', 'in_deceived', 'in_part', 'in_room', 'in_on_card', 'in_card',
               'in_touched', 'out_short', 'out_subsets', 'out_strange', 'out_earlier', 'out_files',
               'out_flood', 'in_small', 'out_keys', 'out_hand_over', 'out_named', 'look',
+              'junk_votes', 'keeper_conflicts', 'consent',
               'record', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked',
               'voice', 'vigil', 'release', 'asked', 'back', 'heirs', 'heirs_voice', 'in_clear',
               'words_typed', 'out_cut', 'out_long', 'makers']

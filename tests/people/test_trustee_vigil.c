@@ -44,7 +44,8 @@ struct sight { /* enough of a journal for who counts silence */
 };
 
 static const uint8_t maker[SL_SIGN_PUBLIC_BYTES] = { 1 };
-static const struct sl_wait for_maker = { .days = WAIT, .author_count = 1, .authors = { maker } };
+static const uint8_t *authors[] = { maker };
+static const struct sl_wait for_maker = { .days = WAIT, .author_count = 1, .authors = authors };
 
 /* One session of the maker more, whose newest entry has that number. */
 static void see_session(struct sight *s, uint64_t number)
@@ -263,11 +264,35 @@ static void silence__ends_with_any_of_many_sessions(void)
     CHECK_EQ(s.heard, 1);
 }
 
+/* VIGIL-5: sessions beyond the table are revoked or hidden, as many as the author then writes. */
+static void silence__ends_although_other_sessions_vanish(void)
+{
+    static struct sight sight;
+    static struct sl_silence s;
+    struct sl_journal *j = &sight.journal;
+
+    see(&sight, 0, 0);
+    j->keeper_count = 1;
+    for (size_t i = 0; i < SL_SILENCE_SESSIONS_MAX + 10; i++)
+        see_session(&sight, 0);
+    sl_silence_look(&s, j, &for_maker, DAY);
+    struct sl_journal_session junk = sl_session_at(j, j->session_count - 1);
+    junk.index = j->session_count - 1;
+    junk.newest = SIZE_MAX;
+    sl_session_keep(j, &junk);
+    see_session(&sight, 0);
+    sl_silence_look(&s, j, &for_maker, 5 * (int64_t)DAY);
+    CHECK_EQ(sl_silence_days(&s), 0);
+    sl_silence_look(&s, j, &for_maker, 7 * (int64_t)DAY);
+    CHECK_EQ(sl_silence_days(&s), 2);
+}
+
 static const struct check_case cases[] = {
     CASE(film__goes_out_by_enough_people_and_by_nothing_else),
     CASE(silence__is_read_as_it_was_written),
     CASE(silence__does_not_grow_while_the_line_is_cut),
     CASE(silence__ends_with_any_of_many_sessions),
+    CASE(silence__ends_although_other_sessions_vanish),
 };
 
 SPEAKERS_MAIN(cases)

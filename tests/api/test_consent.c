@@ -1,0 +1,411 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A key that writes testimony forges turns, ids and names. A restored home can still withdraw
+ * consent, and never opens or exports another text than the one that was meant.
+ */
+#include <safelight/record.h>
+
+#include "api/restored.h"
+#include "base/hex.h"
+#include "journal/pen.h"
+#include "record/inside.h"
+
+#define TRUE_TEXT   "They called my mother in."
+#define FORGED_TEXT "I never said that."
+
+struct scene {
+    struct crew c;
+    struct sl_key_words words; /* of the editor, who reads `sound` */
+    char id[SL_RECORD_ID_TEXT];
+};
+
+static sl_rc note_id(void *who, const struct sl_record_added *one, struct sl_err *err)
+{
+    (void)err;
+    memcpy(who, one->id, sizeof one->id);
+    return SL_OK;
+}
+
+static void submit(struct scene *s)
+{
+    struct world *w = &s->c.w;
+    const char *const files[] = { world_path(w, "said.txt"), world_path(w, "me.jpg") };
+
+    world_must(folder_write(files[0], TRUE_TEXT, strlen(TRUE_TEXT)) == 0, "a text");
+    world_file(w, "me.jpg", 5, 5000);
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_record_add job = {
+        .at = world_at(w, CREW_EDITOR), .locker = "sound", .files = files, .file_count = 2
+    };
+    CHECK_EQ(world_finish(w, sl, sl_record_tell(sl, &job, note_id, s->id, &w->err)), SL_OK);
+}
+
+static void begin(struct scene *s)
+{
+    crew_whole(&s->c, 2, 3);
+    s->words = restored_prepare(&s->c, CREW_EDITOR);
+    submit(s);
+}
+
+static sl_rc set_may(void *who, const struct sl_record_line *line, struct sl_record_sorted *as,
+                     struct sl_err *err)
+{
+    (void)line;
+    (void)err;
+    as->heard = "self";
+    as->may = who;
+    return SL_OK;
+}
+
+static sl_rc allow(struct scene *s, const char *home, const char *name, const char *may)
+{
+    struct world *w = &s->c.w;
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_home_at at = world_at(w, home);
+    char copy[32];
+
+    (void)snprintf(copy, sizeof copy, "%s", may);
+    return world_finish(w, sl, sl_record_sort(sl, &at, name, set_may, copy, &w->err));
+}
+
+/* How many texts an export for a court has. If any, the first must be the true one. */
+static unsigned exported(struct scene *s, const char *home)
+{
+    struct world *w = &s->c.w;
+    struct sl_record_exported got = { 0 };
+
+    folder_remove(world_path(w, "out"));
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_record_export job = { .at = world_at(w, home),
+                                          .court = true,
+                                          .out = world_path(w, "out") };
+    sl_rc rc = world_finish(w, sl, sl_record_hand_out(sl, &job, &got, &w->err));
+    CHECK(rc == SL_OK || (rc == SL_E_REFUSED && world_said(w, "nothing may be shown")));
+    if (rc == SL_OK)
+        CHECK(world_same_bytes(world_path(w, "me.jpg"), world_path(w, "out/1/1.jpg")));
+    return got.texts;
+}
+
+static void check_exported_in_any_order(struct scene *s, unsigned texts)
+{
+    for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
+        restored_home(&s->c, &s->words, order);
+        CHECK_EQ(exported(s, RESTORED), texts);
+    }
+}
+
+static void plant(struct scene *s, const char *who, const struct sl_telling_word *words,
+                  size_t count)
+{
+    struct inside in;
+
+    inside_enter(&in, &s->c, who);
+    inside_must(&in,
+                sl_telling_say(in.sl, &in.o, NULL, inside_locker(&in, "sound"), words, count,
+                               sl_view_of(FORGED_TEXT), &in.err),
+                "planting");
+    inside_leave(&in);
+}
+
+/* A sorting that has only a turn, as earlier releases write them. */
+static void plant_sorting(struct scene *s, const char *who, const char *turn, const char *may)
+{
+    char id[SL_RECORD_ID_TEXT] = "";
+    struct sl_id drawn;
+
+    sl_id_draw(&drawn);
+    sl_hex_write((struct sl_view){ drawn.bytes, sizeof drawn.bytes }, id);
+    const struct sl_telling_word words[] = {
+        { "id", sl_view_of(id) },       { "what", sl_view_of("sorted") },
+        { "about", sl_view_of(s->id) }, { "heard", sl_view_of("self") },
+        { "may", sl_view_of(may) },     { "turn", sl_view_of(turn) },
+    };
+    plant(s, who, words, sizeof words / sizeof *words);
+}
+
+static void plant_text(struct scene *s, const char *who, const char *id)
+{
+    const struct sl_telling_word words[] = { { "id", sl_view_of(id) },
+                                             { "what", sl_view_of("told") } };
+
+    plant(s, who, words, 2);
+}
+
+/* ---- turns ---- */
+
+/* TELL-8, TELL-9 */
+static void withdrawal__outranks_every_forged_turn(void)
+{
+    static const char *const turns[] = { "4294967295", "18446744073709551614" };
+    struct scene s;
+
+    begin(&s);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, ""), SL_OK);
+    plant_sorting(&s, "maker", "3", "court"); /* the very next turn */
+    plant_sorting(&s, "maker", "77", "court");
+    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    for (size_t i = 0; i < sizeof turns / sizeof *turns; i++) {
+        plant_sorting(&s, "maker", turns[i], "court");
+        CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+        CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+        restored_home(&s.c, &s.words, 0);
+        CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
+        CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    }
+    check_exported_in_any_order(&s, 0);
+    crew_end(&s.c);
+}
+
+/* TELL-9: its withdrawal wraps round to turn 1 after a forged turn. */
+static void earlier_release__sorts_by_turns(void)
+{
+    struct scene s;
+
+    begin(&s);
+    plant_sorting(&s, CREW_EDITOR, "1", "");
+    plant_sorting(&s, CREW_EDITOR, "2", "court");
+    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+    plant_sorting(&s, CREW_EDITOR, "3", "");
+    plant_sorting(&s, "maker", "4294967295", "court");
+    plant_sorting(&s, CREW_EDITOR, "1", "");
+    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    crew_end(&s.c);
+}
+
+/* TELL-8: more than one entry can list. */
+static void sorting__replaces_any_number_of_others(void)
+{
+    struct scene s;
+
+    begin(&s);
+    for (unsigned i = 0; i < 40; i++)
+        plant_sorting(&s, "maker", "9", "");
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+    crew_end(&s.c);
+}
+
+/* ---- ids ---- */
+
+static sl_rc keep_text(void *who, const struct sl_record_line *line, struct sl_err *err)
+{
+    (void)err;
+    (void)snprintf(who, 64, "%s", line->text);
+    return SL_OK;
+}
+
+static sl_rc show(struct scene *s, const char *name, char text[64])
+{
+    struct world *w = &s->c.w;
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_home_at at = world_at(w, RESTORED);
+
+    return world_finish(w, sl, sl_record_show(sl, &at, name, NULL, keep_text, text, &w->err));
+}
+
+/* TELL-10, TELL-11 */
+static void same_id__hides_no_text_and_stops_no_withdrawal(void)
+{
+    char name[2 * SL_RECORD_ID_TEXT] = "", text[64] = "";
+    struct scene s;
+
+    begin(&s);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    plant_text(&s, "maker", s.id);
+    check_exported_in_any_order(&s, 1);
+    CHECK_EQ(show(&s, s.id, text), SL_E_USAGE);
+    const char *listed = strstr(s.c.w.heard, ", by 'ana'");
+    CHECK(listed != NULL);
+    if (listed != NULL)
+        memcpy(name, listed - (sizeof name - 1), sizeof name - 1);
+    CHECK(show(&s, name, text) == SL_OK && strcmp(text, TRUE_TEXT) == 0);
+    CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
+    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    CHECK_EQ(allow(&s, RESTORED, s.id, "court"), SL_E_USAGE);
+    CHECK_EQ(allow(&s, RESTORED, name, "court"), SL_OK);
+    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+    crew_end(&s.c);
+}
+
+/* TELL-11 */
+static void revoked_key__shadows_nothing(void)
+{
+    char text[64] = "";
+    struct sl_member_revoked revoked;
+    struct sl_invited invited;
+    struct scene s;
+    struct world *w = &s.c.w;
+
+    begin(&s);
+    crew_must(&s.c, crew_person(&s.c, NULL, "bob"), "a member");
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_invite invite = { .at = world_at(w, "maker"),
+                                      .card = crew_paper(&s.c, "bob", "card") };
+    CHECK_EQ(world_finish(w, sl, sl_invite_person(sl, &invite, &invited, &w->err)), SL_OK);
+    CHECK_EQ(crew_accept(&s.c, NULL, "bob"), SL_OK);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    sl = world_start(w, NULL);
+    CHECK_EQ(world_finish(w, sl, sl_member_revoke(sl, &invite.at, "bob", false, &revoked, &w->err)),
+             SL_OK);
+    CHECK_EQ(allow(&s, "bob", s.id, ""), SL_E_REFUSED);
+    plant_text(&s, "bob", s.id);
+    plant_sorting(&s, "bob", "2", "");
+    restored_home(&s.c, &s.words, 0);
+    CHECK(show(&s, s.id, text) == SL_OK && strcmp(text, TRUE_TEXT) == 0);
+    CHECK(strstr(w->heard, "which is not trusted") != NULL);
+    CHECK_EQ(exported(&s, RESTORED), 1);
+    CHECK(strstr(w->heard, "the revoked key of 'bob' withdrew consent") != NULL);
+    CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
+    plant_sorting(&s, "bob", "3", "court");
+    check_exported_in_any_order(&s, 0);
+    crew_end(&s.c);
+}
+
+static int long_ago(void *self, struct timespec *ret)
+{
+    (void)self;
+    *ret = (struct timespec){ .tv_sec = 1000 };
+    return 0;
+}
+
+/* The rolls of one name are told apart by the file's hash. */
+static void roll_of_the_same_name__hides_no_file(void)
+{
+    char roll[32];
+    struct scene s;
+    struct world *w = &s.c.w;
+
+    begin(&s);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    (void)snprintf(roll, sizeof roll, "told-%.16s", s.id);
+    world_file(w, "card/1.jpg", 9, 5000);
+    w->home = "maker";
+    w->locker = "sound";
+    static struct world_os disk;
+    struct sl_os os = *world_os_start(&disk);
+    os.clock = long_ago;
+    CHECK_EQ(world_offload(w, &os, roll, NULL), SL_OK);
+    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+    crew_end(&s.c);
+}
+
+/* ---- statements for the trustees ---- */
+
+/* A session whose key has this number as its seed. */
+static struct sl_writing *session_of_seed(struct inside *in, uint16_t number)
+{
+    const uint8_t seed[SL_SIGN_SEED_BYTES] = { (uint8_t)number, (uint8_t)(number >> 8) };
+    SL_AUTO_CLEAR(buf) block = sl_buf_upto(SL_SESSION_BLOCK_MAX);
+    struct sl_writing *w = NULL;
+
+    inside_must(in, sl_writing_new(sl_os_real(), in->o.vault, &w, &in->err), "a session");
+    sl_secret_free(SL_TAKE(w->sign.bytes));
+    sl_secret_free(SL_TAKE(w->block));
+    CHECK_EQ(sl_secret_copy((struct sl_view){ seed, sizeof seed }, &w->sign.bytes, NULL), SL_OK);
+    sl_sign_key_public(&w->sign, w->session.session);
+    memcpy(w->session.name_key, sl_secret_expose(w->names.bytes).at, SL_SESSION_KEY_BYTES);
+    memcpy(w->session.tag_key, sl_secret_expose(w->tags.bytes).at, SL_SESSION_KEY_BYTES);
+    sl_session_certify(&w->session, &in->o.vault->sign);
+    CHECK_EQ(sl_session_write(&w->session, &block, NULL), SL_OK);
+    CHECK_EQ(sl_secret_copy(sl_buf_view(&block), &w->block, NULL), SL_OK);
+    return w;
+}
+
+/* A statement for the trustees. The sealed key of a `broken` one names no recipient. */
+static void plant_statement(struct scene *s, const char *who, uint16_t seed, bool broken)
+{
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_LOCKER_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+    SL_AUTO_FREE(age_identity) *identity = NULL;
+    struct sl_entry_in entry = { .kind = SL_ENTRY_TELLING };
+    struct sl_sealed_locker key;
+    struct sl_age_recipient to;
+    struct inside in;
+    struct sl_id id;
+
+    inside_enter(&in, &s->c, who);
+    const struct pen pen = { .vault = in.o.vault };
+    struct sl_writing *w = session_of_seed(&in, seed);
+    sl_telling_key_id(w->session.session, &id);
+    inside_must(&in, sl_age_identity_new(&identity, &in.err), "a key");
+    sl_age_identity_recipient(identity, &to);
+    inside_must(&in, sl_locker_seal(&in.quorum, &id, 0, identity, &key, &in.err), "sealing");
+    if (broken)
+        key.recipient[0] = 'x';
+    CHECK_EQ(sl_locker_write(&key, &care, NULL), SL_OK);
+    CHECK_EQ(sl_care_body_write(sl_buf_view(&care), &salted, entry.care_hash, NULL), SL_OK);
+    CHECK_EQ(sl_body_seal(sl_view_of(FORGED_TEXT), &to, 1, &body, entry.body_hash, NULL), SL_OK);
+    entry.care_body = sl_buf_view(&salted);
+    entry.sealed_body = sl_buf_view(&body);
+    pen_opened(&pen, w, PEN_ALL);
+    pen_raw(&pen, w, &entry, PEN_ALL, NULL);
+    sl_writing_free(w);
+    inside_leave(&in);
+}
+
+static sl_rc keep_locker(void *who, const struct sl_request_line *line, struct sl_err *err)
+{
+    (void)err;
+    (void)snprintf(who, 64, "%s", line->locker);
+    return SL_OK;
+}
+
+/* TELL-12: the two seeds give ids that begin with the same eight digits. */
+static void short_name__of_two_statements_opens_neither(void)
+{
+    struct sl_open open = { .locker = "text-2e032df9", .reason = "she is on television" };
+    struct sl_opening opening;
+    char shown[64] = "";
+    struct scene s;
+    struct world *w = &s.c.w;
+
+    begin(&s);
+    plant_statement(&s, CREW_EDITOR, 6253, false);
+    plant_statement(&s, "maker", 15996, false);
+    for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
+        restored_home(&s.c, &s.words, order);
+        CHECK_EQ(crew_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_E_USAGE);
+        CHECK(world_said(w, "2 statements are called"));
+    }
+    open.locker = "text-2e032df9d9a6bd5b633936b645e2b255";
+    CHECK_EQ(crew_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_OK);
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_home_at at = world_at(w, "t1");
+    CHECK_EQ(world_finish(w, sl, sl_request_list(sl, &at, keep_locker, shown, &w->err)), SL_OK);
+    CHECK(strcmp(shown, open.locker) == 0);
+    CHECK(crew_answer(&s.c, NULL, "t1", true) == SL_OK &&
+          crew_answer(&s.c, NULL, "t2", true) == SL_OK);
+    CHECK(crew_open_as(&s.c, NULL, RESTORED, &open, &opening) == SL_OK && opening.open);
+    crew_end(&s.c);
+}
+
+static void broken_statement__stops_no_withdrawal(void)
+{
+    struct scene s;
+
+    begin(&s);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, "court"), SL_OK);
+    plant_statement(&s, "maker", 1, true);
+    restored_home(&s.c, &s.words, 0);
+    CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
+    CHECK_EQ(exported(&s, RESTORED), 0);
+    crew_end(&s.c);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(withdrawal__outranks_every_forged_turn),
+        CASE(earlier_release__sorts_by_turns),
+        CASE(sorting__replaces_any_number_of_others),
+        CASE(same_id__hides_no_text_and_stops_no_withdrawal),
+        CASE(revoked_key__shadows_nothing),
+        CASE(roll_of_the_same_name__hides_no_file),
+        CASE(short_name__of_two_statements_opens_neither),
+        CASE(broken_statement__stops_no_withdrawal),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}

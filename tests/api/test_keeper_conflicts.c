@@ -1,0 +1,262 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A thief with the administrator's key adds keepers that have the name, shard number or id of a
+ * true one, or fill the table. Restored homes still find the true keepers, and the next
+ * administrator can add more.
+ */
+#include "api/restored.h"
+
+#define HEIR  "reza"
+#define FLOOD (2u * SL_KEEPERS_MAX)
+
+static int long_ago(void *self, struct timespec *ret)
+{
+    (void)self;
+    *ret = (struct timespec){ .tv_sec = 1000 };
+    return 0;
+}
+
+static sl_rc add_keeper(struct crew *c, const char *who, const char *name)
+{
+    char spec[FOLDER_TEXT + 64];
+    struct sl_filled filled;
+
+    world_folder(&c->w, name);
+    (void)snprintf(spec, sizeof spec, "%s=%s/%s,device=%s", name, c->w.dir, name, name);
+    struct sl *sl = world_start(&c->w, NULL);
+    const struct sl_keeper_add job = { .at = world_at(&c->w, who), .keeper = spec };
+    return world_finish(&c->w, sl, sl_keeper_add_one(sl, &job, &filled, &c->w.err));
+}
+
+/* A command that reads the journal, as trustees do if `people`. */
+static void read_journal(struct crew *c, const char *who, bool people)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct inside in;
+
+    inside_enter(&in, c, who);
+    in.o.people = people;
+    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    sl_journal_free(SL_TAKE(j));
+    inside_leave(&in);
+}
+
+/* The keeper that a home has in the folder `name`; its alias is empty if there is none. *all is a
+ * digest of the set of the home's keepers. */
+static struct sl_keeper_info keeper_in(struct crew *c, const char *who, const char *name,
+                                       uint64_t *all)
+{
+    struct sl_keeper_info ret = { 0 };
+    uint64_t sum = 0, one = 0;
+    struct inside in;
+
+    inside_enter(&in, c, who);
+    for (size_t i = 0; i < in.o.vault->keeper_count; i++) {
+        const struct sl_keeper_info *k = &in.o.vault->keepers[i];
+        memcpy(&one, k->id.bytes, sizeof one);
+        sum += one;
+        if (strcmp(k->url, world_path(&c->w, name)) == 0)
+            ret = *k;
+    }
+    inside_leave(&in);
+    if (all != NULL)
+        *all = sum;
+    return ret;
+}
+
+static bool has(struct crew *c, const char *who, const char *name)
+{
+    return keeper_in(c, who, name, NULL).alias[0] != '\0';
+}
+
+/* Backdated KEEPER entries. The first three each copy one thing of `like`, if that is given. */
+static void forge(struct crew *c, const char *who, const struct sl_keeper_info *like,
+                  unsigned count)
+{
+    static struct world_os disk;
+    struct sl_os os = *world_os_start(&disk);
+    struct sl_saying says[FLOOD];
+    struct sl_buf bodies[FLOOD];
+    struct inside in;
+
+    inside_enter(&in, c, who);
+    os.clock = long_ago;
+    in.sl->os = &os;
+    for (unsigned i = 0; i < count; i++) {
+        struct sl_keeper_deed deed = { .keeper.shard = (uint8_t)(100 + i) };
+        sl_id_draw(&deed.keeper.id);
+        (void)snprintf(deed.keeper.alias, sizeof deed.keeper.alias, "junk-%u", i);
+        (void)snprintf(deed.keeper.url, sizeof deed.keeper.url, "%s/nowhere/%u", c->w.dir, i);
+        if (like != NULL && i == 0)
+            memcpy(deed.keeper.alias, like->alias, sizeof like->alias);
+        if (like != NULL && (i == 1 || i == 2))
+            deed.keeper.shard = like->shard;
+        if (like != NULL && i == 2)
+            deed.keeper.id = like->id;
+        bodies[i] = sl_buf_upto(4096);
+        CHECK_EQ(sl_keeper_deed_write(&deed, &bodies[i], NULL), SL_OK);
+        says[i] = (struct sl_saying){ .kind = SL_ENTRY_KEEPER, .care = sl_buf_view(&bodies[i]) };
+    }
+    inside_must(&in, sl_scribe_once(in.sl, &in.o, NULL, says, count, &in.err), "forging");
+    for (unsigned i = 0; i < count; i++)
+        sl_buf_clear(&bodies[i]);
+    inside_leave(&in);
+}
+
+static void offload(struct crew *c)
+{
+    world_file(&c->w, "card/a.bin", 7, 100000);
+    c->w.home = "maker";
+    c->w.locker = "sound";
+    CHECK_EQ(world_offload(&c->w, NULL, "S001", NULL), SL_OK);
+    c->w.home = c->w.locker = NULL;
+}
+
+/* DEED-23: "attic" has proved footage, and is unplugged; "cellar" was only filled. */
+static void true_keepers__are_found_among_forged_ones(void)
+{
+    uint64_t sets[RESTORED_ORDERS];
+    struct crew c;
+
+    crew_whole(&c, 2, 3);
+    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
+    CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
+    offload(&c);
+    CHECK_EQ(add_keeper(&c, "maker", "cellar"), SL_OK);
+    const struct sl_keeper_info attic = keeper_in(&c, "maker", "attic", NULL),
+                                cellar = keeper_in(&c, "maker", "cellar", NULL);
+    CHECK_EQ(rename(attic.url, world_path(&c.w, "unplugged")), 0);
+    forge(&c, "maker", &attic, 2);
+    forge(&c, "maker", &cellar, FLOOD);
+    for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
+        restored_home(&c, &words, order);
+        read_journal(&c, RESTORED, order == 1);
+        CHECK(strstr(c.w.heard, "38 added keepers are left out in all") != NULL);
+        CHECK(strcmp(keeper_in(&c, RESTORED, "attic", &sets[order]).alias, "attic") == 0);
+        CHECK(has(&c, RESTORED, "cellar") && has(&c, RESTORED, "keepers/2"));
+        CHECK(sets[order] == sets[0]);
+    }
+    read_journal(&c, "maker", false); /* DEED-24: a key in force makes no home drop a keeper */
+    read_journal(&c, "maker", false);
+    CHECK(has(&c, "maker", "attic") && has(&c, "maker", "cellar"));
+    crew_end(&c);
+}
+
+/* DEED-24: while the true folder is unplugged, the hash may favour a forged address of its id. */
+static void forged_address__gives_way_once_the_folder_is_there(void)
+{
+    struct crew c;
+
+    crew_whole(&c, 2, 3);
+    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
+    CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
+    const struct sl_keeper_info attic = keeper_in(&c, "maker", "attic", NULL);
+    CHECK_EQ(rename(attic.url, world_path(&c.w, "unplugged")), 0);
+    for (unsigned i = 0; i < 8; i++)
+        forge(&c, "maker", &attic, 3);
+    restored_home(&c, &words, 0);
+    read_journal(&c, RESTORED, false);
+    CHECK_EQ(rename(world_path(&c.w, "unplugged"), attic.url), 0);
+    read_journal(&c, RESTORED, false);
+    CHECK(has(&c, RESTORED, "attic"));
+    crew_end(&c);
+}
+
+/* The trustees order the heir, who cancels so many sessions of the thief's. */
+static void replace_administrator(struct crew *c, unsigned undone)
+{
+    struct sl_order_settled settled;
+    struct sl_order_shown line;
+    struct sl *sl = world_start(&c->w, NULL);
+    const struct sl_order_maker order = { .at = world_at(&c->w, "t1"),
+                                          .card = crew_paper(c, HEIR, "card") };
+    const struct sl_answer_job yes = { .id = line.id, .yes = true };
+
+    CHECK_EQ(world_finish(&c->w, sl, sl_order_maker(sl, &order, &line, &c->w.err)), SL_E_RETRY);
+    CHECK_EQ(crew_answer_as(c, NULL, "t1", &yes), SL_OK);
+    CHECK_EQ(crew_answer_as(c, NULL, "t2", &yes), SL_OK);
+    forge(c, "maker", NULL, FLOOD); /* nobody has seen it: `settle` lists it first */
+    read_journal(c, HEIR, false);   /* the first look makes it the administrator's home */
+    read_journal(c, HEIR, false);
+    read_journal(c, "t3", true);
+    sl = world_start(&c->w, NULL);
+    const struct sl_order_settle settle = { .at = world_at(&c->w, HEIR), .undone = undone };
+    CHECK_EQ(world_finish(&c->w, sl, sl_order_settle(sl, &settle, &settled, &c->w.err)), SL_OK);
+}
+
+/* Sessions that name every shard number. */
+static void use_every_number(struct crew *c)
+{
+    const struct sl_saying nothing = { .kind = SL_ENTRY_CHECKPOINT };
+    struct inside in;
+
+    inside_enter(&in, c, "maker");
+    struct sl_vault *v = in.o.vault;
+    for (unsigned number = 0; number < 256; number += SL_KEEPERS_MAX) {
+        for (v->keeper_count = 0; v->keeper_count < SL_KEEPERS_MAX; v->keeper_count++) {
+            struct sl_keeper_info *k = &v->keepers[v->keeper_count];
+            if (k->url[0] == '\0')
+                (void)snprintf(k->url, sizeof k->url, "%s/nowhere", c->w.dir);
+            if (v->keeper_count > 2)
+                sl_id_draw(&k->id);
+            k->shard = (uint8_t)(number + v->keeper_count);
+        }
+        (void)sl_scribe_once(in.sl, &in.o, NULL, &nothing, 0, &in.err);
+    }
+    inside_leave(&in);
+}
+
+/* DEED-24 */
+static void ended_key_blocks_nothing(unsigned undone)
+{
+    struct sl_invited invited;
+    struct crew c;
+
+    crew_whole(&c, 2, 3);
+    const struct sl_key_words words = restored_prepare(&c, CREW_EDITOR);
+    CHECK_EQ(add_keeper(&c, "maker", "attic"), SL_OK);
+    offload(&c);
+    crew_must(&c, crew_person(&c, NULL, HEIR), HEIR);
+    struct sl *sl = world_start(&c.w, NULL);
+    const struct sl_invite invite = { .at = world_at(&c.w, "maker"),
+                                      .card = crew_paper(&c, HEIR, "card") };
+    CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &invite, &invited, &c.w.err)), SL_OK);
+    CHECK_EQ(crew_accept(&c, NULL, HEIR), SL_OK);
+    replace_administrator(&c, undone);
+    use_every_number(&c);
+    CHECK_EQ(rename(world_path(&c.w, "attic"), world_path(&c.w, "unplugged")), 0);
+    CHECK_EQ(add_keeper(&c, HEIR, "barn"), SL_OK);
+    CHECK(strstr(c.w.heard, "this home drops keeper 'junk-") != NULL);
+    read_journal(&c, HEIR, false);
+    read_journal(&c, "t3", true);
+    CHECK(has(&c, HEIR, "barn") && has(&c, HEIR, "attic") && has(&c, HEIR, "keepers/2"));
+    CHECK(has(&c, "t3", "barn") && has(&c, "t3", "attic"));
+    for (unsigned order = 0; order < 2; order++) {
+        restored_home(&c, &words, order);
+        read_journal(&c, RESTORED, false);
+        CHECK(has(&c, RESTORED, "barn") && has(&c, RESTORED, "attic"));
+    }
+    crew_end(&c);
+}
+
+static void cancelled_keepers__give_way_to_the_new_administrator(void)
+{
+    ended_key_blocks_nothing(1);
+}
+
+static void empty_keepers_of_an_ended_key__give_way_too(void)
+{
+    ended_key_blocks_nothing(0);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(true_keepers__are_found_among_forged_ones),
+        CASE(forged_address__gives_way_once_the_folder_is_there),
+        CASE(cancelled_keepers__give_way_to_the_new_administrator),
+        CASE(empty_keepers_of_an_ended_key__give_way_too),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
