@@ -38,6 +38,10 @@ static bool keep(int done, const uint8_t p[SL_POINT_BYTES], struct sl_point *ret
 
 bool sl_point_read(const uint8_t in[SL_POINT_BYTES], struct sl_point *ret)
 {
+    /* RFC 9496, 4.3.1. libsodium 1.0.18 ignores the top bit, which would give every point a second
+     * encoding, the identity included. */
+    if ((in[SL_POINT_BYTES - 1] & 0x80) != 0)
+        return false;
     return keep(crypto_core_ristretto255_is_valid_point(in) == 1 ? 0 : -1, in, ret);
 }
 

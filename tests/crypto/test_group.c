@@ -78,6 +78,20 @@ static void point__refuses_every_bad_encoding_of_its_rfc(void)
     CHECK(p.bytes[0] == 7 && p.bytes[31] == 7); /* untouched */
 }
 
+static void point__refuses_the_top_bit(void)
+{
+    uint8_t bytes[32] = { [31] = 0x80 }; /* the identity */
+    struct sl_point p;
+
+    CHECK(!sl_point_read(bytes, &p));
+    for (size_t i = 0; i < sizeof MULTIPLES / sizeof *MULTIPLES; i++) {
+        unhex32(MULTIPLES[i], bytes);
+        CHECK(sl_point_read(bytes, &p));
+        bytes[31] |= 0x80;
+        CHECK(!sl_point_read(bytes, &p));
+    }
+}
+
 /* libsodium takes 32 zeroes for a valid point. */
 static void point__is_never_the_identity(void)
 {
@@ -314,6 +328,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(point__knows_the_multiples_of_its_rfc),
         CASE(point__refuses_every_bad_encoding_of_its_rfc),
+        CASE(point__refuses_the_top_bit),
         CASE(point__is_never_the_identity),
         CASE(sum__may_be_the_identity_on_its_way),
         CASE(scalar__is_below_the_order),
