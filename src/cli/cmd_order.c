@@ -199,8 +199,9 @@ static sl_rc list(struct sl_cli *c, struct sl_err *err)
     struct listing l = { .c = c, .pen = sl_cli_pen(&c->out, "order") };
 
     sl_json_array(l.pen, "orders");
-    SL_TRY(sl_order_list(c->sl, &c->at, each, &l, err));
+    sl_rc rc = sl_order_list(c->sl, &c->at, each, &l, err);
     sl_json_end(l.pen);
+    SL_TRY(rc);
     if (l.count == 0)
         sl_cli_print(&c->out, "%s", _("the trustees were asked to order nothing\n"));
     return SL_OK;
@@ -344,7 +345,7 @@ static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_e
 
 sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_order_trustees heirs = { .at = c->at };
+    struct sl_order_trustees heirs = { 0 };
     const char *const *words = NULL, *out = NULL;
     unsigned undone = UINT_MAX;
     size_t count = 0;
@@ -370,6 +371,7 @@ sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
         return settle(c, undone, dry_run, err);
     if (strcmp(words[0], "maker") == 0 && count == 2 && undone == UINT_MAX)
         return maker(c, words[1], dry_run, err);
+    heirs.at = c->at;
     heirs.cards = words + 1;
     heirs.card_count = count - 1;
     heirs.dry_run = dry_run;
