@@ -125,7 +125,7 @@ PAGE_CALL(page_invitation)
 /* Accept it: tells the text for the maker, and the key file with the invitation in it. */
 PAGE_CALL(page_accept)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)2 * SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_POST_TEXT_MAX);
 
     if (!trustee_right(sl_invited_text(at_work.vault, &at_work.share, &text, NULL), "failed"))
         return;

@@ -193,12 +193,30 @@ sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err)
           "  (safelight open), and they can order another maker: safelight order maker CARD"));
 }
 
+/* A member's home learns from the journal that the trustees have appointed it administrator. */
+static sl_rc look_for_appointment(struct sl *sl, struct sl_vault_open *o, struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_err why = { 0 };
+
+    if (o->vault->role != SL_ROLE_MEMBER || o->vault->quorum_bytes == 0)
+        return SL_OK;
+    sl_rc rc = sl_vault_journal(sl, o, false, &j, &why);
+    if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
+        return sl_fail(err, rc, "%s", why.text);
+    if (rc != SL_OK)
+        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+    return SL_OK;
+}
+
 sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
                        struct sl_vault_open *ret, struct sl_err *err)
 {
     SL_TRY(sl_vault_open(sl, at, ret, err));
-    if (role == SL_ROLE_MAKER)
+    if (role == SL_ROLE_MAKER) {
+        SL_TRY(look_for_appointment(sl, ret, err));
         SL_TRY(sl_vault_is_maker(ret->vault, err));
+    }
     if (role == SL_ROLE_TRUSTEE && ret->vault->role != role)
         return sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
     if (ret->vault->person == NULL)

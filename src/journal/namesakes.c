@@ -108,6 +108,19 @@ static bool has_key(const struct sl_namesake *all, size_t from, size_t to, const
     return false;
 }
 
+/* Administrators whom the trustees appointed, and whom nobody had invited before. */
+static void add_appointed(const struct sl_journal *j, struct sl_namesake *all, size_t *count)
+{
+    const struct sl_orders *orders = sl_journal_orders(j);
+    struct sl_namesake n = { .role = SL_ROLE_MAKER, .session = SIZE_MAX };
+
+    for (size_t i = 0; i < orders->maker_count; i++) {
+        memcpy(n.key, orders->makers[i], sizeof n.key);
+        if (!has_key(all, 0, *count, n.key) && sl_journal_role_of(j, n.key, n.alias) == n.role)
+            add(all, count, &n);
+    }
+}
+
 /* Keep of all[from..to), who look alike, each key once, if they are two or more and one is a
  * person. Returns where the next may stand. */
 static size_t keep(struct sl_namesake *all, size_t from, size_t to, size_t at)
@@ -124,11 +137,12 @@ static size_t keep(struct sl_namesake *all, size_t from, size_t to, size_t at)
     return person && at - first > 1 ? at : first;
 }
 
-/* Founders first, and later trustees where `heirs`; the caller frees *ret. */
+/* Founders first, and those who came by a vote where `heirs`; the caller frees *ret. */
 static sl_rc add_all(const struct sl_journal *j, bool heirs, struct sl_namesake **ret,
                      size_t *founders, size_t *count, struct sl_err *err)
 {
-    size_t room = 1 + j->vault->trustee_count + SL_TRUSTEES_MAX + j->told->author_count;
+    size_t room = 1 + j->vault->trustee_count + SL_TRUSTEES_MAX + j->told->author_count +
+                  sl_journal_orders(j)->maker_count;
 
     *founders = *count = 0;
     *ret = calloc(room, sizeof **ret);
@@ -138,6 +152,8 @@ static sl_rc add_all(const struct sl_journal *j, bool heirs, struct sl_namesake 
         add_heirs(j, *ret, count);
     *founders = *count;
     add_named(j, *ret, count);
+    if (heirs)
+        add_appointed(j, *ret, count);
     return SL_OK;
 }
 

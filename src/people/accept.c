@@ -291,7 +291,7 @@ static sl_rc say_accepted(struct sl *sl, struct sl_vault_open *o, const struct s
 /* To a file as text, or to the journal. */
 static sl_rc give_acknowledgement(struct accepting *a, struct sl_vault_open *o, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)2 * SL_POST_TEXT_MAX);
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_POST_TEXT_MAX);
 
     if (a->job->out == NULL)
         return say_accepted(a->sl, o, &a->share, err);
@@ -462,8 +462,15 @@ static sl_rc is_here(struct accepting *a, struct looking *here, struct sl_err *e
 {
     if (a->home != NULL)
         SL_TRY(sl_home_productions(a->home, is_this, here, err));
+    /* A member whom the trustees appointed has invitations as either. */
+    bool either = here->role != SL_ROLE_TRUSTEE && here->role != SL_ROLE_CAPTURE &&
+                  a->vault->role != SL_ROLE_TRUSTEE && a->vault->quorum_bytes > 0;
     if (here->alias[0] == '\0' || here->role == a->vault->role)
         return SL_OK;
+    if (either) {
+        a->vault->role = here->role;
+        return SL_OK;
+    }
     return sl_fail(err, SL_E_REFUSED,
                    _("this home takes part in that production already, as something else: '%s'"),
                    here->alias);

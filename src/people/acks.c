@@ -8,10 +8,9 @@
 #include "base/say.h"
 #include "desk/files.h"
 #include "format/deeds.h"
+#include "people/invited.h"
 #include "people/makers.h"
 #include "quorum/answer.h"
-
-#define TEXTS_MAX 2u /* of one trustee's file */
 
 struct taking {
     struct sl *sl;
@@ -74,11 +73,11 @@ static sl_rc take_text(struct taking *t, struct sl_view sealed, struct sl_ack_ta
                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANSWER_BYTES);
-    struct sl_age_identity *const with[] = { t->open.vault->person };
+    struct sl_age_identity *const with[] = { t->open.vault->person, t->open.vault->care_identity };
 
-    sl_rc rc = sl_age_open(sealed, with, 1, &body, err);
-    if (rc == SL_E_REFUSED)
-        return sl_fail(err, rc, _("this is an answer to somebody else"));
+    sl_rc rc = sl_age_open(sealed, with, 2, &body, err);
+    if (rc == SL_E_REFUSED) /* the founder's copy, perhaps: another one follows */
+        return SL_OK;
     SL_TRY(rc);
     rc = take_key(t, sl_buf_view(&body), ret, err);
     return rc == SL_E_MISSING ? take_acceptance(t, sl_buf_view(&body), ret, err) : rc;
@@ -91,17 +90,20 @@ static sl_rc take_file(struct taking *t, const char *path, struct sl_ack_taken *
 
     *ret = (struct sl_ack_taken){ .known = true };
     SL_TRY(sl_file_read(t->sl, path, _("text of this kind"), &letter, err));
-    for (size_t i = 0; i < TEXTS_MAX; i++) {
+    for (size_t i = 0; i < SL_ACK_TEXTS; i++) {
         SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_POST_TEXT_MAX);
         sl_rc rc = sl_file_post_at(path, sl_buf_view(&letter), SL_POST_ANSWER, i, &sealed, err);
         if (rc == SL_E_MISSING && i > 0)
-            return SL_OK;
+            break;
         SL_TRY(rc);
         rc = take_text(t, sl_buf_view(&sealed), ret, err);
         if (rc != SL_OK)
             return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
     }
-    return SL_OK;
+    if (ret->accepted || ret->voice)
+        return SL_OK;
+    sl_rc rc = sl_fail(err, SL_E_REFUSED, _("this is an answer to somebody else"));
+    return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
 }
 
 static sl_rc take_all(struct taking *t, const struct sl_home_at *at, const char *const *files,

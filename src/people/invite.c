@@ -16,6 +16,7 @@
 #include "format/pen.h"
 #include "format/person.h"
 #include "home/keys.h"
+#include "journal/namesakes.h"
 #include "journal/who.h"
 #include "people/believed.h"
 #include "people/way_back.h"
@@ -145,16 +146,42 @@ sl_rc sl_invited_say_grant(struct sl_scribe *b, const struct sl_vault *v, int lo
 
 /* ---- invite ---- */
 
+static bool is_own_key(const struct sl_vault *v, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_key_public(&v->sign, mine);
+    return sl_same(key, mine, sizeof mine);
+}
+
+/* sl_journal_alias_taken() knows only those whom the founding or an administrator named. */
+static sl_rc is_taken(const struct sl_journal *j, const char *alias, bool *ret, struct sl_err *err)
+{
+    char looks[SL_ALIAS_MAX + 1];
+    struct sl_namesake *all = NULL;
+    size_t count = 0;
+
+    SL_TRY(sl_journal_everybody(j, &all, &count, err));
+    sl_journal_looks(alias, SL_ROLE_MEMBER, looks);
+    *ret = sl_journal_alias_taken(j, alias, SL_ROLE_MEMBER);
+    for (size_t i = 0; i < count; i++)
+        *ret |= strcmp(all[i].looks, looks) == 0;
+    free(all);
+    return SL_OK;
+}
+
 /* A key keeps the name that it was given first; a name stands for one key. */
 static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
                          const struct sl_card_file *c, bool *known, struct sl_err *err)
 {
     char have[SL_ALIAS_MAX + 1];
+    size_t count = 0;
+    const struct sl_trustee_info *trustees = sl_vault_trustees(v, &count);
 
-    for (size_t i = 0; i < v->trustee_count; i++)
-        if (strcmp(v->trustees[i].alias, c->alias) == 0)
+    for (size_t i = 0; i < count; i++)
+        if (strcmp(trustees[i].alias, c->alias) == 0)
             return sl_fail(err, SL_E_REFUSED, _("'%s' is a trustee's name already"), c->alias);
-    if (sl_same(c->card.sign, v->maker, sizeof v->maker))
+    if (is_own_key(v, c->card.sign))
         return sl_fail(err, SL_E_REFUSED, _("this card is the maker's own"));
     enum sl_role role = sl_journal_role_of(j, c->card.sign, have);
     *known = role == SL_ROLE_MEMBER;
@@ -170,7 +197,9 @@ static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
                        _("the key on this card is invited already, as '%s'\n"
                          "  one key twice is refused; invite again with: %s=%s"),
                        have, have, sl_show(c->path).text);
-    if (!*known && sl_journal_alias_taken(j, c->alias, SL_ROLE_MEMBER))
+    bool taken = false;
+    SL_TRY(is_taken(j, c->alias, &taken, err));
+    if (!*known && taken)
         return sl_fail(err, SL_E_REFUSED,
                        _("somebody else is called '%s', or nearly so\n"
                          "  choose another: ALIAS=%s"),
@@ -279,6 +308,9 @@ static sl_rc invite(struct inviting *i, struct sl_err *err)
                               .grant_count = i->job->grant_count,
                               .out = i->ret->out };
 
+    /* PEOPLE-17: version 1 is signed by the founder. For an administrator whom the trustees
+     * appointed, only the journal can vouch. */
+    in.handed_on = !is_own_key(in.vault, in.vault->maker);
     SL_TRY(find_grants(i->open.vault, i->job, i->grants, err));
     SL_TRY(sl_invited_founding(i->journal, &plain, &in.founding, err));
     SL_TRY(sl_begun_start(&i->begun, (struct sl_view){ 0 }, err));
@@ -303,8 +335,9 @@ static sl_rc find_back(struct inviting *i, struct sl_err *err)
     char have[SL_ALIAS_MAX + 1];
     enum sl_role role = sl_journal_role_of(i->journal, i->card.card.sign, have);
     bool maker = v->role == SL_ROLE_MAKER, person = role != 0 && role != SL_ROLE_CAPTURE;
+    bool other_maker = role == SL_ROLE_MAKER && !is_own_key(v, i->card.card.sign);
 
-    if (maker && (role != SL_ROLE_TRUSTEE || i->job->grant_count > 0))
+    if (maker && !other_maker && (role != SL_ROLE_TRUSTEE || i->job->grant_count > 0))
         return SL_OK;
     if (!person) { /* nobody but the maker lets somebody in */
         sl_rc rc = sl_vault_is_maker(v, err);
@@ -450,7 +483,8 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
         return sl_fail(err, SL_E_REFUSED, _("a trustee grants nothing: only consents, or refuses"));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     SL_TRY(find_grants(open.vault, &lockers, &locker, err));
-    if (sl_journal_role_of(j, card.card.sign, have) != SL_ROLE_MEMBER)
+    enum sl_role role = sl_journal_role_of(j, card.card.sign, have);
+    if (role != SL_ROLE_MEMBER && role != SL_ROLE_MAKER)
         return sl_fail(err, SL_E_REFUSED,
                        _("the key on this card is not invited\n"
                          "  the maker invites: safelight invite %s --grant %s"),

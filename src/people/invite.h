@@ -20,7 +20,7 @@ struct sl_inviting {
     size_t grant_count;
     const char *out;
     enum sl_invited_as as; /* 0: a trustee with a share, a member without */
-    bool handed_on;        /* by whoever has this vault, not by the maker as such (version 2) */
+    bool handed_on;        /* version 2: the journal vouches for the writer, not the founding */
     bool own;              /* to oneself: the keepers' words stay as they are */
     bool short_of_room;    /* sealed lockers are left out: the journal has them, too */
 };

@@ -46,6 +46,7 @@ static void look_at_people(struct vouching *w, const struct sl_journal *j)
     enum sl_role by = sl_journal_role_of(j, w->in->by, alias);
 
     w->ret->named |= to != 0 && to != SL_ROLE_CAPTURE && sl_invited_as(to) == w->in->as;
+    w->ret->named |= to == SL_ROLE_MAKER && w->in->as == SL_INVITED_MEMBER; /* appointed since */
     w->ret->revoked |= is_taken_back(j, w->in->to, to);
     w->ret->believed |= by != 0 && by != SL_ROLE_CAPTURE;
     w->taken_back |= is_taken_back(j, w->in->by, by);

@@ -131,6 +131,11 @@ sl_rc sl_invited_text(const struct sl_vault *v, const struct sl_share *share, st
     struct sl_answer answer;
 
     SL_TRY(sl_invited_answer(v, share, &answer, err));
-    SL_TRY(sl_text_for_maker(v, (struct sl_view){ answer.bytes, sizeof answer.bytes }, out, err));
-    return sl_announce_text(v, out, err); /* earlier versions read the first alone */
+    const struct sl_view bytes = { answer.bytes, sizeof answer.bytes };
+
+    /* Earlier releases read the first text, or the first two. With two recipients the answer would
+     * be too long for one text, so it is written twice. */
+    SL_TRY(sl_text_for_maker(v, bytes, SL_FOR_FOUNDER, out, err));
+    SL_TRY(sl_announce_text(v, out, err));
+    return sl_text_for_maker(v, bytes, SL_FOR_JOURNAL_KEY, out, err);
 }

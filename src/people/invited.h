@@ -26,8 +26,9 @@ sl_rc sl_invited_lockers(const struct sl_vault *v, const struct sl_quorum *q, st
 sl_rc sl_invited_share(const struct sl_invitation *in, const struct sl_founding *f,
                        const struct sl_quorum *q, struct sl_share *ret, struct sl_err *err);
 
-/* The signed acknowledgement: an answer for the test locker. And the same as a text that only the
- * maker can open, with the trustee's voice key; appended. */
+/* The signed acknowledgement: an answer for the test locker. And the same as SL_ACK_TEXTS texts for
+ * the administrator, with the trustee's signing key; appended. */
+#define SL_ACK_TEXTS 3u
 sl_rc sl_invited_answer(const struct sl_vault *v, const struct sl_share *share,
                         struct sl_answer *ret, struct sl_err *err);
 sl_rc sl_invited_text(const struct sl_vault *v, const struct sl_share *share, struct sl_buf *out,

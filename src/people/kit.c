@@ -427,7 +427,14 @@ sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                    const char *name, bool again, uint8_t key[SL_SIGN_PUBLIC_BYTES],
                    struct sl_kit_revoked *ret, struct sl_err *err)
 {
+    char alias[SL_ALIAS_MAX + 1];
+
     SL_TRY(sl_namesakes_choose(j, name, role, key, err));
+    if (sl_journal_role_of(j, key, alias) == SL_ROLE_MAKER) /* a member whom trustees appointed */
+        return sl_fail(err, SL_E_REFUSED,
+                       _("'%s' was appointed administrator, and only the trustees can replace one\n"
+                         "  see: safelight help order"),
+                       alias);
     bool revoked = sl_journal_revoked(j, key);
     if (revoked && !again)
         return sl_fail(err, SL_E_REFUSED,

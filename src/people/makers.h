@@ -85,9 +85,12 @@ sl_rc sl_makers_signers(struct sl_journal *j, const struct sl_quorum *q,
 /* Say something, and with it a trustee's voice key, unless the journal has that. */
 sl_rc sl_announce_with(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
                        const struct sl_saying *what, struct sl_err *err);
-/* Append a text that only the maker can open; and one that holds the key, to go by hand. */
-sl_rc sl_text_for_maker(const struct sl_vault *v, struct sl_view bytes, struct sl_buf *out,
-                        struct sl_err *err);
+/* Append a text for `acks`, which puts it into the journal. A trustee who is offline cannot know of
+ * an appointed administrator, so that one opens it with the journal key. */
+enum { SL_FOR_FOUNDER = 1, SL_FOR_JOURNAL_KEY = 2 };
+sl_rc sl_text_for_maker(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
+                        struct sl_buf *out, struct sl_err *err);
+/* Append such a text with this trustee's signing key. */
 sl_rc sl_announce_text(const struct sl_vault *v, struct sl_buf *out, struct sl_err *err);
 /* Whether `body` is such an announcement, and whose. SL_E_MISSING: it is something else. *known:
  * the journal has it. */

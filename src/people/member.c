@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/say.h"
+#include "journal/namesakes.h"
 #include "journal/who.h"
 #include "people/believed.h"
 #include "people/revoke.h"
@@ -22,6 +23,21 @@ static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, str
                              "cannot be taken back\n"
                              "  tell the other trustees: one yes less is needed now"),
                            v->trustees[i].alias);
+    return SL_OK;
+}
+
+static sl_rc not_a_later_trustee(const struct sl_vault *v, const struct sl_journal *j,
+                                 const char *name, struct sl_err *err)
+{
+    struct sl_namesake member;
+
+    for (size_t i = 0; i < v->heirs.count; i++)
+        if (strcmp(v->heirs.trustees[i].alias, name) == 0 &&
+            sl_journal_called(j, name, SL_ROLE_MEMBER, &member, 1) == 0)
+            return sl_fail(err, SL_E_REFUSED,
+                           _("'%s' is a trustee, and only the trustees can replace one\n"
+                             "  see: safelight help order"),
+                           v->heirs.trustees[i].alias);
     return SL_OK;
 }
 
@@ -51,6 +67,7 @@ sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *n
     SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_MAKER, &open, err));
     SL_TRY(not_of_the_founding(open.vault, name, err));
     SL_TRY(sl_vault_journal(sl, &open, true, &j, err));
+    SL_TRY(not_a_later_trustee(open.vault, j, name, err));
     SL_TRY(sl_take_back(sl, &open, j, SL_ROLE_MEMBER, name, again, key, &wrote, err));
     ret->sessions = wrote.sessions;
     ret->parts = wrote.parts;

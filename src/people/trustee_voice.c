@@ -100,16 +100,20 @@ sl_rc sl_announce_with(struct sl *sl, struct sl_vault_open *o, const struct sl_j
     return sl_scribe_once(sl, o, j, says, 2, err);
 }
 
-sl_rc sl_text_for_maker(const struct sl_vault *v, struct sl_view bytes, struct sl_buf *out,
-                        struct sl_err *err)
+sl_rc sl_text_for_maker(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
+                        struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(4096);
-    struct sl_age_recipient maker;
+    struct sl_age_recipient to[2];
+    size_t count = 0;
     struct sl_request request;
 
     SL_TRY(sl_request_read(sl_buf_view(&v->test_request), &request, err));
-    SL_TRY(sl_age_recipient_read(sl_view_of(request.recipient), &maker, err));
-    SL_TRY(sl_age_seal(&maker, 1, bytes, &sealed, err));
+    if ((readers & SL_FOR_FOUNDER) != 0)
+        SL_TRY(sl_age_recipient_read(sl_view_of(request.recipient), &to[count++], err));
+    if ((readers & SL_FOR_JOURNAL_KEY) != 0)
+        to[count++] = v->care;
+    SL_TRY(sl_age_seal(to, count, bytes, &sealed, err));
     return sl_post_write(SL_POST_ANSWER, sl_buf_view(&sealed), out, err);
 }
 
@@ -120,7 +124,7 @@ sl_rc sl_announce_text(const struct sl_vault *v, struct sl_buf *out, struct sl_e
 
     SL_TRY(make_deed(v, &d, err));
     SL_TRY(sl_voice_deed_write(&d, &body, err));
-    return sl_text_for_maker(v, sl_buf_view(&body), out, err);
+    return sl_text_for_maker(v, sl_buf_view(&body), SL_FOR_FOUNDER | SL_FOR_JOURNAL_KEY, out, err);
 }
 
 sl_rc sl_announced(const struct sl_vault *v, const struct sl_journal *j, struct sl_view body,
