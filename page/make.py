@@ -61,9 +61,9 @@ ROOMS = [
     "people/people.c", "people/trustee_voice.c", "quorum/answer.c", "quorum/block.c",
     "quorum/deal.c", "quorum/gathering.c", "quorum/locker.c", "quorum/order.c", "quorum/post.c",
     "quorum/proof.c", "quorum/request.c", "text/letter.c", "text/points.c", "text/saved.c",
-    "text/signature.c", "text/spelling.c", "text/typed.c", "voice/file.c", "voice/found.c",
-    "voice/joint.c", "voice/key.c", "voice/letter.c", "voice/release.c", "voice/verdict.c",
-    "voice/weigh.c", "voice/withdrawal.c",
+    "text/signature.c", "text/spelling.c", "text/typed.c", "voice/classify.c", "voice/file.c",
+    "voice/found.c", "voice/joint.c", "voice/key.c", "voice/letter.c", "voice/lookalike.c",
+    "voice/release.c", "voice/verdict.c", "voice/weigh.c", "voice/withdrawal.c",
 ]
 # Everything is made small; but films go through these, and passphrases through the last.
 FAST = [

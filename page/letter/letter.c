@@ -7,7 +7,7 @@
 
 #include "common/page.h"
 #include "text/text.h"
-#include "voice/joint.h"
+#include "voice/classify.h"
 #include "voice/weigh.h"
 
 enum { VOICE, LETTER }; /* signature i lies i places behind the letter */
@@ -29,20 +29,22 @@ PAGE_CALL(page_letter)
     struct sl_view signatures[SL_TRUSTEES_MAX];
     char recipient[SL_AGE_RECIPIENT_TEXT];
     struct sl_voice_file v;
-    struct sl_promise promise;
+    struct sl_text_class class;
     struct sl_weighed w;
 
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++)
         signatures[i - 1] = page_given(LETTER + i);
     shown.holds = sl_voice_file_read(page_given(VOICE), &v, NULL) == SL_OK &&
                   sl_letter_weigh(&v, page_given(LETTER), signatures, &letter, &w, NULL) == SL_OK &&
-                  w.as == SL_WEIGHED_MAKERS && sl_promise_read(sl_buf_view(&letter), &promise);
+                  w.as == SL_WEIGHED_MAKERS &&
+                  sl_text_classify(sl_buf_view(&letter), &class, NULL) == SL_OK &&
+                  class.kind == SL_KIND_JOINT_LETTER;
     if (!shown.holds)
         return page_tell_text("wrong", "altered");
     sl_sha256_of(sl_buf_view(&letter), shown.hash);
-    sl_age_recipient_text(&promise.to, recipient);
+    sl_age_recipient_text(&class.promise.to, recipient);
     page_tell("letter", sl_buf_view(&letter));
-    page_tell_number("names", promise.names);
+    page_tell_number("names", class.promise.names);
     page_tell_text("recipient", recipient);
 }
 

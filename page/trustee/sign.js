@@ -6,7 +6,9 @@
 
 /* global _, attempt, bdi, choose, day, digits, field, given, journeys, part, plainDigits, put */
 /* global said, save, show */
-/* global unlessWrong, unlocked */
+/* global FILE_MAX, unlessWrong, unlocked */
+
+const TRUSTEES_MAX = 16;
 
 /** Whether the text waits for nothing, or for as long as its author has been silent. */
 async function silentEnough() {
@@ -20,6 +22,19 @@ async function silentEnough() {
         if (![wait, silent].every((days) => /^[0-9]{1,4}$/.test(days)))
             return new Map([["wrong", "no-days"]]);
         return new Map(Number(silent) < Number(wait) ? [["wrong", "too-early"]] : []);
+    });
+}
+
+/** A list of names is signed only for a letter that the trustees have signed. */
+async function checkLetterOfList() {
+    show("list-letter");
+    await unlessWrong(async () => attempt("page_list_letter", await given()));
+    show("list-signatures");
+    await unlessWrong(async () => {
+        const files = Array.from(field("signature-files").files || []).slice(0, TRUSTEES_MAX);
+        const contents = await Promise.all(files.map(async (file) =>
+            new Uint8Array(await new Response(file.slice(0, FILE_MAX)).arrayBuffer())));
+        return attempt("page_list_letter_signed", ...contents);
     });
 }
 
@@ -66,6 +81,8 @@ journeys.set("sign", async () => {
     });
     show("voice");
     await unlessWrong(async () => attempt("page_text_voice", await given()));
+    if (text.get("kind") === "list")
+        await checkLetterOfList();
     await silentEnough();
     if (!await wouldSign(text)) {
         show("nothing", () => {

@@ -11,8 +11,8 @@
 #include "base/say.h"
 #include "common/page.h"
 #include "text/text.h"
+#include "voice/classify.h"
 #include "voice/given.h"
-#include "voice/joint.h"
 
 /* ---- whose page this is ---- */
 
@@ -58,18 +58,24 @@ static void tell_signatures(const struct sl_weighed *w)
 /* Nobody here works out a hash: a joint letter and its list show the same digits. */
 static void tell_joint(struct sl_view letter)
 {
-    struct sl_promise promise;
-    struct sl_joint_list list;
+    struct sl_text_class class;
     char text[SL_WEIGHED_TEXT], digits[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = "";
 
-    if (sl_promise_read(letter, &promise)) {
+    sl_rc rc = sl_text_classify(letter, &class, NULL);
+    const char *caveat = sl_text_caveat(&class, rc);
+    struct sl_joint_list list = class.list;
+    if (caveat != NULL)
+        page_tell_text("note", caveat);
+    if (rc != SL_OK)
+        return;
+    if (class.kind == SL_KIND_JOINT_LETTER) {
         sl_sha256_of(letter, list.letter);
         (void)snprintf(
             text, sizeof text,
             _("A joint letter, to be printed with %u names or more. Its list has to show "
               "the same digits:"),
-            promise.names);
-    } else if (sl_joint_list_read(letter, &list, NULL) == SL_OK) {
+            class.promise.names);
+    } else if (class.kind == SL_KIND_NAME_LIST) {
         (void)snprintf(text, sizeof text, _("%u names, under the letter that shows these digits:"),
                        list.names);
     } else {

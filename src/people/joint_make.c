@@ -56,7 +56,7 @@ static sl_rc read_text(struct sl *sl, struct sl_making *m, struct sl_err *err)
     SL_TRY(sl_letter_file(sl, path, &m->letter, &undone, err));
     sl_rc rc = sl_letter_may(sl_buf_view(&m->letter), err);
     unsigned line = sl_promise_line(sl_buf_view(&m->letter));
-    if (rc == SL_OK && line > 0) /* LETTER-1: whose key it would name, nobody can see */
+    if (line > 0) /* LETTER-1: whose key it would name, nobody can see */
         rc = sl_fail(err, SL_E_USAGE,
                      _("line %u promises a number and names a key already\n"
                        "  take it out: this command writes it, with the key of your locker"),

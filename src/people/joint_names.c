@@ -157,7 +157,7 @@ static sl_rc must_be_settled(const struct sl_joint_named *n, struct sl_err *err)
 static sl_rc write_list(struct sl *sl, const struct sl_joint_signers *s, unsigned promised,
                         const char *out, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto((s->count + 1) * (SL_JOINT_NAME_MAX + 1));
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto((s->count + 1) * (SL_JOINT_NAME_MAX + sizeof " (10000)"));
     struct sl_joint_list list = { .promised = promised };
     struct sl_view *names = calloc(s->count + 1, sizeof *names);
     bool known = false;

@@ -11,7 +11,6 @@
 #include "home/drawer.h"
 #include "people/believed.h"
 #include "people/joint_pile.h"
-#include "people/makers.h"
 
 #define NOTE      "p-promise"
 #define NOTE_ROOM 160u
@@ -36,21 +35,27 @@ sl_rc sl_joint_production(const struct sl_vault *v, struct sl_err *err)
                      "  found one: safelight init NAME --locker names --trustee CARD ..."));
 }
 
-sl_rc sl_joint_may_sign(const struct sl_vault *v, struct sl_view text, struct sl_err *err)
+sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_promise *p,
+                            struct sl_err *err)
 {
-    struct sl_joint_list list;
-    struct sl_promise p;
-
-    if (!sl_promise_read(text, &p)) {
-        sl_rc rc = sl_joint_list_read(text, &list, err); /* LETTER-9 */
-        return rc == SL_E_MISSING ? SL_OK : rc;
-    }
-    if (sl_joint_locker(v, &p.to) < 0) /* LETTER-4 */
+    if (sl_joint_locker(v, &p->to) < 0) /* LETTER-4 */
         return sl_fail(err, SL_E_REFUSED,
                        _("the key in its last line is not that of your locker: somebody else could "
                          "read every name\n"
                          "  tell the other trustees"));
     return sl_joint_production(v, err);
+}
+
+sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *list,
+                          const struct sl_promise *p, struct sl_err *err)
+{
+    SL_TRY(sl_joint_letter_check(v, p, err));
+    SL_TRY(sl_joint_enough(list->names, p->names, err));
+    if (list->promised == p->names) /* LETTER-11 */
+        return SL_OK;
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this list says that %u names were promised, but its letter promises %u"),
+                   list->promised, p->names);
 }
 
 /* ---- what was promised: of several letters for one locker the highest number counts ---- */
@@ -75,28 +80,31 @@ static sl_rc promised_here(const struct sl_vault_open *o, int locker, unsigned *
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
 }
 
-/* LETTER-9: among those who are needed for the list, one at least has signed the letter. */
-sl_rc sl_joint_may_sign_here(const struct sl_vault_open *o, struct sl_view text, struct sl_err *err)
+static sl_rc note_name(const struct sl_vault *v, const uint8_t letter[SL_SHA256_BYTES],
+                       char ret[SL_DRAWER_NAME_MAX + 1], struct sl_err *err)
 {
-    struct sl_joint_list list;
-
-    SL_TRY(sl_joint_may_sign(o->vault, text, err));
-    if (sl_joint_list_read(text, &list, NULL) != SL_OK)
-        return SL_OK;
-    SL_TRY(promised_here(o, 0, &list.promised, err));
-    return sl_joint_enough(list.names, list.promised, err);
+    return sl_drawer_name(v, "p-", "safelight/1 joint letter signed", letter, ret, err);
 }
 
-sl_rc sl_joint_note(const struct sl_vault_open *o, struct sl_view text, struct sl_err *err)
+static sl_rc put_note(const struct sl_vault_open *o, const char *name, const struct sl_promise *p,
+                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(NOTE_ROOM);
-    struct sl_promise p;
 
-    if (!sl_promise_read(text, &p))
-        return SL_OK;
-    SL_TRY(promised_here(o, sl_joint_locker(o->vault, &p.to), &p.names, err));
-    SL_TRY(sl_promise_write(&p, &line, err));
-    return sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, NOTE, sl_buf_view(&line), err);
+    SL_TRY(sl_promise_write(p, &line, err));
+    return sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name, sl_buf_view(&line), err);
+}
+
+sl_rc sl_joint_note(const struct sl_vault_open *o, const uint8_t letter[SL_SHA256_BYTES],
+                    const struct sl_promise *p, struct sl_err *err)
+{
+    char name[SL_DRAWER_NAME_MAX + 1];
+    struct sl_promise highest = *p;
+
+    SL_TRY(promised_here(o, sl_joint_locker(o->vault, &p->to), &highest.names, err));
+    SL_TRY(put_note(o, NOTE, &highest, err));
+    SL_TRY(note_name(o->vault, letter, name, err));
+    return put_note(o, name, p, err);
 }
 
 /* Only what enough have signed: else whoever can ask for a text could shut any locker. */
@@ -123,6 +131,72 @@ static sl_rc promised_by(struct sl *sl, struct sl_vault_open *o, struct sl_journ
     if ((unsigned)__builtin_popcount(signers.yes) >= m.voice.need)
         *names = more;
     return SL_OK;
+}
+
+/* ---- the letter that a list names ---- */
+
+/* SL_E_MISSING: this trustee has not signed it in this home. */
+static sl_rc letter_in_home(const struct sl_vault_open *o, const uint8_t letter[SL_SHA256_BYTES],
+                            struct sl_promise *ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *note = NULL;
+    char name[SL_DRAWER_NAME_MAX + 1];
+
+    SL_TRY(note_name(o->vault, letter, name, err));
+    SL_TRY(sl_drawer_get(o->home, o->vault, SL_DRAWER_ASKED, name, &note, err));
+    return sl_promise_read(sl_secret_expose(note), ret) ? SL_OK : SL_E_MISSING;
+}
+
+/* SL_E_MISSING: the journal lacks it, or neither this trustee nor enough others have signed it. */
+static sl_rc letter_in_journal(struct sl_journal *j, const struct sl_makers *m,
+                               const uint8_t letter[SL_SHA256_BYTES], struct sl_promise *ret,
+                               struct sl_err *err)
+{
+    const struct sl_journal_entry *e = NULL;
+
+    while (j != NULL && m->voice.count > 0 &&
+           (e = sl_believed_about(j, SL_ENTRY_TEXT, letter, e)) != NULL) {
+        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
+        struct sl_signers signers = { 0 };
+        uint8_t hash[SL_SHA256_BYTES];
+        struct sl_text_body text;
+        if (sl_journal_body(j, e, &body, NULL) != SL_OK ||
+            sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
+            continue;
+        sl_sha256_of(text.text, hash);
+        if (!sl_same(hash, letter, sizeof hash)) /* VOICE-10: an entry may hold another text */
+            continue;
+        SL_TRY(sl_makers_signers(j, &m->quorum, &m->voice, text.text, &signers, err));
+        bool is_signed = (signers.yes >> m->number & 1) != 0 ||
+                         (unsigned)__builtin_popcount(signers.yes) >= m->voice.need;
+        return is_signed && sl_promise_read(text.text, ret) ? SL_OK : SL_E_MISSING;
+    }
+    return SL_E_MISSING;
+}
+
+sl_rc sl_joint_list_check_here(const struct sl_vault_open *o, struct sl_journal *j,
+                               const struct sl_makers *m, const struct sl_joint_list *list,
+                               struct sl_err *err)
+{
+    struct sl_promise p = { 0 };
+    struct sl_err why = { 0 };
+    unsigned highest = 0;
+
+    sl_rc rc = letter_in_home(o, list->letter, &p, &why);
+    if (rc == SL_E_MISSING)
+        rc = letter_in_journal(j, m, list->letter, &p, &why);
+    if (rc == SL_E_MISSING) /* LETTER-11 */
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this list belongs to no joint letter that you, or enough of the other "
+                         "trustees, are known to have signed\n"
+                         "  if the letter is yours, sign it first: safelight approve --in "
+                         "LETTER.txt --out LETTER.%u.sig"),
+                       m->number);
+    if (rc != SL_OK)
+        return sl_fail(err, rc, "%s", why.text);
+    SL_TRY(sl_joint_list_check(o->vault, list, &p, err));
+    SL_TRY(promised_here(o, 0, &highest, err));
+    return sl_joint_enough(list->names, highest, err); /* LETTER-9 */
 }
 
 /* ---- opening ---- */

@@ -72,6 +72,16 @@ static void tell(const struct sl_weighed *w, struct sl_view letter, struct sl_le
     sl_hex_write((struct sl_view){ original, sizeof original }, ret->original);
 }
 
+static void warn_of_lookalike(struct sl *sl, struct sl_view letter)
+{
+    struct sl_text_class class;
+
+    sl_rc rc = sl_text_classify(letter, &class, NULL);
+    const char *caveat = sl_text_caveat(&class, rc);
+    if (caveat != NULL)
+        sl_tell(sl, SL_SAY_WARNING, "%s", caveat);
+}
+
 static sl_rc weigh(struct sl *sl, const struct sl_letter_check *job, struct sl_beside *f,
                    struct sl_letter_checked *ret, struct sl_err *err)
 {
@@ -96,6 +106,7 @@ static sl_rc weigh(struct sl *sl, const struct sl_letter_check *job, struct sl_b
     tell(&w, sl_buf_view(&letter), ret);
     if (sl_weighed_rc(&w) != SL_OK)
         return sl_fail(err, sl_weighed_rc(&w), "%s", ret->sentence);
+    warn_of_lookalike(sl, sl_buf_view(&letter));
     if (ret->filed)
         return SL_OK;
     sl_weighed_stranger(sl_buf_view(&voice), ret->sentence);

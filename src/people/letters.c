@@ -79,17 +79,25 @@ sl_rc sl_letter_voice(struct sl *sl, const char *path, struct sl_buf *ret, struc
     return sl_letter_voice_of(sl_buf_view(&file), ret, err);
 }
 
-sl_rc sl_letter_may(struct sl_view letter, struct sl_err *err)
+sl_rc sl_text_may_sign(struct sl_view text, struct sl_text_class *class, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) request = sl_buf_upto(SL_POST_TEXT_MAX);
 
-    SL_TRY(sl_letter_judge(letter, err));
-    sl_rc rc = sl_post_read(SL_POST_REQUEST, letter, 0, &request, NULL);
+    SL_TRY(sl_text_classify(text, class, err));
+    sl_rc rc = sl_post_read(SL_POST_REQUEST, text, 0, &request, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* of another kind */
         return SL_OK;
     return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE, /* TEXT-2 */
                    _("a request to open a locker stands in this text: nobody could sign the one "
                      "and not the other"));
+}
+
+sl_rc sl_letter_may(struct sl_view letter, struct sl_err *err)
+{
+    struct sl_text_class class;
+
+    SL_TRY(sl_letter_judge(letter, err));
+    return sl_text_may_sign(letter, &class, err);
 }
 
 /* ---- a translation ---- */

@@ -7,14 +7,17 @@
 #include "base/limits.h"
 #include "crypto/ssh_sign.h"
 #include "desk/sl.h"
+#include "voice/classify.h"
 #include "voice/letter.h"
 
 /* Read the letter of `job->text` as it is to be signed, and judge it. *path is where it lies while
  * people sign it: `job->out` where that is named, and the caller writes it there. */
 sl_rc sl_letter_take(struct sl *sl, const struct sl_say *job, struct sl_buf *letter,
                      char path[SL_PATH_MAX + 1], struct sl_err *err);
-/* Whether people may sign it: as sl_letter_judge(), and no request to open a locker stands in it,
- * which `approve --in` would take it for. */
+/* As sl_text_classify(), and refuses a text that contains a request to open a locker: `approve
+ * --in` would take it for that request. */
+sl_rc sl_text_may_sign(struct sl_view text, struct sl_text_class *class, struct sl_err *err);
+/* The same for `say` and `letter make`, which take no release, withdrawal or signers file. */
 sl_rc sl_letter_may(struct sl_view letter, struct sl_err *err);
 
 /* A file that may hold a letter, in UTF-8: some editors save UTF-16. */

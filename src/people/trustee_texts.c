@@ -21,7 +21,6 @@
 #include "people/release_withdrawal.h"
 #include "people/trustee_said.h"
 #include "people/trustee_vigil.h"
-#include "voice/release.h"
 
 struct asked { /* a text at hand */
     const struct sl_voices *voices;
@@ -29,6 +28,8 @@ struct asked { /* a text at hand */
     bool hands_on;              /* it is the voice of trustees who came later */
     struct sl_buf body;         /* as it came, and a NUL */
     struct sl_text_body text;
+    struct sl_text_class class;
+    struct sl_err refusal;                /* why nobody may sign it; SL_OK: they may */
     const struct sl_journal_entry *entry; /* that asks for it; NULL: it came by hand */
     struct sl_wait wait;                  /* for whose silence, as the journal shows it */
     unsigned idle;                        /* days that do not count, by somebody else's word */
@@ -45,15 +46,14 @@ static void asked_clear(struct asked *a)
 /* ---- reading ---- */
 
 /* What the text itself says: an entry's word on it could make one release seem a letter. */
-static uint16_t purpose_of(struct sl_view text)
+static uint16_t purpose_of(const struct sl_text_class *class)
 {
-    struct sl_voice_file voice;
-
-    if (sl_voice_file_read(text, &voice, NULL) == SL_OK)
-        return SL_TEXT_VOICE;
-    if (sl_release_is(text))
-        return SL_TEXT_RELEASE;
-    return sl_withdrawal_is(text) ? SL_TEXT_WITHDRAWAL : SL_TEXT_LETTER;
+    switch (class->kind) {
+    case SL_KIND_SIGNERS: return SL_TEXT_VOICE;
+    case SL_KIND_RELEASE: return SL_TEXT_RELEASE;
+    case SL_KIND_WITHDRAWAL: return SL_TEXT_WITHDRAWAL;
+    default: return SL_TEXT_LETTER;
+    }
 }
 
 /* Ended by NUL, for who shows it. */
@@ -64,6 +64,7 @@ static sl_rc read_body(struct asked *a, struct sl_err *err)
     SL_TRY(sl_buf_put(&a->body, (struct sl_view){ (const uint8_t *)"", 1 }, err));
     SL_TRY(sl_text_body_read((struct sl_view){ a->body.at, len }, &a->text, err));
     sl_said_text(a->text.text, &a->note);
+    a->refusal.rc = sl_text_may_sign(a->text.text, &a->class, &a->refusal);
     return SL_OK;
 }
 
@@ -106,7 +107,7 @@ static sl_rc from_entry(struct sl_journal *j, const struct sl_journal_entry *e, 
     if (!sl_same(a->note.hash, e->says->request, sizeof e->says->request)) /* VOICE-10 */
         return sl_fail(err, SL_E_REFUSED,
                        _("this is another text than the one it is asked for as"));
-    if (a->text.purpose <= SL_TEXT_LETTER && a->text.purpose != purpose_of(a->text.text))
+    if (a->text.purpose <= SL_TEXT_LETTER && a->text.purpose != purpose_of(&a->class))
         return sl_fail(err, SL_E_REFUSED, _("it is asked for as something that it is not"));
     return SL_OK;
 }
@@ -200,7 +201,7 @@ static sl_rc from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYT
 static sl_rc from_file(struct sl *sl, const char *path, struct asked *a, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_ROOM);
-    struct sl_text_body t = { 0 };
+    struct sl_text_body t = { .purpose = SL_TEXT_LETTER };
     bool undone = false;
 
     a->body = sl_buf_upto(SL_LETTER_ROOM + 32u);
@@ -208,9 +209,10 @@ static sl_rc from_file(struct sl *sl, const char *path, struct asked *a, struct 
     if (undone)
         sl_tell(sl, SL_SAY_INFO, _("mail had changed the ends of its lines: that is undone"));
     t.text = sl_buf_view(&letter);
-    t.purpose = purpose_of(t.text);
     SL_TRY(sl_text_body_write(&t, &a->body, err));
-    return read_body(a, err);
+    SL_TRY(read_body(a, err));
+    a->text.purpose = purpose_of(&a->class); /* a file states none */
+    return SL_OK;
 }
 
 /* One that came by hand waits as the journal says, where it was asked for there, too. */
@@ -233,29 +235,27 @@ static sl_rc from_hand(struct sl *sl, struct sl_journal *j, const char *path, st
 /* ---- judging ---- */
 
 /* Whether the text is what its purpose says: nobody signs another. */
-static sl_rc judge_text(const struct sl_vault_open *o, const struct asked *a, struct sl_err *err)
+static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, const struct asked *a,
+                        struct sl_err *err)
 {
-    SL_AUTO_FREE(release) *release = NULL;
-    struct sl_withdrawal withdrawal;
+    const struct sl_withdrawal *withdrawal = &a->class.withdrawal;
 
-    switch (a->text.purpose) {
-    case SL_TEXT_LETTER:
-        SL_TRY(sl_letter_may(a->text.text, err));
-        return sl_joint_may_sign_here(o, a->text.text, err);
-    case SL_TEXT_VOICE: return SL_OK; /* read below */
-    case SL_TEXT_RELEASE:
-        SL_TRY(sl_release_new(&release, err));
-        return sl_release_read(a->text.text, release, err);
-    case SL_TEXT_WITHDRAWAL:
-        SL_TRY(sl_withdrawal_read(a->text.text, &withdrawal, err));
-        if (withdrawal.objection || !sl_has_objected(o, &withdrawal))
+    if (a->text.purpose != purpose_of(&a->class))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a text for a purpose that this version does not know"));
+    if (a->refusal.rc != SL_OK)
+        return sl_fail(err, a->refusal.rc, "%s", a->refusal.text);
+    switch (a->class.kind) {
+    case SL_KIND_JOINT_LETTER: return sl_joint_letter_check(o->vault, &a->class.promise, err);
+    case SL_KIND_NAME_LIST:
+        return sl_joint_list_check_here(o, j, &a->voices->mine, &a->class.list, err);
+    case SL_KIND_WITHDRAWAL:
+        if (withdrawal->objection || !sl_has_objected(o, withdrawal))
             return SL_OK;
         return sl_fail(err, SL_E_REFUSED, /* WITHDRAW-1 */
                        _("you have objected to every withdrawal of this film, so your signature "
                          "would not count"));
-    default:
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a text for a purpose that this version does not know"));
+    default: return SL_OK;
     }
 }
 
@@ -287,13 +287,13 @@ static sl_rc judge_voice(const struct sl_vault_open *o, struct asked *a, struct 
 }
 
 /* Whether this home can sign it, and in which voice. SL_E_REFUSED or SL_E_USAGE say why not. */
-static sl_rc judge(const struct sl_vault_open *o, const struct sl_journal *j, struct asked *a,
+static sl_rc judge(const struct sl_vault_open *o, struct sl_journal *j, struct asked *a,
                    struct sl_err *err)
 {
     const struct sl_makers *m = &a->voices->mine;
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(judge_text(o, a, err));
+    SL_TRY(judge_text(o, j, a, err));
     SL_TRY(judge_voice(o, a, err));
     SL_TRY(sl_makers_judge(m, j, &a->voice, err)); /* VOICE-4 */
     SL_TRY(sl_makers_key(m, o->vault, &a->voice, &key, err));
@@ -529,8 +529,8 @@ static sl_rc answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j
     if (job->out != NULL)
         SL_TRY(judge_name(job->out, a->voices->mine.number, err));
     SL_TRY(sign(o->vault, a, job->yes, &s, err));
-    if (job->yes)
-        SL_TRY(sl_joint_note(o, a->text.text, err));
+    if (job->yes && a->class.kind == SL_KIND_JOINT_LETTER)
+        SL_TRY(sl_joint_note(o, a->note.hash, &a->class.promise, err));
     if (a->hands_on && job->yes)
         SL_TRY(sl_next_voice_note(o, a->text.text, err));
     sl_rc rc = job->out != NULL ? sl_letter_sign(sl, job->out, &s, &known, err)

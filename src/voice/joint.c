@@ -5,10 +5,12 @@
  */
 #include "voice/joint.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/alike.h"
 #include "base/fields.h"
 #include "base/hex.h"
 #include "base/say.h"
@@ -19,6 +21,7 @@
 #define LIST_PROMISED  " promised: "
 #define LIST_LETTER    " letter: "
 #define LINE_ROOM      160u
+#define SUFFIX_ROOM    24u
 #define HASH_TEXT      ((size_t)2 * SL_SHA256_BYTES)
 #define LIST_NAMES_MAX 1000000u
 
@@ -172,6 +175,60 @@ static int by_bytes(const void *one, const void *other)
     return order != 0 ? order : (a->len > b->len) - (a->len < b->len);
 }
 
+struct keyed_name {
+    uint8_t key[SL_SHA256_BYTES]; /* equal for names that look the same */
+    struct sl_view name;
+};
+
+/* False: no letter or digit of the name is visible. */
+static bool key_name(struct sl_view name, struct keyed_name *ret)
+{
+    char text[SL_JOINT_NAME_MAX + 1], looks[SL_JOINT_NAME_MAX + 1];
+    size_t len = 0;
+
+    (void)snprintf(text, sizeof text, "%.*s", (int)name.len, (const char *)name.at);
+    sl_alike(text, looks);
+    for (const char *at = looks; *at != '\0'; at++)
+        if ((*at & 0x80) != 0 || isalnum((unsigned char)*at))
+            text[len++] = *at;
+    sl_sha256_of((struct sl_view){ (const uint8_t *)text, len }, ret->key);
+    ret->name = name;
+    sl_wipe(text, sizeof text);
+    sl_wipe(looks, sizeof looks);
+    return len > 0;
+}
+
+static bool look_the_same(const struct keyed_name *a, const struct keyed_name *b)
+{
+    return memcmp(a->key, b->key, sizeof a->key) == 0;
+}
+
+static int by_key(const void *one, const void *other)
+{
+    const struct keyed_name *a = one, *b = other;
+    int order = memcmp(a->key, b->key, sizeof a->key);
+
+    return order != 0 ? order : by_bytes(&a->name, &b->name);
+}
+
+/* LETTER-9: one name on many lines, or lines that show nothing, would fill any count. */
+static sl_rc check_distinct(struct sl_view lines, size_t count, struct sl_err *err)
+{
+    struct keyed_name *all = calloc(count + 1, sizeof *all);
+    bool distinct = true;
+
+    SL_TRY(sl_have(all, err));
+    for (size_t i = 0; i < count; i++)
+        distinct &= key_name(sl_view_until(&lines, '\n'), &all[i]);
+    qsort(all, count, sizeof *all, by_key);
+    for (size_t i = 1; i < count; i++)
+        distinct &= !look_the_same(&all[i - 1], &all[i]);
+    free(all);
+    return distinct ? SL_OK
+                    : sl_fail(err, SL_E_REFUSED,
+                              _("this list has the same name twice, or a line without a name"));
+}
+
 static void head_text(const struct sl_joint_list *l, char ret[LINE_ROOM])
 {
     char letter[HASH_TEXT + 1] = "";
@@ -187,12 +244,41 @@ static sl_rc put_list_line(struct sl_buf *out, struct sl_view line, struct sl_er
     return sl_buf_put(out, sl_view_of("\n"), err);
 }
 
+/* Appends a line for each name. The second of two people with one name becomes "NAME (2)". */
+static sl_rc number_namesakes(const struct sl_view *names, size_t count, struct sl_buf *lines,
+                              struct sl_err *err)
+{
+    struct keyed_name *all = calloc(count + 1, sizeof *all);
+    sl_rc rc = SL_OK;
+
+    SL_TRY(sl_have(all, err));
+    for (size_t i = 0; i < count; i++)
+        (void)key_name(names[i], &all[i]);
+    qsort(all, count, sizeof *all, by_key);
+    for (size_t i = 0, number = 1; i < count && rc == SL_OK; i++) {
+        char suffix[SUFFIX_ROOM] = "";
+        number = i > 0 && look_the_same(&all[i - 1], &all[i]) ? number + 1 : 1;
+        if (number > 1)
+            (void)snprintf(suffix, sizeof suffix, " (%zu)", number);
+        rc = sl_buf_put(lines, all[i].name, err);
+        if (rc == SL_OK)
+            rc = put_list_line(lines, sl_view_of(suffix), err);
+    }
+    free(all);
+    return rc;
+}
+
 sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
                           struct sl_err *err)
 {
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto((size_t)l->names * (SL_JOINT_NAME_MAX + SUFFIX_ROOM));
     char head[LINE_ROOM];
 
     SL_TRY(sl_joint_enough(l->names, l->promised, err));
+    SL_TRY(number_namesakes(names, l->names, &lines, err));
+    struct sl_view rest = sl_buf_view(&lines);
+    for (unsigned i = 0; i < l->names; i++)
+        names[i] = sl_view_until(&rest, '\n');
     qsort(names, l->names, sizeof *names, by_bytes); /* LETTER-9: nobody was first */
     head_text(l, head);
     SL_TRY(put_list_line(out, sl_view_of(head), err));
@@ -229,6 +315,7 @@ sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct 
 
     if (text.len == 0 || !read_head(sl_view_until(&rest, '\n'), &l))
         return SL_E_MISSING;
+    const struct sl_view lines = rest;
     bool right = text.at[text.len - 1] == '\n';
     for (; right && rest.len > 0; count++) {
         struct sl_view name = sl_view_until(&rest, '\n');
@@ -240,6 +327,7 @@ sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct 
                        _("this list of names was changed after it was written: it has other names "
                          "than its first line says"));
     SL_TRY(sl_joint_enough(l.names, l.promised, err));
+    SL_TRY(check_distinct(lines, count, err));
     *ret = l;
     return SL_OK;
 }

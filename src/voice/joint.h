@@ -51,11 +51,12 @@ struct sl_joint_list {
     unsigned names, promised;
     uint8_t letter[SL_SHA256_BYTES];
 };
-/* Sort l->names names, and append their list. SL_E_REFUSED: they are fewer than were promised. */
+/* Append the list of l->names names, sorted, with namesakes numbered. `names` is overwritten.
+ * SL_E_REFUSED: they are fewer than were promised. */
 sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
                           struct sl_err *err);
 /* SL_E_MISSING: the text is no list. SL_E_REFUSED: it begins as one, and has other names than it
- * says, or too few. */
+ * says, too few, a repeated one or a blank one. */
 sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct sl_err *err);
 /* SL_E_REFUSED, and the sentence, where so many are fewer than were promised. */
 sl_rc sl_joint_enough(unsigned remain, unsigned promised, struct sl_err *err);

@@ -27,9 +27,9 @@ from typing import Any, Callable, Iterator
 from browser import Browser
 from films import write_list
 from firefox import Firefox
+from name_lists import signs_a_list
 from orders import shows_an_order
-from screens import (paper_gets_no_secret, warnings_come_first,
-                     what_was_given_last_counts)
+from screens import paper_gets_no_secret, warnings_come_first, what_was_given_last_counts
 
 SAFELIGHT = os.environ["SAFELIGHT"]
 PAGE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "safelight.html")
@@ -90,16 +90,15 @@ class Film:
             raise RuntimeError(f"{who}: {' '.join(words)}: {done.returncode}\n{done.stderr}")
         return done.stdout
 
-    def found(self) -> None:
+    def found(self, lockers: tuple[str, ...] = ("camera", "sound")) -> None:
         """With ana.card, which a page made."""
         words = []
         for n in range(5):
             (self.top / f"k{n}").mkdir()
             words += ["--keeper", f"k{n}={self.top}/k{n},device=d{n}"]
-        for who in ("ana", "bo", "cy"):
-            words += ["--trustee", f"{who}.card"]
-        self.run("maker", "init", "film", "--quorum", "2", *words, "--need", "3", "--locker",
-                 "camera", "--locker", "sound", "--no-passphrase")
+        words += [f"--trustee={who}.card" for who in ("ana", "bo", "cy")]
+        self.run("maker", "init", "film", "--quorum", "2", *words, "--need", "3",
+                 *(f"--locker={locker}" for locker in lockers), "--no-passphrase")
         self.run("maker", "invite", "ed.card")
         self.run("ed", "person", "accept", "ed.invite")
         self.run("bo", "trustee", "accept", "bo.invite")
@@ -674,6 +673,7 @@ def main() -> int:
                         "asks_the_same_in_every_language":
                             lambda: asks_the_same_in_every_language(person, film),
                         "signs_a_text": lambda: signs_a_text(person, film),
+                        "signs_a_list": lambda: signs_a_list(person, film),
                         "what_was_given_last_counts":
                             lambda: what_was_given_last_counts(person, film),
                         "warnings_come_first": lambda: warnings_come_first(person),

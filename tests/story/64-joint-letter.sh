@@ -258,6 +258,33 @@ that "approve__signs_no_list_from_which_one_was_taken" fails 5 "was changed" as 
 sed '1s/50, promised: 50/49, promised: 49/' short.txt >lower.txt
 that "approve__signs_no_list_that_promises_less" fails 5 "50 were promised" as ana approve \
     --in lower.txt --out lower.1.sig --yes
+refused() { # TRUSTEE NUMBER FILE TEXT: offline, where the requester's checks are skipped
+    fails 5 "$4" as "$1" approve --in "$3" --out "refused.$2.sig" --yes
+}
+sed '1s/$/ /' short.txt >space.txt # TEXT-8
+that "approve__signs_no_list_with_a_space_in_its_first_line" refused ana 1 space.txt "looks like"
+that "say__does_not_ask_for_it" fails 5 "line 1 looks like" as maker say space.txt
+sed '3p' short.txt >padded.txt
+that "approve__signs_no_padded_list" refused ana 1 padded.txt "same name twice"
+sed '1s/promised: 50/promised: 49/' NAMES.txt >other-count.txt # LETTER-11
+that "approve__signs_no_list_with_another_count" refused ana 1 other-count.txt "letter promises 50"
+that "who_missed_the_letter__knows_its_count_too" refused cy 3 lower.txt "50 were promised"
+sed '$s/with 50/with 49/' out/LETTER.txt >unsigned.txt
+that "a_lower_letter__is_asked_for" as maker say unsigned.txt
+sed "1s/letter: .*/letter: $(sha256sum <unsigned.txt | cut -c-64)/" lower.txt >for-unsigned.txt
+that "approve__signs_no_list_for_an_unsigned_letter" refused cy 3 for-unsigned.txt "no joint letter"
+sed "1s/letter: .*/letter: $(sha256sum <theirs.txt | cut -c-64)/" NAMES.txt >for-theirs.txt
+that "say__cannot_tell_whose_list_it_is" as maker say for-theirs.txt
+that "approve__signs_no_list_for_another_letter" fails 5 "no joint letter" as ana approve \
+    "$(id_of for-theirs.txt)" --yes
+without_keepers() {
+    sed 's/$/\r/' NAMES.txt >mailed.txt && mv keepers away || return 1
+    as ana approve --in mailed.txt --out mailed.1.sig --yes &&
+        refused cy 3 NAMES.txt "sign it first"
+    so=$?
+    mv away keepers && return $so
+}
+that "a_home__remembers_the_letter_that_it_signed" without_keepers
 that "say__asks_for_the_list" as maker say NAMES.txt
 for who in ana cy; do
     that "${who}__signs_the_list" as "$who" approve "$(id_of NAMES.txt)" --yes

@@ -9,6 +9,7 @@
 #include "base/os.h"
 #include "crypto/secret.h"
 #include "fuzz/fuzz.h"
+#include "voice/classify.h"
 #include "voice/twins.h"
 
 static void as_name(struct sl_view in)
@@ -32,6 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     const struct sl_view in = { data, size };
     struct sl_promise promise;
     struct sl_joint_list list;
+    struct sl_text_class class;
     struct sl_err err;
     static bool started; /* traits are hashes */
 
@@ -43,6 +45,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
          line.len > size || memcmp(line.at, data + size - line.len, line.len) != 0))
         abort();
     if (sl_joint_list_read(in, &list, &err) == SL_OK && list.names < list.promised)
+        abort();
+    if (sl_text_classify(in, &class, &err) == SL_OK && class.kind != SL_KIND_JOINT_LETTER &&
+        sl_promise_read(in, &promise))
         abort();
     as_name(in);
     return 0;

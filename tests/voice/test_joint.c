@@ -164,7 +164,15 @@ static void list__that_was_changed_by_hand_is_refused(void)
         const char *numbers, *names;
         sl_rc is;
     } lists[] = {
-        { "2, promised: 2", "Ana\nAna\n", SL_OK },
+        { "2, promised: 2", "Ana\nAna (2)\n", SL_OK },
+        { "2, promised: 2", "Ana\nAnna\n", SL_OK },
+        { "2, promised: 2", "Ana\nAna\n", SL_E_REFUSED },
+        { "3, promised: 2", "ANA\nAl\nAna.\n", SL_E_REFUSED },
+        { "2, promised: 2", "Ana\nAna\u200d\n", SL_E_REFUSED },
+        { "2, promised: 2", "Ana\n\u0410na\n", SL_E_REFUSED }, /* Cyrillic */
+        { "2, promised: 2", "-\nAna\n", SL_E_REFUSED },
+        { "2, promised: 2", "Ana\n\u00a0\n", SL_E_REFUSED },
+        { "2, promised: 2", "Ana\n\u2800\n", SL_E_REFUSED },
         { "2, promised: 2", "Ana\n", SL_E_REFUSED },
         { "2, promised: 2", "Ana\nBo\nCy\n", SL_E_REFUSED },
         { "2, promised: 2", "Bo\nAna\n", SL_E_REFUSED },
@@ -181,6 +189,20 @@ static void list__that_was_changed_by_hand_is_refused(void)
                        lists[i].names);
         CHECK_EQ(sl_joint_list_read(view_text(text), &l, NULL), lists[i].is);
     }
+}
+
+static void list__numbers_two_people_with_one_name(void)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(ROOM);
+    struct sl_view names[] = { view_text("Ana"), view_text("Ana !a"), view_text("Ana"),
+                               view_text("ana") };
+    struct sl_joint_list l = { .names = 4, .promised = 4 };
+
+    CHECK_EQ(sl_joint_list_write(&l, names, &text, NULL), SL_OK);
+    CHECK_EQ(sl_joint_list_read(sl_buf_view(&text), &l, NULL), SL_OK);
+    struct sl_view lines = sl_buf_view(&text);
+    (void)sl_view_until(&lines, '\n');
+    CHECK(sl_view_is(lines, "Ana\nAna !a\nAna (2)\nana (3)\n"));
 }
 
 /* ---- LETTER-8 ---- */
@@ -267,6 +289,7 @@ static const struct check_case CASES[] = {
     CASE(name__with_anything_behind_it_is_none),
     CASE(list__is_never_written_beneath_the_number),
     CASE(list__that_was_changed_by_hand_is_refused),
+    CASE(list__numbers_two_people_with_one_name),
     CASE(twins__are_found_by_name_number_or_address),
     CASE(joint__has_its_worked_example),
 };
