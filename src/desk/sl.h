@@ -23,6 +23,7 @@ struct sl {
     } quiet[SL_KEEPERS_MAX + 1]; /* from which nothing comes: quiet.c */
     bool swap_told;              /* once in a run is enough */
     bool unlocked_told;
+    bool share_told;            /* sl_words_warn_trustee() */
     struct sl_unheard *unheard; /* of an offload, until sl_offload_done(); NULL: nothing */
     bool keeps_words;           /* sl_keep_passphrase() */
     struct sl_secret *words;    /* the last that opened a home, or NULL */

@@ -12,6 +12,7 @@
 #include "home/keys.h"
 #include "people/makers.h"
 #include "people/order_handing.h"
+#include "people/person_words.h"
 
 /* The order that holds and names this home's card: there is one, for a card is of one quorum. */
 static const struct sl_journal_order *order_for(const struct sl_journal *j,
@@ -80,6 +81,7 @@ sl_rc sl_inherit(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         return sl_fail(err, SL_E_MISSING,
                        _("others are trustees now: there is no share for this home any more"));
     ret->ordered = true;
+    sl_words_warn_trustee(sl); /* before they are asked about a recovery record */
     SL_TRY(sl_handing_look(j, order, o->vault->person, &h, err));
     if (h.lie[0] != '\0')
         return sl_fail(err, SL_E_REFUSED, _("%s\n  nothing was accepted: tell the others"), h.lie);

@@ -259,6 +259,37 @@ static sl_rc numbers_of(const struct sl_person_here *me, unsigned ret[SL_PAPER_N
     return SL_OK;
 }
 
+void sl_words_warn_trustee(struct sl *sl)
+{
+    if (sl->share_told)
+        return;
+    sl->share_told = true;
+    sl_tell(sl, SL_SAY_WARNING,
+            _("if a vote makes or made you a trustee (order trustees), your recovery phrase (24 "
+              "words) and any one keeper can yield your share, even after you are replaced\n"
+              "  guard the phrase like the share itself, and destroy it when you are replaced"));
+}
+
+struct roles { /* of one person, in the productions of their home */
+    struct sl_home *home;
+    const struct sl_secret *passphrase;
+    bool any, trustee;
+};
+
+static sl_rc note_role(void *who, const char *alias, struct sl_err *err)
+{
+    struct roles *r = who;
+    SL_AUTO_FREE(vault) *v = NULL;
+
+    (void)err;
+    r->any = true;
+    /* A production that does not open may be a trustee's. */
+    r->trustee = r->trustee ||
+                 sl_home_load_with(r->home, alias, r->passphrase, &v, NULL) != SL_OK ||
+                 v->role == SL_ROLE_TRUSTEE;
+    return SL_OK;
+}
+
 sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_words *ret,
                     struct sl_err *err)
 {
@@ -266,6 +297,10 @@ sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_wo
     SL_AUTO_CLEAR(person_here) me = { 0 };
 
     SL_TRY(open_person(sl, at, &home, &me, err));
+    struct roles roles = { .home = home, .passphrase = me.words != NULL ? me.words : sl->words };
+    SL_TRY(sl_home_productions(home, note_role, &roles, err));
+    if (roles.trustee || !roles.any) /* a new trustee may write the phrase down before accepting */
+        sl_words_warn_trustee(sl);
     SL_TRY(numbers_of(&me, ret->number, err));
     for (unsigned i = 0; i < SL_PAPER_NUMBERS; i++)
         (void)snprintf(ret->word[i], sizeof ret->word[i], "%s", sl_word(ret->number[i] - 1));

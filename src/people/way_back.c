@@ -13,6 +13,7 @@
 #include "format/pen.h"
 #include "format/person.h"
 #include "people/home_copies.h"
+#include "people/person_words.h"
 
 /* Heads, session and seals around the body take the rest of a slip. */
 #define BODY_MAX (SL_SLIP_BYTES - (8u << 10))
@@ -135,6 +136,8 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
 
     *ret = (struct sl_way_back_left){ 0 };
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
+    if (open.vault->role == SL_ROLE_TRUSTEE)
+        sl_words_warn_trustee(sl);
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     SL_TRY(next_keys(j, open.vault, &keys, &ret->number, err));
     SL_TRY(sl_invited_founding(j, &slip, &founding, err));

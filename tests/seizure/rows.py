@@ -476,7 +476,7 @@ ROWS: list[tuple[str, Row | str]] = [
         {"What that person's home opens":
          {"key: person", "key: care", "name of a keeper", "name of a locker",
           "name of a person"}},
-        {"A trustee's share": {"shares: 1"}})),
+        {"A founding trustee's share": {"shares: 1"}})),
     ("**one trustee's home, on**", Row(
         lambda world: world.found("t1", "one/homes/t1", "one/keepers"),
         {"What care shows": CARE | PERSON, "One share": {"shares: 1"},

@@ -91,6 +91,8 @@ foreach story, suites : {
   '75-another-maker': ['story', 'once'],
   '76-new-trustees': ['story', 'once'],
   '77-all-of-it': ['story', 'once'],
+  '78-appointed-administrator': ['story', 'once'],
+  '79-trustees-by-vote': ['story', 'once'],
   '71-seizure-of-memory': ['root', 'heavy'],
 }
   searches = story.startswith('7') # they take long, so they begin first
@@ -100,3 +102,5 @@ foreach story, suites : {
     env: { 'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
            'MALLOC_PERTURB_': '0' })
 endforeach
+test('story common-options', find_program('common_options.py'), args: [safelight],
+  suite: ['story', 'once'], protocol: 'tap', timeout: 600)
