@@ -155,19 +155,19 @@ def the_last_click_is_in_view(laptop: Laptop) -> None:
         for city in ("Berlin", "Lisbon"):
             (laptop.top / (city + old)).rename(laptop.top / (city + new))
     bring("A001")
-    window.shows("A001: safe to format", ".banner")
+    window.shows("A001: safe to format", ".order")
     assert window.filled() == {"green"}
     move_keepers("", "-away")
     bring("A002")
-    window.shows("Not yet safe", ".banner")
-    window.shows("A002: red tape stays on", ".banner")
+    window.shows("Not yet safe", ".tape")
+    window.shows("A002: red tape stays on", ".order")
     window.shows("is the disk plugged in?", "#warnings li")
     assert not window.filled()
     window.size(800, 480)
     window.speak("fa")
     bring("A003")
     window.has("[data-does=again]", 2)
-    window.shows("A003", ".banner")
+    window.shows("A003", ".order")
     move_keepers("-away", "")
     window.size(390, 600)
     window.click("#run-%d [data-does=again]" % window.run("world.runs[1].run"))
@@ -177,12 +177,12 @@ def the_last_click_is_in_view(laptop: Laptop) -> None:
     window.speak("en")
     laptop.plug("THREE", "FOUR")  # the server never sees this folder without a card
     bring("A004")
-    window.shows("A004: safe to format", ".banner")
+    window.shows("A004: safe to format", ".order")
     window.shows("A003: red tape stays on", "#red-cards")
     assert not window.filled()
     second = Window(laptop)
     second.size(1366, 768)
-    second.shows("A004: safe to format", ".banner")
+    second.shows("A004: safe to format", ".order")
     second.shows("A003: red tape stays on", "#red-cards")
 
 
