@@ -56,7 +56,7 @@ static void begin(void)
 
 static void each_roll_is_there_once(void)
 {
-    struct sl_status s;
+    struct sl_status s = { 0 };
 
     CHECK_EQ(safe_cards, 2);
     CHECK_EQ(world_count(&w, "on-set", "state"), 0);

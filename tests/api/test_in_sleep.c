@@ -48,7 +48,8 @@ static struct sl *start(unsigned back_after_s)
     atomic_store(&suspended_ns, 0);
     back_at_ns = back_after_s * SECOND;
     struct sl *sl = world_start(&w, &disk.fault.os);
-    world_must(sl != NULL, "start");
+    if (sl == NULL)
+        abort();
     sl->talk.progress = waits;
     return sl;
 }
