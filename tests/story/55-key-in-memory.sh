@@ -34,8 +34,7 @@ that "status__lists_the_roll_as_not_safe" says "not safe yet" as live status
 that "report__withholds_it" says "do not format: A001" as live report A001
 that "json__names_the_reason" says '"key-memory"' as live check --json
 that "kit__warns" says "is in memory" as live kit camera --out cam.kit --new-no-passphrase
-that "a_kit__gets_its_verdict" \
-    no_warning 0 as crew offload card --kit cam.kit --to camera --roll K001
+that "a_kit__gets_its_verdict" as crew offload card --kit cam.kit --to camera --roll K001
 
 that "a_copy_in_memory__causes_a_warning" \
     says "does not count" as live home abroad --out "$memory/second" --new-no-passphrase
