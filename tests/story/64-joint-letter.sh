@@ -282,7 +282,7 @@ without_keepers() {
     as ana approve --in mailed.txt --out mailed.1.sig --yes &&
         refused cy 3 NAMES.txt "sign it first"
     so=$?
-    mv away keepers && return $so
+    mv away keepers && return "$so"
 }
 that "a_home__remembers_the_letter_that_it_signed" without_keepers
 that "say__asks_for_the_list" as maker say NAMES.txt

@@ -56,7 +56,7 @@ restores_from_that_keeper_alone() {
     mkdir away && mv keepers/* away && mv "away/moved$n" keepers || return 1
     restores "cutter$n" "R$n"
     restored=$?
-    mv away/* keepers && rmdir away && return $restored
+    mv away/* keepers && rmdir away && return "$restored"
 }
 is_administrator_in() { # HOME
     newcomer person "by-$1" && as "$1" invite "cards/by-$1.card" &&

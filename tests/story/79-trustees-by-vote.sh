@@ -113,6 +113,28 @@ third() { opens reza camera pia rosa && restores reza R1; }
 that "the_third_trustees__open_the_film" third
 wiped() { as mina status >.status 2>&1; ! ls homes/mina/productions/film/share-*; }
 that "the_replaced_share__is_wiped" wiped
+# The program adds up no share for a replaced trustee, but stock age still opens the dealings.
+dealings_open() {
+    from_paper paper late --keeper "$work/keepers/1" &&
+        from_paper paper key --out key.card || return 1
+    opened=0
+    for entry in $(as late entry list | awk '/ dealt / { print $1 }'); do
+        as late entry show "$entry" --care --out "entry-$entry" &&
+            as late entry verify "entry-$entry" --body "dealt-$entry" || return 1
+        python3 -c 'import sys
+dealt = sys.stdin.buffer.read()
+at = 56 + 32 * dealt[15]  # docs/format/order.md: the age file for trustee 1
+sys.stdout.buffer.write(dealt[at + 2:][:int.from_bytes(dealt[at:at + 2], "little")])' \
+            <"dealt-$entry" | age -d -i homes/key/identity.txt | grep -aq SLVALUE &&
+            opened=$((opened + 1))
+    done
+    is "$opened" 2
+}
+if command -v age >/dev/null; then
+    that "phrase_and_keeper__open_what_was_dealt_to_a_replaced_trustee" dealings_open
+else
+    skip "phrase_and_keeper__open_what_was_dealt_to_a_replaced_trustee" "no age here"
+fi
 mv keepers gone # whoever has the phrase chooses which keeper the program sees
 that "phrase_and_old_keeper__bring_a_replaced_trustee_back" \
     from_paper paper thief --keeper "$work/before"

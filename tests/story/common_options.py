@@ -13,6 +13,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from typing import Iterator
 
 SAFELIGHT = os.path.abspath(sys.argv[1])
 ID = "0123456789ab"
@@ -111,7 +112,7 @@ COMMANDS = {
     "web": ("missing", NOTHING),  # opens no key: tests/web/ checks what it passes on
 }
 # An option, what it selects, a value that cannot work, what the error says, its variables.
-SELECTING = [
+SELECTING: list[tuple[str, str, str, str, list[str]]] = [
     ("--home", HOME, "/dev/null/wrong-home", "wrong-home", ["SAFELIGHT_HOME"]),
     ("--production", PRODUCTION, "wrong-film", "wrong-film", []),
     ("--passphrase-file", PASSPHRASE, "wrong-file", "wrong-file", ["SAFELIGHT_PASSPHRASE_FILE"]),
@@ -125,7 +126,7 @@ ENDING = ["--help", "--version"]  # no command runs
 PHRASE = " ".join(["abandon"] * 23 + ["art"])
 
 
-def run(*arguments, env=None):
+def run(*arguments: str, env: dict[str, str] | None = None) -> subprocess.CompletedProcess[str]:
     """Without a terminal. TOP in an argument is the working folder."""
     typed = [argument.replace("TOP", os.getcwd()) for argument in arguments]
     return subprocess.run([SAFELIGHT, *typed], input=PHRASE, capture_output=True, text=True,
@@ -133,14 +134,14 @@ def run(*arguments, env=None):
                           env={"LC_ALL": "C.UTF-8", "PATH": os.environ["PATH"], **(env or {})})
 
 
-def must(*arguments):
+def must(*arguments: str) -> str:
     done = run(*arguments)
     if done.returncode != 0:
         sys.exit(f"Bail out! {arguments}: {done.stderr}")
     return done.stdout
 
 
-def commands_of_the_program():
+def commands_of_the_program() -> set[str]:
     """From the table of commands, their usage lines, and their own lists of subcommands."""
     found = set()
     for verb in json.loads(must("help", "--json"))["verbs"]:
@@ -153,7 +154,7 @@ def commands_of_the_program():
     return found
 
 
-def prepare():
+def prepare() -> None:
     """A production with a passphrase, and the files that the commands name."""
     for folder in "k1", "k2", "k3", "k4", "card", "names", "released":
         os.mkdir(folder)
@@ -171,16 +172,16 @@ def prepare():
     with open("names/LETTER.txt", "w", encoding="utf-8") as file:
         file.write(f"Sign.\n# printed with 2 names or more: {card['recipient']}\n")
     for name in "one", "two":
-        with open("plain", "wb") as file:
-            file.write(name.encode().ljust(2048))
+        with open("plain", "w", encoding="utf-8") as file:
+            file.write(name.ljust(2048))
         must("seal", "-r", card["recipient"], "-o", f"names/{name}", "plain")
 
 
-def faults_of(command):
+def faults_of(command: str) -> Iterator[str]:
     arguments, needs = COMMANDS[command]
     typed = [*command.split(), *arguments.split()]
 
-    def check(options, env, says, where):
+    def check(options: list[str], env: dict[str, str], says: str, where: str) -> Iterator[str]:
         done = run(*(options + typed if where == "before" else typed + options), env=env)
         said = f"{where}: {options} {env}: {done.returncode}: {done.stderr.strip()}"
         if says not in done.stderr or "unknown option" in done.stderr:
@@ -204,11 +205,12 @@ def faults_of(command):
                              "after")
 
 
-def main():
+def main() -> bool:
     listed = set(re.findall(r"--[a-z-]+", json.loads(must("help", "--json"))["page"]))
     tried = {row[0] for row in SELECTING} | {word.split("=")[0] for word in OTHERS + ENDING}
-    results = {"every_common_option__is_tried": sorted(listed ^ tried),
-               "every_command__is_tried": sorted(commands_of_the_program() ^ set(COMMANDS))}
+    results: dict[str, list[str]] = {
+        "every_common_option__is_tried": sorted(listed ^ tried),
+        "every_command__is_tried": sorted(commands_of_the_program() ^ set(COMMANDS))}
     prepare()
     for command in COMMANDS:
         results[re.sub(r"\W", "_", command) + "__heeds_them"] = list(faults_of(command))

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Sourced after people.sh by the stories in which trustees appoint an administrator or are replaced.
 # `as` overwrites $who, and `that` overwrites $name: neither is used here.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154 # $work is set by vault.sh
 
 id_of() { sha256sum "$1" | cut -c-12; }
 
