@@ -385,7 +385,7 @@ static sl_rc invite_me(struct inviting *i, struct sl_err *err)
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
     SL_AUTO_FREE(secret) *share = NULL;
     struct sl_own_invitation own;
-    struct sl_view founding;
+    struct sl_view founding = { 0 };
 
     SL_TRY(sl_invited_founding(i->journal, &plain, &founding, err));
     SL_TRY(sl_own_invitation(&i->open, founding, &own, err));

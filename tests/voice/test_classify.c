@@ -30,8 +30,7 @@ static const struct special {
     { "Une lettre.\n", "# original: " HASH, "", SL_KIND_LETTER },
     { "", "# SAFELIGHT ORDER 1", "# quorum: 0\n", SL_KIND_MOTION },
 };
-#define EACH_SPECIAL(s)                                                                            \
-    for (const struct special *s = SPECIALS; s < SPECIALS + sizeof SPECIALS / sizeof *SPECIALS; s++)
+#define SPECIALS_END (SPECIALS + sizeof SPECIALS / sizeof *SPECIALS)
 
 static void is_refused(const char *text)
 {
@@ -62,8 +61,7 @@ static size_t wording_of(const struct special *s)
 
 static void special_text__is_known_in_its_exact_spelling(void)
 {
-    EACH_SPECIAL(s)
-    {
+    for (const struct special *s = SPECIALS; s < SPECIALS_END; s++) {
         struct sl_text_class class;
         char text[ROOM];
         (void)snprintf(text, sizeof text, "%s%s\n%s", s->before, s->marker, s->after);
@@ -80,8 +78,7 @@ static void special_text__is_refused_with_anything_unseen_in_its_marker(void)
                                           "\u200c", "\u200d", "\u200e", "\u061c", "\ufeff",
                                           "\ufe0f", "\u2800", "\u3000", "\u20dd", "." };
 
-    EACH_SPECIAL(s)
-    {
+    for (const struct special *s = SPECIALS; s < SPECIALS_END; s++) {
         for (size_t at = 0; at <= strlen(s->marker); at++)
             for (size_t i = 0; i < sizeof unseen / sizeof *unseen; i++)
                 is_refused_with(s, at, 0, unseen[i]);
@@ -90,8 +87,7 @@ static void special_text__is_refused_with_anything_unseen_in_its_marker(void)
 
 static void special_text__is_refused_with_any_letter_in_another_case_or_script(void)
 {
-    EACH_SPECIAL(s)
-    {
+    for (const struct special *s = SPECIALS; s < SPECIALS_END; s++) {
         for (size_t at = 0; at < wording_of(s); at++) {
             char c = s->marker[at], small = (char)(c | 0x20);
             if (small < 'a' || small > 'z')
@@ -129,8 +125,7 @@ static void special_text__is_refused_out_of_its_place(void)
 {
     static const char *const before[] = { "\n", "\u200c\n", "Dear all,\n", "> " };
 
-    EACH_SPECIAL(s)
-    {
+    for (const struct special *s = SPECIALS; s < SPECIALS_END; s++) {
         for (size_t i = 0; s->before[0] == '\0' && i < sizeof before / sizeof *before; i++)
             is_refused_with(s, 0, 0, before[i]);
     }
@@ -155,11 +150,12 @@ static void ordinary_letter__may_be_signed(void)
         "Safelight release 2 is out.\nSafelight release\n",
         "Our list begins with \"# SAFELIGHT RELEASE 1\".\n",
         "# Original: in Persian\n",
-        "# نام‌ها ۵ نفر\nنسخهٔ Safelight را نصب کردیم ۱\n# Safelight "
-        "چیست\n",
+        "# نام‌ها ۵ نفر\n",
+        "نسخهٔ Safelight را نصب کردیم ۱\n",
+        "# Safelight چیست\n",
         "# Имена: 5\n# 名单 5\n",
         "# 1\n#\n\n \t\n",
-        HASH "  NAMES.txt\n",
+        "6d841ac37b2c4f77b11d56f16ba8b9a77a512ab8ff058efae1264b7dbb9db4a0  NAMES.txt\n",
     };
 
     for (size_t i = 0; i < sizeof letters / sizeof *letters; i++) {
