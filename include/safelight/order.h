@@ -35,6 +35,7 @@ struct sl_order_shown {
     unsigned quorum, quorum_before; /* so many open a locker then, and now */
     unsigned newcomer_count;
     struct sl_order_newcomer newcomers[16];
+    bool revoked; /* the key that asked for it has been revoked */
 };
 
 /* Ask the trustees for another maker, instead of every maker that there is: for any member or

@@ -17,7 +17,7 @@
 #include "fleet/spool.h"
 #include "home/lost.h"
 #include "home/state.h"
-#include "journal/orders.h"
+#include "journal/motions.h"
 #include "people/home_copies.h"
 #include "people/revoked.h"
 

@@ -129,6 +129,8 @@ void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out
     if (line->who[0] != '\0' && line->claimed != 0)
         say(out, _("  '%s' asked for it %s, as they claim\n"), sl_cli_show(line->who).text,
             sl_cli_date(line->claimed).text);
+    if (line->revoked && !line->holds)
+        say(out, "%s", _("  THE KEY THAT ASKED FOR IT HAS BEEN REVOKED\n"));
     if (line->holds)
         say(out, _("  it holds: %u of %u trustees said yes\n"), line->yes, line->trustees);
     else if (line->why_not[0] != '\0')
@@ -158,6 +160,7 @@ void sl_cli_order_json(struct sl_json_pen *p, const struct sl_order_shown *line)
     sl_json_u64(p, "trustees", line->trustees);
     sl_json_bool(p, "said_yes", line->said_yes);
     sl_json_bool(p, "holds", line->holds);
+    sl_json_bool(p, "revoked", line->revoked);
     sl_cli_pen_name(p, "why_not", "why_not64", line->why_not);
     if (line->next == NULL)
         return;

@@ -9,10 +9,11 @@
 
 #include "base/say.h"
 #include "desk/quorum.h"
+#include "desk/scribe.h"
 #include "format/pen.h"
 #include "home/kept_voice.h"
 #include "home/keys.h"
-#include "journal/orders.h"
+#include "journal/motions.h"
 #include "journal/who.h"
 #include "voice/voice.h"
 
@@ -81,23 +82,65 @@ static bool is_past(const struct sl_orders *all, uint32_t epoch)
     return past;
 }
 
+/* The place in the chain of the quorum that a share is of; quorum_count: it has none. */
+static size_t quorum_of(const struct sl_orders *all, const struct sl_share *share)
+{
+    size_t i = 0;
+
+    while (i < all->quorum_count && sl_share_check(&all->quorums[i].is, share, NULL) != SL_OK)
+        i++;
+    return i;
+}
+
 /* DEAL-8: of an older quorum; or dealt for an order that others have overtaken, to whose block
  * nobody handed over. */
-static bool is_over(const struct sl_orders *all, const struct sl_share *share)
+static bool is_over(const struct sl_journal *j, const struct sl_share *share)
 {
-    for (size_t i = 0; i < all->quorum_count; i++) {
-        const struct sl_journal_quorum *q = &all->quorums[i];
-        uint32_t handed = 0;
-        if (sl_share_check(&q->is, share, NULL) != SL_OK)
-            continue;
-        if ((all->now.quorums_ever >> i & 1) != 0)
-            return (all->now.quorums >> i & 1) == 0;
-        for (size_t k = 0; k < all->quorum_count; k++)
-            handed |= q->handed[k];
-        if (handed != 0)
-            return false;
-    }
-    return share->epoch > 0 && is_past(all, share->epoch - 1);
+    const struct sl_orders *all = sl_journal_orders(j);
+    const size_t quorum = quorum_of(all, share);
+    bool begun = false;
+
+    if (quorum < all->quorum_count)
+        return (all->now.quorums >> quorum & 1) == 0;
+    return share->epoch > 0 && is_past(all, share->epoch - 1) &&
+           sl_handover_begun(j, share, &begun, NULL) == SL_OK && !begun;
+}
+
+struct copying {
+    struct sl *sl;
+    struct sl_vault_open *open;
+    const struct sl_journal *journal;
+    struct sl_scribe *scribe; /* once there is something to copy */
+};
+
+static sl_rc copy_one(void *who, uint32_t kind, struct sl_view body, struct sl_err *err)
+{
+    struct copying *c = who;
+
+    if (c->scribe == NULL)
+        SL_TRY(sl_scribe_open(c->sl, c->open->home, c->open->vault, c->journal, false, &c->scribe,
+                              err));
+    return sl_scribe_say(c->scribe, &(struct sl_saying){ .kind = kind, .care = body }, err);
+}
+
+/* AUTH-7: the author of an entry can store it where only some readers find it. Without the share
+ * this trustee cannot make up for an approval that goes missing, so it stores them all again. */
+static sl_rc copy_decisions(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
+                            const struct sl_share *share, struct sl_err *err)
+{
+    const size_t quorum = quorum_of(sl_journal_orders(j), share);
+    struct copying c = { sl, o, j, NULL };
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+
+    if (quorum == sl_journal_orders(j)->quorum_count)
+        return SL_OK;
+    sl_sign_key_public(&o->vault->sign, mine);
+    sl_rc rc = sl_decisions_each(j, quorum, mine, copy_one, &c, err);
+    SL_AUTO_FREE(scribe) *scribe = c.scribe;
+    if (rc != SL_OK || scribe == NULL)
+        return rc;
+    SL_TRY(sl_scribe_close(scribe, err));
+    return sl_scribe_send(scribe, err); /* what no keeper takes waits in the spool */
 }
 
 static bool most_answer(const struct sl_journal *j)
@@ -119,10 +162,10 @@ static bool wipe_share(struct sl *sl, struct sl_vault_open *o, const struct sl_j
     sl_rc rc = sl_home_share_load(o->home, o->vault, o->words, &bytes, NULL);
     if (rc != SL_OK)
         return rc == SL_E_MISSING;
-    if (sl_share_read(sl_secret_expose(bytes), &share, NULL) != SL_OK ||
-        !is_over(sl_journal_orders(j), &share))
+    if (sl_share_read(sl_secret_expose(bytes), &share, NULL) != SL_OK || !is_over(j, &share))
         return false;
-    if (sl_home_share_wipe(o->home, o->vault, &why) != SL_OK) {
+    if (copy_decisions(sl, o, j, &share, &why) != SL_OK ||
+        sl_home_share_wipe(o->home, o->vault, &why) != SL_OK) {
         sl_tell(sl, SL_SAY_WARNING, _("others are trustees now, and your share is still here: %s"),
                 why.text);
         return false;
@@ -185,13 +228,11 @@ static void wipe_card(struct sl *sl, struct sl_vault_open *o)
 }
 
 /* Whether an order that is past drew that key for a card. */
-static bool was_ordered(const struct sl_orders *all, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static bool was_ordered(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    for (size_t i = 0; i < all->count; i++)
-        for (unsigned k = 0; all->at[i]->holds && k < all->at[i]->is.count; k++)
-            if (sl_same(all->at[i]->is.trustees[k].card.sign, key, SL_SIGN_PUBLIC_BYTES))
-                return is_past(all, all->at[i]->is.epoch);
-    return false;
+    struct sl_named_trustee t;
+
+    return sl_journal_named_trustee(j, key, &t) && is_past(sl_journal_orders(j), t.epoch - 1);
 }
 
 /* DEAL-8: never before most keepers have been heard. */
@@ -203,7 +244,7 @@ static void wipe(struct sl *sl, struct sl_vault_open *o, const struct sl_journal
         sl_vault_trustee(o->vault) > 0 || o->vault->voice.bytes != NULL || !most_answer(j))
         return;
     sl_sign_key_public(&o->vault->sign, mine);
-    if (wipe_share(sl, o, j) && was_ordered(sl_journal_orders(j), mine))
+    if (wipe_share(sl, o, j) && was_ordered(j, mine))
         wipe_card(sl, o);
 }
 

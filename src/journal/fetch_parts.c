@@ -64,7 +64,8 @@ static size_t list(struct sl_journal *j, const struct sl_table *chosen, size_t *
 static sl_rc is_known(const struct sl_journal *j, const struct errand *e,
                       const struct opened_slip *s, bool *ret, struct sl_err *err)
 {
-    size_t at = sl_journal_find(j, sl_journal_session(j, s->session.session), s->record.number);
+    const size_t session = sl_journal_claim(j, s->session.session, s->explains);
+    size_t at = sl_journal_find(j, session, s->record.number);
 
     SL_TRY(sl_journal_has_hash(j, at, s->hash, ret, err));
     if (!*ret)

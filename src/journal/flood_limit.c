@@ -158,7 +158,20 @@ static sl_rc note_referred(void *who, const struct sl_journal *j,
     return SL_OK;
 }
 
-/* Whatever others have seen, or what their parts refer to; and what says who is who. */
+static void note_ballot(void *who, size_t session)
+{
+    vouch(who, session);
+}
+
+/* AUTH-5: no flood displaces its own author's approval, answer, signature or statement. */
+static bool is_decision(const struct sl_journal_entry *e)
+{
+    const uint32_t footage = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT);
+
+    return e->belief == SL_BELIEF_YES && (footage >> e->kind & 1) == 0;
+}
+
+/* Whatever others have seen, or what their parts refer to; and what people have decided. */
 static sl_rc hear_others(struct sieve *s, struct sl_err *err)
 {
     struct sl_journal *j = s->j;
@@ -171,7 +184,10 @@ static sl_rc hear_others(struct sieve *s, struct sl_err *err)
         s->refers = e.session;
         if (e.belief == SL_BELIEF_YES)
             SL_TRY(sl_journal_each_earlier(j, &e, note_referred, s, NULL, err));
+        if (is_decision(&e))
+            vouch(s, e.session);
     }
+    sl_journal_each_ballot(j, note_ballot, s);
     for (size_t i = 0; i < t->author_count; i++)
         vouch(s, t->authors[i].word.session);
     for (size_t i = 0; i < t->taken_count; i++)

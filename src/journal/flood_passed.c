@@ -135,6 +135,7 @@ sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err)
     sl_journal_each_seen(j, speak_for, t);
     for (size_t i = 0; i < t->kept_count; i++)
         speak_for(t, j, t->kept[i].head.session, t->kept[i].word.session);
+    all = sl_journal_lacks_motion(j);
     if (!j->people)
         SL_TRY(lacks_earlier(j, &all, err));
     for (size_t i = 0; i < t->put_off_count; i++) {

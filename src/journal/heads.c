@@ -209,7 +209,7 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
 
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_session_at(j, i);
-        if (s.newest == SIZE_MAX)
+        if (s.newest == SIZE_MAX || s.outranked)
             continue;
         struct newest new = { .entry = sl_entry_at(j, s.newest) };
         memcpy(new.session, s.explained.session, sizeof new.session);

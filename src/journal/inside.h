@@ -7,6 +7,7 @@
 
 #include "fleet/handles.h"
 #include "home/scratch.h"
+#include "journal/authority.h"
 #include "journal/listing.h"
 #include "journal/load.h"
 #include "journal/memory.h"
@@ -79,10 +80,10 @@ struct verdict {
     struct sl_verdict_care said; /* `proved` has seats of the session, no others */
 };
 
-struct loading_session {                /* what is needed of one only while entries come */
-    uint8_t certified[SL_SHA256_BYTES]; /* hash of what explains it, once a slip had that right */
+struct loading_session {           /* what is needed of one only while entries come */
     uint32_t newest_heads;         /* what it has seen: index + 1 in the journal's lists of heads */
     uint32_t named_from, named_to; /* entries whose names are explained: see people_only.c */
+    bool later_attempt;            /* one of its slips is stored under such a name */
 };
 
 struct of_session { /* an entry, by its session */
@@ -100,6 +101,7 @@ struct told {
     struct sl_keyring *keys;
     struct sl_once once; /* seats and aliases of sessions */
     struct sl_places session_places;
+    bool contested;                /* claims.c: some sessions share a key */
     struct sl_places entry_places; /* until they are `settled` */
     struct sl_table by_session;    /* of_session, in their order */
     struct sl_table firsts;        /* numbers: where each session begins there, then the end */
@@ -110,7 +112,7 @@ struct told {
     struct taken_back *taken;
     struct kept_back *kept;
     size_t author_count, author_room, taken_count, taken_room, kept_count, kept_room;
-    struct sl_orders *orders; /* orders.c */
+    struct authority authority; /* orders.c */
     /* heads.c */
     struct sl_table lists, heads; /* heads_list; seen_head */
     struct sl_table seen;         /* numbers: the lists end to end, by indices of heads */
@@ -195,15 +197,24 @@ void sl_session_keep(struct sl_journal *j, const struct sl_journal_session *s);
 sl_rc sl_entry_keep_row(struct sl_journal *j, struct sl_journal_entry *e,
                         const union entry_row *row, struct sl_err *err);
 
-/* sessions.c: the index of the session, or session_count. */
+/* claims.c: the index of the session that a key means, or session_count; of the first one that was
+ * read with that key; and of the one with that key and that hash of its block. */
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
-/* What the journal keeps of a session, as long as it is there. */
+size_t sl_journal_first_claim(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
+size_t sl_journal_claim(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES],
+                        const uint8_t block[SL_SHA256_BYTES]);
+/* Make a session that was just added findable by these. */
+sl_rc sl_journal_index_claim(struct sl_journal *j, size_t session, struct sl_err *err);
+/* Once sessions were judged: choose the session that each shared key means. */
+void sl_journal_rank_claims(struct sl_journal *j);
+/* sessions.c: what the journal keeps of a session, as long as it is there. */
 struct session_kept {
     struct sl_session_brief brief;
     struct sl_wrapped_key names, tags;
+    uint8_t block[SL_SHA256_BYTES];
 };
 sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
-                              struct session_kept *ret, struct sl_err *err);
+                              struct sl_view block, struct session_kept *ret, struct sl_err *err);
 /* One that is not there yet: its index is session_count. */
 sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s,
                              struct sl_err *err);
@@ -259,20 +270,11 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
                             struct sl_err *err);
 
 /* Once more what a maker's entry says of people: when it was read, nobody knew that it is one's. */
-bool sl_journal_is_makers_kind(uint32_t kind); /* which of their entries that are */
 sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry *e,
                             struct sl_view care, struct sl_err *err);
-
-/* orders.c: take up the orders and yeses that were read since, and judge who is maker, and who
- * trustee. */
-sl_rc sl_journal_hear_orders(struct sl_journal *j, struct sl_err *err);
-/* Whether the founding or an order that holds has that key, which stays so whatever comes next. */
-bool sl_journal_may_be_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Whether that key is or was a maker's, or is or was to be a trustee's; *alias is their name. */
-bool sl_journal_is_maker(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                         char alias[SL_ALIAS_MAX + 1]);
-bool sl_journal_is_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                           char alias[SL_ALIAS_MAX + 1]);
+/* A second entry with one number: a motion or an approval in it counts all the same (AUTH-4). */
+sl_rc sl_journal_read_twin(struct sl_journal *j, size_t session, const struct opened_slip *s,
+                           struct sl_err *err);
 
 /* A part that is believed; with `revoked` also one that only its author's key speaks against. */
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked);

@@ -55,25 +55,33 @@ static sl_rc is_the_one(const struct sl_journal *j, size_t session, const struct
     return *ret ? SL_OK : sl_journal_has_hash(j, last, kept->hash, ret, err);
 }
 
+static sl_rc keep_one(struct sl_journal *j, const struct kept_back *k, struct sl_journal_session s,
+                      bool *more, struct sl_err *err)
+{
+    bool holds = false;
+
+    if (s.revoked && sl_journal_same_key(k->key, s.explained.author) &&
+        k->head.number > s.believed_below)
+        SL_TRY(is_the_one(j, s.index, &k->head, &holds, err));
+    if (!holds)
+        return SL_OK;
+    s.believed_below = k->head.number;
+    sl_session_keep(j, &s);
+    *more = true;
+    return SL_OK;
+}
+
 /* Nothing of a key that was taken back is believed but what a maker lists. *more: that helped. */
 static sl_rc keep_listed(struct sl_journal *j, bool *more, struct sl_err *err)
 {
     *more = false;
     for (size_t i = 0; i < j->told->kept_count; i++) {
         const struct kept_back *k = &j->told->kept[i];
-        size_t session = sl_journal_session(j, k->head.session);
-        bool holds = false;
-        if (session == j->session_count || !sl_journal_makers_word(j, &k->word))
+        const size_t first = sl_journal_first_claim(j, k->head.session);
+        if (first == j->session_count || !sl_journal_makers_word(j, &k->word))
             continue;
-        struct sl_journal_session s = sl_session_at(j, session);
-        if (s.revoked && sl_journal_same_key(k->key, s.explained.author) &&
-            k->head.number > s.believed_below)
-            SL_TRY(is_the_one(j, session, &k->head, &holds, err));
-        if (!holds)
-            continue;
-        s.believed_below = k->head.number;
-        sl_session_keep(j, &s);
-        *more = true;
+        for (size_t at = first + 1; at > 0; at = sl_session_at(j, at - 1).next_claim)
+            SL_TRY(keep_one(j, k, sl_session_at(j, at - 1), more, err));
     }
     return SL_OK;
 }
@@ -84,10 +92,7 @@ static sl_rc judge_session(struct sl_journal *j, size_t session, struct sl_err *
     char alias[SL_ALIAS_MAX + 1];
 
     s.role = sl_journal_role_of(j, s.explained.author, alias);
-    /* DEED-11: no maker undoes makers and trustees: those order. */
-    s.revoked = sl_journal_has_ended(j, s.explained.author) ||
-                ((s.role == SL_ROLE_CAPTURE || s.role == SL_ROLE_MEMBER) &&
-                 sl_journal_revoked(j, s.explained.author));
+    s.revoked = s.role != 0 && sl_journal_revoked(j, s.explained.author);
     s.believed_below = s.revoked ? 0 : UINT64_MAX;
     s.believed = s.role != 0 && !s.convicted;
     SL_TRY(sl_once_keep(&j->told->once, sl_view_of(alias), &s.author, err));
@@ -193,12 +198,15 @@ sl_rc sl_journal_judge_authors(struct sl_journal *j, struct sl_err *err)
     for (size_t i = 0; i < j->session_count; i++)
         if (!sl_journal_is_maker(j, sl_session_at(j, i).explained.author, alias))
             SL_TRY(judge_session(j, i, err));
-    return keep_listed(j, &more, err);
+    SL_TRY(keep_listed(j, &more, err));
+    sl_journal_rank_claims(j);
+    return SL_OK;
 }
 
 sl_rc sl_journal_judge(struct sl_journal *j, struct sl_err *err)
 {
     SL_TRY(sl_journal_judge_authors(j, err));
+    SL_TRY(sl_journal_end_orders(j, err));
     for (size_t i = 0; i < j->session_count; i++)
         j->convicted += sl_session_at(j, i).role != 0 && sl_session_at(j, i).convicted ? 1 : 0;
     SL_TRY(sl_journal_sort_entries(j, err));

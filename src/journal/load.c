@@ -49,11 +49,10 @@ static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
     if (sl_record_read((struct sl_view){ s->slip.record_bytes, SL_RECORD_BYTES }, &r, NULL) !=
         SL_OK)
         return SL_OK;
-    size_t session = sl_journal_session(j, r.session);
+    size_t session = sl_journal_claim(j, r.session, s->explains);
     if (session == j->session_count)
         return SL_OK;
-    const struct loading_session loading = sl_session_loading(j, session);
-    ret->session = sl_same(loading.certified, s->explains, sizeof s->explains);
+    ret->session = true;
     return sl_journal_has_hash(j, sl_journal_find(j, session, r.number), s->hash, &ret->record,
                                err);
 }
@@ -136,23 +135,25 @@ sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct o
     struct sl_journal_session twice = sl_session_at(j, session);
     twice.convicted = true; /* two entries of one number, both signed */
     sl_session_keep(j, &twice);
-    return SL_OK;
+    return sl_journal_read_twin(j, session, s, err);
 }
 
 /* ---- names ---- */
 
-static bool named_right(struct sl_journal *j, size_t session, const struct sl_journal_keeper *k,
-                        uint64_t number, const uint8_t name[SL_NAME_BYTES])
+/* Which attempt's name this is of that entry; SL_ATTEMPTS_MAX: it is no name of that entry. */
+static uint32_t attempt_of(struct sl_journal *j, size_t session, const struct sl_journal_keeper *k,
+                           uint64_t number, const uint8_t name[SL_NAME_BYTES])
 {
     const struct sl_wrapped_key key = sl_session_at(j, session).names;
+    uint32_t attempt = 0;
 
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
+    for (; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object o;
         sl_object_by_wrapped(&key, SL_OBJECT_SLIP, &k->info->id, number, 0, attempt, &o);
         if (memcmp(o.name, name, SL_NAME_BYTES) == 0)
-            return true;
+            break;
     }
-    return false;
+    return attempt;
 }
 
 static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keeper)
@@ -169,19 +170,22 @@ static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keepe
 static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
                      struct sl_err *err)
 {
-    size_t session = sl_journal_session(j, s->session.session);
+    size_t session = sl_journal_claim(j, s->session.session, s->explains);
 
     if (session == j->session_count) {
         struct session_kept kept;
-        SL_TRY(sl_journal_keep_session(j, &s->session, &kept, err));
+        SL_TRY(sl_journal_keep_session(j, &s->session, s->slip.session, &kept, err));
         SL_TRY(sl_journal_add_session(j, &kept, err));
     }
-    struct loading_session loading = sl_session_loading(j, session);
-    memcpy(loading.certified, s->explains, sizeof s->explains);
-    sl_table_set(&j->told->loading, session, &loading);
-    if (!named_right(j, session, e->k, s->record.number, e->at.name)) {
+    const uint32_t attempt = attempt_of(j, session, e->k, s->record.number, e->at.name);
+    if (attempt == SL_ATTEMPTS_MAX) {
         sl_journal_trouble(e->k, _("a slip stands under a name that is not its own"));
         return SL_OK;
+    }
+    if (attempt > 0) {
+        struct loading_session loading = sl_session_loading(j, session);
+        loading.later_attempt = true;
+        sl_table_set(&j->told->loading, session, &loading);
     }
     SL_TRY(sl_journal_take_entry(j, session, s, err));
     sl_listing_mark(e->k->listing, &e->at, LISTED_OPENED);

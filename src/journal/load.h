@@ -42,6 +42,10 @@ struct sl_left { /* a killed session, whose roll another takes up */
 struct sl_journal_session {
     struct sl_session_brief explained;
     struct sl_wrapped_key names, tags;
+    uint8_t block[SL_SHA256_BYTES]; /* hash of the block that explains it */
+    /* Sessions with the same key and other blocks (claims.c): the next one, and in the first of
+     * them the one that the key alone means. Index + 1, or 0. */
+    uint32_t next_claim, preferred;
     const char *author;      /* alias, the journal's */
     struct sl_left left;     /* where it `goes_on` */
     size_t index;            /* its own */
@@ -55,6 +59,7 @@ struct sl_journal_session {
     bool revoked;            /* its author's key was taken back */
     bool said;               /* a member's or trustee's, and nothing of a roll: see carry.c */
     bool closed;             /* its last entry is there */
+    bool outranked;          /* its key alone means another session */
     bool left_out;           /* over a limit: its entries were counted, and are not here */
 };
 

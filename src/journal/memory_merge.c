@@ -112,6 +112,14 @@ static sl_rc copy_entry(struct merging *g, struct sl_row *row, struct sl_err *er
     return sl_sheet_add(g->m->out, row, body, NULL, err);
 }
 
+static size_t session_of(const struct sl_journal *j, const struct sl_row *row)
+{
+    uint8_t block[SL_SHA256_BYTES];
+
+    sl_sha256_of(row->bytes, block);
+    return sl_journal_claim(j, row->key, block);
+}
+
 static sl_rc copy_sheet(struct merging *g, struct sl_sheet *from, struct sl_err *err)
 {
     struct sl_row row = { .kind = SL_ROW_SESSION };
@@ -122,7 +130,7 @@ static sl_rc copy_sheet(struct merging *g, struct sl_sheet *from, struct sl_err 
     while (row.kind != SL_ROW_END) {
         struct copied new = { 0 };
         SL_TRY(sl_sheet_next(from, &row, &new.at, err));
-        new.session = row.kind == SL_ROW_SESSION ? sl_journal_session(g->j, row.key) : 0;
+        new.session = row.kind == SL_ROW_SESSION ? session_of(g->j, &row) : 0;
         if (row.kind == SL_ROW_ENTRY)
             SL_TRY(copy_entry(g, &row, err));
         else if (row.kind != SL_ROW_END)

@@ -40,7 +40,7 @@ static sl_rc know_session(struct reading *r, const struct sl_row *row, struct sl
     if (sl_session_read_again(row->bytes, r->j->vault->production, row->key, &s.session, &r->why) !=
         SL_OK)
         return SL_OK;
-    SL_TRY(sl_journal_keep_session(r->j, &s.session, &k.kept, err));
+    SL_TRY(sl_journal_keep_session(r->j, &s.session, row->bytes, &k.kept, err));
     return sl_table_add(&r->sessions, &k, err);
 }
 
@@ -83,7 +83,7 @@ static sl_rc take_session(struct reading *r, struct sl_err *err)
 
     if (k->index > 0)
         return SL_OK;
-    k->index = 1 + sl_journal_session(r->j, k->kept.brief.session);
+    k->index = 1 + sl_journal_claim(r->j, k->kept.brief.session, k->kept.block);
     sl_table_set(&r->sessions, r->names_of, k);
     return k->index > r->j->session_count ? sl_journal_add_session(r->j, &k->kept, err) : SL_OK;
 }

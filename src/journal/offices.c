@@ -43,7 +43,7 @@ static bool ordered_by(const struct sl_offices_in *in, const struct sl_ordered *
 
 /* ORDER-4: orders for makers by these quorums, of which those count that lead to one of `known`.
  * Copies of old trustees' homes may order whom they like, for ever: nobody newer names these. */
-static uint64_t orders_to(const struct sl_offices_in *in, uint32_t quorums, uint32_t known)
+static uint64_t orders_to(const struct sl_offices_in *in, uint32_t quorums, uint32_t *known)
 {
     uint64_t count = 0, before;
 
@@ -51,10 +51,10 @@ static uint64_t orders_to(const struct sl_offices_in *in, uint32_t quorums, uint
         before = count;
         for (size_t i = 0; i < in->order_count; i++) {
             const struct sl_ordered *o = &in->orders[i];
-            if (o->trustees || (known >> o->maker & 1) == 0 || !ordered_by(in, o, quorums))
+            if (o->trustees || (*known >> o->maker & 1) == 0 || !ordered_by(in, o, quorums))
                 continue;
             count |= UINT64_C(1) << i;
-            known |= o->makers;
+            *known |= o->makers;
         }
     } while (count != before);
     return count;
@@ -101,7 +101,9 @@ void sl_offices_judge(const struct sl_offices_in *in, struct sl_offices *ret)
 
     *ret = (struct sl_offices){ .quorums = line[count - 1] };
     for (size_t i = count; i-- > 0; known = begun_with(in, line[i])) {
-        uint64_t orders = orders_to(in, line[i], known);
+        uint64_t orders = orders_to(in, line[i], &known);
+        for (uint32_t left = line[i]; left != 0; left &= left - 1)
+            ret->counted[__builtin_ctz(left)] = known;
         if (i == count - 1)
             ret->makers = begun_with(in, line[i]) | named_by(in, orders);
         ret->quorums_ever |= line[i];
@@ -109,9 +111,4 @@ void sl_offices_judge(const struct sl_offices_in *in, struct sl_offices *ret)
     }
     ret->ended = ended(in, ret->orders);
     ret->makers &= ~ret->ended;
-}
-
-bool sl_offices_holds(const struct sl_offices_in *in, const struct sl_offices *now, size_t order)
-{
-    return ordered_by(in, &in->orders[order], now->quorums_ever);
 }

@@ -11,9 +11,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define SL_MAKERS_MAX  32u /* keys that are or were a maker's, or that orders name */
-#define SL_ORDERS_MAX  64u /* orders that a trustee has said yes to */
-#define SL_QUORUMS_MAX 32u /* public blocks that somebody has handed over to, and the founding's */
+#define SL_MAKERS_MAX  32u /* keys that are or were a maker's */
+#define SL_ORDERS_MAX  64u /* orders that count */
+#define SL_QUORUMS_MAX 32u /* in the chain, with the founding's */
 
 struct sl_ordered {  /* one order */
     bool trustees;   /* for new trustees; else for a maker */
@@ -39,11 +39,10 @@ struct sl_offices_in {
 struct sl_offices {
     uint32_t makers; /* today */
     uint32_t ended;  /* were makers; what they said counts as far as who took them back listed it */
-    uint32_t quorums, quorums_ever; /* in force today, and today or before */
-    uint64_t orders;                /* for makers, that count */
+    uint32_t quorums, quorums_ever;   /* in force today, and today or before */
+    uint64_t orders;                  /* for makers, that count */
+    uint32_t counted[SL_QUORUMS_MAX]; /* ORDER-4: makers for whom an order of that quorum counts */
 };
 
 /* ORDER-3 to ORDER-5 and DEAL-7. */
 void sl_offices_judge(const struct sl_offices_in *in, struct sl_offices *ret);
-/* Whether trustees of a quorum that is or was in force have ordered it. */
-bool sl_offices_holds(const struct sl_offices_in *in, const struct sl_offices *now, size_t order);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The orders of trustees as a journal has them: who asked for what, who said yes, which trustees
- * are in force, and whom they made maker (docs/format/order.md). What follows for everybody's word
- * stands in judge.c.
+ * Who has authority in a journal: the chain of quorums from the founding on, and the administrators
+ * whom they appointed (docs/format/order.md). Only what a quorum in the chain has approved is held
+ * here; motions.h has all other motions. judge.c says what follows for everybody's entries.
  */
 #pragma once
 
@@ -11,54 +11,70 @@
 #include "quorum/order.h"
 #include "quorum/yes.h"
 
-struct sl_journal_order {
+struct sl_journal_order { /* a motion: some 10 KiB */
     struct sl_quorum_order is;
-    uint8_t by[SL_SIGN_PUBLIC_BYTES]; /* who asked for it, as it was first read */
+    uint8_t by[SL_SIGN_PUBLIC_BYTES]; /* who proposed it */
     int64_t claimed;
-    uint32_t yes[SL_QUORUMS_MAX]; /* by quorum: trustees who said yes; bit i is number i */
+    uint32_t yes[SL_QUORUMS_MAX]; /* approvals, by quorum; bit i is trustee i */
     bool holds;
-    uint8_t place; /* among those that hold */
+    bool backed;  /* a trustee in force has proposed or approved it */
+    bool revoked; /* the key that proposed it has been revoked */
 };
+void sl_journal_order_free(struct sl_journal_order *m);
+SL_OWNED(journal_order)
 
-struct sl_journal_quorum { /* the founding's, or a block that came of an order */
+struct sl_journal_quorum {
     struct sl_quorum is;
-    const struct sl_journal_order *by; /* that named them; NULL: the founding */
-    uint32_t accepted;                 /* new trustees who took the share of this block */
-    uint32_t handed[SL_QUORUMS_MAX];   /* by quorum: trustees who handed over to it */
+    struct sl_journal_order *by;     /* that named its trustees; NULL: the founding did */
+    uint8_t cited[SL_SHA256_BYTES];  /* by acceptances and handovers */
+    uint32_t accepted;               /* new trustees who took the share of this block */
+    uint32_t handed[SL_QUORUMS_MAX]; /* by quorum: trustees who handed over to it */
     char aliases[SL_TRUSTEES_MAX][SL_ALIAS_MAX + 1];
 };
 
-struct sl_journal_yes {
-    struct sl_yes is;
-    uint8_t by[SL_SIGN_PUBLIC_BYTES]; /* the entry's author */
-    bool counted;
-};
-
-struct sl_orders { /* of one journal */
-    struct sl_journal_order **at;
-    struct sl_journal_yes **yeses;
-    size_t count, room, yes_count, yes_room;
-    struct sl_journal_quorum quorums[SL_QUORUMS_MAX];
-    size_t quorum_count; /* 0: the production has no trustees */
+struct sl_orders {
+    struct sl_journal_quorum quorums[SL_QUORUMS_MAX]; /* the chain, by epoch */
+    size_t quorum_count;                              /* 0: the production has no trustees */
     /* Makers by the numbers of `now`, the founding's first, whose alias is "". */
     uint8_t makers[SL_MAKERS_MAX][SL_SIGN_PUBLIC_BYTES];
     char aliases[SL_MAKERS_MAX][SL_ALIAS_MAX + 1];
     size_t maker_count;
+    struct sl_offices_in approved; /* the motions that count, and the chain, as numbers */
     struct sl_offices now;
-    size_t heard;                                 /* entries that were looked at */
-    size_t *waiting, waiting_count, waiting_room; /* whose author nobody has named yet */
-    size_t makers_heard;                          /* makers whose words were */
 };
-void sl_orders_free(struct sl_orders *o);
 
 /* Borrowed from the journal. */
 const struct sl_orders *sl_journal_orders(const struct sl_journal *j);
-/* The quorum in force; of several, which only cheats bring about, the first that was read. NULL:
- * there are no trustees. */
+/* The quorum in force; of several, which only cheats bring about, the one whose motion has the
+ * smaller hash. NULL: there are no trustees. */
 const struct sl_journal_quorum *sl_journal_trustees(const struct sl_journal *j);
-/* DEAL-7: trustees of one quorum, by its index, who handed over to more than one block. */
-uint32_t sl_journal_torn(const struct sl_journal *j, size_t quorum);
-/* The number of that key among trustees, and the epoch of their quorum, in force or not. 0: it is
- * none that the founding or an order that holds names. */
+/* Whether these trustees of that quorum are enough to pass a motion. */
+bool sl_journal_enough(const struct sl_journal_quorum *q, uint32_t trustees);
+/* DEAL-5: whether a block has the keys and the threshold of that motion, and opens the same
+ * lockers. */
+bool sl_journal_came_of(const struct sl_journal *j, const struct sl_quorum_order *is,
+                        const struct sl_quorum *block);
+
+struct sl_named_trustee { /* by a motion that a quorum in the chain has approved */
+    uint8_t key[SL_SIGN_PUBLIC_BYTES];
+    uint8_t motion[SL_SHA256_BYTES];
+    char alias[SL_ALIAS_MAX + 1];
+    uint32_t epoch; /* of their quorum */
+    uint8_t number;
+    enum sl_trustee_standing {
+        SL_TRUSTEE_IN_CHAIN,  /* in force, today or before */
+        SL_TRUSTEE_ELECTED,   /* by the quorum in force, which has not handed over yet */
+        SL_TRUSTEE_OVERTAKEN, /* by a quorum that handed over to others */
+    } standing;
+};
+/* Of several motions that name the key, the first in that order. False: none does. */
+bool sl_journal_named_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                              struct sl_named_trustee *ret);
+/* The number of that key among trustees, and the epoch of their quorum, in force or not. 0: neither
+ * the founding nor an approved motion names it. */
 unsigned sl_journal_number_of(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                               uint32_t *epoch);
+/* Whether the key is a trustee's of a quorum in force. */
+bool sl_journal_in_force(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+/* Whether the key is a trustee's who was replaced, or was overtaken before being in force. */
+bool sl_journal_former_trustee(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);

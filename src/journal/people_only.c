@@ -3,7 +3,9 @@
  * What people say, from few slips. One slip explains its session, and with that the names of all
  * its entries: whoever knows them knows which slips in a keeper's list are which, without reading
  * them. A kit says nothing but what became of cards (judge.c). So where requests are asked for,
- * one entry of each of its sessions is read; of the others it is known that they are there.
+ * two entries of each of its sessions are read at most: any one, and the first. Of the others it is
+ * known that they are there. Anybody who reads the journal can put another session's name key into
+ * a session of their own; the first entry shows whose names they are (SESSION-9).
  *
  * These count as listed: what is hidden or rolled back shows. What they say, and whether a kit
  * contradicts itself in them, is for whoever asks about rolls.
@@ -18,6 +20,23 @@
 #define ONCE_MOST  64u /* or of one that another of them explains */
 
 /* ---- names ---- */
+
+static struct unread unread_of(const struct sl_journal *j, const struct listed *at)
+{
+    struct unread u;
+
+    sl_table_get(&j->told->unread, at->entry - 1u, &u);
+    return u;
+}
+
+/* No session explains this name from here on: its slip is read. */
+static void read_anyway(struct sl_journal_keeper *k, struct listed *at)
+{
+    at->state = LISTED_UNKNOWN;
+    at->entry = 0;
+    at->doubted = true;
+    sl_listing_keep(k->listing, at);
+}
 
 /* Does anybody list this entry? Its names are explained. Another attempt's name is not: what lies
  * there is read. */
@@ -38,6 +57,8 @@ static sl_rc name_one(struct sl_journal *j, struct sl_mac *names, size_t session
         if (!sl_listing_find(k->listing, o.name, &at) || !sl_listed_may_be_right(&at))
             continue;
         *listed = true;
+        if (at.state == LISTED_NAMED && unread_of(j, &at).session != session)
+            read_anyway(k, &at);
         if (at.state != LISTED_UNKNOWN || at.doubted || unread->count == LISTED_ENTRY_MAX)
             continue;
         at.state = LISTED_NAMED;
@@ -92,16 +113,18 @@ static size_t how_many(const struct sl_journal *j)
     return left == 0 ? 0 : once > ONCE_LEAST ? once : ONCE_LEAST;
 }
 
-static sl_rc meet_sessions(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
+/* The names around the first *named entries are explained already. */
+static sl_rc meet_sessions(struct sl_journal *j, size_t *named, const struct sl_voice *voice,
+                           struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
-    size_t named = 0, once = 0;
+    size_t once = 0;
 
     SL_TRY(sl_mac_new(&names, err));
     do {
-        for (; named < j->entry_count; named++)
-            SL_TRY(name_around(j, names, sl_entry_at(j, named).session,
-                               sl_entry_at(j, named).number, err));
+        for (; *named < j->entry_count; ++*named)
+            SL_TRY(name_around(j, names, sl_entry_at(j, *named).session,
+                               sl_entry_at(j, *named).number, err));
         SL_TRY(sl_journal_sound(j, err));
         once = how_many(j);
         if (once > 0)
@@ -112,16 +135,16 @@ static sl_rc meet_sessions(struct sl_journal *j, const struct sl_voice *voice, s
 
 /* ---- what people say ---- */
 
-static struct unread unread_of(const struct sl_journal *j, const struct listed *at)
+static bool is_wanted(const struct sl_journal *j, struct unread u, bool all)
 {
-    struct unread u;
-
-    sl_table_get(&j->told->unread, at->entry - 1u, &u);
-    return u;
+    if (sl_session_loading(j, u.session).later_attempt)
+        return true; /* what is known under this number may not be what the name holds */
+    return (all || u.number == 0 || sl_journal_is_person(sl_session_at(j, u.session).role)) &&
+           sl_journal_find(j, u.session, u.number) == j->entry_count;
 }
 
 /* Each keeper gives its share of the entries, and in later turns what others could not give. */
-static bool choose(struct sl_journal *j, size_t turn)
+static bool choose(struct sl_journal *j, size_t turn, bool all)
 {
     bool any = false;
 
@@ -131,9 +154,7 @@ static bool choose(struct sl_journal *j, size_t turn)
             if (at.state != LISTED_NAMED)
                 continue;
             const struct unread u = unread_of(j, &at);
-            if ((u.session + u.number + turn) % j->keeper_count != i ||
-                !sl_journal_is_person(sl_session_at(j, u.session).role) ||
-                sl_journal_find(j, u.session, u.number) < j->entry_count)
+            if ((u.session + u.number + turn) % j->keeper_count != i || !is_wanted(j, u, all))
                 continue;
             at.state = LISTED_UNKNOWN;
             at.entry = 0;
@@ -143,21 +164,31 @@ static bool choose(struct sl_journal *j, size_t turn)
     return any;
 }
 
+static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_voice *voice, bool *more,
+                         struct sl_err *err)
+{
+    for (size_t turn = 0; turn < j->keeper_count; turn++) {
+        if (!choose(j, turn, all))
+            continue;
+        SL_TRY(sl_journal_ask(j, 0, j->keeper_count, SIZE_MAX, voice, err));
+        *more = true;
+    }
+    return SL_OK;
+}
+
 /* The maker's words say who the others are. */
 sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
 {
+    size_t named = 0;
     bool more = true;
 
-    SL_TRY(meet_sessions(j, voice, err));
     while (more) {
         more = false;
+        SL_TRY(meet_sessions(j, &named, voice, err));
         SL_TRY(sl_journal_judge_authors(j, err));
-        for (size_t turn = 0; turn < j->keeper_count; turn++) {
-            if (!choose(j, turn))
-                continue;
-            SL_TRY(sl_journal_ask(j, 0, j->keeper_count, SIZE_MAX, voice, err));
-            more = true;
-        }
+        SL_TRY(read_wanted(j, false, voice, &more, err));
+        if (!more && sl_journal_lacks_motion(j)) /* AUTH-4: whoever wrote its text */
+            SL_TRY(read_wanted(j, true, voice, &more, err));
     }
     return SL_OK;
 }
@@ -197,7 +228,8 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 static sl_rc note_newest(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
                          struct sl_err *err)
 {
-    size_t at = sl_journal_find(j, sl_journal_session(j, s->session.session), s->record.number);
+    const size_t session = sl_journal_claim(j, s->session.session, s->explains);
+    size_t at = sl_journal_find(j, session, s->record.number);
     union entry_row row = { .other = { .epoch = 0 } };
 
     if (at == j->entry_count)

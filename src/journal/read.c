@@ -81,6 +81,24 @@ static struct word word_of(const struct reading *r)
     return (struct word){ r->e->session, r->e->number };
 }
 
+/* For orders.c, which looks at it once more is read. Without trustees nothing can come of it. */
+static sl_rc put_aside(const struct reading *r, struct sl_table *to, struct sl_ballot row,
+                       struct sl_err *err)
+{
+    if (r->j->vault->quorum_bytes == 0)
+        return SL_OK;
+    row.session = r->e->session;
+    row.number = r->e->number;
+    row.claimed = r->e->claimed;
+    memcpy(row.entry, r->says->hash, sizeof row.entry);
+    return sl_ballots_add(&r->j->told->authority.ballots, to, row, r->care, err);
+}
+
+static sl_rc wait_for_appointment(const struct reading *r, struct sl_err *err)
+{
+    return put_aside(r, &r->j->told->authority.ballots.waiting, (struct sl_ballot){ 0 }, err);
+}
+
 static sl_rc read_author(struct reading *r, struct sl_err *err)
 {
     struct author a = { .word = word_of(r), .claimed = r->e->claimed };
@@ -89,7 +107,7 @@ static sl_rc read_author(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_author_read(r->care, &a.who, err));
     if (!is_makers(r))
-        return SL_OK;
+        return wait_for_appointment(r, err);
     memcpy(a.hash, r->says->hash, sizeof a.hash);
     SL_TRY(sl_grow(&at, t->author_count, &t->author_room, sizeof a, err));
     t->authors = at;
@@ -291,8 +309,9 @@ static sl_rc read_revoked(struct reading *r, struct sl_err *err)
     memcpy(r->says->to, d->key, sizeof r->says->to);
     if (rc == SL_OK && is_makers(r) && takes)
         rc = note_taken(r->j->told, d, word_of(r), err);
-    if (rc == SL_OK && is_makers(r))
-        rc = note_kept(r->j->told, d, word_of(r), err);
+    if (rc == SL_OK)
+        rc =
+            is_makers(r) ? note_kept(r->j->told, d, word_of(r), err) : wait_for_appointment(r, err);
     free(d);
     return rc;
 }
@@ -370,17 +389,20 @@ static sl_rc read_alive(struct reading *r, struct sl_err *err)
     return sl_alive_deed_read(r->care, &a, err);
 }
 
-/* ---- orders of trustees: only judged, for orders.c asks for those that may count ---- */
+/* ---- motions and approvals: kept whoever wrote them (AUTH-4) ---- */
 
 static sl_rc read_order(struct reading *r, struct sl_err *err)
 {
-    struct sl_quorum_order *o = calloc(1, sizeof *o); /* some 10 KiB */
+    SL_AUTO_FREE(journal_order) *m = calloc(1, sizeof *m);
+    struct sl_ballot row = { 0 };
 
-    SL_TRY(sl_have(o, err));
-    sl_rc rc = sl_quorum_order_read(r->care, o, err);
-    memcpy(r->says->request, o->hash, sizeof r->says->request);
-    free(o);
-    return rc;
+    SL_TRY(sl_have(m, err));
+    SL_TRY(sl_quorum_order_read(r->care, &m->is, err));
+    memcpy(r->says->request, m->is.hash, sizeof r->says->request);
+    memcpy(row.motion, m->is.hash, sizeof row.motion);
+    if (memcmp(m->is.production, r->j->vault->production, sizeof m->is.production) != 0)
+        return SL_OK;
+    return put_aside(r, &r->j->told->authority.ballots.texts, row, err);
 }
 
 static sl_rc read_yes(struct reading *r, struct sl_err *err)
@@ -390,7 +412,10 @@ static sl_rc read_yes(struct reading *r, struct sl_err *err)
     SL_TRY(sl_yes_read(r->care, r->j->vault->production, &y, err));
     memcpy(r->says->request, y.order, sizeof r->says->request);
     r->says->trustee = y.answer.number;
-    return SL_OK;
+    struct sl_ballot row = { .epoch = y.answer.quorum_epoch, .trustee = y.answer.number };
+    memcpy(row.motion, y.order, sizeof row.motion);
+    memcpy(row.cited, y.answer.request, sizeof row.cited);
+    return put_aside(r, &r->j->told->authority.ballots.approvals, row, err);
 }
 
 static sl_rc read_dealt(struct reading *r, struct sl_err *err)
@@ -476,9 +501,20 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
     return kind <= SL_ENTRY_KIND_LAST && readers[kind] != NULL ? readers[kind](&r, err) : SL_OK;
 }
 
-bool sl_journal_is_makers_kind(uint32_t kind)
+sl_rc sl_journal_read_twin(struct sl_journal *j, size_t session, const struct opened_slip *s,
+                           struct sl_err *err)
 {
-    return kind == SL_ENTRY_AUTHOR || kind == SL_ENTRY_REVOKED || kind == SL_ENTRY_BELIEVED;
+    struct entry_read e = { .is = { .session = (uint32_t)session,
+                                    .number = s->record.number,
+                                    .kind = s->record.kind,
+                                    .claimed = s->record.claimed } };
+    struct sl_err why = { 0 };
+
+    if (e.is.kind != SL_ENTRY_ORDER && e.is.kind != SL_ENTRY_YES)
+        return SL_OK;
+    return sl_journal_read_entry(j, s, &e, &why) == SL_E_SYSTEM
+               ? sl_fail(err, SL_E_SYSTEM, "%s", why.text)
+               : SL_OK;
 }
 
 sl_rc sl_journal_read_again(struct sl_journal *j, const struct sl_journal_entry *e,

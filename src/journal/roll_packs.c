@@ -20,7 +20,8 @@ sl_rc sl_journal_sort_parts(struct sl_journal *j, struct sl_err *err)
         const struct sl_journal_entry e = sl_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
         j->packs += e.pack_count;
-        if (e.kind != SL_ENTRY_PART || e.malformed)
+        if (e.kind != SL_ENTRY_PART || e.malformed ||
+            (j->told->contested && sl_session_at(j, e.session).outranked))
             continue;
         SL_TRY(sl_journal_hash(j, &e, hash, err));
         SL_TRY(sl_places_add(&j->told->part_places, sl_places_key_of(hash), i, err));

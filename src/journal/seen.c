@@ -319,6 +319,8 @@ static sl_rc join(const struct sl_journal *j, const struct kept *kept, const str
     sl_rc rc = sl_table_add_rows(ret, old->rows, old->count, err);
     for (size_t i = 0; rc == SL_OK && i < j->session_count; i++) {
         struct sl_head now = { 0 };
+        if (sl_session_at(j, i).outranked)
+            continue;
         memcpy(now.session, sl_session_at(j, i).explained.session, sizeof now.session);
         rc = kept->row_of(j, i, &now, err);
         if (rc != SL_OK || now.number == 0)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sessions by their bytes, and the entries of each. A journal of many years has tens of thousands,
- * and whoever seized a kit can write as many more: nothing here looks at all of them for one.
+ * Sessions, and the entries of each. A journal of many years has tens of thousands, and whoever
+ * seized a kit can write as many more: nothing here looks at all of them for one.
  */
 #include <assert.h>
 #include <stdalign.h>
@@ -33,23 +33,10 @@ struct loading_session sl_session_loading(const struct sl_journal *j, size_t ses
     return l;
 }
 
-/* ---- by their bytes ---- */
-
-size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES])
-{
-    struct sl_places_look look =
-        sl_places_look(&j->told->session_places, sl_places_key_of(session));
-
-    for (size_t at = 0; sl_places_next(&look, &at);) {
-        const struct sl_journal_session s = sl_session_at(j, at);
-        if (memcmp(s.explained.session, session, SL_SESSION_BYTES) == 0)
-            return at;
-    }
-    return j->session_count;
-}
+/* ---- new ones ---- */
 
 sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
-                              struct session_kept *ret, struct sl_err *err)
+                              struct sl_view block, struct session_kept *ret, struct sl_err *err)
 {
     const struct sl_view seats = { (const uint8_t *)s->seats, s->seat_count * sizeof *s->seats };
     struct told *t = j->told;
@@ -64,23 +51,25 @@ sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
     memcpy(ret->brief.author, s->author, sizeof s->author);
     ret->names = sl_keyring_wrap(t->keys, s->name_key);
     ret->tags = sl_keyring_wrap(t->keys, s->tag_key);
+    sl_sha256_of(block, ret->block);
     return SL_OK;
 }
 
 sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s, struct sl_err *err)
 {
-    const struct sl_journal_session new = { .explained = s->brief,
-                                            .names = s->names,
-                                            .tags = s->tags,
-                                            .index = j->session_count,
-                                            .believed_below = UINT64_MAX,
-                                            .newest = SIZE_MAX };
+    struct sl_journal_session new = { .explained = s->brief,
+                                      .names = s->names,
+                                      .tags = s->tags,
+                                      .index = j->session_count,
+                                      .believed_below = UINT64_MAX,
+                                      .newest = SIZE_MAX };
     struct told *t = j->told;
 
+    memcpy(new.block, s->block, sizeof new.block);
     SL_TRY(sl_paged_put(&t->sessions, &new, sizeof new, err));
     SL_TRY(sl_table_grow(&t->loading, ++j->session_count, err));
     j->need_most = s->brief.need > j->need_most ? s->brief.need : j->need_most;
-    return sl_places_add(&t->session_places, sl_places_key_of(s->brief.session), new.index, err);
+    return sl_journal_index_claim(j, new.index, err);
 }
 
 /* ---- the entries of each ---- */

@@ -30,6 +30,8 @@ static void make_tables(struct told *t, struct sl_pager *p)
     t->by_session = sl_table_new(p, sizeof(struct of_session));
     t->firsts = sl_table_of_numbers(p);
     t->loading = sl_table_new(p, sizeof(struct loading_session));
+    t->authority.ballots = sl_ballots_new(p);
+    t->authority.trustees = sl_table_new(p, sizeof(struct sl_named_trustee));
     t->lists = sl_table_new(p, sizeof(struct heads_list));
     t->heads = sl_table_new(p, sizeof(struct seen_head));
     t->seen = sl_table_of_numbers(p);
@@ -81,6 +83,7 @@ void sl_journal_free_told(struct told *t)
     sl_places_clear(&t->entry_places);
     sl_places_clear(&t->part_places);
     sl_journal_forget_heads(t);
+    sl_authority_clear(&t->authority);
     sl_pager_clear(&t->pager);
     sl_gate_free(t->turns.who);
     free(t->authors);
@@ -90,7 +93,6 @@ void sl_journal_free_told(struct told *t)
     free(t->passed);
     sl_keyring_free(t->keys);
     sl_once_clear(&t->once);
-    sl_orders_free(t->orders);
     free(t);
 }
 

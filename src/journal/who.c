@@ -55,13 +55,14 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
     alias[0] = '\0';
     if (sl_journal_is_maker(j, key, alias))
         return SL_ROLE_MAKER;
-    if (sl_journal_is_trustee(j, key, alias))
-        return SL_ROLE_TRUSTEE;
-    const struct author *a = named(j, key);
-    if (a == NULL)
+    struct sl_named_trustee t;
+    const bool trustee = sl_journal_trustee(j, key, &t);
+    /* Copies of replaced shares can still name anybody, so that takes nobody's role away. */
+    const struct author *a = !trustee || t.standing == SL_TRUSTEE_OVERTAKEN ? named(j, key) : NULL;
+    if (a == NULL && !trustee)
         return 0;
-    (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", a->who.alias);
-    return (enum sl_role)a->who.role;
+    (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", a != NULL ? a->who.alias : t.alias);
+    return a != NULL ? (enum sl_role)a->who.role : SL_ROLE_TRUSTEE;
 }
 
 size_t sl_journal_named_by(const struct sl_journal *j, size_t session)
@@ -73,6 +74,14 @@ size_t sl_journal_named_by(const struct sl_journal *j, size_t session)
 
 bool sl_journal_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
+    char alias[SL_ALIAS_MAX + 1];
+    struct sl_named_trustee t;
+
+    /* DEED-11: only trustees remove a maker or a trustee, whatever a maker's entry says. */
+    if (sl_journal_is_maker(j, key, alias))
+        return sl_journal_has_ended(j, key);
+    if (sl_journal_trustee(j, key, &t) && t.standing != SL_TRUSTEE_OVERTAKEN)
+        return false;
     for (size_t i = 0; i < j->told->taken_count; i++)
         if (sl_journal_same_key(j->told->taken[i].key, key) &&
             sl_journal_makers_word(j, &j->told->taken[i].word))

@@ -11,7 +11,7 @@
  * back keeps both. */
 enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                                 char alias[SL_ALIAS_MAX + 1]);
-/* Whether the maker took that key back. */
+/* Whether a maker revoked that key. A maker's is revoked once it has ended, a trustee's never. */
 bool sl_journal_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Whether it was a maker's, and one who was ordered instead took it back. */
 bool sl_journal_has_ended(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);

@@ -347,12 +347,26 @@ static int by_session(const void *a, const void *b)
     return memcmp(x->session, y->session, sizeof x->session);
 }
 
+/* DEED-9. Two sessions of one author have the same key if a thief certified it anew (SESSION-8). */
+static void sort_each_once(struct sl_revoked_deed *d)
+{
+    size_t kept = 0;
+
+    qsort(d->sessions, d->count, sizeof d->sessions[0], by_session);
+    for (size_t i = 0; i < d->count; i++)
+        if (kept == 0 || by_session(&d->sessions[kept - 1], &d->sessions[i]) != 0)
+            d->sessions[kept++] = d->sessions[i];
+        else if (d->sessions[i].entries > d->sessions[kept - 1].entries)
+            d->sessions[kept - 1] = d->sessions[i];
+    d->count = kept;
+}
+
 static sl_rc say_revoked(struct revoking *r, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_saying says = { .kind = SL_ENTRY_REVOKED };
 
-    qsort(r->deed->sessions, r->deed->count, sizeof r->deed->sessions[0], by_session); /* DEED-9 */
+    sort_each_once(r->deed);
     SL_TRY(sl_revoked_deed_write(r->deed, &body, err));
     says.care = sl_buf_view(&body);
     r->deed->count = 0;

@@ -36,6 +36,7 @@ sources = files(
   'opening.c',
   'opening_answers.c',
   'opening_drawer.c',
+  'order_checks.c',
   'order_handing.c',
   'order_inherit.c',
   'order_settle.c',

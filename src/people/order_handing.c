@@ -15,6 +15,7 @@
 #include "home/drawer.h"
 #include "people/believed.h"
 #include "people/makers.h"
+#include "people/order_checks.h"
 
 void sl_handing_clear(struct sl_handing *h)
 {
@@ -39,36 +40,19 @@ static const struct sl_journal_quorum *old_of(const struct sl_orders *all,
                                               const struct sl_journal_order *order)
 {
     for (size_t i = 0; i < all->quorum_count; i++) {
-        const struct sl_quorum *q = &all->quorums[i].is;
-        if (q->epoch == order->is.epoch &&
-            count_of(order->yes[i]) >= sl_voice_need(q->need, q->count))
-            return &all->quorums[i];
+        const struct sl_journal_quorum *q = &all->quorums[i];
+        if (q->is.epoch == order->is.epoch && sl_journal_enough(q, order->yes[i]))
+            return q;
     }
     return NULL;
 }
 
-static const struct sl_journal_quorum *heirs_of(const struct sl_orders *all,
-                                                const struct sl_journal_order *order)
-{
-    const struct sl_journal_quorum *found = NULL;
-
-    for (size_t i = 0; i < all->quorum_count; i++) {
-        const struct sl_journal_quorum *q = &all->quorums[i];
-        if (q->by != order)
-            continue;
-        if ((all->now.quorums_ever >> i & 1) != 0)
-            return q;
-        if (found == NULL || count_of(q->accepted) > count_of(found->accepted))
-            found = q;
-    }
-    return found;
-}
-
 static enum sl_handing_next next_of(const struct sl_orders *all, const struct sl_handing *h)
 {
-    if (h->heirs != NULL && (all->now.quorums_ever >> (h->heirs - all->quorums) & 1) != 0)
-        return SL_HANDING_DONE;
-    if (h->heirs != NULL && h->heirs->accepted == all_of(h->order->is.count))
+    for (size_t i = 1; i < all->quorum_count; i++)
+        if (sl_same(all->quorums[i].cited, h->heirs.cited, sizeof h->heirs.cited))
+            return SL_HANDING_DONE;
+    if (h->heirs.accepted == all_of(h->order->is.count))
         return SL_HANDING_OVER;
     return h->dealings.false_by != 0 || sl_dealings_missing(&h->dealings) != 0 ? SL_HANDING_DEAL
                                                                                : SL_HANDING_ACCEPT;
@@ -101,6 +85,7 @@ sl_rc sl_handing_look(struct sl_journal *j, const struct sl_journal_order *order
 {
     const struct sl_orders *all = sl_journal_orders(j);
     const struct sl_journal_entry *e = NULL;
+    struct sl_quorum block;
 
     *ret = (struct sl_handing){ .order = order, .old = old_of(all, order) };
     if (!order->holds || ret->old == NULL)
@@ -108,7 +93,10 @@ sl_rc sl_handing_look(struct sl_journal *j, const struct sl_journal_order *order
     SL_TRY(sl_dealings_begin(&order->is, &ret->old->is, person, &ret->dealings, err));
     while ((e = sl_believed_about(j, SL_ENTRY_DEALT, order->is.hash, e)) != NULL)
         SL_TRY(add(ret, j, e, err));
-    ret->heirs = heirs_of(all, order);
+    const bool dealt = sl_dealings_block(&ret->dealings, &block, NULL) == SL_OK;
+    SL_TRY(sl_handover_block(j, order, dealt ? &block : NULL, &ret->heirs, &ret->settled, err));
+    if (ret->settled)
+        ret->lie[0] = '\0';
     ret->next = next_of(all, ret);
     return SL_OK;
 }
@@ -137,7 +125,7 @@ static unsigned number_among_new(const struct sl_quorum_order *is, const struct 
 
 static uint32_t handed_by(const struct sl_orders *all, const struct sl_handing *h)
 {
-    return h->heirs != NULL ? h->heirs->handed[h->old - all->quorums] : 0;
+    return h->old != NULL ? h->heirs.handed[h->old - all->quorums] : 0;
 }
 
 /* Of whom something is awaited: new trustees where they are to accept, else old ones. */
@@ -145,8 +133,7 @@ static uint32_t awaited(const struct sl_orders *all, const struct sl_handing *h)
 {
     switch (h->next) {
     case SL_HANDING_DEAL: return sl_dealings_missing(&h->dealings);
-    case SL_HANDING_ACCEPT:
-        return all_of(h->order->is.count) & ~(h->heirs != NULL ? h->heirs->accepted : 0);
+    case SL_HANDING_ACCEPT: return all_of(h->order->is.count) & ~h->heirs.accepted;
     case SL_HANDING_OVER: return all_of(h->old->is.count) & ~handed_by(all, h);
     default: return 0;
     }
@@ -193,8 +180,7 @@ sl_rc sl_handing_show(const struct sl_vault *v, struct sl_journal *j,
     ret->quorum_before = h.old != NULL ? h.old->is.need : today != NULL ? today->is.need : 0;
     ret->newcomer_count = order->is.count;
     for (unsigned i = 0; i < order->is.count; i++)
-        SL_TRY(show_newcomer(&order->is.trustees[i],
-                             h.heirs != NULL && (h.heirs->accepted >> (i + 1) & 1) != 0,
+        SL_TRY(show_newcomer(&order->is.trustees[i], (h.heirs.accepted >> (i + 1) & 1) != 0,
                              &ret->newcomers[i], err));
     if (h.next == SL_HANDING_YES)
         return SL_OK;
@@ -252,16 +238,10 @@ static sl_rc note_block(const struct sl_vault_open *o, const struct sl_quorum *b
                    _("you have handed over to other new trustees before: nobody does that twice"));
 }
 
-/* Whom the trustees `by` handed over to besides `but`: all of them, as bits. */
-static uint32_t handed_elsewhere(const struct sl_orders *all, const struct sl_journal_quorum *by,
+static uint32_t handed_elsewhere(const struct sl_journal *j, const struct sl_journal_quorum *by,
                                  const struct sl_journal_quorum *but)
 {
-    uint32_t who = 0;
-
-    for (size_t i = 0; i < all->quorum_count; i++)
-        if (&all->quorums[i] != but)
-            who |= all->quorums[i].handed[by - all->quorums];
-    return who;
+    return sl_handover_elsewhere(j, (size_t)(by - sl_journal_orders(j)->quorums), but);
 }
 
 bool sl_handing_is_over(const struct sl_vault *v, const struct sl_journal *j)
@@ -269,47 +249,60 @@ bool sl_handing_is_over(const struct sl_vault *v, const struct sl_journal *j)
     const struct sl_journal_quorum *today = sl_journal_trustees(j);
     unsigned mine = number_in(today, v);
 
-    return mine > 0 && (handed_elsewhere(sl_journal_orders(j), today, NULL) >> mine & 1) != 0;
+    return mine > 0 && (handed_elsewhere(j, today, NULL) >> mine & 1) != 0;
+}
+
+struct warning {
+    struct sl *sl;
+    const struct sl_quorum_order *is;
+    size_t quorum;
+    unsigned mine;
+};
+
+static sl_rc warn_if_left_out(void *who, const struct sl_journal_order *other, struct sl_err *err)
+{
+    const struct warning *w = who;
+    bool named =
+        other->is.of_trustees || other->holds || (other->yes[w->quorum] >> w->mine & 1) == 0;
+
+    (void)err;
+    for (size_t k = 0; k < w->is->maker_count && !named; k++)
+        named = sl_same(w->is->makers[k].key, other->is.maker.key, sizeof other->is.maker.key);
+    if (!named)
+        sl_tell(w->sl, SL_SAY_WARNING,
+                _("you said yes to '%s' as maker, whom this order leaves out: go on only if "
+                  "the other trustees tell you that they will not say yes to '%s'"),
+                other->is.maker.alias, other->is.maker.alias);
+    return SL_OK;
 }
 
 /* The others can still make a maker of whom this trustee wanted, and the new trustees would have
  * none. Nobody takes a yes back, so this cannot be refused for ever: they speak about it. */
-void sl_handing_warn(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
-                     const struct sl_quorum_order *is)
+sl_rc sl_handing_warn(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
+                      const struct sl_quorum_order *is, struct sl_err *err)
 {
-    const struct sl_orders *all = sl_journal_orders(j);
     const struct sl_journal_quorum *today = sl_journal_trustees(j);
-    unsigned mine = number_in(today, v);
+    struct warning w = { sl, is, (size_t)(today - sl_journal_orders(j)->quorums),
+                         number_in(today, v) };
 
-    for (size_t i = 0; i < all->count && mine > 0; i++) {
-        const struct sl_journal_order *other = all->at[i];
-        bool named = other->is.of_trustees || other->holds ||
-                     (other->yes[today - all->quorums] >> mine & 1) == 0;
-        for (size_t k = 0; k < is->maker_count && !named; k++)
-            named = sl_same(is->makers[k].key, other->is.maker.key, sizeof is->makers[k].key);
-        if (!named)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("you said yes to '%s' as maker, whom this order leaves out: go on only if "
-                      "the other trustees tell you that they will not say yes to '%s'"),
-                    other->is.maker.alias, other->is.maker.alias);
-    }
+    return w.mine > 0 ? sl_motions_each(j, warn_if_left_out, &w, err) : SL_OK;
 }
 
 /* DEAL-7 */
 static sl_rc may_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_journal *j,
                            const struct sl_handing *h, struct sl_err *err)
 {
-    uint32_t others = handed_elsewhere(sl_journal_orders(j), h->old, h->heirs);
+    uint32_t others = handed_elsewhere(j, h->old, &h->heirs);
 
     if ((others >> number_in(h->old, v) & 1) != 0)
         return sl_fail(
             err, SL_E_REFUSED,
             _("you have handed over to other new trustees before: nobody does that twice"));
-    if (!sl_order_names_makers(j, &h->order->is))
+    if (sl_order_lacks_maker(j, &h->order->is))
         return sl_fail(err, SL_E_REFUSED,
                        _("there is a maker whom this order does not name: ask for new trustees "
                          "again, with: safelight order trustees"));
-    sl_handing_warn(sl, v, j, &h->order->is);
+    SL_TRY(sl_handing_warn(sl, v, j, &h->order->is, err));
     if (others != 0)
         sl_tell(sl, SL_SAY_WARNING,
                 _("%u of the trustees have begun to hand over to others than these: speak with all "
@@ -327,11 +320,11 @@ static sl_rc hand_over(struct sl *sl, struct sl_vault_open *o, struct sl_journal
 
     sl_rc rc = sl_vault_share(o, &share, err);
     if (rc == SL_OK)
-        rc = sl_yes_write(&h->old->is, &share, &o->vault->sign, h->order->is.hash, &h->heirs->is,
+        rc = sl_yes_write(&h->old->is, &share, &o->vault->sign, h->order->is.hash, &h->heirs.is,
                           &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
-    SL_TRY(note_block(o, &h->heirs->is, err));
+    SL_TRY(note_block(o, &h->heirs.is, err));
     says.care = sl_buf_view(&body);
     return sl_announce_with(sl, o, j, &says, err);
 }

@@ -19,8 +19,9 @@ enum sl_handing_next {
 
 struct sl_handing {
     const struct sl_journal_order *order;
-    const struct sl_journal_quorum *old;   /* who ordered it; NULL: nobody has yet */
-    const struct sl_journal_quorum *heirs; /* to whose block most new ones said yes; NULL: none */
+    const struct sl_journal_quorum *old; /* who ordered it; NULL: nobody has yet */
+    struct sl_journal_quorum heirs;      /* the new block (AUTH-2); zero while there is none */
+    bool settled; /* somebody has handed over to it: later dealings change nothing */
     struct sl_dealings dealings;
     enum sl_handing_next next;
     char lie[400]; /* what was found false first, and whose; "": nothing */
@@ -46,8 +47,8 @@ sl_rc sl_handing_answer(struct sl *sl, struct sl_vault_open *o, struct sl_journa
 /* Whether this home's trustee has handed over to other trustees: these order from then on. */
 bool sl_handing_is_over(const struct sl_vault *v, const struct sl_journal *j);
 /* Tell a trustee of makers whom they said yes to, and whom this order for new trustees lacks. */
-void sl_handing_warn(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
-                     const struct sl_quorum_order *is);
+sl_rc sl_handing_warn(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
+                      const struct sl_quorum_order *is, struct sl_err *err);
 
 /* What a new trustee does: checks, adds up, keeps the share, and says yes to the new block.
  * SL_E_MISSING: no order that holds names this home; SL_E_RETRY: somebody has not dealt yet, or the

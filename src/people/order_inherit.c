@@ -14,19 +14,39 @@
 #include "people/order_handing.h"
 #include "people/person_words.h"
 
-/* The order that holds and names this home's card: there is one, for a card is of one quorum. */
-static const struct sl_journal_order *order_for(const struct sl_journal *j,
-                                                const struct sl_vault *v)
+/* The order that holds and names this home's card; a card is of one quorum. */
+static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,
+                        struct sl_journal_order **ret, struct sl_err *err)
 {
-    const struct sl_orders *all = sl_journal_orders(j);
+    const struct sl_journal_quorum *today = sl_journal_trustees(j);
     uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    struct sl_named_trustee t;
 
     sl_sign_key_public(&v->sign, mine);
-    for (size_t i = 0; i < all->count; i++)
-        for (size_t k = 0; all->at[i]->holds && k < all->at[i]->is.count; k++)
-            if (sl_same(all->at[i]->is.trustees[k].card.sign, mine, sizeof mine))
-                return all->at[i];
-    return NULL;
+    const bool named = sl_journal_named_trustee(j, mine, &t);
+    if (named && today->is.epoch >= t.epoch && !sl_journal_in_force(j, mine)) /* DEAL-8 */
+        return sl_fail(err, SL_E_MISSING,
+                       _("others are trustees now: there is no share for this home any more"));
+    if (named)
+        SL_TRY(sl_motion_get(j, t.motion, ret, err));
+    if (*ret == NULL)
+        return sl_fail(err, SL_E_MISSING,
+                       _("no order of the trustees names the card of this home\n"
+                         "  see: safelight order"));
+    return SL_OK;
+}
+
+/* Once somebody has handed over, a share that is here needs no dealings: a dealer may have spoilt
+ * them since. */
+static sl_rc find_share(const struct sl_vault_open *o, const struct sl_handing *h,
+                        struct sl_quorum *block, struct sl_share *ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *bytes = NULL;
+
+    if (!h->settled || sl_home_share_load(o->home, o->vault, o->words, &bytes, NULL) != SL_OK)
+        return sl_dealings_share(&h->dealings, block, ret, err);
+    *block = h->heirs.is;
+    return sl_share_read(sl_secret_expose(bytes), ret, err);
 }
 
 /* DEAL-6: a share that is here already is of this block, or nothing is accepted. */
@@ -55,8 +75,7 @@ static sl_rc keep_and_say(struct sl *sl, struct sl_vault_open *o, struct sl_jour
     struct sl_saying says = { .kind = SL_ENTRY_YES };
 
     SL_TRY(keep(o, block, share, err));
-    if (h->heirs != NULL && sl_quorum_same(&h->heirs->is, block) &&
-        (h->heirs->accepted >> share->number & 1) != 0)
+    if ((h->heirs.accepted >> share->number & 1) != 0 && sl_quorum_same(&h->heirs.is, block))
         return SL_OK;
     SL_TRY(sl_yes_write(block, share, &o->vault->sign, h->order->is.hash, block, &body, err));
     says.care = sl_buf_view(&body);
@@ -66,26 +85,19 @@ static sl_rc keep_and_say(struct sl *sl, struct sl_vault_open *o, struct sl_jour
 sl_rc sl_inherit(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                  struct sl_accepted *ret, struct sl_err *err)
 {
-    const struct sl_journal_order *order = order_for(j, o->vault);
+    SL_AUTO_FREE(journal_order) *order = NULL;
     SL_AUTO_CLEAR(share) share = { 0 };
-    const struct sl_journal_quorum *today = sl_journal_trustees(j);
     struct sl_order_shown line = { 0 };
     SL_AUTO_CLEAR(handing) h = { 0 };
     struct sl_quorum block;
 
-    if (order == NULL)
-        return sl_fail(err, SL_E_MISSING,
-                       _("no order of the trustees names the card of this home\n"
-                         "  see: safelight order"));
-    if (today->is.epoch > order->is.epoch && today->by != order) /* DEAL-8 */
-        return sl_fail(err, SL_E_MISSING,
-                       _("others are trustees now: there is no share for this home any more"));
+    SL_TRY(find_order(j, o->vault, &order, err));
     ret->ordered = true;
     sl_words_warn_trustee(sl); /* before they are asked about a recovery record */
     SL_TRY(sl_handing_look(j, order, o->vault->person, &h, err));
     if (h.lie[0] != '\0')
         return sl_fail(err, SL_E_REFUSED, _("%s\n  nothing was accepted: tell the others"), h.lie);
-    sl_rc rc = sl_dealings_share(&h.dealings, &block, &share, err);
+    sl_rc rc = find_share(o, &h, &block, &share, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(sl_handing_show(o->vault, j, order, &line, err));
         return sl_fail(err, SL_E_RETRY,

@@ -12,7 +12,7 @@
 #include "base/say.h"
 #include "format/deeds.h"
 #include "format/founding.h"
-#include "journal/orders.h"
+#include "journal/motions.h"
 #include "journal/who.h"
 #include "people/people.h"
 #include "people/revoke.h"
@@ -29,6 +29,7 @@ struct settling {
     struct sl_journal *journal;
     uint8_t old[SL_MAKERS_MAX][SL_SIGN_PUBLIC_BYTES];
     size_t old_count;
+    bool ordered; /* this person was, instead of anybody */
     struct run *runs;
     size_t run_count, run_room;
 };
@@ -51,28 +52,36 @@ static bool is_there(const struct settling *s, const uint8_t key[SL_SIGN_PUBLIC_
     return false;
 }
 
+static sl_rc note_old(void *who, const struct sl_journal_order *order, struct sl_err *err)
+{
+    const struct sl_quorum_order *is = &order->is;
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    char alias[SL_ALIAS_MAX + 1];
+    struct settling *s = who;
+
+    (void)err;
+    sl_sign_key_public(&s->open.vault->sign, mine);
+    if (!order->holds || is->of_trustees || !sl_same(is->maker.key, mine, sizeof mine))
+        return SL_OK;
+    s->ordered = true;
+    for (size_t k = 0; k < is->maker_count; k++) {
+        const uint8_t *key = is->makers[k].key;
+        if (sl_journal_role_of(s->journal, key, alias) == SL_ROLE_MAKER &&
+            !sl_journal_has_ended(s->journal, key) && !is_there(s, key) &&
+            s->old_count < SL_MAKERS_MAX)
+            memcpy(s->old[s->old_count++], key, sizeof s->old[0]);
+    }
+    return SL_OK;
+}
+
 /* Those instead of whom this person was ordered, and whose key has not ended yet. */
 static sl_rc find_old(struct settling *s, struct sl_err *err)
 {
-    const struct sl_orders *all = sl_journal_orders(s->journal);
-    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
-    bool ordered = false;
-
-    sl_sign_key_public(&s->open.vault->sign, mine);
-    for (size_t i = 0; i < all->count; i++) {
-        const struct sl_quorum_order *is = &all->at[i]->is;
-        if (!all->at[i]->holds || is->of_trustees || !sl_same(is->maker.key, mine, sizeof mine))
-            continue;
-        ordered = true;
-        for (size_t k = 0; k < is->maker_count; k++)
-            if (!sl_journal_revoked(s->journal, is->makers[k].key) &&
-                !is_there(s, is->makers[k].key) && s->old_count < SL_MAKERS_MAX)
-                memcpy(s->old[s->old_count++], is->makers[k].key, sizeof s->old[0]);
-    }
-    return ordered ? SL_OK
-                   : sl_fail(err, SL_E_REFUSED,
-                             _("the trustees have not ordered you as maker instead of anybody\n"
-                               "  see: safelight order"));
+    SL_TRY(sl_motions_each(s->journal, note_old, s, err));
+    return s->ordered ? SL_OK
+                      : sl_fail(err, SL_E_REFUSED,
+                                _("the trustees have not ordered you as maker instead of anybody\n"
+                                  "  see: safelight order"));
 }
 
 /* ---- what they said ---- */

@@ -8,6 +8,7 @@
 
 #include "base/say.h"
 #include "desk/files.h"
+#include "people/order_checks.h"
 #include "people/order_handing.h"
 #include "people/people.h"
 
@@ -16,6 +17,8 @@ struct asking {
     struct sl_vault_open open;
     struct sl_journal *journal;
     struct sl_quorum_order is;
+    struct sl_journal_order known; /* the same, if it was asked for before */
+    bool is_known;
 };
 
 static void asking_clear(struct asking *a)
@@ -127,20 +130,27 @@ static bool same_newcomers(const struct sl_quorum_order *a, const struct sl_quor
     return same;
 }
 
-/* The same words again go on with what was asked for, whoever was heard of meanwhile. */
-static const struct sl_journal_order *asked_before(const struct asking *a)
+static unsigned progress(const struct sl_journal_order *order)
 {
-    const struct sl_orders *all = sl_journal_orders(a->journal);
+    return order->holds ? 3 : order->backed ? 2 : order->revoked ? 0 : 1;
+}
 
-    for (size_t i = 0; i < all->count; i++) {
-        const struct sl_journal_order *order = all->at[i];
-        bool dealers = a->job->dealers == NULL || order->is.dealers == a->is.dealers;
-        bool today =
-            order->is.epoch == a->is.epoch && sl_order_names_makers(a->journal, &order->is);
-        if (same_newcomers(&a->is, &order->is) && (order->holds || (dealers && today)))
-            return order;
-    }
-    return NULL;
+/* The same words again go on with what was asked for, whoever was heard of meanwhile. */
+static sl_rc note_if_same(void *who, const struct sl_journal_order *order, struct sl_err *err)
+{
+    struct asking *a = who;
+    const bool dealers = a->job->dealers == NULL || order->is.dealers == a->is.dealers;
+    const bool today =
+        order->is.epoch == a->is.epoch && sl_order_names_makers(a->journal, &order->is);
+
+    (void)err;
+    if (!same_newcomers(&a->is, &order->is) || !(order->holds || (dealers && today)))
+        return SL_OK;
+    /* Anybody can copy the cards into another motion: the one that came furthest is meant. */
+    if (!a->is_known || progress(order) >= progress(&a->known))
+        a->known = *order;
+    a->is_known = true;
+    return SL_OK;
 }
 
 static sl_rc how_far(const struct sl_order_shown *line, struct sl_err *err)
@@ -170,9 +180,11 @@ static sl_rc ask(struct sl *sl, struct asking *a, struct sl_order_shown *ret, st
     else
         a->is.dealers = heard_last(a->journal, &q->is);
     SL_TRY(sl_journal_sound(a->journal, err));
-    const struct sl_journal_order *known = asked_before(a);
-    SL_TRY(known != NULL
-               ? sl_order_show(&a->open, a->journal, known, ret, err)
+    SL_TRY(sl_motions_each(a->journal, note_if_same, a, err));
+    if (a->is_known)
+        a->is = a->known.is;
+    SL_TRY(a->is_known && !sl_order_wants_backing(a->open.vault, a->journal, &a->known)
+               ? sl_order_show(&a->open, a->journal, &a->known, ret, err)
                : sl_order_ask(sl, &a->open, a->journal, &a->is, a->job->dry_run, ret, err));
     return a->job->dry_run ? SL_OK : how_far(ret, err);
 }

@@ -18,82 +18,12 @@
 #include "desk/scribe.h"
 #include "journal/who.h"
 #include "people/makers.h"
+#include "people/order_checks.h"
 #include "people/order_handing.h"
 #include "people/people.h"
 #include "voice/voice.h"
 
 #define ID_LEAST 6u /* digits that people type */
-
-/* ---- what can be ordered today ---- */
-
-size_t sl_order_makers(const struct sl_journal *j, struct sl_ordered_maker ret[SL_MAKERS_MAX])
-{
-    const struct sl_orders *o = sl_journal_orders(j);
-    size_t count = 0;
-
-    for (size_t i = 0; i < o->maker_count; i++)
-        if ((o->now.makers >> i & 1) != 0)
-            memcpy(ret[count++].key, o->makers[i], sizeof ret->key);
-    return count;
-}
-
-bool sl_order_names_makers(const struct sl_journal *j, const struct sl_quorum_order *is)
-{
-    struct sl_ordered_maker now[SL_MAKERS_MAX] = { 0 };
-    size_t count = sl_order_makers(j, now), found = 0;
-
-    for (size_t i = 0; i < is->maker_count; i++)
-        for (size_t k = 0; k < count; k++)
-            found += sl_same(is->makers[i].key, now[k].key, sizeof now[k].key) ? 1 : 0;
-    return found == count && is->maker_count == count;
-}
-
-static sl_rc judge_maker(const struct sl_journal *j, const struct sl_ordered_maker *maker,
-                         struct sl_err *err)
-{
-    char alias[SL_ALIAS_MAX + 1];
-    enum sl_role role = sl_journal_role_of(j, maker->key, alias);
-
-    if (role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key is that of trustee '%s', who cannot be maker besides"), alias);
-    if (role == SL_ROLE_MAKER)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("that key was a maker's before: they need a new one, of a new home"));
-    if (role != 0 && sl_journal_revoked(j, maker->key))
-        return sl_fail(err, SL_E_REFUSED, _("the key of '%s' was taken back"), alias);
-    return SL_OK;
-}
-
-/* ORDER-1, ORDER-6: a card is for one quorum alone, and for no other office. */
-static sl_rc judge_newcomers(const struct sl_journal *j, const struct sl_quorum_order *is,
-                             struct sl_err *err)
-{
-    char alias[SL_ALIAS_MAX + 1];
-
-    for (unsigned i = 0; i < is->count; i++)
-        if (sl_journal_role_of(j, is->trustees[i].card.sign, alias) != 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("the key on the card of '%s' takes part already, as '%s'\n"
-                             "  each new trustee needs a card of a new home, who stays too: "
-                             "safelight --home NEW trustee new"),
-                           is->trustees[i].alias, alias);
-    return SL_OK;
-}
-
-/* Whether trustees of today can say yes to it: SL_E_REFUSED says why not. */
-static sl_rc judge(const struct sl_journal *j, const struct sl_quorum_order *is, struct sl_err *err)
-{
-    const struct sl_journal_quorum *q = sl_journal_trustees(j);
-
-    if (q == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this film has no trustees, who could order it"));
-    SL_TRY(sl_quorum_order_check(is, &q->is, err));
-    if (!sl_order_names_makers(j, is))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("there are other makers now than when this was asked for: ask again"));
-    return is->of_trustees ? judge_newcomers(j, is, err) : judge_maker(j, &is->maker, err);
-}
 
 /* ---- showing ---- */
 
@@ -134,6 +64,7 @@ sl_rc sl_order_show(const struct sl_vault_open *o, struct sl_journal *j,
     *ret = (struct sl_order_shown){ .what = order->is.of_trustees ? "trustees" : "maker",
                                     .claimed = order->claimed,
                                     .holds = order->holds,
+                                    .revoked = order->revoked,
                                     .yes = yeses_of(all, order, &by) };
     sl_hex_write((struct sl_view){ order->is.hash, sizeof order->is.hash }, ret->id);
     (void)sl_journal_role_of(j, order->by, ret->who);
@@ -147,26 +78,31 @@ sl_rc sl_order_show(const struct sl_vault_open *o, struct sl_journal *j,
     unsigned number = sl_quorum_number(&by->is, mine);
     ret->said_yes = number > 0 && (order->yes[by - all->quorums] >> number & 1) != 0;
     if (!order->holds)
-        (void)judge(j, &order->is, &why);
+        (void)sl_order_check(j, &order->is, order->backed, &why);
     (void)snprintf(ret->why_not, sizeof ret->why_not, "%s", why.text);
     return order->is.of_trustees ? sl_handing_show(o->vault, j, order, ret, err) : SL_OK;
 }
 
-const struct sl_journal_order *sl_order_meant(const struct sl_journal *j, const char *id)
-{
-    const struct sl_orders *all = sl_journal_orders(j);
-    char text[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = "";
-    const struct sl_journal_order *found = NULL;
+struct listing {
+    const struct sl_vault_open *open;
+    struct sl_journal *journal;
+    sl_order_each *each;
+    void *who;
+};
 
-    for (size_t i = 0; i < all->count; i++) {
-        sl_hex_write((struct sl_view){ all->at[i]->is.hash, sizeof all->at[i]->is.hash }, text);
-        if (strncmp(text, id, strlen(id)) != 0)
-            continue;
-        if (found != NULL)
-            return NULL;
-        found = all->at[i];
-    }
-    return found;
+static sl_rc show_one(void *who, const struct sl_journal_order *order, struct sl_err *err)
+{
+    const struct listing *l = who;
+    struct sl_order_shown line;
+
+    SL_TRY(sl_order_show(l->open, l->journal, order, &line, err));
+    return l->each(l->who, &line, err);
+}
+
+sl_rc sl_order_show_each(const struct sl_vault_open *o, struct sl_journal *j, sl_order_each *each,
+                         void *who, struct sl_err *err)
+{
+    return sl_motions_each(j, show_one, &(struct listing){ o, j, each, who }, err);
 }
 
 sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *each, void *who,
@@ -178,13 +114,7 @@ sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *e
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
     open.people = true;
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    const struct sl_orders *all = sl_journal_orders(j);
-    for (size_t i = all->count; i-- > 0;) {
-        struct sl_order_shown line;
-        SL_TRY(sl_order_show(&open, j, all->at[i], &line, err));
-        SL_TRY(each(who, &line, err));
-    }
-    return SL_OK;
+    return sl_order_show_each(&open, j, each, who, err);
 }
 
 /* ORDER-1: its values make the text that was ordered, byte for byte. */
@@ -206,6 +136,7 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
 {
     SL_AUTO_CLEAR(vault_open) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_FREE(journal_order) *order = NULL;
 
     *ret = (struct sl_order_shown){ 0 };
     if (out != NULL)
@@ -213,10 +144,10 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
     open.people = true;
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    const struct sl_journal_order *order = strlen(id) >= ID_LEAST ? sl_order_meant(j, id) : NULL;
+    if (strlen(id) >= ID_LEAST)
+        SL_TRY(sl_motion_find(j, id, &order, err));
     if (order == NULL)
-        return sl_fail(err, SL_E_MISSING,
-                       _("no order begins with '%s', or more than one\n  see: safelight order"),
+        return sl_fail(err, SL_E_MISSING, _("no order begins with '%s'\n  see: safelight order"),
                        sl_show(id).text);
     SL_TRY(sl_order_show(&open, j, order, ret, err));
     return out != NULL ? write_text(sl, order, out, err) : SL_OK;
@@ -228,7 +159,14 @@ static sl_rc say_order(struct sl *sl, struct sl_vault_open *o, struct sl_journal
                        struct sl_view text, struct sl_err *err)
 {
     const struct sl_saying says = { .kind = SL_ENTRY_ORDER, .care = text };
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
 
+    sl_sign_key_public(&o->vault->sign, mine);
+    if (sl_journal_former_trustee(j, mine)) /* AUTH-6 */
+        return sl_fail(err, SL_E_REFUSED,
+                       _("other trustees have replaced you: they would not see a request from "
+                         "this home\n"
+                         "  call one of them, or anybody else who belongs to the film"));
     if (sl_vault_is_revoked(o->vault, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("the key of this home was taken back: the trustees would not hear it\n"
@@ -250,34 +188,59 @@ static sl_rc show_new(const struct sl_vault_open *o, struct sl_journal *j,
     return rc;
 }
 
+bool sl_order_wants_backing(const struct sl_vault *v, const struct sl_journal *j,
+                            const struct sl_journal_order *known)
+{
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_key_public(&v->sign, mine);
+    return !known->holds && ((known->revoked && !sl_journal_revoked(j, mine)) ||
+                             (!known->backed && sl_journal_in_force(j, mine)));
+}
+
 sl_rc sl_order_ask(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                    struct sl_quorum_order *is, bool dry_run, struct sl_order_shown *ret,
                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
-    char id[SL_HEX_TEXT(SL_SHA256_BYTES) + 1] = "";
+    SL_AUTO_FREE(journal_order) *known = NULL;
 
     SL_TRY(sl_quorum_order_write(is, &text, err));
-    SL_TRY(judge(j, is, err));
-    sl_hex_write((struct sl_view){ is->hash, sizeof is->hash }, id);
-    const struct sl_journal_order *known = sl_order_meant(j, id);
-    if (known != NULL)
-        return sl_order_show(o, j, known, ret, err);
-    SL_TRY(show_new(o, j, is, ret, err));
+    SL_TRY(sl_motion_get(j, is->hash, &known, err));
+    SL_TRY(sl_order_check(j, is, known != NULL && known->backed, err));
+    SL_TRY(known != NULL ? sl_order_show(o, j, known, ret, err) : show_new(o, j, is, ret, err));
+    if (known != NULL && !sl_order_wants_backing(o->vault, j, known))
+        return SL_OK;
     return dry_run ? SL_OK : say_order(sl, o, j, sl_buf_view(&text), err);
 }
 
-/* Whom trustees ordered already is not asked for again. */
-static const struct sl_journal_order *held(const struct sl_journal *j,
-                                           const uint8_t key[SL_SIGN_PUBLIC_BYTES])
-{
-    const struct sl_orders *all = sl_journal_orders(j);
+struct appointment {
+    const uint8_t *key;
+    uint8_t hash[SL_SHA256_BYTES];
+    bool found;
+};
 
-    for (size_t i = 0; i < all->count; i++)
-        if (all->at[i]->holds && !all->at[i]->is.of_trustees &&
-            sl_same(all->at[i]->is.maker.key, key, sizeof all->at[i]->is.maker.key))
-            return all->at[i];
-    return NULL;
+static sl_rc note_appointment(void *who, const struct sl_journal_order *order, struct sl_err *err)
+{
+    struct appointment *a = who;
+
+    (void)err;
+    if (!order->holds || order->is.of_trustees ||
+        !sl_same(order->is.maker.key, a->key, sizeof order->is.maker.key))
+        return SL_OK;
+    memcpy(a->hash, order->is.hash, sizeof a->hash);
+    a->found = true;
+    return SL_OK;
+}
+
+/* Whom trustees ordered already is not asked for again. *ret stays NULL for anybody else. */
+static sl_rc find_held(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                       struct sl_journal_order **ret, struct sl_err *err)
+{
+    struct appointment a = { .key = key };
+
+    SL_TRY(sl_motions_each(j, note_appointment, &a, err));
+    return a.found ? sl_motion_get(j, a.hash, ret, err) : SL_OK;
 }
 
 sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_order_shown *ret,
@@ -285,6 +248,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
 {
     SL_AUTO_CLEAR(vault_open) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_FREE(journal_order) *order = NULL;
     struct sl_card_file card;
     struct sl_quorum_order is = { 0 };
 
@@ -300,7 +264,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     is.maker_count = sl_order_makers(j, is.makers);
     (void)snprintf(is.maker.alias, sizeof is.maker.alias, "%s", card.alias);
     memcpy(is.maker.key, card.card.sign, sizeof is.maker.key);
-    const struct sl_journal_order *order = held(j, is.maker.key);
+    SL_TRY(find_held(j, is.maker.key, &order, err));
     if (order != NULL)
         return sl_order_show(&open, j, order, ret, err);
     SL_TRY(sl_order_ask(sl, &open, j, &is, job->dry_run, ret, err));
@@ -334,14 +298,16 @@ static sl_rc say_yes(struct sl *sl, struct sl_vault_open *o, struct sl_journal *
 
 /* DEAL-7: who has handed over to new trustees orders no maker any more. */
 static sl_rc may_say_yes(struct sl *sl, const struct sl_vault *v, const struct sl_journal *j,
-                         const struct sl_quorum_order *is, struct sl_err *err)
+                         const struct sl_journal_order *order, struct sl_err *err)
 {
-    if (!is->of_trustees && sl_handing_is_over(v, j))
+    if (!order->is.of_trustees && sl_handing_is_over(v, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("you have handed over to new trustees: a maker is theirs to order"));
-    if (is->of_trustees)
-        sl_handing_warn(sl, v, j, is);
-    return SL_OK;
+    if (order->holds)
+        return SL_OK;
+    SL_TRY(sl_order_check_capacity(v, j, &order->is, err));
+    sl_order_warn(sl, j, order);
+    return order->is.of_trustees ? sl_handing_warn(sl, v, j, &order->is, err) : SL_OK;
 }
 
 sl_rc sl_order_answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
@@ -364,9 +330,9 @@ sl_rc sl_order_answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     if (line.holds && order->is.of_trustees)
         return sl_handing_answer(sl, o, j, order, job, &line, ret, err);
     if (!line.holds)
-        SL_TRY(judge(j, &order->is, err));
+        SL_TRY(sl_order_check(j, &order->is, order->backed, err));
     if (!line.said_yes)
-        SL_TRY(may_say_yes(sl, o->vault, j, &order->is, err));
+        SL_TRY(may_say_yes(sl, o->vault, j, order, err));
     if (!line.said_yes && job->confirm_order != NULL)
         SL_TRY(job->confirm_order(job->who, &line, err));
     ret->line.said_yes = ret->line.answered = true;

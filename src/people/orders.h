@@ -5,25 +5,25 @@
 #pragma once
 
 #include "desk/vault.h"
-#include "journal/orders.h"
+#include "journal/motions.h"
 
 /* What is shown of one. */
 sl_rc sl_order_show(const struct sl_vault_open *o, struct sl_journal *j,
                     const struct sl_journal_order *order, struct sl_order_shown *ret,
                     struct sl_err *err);
 
-/* The makers of today, as an order names them; returns how many. */
-size_t sl_order_makers(const struct sl_journal *j, struct sl_ordered_maker ret[SL_MAKERS_MAX]);
-/* ORDER-1: whether it names every maker that there is, and nobody else. */
-bool sl_order_names_makers(const struct sl_journal *j, const struct sl_quorum_order *is);
+/* The same of every one that is listed, the newest first. */
+sl_rc sl_order_show_each(const struct sl_vault_open *o, struct sl_journal *j, sl_order_each *each,
+                         void *who, struct sl_err *err);
+
+/* Whether this home should propose a known motion again, because its proposal has more weight. */
+bool sl_order_wants_backing(const struct sl_vault *v, const struct sl_journal *j,
+                            const struct sl_journal_order *known);
 
 /* Ask the trustees for this, unless somebody has (or it is only tried). *ret is what is shown. */
 sl_rc sl_order_ask(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                    struct sl_quorum_order *is, bool dry_run, struct sl_order_shown *ret,
                    struct sl_err *err);
-
-/* The order whose id begins so, or NULL. */
-const struct sl_journal_order *sl_order_meant(const struct sl_journal *j, const char *id);
 
 /* A trustee's yes. SL_E_REFUSED says why this home does not say it; SL_E_RETRY: it reached nobody.
  */

@@ -276,17 +276,19 @@ static sl_rc list_texts(struct desk *d, const struct round *r, struct sl_err *er
 }
 
 /* Those that a trustee of today can still say yes to, or has to do something for. */
+static sl_rc list_if_open(void *who, const struct sl_order_shown *line, struct sl_err *err)
+{
+    const struct round *r = who;
+
+    return line->mine || (!line->holds && line->why_not[0] == '\0') ? r->order(r->who, line, err)
+                                                                    : SL_OK;
+}
+
 static sl_rc list_orders(struct desk *d, const struct round *r, struct sl_err *err)
 {
-    const struct sl_orders *orders = sl_journal_orders(d->journal);
+    struct round own = *r;
 
-    for (size_t i = orders->count; i-- > 0;) {
-        struct sl_order_shown line;
-        SL_TRY(sl_order_show(&d->open, d->journal, orders->at[i], &line, err));
-        if (line.mine || (!line.holds && line.why_not[0] == '\0'))
-            SL_TRY(r->order(r->who, &line, err));
-    }
-    return SL_OK;
+    return sl_order_show_each(&d->open, d->journal, list_if_open, &own, err);
 }
 
 static sl_rc list_known(struct round *r, const char *alias, struct desk *d, struct sl_err *err)
@@ -621,12 +623,13 @@ static sl_rc by_hand(sl_rc rc, const struct sl_answer_job *job, const char *id, 
 static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct paper *p,
                     struct sl_answered *ret, struct sl_err *err)
 {
+    SL_AUTO_FREE(journal_order) *order = NULL;
     struct sl_answer a;
 
     if (job->out == NULL) /* it goes into the journal, which is there then */
         SL_TRY(sl_journal_read_newest(d->journal, &d->open.voice, err));
-    const struct sl_journal_order *order =
-        job->id != NULL && strlen(job->id) >= ID_LEAST ? sl_order_meant(d->journal, job->id) : NULL;
+    if (job->id != NULL && strlen(job->id) >= ID_LEAST)
+        SL_TRY(sl_motion_find(d->journal, job->id, &order, err));
     if (order != NULL)
         return sl_order_answer(d->sl, &d->open, d->journal, order, job, ret, err);
     if (sl_text_by_hand(job))

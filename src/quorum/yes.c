@@ -24,6 +24,23 @@ static struct sl_about about_of(const uint8_t cites[SL_SHA256_BYTES])
     return about;
 }
 
+static sl_rc cite_block(const uint8_t order[SL_SHA256_BYTES], const struct sl_quorum *block,
+                        struct sl_buf *bytes, uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+{
+    SL_TRY(sl_buf_put(bytes, (struct sl_view){ order, SL_SHA256_BYTES }, err));
+    SL_TRY(sl_quorum_write(block, bytes, err));
+    sl_sha256_of(sl_buf_view(bytes), ret);
+    return SL_OK;
+}
+
+sl_rc sl_yes_cited(const uint8_t order[SL_SHA256_BYTES], const struct sl_quorum *block,
+                   uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
+
+    return cite_block(order, block, &bytes, ret, err);
+}
+
 sl_rc sl_yes_write(const struct sl_quorum *q, const struct sl_share *share,
                    const struct sl_sign_key *key, const uint8_t order[SL_SHA256_BYTES],
                    const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err)
@@ -33,11 +50,8 @@ sl_rc sl_yes_write(const struct sl_quorum *q, const struct sl_share *share,
     struct sl_answer a;
 
     memcpy(cites, order, sizeof cites);
-    if (block != NULL) {
-        SL_TRY(sl_buf_put(&new, (struct sl_view){ order, SL_SHA256_BYTES }, err));
-        SL_TRY(sl_quorum_write(block, &new, err));
-        sl_sha256_of(sl_buf_view(&new), cites);
-    }
+    if (block != NULL)
+        SL_TRY(cite_block(order, block, &new, cites, err));
     struct sl_about about = about_of(cites);
     SL_TRY(sl_about_say_yes(q, &about, share, key, NULL, &a, err));
     struct sl_pen p = sl_pen_to(out, err);

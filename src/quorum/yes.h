@@ -26,6 +26,9 @@ struct sl_yes {                     /* public; no pointers */
 sl_rc sl_yes_write(const struct sl_quorum *q, const struct sl_share *share,
                    const struct sl_sign_key *key, const uint8_t order[SL_SHA256_BYTES],
                    const struct sl_quorum *block, struct sl_buf *out, struct sl_err *err);
+/* The hash that a yes to that block of that order cites. */
+sl_rc sl_yes_cited(const uint8_t order[SL_SHA256_BYTES], const struct sl_quorum *block,
+                   uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
 /* Read one that fills `in`. SL_E_BROKEN. Says nothing of whether it is true. */
 sl_rc sl_yes_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                   struct sl_yes *ret, struct sl_err *err);

@@ -5,7 +5,7 @@
  * force, not before.
  */
 #include "api/heirs.h"
-#include "journal/orders.h"
+#include "journal/motions.h"
 #include "people/order_handing.h"
 #include "quorum/dealing.h"
 
@@ -185,13 +185,15 @@ static void deal_falsely(struct heirs *h)
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_DEALING_BYTES_MAX), sealed = sl_buf_upto(4096);
     SL_AUTO_FREE(secret) *plain = NULL;
     SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_FREE(journal_order) *order = NULL;
     struct sl_share share = { 0 };
     struct sl_dealing one;
     struct inside t2;
 
     inside_enter(&t2, &h->c, "t2");
     inside_must(&t2, sl_vault_journal(t2.sl, &t2.o, false, &j, &t2.err), "journal");
-    const struct sl_quorum_order *is = &sl_journal_orders(j)->at[0]->is;
+    inside_must(&t2, sl_motion_find(j, h->id, &order, &t2.err), "order");
+    const struct sl_quorum_order *is = &order->is;
     inside_must(&t2, sl_vault_share(&t2.o, &share, &t2.err), "share");
     inside_must(&t2, sl_dealing_write(is, &t2.quorum, &share, &body, &t2.err), "dealing");
     inside_must(&t2, sl_dealing_read(sl_buf_view(&body), &one, &t2.err), "dealing");
@@ -244,18 +246,20 @@ static void hand_over_as_well(struct heirs *h)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_YES_BYTES_MAX);
     SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_FREE(journal_order) *order = NULL;
     SL_AUTO_CLEAR(handing) handing = { 0 };
     struct sl_share share = { 0 };
     struct inside t1;
 
     inside_enter(&t1, &h->c, "t1");
     inside_must(&t1, sl_vault_journal(t1.sl, &t1.o, false, &j, &t1.err), "journal");
-    inside_must(&t1, sl_handing_look(j, sl_order_meant(j, h->id), NULL, &handing, &t1.err), "look");
+    inside_must(&t1, sl_motion_find(j, h->id, &order, &t1.err), "order");
+    inside_must(&t1, sl_handing_look(j, order, NULL, &handing, &t1.err), "look");
     CHECK_EQ(handing.next, SL_HANDING_OVER);
     inside_must(&t1, sl_vault_share(&t1.o, &share, &t1.err), "share");
     inside_must(&t1,
                 sl_yes_write(&handing.old->is, &share, &t1.o.vault->sign, handing.order->is.hash,
-                             &handing.heirs->is, &body, &t1.err),
+                             &handing.heirs.is, &body, &t1.err),
                 "a second yes");
     inside_say(&t1, &(struct sl_saying){ .kind = SL_ENTRY_YES, .care = sl_buf_view(&body) });
     sl_share_clear(&share);

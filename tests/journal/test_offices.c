@@ -380,11 +380,11 @@ static void order__counts_once_enough_of_one_quorum_agree(void)
     in.orders[0] = (struct sl_ordered){ .maker = 1, .makers = 1, .yes = { 1u << 2 } };
     sl_offices_judge(&in, &now);
     CHECK_EQ(now.makers, 1); /* ORDER-3 */
-    CHECK(!sl_offices_holds(&in, &now, 0));
+    CHECK_EQ(now.orders, 0);
     in.orders[0].yes[0] |= 1u << 3;
     sl_offices_judge(&in, &now);
     CHECK_EQ(now.makers, 3);
-    CHECK(sl_offices_holds(&in, &now, 0));
+    CHECK_EQ(now.orders, 1);
 }
 
 static void old_maker__ends_by_whom_trustees_named_and_never_comes_back(void)
