@@ -10,12 +10,12 @@ slow_tests = ['in_bad', 'in_hidden', 'in_lists', 'in_reports', 'in_verdict', 'in
               'junk_votes', 'keeper_conflicts', 'consent',
               'record', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked',
               'voice', 'vigil', 'release', 'asked', 'back', 'heirs', 'heirs_voice', 'in_clear',
-              'words_typed', 'out_cut', 'out_long', 'makers']
+              'words_typed', 'out_cut', 'out_long', 'makers', 'one_key']
 unfilled = ['in_clips', 'in_last',
             'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes', 'in_kill', 'in_killed',
             'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',
             'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks', 'homes',
-            'people']
+            'people', 'one_key']
 long_tests = ['in_clips', 'in_last',
               'buffers', 'in_faults', 'in_again_faults', 'in_hunt', 'in_kill', 'out_kill',
               'out_memory', 'quorum_faults', 'homes']

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Motions and approvals that no program of ours writes, put straight into folder keepers by
+ * somebody who has the journal key and one signing key.
+ */
+#pragma once
+
+#include "format/person.h"
+#include "journal/flood.h"
+#include "quorum/inside.h"
+
+#define FORGED_MOTIONS 513u /* more than twice as many as any list of an earlier release held */
+#define FORGED_BLOCKS  (2 * 32u + 1)
+
+struct trustees { /* a quorum with everything that its trustees hold; number i at i - 1 */
+    struct sl_quorum quorum;
+    struct sl_share shares[SL_TRUSTEES_MAX];
+    struct sl_sign_key keys[SL_TRUSTEES_MAX];
+};
+
+static inline void trustees_clear(struct trustees *t)
+{
+    for (size_t i = 0; i < SL_TRUSTEES_MAX; i++) {
+        sl_share_clear(&t->shares[i]);
+        sl_secret_free(t->keys[i].bytes);
+    }
+    *t = (struct trustees){ 0 };
+}
+
+static inline void forge(const struct pen *p, struct sl_writing *w, uint32_t kind,
+                         struct sl_view body, uint32_t to)
+{
+    SL_AUTO_CLEAR(buf) salted = sl_buf_upto(SL_SLIP_BYTES);
+    struct sl_entry_in in = { .kind = kind };
+
+    CHECK_EQ(sl_care_body_write(body, &salted, in.care_hash, NULL), SL_OK);
+    in.care_body = sl_buf_view(&salted);
+    flood_put(p, w, &in, to);
+}
+
+/* ---- motions ---- */
+
+/* `key` NULL: a random one is to be maker. */
+static inline void maker_motion(const struct sl_quorum *q, const uint8_t *key,
+                                const uint8_t instead[SL_SIGN_PUBLIC_BYTES],
+                                struct sl_quorum_order *ret, struct sl_buf *text)
+{
+    *ret = (struct sl_quorum_order){ .epoch = q->epoch, .maker_count = 1, .maker.alias = "reza" };
+    memcpy(ret->production, q->production, sizeof ret->production);
+    memcpy(ret->makers[0].key, instead, sizeof ret->makers[0].key);
+    sl_random(ret->maker.key, sizeof ret->maker.key);
+    if (key != NULL)
+        memcpy(ret->maker.key, key, sizeof ret->maker.key);
+    text->len = 0;
+    CHECK_EQ(sl_quorum_order_write(ret, text, NULL), SL_OK);
+}
+
+/* For two of three new trustees, whose signing keys are put into `next`. */
+static inline void trustees_motion(const struct sl_quorum *q,
+                                   const uint8_t maker[SL_SIGN_PUBLIC_BYTES], struct trustees *next,
+                                   struct sl_quorum_order *ret, struct sl_buf *text)
+{
+    *ret = (struct sl_quorum_order){ .epoch = q->epoch,
+                                     .maker_count = 1,
+                                     .makers[0].alias = "maker",
+                                     .of_trustees = true,
+                                     .need = 2,
+                                     .count = 3,
+                                     .dealers = 6 };
+    memcpy(ret->production, q->production, sizeof ret->production);
+    memcpy(ret->makers[0].key, maker, sizeof ret->makers[0].key);
+    for (unsigned i = 0; i < ret->count; i++) {
+        SL_AUTO_FREE(age_identity) *person = NULL;
+        SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX);
+        CHECK_EQ(sl_age_identity_new(&person, NULL), SL_OK);
+        CHECK_EQ(sl_card_write("Somebody", person, &card, NULL), SL_OK);
+        CHECK_EQ(sl_card_read(sl_buf_view(&card), &ret->trustees[i].card, NULL), SL_OK);
+        CHECK_EQ(sl_person_sign_key(person, &next->keys[i], NULL), SL_OK);
+        (void)snprintf(ret->trustees[i].alias, sizeof ret->trustees[i].alias, "new%u", i + 1);
+    }
+    text->len = 0;
+    CHECK_EQ(sl_quorum_order_write(ret, text, NULL), SL_OK);
+}
+
+/* A block that fits the motion and begins with the production's Y, and the share of its trustee 1.
+ * That takes no secret: whoever chooses the second commitment knows the first share. */
+static inline void block_around(const struct sl_quorum *q, const struct sl_quorum_order *motion,
+                                struct trustees *ret)
+{
+    struct sl_scalar minus_one;
+    struct sl_point share;
+    struct sl_sum sum = { 0 };
+    const uint8_t numbers[] = { 1, 2 };
+
+    for (size_t i = 0; i < SL_TRUSTEES_MAX; i++)
+        sl_share_clear(&ret->shares[i]);
+    ret->quorum = (struct sl_quorum){ .epoch = motion->epoch + 1, .need = 2, .count = 3 };
+    memcpy(ret->quorum.production, q->production, sizeof q->production);
+    for (size_t i = 0; i < motion->count; i++)
+        memcpy(ret->quorum.keys[i], motion->trustees[i].card.sign, sizeof q->keys[i]);
+    CHECK_EQ(sl_quorum_deal(&ret->quorum, ret->shares, NULL), SL_OK);
+    CHECK_EQ(sl_quorum_share_point(&ret->quorum, 1, &share, NULL), SL_OK);
+    sl_weight_of(numbers, 2, 1, &minus_one);
+    sl_sum_add_times(&sum, &minus_one, &q->commitments[0]);
+    CHECK(sl_sum_point(&sum, &ret->quorum.commitments[1]));
+    CHECK(sl_point_add(&ret->quorum.commitments[1], &share, &ret->quorum.commitments[1]));
+    ret->quorum.commitments[0] = q->commitments[0];
+}
+
+/* ---- approvals ---- */
+
+/* By trustee `number` of `by`: of the motion, or of `block`. */
+static inline void approval(const struct trustees *by, unsigned number,
+                            const uint8_t motion[SL_SHA256_BYTES], const struct sl_quorum *block,
+                            struct sl_buf *body)
+{
+    body->len = 0;
+    CHECK_EQ(sl_yes_write(&by->quorum, &by->shares[number - 1], &by->keys[number - 1], motion,
+                          block, body, NULL),
+             SL_OK);
+}
+
+static inline void forge_approval(const struct pen *p, struct sl_writing *w,
+                                  const struct trustees *by, unsigned number,
+                                  const uint8_t motion[SL_SHA256_BYTES],
+                                  const struct sl_quorum *block)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_YES_BYTES_MAX);
+
+    approval(by, number, motion, block, &body);
+    forge(p, w, SL_ENTRY_YES, sl_buf_view(&body), 1);
+}
+
+/* ---- floods, at the keeper that is read first ---- */
+
+/* Motions for makers. Trustees 1 to `approvers` of `by` approve each. */
+static inline void flood_motions(const struct pen *p, struct sl_sign_key *author,
+                                 const struct trustees *by, unsigned approvers, unsigned count)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
+    SL_AUTO_FREE(writing) *w = pen_author(p, author);
+    static struct sl_quorum_order motion;
+
+    for (unsigned i = 0; i < count; i++) {
+        maker_motion(&by->quorum, NULL, p->vault->maker, &motion, &text);
+        forge(p, w, SL_ENTRY_ORDER, sl_buf_view(&text), 1);
+        for (unsigned number = 1; number <= approvers; number++)
+            forge_approval(p, w, by, number, motion.hash, NULL);
+    }
+}
+
+/* True approvals by trustee 1, of hashes that no motion has. */
+static inline void flood_approvals(const struct pen *p, struct trustees *by, unsigned count)
+{
+    SL_AUTO_FREE(writing) *w = pen_author(p, &by->keys[0]);
+    uint8_t hash[SL_SHA256_BYTES];
+
+    for (unsigned i = 0; i < count; i++) {
+        sl_random(hash, sizeof hash);
+        forge_approval(p, w, by, 1, hash, NULL);
+    }
+}
+
+/* A motion for the author's own trustees, and many blocks for it, each with an acceptance whose
+ * signature and proof are right. With `hands_over`, trustee 1 of `now` also hands over to each. */
+static inline void flood_blocks(const struct pen *p, struct sl_sign_key *author,
+                                const struct trustees *now, bool hands_over)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ORDER_TEXT_MAX);
+    SL_AUTO_FREE(writing) *w = pen_author(p, author);
+    static struct sl_quorum_order motion;
+    struct trustees own = { 0 };
+
+    trustees_motion(&now->quorum, p->vault->maker, &own, &motion, &text);
+    forge(p, w, SL_ENTRY_ORDER, sl_buf_view(&text), 1);
+    for (unsigned i = 0; i < FORGED_BLOCKS; i++) {
+        block_around(&now->quorum, &motion, &own);
+        forge_approval(p, w, &own, 1, motion.hash, &own.quorum);
+        if (hands_over)
+            forge_approval(p, w, now, 1, motion.hash, &own.quorum);
+    }
+    trustees_clear(&own);
+}
+
+/* ---- other people's sessions ---- */
+
+/* Store an entry again, in a block that `author` certifies: with a name key of its own, or with the
+ * true one under the second attempt's name. */
+static inline void certify_anew(const struct pen *p, struct sl_journal *j,
+                                const struct sl_journal_entry *e, const struct sl_sign_key *author,
+                                bool same_names)
+{
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES), block = sl_buf_upto(SL_SLIP_BYTES);
+    const struct sl_keeper_info *k = &p->vault->keepers[0];
+    static uint8_t sealed[SL_SLIP_BYTES];
+    SL_AUTO_FREE(keeper) *keeper = NULL;
+    struct sl_name_key names = { 0 };
+    struct sl_session session;
+    struct sl_record record;
+    struct sl_object name;
+    struct sl_slip slip;
+
+    CHECK_EQ(sl_journal_whole(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
+    if (!same_names)
+        sl_random(session.name_key, sizeof session.name_key);
+    sl_session_certify(&session, author);
+    CHECK_EQ(sl_session_write(&session, &block, NULL), SL_OK);
+    slip.session = sl_buf_view(&block);
+    CHECK_EQ(sl_slip_seal(&slip, &p->vault->care, sealed, NULL), SL_OK);
+    CHECK_EQ(sl_secret_copy((struct sl_view){ session.name_key, sizeof session.name_key },
+                            &names.bytes, NULL),
+             SL_OK);
+    sl_object_of(&names, SL_OBJECT_SLIP, &k->id, e->number, 0, same_names ? 1 : 0, &name);
+    CHECK_EQ(fake_reach(sl_os_real(), k->url, &k->id, true, &keeper, NULL), SL_OK);
+    CHECK_EQ(sl_keeper_put(keeper, &name, &(struct sl_view){ sealed, sizeof sealed }, 1, NULL),
+             SL_OK);
+    sl_secret_free(names.bytes);
+}
+
+/* A stranger's session with the name key of that entry's, whose numbers go on behind the true ones:
+ * whoever reads it first takes the true slips for the stranger's. */
+static inline void borrow_names(const struct pen *p, struct sl_journal *j,
+                                const struct sl_journal_entry *e, unsigned count)
+{
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
+    struct sl_vault *as = calloc(1, sizeof *as);
+    SL_AUTO_FREE(writing) *w = NULL;
+    struct sl_name_key names = { 0 };
+    struct sl_session session;
+    struct sl_record record;
+    struct sl_slip slip;
+
+    if (as == NULL)
+        abort();
+    *as = *p->vault; /* borrowed */
+    CHECK_EQ(sl_sign_key_new(&as->sign, NULL), SL_OK);
+    CHECK_EQ(sl_journal_whole(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
+    CHECK_EQ(sl_secret_copy((struct sl_view){ session.name_key, sizeof session.name_key },
+                            &names.bytes, NULL),
+             SL_OK);
+    CHECK_EQ(sl_writing_new_named(sl_os_real(), as, &names, &w, NULL), SL_OK);
+    w->number = sl_session_at(j, e->session).entries;
+    w->previous[0] = 1;
+    for (unsigned i = 0; i < count; i++)
+        flood_put(p, w, &(struct sl_entry_in){ .kind = SL_ENTRY_WAY_BACK }, PEN_ALL);
+    sl_secret_free(names.bytes);
+    sl_secret_free(as->sign.bytes);
+    free(as);
+}
+
+/* The keeper that is read first has lost this entry. */
+static inline void lose_at_first(const struct pen *p, const struct sl_journal *j,
+                                 const struct sl_journal_entry *e)
+{
+    char text[SL_OBJECT_TEXT], id[SL_FOLDER_TEXT], path[FOLDER_TEXT * 3];
+    const struct sl_wrapped_key names = sl_session_at(j, e->session).names;
+    const struct sl_keeper_info *k = &p->vault->keepers[0];
+    struct sl_object o;
+
+    sl_object_by_wrapped(&names, SL_OBJECT_SLIP, &k->id, e->number, 0, 0, &o);
+    sl_object_text(&o, text);
+    sl_id_text(&k->id, id);
+    (void)snprintf(path, sizeof path, "%.500s/%s/%s", k->url, id, text);
+    CHECK_EQ(unlink(path), 0);
+}
