@@ -166,7 +166,8 @@ static void note_ballot(void *who, size_t session)
 /* AUTH-5: no flood displaces its own author's approval, answer, signature or statement. */
 static bool is_decision(const struct sl_journal_entry *e)
 {
-    const uint32_t footage = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT);
+    const uint32_t footage = SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(PART) | SL_KIND(VERDICT) |
+                             SL_KIND(QUALIFICATION);
 
     return e->belief == SL_BELIEF_YES && (footage >> e->kind & 1) == 0;
 }
