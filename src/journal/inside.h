@@ -101,6 +101,7 @@ struct told {
     struct sl_keyring *keys;
     struct sl_once once; /* seats and aliases of sessions */
     struct sl_places session_places;
+    bool later_attempts;           /* some session has `later_attempt` */
     bool contested;                /* claims.c: some sessions share a key */
     struct sl_places entry_places; /* until they are `settled` */
     struct sl_table by_session;    /* of_session, in their order */

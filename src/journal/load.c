@@ -184,7 +184,7 @@ static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct 
     }
     if (attempt > 0) {
         struct loading_session loading = sl_session_loading(j, session);
-        loading.later_attempt = true;
+        loading.later_attempt = j->told->later_attempts = true;
         sl_table_set(&j->told->loading, session, &loading);
     }
     SL_TRY(sl_journal_take_entry(j, session, s, err));

@@ -137,7 +137,7 @@ static sl_rc meet_sessions(struct sl_journal *j, size_t *named, const struct sl_
 
 static bool is_wanted(const struct sl_journal *j, struct unread u, bool all)
 {
-    if (sl_session_loading(j, u.session).later_attempt)
+    if (j->told->later_attempts && sl_session_loading(j, u.session).later_attempt)
         return true; /* what is known under this number may not be what the name holds */
     return (all || u.number == 0 || sl_journal_is_person(sl_session_at(j, u.session).role)) &&
            sl_journal_find(j, u.session, u.number) == j->entry_count;
