@@ -277,6 +277,9 @@ void sl_offload_done(struct sl *sl)
     if (!any || r->stopped)
         return;
     (void)sl_spool_open(r->open.home, r->open.vault, &spool, NULL);
+    sl_held_files_clear(&sl->held);
+    sl_held_files_add(&sl->held, r->open.home, r->open.vault, "state");
+    sl_held_files_add(&sl->held, r->open.home, r->open.vault, "ledger");
     (void)sl_state_drop_retired(r->open.home, r->open.vault, NULL);
     if (spool != NULL)
         (void)sl_spool_tidy(spool, NULL);

@@ -12,6 +12,7 @@
 #include "base/limits.h"
 #include "base/os.h"
 #include "desk/desk.h"
+#include "home/held_files.h"
 
 struct sl {
     const struct sl_os *os;
@@ -27,6 +28,7 @@ struct sl {
     struct sl_unheard *unheard; /* of an offload, until sl_offload_done(); NULL: nothing */
     bool keeps_words;           /* sl_keep_passphrase() */
     struct sl_secret *words;    /* the last that opened a home, or NULL */
+    struct sl_held_files held;
 };
 
 /* Note a passphrase (NULL: none) for the next home, where that is wanted. */

@@ -46,6 +46,7 @@ void sl_end(struct sl *sl)
 {
     if (sl == NULL)
         return;
+    sl_held_files_clear(&sl->held);
     sl_secret_free(sl->words);
     free(sl->talking);
     free(sl);

@@ -2,6 +2,7 @@
 sources = files(
   'drawer.c',
   'grown.c',
+  'held_files.c',
   'handed.c',
   'home.c',
   'kept_voice.c',

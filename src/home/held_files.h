@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Keeps files open that are about to be removed. Removing a closed file waits for the disk, which
+ * frees its blocks; for an open one that happens when the process has already ended. This shortens
+ * the moment in which an offload has forgotten its card and has no exit code yet.
+ */
+#pragma once
+
+#include "base/os.h"
+
+#define SL_HELD_FILES_MAX 64u
+
+struct sl_home;
+struct sl_vault;
+
+struct sl_held_files {
+    struct sl_fd at[SL_HELD_FILES_MAX];
+    size_t count;
+};
+/* Open the files in one folder of a production. Any that do not open or fit are only removed more
+ * slowly. */
+void sl_held_files_add(struct sl_held_files *held, struct sl_home *h, const struct sl_vault *v,
+                       const char *folder);
+void sl_held_files_clear(struct sl_held_files *held);
