@@ -82,9 +82,19 @@ static uint64_t trusted_entries(const struct sl_journal_session *s)
     return s->entries < s->believed_below ? s->entries : s->believed_below;
 }
 
+/* The first entry is signed by the session's key, so a copy cannot change the role in it. A member
+ * may have been appointed since. */
+static bool fits_role(const struct sl_journal_session *s)
+{
+    return s->role != 0 && (s->opened_as == s->role ||
+                            (s->role == SL_ROLE_MAKER && s->opened_as == SL_ROLE_MEMBER));
+}
+
 /* Whoever copies a session has a key in the wrong hands, which is revoked sooner or later. */
 static bool outranks(const struct sl_journal_session *a, const struct sl_journal_session *b)
 {
+    if (fits_role(a) != fits_role(b))
+        return fits_role(a);
     if (trusted_entries(a) != trusted_entries(b))
         return trusted_entries(a) > trusted_entries(b);
     if (a->believed != b->believed)

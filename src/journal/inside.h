@@ -101,6 +101,8 @@ struct told {
     struct sl_keyring *keys;
     struct sl_once once; /* seats and aliases of sessions */
     struct sl_places session_places;
+    struct sl_table later;         /* later_attempts.c: struct later_slip */
+    uint32_t attempts_taken;       /* slips with a body are taken in up to this attempt */
     bool later_attempts;           /* some session has `later_attempt` */
     bool contested;                /* claims.c: some sessions share a key */
     struct sl_places entry_places; /* until they are `settled` */
@@ -373,6 +375,16 @@ sl_rc sl_journal_remember(struct sl_journal *j, bool thorough, struct sl_err *er
  * nothing more is read: take in what is known by its name alone. */
 sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err);
 sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err);
+
+/* later_attempts.c: note a slip under a later attempt's name. *waits: it is not taken in yet. Once
+ * all others were read: take in those that wait. */
+struct later_slip {
+    uint32_t keeper, row;
+};
+sl_rc sl_journal_note_later(struct sl_journal *j, const struct errand *e, size_t session,
+                            const struct opened_slip *s, uint32_t attempt, bool *waits,
+                            struct sl_err *err);
+sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err);
 
 /* fetch_doubted.c: mark names that are read again whoever explains them. Once keepers were
  * compared: all that are doubted from here on, for the caller to clear. */

@@ -127,6 +127,8 @@ static enum sl_entry_belief judge_entry(const struct sl_journal *j,
         return SL_BELIEF_UNKNOWN_AUTHOR;
     if (s->convicted)
         return SL_BELIEF_CONVICTED;
+    if (s->outranked && (e->kind == SL_ENTRY_PART || e->kind == SL_ENTRY_VERDICT)) /* SESSION-8 */
+        return SL_BELIEF_NOT_ALLOWED;
     if (e->number >= s->believed_below && !(s->role == SL_ROLE_MAKER && e->founds))
         return SL_BELIEF_REVOKED;
     if (!sl_entry_kind_known(e->kind))

@@ -171,6 +171,7 @@ static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct 
                      struct sl_err *err)
 {
     size_t session = sl_journal_claim(j, s->session.session, s->explains);
+    bool waits = false;
 
     if (session == j->session_count) {
         struct session_kept kept;
@@ -182,11 +183,10 @@ static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct 
         sl_journal_trouble(e->k, _("a slip stands under a name that is not its own"));
         return SL_OK;
     }
-    if (attempt > 0) {
-        struct loading_session loading = sl_session_loading(j, session);
-        loading.later_attempt = j->told->later_attempts = true;
-        sl_table_set(&j->told->loading, session, &loading);
-    }
+    if (attempt > 0)
+        SL_TRY(sl_journal_note_later(j, e, session, s, attempt, &waits, err));
+    if (waits)
+        return SL_OK;
     SL_TRY(sl_journal_take_entry(j, session, s, err));
     sl_listing_mark(e->k->listing, &e->at, LISTED_OPENED);
     if (j->memory != NULL)
@@ -500,6 +500,7 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
     else
         SL_TRY(ask_in_turn(j, voice, err));
     SL_TRY(ask_for_put_off(j, voice, err));
+    SL_TRY(sl_journal_ask_later(j, voice, err));
     SL_TRY(sl_journal_take_named(j, err));
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].away)

@@ -53,6 +53,7 @@ struct sl_journal_session {
     uint64_t believed_below; /* only numbers below; UINT64_MAX unless revoked */
     size_t newest;           /* its newest entry, if its author counts; else SIZE_MAX */
     enum sl_role role;       /* of its author; 0: nobody that maker or founding named */
+    enum sl_role opened_as;  /* the role that its first entry states; 0: that was not read */
     bool goes_on;            /* it takes up the roll of another */
     bool believed;           /* its author may write, and it signed no two entries of one number */
     bool convicted;          /* it did: proof against this session */

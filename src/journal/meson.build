@@ -17,6 +17,7 @@ sources = files(
   'heads.c',
   'judge.c',
   'keeper_use.c',
+  'later_attempts.c',
   'listing.c',
   'load.c',
   'memory.c',

@@ -45,10 +45,11 @@ static sl_rc read_opened(struct reading *r, struct sl_err *err)
     struct sl_opened o;
 
     SL_TRY(sl_opened_read(r->care, &o, err));
-    if (r->e->number != 0 || !o.goes_on)
+    if (r->e->number != 0)
         return SL_OK; /* what a session goes on with is said at its beginning */
     struct sl_journal_session s = sl_session_at(r->j, r->e->session);
-    s.goes_on = true;
+    s.opened_as = (enum sl_role)o.role;
+    s.goes_on = o.goes_on;
     memcpy(s.left.session, o.left_session, sizeof s.left.session);
     s.left.entries = o.left_entries;
     sl_session_keep(r->j, &s);

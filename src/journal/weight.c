@@ -32,6 +32,7 @@ static void make_tables(struct told *t, struct sl_pager *p)
     t->loading = sl_table_new(p, sizeof(struct loading_session));
     t->authority.ballots = sl_ballots_new(p);
     t->authority.trustees = sl_table_new(p, sizeof(struct sl_named_trustee));
+    t->later = sl_table_new(p, sizeof(struct later_slip));
     t->lists = sl_table_new(p, sizeof(struct heads_list));
     t->heads = sl_table_new(p, sizeof(struct seen_head));
     t->seen = sl_table_of_numbers(p);
@@ -71,9 +72,9 @@ void sl_journal_free_told(struct told *t)
 {
     if (t == NULL)
         return;
-    struct sl_table *const tables[] = { &t->by_session, &t->firsts,   &t->loading,
-                                        &t->named,      &t->rolls,    &t->parts,
-                                        &t->earlier,    &t->verdicts, &t->unread };
+    struct sl_table *const tables[] = { &t->by_session, &t->firsts, &t->loading, &t->named,
+                                        &t->rolls,      &t->parts,  &t->earlier, &t->verdicts,
+                                        &t->unread,     &t->later };
     for (size_t i = 0; i < sizeof tables / sizeof(struct sl_table *); i++)
         sl_table_clear(tables[i]);
     sl_paged_clear(&t->entries);

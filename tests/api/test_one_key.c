@@ -537,7 +537,7 @@ static void sessions__of_others_cannot_be_taken_over(void)
             if (e->kind != SL_ENTRY_YES && e->kind != SL_ENTRY_ORDER && e->kind != SL_ENTRY_REVOKED)
                 continue;
             for (unsigned i = 0; way == 0 && i < 8; i++)
-                certify_anew(&t.pen, t.j, e, t.key, i == 0);
+                certify_anew(&t.pen, t.j, e, t.key, (uint8_t)i);
             if (way == 1 && e->number == 1 && e->session != last)
                 borrow_names(&t.pen, t.j, e, 16);
             last = e->number == 1 ? e->session : last;
@@ -563,7 +563,7 @@ static void member__who_certifies_the_own_session_twice_is_revoked(void)
     seize(&t, &c, THIEF);
     for (size_t i = 0; i < t.j->entry_count; i++)
         if (sl_entry_at(t.j, i).number == 0)
-            certify_anew(&t.pen, t.j, COPY(sl_entry_at(t.j, i)), t.key, false);
+            certify_anew(&t.pen, t.j, COPY(sl_entry_at(t.j, i)), t.key, 1);
     thief_end(&t);
     revoke_member(&c, THIEF);
     CHECK_EQ(say_yes(&c, "t1", line.id), SL_OK);

@@ -184,37 +184,74 @@ static inline void flood_blocks(const struct pen *p, struct sl_sign_key *author,
 
 /* ---- other people's sessions ---- */
 
-/* Store an entry again, in a block that `author` certifies: with a name key of its own, or with the
- * true one under the second attempt's name. */
-static inline void certify_anew(const struct pen *p, struct sl_journal *j,
-                                const struct sl_journal_entry *e, const struct sl_sign_key *author,
-                                bool same_names)
+struct copy { /* of an entry, opened */
+    struct sl_buf plain;
+    struct sl_slip slip;
+    struct sl_record record;
+    struct sl_session session;
+};
+
+static inline void copy_open(struct copy *c, struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES), block = sl_buf_upto(SL_SLIP_BYTES);
+    c->plain = sl_buf_upto(SL_SLIP_BYTES);
+    CHECK_EQ(sl_journal_whole(j, e, &c->plain, &c->slip, &c->record, &c->session, NULL), SL_OK);
+}
+
+static inline struct sl_name_key copy_names(const struct copy *c)
+{
+    const struct sl_view key = { c->session.name_key, sizeof c->session.name_key };
+    struct sl_name_key names = { 0 };
+
+    CHECK_EQ(sl_secret_copy(key, &names.bytes, NULL), SL_OK);
+    return names;
+}
+
+/* At the keeper that is read first. */
+static inline void copy_store(const struct pen *p, const struct copy *c, uint32_t attempt)
+{
     const struct sl_keeper_info *k = &p->vault->keepers[0];
+    const struct sl_name_key names = copy_names(c);
     static uint8_t sealed[SL_SLIP_BYTES];
     SL_AUTO_FREE(keeper) *keeper = NULL;
-    struct sl_name_key names = { 0 };
-    struct sl_session session;
-    struct sl_record record;
     struct sl_object name;
-    struct sl_slip slip;
 
-    CHECK_EQ(sl_journal_whole(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
-    if (!same_names)
-        sl_random(session.name_key, sizeof session.name_key);
-    sl_session_certify(&session, author);
-    CHECK_EQ(sl_session_write(&session, &block, NULL), SL_OK);
-    slip.session = sl_buf_view(&block);
-    CHECK_EQ(sl_slip_seal(&slip, &p->vault->care, sealed, NULL), SL_OK);
-    CHECK_EQ(sl_secret_copy((struct sl_view){ session.name_key, sizeof session.name_key },
-                            &names.bytes, NULL),
-             SL_OK);
-    sl_object_of(&names, SL_OBJECT_SLIP, &k->id, e->number, 0, same_names ? 1 : 0, &name);
+    CHECK_EQ(sl_slip_seal(&c->slip, &p->vault->care, sealed, NULL), SL_OK);
+    sl_object_of(&names, SL_OBJECT_SLIP, &k->id, c->record.number, 0, attempt, &name);
     CHECK_EQ(fake_reach(sl_os_real(), k->url, &k->id, true, &keeper, NULL), SL_OK);
     CHECK_EQ(sl_keeper_put(keeper, &name, &(struct sl_view){ sealed, sizeof sealed }, 1, NULL),
              SL_OK);
     sl_secret_free(names.bytes);
+}
+
+/* Store an entry again, in a block that `author` certifies. The true name key is changed by
+ * `variant`; with 0 it stays, and the copy has the second attempt's name. */
+static inline void certify_anew(const struct pen *p, struct sl_journal *j,
+                                const struct sl_journal_entry *e, const struct sl_sign_key *author,
+                                uint8_t variant)
+{
+    SL_AUTO_CLEAR(buf) block = sl_buf_upto(SL_SLIP_BYTES);
+    struct copy c;
+
+    copy_open(&c, j, e);
+    c.session.name_key[0] ^= variant;
+    sl_session_certify(&c.session, author);
+    CHECK_EQ(sl_session_write(&c.session, &block, NULL), SL_OK);
+    c.slip.session = sl_buf_view(&block);
+    copy_store(p, &c, variant == 0 ? 1 : 0);
+    sl_buf_clear(&c.plain);
+}
+
+/* Store an entry again under every later name, with a body that nobody can decrypt. */
+static inline void swap_body(const struct pen *p, struct sl_journal *j,
+                             const struct sl_journal_entry *e)
+{
+    struct copy c;
+
+    copy_open(&c, j, e);
+    c.slip.body = sl_view_of("no age file");
+    for (uint32_t attempt = 1; attempt < SL_ATTEMPTS_MAX; attempt++)
+        copy_store(p, &c, attempt);
+    sl_buf_clear(&c.plain);
 }
 
 /* A stranger's session with the name key of that entry's, whose numbers go on behind the true ones:
@@ -222,22 +259,17 @@ static inline void certify_anew(const struct pen *p, struct sl_journal *j,
 static inline void borrow_names(const struct pen *p, struct sl_journal *j,
                                 const struct sl_journal_entry *e, unsigned count)
 {
-    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_vault *as = calloc(1, sizeof *as);
     SL_AUTO_FREE(writing) *w = NULL;
-    struct sl_name_key names = { 0 };
-    struct sl_session session;
-    struct sl_record record;
-    struct sl_slip slip;
+    struct copy c;
 
     if (as == NULL)
         abort();
     *as = *p->vault; /* borrowed */
     CHECK_EQ(sl_sign_key_new(&as->sign, NULL), SL_OK);
-    CHECK_EQ(sl_journal_whole(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
-    CHECK_EQ(sl_secret_copy((struct sl_view){ session.name_key, sizeof session.name_key },
-                            &names.bytes, NULL),
-             SL_OK);
+    copy_open(&c, j, e);
+    const struct sl_name_key names = copy_names(&c);
+    sl_buf_clear(&c.plain);
     CHECK_EQ(sl_writing_new_named(sl_os_real(), as, &names, &w, NULL), SL_OK);
     w->number = sl_session_at(j, e->session).entries;
     w->previous[0] = 1;
