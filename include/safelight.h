@@ -466,7 +466,8 @@ struct sl_status_roll {
     /* All that a verdict wants, as it was proved before; but an entry counts where a keeper lists
      * it. Not to format a card by: sl_check_rolls(). */
     bool safe_by_lists;
-    bool kept; /* that is so, and it was no card: see struct sl_verdict */
+    bool kept;           /* that is so, and it was no card: see struct sl_verdict */
+    unsigned said_disks; /* `safe_by_lists` rests on the user's claim about so many disks */
 };
 /* A roll that was written with a key after that was revoked. Its owner may have been told that the
  * card is safe to format, or a thief wrote it: nobody believes it until the maker does. */

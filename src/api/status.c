@@ -25,7 +25,7 @@
 
 struct judged { /* of a roll */
     uint64_t at_most;
-    bool safe, kept;
+    struct sl_glanced verdict;
 };
 
 struct sl_status_rolls {
@@ -83,7 +83,7 @@ static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl
         const uint32_t full = sl_table_number(&all->full, i) & all->status->here;
         struct judged is = { 0 };
         SL_TRY(measure(j, &roll, &is.at_most, err));
-        SL_TRY(sl_care_glance(g, &roll, ~full, &is.safe, &is.kept, err));
+        SL_TRY(sl_care_glance(g, &roll, ~full, &is.verdict, err));
         SL_TRY(sl_table_add(&all->judged, &is, err));
     }
     return sl_journal_sound(j, err);
@@ -114,8 +114,9 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
     const unsigned left = (unsigned)__builtin_popcount(r.full);
     r.may_be_lost = left > s->need ? left - s->need : 0;
     r.at_most = is.at_most;
-    r.safe_by_lists = is.safe;
-    r.kept = is.kept;
+    r.safe_by_lists = is.verdict.safe;
+    r.kept = is.verdict.kept;
+    r.said_disks = is.verdict.said_disks;
     *ret = r;
     return SL_OK;
 }

@@ -209,6 +209,12 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
         r->kept            ? _("kept")
         : r->safe_by_lists ? _("safe")
                            : _("not safe yet"));
+    if (r->said_disks > 0)
+        sl_cli_print(o,
+                     N_("    only if %u disk is what you said (device=, primarycache=)\n",
+                        "    only if %u disks are what you said (device=, primarycache=)\n",
+                        r->said_disks),
+                     r->said_disks);
     (void)snprintf(name, sizeof name, "%s/%s", sl_cli_show(r->locker).text,
                    sl_cli_show(r->roll).text);
     sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of it; %s\n"),
@@ -328,6 +334,7 @@ static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err 
         sl_json_u64(p, "at_most", r.is.at_most);
         sl_json_bool(p, "safe_by_lists", r.is.safe_by_lists);
         sl_json_bool(p, "kept", r.is.kept);
+        sl_json_u64(p, "said_disks", r.is.said_disks);
         sl_json_bool(p, "small_copies", r.small_copies);
         sl_json_end(p);
     }

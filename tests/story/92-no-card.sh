@@ -33,6 +33,7 @@ that "check__calls_it_kept" kept as maker check cut-12
 that "check__calls_it_kept_without_the_locker" kept as friend check
 that "check__calls_it_kept_in_the_restored_home" kept as back check
 that "status__calls_it_kept" kept as maker status cut-12
+that "status__lists_the_condition" says "only if 2 disks are what you said" as friend status
 that "status__lists_it_as_kept" says "by cam: kept" as friend status
 that "report__calls_it_kept" kept as maker report cut-12
 
