@@ -25,7 +25,7 @@
 
 struct judged { /* of a roll */
     uint64_t at_most;
-    struct sl_glanced verdict;
+    struct sl_care_glanced verdict;
 };
 
 struct sl_status_rolls {
@@ -114,7 +114,7 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
     const unsigned left = (unsigned)__builtin_popcount(r.full);
     r.may_be_lost = left > s->need ? left - s->need : 0;
     r.at_most = is.at_most;
-    r.safe_by_lists = is.verdict.safe;
+    r.safe_by_lists = is.verdict.passed;
     r.kept = is.verdict.kept;
     r.said_disks = is.verdict.said_disks;
     *ret = r;

@@ -48,14 +48,14 @@ struct sl_glancing;
 sl_rc sl_glancing_new(const struct sl_care_in *in, struct sl_glancing **ret, struct sl_err *err);
 void sl_glancing_free(struct sl_glancing *g);
 SL_OWNED(glancing)
-struct sl_glanced {
-    bool safe;           /* no order to format its card */
+struct sl_care_glanced {
+    bool passed;         /* no order to format its card */
     bool kept;           /* it was no card, and nothing is missing */
     unsigned said_disks; /* see struct sl_verdict */
 };
 /* `lacking`: keepers (by place) that do not list all of it. */
 sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
-                     struct sl_glanced *ret, struct sl_err *err);
+                     struct sl_care_glanced *ret, struct sl_err *err);
 
 /* Give keeper `place` of the vault its shard of every pack that a believed part names, and every
  * entry of known authors, sealed afresh. What it has already stays and is not sent again, so a run

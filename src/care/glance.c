@@ -67,15 +67,15 @@ void sl_glancing_free(struct sl_glancing *g)
 }
 
 sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,
-                     struct sl_glanced *ret, struct sl_err *err)
+                     struct sl_care_glanced *ret, struct sl_err *err)
 {
     struct sl_err why = { 0 };
 
     g->knows.lacking = lacking;
     const sl_rc rc = sl_care_judge_roll(&g->care, roll, &g->one, &why);
-    *ret = (struct sl_glanced){ .safe = rc == SL_OK };
-    ret->kept = ret->safe && g->one.verdict.kept;
-    ret->said_disks = ret->safe ? g->one.verdict.said_disks : 0;
+    *ret = (struct sl_care_glanced){ .passed = rc == SL_OK };
+    ret->kept = ret->passed && g->one.verdict.kept;
+    ret->said_disks = ret->passed ? g->one.verdict.said_disks : 0;
     return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
                                                                  : sl_fail(err, rc, "%s", why.text);
 }
