@@ -166,19 +166,26 @@ sl_rc sl_journal_hear_orders(struct sl_journal *j, struct sl_err *err)
     return is_new ? sl_authority_name_trustees(j, err) : SL_OK;
 }
 
+/* AUTH-5 */
+static sl_rc too_many(unsigned most, const char *what, struct sl_err *err)
+{
+    return sl_fail(err, SL_E_BROKEN,
+                   _("cannot tell who is in charge: the trustees have approved more than %u "
+                     "%s, and Safelight keeps track of no more\n"
+                     "  only enough trustees together, or copies of their old shares, can "
+                     "cause this\n"
+                     "  the footage can still be restored with stock tools: see recover.md"),
+                   most, what);
+}
+
 sl_rc sl_journal_end_orders(struct sl_journal *j, struct sl_err *err)
 {
     struct authority *a = &j->told->authority;
 
-    if (a->too_many_quorums || a->too_many_makers) /* AUTH-5 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("cannot tell who is in charge: the trustees have approved more than %u "
-                         "%s, and Safelight keeps track of no more\n"
-                         "  only enough trustees together, or copies of their old shares, can "
-                         "cause this\n"
-                         "  the footage can still be restored with stock tools: see recover.md"),
-                       a->too_many_quorums ? SL_QUORUMS_MAX : SL_MAKERS_MAX,
-                       a->too_many_quorums ? _("sets of trustees") : _("administrators"));
+    if (a->too_many_quorums)
+        return too_many(SL_QUORUMS_MAX, _("sets of trustees"), err);
+    if (a->too_many_makers)
+        return too_many(SL_MAKERS_MAX, _("administrators"), err);
     for (size_t i = 1; i < a->orders.quorum_count; i++)
         (void)sl_motion_describe(j, a->orders.quorums[i].by);
     return sl_journal_sound(j, err);

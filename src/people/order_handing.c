@@ -134,7 +134,7 @@ static uint32_t awaited(const struct sl_orders *all, const struct sl_handing *h)
     switch (h->next) {
     case SL_HANDING_DEAL: return sl_dealings_missing(&h->dealings);
     case SL_HANDING_ACCEPT: return all_of(h->order->is.count) & ~h->heirs.accepted;
-    case SL_HANDING_OVER: return all_of(h->old->is.count) & ~handed_by(all, h);
+    case SL_HANDING_OVER: return h->old != NULL ? all_of(h->old->is.count) & ~handed_by(all, h) : 0;
     default: return 0;
     }
 }
