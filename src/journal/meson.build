@@ -45,6 +45,7 @@ sources = files(
   'sessions.c',
   'silence.c',
   'trustees.c',
+  'unsent.c',
   'verdicts.c',
   'weight.c',
   'who.c',
