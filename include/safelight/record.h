@@ -97,6 +97,19 @@ typedef sl_rc sl_record_ask(void *who, const struct sl_record_line *line,
 sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id, sl_record_ask *ask,
                      void *who, struct sl_err *err);
 
+struct sl_record_sorting {
+    struct sl_home_at at;
+    const char *id;
+    sl_record_ask *ask;
+    void *who;
+    /* The consent, if it is known beforehand; else NULL. With it a withdrawal is written even if no
+     * keeper that answers has the text. */
+    const char *may;
+};
+/* The same. Of both: SL_E_RETRY where consent is withdrawn, and at most half of the keepers have the
+ * withdrawal. */
+sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err);
+
 /* ---- dated ---- */
 
 struct sl_record_dated {
@@ -121,14 +134,18 @@ struct sl_record_export {
     const char *out;  /* that file, or a new folder */
     bool files;       /* for a fund: copies without metadata, where their author allows them */
     const char *memory; /* where these are made: a folder whose files live in memory alone */
+    bool incomplete; /* export although a withdrawal of consent may be unseen, and say so in it */
 };
 struct sl_record_exported {
     unsigned texts, files;
     unsigned left_out; /* that nobody has allowed to be shown */
     unsigned undated;  /* texts and files in it that two authorities have not dated */
+    unsigned silent;   /* keepers that did not answer; warnings name them */
+    unsigned amended;  /* texts in it with an addition or correction that is not sorted yet */
+    bool incomplete;
 };
-/* SL_E_REFUSED: one that was named stays here by its author's word, or all do; nothing is written
- * then. */
+/* SL_E_REFUSED: one that was named stays here by its author's word, or all do. SL_E_RETRY: fewer
+ * than half of the keepers answer, or a known entry is at none of them. Nothing is written then. */
 sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
                          struct sl_record_exported *ret, struct sl_err *err);
 

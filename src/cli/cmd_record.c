@@ -37,7 +37,8 @@ const char *sl_cli_record_page(void)
              "list, show and sort are for who may read that locker. Where sort is told nothing\n"
              "it asks; else it changes what is named, and keeps the rest. The first six digits\n"
              "of an ID suffice. Nothing may be shown to anybody before its author has allowed\n"
-             "it.\n"
+             "it. --may nobody withdraws consent; that succeeds once more than half of the\n"
+             "keepers have the withdrawal. An export needs answers from at least half.\n"
              "\n"
              "date has authorities sign, over the network, that what was told exists; they\n"
              "learn nothing of it. Once a week is enough, and after each event.\n"
@@ -55,6 +56,8 @@ const char *sl_cli_record_page(void)
              "      --for READER    export: fund (a festival and the press, too) or court\n"
              "      --files         export: a fund gets copies of pictures, film and sound,\n"
              "                      without metadata, where their author allows it\n"
+             "      --incomplete    export: go on although a withdrawal of consent may be at\n"
+             "                      a keeper that does not answer; the export says so\n"
              "      --about ID      add: it belongs to what was told before\n"
              "      --out DIR       show, export, page: write it there; a page has a dull name\n"
              "      --locker NAME   page: the one that hears them, where there are several\n"
@@ -142,6 +145,7 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
     job.ids = (const char *const *)c->argv + optind;
     job.id_count = (size_t)(c->argc - optind);
     job.files = w->files;
+    job.incomplete = w->incomplete;
     job.memory = sl_cli_record_memory();
     job.court = w->reader != NULL && strcmp(w->reader, "court") == 0;
     if (!job.court && (w->reader == NULL || strcmp(w->reader, "fund") != 0))
@@ -168,6 +172,9 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
     sl_json_u64(pen, "texts", got.texts);
     sl_json_u64(pen, "files", got.files);
     sl_json_u64(pen, "left_out", got.left_out);
+    sl_json_u64(pen, "silent", got.silent);
+    sl_json_u64(pen, "amended", got.amended);
+    sl_json_bool(pen, "incomplete", got.incomplete);
     return SL_OK;
 }
 
@@ -207,6 +214,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
         { "may", .word = &w->may },
         { "locker", .word = &w->locker },
         { "files", .yes = &w->files },
+        { "incomplete", .yes = &w->incomplete },
         { 0 },
     };
 
@@ -234,6 +242,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
                            fits[i].with == *what || fits[i].too == *what ||
                                (*what == WHAT_PAGE && fits[i].said == w->out),
                            fits[i].option, WHAT[*what], err));
+    SL_TRY(sl_cli_fits(w->incomplete, *what == WHAT_EXPORT, "--incomplete", WHAT[*what], err));
     return sl_cli_fits(w->files, *what == WHAT_EXPORT, "--files", WHAT[*what], err);
 }
 

@@ -10,6 +10,7 @@ struct sl_cli_record { /* its words; NULL where they were not said */
     const char *to, *about, *out, *reader, *date, *until, *act, *who, *summary, *heard, *may;
     const char *locker; /* page */
     bool files;         /* export */
+    bool incomplete;    /* export */
 };
 
 /* A text with all that is known of it: for people, and as fields of an open object. */

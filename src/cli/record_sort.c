@@ -200,8 +200,6 @@ static sl_rc take_words(struct sorting *s, struct sl_record_sorted *as, struct s
     as->act = w->act != NULL ? w->act : as->act;
     as->who = w->who != NULL ? w->who : as->who;
     as->heard = w->heard != NULL ? w->heard : as->heard;
-    if (w->may != NULL)
-        as->may = strcmp(w->may, "nobody") == 0 ? "" : w->may;
     if (w->summary != NULL)
         as->summary = s->text;
     return SL_OK;
@@ -221,7 +219,9 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
     struct sorting s = { .cli = c, .words = w };
     const bool said = w->date != NULL || w->until != NULL || w->act != NULL || w->who != NULL ||
                       w->summary != NULL || w->heard != NULL || w->may != NULL;
+    struct sl_record_sorting job = { .at = c->at, .id = id, .ask = fill, .who = &s };
 
+    job.may = w->may != NULL && strcmp(w->may, "nobody") == 0 ? "" : w->may;
     s.asks = !said;
     if (!said && !sl_cli_can_ask(&c->out))
         return sl_fail(err, SL_E_USAGE,
@@ -231,7 +231,7 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
     SL_TRY(sl_have(s.text, err));
     sl_rc rc = w->summary != NULL ? sl_record_text(c->sl, w->summary, s.text, err) : SL_OK;
     if (rc == SL_OK)
-        rc = sl_record_sort(c->sl, &c->at, id, fill, &s, err);
+        rc = sl_record_sort_as(c->sl, &job, err);
     free(s.text);
     if (rc == SL_OK)
         sl_cli_print(&c->out, _("%s is sorted\n"), id);

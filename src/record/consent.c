@@ -24,26 +24,58 @@ uint64_t sl_turn_after(uint64_t turn)
 
 /* ---- one sorting ---- */
 
-static bool says(const struct sl_told *t, const char *name, const char *word)
+static bool has(struct sl_view list, const char *word)
 {
-    struct sl_view rest = sl_telling_word(&t->says, name);
-
-    while (rest.len > 0)
-        if (sl_view_is(sl_view_until(&rest, ','), word))
+    while (list.len > 0)
+        if (sl_view_is(sl_view_until(&list, ','), word))
             return true;
     return false;
+}
+
+static bool says(const struct sl_told *t, const char *name, const char *word)
+{
+    return has(sl_telling_word(&t->says, name), word);
+}
+
+static unsigned may_in(struct sl_view list)
+{
+    return (has(list, "court") ? SL_MAY_COURT : 0u) | (has(list, "fund") ? SL_MAY_FUND : 0u) |
+           (has(list, "files") ? SL_MAY_FILES : 0u);
+}
+
+unsigned sl_may_of(const char *list)
+{
+    return may_in(sl_view_of(list));
+}
+
+/* TELL-15: its writer could not look up the text. */
+static bool is_limit(const struct sl_told *sorted)
+{
+    return sl_telling_word(&sorted->says, "prefix").len > 0;
 }
 
 /* Whoever has seized a kit can write texts: nothing is allowed of one that nobody has spoken about
  * with its author. */
 static unsigned allows(const struct sl_told *sorted)
 {
-    if (!says(sorted, "heard", "self") && !says(sorted, "heard", "colleague") &&
-        !says(sorted, "heard", "public"))
+    if (!is_limit(sorted) && !says(sorted, "heard", "self") &&
+        !says(sorted, "heard", "colleague") && !says(sorted, "heard", "public"))
         return 0;
-    return (says(sorted, "may", "court") ? SL_MAY_COURT : 0u) |
-           (says(sorted, "may", "fund") ? SL_MAY_FUND : 0u) |
-           (says(sorted, "may", "files") ? SL_MAY_FILES : 0u);
+    return may_in(sl_telling_word(&sorted->says, "may"));
+}
+
+/* Whether or not its author is trusted. */
+static bool sorts(const struct sl_told *t, const struct sl_told *text)
+{
+    if (!sl_view_is(t->what, "sorted") || t->entry->says->by.role == SL_ROLE_CAPTURE)
+        return false;
+    if (!is_limit(t))
+        return t->locker == text->locker && t->about.len == text->id.len &&
+               memcmp(t->about.at, text->id.at, text->id.len) == 0;
+    const struct sl_view prefix = sl_telling_word(&t->says, "prefix");
+    return (t->locker == text->locker || (t->locker < 0 && text->own_key)) &&
+           prefix.len >= SL_ID_DIGITS_LEAST && prefix.len <= text->id.len &&
+           memcmp(prefix.at, text->id.at, prefix.len) == 0;
 }
 
 /* It names neither its text nor the sortings that it replaces. */
@@ -68,8 +100,7 @@ static sl_rc collect(const struct sl_told_all *all, const struct sl_told *text,
 {
     for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
         void *at = ret->at;
-        if (!sl_view_is(t->what, "sorted") || !sl_told_is_about(t, text) ||
-            t->entry->says->by.role == SL_ROLE_CAPTURE)
+        if (t->entry->belief != SL_BELIEF_YES || !sorts(t, text))
             continue;
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
@@ -124,8 +155,12 @@ sl_rc sl_sortings_current(const struct sl_told_all *all, const struct sl_told *t
     size_t current = 0;
 
     SL_TRY(collect(all, text, ret, err));
-    for (size_t i = 0; i < ret->count; i++)
-        (has_only_a_turn(&ret->at[i]) ? replace_by_turn : replace_listed)(ret, &ret->at[i]);
+    for (struct sl_sorting *s = ret->at; s < ret->at + ret->count; s++) {
+        if (is_limit(s->told))
+            s->withdraws = true;
+        else
+            (has_only_a_turn(s) ? replace_by_turn : replace_listed)(ret, s);
+    }
     for (size_t i = 0; i < ret->count; i++)
         if (!ret->at[i].replaced)
             ret->at[current++] = ret->at[i];
@@ -141,10 +176,11 @@ sl_rc sl_consent_fill(const struct sl_told_all *all, struct sl_account *a, struc
 {
     SL_AUTO_CLEAR(sortings) current = { 0 };
     const struct sl_sorting *shown = NULL;
-    unsigned may = SL_MAY_COURT | SL_MAY_FUND | SL_MAY_FILES;
+    unsigned may = SL_MAY_ALL;
     bool all_name_it = true;
 
     SL_TRY(sl_sortings_current(all, a->told, &current, err));
+    a->sortings = current.count;
     for (size_t i = 0; i < current.count; i++) {
         const struct sl_sorting *s = &current.at[i];
         const bool names_it = says(s->told, "text", a->told->fingerprint);
@@ -152,7 +188,8 @@ sl_rc sl_consent_fill(const struct sl_told_all *all, struct sl_account *a, struc
             names_it || has_only_a_turn(s) || says(s->told, "text", SL_SORTED_EVERY_TEXT);
         all_name_it &= names_it;
         may &= means_it ? allows(s->told) : 0; /* TELL-10 */
-        if (means_it && (shown == NULL || s->in_turn || !shown->in_turn))
+        a->withdrawn |= s->withdraws;
+        if (means_it && !is_limit(s->told) && (shown == NULL || s->in_turn || !shown->in_turn))
             shown = s;
     }
     if (shown == NULL)
@@ -164,13 +201,18 @@ sl_rc sl_consent_fill(const struct sl_told_all *all, struct sl_account *a, struc
     return SL_OK;
 }
 
+/* A repeated withdrawal is one, too: the first may not have reached enough keepers. */
+bool sl_consent_withdraws(const struct sl_account *a, unsigned may)
+{
+    return may == 0 || (a->may & ~may) != 0 || (a->withdrawn && may == a->may);
+}
+
 void sl_consent_warn(struct sl *sl, const struct sl_told_all *all, const struct sl_account *a)
 {
     for (const struct sl_told *t = all->at; t < all->at + all->count; t++) {
         const struct sl_entry_says *entry = t->entry->says;
-        if (t->entry->belief != SL_BELIEF_REVOKED || entry->by.role == SL_ROLE_CAPTURE ||
-            !sl_view_is(t->what, "sorted") || t->about.len != a->told->id.len ||
-            memcmp(t->about.at, a->told->id.at, t->about.len) != 0 || (a->may & ~allows(t)) == 0)
+        if (t->entry->belief != SL_BELIEF_REVOKED || !sorts(t, a->told) ||
+            (a->may & ~allows(t)) == 0)
             continue;
         sl_tell(sl, SL_SAY_WARNING,
                 _("the revoked key of '%s' withdrew consent for %.12s, which does not count\n"

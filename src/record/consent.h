@@ -32,9 +32,14 @@ void sl_sortings_clear(struct sl_sortings *s);
 /* The turn of a sorting that replaces one of this turn. */
 uint64_t sl_turn_after(uint64_t turn);
 
-/* Fill `sorted`, `may` and `parted` of an account; clear `twice` if its sortings say that they mean
+/* Fill what an account says of its sortings; clear `twice` if its sortings say that they mean
  * this text. */
 sl_rc sl_consent_fill(const struct sl_told_all *all, struct sl_account *a, struct sl_err *err);
+
+/* The SL_MAY_ bits of "court,fund". */
+unsigned sl_may_of(const char *list);
+/* Whether it is a withdrawal to set the account's consent to `may`. */
+bool sl_consent_withdraws(const struct sl_account *a, unsigned may);
 
 /* Warn if a revoked person's sorting would withdraw some of the account's consent. It counts for
  * nothing, but its writer may have heard the author say no before the key was revoked. */

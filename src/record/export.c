@@ -12,6 +12,7 @@
 #include "media/cage.h"
 #include "record/bundle.h"
 #include "record/consent.h"
+#include "record/majority.h"
 #include "record/proof.h"
 #include "record/sheets.h"
 
@@ -33,6 +34,7 @@ struct exporting {
     struct sl_sheet_item *items; /* of the same */
     size_t count;
     struct sl_proofs proofs;
+    struct sl_coverage coverage;
     struct sl_record_exported *ret;
 };
 
@@ -107,6 +109,31 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
                    all->count);
 }
 
+/* Whether the text has an addition that nobody has sorted: it may correct the text. Of one that is
+ * sorted and left out only the exporter is told, because its author may have refused consent. */
+static bool has_unsorted_addition(const struct exporting *e, const struct sl_account *text)
+{
+    const struct sl_accounts *all = &e->archive.accounts;
+    const struct sl_view id = text->told->id;
+    bool found = false;
+
+    for (const struct sl_account *a = all->at; a < all->at + all->count; a++) {
+        const struct sl_told *t = a->told;
+        if (t->entry->belief != SL_BELIEF_YES || t->about.len != id.len ||
+            memcmp(t->about.at, id.at, id.len) != 0 || is_chosen(e, a))
+            continue;
+        found |= a->sorted == NULL;
+        sl_tell(e->sl, SL_SAY_WARNING,
+                a->sorted == NULL
+                    ? _("%.12s adds to %.12s, and may correct it, but is not sorted yet\n"
+                        "  read it before you hand the export on: safelight record show %.12s")
+                    : _("%.12s adds to %.12s, and may correct it, but is not in this export\n"
+                        "  read it before you hand the export on: safelight record show %.12s"),
+                (const char *)t->id.at, (const char *)id.at, (const char *)t->id.at);
+    }
+    return found;
+}
+
 /* By what is proved: the statement of March before the denial of June. Then by when it happened,
  * and as it was told; what has no such day comes last. */
 static int by_day(const void *a, const void *b)
@@ -149,6 +176,8 @@ static sl_rc put_in_order(struct exporting *e, struct sl_err *err)
     for (size_t i = 0; i < e->count; i++) {
         const struct sl_record_line *line = &e->chosen[i].shown.line;
         e->items[i] = (struct sl_sheet_item){ .line = line, .dated = e->chosen[i].dated.text };
+        e->items[i].amended = has_unsorted_addition(e, e->chosen[i].account);
+        e->ret->amended += e->items[i].amended ? 1 : 0;
         for (size_t k = 0; k < e->count; k++)
             if (line->about[0] != '\0' && strcmp(line->about, e->chosen[k].shown.line.id) == 0)
                 e->items[i].adds_to = (unsigned)k + 1;
@@ -231,7 +260,7 @@ typedef sl_rc write_sheet(const struct sl_sheets *s, struct sl_buf *out, struct 
 static sl_rc put_sheet(struct exporting *e, struct sl_bundle *to, const char *name,
                        write_sheet *make, struct sl_err *err)
 {
-    const struct sl_sheets s = { e->items, e->count, e->job->court };
+    const struct sl_sheets s = { e->items, e->count, e->job->court, !e->coverage.complete };
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(SHEET_MAX);
 
     SL_TRY(make(&s, &out, err));
@@ -246,6 +275,8 @@ static sl_rc write_all(struct exporting *e, struct sl_bundle *to, struct sl_err 
         SL_TRY(e->job->court ? write_files(e, to, i, err) : write_copies(e, to, i, err));
     }
     SL_TRY(sl_proofs_end(&e->proofs, err));
+    if (!e->coverage.complete)
+        SL_TRY(put_sheet(e, to, "incomplete.txt", sl_sheet_incomplete, err));
     SL_TRY(put_sheet(e, to, "table.csv", sl_sheet_table, err));
     SL_TRY(put_sheet(e, to, "index.html", sl_sheet_page, err));
     return sl_bundle_finish(to, err);
@@ -274,6 +305,9 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     *ret = (struct sl_record_exported){ 0 };
     SL_TRY(judge_job(sl, job, err));
     SL_TRY(sl_archive_open(sl, &job->at, &e.archive, err));
+    SL_TRY(sl_coverage_judge(sl, &e.archive, job->incomplete, &e.coverage, err));
+    ret->silent = e.coverage.keepers - e.coverage.answered;
+    ret->incomplete = !e.coverage.complete;
     SL_TRY(choose(&e, err));
     for (size_t i = 0; i < e.count; i++)
         sl_consent_warn(sl, &e.archive.all, e.chosen[i].account);

@@ -13,8 +13,9 @@
 #include "format/telling.h"
 #include "record/dates.h"
 
-#define SL_STORY_NAME  24u  /* "123.jpeg" with NUL */
-#define SL_STORY_FILES 256u /* of one text */
+#define SL_ID_DIGITS_LEAST 6u   /* by which a text is named */
+#define SL_STORY_NAME      24u  /* "123.jpeg" with NUL */
+#define SL_STORY_FILES     256u /* of one text */
 
 /* ---- bytes that are wiped ---- */
 
@@ -91,6 +92,7 @@ sl_rc sl_story_tell(struct sl_story *s, struct sl_vault_open *o, struct sl_journ
 struct sl_told { /* one TELLING entry that this home opens */
     const struct sl_journal_entry *entry;
     int locker;
+    bool own_key; /* it is of a statement: its "locker" is a key that the trustees open */
     struct sl_buf body;
     struct sl_telling says;
     struct sl_view id, about, what;      /* of its words */
@@ -102,7 +104,8 @@ struct sl_told_all {
     struct sl_words entries; /* of all texts */
     struct sl_told *at;
     size_t count, room;
-    uint64_t shut; /* sealed to others: */
+    uint64_t unreadable; /* entries by people who may sort: one could be a withdrawal */
+    uint64_t shut;       /* sealed to others: */
     const struct sl_journal_entry **shut_at;
     size_t shut_room;
 };
@@ -112,14 +115,16 @@ sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
 void sl_told_all_clear(struct sl_told_all *a);
 
 /* What is known of one text: its files, and what its current sortings say. */
-enum { SL_MAY_COURT = 1, SL_MAY_FUND = 2, SL_MAY_FILES = 4 };
+enum { SL_MAY_COURT = 1, SL_MAY_FUND = 2, SL_MAY_FILES = 4, SL_MAY_ALL = 7 };
 struct sl_account {
     const struct sl_told *told, *sorted; /* sorted: NULL where nobody did */
     const struct sl_told *files[SL_STORY_FILES];
     size_t file_count;
     bool twice;
-    unsigned may; /* SL_MAY_: what its author has allowed */
-    bool parted;  /* two have sorted it at once, and `may` is less than `sorted` says */
+    unsigned may;    /* SL_MAY_: what its author has allowed */
+    bool parted;     /* two have sorted it at once, and `may` is less than `sorted` says */
+    size_t sortings; /* that are current */
+    bool withdrawn;  /* a current sorting is a withdrawal */
 };
 /* Those of kind `told`, oldest first. */
 struct sl_accounts {
@@ -136,6 +141,8 @@ sl_rc sl_accounts_find(struct sl *sl, const struct sl_accounts *all, const char 
 /* The same where only the id matters: *count texts have it, and *ret is one of them. */
 sl_rc sl_accounts_find_id(struct sl *sl, const struct sl_accounts *all, const char *name,
                           const struct sl_account **ret, size_t *count, struct sl_err *err);
+/* The digits of an id in such a name. SL_E_USAGE: it is no name. */
+sl_rc sl_accounts_prefix(const char *name, struct sl_view *ret, struct sl_err *err);
 sl_rc sl_accounts_ambiguous(const char *name, size_t count, struct sl_err *err); /* SL_E_USAGE */
 /* Number `nth` (from 0) of the whole rolls with the name that a file gives; false: none. */
 bool sl_account_roll(const struct sl_journal *j, const struct sl_told *file, size_t nth,

@@ -8,8 +8,7 @@
 #include "base/say.h"
 #include "record/inside.h"
 
-#define ID_LEAST 6u
-#define DIGITS   "0123456789abcdef"
+#define DIGITS "0123456789abcdef"
 
 struct name { /* "ID" or "ID~FINGERPRINT"; each may be cut short */
     const char *typed, *fingerprint;
@@ -22,12 +21,21 @@ static sl_rc read_name(const char *typed, struct name *ret, struct sl_err *err)
     const char *rest = typed + digits + (typed[digits] == '~' ? 1 : 0);
 
     *ret = (struct name){ typed, rest, digits };
-    if (digits >= ID_LEAST && rest[strspn(rest, DIGITS)] == '\0')
+    if (digits >= SL_ID_DIGITS_LEAST && rest[strspn(rest, DIGITS)] == '\0')
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("a text is named by the first %u or more digits of its id, as `safelight "
                      "record list` shows it"),
-                   ID_LEAST);
+                   SL_ID_DIGITS_LEAST);
+}
+
+sl_rc sl_accounts_prefix(const char *name, struct sl_view *ret, struct sl_err *err)
+{
+    struct name n;
+
+    SL_TRY(read_name(name, &n, err));
+    *ret = (struct sl_view){ (const uint8_t *)name, n.id_digits };
+    return SL_OK;
 }
 
 static bool fits(const struct name *n, const struct sl_told *t)

@@ -125,6 +125,9 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
         (void)snprintf(text, sizeof text, _("This adds to number %u."), s->items[i].adds_to);
         put_line(p, text);
     }
+    if (s->items[i].amended)
+        put_line(p, _("There is a later addition or correction to this text. It has not been "
+                      "reviewed yet, and is not shown here."));
     put(p, "<div class=\"text\">");
     put_line(p, s->court ? line->text : line->as.summary);
     put(p, "</div>\n");
@@ -135,6 +138,19 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
         put_line(p, text);
     }
     put(p, "</section>\n");
+}
+
+static const char *incomplete_notice(void)
+{
+    return _("This export is incomplete: some of the stored data could not be read. An author may "
+             "have withdrawn consent, or corrected a text. Ask the sender before you use it.");
+}
+
+sl_rc sl_sheet_incomplete(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
+{
+    (void)s;
+    SL_TRY(sl_buf_put(out, sl_view_of(incomplete_notice()), err));
+    return sl_buf_put(out, sl_view_of("\n"), err);
 }
 
 sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
@@ -148,6 +164,7 @@ sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err
     put(&p, "</title></head><body>\n<h1>");
     put_safe(&p, _("What happened"));
     put(&p, "</h1>\n");
+    put_line(&p, s->incomplete ? incomplete_notice() : "");
     put_line(&p, s->court ? _("These are the words of the people themselves. Names are aliases. "
                               "Days stand in two calendars.")
                           : _("These are summaries, shown with the consent of the people whom they "

@@ -29,6 +29,16 @@ static int locker_of(const struct sl_vault *v, const struct sl_age_identity *by)
     return -1;
 }
 
+/* TELL-3 */
+static bool has_own_key(const struct sl_journal *j, const struct sl_journal_entry *e, int locker)
+{
+    const struct sl_journal_session s = sl_session_at(j, e->session);
+    struct sl_id id;
+
+    sl_telling_key_id(s.explained.session, &id);
+    return locker >= 0 && sl_id_same(&id, &j->vault->lockers[locker].id);
+}
+
 bool sl_told_is_about(const struct sl_told *t, const struct sl_told *text)
 {
     return t->locker == text->locker && t->entry->belief == SL_BELIEF_YES &&
@@ -69,6 +79,7 @@ static sl_rc read_one(struct sl_vault_open *o, struct sl_journal *j,
     ret->what = sl_telling_word(&ret->says, "what");
     ret->entry = e;
     ret->locker = locker_of(o->vault, by);
+    ret->own_key = has_own_key(j, e, ret->locker);
     ret->body = body;
     body = (struct sl_buf){ 0 };
     return SL_OK;
@@ -109,6 +120,9 @@ sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
         sl_rc rc = read_one(o, j, e, &one, &why);
+        if (rc != SL_OK && rc != SL_E_REFUSED && e->belief == SL_BELIEF_YES &&
+            e->says->by.role != SL_ROLE_CAPTURE)
+            ret->unreadable++;
         if (rc == SL_OK)
             ret->at[ret->count++] = one;
         else if (rc == SL_E_REFUSED)

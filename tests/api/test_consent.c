@@ -186,6 +186,32 @@ static void sorting__replaces_any_number_of_others(void)
     crew_end(&s.c);
 }
 
+/* A sorting repeats the words of the one before it, which a forger chooses. */
+static void withdrawal__is_written_after_any_words(void)
+{
+    static char who[SL_TELLING_WORDS_MAX - 160];
+    struct scene s;
+
+    begin(&s);
+    memset(who, 'x', sizeof who - 1);
+    const struct sl_telling_word words[] = {
+        { "id", sl_view_of("0123456789abcdef0123456789abcdef") },
+        { "what", sl_view_of("sorted") },
+        { "about", sl_view_of(s.id) },
+        { "act", sl_view_of("new") },
+        { "date", sl_view_of("never") },
+        { "heard", sl_view_of("self") },
+        { "may", sl_view_of("court") },
+        { "turn", sl_view_of("1") },
+        { "who", sl_view_of(who) },
+    };
+    plant(&s, "maker", words, sizeof words / sizeof *words);
+    CHECK_EQ(exported(&s, CREW_EDITOR), 1);
+    CHECK_EQ(allow(&s, CREW_EDITOR, s.id, ""), SL_OK);
+    CHECK_EQ(exported(&s, CREW_EDITOR), 0);
+    crew_end(&s.c);
+}
+
 /* ---- ids ---- */
 
 static sl_rc keep_text(void *who, const struct sl_record_line *line, struct sl_err *err)
@@ -400,6 +426,7 @@ int main(void)
         CASE(withdrawal__outranks_every_forged_turn),
         CASE(earlier_release__sorts_by_turns),
         CASE(sorting__replaces_any_number_of_others),
+        CASE(withdrawal__is_written_after_any_words),
         CASE(same_id__hides_no_text_and_stops_no_withdrawal),
         CASE(revoked_key__shadows_nothing),
         CASE(roll_of_the_same_name__hides_no_file),

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Why an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds once more
+ * than half of the keepers hold it, and an export reads at least half of them: one keeper is in
+ * both sets. Keepers that are marked lost do not count.
+ */
+#pragma once
+
+#include "record/inside.h"
+
+struct sl_coverage { /* of the journal, as an export has read it */
+    unsigned keepers, answered;
+    bool complete;
+};
+
+/* Name the keepers that did not answer. SL_E_RETRY if a withdrawal may be unseen; with
+ * `allow_incomplete` that is a warning. */
+sl_rc sl_coverage_judge(struct sl *sl, struct sl_archive *a, bool allow_incomplete,
+                        struct sl_coverage *ret, struct sl_err *err);
+
+struct sl_withdrawn { /* the ids of a withdrawal's entries: one in each locker, or the person's */
+    char ids[SL_LOCKERS_MAX + 1][SL_RECORD_ID_TEXT];
+    size_t count;
+};
+
+/* Read the journal again, so that this home also remembers the entries. SL_E_RETRY unless more than
+ * half of the keepers list each of them. */
+sl_rc sl_withdrawn_confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_withdrawn *w,
+                           struct sl_err *err);
