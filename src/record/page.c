@@ -109,6 +109,20 @@ static void put_files(struct sl_pen *p, const struct sl_sheets *s, unsigned numb
     }
 }
 
+/* A lawyer may not read the author's language. The labels keep the summary from being taken for
+ * testimony. */
+static void put_summary(struct sl_pen *p, const struct sl_record_line *line)
+{
+    if (line->as.summary[0] == '\0')
+        return;
+    put_line(p, _("Summary by the person who reviewed this testimony:"));
+    put(p, "<div class=\"text\">");
+    put_line(p, line->as.summary);
+    put(p, "</div>\n");
+    if (line->text[0] != '\0')
+        put_line(p, _("In the author's own words:"));
+}
+
 static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
 {
     const struct sl_record_line *line = s->items[i].line;
@@ -128,6 +142,8 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
     if (s->items[i].amended)
         put_line(p, _("There is a later addition or correction to this text. It has not been "
                       "reviewed yet, and is not shown here."));
+    if (s->court)
+        put_summary(p, line);
     put(p, "<div class=\"text\">");
     put_line(p, s->court ? line->text : line->as.summary);
     put(p, "</div>\n");

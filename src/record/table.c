@@ -7,11 +7,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/csv.h"
+#include "base/say.h"
 #include "format/pen.h"
 #include "record/sheets.h"
 
-#define MARK    "\xef\xbb\xbf"
-#define COLUMNS "number,date,until,solar_hijri,act,code,who,text,adds_to,files,sha256,dated\r\n"
+#define MARK "\xef\xbb\xbf"
+#define COLUMNS                                                                                    \
+    "number,date,until,solar_hijri,act,code,who,text,adds_to,files,sha256,dated,title,summary\r\n"
 
 static void put(struct sl_pen *p, const char *text)
 {
@@ -25,22 +28,30 @@ static bool is_formula(const char *text)
         "=", "+", "-", "@", "\xef\xbc\x9d", "\xef\xbc\x8b", "\xef\xbc\x8d", "\xef\xbc\xa0"
     };
 
-    text += strspn(text, " ");
+    text += strspn(text, " \n");
     for (size_t i = 0; i < sizeof begins / sizeof *begins; i++)
         if (strncmp(text, begins[i], strlen(begins[i])) == 0)
             return true;
     return false;
 }
 
-static void put_cell(struct sl_pen *p, const char *text)
+static void put_escaped(struct sl_pen *p, const char *text, enum sl_csv_kind kind)
+{
+    if (p->rc == SL_OK)
+        p->rc = sl_csv_put(p->out, sl_view_of(text), kind, p->err);
+}
+
+static void put_quoted(struct sl_pen *p, const char *text, enum sl_csv_kind kind)
 {
     put(p, is_formula(text) ? "\" " : "\"");
-    for (const char *at = text; *at != '\0'; at++) {
-        if (*at == '"')
-            sl_pen_u8(p, '"');
-        sl_pen_u8(p, (uint8_t)*at);
-    }
-    put(p, "\",");
+    put_escaped(p, text, kind);
+    put(p, "\"");
+}
+
+static void put_cell(struct sl_pen *p, const char *text)
+{
+    put_quoted(p, text, SL_CSV_NAME);
+    put(p, ",");
 }
 
 static void put_number(struct sl_pen *p, unsigned number)
@@ -61,14 +72,26 @@ static void put_files(struct sl_pen *p, const struct sl_sheets *s, unsigned numb
     for (size_t i = 0; i < line->file_count; i++) {
         (void)snprintf(text, sizeof text, "%s%s%u/%.32s", i > 0 ? "|" : "",
                        SL_SHEET_FILES(s->court), number, line->files[i].name);
-        put(p, text);
+        put_escaped(p, text, SL_CSV_NAME);
     }
     put(p, "\",\"");
     for (size_t i = 0; s->court && i < line->file_count; i++) {
         put(p, i > 0 ? "|" : "");
-        put(p, line->files[i].sha256);
+        put_escaped(p, line->files[i].sha256, SL_CSV_NAME);
     }
     put(p, "\"");
+}
+
+/* Uwazi refuses a row without a title, so a text that has neither act nor date gets one, too. */
+static void put_title(struct sl_pen *p, unsigned number, const char *act, const char *date)
+{
+    put(p, "\"");
+    put_number(p, number);
+    put(p, ". ");
+    put_escaped(p, act[0] != '\0' ? act : _("What happened"), SL_CSV_NAME);
+    put(p, date[0] != '\0' ? " - " : "");
+    put_escaped(p, date, SL_CSV_NAME);
+    put(p, "\",");
 }
 
 sl_rc sl_sheet_table(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
@@ -90,12 +113,16 @@ sl_rc sl_sheet_table(const struct sl_sheets *s, struct sl_buf *out, struct sl_er
         put_cell(&p, act);
         put_cell(&p, code);
         put_cell(&p, line->as.who);
-        put_cell(&p, s->court ? line->text : line->as.summary);
+        put_quoted(&p, s->court ? line->text : line->as.summary, SL_CSV_PROSE);
+        put(&p, ",");
         put_number(&p, s->items[i].adds_to);
         put(&p, ",");
         put_files(&p, s, (unsigned)i + 1);
         put(&p, ",");
         put(&p, s->items[i].dated);
+        put(&p, ",");
+        put_title(&p, (unsigned)i + 1, act, line->as.date);
+        put_quoted(&p, line->as.summary, SL_CSV_PROSE);
         put(&p, "\r\n");
     }
     return sl_pen_done(&p);

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/base64.h"
+#include "base/csv.h"
 #include "base/limits.h"
 #include "base/utf8.h"
 #include "report/inside.h"
@@ -22,19 +23,13 @@
 #define LINE     "\r\n"
 #define BENEATH  "./" /* before every path: no formula, no number, no date begins so */
 
-static void put_quoted(struct report_pen *p, const char *before, struct sl_view text)
+static void put_quoted(struct report_pen *p, const char *before, struct sl_view text,
+                       enum sl_csv_kind kind)
 {
     report_put(p, "\"");
     report_put(p, before);
-    while (text.len > 0) {
-        const uint8_t *quote = memchr(text.at, '"', text.len);
-        size_t len = quote != NULL ? (size_t)(quote - text.at) + 1 : text.len;
-        report_bytes(p, (struct sl_view){ text.at, len });
-        if (quote != NULL)
-            report_put(p, "\"");
-        text.at += len;
-        text.len -= len;
-    }
+    if (p->rc == SL_OK)
+        p->rc = sl_csv_put(p->out, text, kind, p->err);
     report_put(p, "\"");
 }
 
@@ -45,18 +40,24 @@ struct table {
     size_t further; /* columns behind those that every table has */
 };
 
-static void put_text(const struct table *t, const char *type, const char *text)
+static void put_row(const struct table *t, const char *type, const char *text,
+                    enum sl_csv_kind kind)
 {
     struct sl_view said = report_sentence(t->p, text);
     bool guarded = said.len > 0 && strchr("=+-@\t\r ", said.at[0]) != NULL;
 
-    put_quoted(t->p, guarded ? " " : "", said);
+    put_quoted(t->p, guarded ? " " : "", said, kind);
     report_put(t->p, ",,");
     report_put(t->p, type);
     report_put(t->p, ",,");
     for (size_t i = 0; i < t->further; i++)
         report_put(t->p, ",");
     report_put(t->p, LINE);
+}
+
+static void put_text(const struct table *t, const char *type, const char *text)
+{
+    put_row(t, type, text, SL_CSV_PROSE);
 }
 
 static void put_count(const struct table *t, const char *type, uint64_t count)
@@ -98,7 +99,7 @@ static void put_head(struct report_pen *p, const struct sl_report_facts *f)
     put_text(&t, "roll", f->roll);
     put_text(&t, "begun", iso_time(f->begun_s, 0).text);
     put_text(&t, "card_type", f->card_type);
-    put_text(&t, "card", f->card);
+    put_row(&t, "card", f->card, SL_CSV_NAME);
     put_count(&t, "clips", f->clips);
     put_count(&t, "files", f->files);
     put_count(&t, "folders", f->folders);
@@ -109,29 +110,30 @@ static void put_head(struct report_pen *p, const struct sl_report_facts *f)
     for (size_t i = 0; i < f->remark_count; i++)
         put_text(&t, "remark", f->remarks[i]);
     if (f->host != NULL)
-        put_text(&t, "host", f->host);
+        put_row(&t, "host", f->host, SL_CSV_NAME);
     if (f->from != NULL)
-        put_text(&t, "from", f->from);
+        put_row(&t, "from", f->from, SL_CSV_NAME);
     put_text(&t, "version", f->version);
 }
 
 /* ---- the card ---- */
 
+/* Two cells: `name`, and `name64` if the first does not have the exact bytes. */
 static void put_path(struct report_pen *p, struct sl_view path)
 {
     static const size_t before = sizeof BENEATH - 1;
     uint8_t whole[sizeof BENEATH - 1 + SL_PATH_MAX];
     char text[SL_BASE64_PADDED(sizeof whole)];
+    const bool valid = sl_utf8_valid(path);
 
-    if (sl_utf8_valid(path)) {
-        put_quoted(p, BENEATH, path);
-        report_put(p, ",");
+    if (valid)
+        put_quoted(p, BENEATH, path, SL_CSV_NAME);
+    report_put(p, valid ? "," : "\"\",");
+    if (valid && !sl_csv_escapes(path))
         return;
-    }
     memcpy(whole, BENEATH, before);
     memcpy(whole + before, path.at, path.len);
     (void)sl_base64_write_padded((struct sl_view){ whole, before + path.len }, text);
-    report_put(p, "\"\",");
     report_bytes(p, (struct sl_view){ (const uint8_t *)text, SL_BASE64_PADDED(before + path.len) });
 }
 
@@ -148,7 +150,8 @@ static void put_word(struct report_pen *p, const char *word, const char *letters
 {
     report_put(p, ",");
     if (word[0] != '\0')
-        put_quoted(p, "", (struct sl_view){ (const uint8_t *)word, strspn(word, letters) });
+        put_quoted(p, "", (struct sl_view){ (const uint8_t *)word, strspn(word, letters) },
+                   SL_CSV_NAME);
 }
 
 static void put_clip(struct report_pen *p, const struct sl_report_clip *c)

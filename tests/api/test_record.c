@@ -399,7 +399,8 @@ static void an_export__betrays_no_neighbour(void)
         (void)snprintf(who, sizeof who, "alias%u.", i);
         CHECK(has_words(&w, "court", secret) == (i == 2));
         CHECK(has_words(&w, "court", who) == (i == 2) && has_words(&w, "fund", who) == (i == 4));
-        CHECK(!has_words(&w, "court", summary) && has_words(&w, "fund", summary) == (i == 4));
+        CHECK(has_words(&w, "court", summary) == (i == 2));
+        CHECK(has_words(&w, "fund", summary) == (i == 4));
         told[i].id[12] = '\0';
         CHECK(!has_words(&w, "court", told[i].id) && !has_words(&w, "fund", told[i].id));
     }
@@ -478,6 +479,31 @@ static void a_planted_text__is_no_formula_and_no_markup(void)
     CHECK(has_words(&w, "out/table.csv", ",\" @SUM(A1)\""));
     CHECK(!has_words(&w, "out/index.html", "<script"));
     CHECK(has_words(&w, "out/index.html", "&lt;script>"));
+    world_end(&w);
+}
+
+static void a_court__gets_the_summary_and_a_table_with_titles(void)
+{
+    struct sl_record_exported got;
+    struct sl_record_added told;
+    struct world w;
+
+    begin(&w);
+    write_text(&w, "told.txt", "آمدند.\nرفتند.");
+    const char *const files[] = { world_path(&w, "told.txt") };
+    CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_OK);
+    struct sl_record_sorted as = sorted_as("An office was searched.", "self", "court");
+    as.act = "";
+    as.who = "Setareh\xe2\x80\xae\xe2\x80\xac";
+    CHECK_EQ(sort(&w, told.id, as), SL_OK);
+    CHECK_EQ(hand_out(&w, told.id, true, "out", &got), SL_OK);
+    CHECK(has_words(&w, "out/index.html", "Summary by the person who reviewed"));
+    CHECK(has_words(&w, "out/index.html", "An office was searched."));
+    CHECK(has_words(&w, "out/index.html", "آمدند."));
+    CHECK(has_words(&w, "out/table.csv", ",sha256,dated,title,summary\r\n"));
+    CHECK(has_words(&w, "out/table.csv", ",\"Setareh\\u{202e}\\u{202c}\",\"آمدند.\nرفتند.\","));
+    CHECK(has_words(&w, "out/table.csv",
+                    ",\"1. What happened - 2026-05-14\",\"An office was searched.\"\r\n"));
     world_end(&w);
 }
 
@@ -565,6 +591,7 @@ int main(void)
         CASE(nothing__leaves_without_its_authors_word),
         CASE(two_that_sort_at_once__allow_what_both_do),
         CASE(a_planted_text__is_no_formula_and_no_markup),
+        CASE(a_court__gets_the_summary_and_a_table_with_titles),
         CASE(a_seized_kit__cannot_have_a_text_shown),
         CASE(what_nobody_knows__is_shown),
     };

@@ -27,6 +27,7 @@ ALLOWED = VOID | {"html", "head", "title", "style", "body", "main", "header", "f
                   "p", "h1", "h2", "h3", "ul", "li", "b", "i", "dl", "dt", "dd", "bdi", "span",
                   "table", "thead", "tbody", "tr", "th", "td"}
 NO_SUMS = {"type", "path", "path64", "bytes", "mtime", "clip"}
+CONTROLS = r"[\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]"
 bad = []
 
 
@@ -140,7 +141,11 @@ def read_table(text, items):
     for row in rows:
         if row["type"] not in ("file", "folder"):
             continue
-        name = row["name"].encode() or base64.b64decode(row["name64"], validate=True)
+        name = base64.b64decode(row["name64"], validate=True) or row["name"].encode()
+        so(f"a control character: {name}", not re.search(CONTROLS, row["name"]))
+        if row["name"] and row["name64"]:
+            so(f"escaped wrongly: {name}", unplain(row["name"]) == unplain(name.decode()) != b""
+               and row["name"].encode() != name)
         so(f"not beneath the card: {name}", name[:2] == b"./")
         have.append((row["type"], name[2:], row["bytes"], row["mtime"]))
         if row["type"] == "file":

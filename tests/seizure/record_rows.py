@@ -108,9 +108,11 @@ ROWS: dict[str, rows.Row] = {
     "**an export**": rows.Row(
         export,
         {"What its authors allowed for that reader":
-         named("court", {PHONE, "its alias"}) | named("fund", {"its summary", "its alias"}),
+         named("court", {PHONE, "its summary", "its alias"}) |
+         named("fund", {"its summary", "its alias"}),
          "For a court also place, time and camera": {"court: the place of its photograph"}},
-        {"Any other text": named("court", ALL - ALLOWED) | named("fund", OTHERS | STATEMENTS),
+        {"Any other text": named("court", ALL - ALLOWED - {"its summary"}) |
+         named("fund", OTHERS | STATEMENTS),
          "how many there are": {"how many"}, "who wrote it": {"who wrote it"}}),
     "**a home in which the locker is open**": rows.Row(
         locker,
