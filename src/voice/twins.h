@@ -7,17 +7,19 @@
 
 #include "voice/joint.h"
 
-enum { SL_TRAIT_LETTERS, SL_TRAIT_WORDS, SL_TRAIT_NUMBER, SL_TRAIT_ADDRESS, SL_TRAITS };
-struct sl_traits { /* each as a short hash; 0: this name has none */
-    uint64_t of[SL_TRAITS];
+#define SL_CONTACTS_MAX 8u /* compared of one signer */
+
+/* Every member is a short hash; 0: there is none. */
+struct sl_contact {
+    uint64_t whole;
+    uint64_t shortened; /* how else it is written: @sara for t.me/sara */
+};
+struct sl_traits {
+    uint64_t letters, words; /* of the name */
+    struct sl_contact contacts[SL_CONTACTS_MAX];
+    size_t contact_count;
 };
 /* Of a name without a fault. */
 void sl_traits_of(const struct sl_joint_name *n, struct sl_traits *ret);
 
-static inline bool sl_are_twins(const struct sl_traits *a, const struct sl_traits *b)
-{
-    for (size_t i = 0; i < SL_TRAITS; i++)
-        if (a->of[i] != 0 && a->of[i] == b->of[i])
-            return true;
-    return false;
-}
+bool sl_are_twins(const struct sl_traits *a, const struct sl_traits *b);

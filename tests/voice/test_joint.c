@@ -221,6 +221,33 @@ static void twins__are_found_by_name_number_or_address(void)
         { { "Sara", "Signal +98 912 000-1122" }, { "سارا", "۰۹۱۲۰۰۰۱۱۲۲ واتساپ" }, true },
         { { "Sara", "mail: <Sara@example.org>" }, { "Сара", "sara@example.org" }, true },
         { { "Sara", "Telegram @sara_k" }, { "سارا", "تلگرام @Sara_K" }, true },
+        { { "Sara", "https://chat.example/sara" }, { "Omid", "https://chat.example/sara" }, true },
+        { { "Sara", "HTTP://www.Chat.example/Sara/" },
+          { "Omid", "write to chat.example/sara." },
+          true },
+        { { "Sara", "Telegram:t.me/sara_k" }, { "Omid", "تلگرام @Sara_K" }, true },
+        { { "Sara", "https://telegram.me/sara_k" }, { "Omid", "«t.me/sara_k»،" }, true },
+        { { "Sara", "تلگرام sara_k@" }, { "Omid", "@sara_k" }, true },
+        { { "Sara", "social.example/@sara?igsh=a1" },
+          { "Omid", "social.example/@sara?utm_source=qr" },
+          true },
+        { { "Sara", "chat.example/سارا" },
+          { "Omid", "chat.example/%D8%B3%D8%A7%D8%B1%D8%A7" },
+          true },
+        { { "Sara", "https://sara.example/" }, { "Omid", "sara.example" }, true },
+        { { "Sara", "mailto:sara@example.org" },
+          { "Omid", "a@example.org or sara@example.org." },
+          true },
+        { { "Sara", "wa.me/989120001122" }, { "Omid", "٠٩١٢\u00a0٠٠٠\u200e١١٢٢" }, true },
+        { { "Sara", "021 555 0000, 0912 000 1122" }, { "Omid", "+98 912 000 1122" }, true },
+        { { "Sara", "+216 20 123 456" }, { "Omid", "20 123 456" }, true },
+        { { "Sara", "https://chat.example/sara" }, { "Omid", "https://chat.example/omid" }, false },
+        { { "Sara", "chat.example/sara" }, { "Omid", "other.example/sara" }, false },
+        { { "Sara", "chat.example/سارا" }, { "Omid", "chat.example/امید" }, false },
+        { { "Sara", "chat.example/u?id=1" }, { "Omid", "chat.example/u?id=2" }, false },
+        { { "Sara", "https://signal.me/#eu/abc" }, { "Omid", "https://signal.me/#eu/abd" }, false },
+        { { "Sara", "@sara:chat.example" }, { "Omid", "@omid:chat.example" }, false },
+        { { "Sara", "after 6 p.m. or 18.30" }, { "Omid", "after 6 p.m. or 18.30" }, false },
         { { "Sara", "ask Ana" }, { "Omid", "ask Ana" }, false },
         { { "Sara", "after 18 @ home" }, { "Omid", "after 18 @ work" }, false },
         { { "Sara", "+98 912 000 1122" }, { "Omid", "+98 912 000 1123" }, false },
@@ -236,7 +263,7 @@ static void twins__are_found_by_name_number_or_address(void)
         sl_traits_of(&one, &a);
         sl_traits_of(&other, &b);
         if (sl_are_twins(&a, &b) != pairs[i].twins)
-            printf("# %s, %s\n", pairs[i].one[0], pairs[i].other[0]);
+            printf("# %s (%s), %s\n", pairs[i].one[0], pairs[i].one[1], pairs[i].other[0]);
         CHECK_EQ(sl_are_twins(&a, &b), pairs[i].twins);
     }
 }
