@@ -162,7 +162,10 @@ bool sl_record_act_at(size_t index, struct sl_record_act *ret);
  * day and its last. Years from 1300 to 1499 are Solar Hijri. SL_E_USAGE: it is none. */
 sl_rc sl_record_days(const char *typed, char first[SL_RECORD_DAY], char last[SL_RECORD_DAY],
                      struct sl_err *err);
-/* The same day in the Solar Hijri calendar: "1405-02-24"; "" where `day` is none. */
+/* By how many days `day` ("2026-05-14") is in the future, by this machine's clock. 0 or less: the
+ * day has begun in some time zone. */
+sl_rc sl_record_days_ahead(struct sl *sl, const char *day, long *ret, struct sl_err *err);
+/* `day` in the Solar Hijri calendar: "1405-02-24"; "" where `day` is none. */
 void sl_record_solar(const char *day, char ret[SL_RECORD_DAY]);
 
 #endif

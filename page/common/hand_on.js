@@ -32,14 +32,26 @@ function copy(id) {
 }
 
 /**
- * A phone hands it to a messenger itself: the button is there where it can.
+ * Shows the button where the browser can pass `what` to a messenger. canShare() does not check a
+ * file's type or size, so share() can still refuse. The page then explains, in #unsent, and makes
+ * #save the main button.
  * @param {HTMLElement} button
  * @param {ShareData} what
+ * @param {boolean} [tooLarge] the browser is known to refuse it
  */
-function handOn(button, what) {
-    button.hidden = !navigator.canShare || !navigator.canShare(what);
-    button.onclick = () => {
-        // Who turns back at the choice of messengers is where they were.
-        navigator.share(what).catch((why) => { button.hidden = why.name !== "AbortError"; });
+function handOn(button, what, tooLarge = false) {
+    const offerSaving = (/** @type {boolean} */ refused) => {
+        part("unsent").hidden = !refused;
+        if (!refused)
+            return;
+        button.hidden = true;
+        part("copy").className = "";
+        part("save").className = "main";
+        part("save").focus();
     };
+    button.hidden = !navigator.canShare || !navigator.canShare(what);
+    // Closing the list of messengers, or pressing twice while it opens, is no refusal.
+    button.onclick = () => navigator.share(what).catch((why) =>
+        offerSaving(!["AbortError", "InvalidStateError"].includes(why.name)));
+    offerSaving(tooLarge && !button.hidden);
 }

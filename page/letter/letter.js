@@ -92,6 +92,7 @@ function handOver(letters) {
     handOn(part("send"), { text: letters });
     field("letters").value = letters;
     part("copy").className = part("send").hidden ? "main" : "";
+    part("save").className = "";
     part("copy").textContent = _("Copy");
     part("saved").hidden = true;
     part("saved-as").textContent = name;

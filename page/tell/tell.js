@@ -13,6 +13,10 @@ const FILES_MOST = 200; // whoever takes them in has room for some more
 const MESSAGE_MOST = 4096; // letters: messengers cut a longer message in two
 const BLOCK = 512; // of a tar
 const NAME = "notes.age";
+// Chrome shares only listed types, and 50 MiB at most. ASCII armor is text, and a third larger.
+const SHARED_NAME = "notes.txt";
+const SHARED_MOST = 50 * 2 ** 20;
+const ARMORED_MOST = SHARED_MOST * 3 / 4;
 /**
  * What phones call their files, where a name has no ending.
  * @type {Object<string, string>}
@@ -153,10 +157,13 @@ function forget() {
  * A short text becomes a message, all else a file.
  * @param {Blob} sealed
  * @param {boolean} added whether there were files
+ * @param {boolean} armored
  */
-async function handOver(sealed, added) {
+async function handOver(sealed, added, armored) {
     const letters = sealed.size <= MESSAGE_MOST ? await sealed.text() : "";
-    handOn(part("send"), letters ? { text: letters } : { files: [new File([sealed], NAME)] });
+    const file = new File([sealed], SHARED_NAME, { type: "text/plain" });
+    handOn(part("send"), letters ? { text: letters } : { files: [file] },
+        !armored || sealed.size > SHARED_MOST);
     field("letters").value = letters;
     part("pasted").hidden = letters === "";
     const first = !part("send").hidden ? "send" : letters ? "copy" : "save";
@@ -174,17 +181,18 @@ async function handOver(sealed, added) {
 
 async function lock() {
     const text = encoded(field("told").value), added = files.length > 0;
+    const bytes = files.reduce((sum, one) => sum + one.size, 0), armored = bytes <= ARMORED_MOST;
     if (text.length === 0 && !added)
         return complain(() => _("There is nothing yet. Write a word, or add a file."));
-    if (files.length > FILES_MOST || files.reduce((sum, one) => sum + one.size, 0) > BYTES_MOST)
+    if (files.length > FILES_MOST || bytes > BYTES_MOST)
         return complain(() =>
             _("These files are too large, or too many. Remove some, and send them later."));
     show("locking");
     try {
         const bar = /** @type {HTMLProgressElement} */ (part("bar"));
         const tar = tarOf(text, files, (read) => { bar.value = read; });
-        const sealed = await seal(recipient(), tar, !added);
-        await handOver(sealed, added);
+        const sealed = await seal(recipient(), tar, armored);
+        await handOver(sealed, added, armored);
         forget();
     } catch (broken) {
         show("tell");

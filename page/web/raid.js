@@ -3,7 +3,7 @@
 // What one raid would cost, a line a raid, as `status` says it; and the pages for other people.
 "use strict";
 
-/* global _, answerOf, awayWords, begin, big, button, bytesOf, chooseKey, diskOf, draw, ending, go,
+/* global _, answerOf, awayWords, begin, big, button, chooseKey, diskOf, ending, go,
    heading, held, itSaid, listed, make, moment, named, noKit, pathOf, post, readers, run, say, show,
    soft, trouble, unmountedDisks, warning, whatFailed, within, writers, writing */
 /* exported forOthers, oneRaid */
@@ -87,27 +87,29 @@ function links(page, file) {
         soft(say(_("Its digits, to be read aloud: %s"), page.digits))];
 }
 
-/** @param {Told} [key] for whose locker tell.html seals */
-async function forOthers(key = writing.key || [...held.values()][0]) {
+/** @param {Told} [key] */
+function hasNotes(key) {
+    return (key?.lockers || []).some((/** @type {Told} */ one) => one.locker === "notes");
+}
+
+/** @param {Told} [key] undefined: none is unlocked yet */
+function withoutNotes(key) {
+    return key ? make("p", {},
+        _("This key has no locker called notes. Testimony needs a locker of its own: everybody who opens the footage, the editor too, could read it otherwise. Ask a friend abroad to set one up and to send you the page."))
+        : button("unlock", _("Go on"), () => anyKey().then(forOthers));
+}
+
+/** @param {Told} [key] testimony is encrypted only to its locker `notes`, never to the footage's */
+async function forOthers(key = [writing.key, ...held.values()].find(hasNotes) || writing.key ||
+    [...held.values()][0]) {
     moment();
     const trustee = await pageFor("trustee-page", {});
-    const lockers = (key?.lockers || []).map((/** @type {Told} */ one) => one.locker);
-    /** @type {Told | undefined} */
-    let tell;
-    const write = async (/** @type {string} */ locker) => {
-        tell = await pageFor("tell-page", { locker: bytesOf(locker) }, key);
-        draw();
-    };
-    if (lockers.length === 1 || lockers.includes("notes"))
-        await write(lockers.length === 1 ? lockers[0] : "notes");
+    const tell = hasNotes(key) ? await pageFor("tell-page", {}, key) : undefined;
     show("others", () => [heading(_("Pages for other people")),
         big(_("Each is one file. It opens in any browser, and needs no Safelight.")),
         make("div box", {}, heading(_("For a trustee, and for who gets a sealed clip")),
             links(trustee, "safelight.html")),
         make("div box", {}, heading(_("For somebody who tells what happened")),
             tell ? [links(tell, "tell.html"), soft(_("Sealed for:"), " ", named(tell.locker || "")),
-                tell.doubt && itSaid([tell.doubt])]
-                : key ? lockers.map((/** @type {string} */ locker) => button("locker-" + locker,
-                    [_("Sealed for:"), " ", named(locker)], () => write(locker)))
-                    : button("unlock", _("Go on"), () => anyKey().then(forOthers)))]);
+                tell.doubt && itSaid([tell.doubt])] : withoutNotes(key))]);
 }

@@ -196,6 +196,37 @@ static sl_rc date(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
     return SL_OK;
 }
 
+static const char *advice_for(const char *repeated)
+{
+    if (strcmp(repeated, "act") == 0)
+        return _("\n  choose the gravest act, and name the others in the summary");
+    return strcmp(repeated, "may") == 0 ? _("\n  join readers with a comma: --may court,fund") : "";
+}
+
+/* Like sl_cli_read(), which keeps only the last value of a repeated option. Here that would drop
+ * an act, a consent or a recipient, so two different values are refused. */
+static sl_rc read_single_values(struct sl_cli *c, const struct sl_cli_option *own,
+                                struct sl_err *err)
+{
+    struct sl_cli_option listed[SL_CLI_OPTIONS_MAX + 1] = { 0 };
+    const char *const *values[SL_CLI_OPTIONS_MAX] = { 0 };
+    size_t counts[SL_CLI_OPTIONS_MAX] = { 0 };
+
+    for (size_t i = 0; i < SL_CLI_OPTIONS_MAX && own[i].name != NULL; i++) {
+        listed[i] = own[i];
+        listed[i].list = own[i].word != NULL ? &values[i] : NULL;
+        listed[i].count = &counts[i];
+    }
+    SL_TRY(sl_cli_read(c, listed, err));
+    for (size_t i = 0; i < SL_CLI_OPTIONS_MAX; i++)
+        for (size_t k = 1; k < counts[i]; k++)
+            if (strcmp(values[i][k], values[i][0]) != 0)
+                return sl_fail(err, SL_E_USAGE, _("--%s takes one value, not both '%s' and '%s'%s"),
+                               listed[i].name, sl_cli_show(values[i][0]).text,
+                               sl_cli_show(values[i][k]).text, advice_for(listed[i].name));
+    return SL_OK;
+}
+
 static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *what,
                         struct sl_err *err)
 {
@@ -218,7 +249,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
         { 0 },
     };
 
-    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(read_single_values(c, own, err));
     SL_TRY(sl_cli_which(c, WHAT, what, err));
     const struct {
         const char *said, *option;

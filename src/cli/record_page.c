@@ -4,6 +4,8 @@
  */
 #include <safelight/page.h>
 
+#include <string.h>
+
 #include "base/say.h"
 #include "cli/record.h"
 
@@ -32,6 +34,11 @@ sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
     SL_TRY(sl_cli_take_stdout(&c->out, w->out, err));
     SL_TRY(sl_make_tell_page(c->sl, &job, &got, err));
     print(c, w->out, &got);
+    if (w->locker == NULL && strcmp(got.locker, "notes") != 0)
+        sl_cli_warn(&c->out,
+                    _("'%s' is the only locker: everybody who opens it, an editor too, can read "
+                      "the testimony\n"),
+                    sl_cli_show(got.locker).text);
     sl_cli_pen_name(pen, "out", "out64", w->out);
     sl_cli_pen_name(pen, "locker", "locker64", got.locker);
     sl_json_word(pen, "digits", got.digits);

@@ -12,8 +12,11 @@
 #include "cli/question.h"
 #include "cli/record.h"
 
-#define NOT_KNOWN   "?"
-#define SUMMARY_MAX 1000u
+#define NOT_KNOWN      "?"
+#define SUMMARY_MAX    1000u
+/* A summons or a sentence can be in the future. A lunar year that is read as solar is 42 years
+ * ahead. */
+#define PLAUSIBLE_DAYS (20 * 365L)
 
 struct sorting {
     struct sl_cli *cli;
@@ -65,7 +68,62 @@ static sl_rc ask(struct sorting *s, const char *question, const char *known, sl_
     return SL_OK;
 }
 
+/* ---- dates in the future ---- */
+
+/* A person at a terminal decides. A script is warned, or refused if the date is implausible.
+ * *accepted is false if the person did not confirm the date. */
+static sl_rc question_future(struct sorting *s, const char *typed, bool *accepted,
+                             struct sl_err *err)
+{
+    char first[SL_RECORD_DAY], last[SL_RECORD_DAY], answer[SL_CLI_TYPED];
+    long ahead = 0;
+
+    *accepted = true;
+    if (typed == NULL || typed[0] == '\0')
+        return SL_OK;
+    SL_TRY(sl_record_days(typed, first, last, err));
+    SL_TRY(sl_record_days_ahead(s->cli->sl, first, &ahead, err));
+    if (ahead <= 0)
+        return SL_OK;
+    sl_cli_warn(
+        &s->cli->out,
+        _("'%s' is read as %s, which is in the future by this machine's clock\n"
+          "  years from 1300 to 1499 are read as Solar Hijri: convert a lunar date first\n"),
+        typed, first);
+    if (!sl_cli_can_ask(&s->cli->out)) {
+        *accepted = ahead <= PLAUSIBLE_DAYS;
+        return SL_OK;
+    }
+    SL_TRY(sl_cli_question(s->cli, _("keep this date in the future? Type yes"), NULL, NULL, NULL,
+                           answer, err));
+    *accepted = sl_cli_yes_of(answer) != SL_CLI_YES_NOT;
+    return SL_OK;
+}
+
+static sl_rc check_day_option(struct sorting *s, const char *typed, struct sl_err *err)
+{
+    bool accepted = false;
+
+    SL_TRY(question_future(s, typed, &accepted, err));
+    if (accepted)
+        return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("nothing was written: '%s' is in the future\n"
+                     "  correct the date, or confirm it at a terminal"),
+                   typed);
+}
+
 /* ---- questions ---- */
+
+static sl_rc ask_day(struct sorting *s, const char *question, const char *known,
+                     char ret[SL_CLI_TYPED], struct sl_err *err)
+{
+    for (bool accepted = false; !accepted;) {
+        SL_TRY(ask(s, question, known, is_day, NULL, ret, err));
+        SL_TRY(question_future(s, ret, &accepted, err));
+    }
+    return SL_OK;
+}
 
 /* Where a month was typed its last day is known, too. */
 static sl_rc take_days(struct sorting *s, const char *from, const char *to,
@@ -90,11 +148,11 @@ static sl_rc ask_days(struct sorting *s, struct sl_record_sorted *as, struct sl_
 {
     char from[SL_CLI_TYPED], to[SL_CLI_TYPED];
 
-    SL_TRY(ask(s,
-               _("when did it happen, or begin (2026-05-14, 1405-02-24, 2026-05; ? if nobody "
-                 "knows)"),
-               as->date, is_day, NULL, from, err));
-    SL_TRY(ask(s, _("until when, if it took more than a day"), as->until, is_day, NULL, to, err));
+    SL_TRY(ask_day(s,
+                   _("when did it happen, or begin (2026-05-14, 1405-02-24, 2026-05; ? if nobody "
+                     "knows)"),
+                   as->date, from, err));
+    SL_TRY(ask_day(s, _("until when, if it took more than a day"), as->until, to, err));
     return take_days(s, from, to, as, err);
 }
 
@@ -227,6 +285,8 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
         return sl_fail(err, SL_E_USAGE,
                        _("there is no terminal to ask at: say what is known, with --date, --act "
                          "and the others"));
+    SL_TRY(check_day_option(&s, w->date, err));
+    SL_TRY(check_day_option(&s, w->until, err));
     s.text = malloc(SL_RECORD_TEXT);
     SL_TRY(sl_have(s.text, err));
     sl_rc rc = w->summary != NULL ? sl_record_text(c->sl, w->summary, s.text, err) : SL_OK;

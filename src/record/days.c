@@ -10,9 +10,12 @@
 
 #include "base/alike.h"
 #include "base/say.h"
+#include "desk/sl.h"
 
 #define SOLAR_EPOCH 719528 /* days from the beginning of the count in solar() to 1970-01-01 */
 #define PIECES      3u     /* year, month, day */
+#define DAY_S       86400L
+#define EAST_MOST_S (14 * 3600L) /* no time zone is further ahead of UTC */
 
 /* ---- to the number of a day ---- */
 
@@ -122,13 +125,41 @@ sl_rc sl_record_days(const char *typed, char first[SL_RECORD_DAY], char last[SL_
     return SL_OK;
 }
 
-void sl_record_solar(const char *day, char ret[SL_RECORD_DAY])
+/* The number of a day that is written as 2026-05-14. */
+static bool read_civil(const char *day, int *year, long *ret)
 {
     int piece[PIECES] = { 0 };
     size_t count = 0;
 
+    if (!read_pieces(day, piece, &count) || count != PIECES || piece[0] < 1900 || piece[1] < 1 ||
+        piece[1] > 12)
+        return false;
+    *year = piece[0];
+    *ret = civil(piece[0], piece[1], piece[2]);
+    return true;
+}
+
+sl_rc sl_record_days_ahead(struct sl *sl, const char *day, long *ret, struct sl_err *err)
+{
+    const struct sl_os *os = sl_os_of(sl);
+    struct timespec now;
+    long number = 0;
+    int year = 0;
+
+    if (!read_civil(day, &year, &number))
+        return is_none(day, err);
+    if (os->clock(os->self, &now) != 0)
+        return sl_fail_errno(err, _("cannot read the clock"));
+    *ret = number - (now.tv_sec + EAST_MOST_S) / DAY_S;
+    return SL_OK;
+}
+
+void sl_record_solar(const char *day, char ret[SL_RECORD_DAY])
+{
+    long number = 0;
+    int year = 0;
+
     ret[0] = '\0';
-    if (read_pieces(day, piece, &count) && count == PIECES && piece[0] >= 1900 && piece[1] >= 1 &&
-        piece[1] <= 12)
-        day_text(solar, piece[0] - 621, civil(piece[0], piece[1], piece[2]), ret);
+    if (read_civil(day, &year, &number))
+        day_text(solar, year - 621, number, ret);
 }

@@ -21,6 +21,7 @@
 #define TEXT_NAME   "text.txt"
 
 static const char BEGINS[] = "age-encryption.org/v1\n";
+static const char BEGINS_ARMORED[] = "-----BEGIN AGE ENCRYPTED FILE-----";
 
 bool sl_story_is_letter(struct sl_view text)
 {
@@ -33,13 +34,13 @@ bool sl_story_is_sealed(struct sl *sl, const char *path)
 {
     SL_AUTO_CLEAR(in) in = { .fd = -1 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX);
-    char first[sizeof BEGINS] = "";
+    char first[sizeof BEGINS_ARMORED] = "";
     size_t got = 0;
 
     if (sl_is_std(path) || sl_in_open(sl, path, &in, NULL) != SL_OK || in.waits)
         return false;
-    if (sl_in_read(sl, &in, first, sizeof BEGINS - 1, &got, NULL) == SL_OK &&
-        strcmp(first, BEGINS) == 0)
+    if (sl_in_read(sl, &in, first, sizeof first - 1, &got, NULL) == SL_OK &&
+        (strncmp(first, BEGINS, sizeof BEGINS - 1) == 0 || strcmp(first, BEGINS_ARMORED) == 0))
         return true;
     return in.bytes <= LETTER_MAX && sl_file_read(sl, path, "", &text, NULL) == SL_OK &&
            sl_story_is_letter(sl_buf_view(&text));

@@ -46,7 +46,7 @@ static const struct web_errand ERRANDS[] = {
     { "collect", 0, { "open", "--", "{locker}" } },
     /* for others */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
-    { "tell-page", WEB_PAGE, { "record", "page", "--locker={locker}", "--out={file}" } },
+    { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
 };
 
 struct filling {

@@ -206,6 +206,44 @@ def hands_it_to_a_messenger(person: Person, keys: Keys) -> Iterator[str]:
         yield shared
 
 
+# What Chrome on Android does: canShare() accepts any file, and share() checks type and size.
+ANDROID = """(navigator.canShare = () => true, navigator.share = async ({ files: [file] }) => {
+    if (window.refusal || !file.name.endsWith('.txt') || file.type !== 'text/plain')
+        throw new DOMException('', window.refusal || 'NotAllowedError');
+    window.shared = await file.text(); })"""
+OFFERED = """[...document.querySelectorAll('#locked .main, #unsent')]
+    .filter((one) => one.offsetParent).map((one) => one.id).join()"""
+
+
+def lock_on_android(person: Person, file: pathlib.Path) -> None:
+    """A text with a file, up to the last screen."""
+    person.go()
+    person.browser.run(ANDROID)
+    person.browser.write("#told", SHORT)
+    person.browser.choose("#add", [file])
+    person.press("#lock")
+    person.shown("locked")
+
+
+def offers_saving_when_sharing_is_refused(person: Person, keys: Keys) -> Iterator[str]:
+    """Closing the list of messengers changes nothing. A film is too large from the start."""
+    photo, film = keys.top / "photo.jpg", keys.top / "film.mp4"
+    photo.write_bytes(PHOTO)
+    lock_on_android(person, photo)
+    for refusal, wanted in (("AbortError", "send"), ("NotAllowedError", "unsent,save")):
+        person.browser.run(f"window.refusal = '{refusal}'")
+        person.press("#send")
+        if person.browser.run(OFFERED) != wanted:
+            yield f"{refusal}: {person.browser.run(OFFERED)}"
+    if keys.open(person.save())[0]["1.jpg"] != PHOTO:
+        yield "the saved file lacks the photograph"
+    with film.open("wb") as file:
+        file.truncate(38 << 20)
+    lock_on_android(person, film)
+    if person.browser.run(OFFERED) != "unsent,save":
+        yield f"a film: {person.browser.run(OFFERED)}"
+
+
 class Abroad:
     """A friend who has the program."""
 
@@ -269,6 +307,31 @@ def comes_in_abroad(person: Person, keys: Keys) -> Iterator[str]:
     if found != [(SHORT, []), (SHORT, [("1.jpg", len(PHOTO))])]:
         yield str(found)
     person.page = before
+
+
+def is_shared_on_android_and_added(person: Person, keys: Keys) -> Iterator[str]:
+    """A photograph of a phone's size. A file that was cut short is refused."""
+    top, before = keys.top / "android", person.page
+    top.mkdir()
+    friend = Abroad(top)
+    friend.found("case", ["notes"])
+    friend.run("record", "page", "--out", "case.html")
+    person.page, photo = top / "case.html", top / "photo.jpg"
+    photo.write_bytes(PHOTO * 2)
+    lock_on_android(person, photo)
+    person.page = before
+    person.press("#send")
+    person.browser.wait("Boolean(window.shared) || part('send').hidden")
+    shared = person.browser.run("window.shared || ''")
+    for size in (5000, len(shared) - 5000):
+        (top / "cut.txt").write_text(shared[:size])
+        friend.run("record", "add", "cut.txt", code=2 if size == 5000 else 4)
+    (top / "notes.txt").write_text(shared)
+    friend.run("record", "add", "notes.txt")
+    found = [(one["text"], [(file["name"], file["bytes"]) for file in one["files"]])
+             for one in friend.run("record", "list")["told"]]
+    if found != [(SHORT, [("1.jpg", 2 * len(PHOTO))])]:
+        yield str(found)
 
 
 # ---- what stays ----
@@ -444,6 +507,7 @@ def main() -> int:
         is_gone_once_it_is_left]
     steps: dict[str, list[Step]] = {
         "chromium": [*everywhere, needs_no_memory_for_a_film, hands_it_to_a_messenger,
+                     offers_saving_when_sharing_is_refused, is_shared_on_android_and_added,
                      is_written_by_the_program, comes_in_abroad, is_plain_without_a_script,
                      fits_phone_and_screen, speaks_persian_where_somebody_does,
                      does_nothing_when_it_was_altered, asks_nobody],

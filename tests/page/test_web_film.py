@@ -248,12 +248,24 @@ def one_raid_and_the_pages_for_others(laptop: Laptop) -> None:
     window.shows("keeper 'Oslo' is away", "#warnings li")
     window.look("raid")
     window.click("forOthers")
+    window.reads("This key has no locker called notes")
+    window.look("others-without-notes")
+    assert "tell.html" not in window.text() and "camera" not in window.text()
+
+
+def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
+    """The first locker is the footage's."""
+    laptop.found("", "--locker", "notes")
+    window = Window(laptop)
+    window.click("oneRaid")
+    window.has("#at-raid")
+    window.click("forOthers")
     window.has("#at-others")
     window.look("others")
     if not pathlib.Path(os.environ["SL_SOURCE"], "build-page", "tell.html").exists():
         raise Skip("no pages were built (page/build)")
-    laptop.say("maker", "trustee", "page", "--out", "0.html")
-    laptop.say("maker", "record", "page", "--out", "1.html")
+    laptop.say("", "trustee", "page", "--out", "0.html")
+    laptop.say("", "record", "page", "--locker", "notes", "--out", "1.html")
     links = window.run("[...document.querySelectorAll('a[target]')].map((one) => one.href)")
     assert len(links) == 2
     for number, link in enumerate(links):
@@ -270,5 +282,5 @@ if __name__ == "__main__":
     sys.exit(run_cases("window", [
         a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_locker_is_asked_for,
-        one_raid_and_the_pages_for_others, every_screen_fits_and_speaks_every_language,
-        axe_finds_nothing_on_any_screen]))
+        one_raid_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -63,6 +63,7 @@ foreach story, suites : {
   '65-five-people': ['story', 'once'],
   '66-on-paper': ['story', 'once'],
   '66-the-editor': ['story', 'once'],
+  '66-the-reviewer': ['story', 'once'],
   # Keepers elsewhere.
   '91-keep-wire': ['story', 'journey'],
   '93-known-hosts': ['story', 'journey'],
