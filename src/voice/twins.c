@@ -6,7 +6,6 @@
 
 #include <ctype.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/alike.h"
@@ -121,6 +120,11 @@ static uint32_t folded(uint32_t point)
     return point < 0x80 ? (uint32_t)tolower((int)point) : point;
 }
 
+static uint32_t hex_digit(uint8_t digit)
+{
+    return (uint32_t)(isdigit(digit) ? digit - '0' : tolower(digit) - 'a' + 10);
+}
+
 /* Lower case, ASCII digits and punctuation, and %XX decoded. Never longer than `reach`. */
 static void fold(struct sl_view reach, char ret[ROOM])
 {
@@ -128,8 +132,7 @@ static void fold(struct sl_view reach, char ret[ROOM])
         struct sl_view bytes;
         uint32_t point = folded(next_point(&reach, &bytes));
         if (point == '%' && reach.len >= 2 && isxdigit(reach.at[0]) && isxdigit(reach.at[1])) {
-            const char hex[] = { (char)reach.at[0], (char)reach.at[1], '\0' };
-            point = (uint32_t)strtoul(hex, NULL, 16);
+            point = hex_digit(reach.at[0]) * 16 + hex_digit(reach.at[1]);
             reach = (struct sl_view){ reach.at + 2, reach.len - 2 };
             *ret++ = (char)(point > 0 ? point : ' ');
         } else if (point >= 0x80) {

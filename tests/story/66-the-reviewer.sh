@@ -74,7 +74,9 @@ that "  as_it_was_typed" has until $((year + 2))-01-01
 unquestioned() { sorts "$@" >.heard 2>&1 && ! grep future .heard; }
 that "  and_other_changes_do_not_question_it_again" unquestioned --may nobody
 that "today_in_the_far_east__is_not_questioned" unquestioned --date "$(TZ=UTC-14 date +%F)"
-declined() { ! friend_answers no -- record sort "$id" --date "$far" && hears "nothing was written"; }
+declined() {
+    ! friend_answers no -- record sort "$id" --date "$far" && hears "nothing was written"
+}
 that "at_a_terminal__an_option_is_questioned" declined
 confirmed() { friend_answers yes -- record sort "$id" --date "$far" && has date "$far-01-01"; }
 that "  and_kept_after_a_yes" confirmed
@@ -89,8 +91,8 @@ that "  but_not_the_same_value_twice" sorts --act raid --act raid
 on_the_page() { grep -qx "safelight $1" .commands; }
 answered() { # a lunar date, declined and converted; two acts, then one
     on_the_page "record sort ID" &&
-        friend_answers "$lunar" no 2026-05-14 '?' 3,16 6 Setareh Searched. 1 3 -- record sort "$id" &&
-        has date 2026-05-14 && has act raid
+        friend_answers "$lunar" no 2026-05-14 '?' 3,16 6 Setareh Searched. 1 3 -- \
+            record sort "$id" && has date 2026-05-14 && has act raid
 }
 that "record_sort__asks_again_for_a_date_in_the_future" answered
 mkdir tsa && mkfifo .hold
