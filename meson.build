@@ -120,6 +120,8 @@ if 'cli' in room_dep
     install_dir: get_option('datadir') / 'icons/hicolor/scalable/apps')
   install_data('data/completion/safelight.bash', rename: 'safelight',
     install_dir: get_option('datadir') / 'bash-completion/completions')
+  install_data('src/record/check.sh', install_dir: get_option('datadir') / 'safelight',
+    install_mode: 'rwxr-xr-x')
   install_data('data/modules/safelight.conf', install_dir: 'lib/modules-load.d')
   configure_file(input: 'data/systemd/safelight-keep.service.in', output: 'safelight-keep.service',
     configuration: { 'BIN': get_option('prefix') / get_option('bindir') },

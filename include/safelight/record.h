@@ -149,6 +149,40 @@ struct sl_record_exported {
 sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
                          struct sl_record_exported *ret, struct sl_err *err);
 
+/* ---- an export, verified ---- */
+
+#define SL_RECORD_SIGNER_TEXT 512u
+
+struct sl_record_verify {
+    const char *folder;
+    const char *roots; /* a file of root certificates (PEM) besides the system's, or NULL */
+};
+struct sl_record_timestamp {
+    int64_t time;                       /* seconds since 1970, as signed */
+    char signer[SL_RECORD_SIGNER_TEXT]; /* the certificate's subject (RFC 2253), printable ASCII */
+};
+enum sl_record_result { SL_RECORD_UNALTERED, SL_RECORD_UNPROVED, SL_RECORD_WRONG };
+struct sl_record_finding {
+    const char *path; /* "1/text", "1/2.jpg", "index.html"; '?' replaces each unusual byte */
+    enum sl_record_result result;
+    const char *reason;    /* "" if it is unaltered; only then are the following members set */
+    const char *statement; /* the signed id of the statement that it belongs to */
+    bool summary;          /* a reviewer wrote it, not the author */
+    const struct sl_record_timestamp *timestamps; /* one for each authority, two at least */
+    size_t timestamp_count;
+};
+typedef sl_rc sl_record_each_finding(void *who, const struct sl_record_finding *finding,
+                                     struct sl_err *err);
+struct sl_record_verified {
+    uint64_t unaltered, unproved, wrong; /* findings */
+    bool incomplete;                     /* the export calls itself so; that is not signed */
+};
+/* Check an export without a home or a network. SL_E_BROKEN: a finding is SL_RECORD_WRONG; *ret is
+ * filled then, too. SL_E_USAGE: no such folder, or job->roots is unusable or inside it. */
+sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
+                       sl_record_each_finding *each, void *who, struct sl_record_verified *ret,
+                       struct sl_err *err);
+
 /* What may have been done, one after the other; NULL past the end. */
 struct sl_record_act {
     const char *word; /* stable: "arrest" */

@@ -7,81 +7,93 @@
 #include "base/say.h"
 #include "cli/record.h"
 
+#define gettext_noop(text) text /* xgettext collects it; it is translated where it is used */
+
+static const char HELP[] = gettext_noop(
+    "keep what was done to people: told on set, sorted abroad\n"
+    "\n"
+    "usage: safelight record page --out FILE [--locker NAME]\n"
+    "       safelight record add [FILE...] [--to LOCKER] [--about ID]\n"
+    "                            [--for trustees|CARD]\n"
+    "       safelight record list\n"
+    "       safelight record show ID [--out DIR]\n"
+    "       safelight record sort ID [--date DAY] [--until DAY] [--act ACT]\n"
+    "                             [--who ALIAS] [--summary FILE] [--heard HOW]\n"
+    "                             [--may WHOM]\n"
+    "       safelight record date\n"
+    "       safelight record export [ID...] --for fund|court --out DIR\n"
+    "       safelight record export [ID...] --for fund|court --to CARD --out FILE\n"
+    "       safelight record export [ID...] --for fund --files --out DIR\n"
+    "       safelight record verify FOLDER [--roots FILE]\n"
+    "\n"
+    "page writes a page for a browser, by which somebody tells what happened, with a\n"
+    "phone or any computer. What they write is sealed for the locker, and they send\n"
+    "it by any messenger. Give the page from hand to hand.\n"
+    "\n"
+    "add tells a locker what happened. Without a FILE it takes what you type, to\n"
+    "Ctrl-D. A FILE is a text (.txt), or any picture, sound or film; or what somebody\n"
+    "sent who wrote in the page for it. With --kit nobody can read it again on this\n"
+    "machine. Write no names: neither whom it happened to, nor who else was there.\n"
+    "Files stay where they are: remove them yourself.\n"
+    "\n"
+    "list, show and sort are for who may read that locker. Where sort is told nothing\n"
+    "it asks; else it changes what is named, and keeps the rest. The first six digits\n"
+    "of an ID suffice. Nothing may be shown to anybody before its author has allowed\n"
+    "it. --may nobody withdraws consent; that succeeds once more than half of the\n"
+    "keepers have the withdrawal. An export needs answers from at least half.\n"
+    "\n"
+    "date has authorities sign, over the network, that what was told exists; they\n"
+    "learn nothing of it. Once a week is enough, and after each event.\n"
+    "\n"
+    "export writes a folder with a page to print, a table, a folder for each text.\n"
+    "For a fund these are summaries; for a court the words of its author, and files.\n"
+    "With a CARD it is one sealed file, which its holder opens in safelight.html, or\n"
+    "with age and tar.\n"
+    "\n"
+    "verify checks that each text and file of an export is unaltered, and shows which\n"
+    "timestamp authorities signed it, and when. It needs no home and no network.\n"
+    "\n"
+    "      --kit FILE      add: on a machine that may only write\n"
+    "      --to LOCKER     add: to this one, where there are several (else `notes`)\n"
+    "      --to CARD       export: seal it to this person\n"
+    "      --for trustees  add: a statement that your trustees can open, only this\n"
+    "      --for CARD      add: only this person can open it\n"
+    "      --for READER    export: fund (a festival and the press, too) or court\n"
+    "      --files         export: a fund gets copies of pictures, film and sound,\n"
+    "                      without metadata, where their author allows it\n"
+    "      --incomplete    export: go on although a withdrawal of consent may be at\n"
+    "                      a keeper that does not answer; the export says so\n"
+    "      --roots FILE    verify: also trust these root certificates (PEM; default\n"
+    "                      $ROOTS). Get them from the authorities, not the export\n"
+    "      --about ID      add: it belongs to what was told before\n"
+    "      --out DIR       show, export, page: write it there; a page has a dull name\n"
+    "      --locker NAME   page: the one that hears them, where there are several\n"
+    "                      (else `notes`)\n"
+    "      --date DAY      sort: when; 2026-05-14, 1405-02-24, or 2026-05\n"
+    "      --until DAY     sort: the last day\n"
+    "      --act ACT       sort: what was done: summons interrogation arrest\n"
+    "                      detention house-arrest raid confiscation passport\n"
+    "                      travel-ban exile threat threat-family\n"
+    "                      threat-colleagues death-threat surveillance torture\n"
+    "                      flogging charge sentence appeal censorship work-banned\n"
+    "                      withdraw defamation work-lost other\n"
+    "      --who ALIAS     sort: to whom; no real name\n"
+    "      --summary FILE  sort: a text that says it without names (- is standard\n"
+    "                      input)\n"
+    "      --heard HOW     sort: whom you have spoken with: self colleague public\n"
+    "                      unheard\n"
+    "      --may WHOM      sort: who may see it, by its author's word: court fund\n"
+    "                      court,fund nobody; and with copies of its files:\n"
+    "                      fund,files court,fund,files\n");
+
 const char *sl_cli_record_page(void)
 {
-    return _("keep what was done to people: told on set, sorted abroad\n"
-             "\n"
-             "usage: safelight record page --out FILE [--locker NAME]\n"
-             "       safelight record add [FILE...] [--to LOCKER] [--about ID]\n"
-             "                            [--for trustees|CARD]\n"
-             "       safelight record list\n"
-             "       safelight record show ID [--out DIR]\n"
-             "       safelight record sort ID [--date DAY] [--until DAY] [--act ACT]\n"
-             "                             [--who ALIAS] [--summary FILE] [--heard HOW]\n"
-             "                             [--may WHOM]\n"
-             "       safelight record date\n"
-             "       safelight record export [ID...] --for fund|court --out DIR\n"
-             "       safelight record export [ID...] --for fund|court --to CARD --out FILE\n"
-             "       safelight record export [ID...] --for fund --files --out DIR\n"
-             "\n"
-             "page writes a page for a browser, by which somebody tells what happened, with a\n"
-             "phone or any computer. What they write is sealed for the locker, and they send\n"
-             "it by any messenger. Give the page from hand to hand.\n"
-             "\n"
-             "add tells a locker what happened. Without a FILE it takes what you type, to\n"
-             "Ctrl-D. A FILE is a text (.txt), or any picture, sound or film; or what somebody\n"
-             "sent who wrote in the page for it. With --kit nobody can read it again on this\n"
-             "machine. Write no names: neither whom it happened to, nor who else was there.\n"
-             "Files stay where they are: remove them yourself.\n"
-             "\n"
-             "list, show and sort are for who may read that locker. Where sort is told nothing\n"
-             "it asks; else it changes what is named, and keeps the rest. The first six digits\n"
-             "of an ID suffice. Nothing may be shown to anybody before its author has allowed\n"
-             "it. --may nobody withdraws consent; that succeeds once more than half of the\n"
-             "keepers have the withdrawal. An export needs answers from at least half.\n"
-             "\n"
-             "date has authorities sign, over the network, that what was told exists; they\n"
-             "learn nothing of it. Once a week is enough, and after each event.\n"
-             "\n"
-             "export writes a folder with a page to print, a table, a folder for each text.\n"
-             "For a fund these are summaries; for a court the words of its author, and files.\n"
-             "With a CARD it is one sealed file, which its holder opens in safelight.html, or\n"
-             "with age and tar.\n"
-             "\n"
-             "      --kit FILE      add: on a machine that may only write\n"
-             "      --to LOCKER     add: to this one, where there are several (else `notes`)\n"
-             "      --to CARD       export: seal it to this person\n"
-             "      --for trustees  add: a statement that your trustees can open, only this\n"
-             "      --for CARD      add: only this person can open it\n"
-             "      --for READER    export: fund (a festival and the press, too) or court\n"
-             "      --files         export: a fund gets copies of pictures, film and sound,\n"
-             "                      without metadata, where their author allows it\n"
-             "      --incomplete    export: go on although a withdrawal of consent may be at\n"
-             "                      a keeper that does not answer; the export says so\n"
-             "      --about ID      add: it belongs to what was told before\n"
-             "      --out DIR       show, export, page: write it there; a page has a dull name\n"
-             "      --locker NAME   page: the one that hears them, where there are several\n"
-             "                      (else `notes`)\n"
-             "      --date DAY      sort: when; 2026-05-14, 1405-02-24, or 2026-05\n"
-             "      --until DAY     sort: the last day\n"
-             "      --act ACT       sort: what was done: summons interrogation arrest\n"
-             "                      detention house-arrest raid confiscation passport\n"
-             "                      travel-ban exile threat threat-family\n"
-             "                      threat-colleagues death-threat surveillance torture\n"
-             "                      flogging charge sentence appeal censorship work-banned\n"
-             "                      withdraw defamation work-lost other\n"
-             "      --who ALIAS     sort: to whom; no real name\n"
-             "      --summary FILE  sort: a text that says it without names (- is standard\n"
-             "                      input)\n"
-             "      --heard HOW     sort: whom you have spoken with: self colleague public\n"
-             "                      unheard\n"
-             "      --may WHOM      sort: who may see it, by its author's word: court fund\n"
-             "                      court,fund nobody; and with copies of its files:\n"
-             "                      fund,files court,fund,files\n");
+    return _(HELP);
 }
 
-enum { WHAT_ADD, WHAT_LIST, WHAT_SHOW, WHAT_SORT, WHAT_EXPORT, WHAT_DATE, WHAT_PAGE };
-static const char *const WHAT[] = { "add", "list", "show", "sort", "export", "date", "page", NULL };
+enum { WHAT_ADD, WHAT_LIST, WHAT_SHOW, WHAT_SORT, WHAT_EXPORT, WHAT_DATE, WHAT_PAGE, WHAT_VERIFY };
+static const char *const WHAT[] = { "add",  "list", "show",   "sort", "export",
+                                    "date", "page", "verify", NULL };
 
 struct listing {
     struct sl_cli_rows rows;
@@ -243,6 +255,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
         { "heard", .word = &w->heard },
         { "summary", .word = &w->summary },
         { "may", .word = &w->may },
+        { "roots", .word = &w->roots },
         { "locker", .word = &w->locker },
         { "files", .yes = &w->files },
         { "incomplete", .yes = &w->incomplete },
@@ -259,6 +272,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_cli_record *w, unsigned *wha
         { w->about, "--about", WHAT_ADD, WHAT_ADD },
         { w->out, "--out", WHAT_SHOW, WHAT_EXPORT },
         { w->locker, "--locker", WHAT_PAGE, WHAT_PAGE },
+        { w->roots, "--roots", WHAT_VERIFY, WHAT_VERIFY },
         { w->reader, "--for", WHAT_ADD, WHAT_EXPORT },
         { w->date, "--date", WHAT_SORT, WHAT_SORT },
         { w->until, "--until", WHAT_SORT, WHAT_SORT },
@@ -289,6 +303,8 @@ sl_rc sl_cli_record(struct sl_cli *c, struct sl_err *err)
         return sl_cli_record_add(c, &w, err);
     if (what == WHAT_EXPORT)
         return hand_out(c, pen, &w, err);
+    if (what == WHAT_VERIFY)
+        return sl_cli_record_verify(c, pen, &w, err);
     if (what == WHAT_PAGE)
         return sl_cli_record_for_page(c, pen, &w, err);
     if (what == WHAT_LIST || what == WHAT_DATE) {

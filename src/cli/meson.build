@@ -27,5 +27,6 @@ sources = files('answer.c', 'args.c', 'bar.c', 'carry.c', 'cmd_acks.c', 'cmd_ali
   'come_back.c', 'elsewhere.c', 'everybody.c', 'find_card.c', 'invitation.c',
   'keepers.c', 'key_words.c', 'line.c', 'meant.c', 'only_key.c', 'order.c', 'out.c', 'panel.c',
   'people.c', 'plan.c', 'question.c', 'raids.c', 'record_add.c', 'record_page.c', 'record_show.c',
-  'record_sort.c', 'release_film.c', 'request_text.c', 'signals.c', 'talk.c', 'text_line.c',
+  'record_sort.c', 'record_verify.c',
+  'release_film.c', 'request_text.c', 'signals.c', 'talk.c', 'text_line.c',
   'tongue.c', 'verbs.c', 'verified.c', 'wrap.c', 'yes.c') + [build_c]

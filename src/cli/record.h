@@ -8,6 +8,7 @@
 
 struct sl_cli_record { /* its words; NULL where they were not said */
     const char *to, *about, *out, *reader, *date, *until, *act, *who, *summary, *heard, *may;
+    const char *roots;  /* verify */
     const char *locker; /* page */
     bool files;         /* export */
     bool incomplete;    /* export */
@@ -25,6 +26,9 @@ sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct 
 /* The page by which somebody tells: record_page.c. */
 sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
                              const struct sl_cli_record *w, struct sl_err *err);
+/* Check an export: record_verify.c. */
+sl_rc sl_cli_record_verify(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_cli_record *w,
+                           struct sl_err *err);
 /* Take what the words say; where they say nothing, ask. */
 sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const char *id,
                          struct sl_err *err);

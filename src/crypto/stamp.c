@@ -10,6 +10,7 @@
 #include <openssl/pem.h>
 #include <openssl/ts.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include "base/say.h"
@@ -181,4 +182,100 @@ sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
     s.time = when;
     *ret = s;
     return SL_OK;
+}
+
+/* ---- replies that a stranger hands over ---- */
+
+/* The caller frees it. NULL: it is malformed. */
+static TS_RESP *decode_reply(struct sl_view reply)
+{
+    const unsigned char *at = reply.at;
+
+    return reply.len <= SL_STAMP_REPLY_MAX ? d2i_TS_RESP(NULL, &at, (long)reply.len) : NULL;
+}
+
+/* The certificate that the only signature names, which `resp` owns; or NULL. */
+static X509 *signing_certificate(TS_RESP *resp)
+{
+    PKCS7 *token = resp != NULL ? TS_RESP_get_token(resp) : NULL;
+    STACK_OF(X509) *signers = token != NULL ? PKCS7_get0_signers(token, NULL, 0) : NULL;
+    X509 *signer = sk_X509_num(signers) == 1 ? sk_X509_value(signers, 0) : NULL;
+
+    sk_X509_free(signers);
+    return signer;
+}
+
+static bool print_name(const X509_NAME *name, char ret[SL_STAMP_SUBJECT_TEXT])
+{
+    AUTO(bio) BIO *out = BIO_new(BIO_s_mem());
+
+    if (out == NULL || X509_NAME_print_ex(out, name, 0, XN_FLAG_RFC2253) < 0)
+        return false;
+    const int len = BIO_read(out, ret, SL_STAMP_SUBJECT_TEXT - 1);
+    ret[len > 0 ? len : 0] = '\0';
+    return true;
+}
+
+/* In UTF-8 and lower case: one name can be encoded in several ways. */
+static bool hash_organization(const X509_NAME *name, uint8_t ret[SL_SHA256_BYTES])
+{
+    int index = X509_NAME_get_index_by_NID(name, NID_organizationName, -1);
+    unsigned char *text = NULL;
+
+    if (index < 0)
+        index = X509_NAME_get_index_by_NID(name, NID_commonName, -1);
+    if (index < 0)
+        return false;
+    const int len =
+        ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(name, index)));
+    for (int i = 0; i < len; i++)
+        if (text[i] >= 'A' && text[i] <= 'Z')
+            text[i] = (unsigned char)(text[i] - 'A' + 'a');
+    if (len > 0)
+        sl_sha256_of((struct sl_view){ text, (size_t)len }, ret);
+    OPENSSL_free(text);
+    return len > 0;
+}
+
+bool sl_stamp_signer_of(struct sl_view reply, struct sl_stamp_signer *ret)
+{
+    AUTO(resp) TS_RESP *resp = decode_reply(reply);
+    const X509 *signer = signing_certificate(resp);
+    char issuer[SL_STAMP_SUBJECT_TEXT];
+
+    const bool good = signer != NULL && print_name(X509_get_subject_name(signer), ret->subject) &&
+                      print_name(X509_get_issuer_name(signer), issuer) &&
+                      hash_organization(X509_get_subject_name(signer), ret->organization) &&
+                      X509_pubkey_digest(signer, EVP_sha256(), ret->key, NULL) == 1;
+    if (good)
+        sl_sha256_of(sl_view_of(issuer), ret->issuer);
+    ERR_clear_error();
+    return good;
+}
+
+bool sl_stamp_same_authority(const struct sl_stamp_signer *a, const struct sl_stamp_signer *b)
+{
+    return memcmp(a->organization, b->organization, sizeof a->organization) == 0 ||
+           memcmp(a->issuer, b->issuer, sizeof a->issuer) == 0 ||
+           memcmp(a->key, b->key, sizeof a->key) == 0;
+}
+
+bool sl_stamp_is_intact(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES])
+{
+    AUTO(resp) TS_RESP *resp = decode_reply(reply);
+    X509 *signer = signing_certificate(resp);
+    X509_STORE *store = X509_STORE_new();
+    time_t when = 0;
+    bool good = false;
+
+    if (signer != NULL && store != NULL && read_time(resp, &when) &&
+        X509_STORE_add_cert(store, signer) == 1 &&
+        X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN) == 1) {
+        X509_VERIFY_PARAM_set_time(X509_STORE_get0_param(store), when);
+        good = verify(resp, hash, NULL, store); /* which frees the store */
+    } else {
+        X509_STORE_free(store);
+    }
+    ERR_clear_error();
+    return good;
 }

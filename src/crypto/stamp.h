@@ -26,3 +26,21 @@ struct sl_stamp {
 sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
                      const uint8_t *nonce, struct sl_view roots, struct sl_stamp *ret,
                      struct sl_err *err);
+
+/* ---- replies that a stranger hands over ---- */
+
+#define SL_STAMP_SUBJECT_TEXT 512u
+
+struct sl_stamp_signer {
+    char subject[SL_STAMP_SUBJECT_TEXT]; /* RFC 2253, printable ASCII */
+    uint8_t organization[SL_SHA256_BYTES], issuer[SL_SHA256_BYTES],
+        key[SL_SHA256_BYTES]; /* hashes */
+};
+/* Describe the certificate that the reply's signature names. It is the real signer only if
+ * sl_stamp_check() accepts the reply. False: the reply is malformed. */
+bool sl_stamp_signer_of(struct sl_view reply, struct sl_stamp_signer *ret);
+/* Two certificates belong to one authority if they share the organization, issuer or key. */
+bool sl_stamp_same_authority(const struct sl_stamp_signer *a, const struct sl_stamp_signer *b);
+/* Whether the reply would be valid for this hash if its signer were trusted. Anybody can make such
+ * a reply: this only distinguishes a missing root from an altered reply. */
+bool sl_stamp_is_intact(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES]);

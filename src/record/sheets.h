@@ -21,7 +21,7 @@ struct sl_sheets {
     bool court;      /* the author's words and files; else summaries, and copies without metadata */
     bool incomplete; /* a withdrawal of consent may be unseen */
 };
-/* Where the folders of files lie. No authority has dated a copy: check.sh does not look there. */
+/* Where the folders of files lie. No authority has dated a copy: it is listed as unproved. */
 #define SL_SHEET_FILES(court) ((court) ? "" : "copies/")
 sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err);
 sl_rc sl_sheet_incomplete(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err);

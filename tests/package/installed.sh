@@ -28,7 +28,7 @@ apt-get -y -q install --no-install-recommends ffmpeg >"$older/log" 2>&1 </dev/nu
 that "package__has_all_else_that_the_rehearsal_needs" safelight rehearse --clip-mb 20
 brought() {
     for file in applications/safelight.desktop bash-completion/completions/safelight \
-        mime/packages/safelight.xml icons/hicolor/scalable/apps/safelight.svg \
+        mime/packages/safelight.xml icons/hicolor/scalable/apps/safelight.svg safelight/check.sh \
         doc/safelight/docs/trustee.md doc/safelight/docs/fa/trustee.md \
         locale/fa/LC_MESSAGES/safelight.mo man/man1/safelight.1.gz \
         man/man1/safelight-offload.1.gz; do

@@ -29,7 +29,7 @@ FREELY = {"mina": "I have read the script. I take part freely.",
           "sara": "What I may say otherwise in custody is not my will."}
 SUMMONS, RAID = "امروز احضاریه آمد.", "They took two disks."
 DENIAL, PLACE = "On television: I never knew the script.", "Darband"
-TOOLS = "sh openssl tail head od tr sed grep sort awk cat date dirname realpath"  # of a court
+TOOLS = "sh openssl cat cmp cut dd dirname grep mkdir od rm sed sort tail tr wc"  # of a court
 
 
 class Year(Case):

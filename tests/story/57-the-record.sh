@@ -157,7 +157,7 @@ right() { checks court >.checked && is "$(grep -c ': unaltered' .checked)" 3 &&
 that "  check.sh__says_since_when" right
 that "  but_not_where_nobody_knows_them" fails 1 "nobody whom this machine knows" sh court/check.sh
 altered() { # one bit of each file that is checked
-    find court -type f ! -name '*.html' ! -name '*.csv' ! -name check.sh >.files
+    find court -type f ! -name '*.html' ! -name '*.csv' ! -name check.sh ! -name '*.pem' >.files
     while read -r file; do
         rm -rf other && cp -r court other &&
             flip "other/${file#court/}" $(($(stat -c %s "$file") / 2))
@@ -178,12 +178,11 @@ that "  a_file_that_was_taken_out" forged 'rm ./*/1.ogg'
 that "  a_folder_with_nothing_in_it" forged 'rm -r [0-9]*'
 one_signature_twice() {
     rm -rf other && cp -r court other && cp other/dates/1/1.tsr other/dates/1/2.tsr &&
-        says "one authority alone" checks other
+        fails 1 "one authority alone" checks other
 }
 that "  and_one_authority_that_stands_there_twice" one_signature_twice
 from_the_project() { env ROOTS=tsa/root.pem sh "$SL_SOURCE/src/record/check.sh" court; }
 that "the_projects_own_script__checks_a_folder" from_the_project
-that "  in_23_lines" is "$(wc -l <court/check.sh)" 23
 for_a_lawyer() { # a second export: sealed, and the same
     abroad record export --for court --to eve.card --out case.age &&
         "$SAFELIGHT" unseal -i homes/eve/identity.txt case.age -o case.tar && mkdir lawyer &&
@@ -249,9 +248,12 @@ in_court() {
         checks june >.checked && is "$(grep -c 'exists since' .checked)" 2
 }
 that "a_court__finds_it_older_than_the_denial" in_court
+verifies() { "$SAFELIGHT" record verify "$1" --roots tsa/root.pem; }
+that "  and_so_does_record_verify" is "$(verifies june | sort)" "$(sort .checked)"
 for at in 0 40 100 300 370; do
     rm -rf other && cp -r june other && flip other/1/text.entry $at
     that "  but_not_with_byte_${at}_altered" fails 1 WRONG checks other
+    that "    nor_does_record_verify" fails 4 WRONG verifies other
 done
 
 fits_a_sheet() { # A4 has 72 lines of 110 letters, at 9 points

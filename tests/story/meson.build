@@ -30,6 +30,7 @@ foreach story, suites : {
   '53-lists': ['story', 'journey'],
   '56-clear': ['story', 'once'],
   '57-the-record': ['story', 'once'],
+  '57-verify-an-export': ['story', 'once'],
   '57-withdrawn-consent': ['story', 'once'],
   '58-one-clip': ['story', 'once'],
   '59-proxies': ['story', 'once'],

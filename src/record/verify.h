@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The parts of `record verify`. It applies the same rules as check.sh, in the same three steps:
+ * the names in the export, its pages of dates, its texts and files (docs/format/dated.md).
+ */
+#pragma once
+
+#include <safelight/record.h>
+
+#include "base/os.h"
+#include "crypto/stamp.h"
+#include "format/dated.h"
+#include "format/telling.h"
+
+#define SL_EXPORT_ITEM_TEXT   24u  /* "123456.extension" with NUL */
+#define SL_EXPORT_PATH_TEXT   64u  /* any valid path with NUL */
+#define SL_EXPORT_ENTRY_BYTES 384u /* of NAME.entry */
+
+/* ---- verify_format.c: decoders of untrusted bytes, without I/O ---- */
+
+enum sl_export_kind {
+    SL_EXPORT_PAGE,      /* the folder dates/N */
+    SL_EXPORT_REPLY,     /* dates/N/K.tsr */
+    SL_EXPORT_STATEMENT, /* the folder N */
+    SL_EXPORT_ITEM,      /* a text or file in it, or a part of its proof */
+    SL_EXPORT_OTHER,     /* another folder, or page.txt */
+    SL_EXPORT_UNSIGNED,
+    SL_EXPORT_ROOT,
+    SL_EXPORT_INCOMPLETE,
+    SL_EXPORT_UNKNOWN,
+};
+struct sl_export_name {
+    enum sl_export_kind kind;
+    unsigned number, index;         /* N, and K or the number of a file; 0 for a text */
+    char item[SL_EXPORT_ITEM_TEXT]; /* "text", "1.jpg" */
+};
+/* What a path from the top of an export is, by the fixed pattern of names. */
+struct sl_export_name sl_export_name_of(const char *path, bool folder);
+
+bool sl_export_is_page(struct sl_view page);
+/* `page` must have passed sl_export_is_page(). */
+bool sl_export_page_has(struct sl_view page, const uint8_t line[SL_SHA256_BYTES]);
+
+struct sl_export_proof {
+    struct sl_telling says;
+    bool is_file, is_summary;
+    char statement[SL_RECORD_ID_TEXT];
+    uint8_t hash[SL_SHA256_BYTES]; /* DATED-3 */
+    uint8_t line[SL_SHA256_BYTES]; /* the one that dates it: the same, or DATED-2 */
+};
+/* Decode NAME.bin, and NAME.entry unless that is NULL. Views of *ret point into `bin`. False: one
+ * is malformed, or they do not belong together. */
+bool sl_export_proof_read(struct sl_view bin, const struct sl_view *entry,
+                          struct sl_export_proof *ret);
+
+/* ---- one run ---- */
+
+struct sl_export_page {
+    unsigned number;
+    struct sl_buf lines; /* empty where page.txt is missing or malformed */
+    bool used;
+    size_t count; /* of different authorities */
+    struct sl_record_timestamp by[SL_DATED_PROOFS_MAX];
+};
+
+struct sl_verifying {
+    struct sl *sl;
+    struct sl_fd top;
+    struct sl_buf roots;
+    struct stat roots_file; /* st_mode 0: there is none */
+    sl_record_each_finding *each;
+    void *who;
+    struct sl_record_verified *result;
+    struct sl_export_name *names; /* sorted: each page or statement, then what it holds */
+    size_t name_count, name_room;
+    struct sl_export_page *pages;
+    size_t page_count, page_room;
+};
+
+/* ---- verify_folder.c: step 1, and what all steps share ---- */
+
+/* Fill v->names, and report every file that is unsigned or does not belong in an export. */
+sl_rc sl_verify_names(struct sl_verifying *v, struct sl_err *err);
+/* A descriptor of a regular file of the export, or -1. It neither follows a link nor waits. */
+int sl_verify_open(const struct sl_verifying *v, const char *path);
+/* Append a whole file to *ret. SL_E_MISSING: no such regular file; SL_E_BROKEN: it is larger than
+ * the limit of *ret. Neither of the two fills *err. */
+sl_rc sl_verify_read(const struct sl_verifying *v, const char *path, struct sl_buf *ret,
+                     struct sl_err *err);
+sl_rc sl_verify_wrong(struct sl_verifying *v, const char *path, const char *reason,
+                      struct sl_err *err);
+sl_rc sl_verify_unproved(struct sl_verifying *v, const char *path, const char *reason,
+                         struct sl_err *err);
+/* Report a gap between *last and `number`, and advance *last. */
+sl_rc sl_verify_follows(struct sl_verifying *v, unsigned *last, unsigned number, const char *path,
+                        struct sl_err *err);
+
+/* ---- verify_dates.c: step 2 ---- */
+
+/* Fill v->pages with who has signed each, and when. */
+sl_rc sl_verify_pages(struct sl_verifying *v, struct sl_err *err);
