@@ -17,6 +17,10 @@
 /* Every copy has it, and so has the folder: 2000-01-01, which FAT can write, too. */
 #define DATE 946684800
 
+_Static_assert(sizeof((struct sl_scrubbed_file){ 0 }.notes) ==
+                   sizeof((struct sl_media_scrub){ 0 }.notes),
+               "notes are copied whole");
+
 struct scrubbing {
     struct sl *sl;
     const struct sl_scrub *job;
@@ -151,10 +155,11 @@ static sl_rc copy_one(struct scrubbing *s, struct sl_scrubbed_file *one, struct 
 {
     SL_AUTO_FD file = { sl_os_of(s->sl), -1 };
     char path[SL_PATH_MAX + 1], name[sizeof one->name];
+    const struct sl_media_choice choice = { s->job->picture_track, s->job->sound_track };
     struct sl_media_scrub what;
 
     SL_TRY(open_file(s, one->file, &file, err));
-    SL_TRY(sl_media_scrub_look(file.os, &s->voice, file.fd, &what, err));
+    SL_TRY(sl_media_scrub_look(file.os, &s->voice, file.fd, choice, &what, err));
     (void)snprintf(name, sizeof name, "%zu.%s", s->ret->made + 1, sl_media_ending(what.kind));
     if ((size_t)snprintf(path, sizeof path, "%s/%s", s->job->out, name) >= sizeof path)
         return sl_fail(err, SL_E_USAGE, _("the name of the folder is too long"));
@@ -170,6 +175,8 @@ static sl_rc copy_one(struct scrubbing *s, struct sl_scrubbed_file *one, struct 
     one->kind = kind_word(what.kind);
     one->bytes = s->out_bytes;
     one->frames = what.kind == SL_MEDIA_FILM ? what.look.frames : 0;
+    one->sound = what.sound;
+    memcpy(one->notes, what.notes, sizeof one->notes);
     memcpy(one->name, name, sizeof name);
     return SL_OK;
 }

@@ -3,6 +3,7 @@
  * safelight scrub: copies without metadata, and what stays in them all the same.
  */
 #include <safelight/scrub.h>
+#include <string.h>
 
 #include "base/say.h"
 #include "cli/cmd.h"
@@ -11,7 +12,7 @@ const char *sl_cli_scrub_page(void)
 {
     return _("copy pictures, film and sound without their metadata\n"
              "\n"
-             "usage: safelight scrub FILE... --out DIR [--dry-run]\n"
+             "usage: safelight scrub FILE... --out DIR [--picture N] [--sound N] [--dry-run]\n"
              "\n"
              "Place, time, camera, serial numbers, comments and names are not in the copies.\n"
              "Each file is decoded and encoded again, and nothing else of it is taken over.\n"
@@ -22,10 +23,16 @@ const char *sl_cli_scrub_page(void)
              "What is seen and heard stays: faces, voices, papers, the hum of the mains, the\n"
              "pattern of the camera's sensor. Look and listen before you show a copy.\n"
              "\n"
+             "A copy has what a player shows and plays: no track that is switched off, and\n"
+             "nothing that is cropped, cut or transparent. If it is unclear which track\n"
+             "plays, the file is refused and its tracks are listed for you to choose from.\n"
+             "\n"
              "A PDF or an office file has no copy; it says what to do instead. It takes ffmpeg\n"
-             "and bubblewrap.\n"
+             "and bubblewrap, and for HEIC pictures heif-convert (libheif-examples).\n"
              "\n"
              "      --out DIR     where the copies go: a new folder, or an empty one\n"
+             "      --picture N   copy picture track N of each film, counted from 1; or none\n"
+             "      --sound N     copy sound track N, counted from 1; or none\n"
              "      --dry-run     say what would be copied; write nothing\n");
 }
 
@@ -44,6 +51,8 @@ static void print(struct sl_cli_out *o, const struct sl_scrubbed_file *f, bool d
         sl_cli_print(o, _("would copy '%s': %s\n"), file.text, f->name);
     else
         sl_cli_print(o, _("'%s': %s (%s)\n"), file.text, f->name, sl_amount_of(f->bytes).text);
+    for (size_t i = 0; i < sizeof f->notes / sizeof *f->notes && f->notes[i][0] != '\0'; i++)
+        sl_cli_warn(o, "'%s': %s", file.text, f->notes[i]);
 }
 
 static sl_rc show(void *who, const struct sl_scrubbed_file *f, struct sl_err *err)
@@ -60,6 +69,11 @@ static sl_rc show(void *who, const struct sl_scrubbed_file *f, struct sl_err *er
     sl_json_u64(pen, "bytes", f->bytes);
     sl_json_u64(pen, "frames", f->frames);
     sl_cli_pen_say(pen, "why_not", f->why_not);
+    sl_json_bool(pen, "sound", f->sound);
+    sl_json_array(pen, "notes");
+    for (size_t i = 0; i < sizeof f->notes / sizeof *f->notes && f->notes[i][0] != '\0'; i++)
+        sl_cli_pen_say(pen, NULL, f->notes[i]);
+    sl_json_end(pen);
     sl_json_end(pen);
     return sl_cli_drain(s->rows.out, err);
 }
@@ -78,19 +92,39 @@ static void say_what_stays(struct sl_cli_out *o, struct sl_json_pen *pen)
     sl_json_end(pen);
 }
 
+static sl_rc read_track(const char *option, const char *value, unsigned *ret, struct sl_err *err)
+{
+    if (value == NULL)
+        return SL_OK;
+    uint64_t number = sl_view_number(sl_view_of(value));
+    if (strcmp(value, "none") == 0)
+        *ret = SL_SCRUB_NO_TRACK;
+    else if (number >= 1 && number < SL_SCRUB_NO_TRACK)
+        *ret = (unsigned)number;
+    else
+        return sl_fail(err, SL_E_USAGE, _("%s takes a track number from 1, or none, not '%s'"),
+                       option, sl_cli_show(value).text);
+    return SL_OK;
+}
+
 sl_rc sl_cli_scrub(struct sl_cli *c, struct sl_err *err)
 {
     struct scrubbed s = { .rows = { .out = &c->out } };
     struct sl_scrubbed done = { 0 };
     struct sl_scrub job = { 0 };
+    const char *picture = NULL, *sound = NULL;
     const struct sl_cli_option own[] = {
         { "out", .word = &job.out },
+        { "picture", .word = &picture },
+        { "sound", .word = &sound },
         { "dry-run", .yes = &job.dry_run },
         { 0 },
     };
 
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_all_words(c, "FILE...", &job.files, &job.file_count, err));
+    SL_TRY(read_track("--picture", picture, &job.picture_track, err));
+    SL_TRY(read_track("--sound", sound, &job.sound_track, err));
     s.dry_run = job.dry_run;
     s.rows.pen = sl_cli_pen(&c->out, "scrub");
     sl_json_array(s.rows.pen, "files");

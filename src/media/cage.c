@@ -41,13 +41,15 @@ static const char *const WALLS[] = { "bwrap",
                                      "/etc/alternatives",
                                      "/etc/alternatives" };
 static const char *const CLIP[] = { "--ro-bind", "/proc/self/fd/3", SL_CAGE_CLIP };
+static const char *const SCRATCH[] = { "--size", "1073741824", "--tmpfs", SL_CAGE_SCRATCH };
 static const char *const DOOR[] = { "--remount-ro",  "/",  "--chdir", "/",
                                     "/usr/bin/nice", "-n", "10",      "/usr/bin/prlimit",
                                     MEMORY,          FILES };
 
 struct words {
-    const char *at[sizeof WALLS / sizeof *WALLS + sizeof CLIP / sizeof *CLIP +
-                   sizeof DOOR / sizeof *DOOR + SL_CAGE_ARGS + 2];
+    const char
+        *at[sizeof WALLS / sizeof *WALLS + sizeof CLIP / sizeof *CLIP +
+            sizeof SCRATCH / sizeof *SCRATCH + sizeof DOOR / sizeof *DOOR + SL_CAGE_ARGS + 5];
     size_t count;
 };
 
@@ -59,12 +61,13 @@ static void add(struct words *w, const char *const *more, size_t count)
     w->count += count;
 }
 
-static int start(const struct sl_os *os, const char *program, const char *const *args, int clip,
-                 struct sl_child *ret)
+/* `script` is NULL, or `program` is the shell that runs it. */
+static int start(const struct sl_os *os, const char *program, const char *script,
+                 const char *const *args, int clip, struct sl_child *ret)
 {
     struct words w = { .count = 0 };
     char path[64];
-    const char *what = path;
+    const char *const command[] = { path, "-c", script, program };
     size_t count = 0;
 
     (void)snprintf(path, sizeof path, "/usr/bin/%s", program);
@@ -73,8 +76,10 @@ static int start(const struct sl_os *os, const char *program, const char *const 
     add(&w, WALLS, sizeof WALLS / sizeof *WALLS);
     if (clip >= 0)
         add(&w, CLIP, sizeof CLIP / sizeof *CLIP);
+    if (script != NULL)
+        add(&w, SCRATCH, sizeof SCRATCH / sizeof *SCRATCH);
     add(&w, DOOR, sizeof DOOR / sizeof *DOOR);
-    add(&w, &what, 1);
+    add(&w, command, script != NULL ? 4 : 1);
     add(&w, args, count);
     w.at[w.count] = NULL;
     const struct sl_os_start how = {
@@ -86,7 +91,15 @@ static int start(const struct sl_os *os, const char *program, const char *const 
 sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *const *args, int clip,
                     struct sl_child *ret, struct sl_err *err)
 {
-    return start(os, program, args, clip, ret) == 0
+    return start(os, program, NULL, args, clip, ret) == 0
+               ? SL_OK
+               : sl_fail_errno(err, _("cannot start the program that looks into clips"));
+}
+
+sl_rc sl_cage_start_script(const struct sl_os *os, const char *script, const char *const *args,
+                           int clip, struct sl_child *ret, struct sl_err *err)
+{
+    return start(os, "sh", script, args, clip, ret) == 0
                ? SL_OK
                : sl_fail_errno(err, _("cannot start the program that looks into clips"));
 }
@@ -96,7 +109,7 @@ static int status_of(const struct sl_os *os, const char *program, const char *co
     SL_AUTO_CHILD c = { 0 };
     char some[512];
 
-    if (start(os, program, args, -1, &c) != 0)
+    if (start(os, program, NULL, args, -1, &c) != 0)
         return -1;
     while (os->read(os->self, c.is.out, some, sizeof some) > 0) {
     }

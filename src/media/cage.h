@@ -3,7 +3,7 @@
  * The cage: whoever looks into a clip does it from here. FFmpeg decodes what strangers may have
  * made, in a hundred formats; so it runs as a process of its own, without network, home, /proc or
  * any file but the clip, which it can only read, and with limits. What it finds comes through a
- * pipe: it can write nowhere.
+ * pipe: it can write to no disk.
  */
 #pragma once
 
@@ -31,6 +31,12 @@ const char *sl_cage_words(enum sl_cage_trouble trouble);
 /* Start "ffmpeg" or "ffprobe" with these arguments (ended by NULL, SL_CAGE_ARGS at most), its
  * output in ret->is.out. `clip` is a descriptor of the file, O_PATH is enough. It dies with the
  * thread that started it. */
-#define SL_CAGE_ARGS 80u
+#define SL_CAGE_ARGS 96u
 sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *const *args, int clip,
                     struct sl_child *ret, struct sl_err *err);
+
+/* The same for a shell script, which must be a constant; `args` become "$@". Its programs can pass
+ * files to each other in SL_CAGE_SCRATCH, a folder in memory that vanishes with the sandbox. */
+#define SL_CAGE_SCRATCH "/scratch"
+sl_rc sl_cage_start_script(const struct sl_os *os, const char *script, const char *const *args,
+                           int clip, struct sl_child *ret, struct sl_err *err);

@@ -12,6 +12,13 @@
  * the clip. SL_E_CANCELLED as soon as `voice` says so. */
 sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char *program, int clip,
                 const char *const *args, struct sl_buf *ret, struct sl_err *err);
+/* The same, of a program that was started already. */
+sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct sl_child *child,
+                    struct sl_buf *ret, struct sl_err *err);
+
+/* sl_media_look() for one stream, given by its index; NULL: for all. */
+sl_rc media_look_at(const struct sl_os *os, const struct sl_voice *voice, int clip,
+                    const char *stream, struct sl_media_look *ret, struct sl_err *err);
 
 struct media_making {
     const struct sl_os *os;

@@ -164,33 +164,42 @@ void sl_media_read(struct sl_view told, struct sl_media_look *ret)
 
 /* ---- asking ---- */
 
-sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char *program, int clip,
-                const char *const *args, struct sl_buf *ret, struct sl_err *err)
+sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct sl_child *child,
+                    struct sl_buf *ret, struct sl_err *err)
 {
-    SL_AUTO_CHILD c = { 0 };
     uint8_t piece[4096];
     ssize_t got = 1;
     unsigned quiet = 0;
 
-    SL_TRY(sl_cage_start(os, program, args, clip, &c, err));
     while (got > 0) {
         SL_TRY(sl_voice_go_on(voice, err));
-        int ready = os->ready(os->self, c.is.out, false, LOOK_MS);
+        int ready = os->ready(os->self, child->is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > WAIT_MS)
             return sl_fail(err, SL_E_BROKEN, _("it takes too long to look into it"));
         if (ready == 0)
             continue;
-        got = os->read(os->self, c.is.out, piece, sizeof piece);
+        got = os->read(os->self, child->is.out, piece, sizeof piece);
         if (got > 0)
             SL_TRY(sl_buf_put(ret, (struct sl_view){ piece, (size_t)got }, err));
     }
-    return sl_child_wait(&c, END_MS) == 0 ? SL_OK
-                                          : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
+    return sl_child_wait(child, END_MS) == 0
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
+}
+
+sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char *program, int clip,
+                const char *const *args, struct sl_buf *ret, struct sl_err *err)
+{
+    SL_AUTO_CHILD c = { 0 };
+
+    SL_TRY(sl_cage_start(os, program, args, clip, &c, err));
+    return media_collect(os, voice, &c, ret, err);
 }
 
 static sl_rc ask_what(const struct sl_os *os, const struct sl_voice *voice, int clip,
-                      const char *formats, struct sl_media_look *ret, struct sl_err *err)
+                      const char *formats, const char *stream, struct sl_media_look *ret,
+                      struct sl_err *err)
 {
     static const char entries[] =
         "stream=index,codec_name,codec_type,width,height,r_frame_rate,time_base,duration_ts,"
@@ -207,6 +216,8 @@ static sl_rc ask_what(const struct sl_os *os, const struct sl_voice *voice, int 
                                  "-of",
                                  "default=nw=1",
                                  SL_CAGE_CLIP,
+                                 stream != NULL ? "-select_streams" : NULL,
+                                 stream,
                                  NULL };
     SL_AUTO_CLEAR(buf) told = sl_buf_upto(SL_MEDIA_TOLD_MAX);
 
@@ -218,13 +229,13 @@ static sl_rc ask_what(const struct sl_os *os, const struct sl_voice *voice, int 
 sl_rc sl_media_glance(const struct sl_os *os, const struct sl_voice *voice, int clip,
                       struct sl_media_look *ret, struct sl_err *err)
 {
-    return ask_what(os, voice, clip, SL_MEDIA_CAMERAS ",wav", ret, err);
+    return ask_what(os, voice, clip, SL_MEDIA_CAMERAS ",wav", NULL, ret, err);
 }
 
-sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int clip,
-                    struct sl_media_look *ret, struct sl_err *err)
+sl_rc media_look_at(const struct sl_os *os, const struct sl_voice *voice, int clip,
+                    const char *stream, struct sl_media_look *ret, struct sl_err *err)
 {
-    static const char *const count[] = {
+    const char *const count[] = {
         "-v",
         "quiet",
         "-protocol_whitelist",
@@ -232,7 +243,7 @@ sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int cl
         SL_MEDIA_FORMATS,
         "-count_packets",
         "-select_streams",
-        "v:0",
+        stream != NULL ? stream : "v:0",
         "-show_entries",
         "stream=index,codec_name,codec_type,field_order,width,height,nb_read_packets",
         "-of",
@@ -243,7 +254,7 @@ sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int cl
     SL_AUTO_CLEAR(buf) counted = sl_buf_upto(4096);
     struct sl_media_look look, pictures;
 
-    SL_TRY(ask_what(os, voice, clip, SL_MEDIA_CAMERAS, &look, err));
+    SL_TRY(ask_what(os, voice, clip, SL_MEDIA_CAMERAS, stream, &look, err));
     if (look.film && look.frames == 0) {
         SL_TRY(media_ask(os, voice, "ffprobe", clip, count, &counted, err));
         sl_media_read(sl_buf_view(&counted), &pictures);
@@ -252,4 +263,10 @@ sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int cl
     }
     *ret = look;
     return SL_OK;
+}
+
+sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int clip,
+                    struct sl_media_look *ret, struct sl_err *err)
+{
+    return media_look_at(os, voice, clip, NULL, ret, err);
 }

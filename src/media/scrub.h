@@ -5,23 +5,51 @@
  */
 #pragma once
 
+#include <limits.h>
+
+#include "media/headers.h"
 #include "media/media.h"
 
 enum sl_media_kind { SL_MEDIA_PHOTO, SL_MEDIA_DRAWING, SL_MEDIA_FILM, SL_MEDIA_SOUND };
 
+/* Tracks that the user chose, each counted from 1 within its kind. 0: the one that players take. */
+#define SL_MEDIA_NO_TRACK UINT_MAX
+struct sl_media_choice {
+    unsigned picture, sound;
+};
+
+#define SL_MEDIA_NOTES 3u
+
+/* How a file is to be copied. */
 struct sl_media_scrub {
     enum sl_media_kind kind;
-    unsigned channels; /* of its first sound track */
+    /* A still picture. */
+    bool tiff;
+    bool jpeg;            /* ffmpeg applies its orientation */
+    unsigned orientation; /* of any other: Exif's 1 to 8; 0: none */
+    char decoded[48];     /* HEIC: the path of its primary image in the sandbox; else "" */
+    /* Film. */
+    unsigned picture_stream;
     struct sl_media_look look;
+    struct media_crop crop; /* of the upright picture */
+    bool alpha;
+    const char *decoder; /* NULL: ffmpeg's default */
+    /* Sound, alone or with film. */
+    bool sound;
+    unsigned sound_stream, channels;
+    /* What the copy leaves out. The user has to be told. */
+    char notes[SL_MEDIA_NOTES][400];
+    size_t note_count;
 };
 
 /* "jpg", "png", "mp4", "m4a": what a copy is. */
 const char *sl_media_ending(enum sl_media_kind kind);
 
-/* What `file`, open for reading, is. SL_E_USAGE: nothing that can be copied so, and the sentence
- * says what to do instead. SL_E_BROKEN: ffmpeg cannot read it. */
+/* What `file`, open for reading, is. SL_E_USAGE: it cannot be copied, or a track has to be chosen,
+ * and the message says what to do. SL_E_BROKEN: ffmpeg cannot read it. */
 sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_voice *voice, int file,
-                          struct sl_media_scrub *ret, struct sl_err *err);
+                          struct sl_media_choice choice, struct sl_media_scrub *ret,
+                          struct sl_err *err);
 
 /* The copy, into `to`: its picture upright, one sound track, and no time. `watch` may be NULL. As
  * sl_media_copy() where it fails. */

@@ -78,7 +78,8 @@ static sl_rc scrub(struct copying *c, const struct sl_voice *voice, struct sl_me
     const struct sl_os *os = sl_os_of(c->sl);
     const struct sl_media_sink to = { c, put, patch };
 
-    SL_TRY(sl_media_scrub_look(os, voice, c->original.fd, what, err));
+    SL_TRY(
+        sl_media_scrub_look(os, voice, c->original.fd, (struct sl_media_choice){ 0 }, what, err));
     SL_TRY(sl_story_make(&c->room, "", &c->copy.fd, err));
     SL_TRY(sl_media_scrub_copy(os, voice, c->original.fd, what, &to, NULL, err));
     errno = c->trouble;
@@ -119,8 +120,8 @@ sl_rc sl_account_copy(struct sl_archive *a, const struct sl_told *file, const st
 
     SL_TRY(fetch(&c, a, file, err));
     sl_rc rc = scrub(&c, &a->open.voice, &what, &why);
+    struct sl_view name = sl_telling_word(&file->says, "name");
     if (rc == SL_E_USAGE || rc == SL_E_BROKEN) {
-        struct sl_view name = sl_telling_word(&file->says, "name");
         sl_tell(sl, SL_SAY_WARNING, _("'%.*s' of %.12s has no copy, and stays here: %s"),
                 (int)name.len, (const char *)name.at, (const char *)file->about.at, why.text);
         *ret = made;
@@ -128,6 +129,9 @@ sl_rc sl_account_copy(struct sl_archive *a, const struct sl_told *file, const st
     }
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", why.text);
+    for (size_t i = 0; i < what.note_count; i++)
+        sl_tell(sl, SL_SAY_WARNING, _("'%.*s' of %.12s: %s"), (int)name.len, (const char *)name.at,
+                (const char *)file->about.at, what.notes[i]);
     made.bytes = c.bytes;
     (void)snprintf(made.name, sizeof made.name, "%u.%s", to->number, sl_media_ending(what.kind));
     (void)snprintf(path, sizeof path, "%s/%s", to->folder, made.name);

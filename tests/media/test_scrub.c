@@ -80,7 +80,7 @@ static sl_rc scrub(const char *name, struct sl_media_scrub *ret)
     int fd = open(clip_path(name), O_RDONLY | O_CLOEXEC);
 
     CHECK(fd >= 0);
-    sl_rc rc = sl_media_scrub_look(os, &voice, fd, ret, NULL);
+    sl_rc rc = sl_media_scrub_look(os, &voice, fd, (struct sl_media_choice){ 0 }, ret, NULL);
     if (rc == SL_OK)
         rc = sl_media_scrub_copy(os, &voice, fd, ret, &to, NULL, NULL);
     if (rc == SL_OK)
@@ -109,7 +109,7 @@ static void make_films(void)
         "-metadata location=+35.7+051.4/ -metadata serial=" PLANTED " -metadata comment=" PLANTED
         " -metadata:s:v handler_name=" PLANTED " -movflags use_metadata_tags -y tags.mov");
     run("printf '" PLANTED " 35.7N 51.4E' >place.txt && "
-        "ffmpeg -v error " PICTURES SOUND SOUND "-f data -i place.txt -map 0 -map 1 -map 2 -map 3 "
+        "ffmpeg -v error " PICTURES SOUND "-f data -i place.txt -map 0 -map 1 -map 2 "
         "-c:v libx264 -bsf:v "
         "h264_metadata=sei_user_data=086f3693-b7b3-4f2c-9653-21492feee5b8+" PLANTED " -y track.ts");
 }

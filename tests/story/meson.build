@@ -105,5 +105,7 @@ foreach story, suites : {
     env: { 'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
            'MALLOC_PERTURB_': '0' })
 endforeach
+test('story scrub-hidden', find_program('scrub_hidden.py'), args: [safelight],
+  suite: ['story', 'once'], protocol: 'tap', timeout: 600)
 test('story common-options', find_program('common_options.py'), args: [safelight],
   suite: ['story', 'once'], protocol: 'tap', timeout: 600)

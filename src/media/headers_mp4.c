@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Reads the track headers of an MP4 or MOV file (ISO/IEC 14496-12). See headers.h.
+ */
+#include "base/own.h"
+#include "media/headers.h"
+#include "media/mp4_inside.h"
+
+#define MOOV_MAX           ((size_t)1 << 30)
+#define VISUAL_ENTRY_BYTES 78u /* fixed fields before the boxes of a sample entry */
+
+/* The body of the first such box; empty if there is none. */
+static struct sl_view child(struct sl_view parent, uint32_t type)
+{
+    struct sl_cur c = sl_cur_over(parent);
+    struct mp4_box box;
+
+    while (mp4_next(&c, &box))
+        if (box.type == type)
+            return box.body;
+    return (struct sl_view){ parent.at, 0 };
+}
+
+static uint16_t read_u16(struct sl_cur *c)
+{
+    return __builtin_bswap16(sl_cur_u16(c));
+}
+
+/* A time or duration, whose size depends on the version of its box. */
+static uint64_t read_time(struct sl_cur *c, bool wide)
+{
+    return wide ? __builtin_bswap64(sl_cur_u64(c)) : mp4_u32(c);
+}
+
+static double read_fraction(struct sl_cur *c)
+{
+    int32_t numerator = (int32_t)mp4_u32(c);
+    uint32_t denominator = mp4_u32(c);
+
+    return denominator > 0 ? (double)numerator / denominator : 0;
+}
+
+/* Ticks a second, from `mvhd` or `mdhd`; never 0. */
+static uint32_t timescale(struct sl_view header)
+{
+    struct sl_cur c = sl_cur_over(header);
+
+    (void)sl_cur_take(&c, mp4_u32(&c) >> 24 == 1 ? 16 : 8);
+    uint32_t scale = mp4_u32(&c);
+    return scale > 0 ? scale : 1;
+}
+
+static void read_tkhd(struct sl_view tkhd, struct media_track_header *t)
+{
+    struct sl_cur c = sl_cur_over(tkhd);
+    uint32_t flags = mp4_u32(&c);
+    bool wide = flags >> 24 == 1;
+
+    (void)sl_cur_take(&c, wide ? 16 : 8);
+    t->id = mp4_u32(&c);
+    (void)sl_cur_take(&c, wide ? 24 : 20);
+    uint16_t volume = read_u16(&c);
+    t->off = (flags & 1) == 0 || (t->sound && volume == 0);
+}
+
+static void read_edits(struct sl_view elst, uint32_t movie_scale, uint32_t track_scale,
+                       struct media_track_header *t)
+{
+    struct sl_cur c = sl_cur_over(elst);
+    bool wide = mp4_u32(&c) >> 24 == 1;
+
+    for (uint32_t left = mp4_u32(&c); left > 0 && !c.spoilt; left--) {
+        uint64_t duration = read_time(&c, wide), start = read_time(&c, wide);
+        (void)mp4_u32(&c);
+        if (start == (wide ? UINT64_MAX : UINT32_MAX)) /* a pause */
+            continue;
+        t->edits++;
+        t->edit_start_ms = start * 1000 / track_scale;
+        t->edit_ms = duration * 1000 / movie_scale;
+    }
+}
+
+/* HEVC stores transparency as a second layer, whose parameter sets are in `hvcC`. */
+static bool has_second_layer(struct sl_view hvcc)
+{
+    struct sl_cur c = sl_cur_over(hvcc);
+
+    (void)sl_cur_take(&c, 22);
+    for (unsigned arrays = sl_cur_u8(&c); arrays > 0; arrays--) {
+        (void)sl_cur_u8(&c);
+        for (unsigned units = read_u16(&c); units > 0 && !c.spoilt; units--) {
+            struct sl_cur unit = sl_cur_part(&c, read_u16(&c));
+            if ((read_u16(&unit) >> 3 & 0x3f) != 0)
+                return true;
+        }
+    }
+    return false;
+}
+
+static void read_sample_entries(struct sl_view stsd, struct media_track_header *t)
+{
+    struct sl_cur entries = sl_cur_over(stsd);
+    struct mp4_box entry;
+
+    (void)sl_cur_take(&entries, 8);
+    while (mp4_next(&entries, &entry) && entry.body.len >= VISUAL_ENTRY_BYTES) {
+        const struct sl_view boxes = { entry.body.at + VISUAL_ENTRY_BYTES,
+                                       entry.body.len - VISUAL_ENTRY_BYTES };
+        struct sl_cur clap = sl_cur_over(child(boxes, BOX('c', 'l', 'a', 'p')));
+        t->alpha_layer |= has_second_layer(child(boxes, BOX('h', 'v', 'c', 'C'))) ||
+                          child(boxes, BOX('a', 'l', 'm', 'o')).len > 0;
+        if (clap.left == 0)
+            continue;
+        t->aperture.width = read_fraction(&clap);
+        t->aperture.height = read_fraction(&clap);
+        t->aperture.dx = read_fraction(&clap);
+        t->aperture.dy = read_fraction(&clap);
+    }
+}
+
+static struct media_track_header read_track(struct sl_view trak, uint32_t movie_scale)
+{
+    const struct sl_view mdia = child(trak, BOX('m', 'd', 'i', 'a'));
+    const struct sl_view stbl =
+        child(child(mdia, BOX('m', 'i', 'n', 'f')), BOX('s', 't', 'b', 'l'));
+    struct sl_cur hdlr = sl_cur_over(child(mdia, BOX('h', 'd', 'l', 'r')));
+
+    (void)sl_cur_take(&hdlr, 8);
+    uint32_t handler = mp4_u32(&hdlr);
+    struct media_track_header t = { .picture = handler == BOX('v', 'i', 'd', 'e'),
+                                    .sound = handler == BOX('s', 'o', 'u', 'n') };
+    read_tkhd(child(trak, BOX('t', 'k', 'h', 'd')), &t);
+    read_edits(child(child(trak, BOX('e', 'd', 't', 's')), BOX('e', 'l', 's', 't')), movie_scale,
+               timescale(child(mdia, BOX('m', 'd', 'h', 'd'))), &t);
+    if (t.picture)
+        read_sample_entries(child(stbl, BOX('s', 't', 's', 'd')), &t);
+    return t;
+}
+
+void media_read_moov(struct sl_view moov, struct media_headers *ret)
+{
+    uint32_t movie_scale = timescale(child(moov, BOX('m', 'v', 'h', 'd')));
+    struct sl_cur c = sl_cur_over(moov);
+    struct mp4_box box;
+
+    while (mp4_next(&c, &box)) {
+        ret->fragmented |= box.type == BOX('m', 'v', 'e', 'x');
+        if (box.type == BOX('t', 'r', 'a', 'k') && ret->count < MEDIA_TRACKS_MAX)
+            ret->tracks[ret->count++] = read_track(box.body, movie_scale);
+    }
+}
+
+sl_rc media_mp4_headers(const struct sl_os *os, int file, struct media_headers *ret,
+                        struct sl_err *err)
+{
+    for (uint64_t at = 0;;) {
+        SL_AUTO_CLEAR(buf) part = sl_buf_upto(MOOV_MAX);
+        SL_TRY(media_read_range(os, file, at, 16, &part, err));
+        struct sl_cur c = sl_cur_over(sl_buf_view(&part));
+        uint64_t size = mp4_u32(&c), head = size == 1 ? 16 : 8;
+        uint32_t type = mp4_u32(&c);
+        size = size == 1 ? read_time(&c, true) : size;
+        size = size == 0 ? INT64_MAX - at : size; /* to the end of the file */
+        if (c.spoilt || size < head || size > INT64_MAX - at)
+            return SL_OK;
+        if (type == BOX('m', 'o', 'o', 'v')) {
+            part.len = 0;
+            SL_TRY(media_read_range(os, file, at + head, size - head, &part, err));
+            media_read_moov(sl_buf_view(&part), ret);
+            return SL_OK;
+        }
+        at += size;
+    }
+}

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * HEIC pictures, of which FFmpeg reads only one tile. libheif decodes them inside the sandbox, into
+ * its scratch folder, and FFmpeg encodes the primary image from there. See scrub_inside.h.
+ */
+#include <stdio.h>
+
+#include "base/own.h"
+#include "base/say.h"
+#include "media/inside.h"
+#include "media/scrub_inside.h"
+
+#define INFO_MAX (1u << 20)
+
+static sl_rc run_script(const struct sl_os *os, const struct sl_voice *voice, int file,
+                        const char *script, const char *const *args, struct sl_buf *ret,
+                        struct sl_err *err)
+{
+    SL_AUTO_CHILD child = { 0 };
+
+    SL_TRY(sl_cage_start_script(os, script, args, file, &child, err));
+    return media_collect(os, voice, &child, ret, err);
+}
+
+static sl_rc unreadable(struct sl_err *err)
+{
+    return sl_fail(err, SL_E_USAGE,
+                   _("heif-convert cannot read this HEIC picture. Have the phone send a JPEG"));
+}
+
+sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
+                         struct sl_media_scrub *ret, struct sl_err *err)
+{
+    static const char script[] = "for p in /usr/bin/heif-convert /usr/bin/heif-info; do "
+                                 "[ -f $p ] && [ -x $p ] || { echo missing; exit 0; }; done; "
+                                 "exec /usr/bin/heif-info " SL_CAGE_CLIP;
+    SL_AUTO_CLEAR(buf) info = sl_buf_upto(INFO_MAX);
+    unsigned images = 0, primary = 0;
+
+    sl_rc rc = run_script(os, voice, file, script, NULL, &info, err);
+    SL_TRY(rc == SL_E_BROKEN ? unreadable(err) : rc);
+    struct sl_view left = sl_buf_view(&info);
+    if (sl_view_is(left, "missing\n"))
+        return sl_fail(err, SL_E_USAGE,
+                       _("a HEIC picture needs heif-convert, which is not installed: apt install "
+                         "libheif-examples"));
+    while (left.len > 0) { /* "image: 4032x3024 (id=49), primary" */
+        struct sl_view line = sl_view_until(&left, '\n');
+        if (!sl_view_is(sl_view_until(&line, ':'), "image"))
+            continue;
+        images++;
+        (void)sl_view_until(&line, ',');
+        primary = sl_view_is(line, " primary") ? images : primary;
+    }
+    if (primary == 0)
+        return unreadable(err);
+    ret->kind = SL_MEDIA_PHOTO;
+    /* heif-convert numbers its files, in the order of heif-info, only if there are several. */
+    if (images == 1) {
+        (void)snprintf(ret->decoded, sizeof ret->decoded, SL_CAGE_SCRATCH "/image.png");
+        return SL_OK;
+    }
+    (void)snprintf(ret->decoded, sizeof ret->decoded, SL_CAGE_SCRATCH "/image-%u.png", primary);
+    scrub_note(ret, _("only the primary image of its %u is copied"), images);
+    return SL_OK;
+}
+
+sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
+                      const char *const *args, struct sl_buf *ret, struct sl_err *err)
+{
+    static const char script[] = "/usr/bin/heif-convert " SL_CAGE_CLIP " " SL_CAGE_SCRATCH
+                                 "/image.png >&2 && exec /usr/bin/ffmpeg \"$@\"";
+    sl_rc rc = run_script(os, voice, file, script, args, ret, err);
+
+    return rc == SL_E_BROKEN ? unreadable(err) : rc;
+}

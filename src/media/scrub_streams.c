@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Lists the picture and sound streams of a file: what ffprobe reports, joined with the track
+ * headers that it ignores. See scrub_inside.h.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/own.h"
+#include "base/say.h"
+#include "media/inside.h"
+#include "media/scrub_inside.h"
+
+/* These values come from the file and are printed: anything but a plain name is dropped. */
+static void copy_name(struct sl_view from, char ret[SL_MEDIA_WORD])
+{
+    (void)snprintf(ret, SL_MEDIA_WORD, "%.*s", (int)from.len, (const char *)from.at);
+    if (ret[strspn(ret, "abcdefghijklmnopqrstuvwxyz0123456789_")] != '\0')
+        ret[0] = '\0';
+}
+
+/* The whole part of a decimal number; 0 for "N/A". */
+static uint32_t decimal(struct sl_view in)
+{
+    uint64_t number = sl_view_number(sl_view_until(&in, '.'));
+
+    return number <= UINT32_MAX ? (uint32_t)number : 0;
+}
+
+/* "0x1f"; 0 for "N/A". */
+static uint32_t hexadecimal(struct sl_view in)
+{
+    uint32_t number = 0;
+
+    (void)sl_view_until(&in, 'x');
+    for (size_t i = 0; i < in.len; i++)
+        number = number << 4 | ((in.at[i] & 0xfu) + (in.at[i] > '9' ? 9 : 0));
+    return number;
+}
+
+/* The sign of the next number in a row of the display matrix. */
+static int next_sign(struct sl_view *row)
+{
+    struct sl_view number = { row->at, 0 };
+
+    while (number.len == 0 && row->len > 0)
+        number = sl_view_until(row, ' ');
+    return number.len > 0 && number.at[0] == '-' ? -1 : decimal(number) > 0;
+}
+
+static void read_field(struct sl_view name, struct sl_view value, struct scrub_stream *s)
+{
+    if (sl_view_is(name, "codec_type"))
+        s->picture = sl_view_is(value, "video"), s->sound = sl_view_is(value, "audio");
+    else if (sl_view_is(name, "codec_name"))
+        copy_name(value, s->codec);
+    else if (sl_view_is(name, "pix_fmt"))
+        copy_name(value, s->pixel_format);
+    else if (sl_view_is(name, "TAG:language") && !sl_view_is(value, "und"))
+        copy_name(value, s->language);
+    else if (sl_view_is(name, "id"))
+        s->id = hexadecimal(value);
+    else if (sl_view_is(name, "width"))
+        s->width = decimal(value);
+    else if (sl_view_is(name, "height"))
+        s->height = decimal(value);
+    else if (sl_view_is(name, "channels"))
+        s->channels = decimal(value);
+    else if (sl_view_is(name, "duration"))
+        s->seconds = decimal(value);
+    else if (sl_view_is(name, "DISPOSITION:default"))
+        s->is_default = sl_view_is(value, "1");
+    else if (sl_view_is(name, "DISPOSITION:attached_pic"))
+        s->cover = sl_view_is(value, "1");
+    else if (sl_view_is(name, "crop_top"))
+        s->cropped_by_ffmpeg = true;
+    else if (sl_view_is(name, "00000000") || sl_view_is(name, "00000001")) {
+        int *row = s->matrix[name.at[7] - '0'];
+        row[0] = next_sign(&value);
+        row[1] = next_sign(&value);
+    }
+}
+
+/* Streams come first, then the file's format. A transport stream lists each stream twice. */
+static bool read_streams(struct sl_view in, struct scrub_streams *ret)
+{
+    struct scrub_stream *s = NULL;
+
+    while (in.len > 0) {
+        struct sl_view line = sl_view_until(&in, '\n');
+        bool matrix_row = line.len > 0 && line.at[0] == '0';
+        struct sl_view name = sl_view_until(&line, matrix_row ? ':' : '=');
+        if (sl_view_is(name, "index")) {
+            uint64_t index = sl_view_number(line);
+            if (index >= MEDIA_TRACKS_MAX)
+                return false;
+            s = &ret->at[index];
+            *s =
+                (struct scrub_stream){ .index = (unsigned)index, .matrix = { { 1, 0 }, { 0, 1 } } };
+            ret->count = index < ret->count ? ret->count : (size_t)index + 1;
+        } else if (sl_view_is(name, "format_name")) {
+            copy_name(sl_view_until(&line, ','), ret->format);
+        } else if (s != NULL) {
+            read_field(name, line, s);
+        }
+    }
+    return true;
+}
+
+/* ffprobe gives the id of an MP4 track. Matroska tracks keep their order. */
+static bool join_headers(const struct media_headers *h, bool by_id, struct scrub_streams *all)
+{
+    size_t next = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        struct scrub_stream *s = &all->at[i];
+        if (s->cover || (!s->picture && !s->sound))
+            continue;
+        size_t k = by_id ? 0 : next;
+        while (k < h->count &&
+               (by_id ? h->tracks[k].id != s->id : !h->tracks[k].picture && !h->tracks[k].sound))
+            k++;
+        if (k == h->count || (!by_id && h->tracks[k].sound != s->sound))
+            return false;
+        s->header = h->tracks[k];
+        next = k + 1;
+    }
+    /* A sound track that FFmpeg skips would go missing without a message. */
+    for (; !by_id && next < h->count; next++)
+        if (h->tracks[next].sound)
+            return false;
+    all->fragmented = h->fragmented;
+    all->ordered_chapters = h->ordered_chapters;
+    return true;
+}
+
+static sl_rc unreadable(struct sl_err *err)
+{
+    return sl_fail(err, SL_E_BROKEN,
+                   _("it is no picture, film or sound that can be read whole here; perhaps it "
+                     "can be saved as JPEG, PNG, MP4 or WAV"));
+}
+
+sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_voice *voice, int file,
+                         struct scrub_streams *ret, struct sl_err *err)
+{
+    static const char entries[] =
+        "stream=index,id,codec_type,codec_name,pix_fmt,width,height,channels,duration:"
+        "stream_disposition=default,attached_pic:stream_tags=language:"
+        "stream_side_data=displaymatrix,crop_top:format=format_name";
+    /* NOLINTBEGIN(bugprone-suspicious-missing-comma): the list of formats is long */
+    static const char *const args[] = { "-v",         "quiet",       "-protocol_whitelist",
+                                        "file",       SCRUB_FORMATS, "-show_entries",
+                                        entries,      "-of",         "default=nw=1",
+                                        SL_CAGE_CLIP, NULL };
+    /* NOLINTEND(bugprone-suspicious-missing-comma) */
+    SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_MEDIA_TOLD_MAX);
+    struct media_headers headers = { 0 };
+
+    sl_rc rc = media_ask(os, voice, "ffprobe", file, args, &output, err);
+    SL_TRY(rc == SL_E_BROKEN ? unreadable(err) : rc);
+    if (!read_streams(sl_buf_view(&output), ret))
+        return unreadable(err);
+    ret->mp4 = strcmp(ret->format, "mov") == 0;
+    ret->matroska = strcmp(ret->format, "matroska") == 0;
+    if (!ret->mp4 && !ret->matroska)
+        return SL_OK;
+    SL_TRY(ret->mp4 ? media_mp4_headers(os, file, &headers, err)
+                    : media_matroska_headers(os, file, &headers, err));
+    return join_headers(&headers, ret->mp4, ret) ? SL_OK : unreadable(err);
+}

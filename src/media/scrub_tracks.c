@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Chooses the picture track and the sound track of a copy. An editor who disguises a witness may
+ * leave the original in another track, so a track is taken only if the file says that it is the one
+ * to play, or if the user names it. See scrub_inside.h.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/say.h"
+#include "media/scrub_inside.h"
+
+#define LIST_BYTES 220u /* what a message has space for */
+
+struct tracks { /* of one kind, numbered from 1 in the order of the file */
+    const struct scrub_stream *at[MEDIA_TRACKS_MAX];
+    unsigned count;
+    const char *option;
+};
+
+/* "1 (aac, 2 ch, eng, switched off), 2 (aac, 2 ch)" */
+static void describe(const struct tracks *t, char ret[LIST_BYTES])
+{
+    size_t len = 0;
+
+    ret[0] = '\0';
+    for (unsigned i = 0; i < t->count; i++) {
+        const struct scrub_stream *s = t->at[i];
+        char size[32], one[LIST_BYTES];
+        if (s->sound)
+            (void)snprintf(size, sizeof size, "%u ch", s->channels);
+        else
+            (void)snprintf(size, sizeof size, "%ux%u", s->width, s->height);
+        (void)snprintf(one, sizeof one, "%s%u (%s, %s%s%s%s%s)", i > 0 ? ", " : "", i + 1, s->codec,
+                       size, s->language[0] != '\0' ? ", " : "", s->language,
+                       s->header.off ? ", " : "", s->header.off ? _("switched off") : "");
+        if (len + strlen(one) + 32 > LIST_BYTES) {
+            (void)snprintf(ret + len, LIST_BYTES - len, ", ... %u", t->count);
+            return;
+        }
+        len += (size_t)snprintf(ret + len, LIST_BYTES - len, "%s", one);
+    }
+}
+
+/* The number of the track that every player takes; 0 if there is no such track. Only Matroska has a
+ * default among enabled tracks: an MP4 player may play them all at once. */
+static unsigned played(const struct tracks *t, bool has_defaults)
+{
+    unsigned enabled = 0, defaults = 0, last_enabled = 0, last_default = 0;
+
+    for (unsigned i = 0; i < t->count; i++) {
+        if (t->at[i]->header.off)
+            continue;
+        enabled++, last_enabled = i + 1;
+        if (has_defaults && t->at[i]->is_default)
+            defaults++, last_default = i + 1;
+    }
+    return enabled == 1 ? last_enabled : defaults == 1 ? last_default : 0;
+}
+
+sl_rc scrub_choose_track(const struct scrub_streams *all, bool sound, unsigned wanted,
+                         const struct scrub_stream **ret, struct sl_media_scrub *plan,
+                         struct sl_err *err)
+{
+    struct tracks t = { .option = sound ? "--sound" : "--picture" };
+    char list[LIST_BYTES];
+
+    for (size_t i = 0; i < all->count; i++)
+        if (sound ? all->at[i].sound : all->at[i].picture && !all->at[i].cover)
+            t.at[t.count++] = &all->at[i];
+    *ret = NULL;
+    if (wanted == SL_MEDIA_NO_TRACK || (wanted == 0 && t.count == 0))
+        return SL_OK;
+    if (wanted > t.count)
+        return sl_fail(err, SL_E_USAGE, _("it has no track for %s %u; tracks of that kind: %u"),
+                       t.option, wanted, t.count);
+    unsigned number = wanted > 0 ? wanted : played(&t, all->matroska);
+    describe(&t, list);
+    if (number == 0)
+        return sl_fail(err, SL_E_USAGE,
+                       sound
+                           ? _("it is unclear which sound track to copy. Listen, then choose with "
+                               "scrub --sound NUMBER or --sound none: %s")
+                           : _("it is unclear which picture track to copy. Watch, then choose "
+                               "with scrub --picture NUMBER or --picture none: %s"),
+                       list);
+    *ret = t.at[number - 1];
+    if (t.count > 1 || (*ret)->header.off)
+        scrub_note(plan,
+                   sound ? _("only sound track %u is copied, of: %s")
+                         : _("only picture track %u is copied, of: %s"),
+                   number, list);
+    return SL_OK;
+}

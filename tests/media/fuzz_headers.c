@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Fuzz target: any bytes as the headers of a picture, an MP4 or a Matroska file. The results stay
+ * within the bounds that their users rely on.
+ */
+#include <stdlib.h>
+
+#include "fuzz/fuzz.h"
+#include "media/headers.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    const struct sl_view in = { data, size };
+    struct media_headers headers = { 0 };
+
+    media_read_moov(in, &headers);
+    media_read_matroska(0x1654ae6b, in, &headers); /* Tracks */
+    media_read_matroska(0x1043a770, in, &headers); /* Chapters */
+    if (headers.count > MEDIA_TRACKS_MAX || media_read_picture(in).orientation > 8)
+        abort();
+    return 0;
+}
