@@ -110,6 +110,22 @@ struct sl_request_line {
     unsigned sent;          /* requests by who asks; only where they are listed */
 };
 typedef sl_rc sl_request_each(void *who, const struct sl_request_line *line, struct sl_err *err);
+/* What a request would open. The person who asks chooses none of this. */
+struct sl_request_subject {
+    bool later;        /* a locker that was created after the founding */
+    bool from_request; /* its key came with the request, so the journal's warnings may be missing */
+    bool statement;    /* a statement; the rest is about its author */
+    char author[65];   /* alias; "": not known */
+    char author_words[SL_WORDS_TEXT]; /* of the author's key; "": not known */
+    bool name_signed;                 /* the statement itself says so; else only the journal does */
+    bool disputed;      /* several keys claim it, or its author was renamed: `author` is "" */
+    bool revoked;       /* the author's key was revoked */
+    unsigned namesakes; /* as in sl_request_line, of the author */
+    int64_t named;
+    int64_t written; /* the day that the author signed, seconds since 1970; 0: not stated */
+};
+typedef sl_rc sl_request_subject_each(void *who, const struct sl_request_line *line,
+                                      const struct sl_request_subject *subject, struct sl_err *err);
 /* Those of one production, or of all in the home where `at` names none. */
 sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *who,
                       struct sl_err *err);
@@ -134,6 +150,7 @@ struct sl_asked_job {
     sl_text_each *text;
     sl_order_each *order;
     void *who;
+    sl_request_subject_each *subject; /* not NULL: called instead of `request` */
 };
 sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err);
 
@@ -162,6 +179,7 @@ struct sl_answer_job {
     /* The locker of a joint letter (joint.h): a folder with its sealed names. Without one, or with
      * too few in it, that locker gets no yes. */
     const char *names;
+    sl_request_subject_each *confirm_subject; /* not NULL: called instead of `confirm` */
 };
 /* SL_E_REFUSED: expired, for another production, of somebody who may not ask, or the locker's proof
  * does not hold. */
@@ -172,6 +190,7 @@ struct sl_answered {
     bool text;       /* it was a text: only line.id and what was said are filled in */
     bool order;      /* it was an order; the same holds */
     const char *did; /* then: "yes", "dealt", "handed-over", "nothing": stable */
+    struct sl_request_subject subject; /* of a request */
 };
 sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct sl_answered *ret,
                         struct sl_err *err);

@@ -4,8 +4,8 @@
 // paper. What is made and judged, the C makes and judges (person.c, trustee.c).
 "use strict";
 
-/* global attempt, bdi, choose, date, digits, given, journeys, part, plainDigits, press */
-/* global put, said, save, show, unlessWrong */
+/* global attempt, bdi, choose, date, day, digits, given, journeys, part, plainDigits */
+/* global press, put, said, save, show, unlessWrong */
 
 /** @param {string} id */
 function field(id) {
@@ -145,7 +145,11 @@ journeys.set("recover", async () => {
 
 // ---- a card ----
 
-journeys.set("card", async () => {
+/** @param {boolean} trustee otherwise the person only receives files, as a lawyer does */
+async function makeCard(trustee) {
+    for (const text of document.querySelectorAll("[data-for]"))
+        /** @type {HTMLElement} */ (text).hidden =
+            (text.getAttribute("data-for") === "trustee") !== trustee;
     show("name");
     const card = await unlessWrong(async () =>
         attempt("page_person", field("called").value.trim()));
@@ -153,7 +157,10 @@ journeys.set("card", async () => {
     await toPaper();
     field("card-text").value = card.get("card") || "";
     show("card", () => list("card-words", card));
-});
+}
+
+journeys.set("card", () => makeCard(true));
+journeys.set("receive", () => makeCard(false));
 
 // ---- an invitation ----
 
@@ -178,10 +185,35 @@ journeys.set("accept", async () => {
 
 // ---- a request ----
 
+/**
+ * What the author of a statement signed. The person who asks chose none of it.
+ * @param {Map<string, string>} asked
+ */
+function showStatement(asked) {
+    const name = asked.has("by-maker") ? said("the-maker") : asked.get("author") || "";
+    const written = new Date(Number(asked.get("written")) * 1000);
+    const dated = written.getTime() > 0 && written.getUTCFullYear() <= 9999;
+    put("ask-what", said(asked.has("maker") ? "statement-maker" : "statement"));
+    put("statement-author", "%s", name || said("unknown"));
+    put("statement-day", dated ? day(written.toISOString().slice(0, 10)) : said("unknown"));
+    put("statement-name", "%s", "text-" + asked.get("statement"));
+    part("statement-unknown").hidden = name !== "";
+    part("statement-key").hidden = !asked.has("author-words");
+    list("statement-words", new Map(["words", "numbers"].map((what) =>
+        [what, asked.get("author-" + what) || ""])));
+}
+
 /** @param {Map<string, string>} asked */
 function question(asked) {
-    const until = Number(asked.get("expires"));
-    put("ask-what", said(asked.has("maker") ? "ask-maker" : "ask"), asked.get("locker") || "");
+    const until = Number(asked.get("expires")), statement = asked.has("statement");
+    for (const id of ["statement", "ask-claim", "opens-statement"])
+        part(id).hidden = !statement;
+    part("opens-locker").hidden = statement;
+    part("ask-later").hidden = !asked.has("later");
+    if (statement)
+        showStatement(asked);
+    else
+        put("ask-what", said(asked.has("maker") ? "ask-maker" : "ask"), asked.get("locker") || "");
     put("ask-why", "%s", asked.get("reason") || "");
     put("ask-until", until === 0 ? said("no-end") : date(new Date(until * 1000)));
     list("ask-words", asked);

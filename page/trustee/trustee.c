@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What a trustee accepts and answers in safelight.html. The steps are those of people/accept.c and
- * people/trustee_requests.c; without a journal, what stands in the invitation is all that is known.
+ * people/trustee_requests.c; without a journal, only the invitation and the LOCKER text are known.
  */
 #include "trustee/trustee.h"
 
@@ -9,11 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/hex.h"
 #include "base/say.h"
 #include "crypto/words.h"
 #include "desk/quorum.h"
 #include "format/person.h"
 #include "people/invited.h"
+#include "quorum/locker_text.h"
 #include "quorum/order.h"
 #include "quorum/post.h"
 #include "text/text.h"
@@ -138,6 +140,8 @@ PAGE_CALL(page_accept)
 static struct {
     struct sl_request request;
     struct sl_sealed_locker sealed;
+    struct sl_locker_text text; /* if the invitation does not have the locker */
+    int place;                  /* in the invitation, or -1 */
 } asked;
 
 /* What stands in a text where no request does. */
@@ -157,7 +161,7 @@ static const char *what_else(struct sl_view letter)
 }
 
 /* Everything that a trustee's program checks before it computes anything with C. */
-static const char *judge_request(struct sl_view bytes, const char **locker)
+static const char *judge_request(struct sl_view bytes, struct sl_view letter)
 {
     const struct sl_vault *v = at_work.vault;
     struct sl_request *r = &asked.request;
@@ -166,15 +170,57 @@ static const char *judge_request(struct sl_view bytes, const char **locker)
         return "bad-request";
     if (!sl_same(r->production, v->production, sizeof v->production))
         return "other-film";
-    int place = sl_vault_locker_of(v, &r->locker, r->locker_epoch);
-    if (place < 0)
-        return "other-locker";
-    *locker = v->lockers[place].alias;
-    if (sl_vault_sealed(v, NULL, &r->locker, r->locker_epoch, &asked.sealed, NULL) != SL_OK ||
-        sl_locker_check(&at_work.quorum, &asked.sealed, NULL) != SL_OK ||
+    sl_rc rc = sl_locker_text_find(letter, &at_work.quorum, r, &asked.text, NULL);
+    if (rc == SL_E_REFUSED || rc == SL_E_SYSTEM)
+        return rc == SL_E_SYSTEM ? "memory" : "bad-request";
+    asked.place = sl_vault_locker_of(v, &r->locker, r->locker_epoch);
+    if (asked.place < 0 && rc != SL_OK)
+        return rc == SL_E_BROKEN ? "cut" : "other-locker";
+    if (asked.place < 0)
+        asked.sealed = asked.text.key;
+    else if (sl_vault_sealed(v, NULL, &r->locker, r->locker_epoch, &asked.sealed, NULL) != SL_OK)
+        return "bad-request";
+    if (sl_locker_check(&at_work.quorum, &asked.sealed, NULL) != SL_OK ||
         sl_request_check(&at_work.quorum, &asked.sealed, r, NULL) != SL_OK)
         return "bad-request";
     return NULL;
+}
+
+static void tell_seconds(const char *name, int64_t seconds)
+{
+    char text[32];
+
+    (void)snprintf(text, sizeof text, "%lld", (long long)seconds);
+    page_tell_text(name, text);
+}
+
+/* LTEXT-5: only what the statement itself signs. */
+static void tell_statement(const struct sl_locker_text *t)
+{
+    char id[SL_HEX_TEXT(SL_ID_BYTES) + 1] = "", words[SL_WORDS_BYTES], numbers[SL_WORDS_TEXT];
+
+    sl_hex_write((struct sl_view){ t->key.locker.bytes, SL_ID_BYTES }, id);
+    page_tell_text("statement", id);
+    tell_seconds("written", sl_statement_day(t));
+    if (sl_statement_signs(t) == SL_SIGNS_NO_AUTHOR)
+        return;
+    sl_words_of("key", (struct sl_view){ t->author, sizeof t->author }, words);
+    sl_words_numbers(words, numbers);
+    page_tell_text("author-words", words);
+    page_tell_text("author-numbers", numbers);
+    page_tell_text("author", t->name);
+    if (sl_same(t->author, at_work.vault->maker, sizeof t->author))
+        page_tell_text("by-maker", "");
+}
+
+static void tell_subject(void)
+{
+    if (asked.place >= 0)
+        return page_tell_text("locker", at_work.vault->lockers[asked.place].alias);
+    if (asked.text.statement)
+        return tell_statement(&asked.text);
+    page_tell_text("locker", asked.text.name);
+    page_tell_text("later", "");
 }
 
 int64_t trustee_number(unsigned place)
@@ -192,8 +238,7 @@ PAGE_CALL(page_request)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
     const struct sl_request *r = &asked.request;
-    char words[SL_WORDS_BYTES], expires[32];
-    const char *locker = "";
+    char words[SL_WORDS_BYTES];
 
     asked.request = (struct sl_request){ 0 };
     if (page_given(0).len == 0)
@@ -203,17 +248,16 @@ PAGE_CALL(page_request)
         return trustee_wrong(what_else(page_given(0)));
     if (!trustee_right(rc, "cut"))
         return;
-    const char *wrong = judge_request(sl_buf_view(&bytes), &locker);
+    const char *wrong = judge_request(sl_buf_view(&bytes), page_given(0));
     if (wrong == NULL && sl_request_fresh(r, trustee_number(1), NULL) != SL_OK)
         wrong = "expired";
     if (wrong != NULL)
         return trustee_wrong(wrong);
     sl_words_of("request", sl_buf_view(&bytes), words);
     trustee_tell_words(words);
-    page_tell_text("locker", locker);
+    tell_subject();
     page_tell_text("reason", r->reason);
-    (void)snprintf(expires, sizeof expires, "%lld", (long long)r->expires);
-    page_tell_text("expires", expires);
+    tell_seconds("expires", r->expires);
     if (sl_same(r->requester, at_work.vault->maker, sizeof r->requester))
         page_tell_text("maker", "");
 }

@@ -40,12 +40,13 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_answer_job 
 }
 
 /* Show what would be answered, and ask. */
-static sl_rc confirm(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc confirm(void *who, const struct sl_request_line *line,
+                     const struct sl_request_subject *subject, struct sl_err *err)
 {
     struct sl_cli *c = who;
     struct sl_cli_request_text text;
 
-    sl_cli_request_text(line, &text);
+    sl_cli_request_text(line, subject, &text);
     sl_cli_tell(&c->out, "%s", text.text);
     return sl_cli_want_yes(c,
                            _("Say yes to it? Type yes, or anything else to leave it (what is "
@@ -137,7 +138,7 @@ static void show(struct sl_cli *c, const char *verb, const struct sl_answer_job 
     struct sl_json_pen *pen = sl_cli_pen(&c->out, verb);
     sl_json_bool(pen, "yes", job->yes);
     sl_cli_pen_name(pen, "out", "out64", job->out);
-    sl_cli_request_json(pen, &got->line);
+    sl_cli_request_json(pen, &got->line, &got->subject);
 }
 
 sl_rc sl_cli_answer(struct sl_cli *c, bool yes, struct sl_err *err)
@@ -148,7 +149,7 @@ sl_rc sl_cli_answer(struct sl_cli *c, bool yes, struct sl_err *err)
     struct sl_cli_request_text text;
 
     SL_TRY(read_words(c, &w, &job, err));
-    job.confirm = w.sure ? NULL : confirm;
+    job.confirm_subject = w.sure ? NULL : confirm;
     job.confirm_text = w.sure ? NULL : confirm_text;
     job.confirm_order = w.sure ? NULL : confirm_order;
     job.who = c;
@@ -163,7 +164,7 @@ sl_rc sl_cli_answer(struct sl_cli *c, bool yes, struct sl_err *err)
         show_text(c, w.verb, &job, &got, rc == SL_OK);
         return rc;
     }
-    sl_cli_request_text(&got.line, &text);
+    sl_cli_request_text(&got.line, &got.subject, &text);
     if (w.sure && yes)
         sl_cli_print(&c->out, "%s", text.text);
     show(c, w.verb, &job, &got, rc == SL_OK);

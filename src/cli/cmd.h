@@ -123,10 +123,12 @@ sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *ver
 
 /* A request in plain words, everything in it escaped; the same as fields of an open object. */
 struct sl_cli_request_text {
-    char text[6144];
+    char text[10240];
 };
-void sl_cli_request_text(const struct sl_request_line *line, struct sl_cli_request_text *ret);
-void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *line);
+void sl_cli_request_text(const struct sl_request_line *line,
+                         const struct sl_request_subject *subject, struct sl_cli_request_text *ret);
+void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *line,
+                         const struct sl_request_subject *subject);
 
 /* An order of the trustees in plain words, printed or (`tell`) said beside a question; the same as
  * fields of an open object. */

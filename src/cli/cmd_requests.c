@@ -20,7 +20,8 @@ const char *sl_cli_requests_page(void)
              "Answer with `safelight approve ID` or `safelight refuse ID`; the first six\n"
              "digits of an ID suffice. Where the home knows several productions, say\n"
              "--production NAME there. Compare the six words of a request aloud with who\n"
-             "asks: they see the same.\n"
+             "asks: they see the same. A request for a statement shows its author and day,\n"
+             "which the person who asks cannot choose; the reason is only their claim.\n"
              "\n"
              "Everybody's newest come first. Of what one person sends, the newest 8 requests\n"
              "and the newest 8 texts are shown: whoever seized one home can send thousands.\n"
@@ -45,18 +46,19 @@ static void head(struct listing *l, const char *production)
     sl_cli_print(l->out, _("production '%s'\n"), sl_cli_show(production).text);
 }
 
-static sl_rc each(void *who, const struct sl_request_line *line, struct sl_err *err)
+static sl_rc each(void *who, const struct sl_request_line *line,
+                  const struct sl_request_subject *subject, struct sl_err *err)
 {
     struct sl_cli_request_text text;
     struct listing *l = who;
 
     l->count++;
     head(l, line->production);
-    sl_cli_request_text(line, &text);
+    sl_cli_request_text(line, subject, &text);
     sl_cli_print(l->out, "%s", text.text);
     sl_json_object(l->pen, NULL);
     sl_json_word(l->pen, "production", line->production);
-    sl_cli_request_json(l->pen, line);
+    sl_cli_request_json(l->pen, line, subject);
     sl_json_end(l->pen);
     return sl_cli_drain(l->out, err);
 }
@@ -111,7 +113,7 @@ sl_rc sl_cli_requests(struct sl_cli *c, struct sl_err *err)
     sl_json_array(l.pen, "requests");
     const struct sl_asked_job job = { .at = c->at,
                                       .newest = !all && !c->out.json,
-                                      .request = each,
+                                      .subject = each,
                                       .text = each_text,
                                       .order = each_order,
                                       .who = &l };

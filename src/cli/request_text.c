@@ -6,6 +6,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 
 #include "base/say.h"
 #include "cli/cmd.h"
@@ -24,12 +25,58 @@ static void add(struct sl_cli_request_text *t, const char *fmt, ...)
     va_end(ap);
 }
 
-static void add_reason(struct sl_cli_request_text *t, const char *reason)
+static void add_reason(struct sl_cli_request_text *t, const char *reason, bool statement)
 {
     char plain[REASON_ROOM];
 
     (void)sl_plain(sl_view_of(reason), plain, sizeof plain);
-    add(t, _("  why: %s\n"), plain);
+    add(t,
+        statement ? _("  why, as the asker claims (nobody has checked it): %s\n")
+                  : _("  why: %s\n"),
+        plain);
+}
+
+/* A statement is dated by whole days in UTC, which local time would shift. */
+static void add_day(struct sl_cli_request_text *t, int64_t written)
+{
+    const time_t seconds = (time_t)written;
+    char day[32];
+    struct tm tm;
+
+    if (written != 0 && gmtime_r(&seconds, &tm) != NULL &&
+        strftime(day, sizeof day, "%Y-%m-%d", &tm) > 0)
+        add(t, _("    written on %s, as its author claims\n"), day);
+}
+
+static void add_author(struct sl_cli_request_text *t, const struct sl_request_subject *s)
+{
+    const struct sl_cli_shown author = sl_cli_show(s->author);
+    char numbers[SL_WORDS_TEXT];
+
+    if (s->author[0] == '\0')
+        add(t, "%s", _("  this is a statement, and THIS HOME CANNOT CHECK ITS AUTHOR'S NAME\n"));
+    else if (s->name_signed)
+        add(t, _("  this is a statement by '%s', who signed it with that name\n"), author.text);
+    else
+        add(t, _("  this is a statement by '%s', according to the journal; it signs no name\n"),
+            author.text);
+    add_day(t, s->written);
+    if (s->author_words[0] != '\0') {
+        sl_words_numbers(s->author_words, numbers);
+        add(t, _("    six words of the author's key: %s\n      in numbers: %s\n"), s->author_words,
+            numbers);
+    }
+    if (s->disputed)
+        add(t, "%s", _("    SEVERAL KEYS CLAIM THIS STATEMENT, OR ITS AUTHOR WAS RENAMED\n"));
+    if (s->namesakes > 0)
+        add(t, _("    ANOTHER KEY HAS THE AUTHOR'S NAME, TOO: THE AUTHOR WAS NAMED ON %s\n"),
+            sl_cli_date(s->named).text);
+    if (s->revoked)
+        add(t, "%s", _("    THE AUTHOR'S KEY IS REVOKED: SOMEBODY ELSE MAY HAVE USED IT\n"));
+    if (s->from_request)
+        add(t, "%s",
+            _("    without its entry in the journal, this home cannot check whether the author\n"
+              "    is a member, has a namesake, or was revoked\n"));
 }
 
 static void add_times(struct sl_cli_request_text *t, const struct sl_request_line *line)
@@ -46,7 +93,8 @@ static void add_times(struct sl_cli_request_text *t, const struct sl_request_lin
         add(t, "%s", _("  it has expired, by this machine's clock\n"));
 }
 
-void sl_cli_request_text(const struct sl_request_line *line, struct sl_cli_request_text *ret)
+void sl_cli_request_text(const struct sl_request_line *line,
+                         const struct sl_request_subject *subject, struct sl_cli_request_text *ret)
 {
     struct sl_cli_shown who = sl_cli_show(line->who), locker = sl_cli_show(line->locker);
     char numbers[SL_WORDS_TEXT];
@@ -66,10 +114,14 @@ void sl_cli_request_text(const struct sl_request_line *line, struct sl_cli_reque
             who.text, locker.text);
     else
         add(ret, _("  '%s' asks to open locker '%s'\n"), who.text, locker.text);
+    if (subject->statement)
+        add_author(ret, subject);
+    if (subject->later)
+        add(ret, "%s", _("  this locker was created after the founding\n"));
     if (line->sent > SL_ASKED_NEWEST)
         add(ret, _("  they have asked %u times; all of it: safelight requests --all\n"),
             line->sent);
-    add_reason(ret, line->reason);
+    add_reason(ret, line->reason, subject->statement);
     add_times(ret, line);
     sl_words_numbers(line->words, numbers);
     if (who.text[0] != '\0')
@@ -93,7 +145,22 @@ void sl_cli_request_text(const struct sl_request_line *line, struct sl_cli_reque
         add(ret, "%s", _("  you have answered this one, from another machine\n"));
 }
 
-void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *line)
+static void statement_json(struct sl_json_pen *p, const struct sl_request_subject *s)
+{
+    sl_json_object(p, "statement");
+    sl_cli_pen_name(p, "author", "author64", s->author);
+    sl_cli_pen_words(p, "words", s->author_words);
+    sl_json_bool(p, "name_signed", s->name_signed);
+    sl_json_i64(p, "written", s->written);
+    sl_json_bool(p, "disputed", s->disputed);
+    sl_json_u64(p, "namesakes", s->namesakes);
+    sl_json_i64(p, "named", s->named);
+    sl_json_bool(p, "revoked", s->revoked);
+    sl_json_end(p);
+}
+
+void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *line,
+                         const struct sl_request_subject *subject)
 {
     sl_json_word(p, "request", line->id);
     sl_cli_pen_name(p, "who", "who64", line->who);
@@ -101,6 +168,10 @@ void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *li
     sl_json_u64(p, "namesakes", line->namesakes);
     sl_json_bool(p, "revoked", line->revoked);
     sl_cli_pen_name(p, "locker", "locker64", line->locker);
+    if (subject->statement)
+        statement_json(p, subject);
+    sl_json_bool(p, "later", subject->later);
+    sl_json_bool(p, "from_request", subject->from_request);
     sl_json_u64(p, "epoch", line->epoch);
     sl_cli_pen_name(p, "reason", "reason64", line->reason);
     sl_cli_pen_words(p, "words", line->words);

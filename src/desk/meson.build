@@ -14,6 +14,7 @@ sources = files(
   'rights.c',
   'scribe.c',
   'start.c',
+  'statement.c',
   'stream.c',
   'texts.c',
   'vault.c',

@@ -188,6 +188,10 @@ sl_rc sl_scribe_say(struct sl_scribe *b, const struct sl_saying *s, struct sl_er
     }
     if (s->care.len > 0) {
         SL_TRY(sl_care_body_write(s->care, &salted, in.care_hash, err));
+        if (s->care_salt != NULL) {
+            memcpy(salted.at, s->care_salt, SL_SALT_BYTES);
+            sl_sha256_of(sl_buf_view(&salted), in.care_hash);
+        }
         in.care_body = sl_buf_view(&salted);
     }
     return keep(b, &in, err);

@@ -27,8 +27,7 @@ sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                         : sl_fail(err, SL_E_MISSING, _("no trustee can open this text"));
 }
 
-/* Whether entry `index` is a trusted statement; *key is its sealed key then. */
-static bool is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key)
+bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key)
 {
     const struct sl_journal_entry e = sl_entry_at(j, index);
 
@@ -48,7 +47,7 @@ bool sl_texts_find(struct sl_journal *j, const struct sl_id *id, struct sl_seale
         if (!sl_id_same(&its, id))
             continue;
         for (struct sl_session_walk w = sl_session_walk(j, i); sl_session_next(&w, &e);) {
-            if (!is_statement(j, e.index, &key))
+            if (!sl_texts_is_statement(j, e.index, &key))
                 continue;
             *ret = key;
             return true;
@@ -77,7 +76,7 @@ sl_rc sl_text_ids_read(struct sl_journal *j, struct sl_text_ids *ret, struct sl_
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_sealed_locker key;
         void *at = ret->at;
-        if (!is_statement(j, i, &key))
+        if (!sl_texts_is_statement(j, i, &key))
             continue;
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
@@ -98,6 +97,11 @@ static void write_name(const struct sl_id *id, size_t bytes, char ret[SL_TEXT_NA
 
     sl_hex_write((struct sl_view){ id->bytes, bytes }, hex);
     (void)snprintf(ret, SL_TEXT_NAME, PREFIX "%.32s", hex);
+}
+
+void sl_texts_whole_name(const struct sl_id *id, char ret[SL_TEXT_NAME])
+{
+    write_name(id, SL_ID_BYTES, ret);
 }
 
 void sl_texts_name(const struct sl_text_ids *all, const struct sl_id *id, char ret[SL_TEXT_NAME])

@@ -21,6 +21,9 @@ void sl_text_ids_clear(struct sl_text_ids *ids);
 
 /* By which people ask for it: eight digits, or all where another statement has the same eight. */
 void sl_texts_name(const struct sl_text_ids *all, const struct sl_id *id, char ret[SL_TEXT_NAME]);
+void sl_texts_whole_name(const struct sl_id *id, char ret[SL_TEXT_NAME]);
+/* Whether entry `index` is a trusted statement; *key is its sealed key then. */
+bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key);
 /* The sealed key of a text in the journal. SL_E_MISSING: it has none. */
 sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
                    struct sl_sealed_locker *ret, struct sl_err *err);

@@ -4,9 +4,12 @@
  */
 #include "people/askers.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/say.h"
+#include "crypto/words.h"
 #include "journal/who.h"
 #include "people/believed.h"
 
@@ -44,6 +47,47 @@ void sl_asker_of(const struct sl_askers *a, const uint8_t key[SL_SIGN_PUBLIC_BYT
     ret->named = asks->named;
     for (size_t i = 0; i < a->count; i++)
         ret->namesakes += &n[i] != asks && strcmp(n[i].looks, asks->looks) == 0 ? 1 : 0;
+}
+
+bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
+                        const struct sl_request *r, char who[SL_ALIAS_MAX + 1])
+{
+    who[0] = '\0';
+    if (j == NULL) {
+        (void)snprintf(who, SL_ALIAS_MAX + 1, "%s", _("maker"));
+        return sl_same(r->requester, v->maker, sizeof r->requester);
+    }
+    enum sl_role role = sl_journal_role_of(j, r->requester, who);
+    return (role == SL_ROLE_MAKER || role == SL_ROLE_MEMBER) &&
+           !sl_journal_revoked(j, r->requester);
+}
+
+/* A key that this home knows, and not as that of a member: a kit's that was found, say. For these
+ * nobody can vouch. Whose key the maker took back may be free, and the maker's home in strange
+ * hands: the trustee who knows their voice decides. */
+sl_rc sl_asker_may_ask(const struct sl_journal *j, const struct sl_vault *v,
+                       const struct sl_request *r, bool vouch, struct sl_err *err)
+{
+    char who[SL_ALIAS_MAX + 1] = "", words[SL_WORDS_BYTES];
+
+    if (j == NULL || sl_asker_is_member(j, v, r, who))
+        return SL_OK;
+    enum sl_role role = sl_journal_role_of(j, r->requester, who);
+    if (role == 0 || (role == SL_ROLE_MEMBER && vouch))
+        return SL_OK;
+    sl_words_of("key", (struct sl_view){ r->requester, sizeof r->requester }, words);
+    if (role == SL_ROLE_MEMBER)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the maker took back the key of '%s', who asks here\n"
+                         "  it may be in strange hands, and so may be the maker's home: call "
+                         "them on a number that you know, and compare the six words of their key: "
+                         "%s\n"
+                         "  if it is theirs, and you would say yes without the maker, add --vouch"),
+                       who, words);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("the key that signed this request is that of '%s', who may not ask: a kit, a "
+                     "trustee, or somebody whose key was taken back"),
+                   who);
 }
 
 /* ---- what is shown, and in which order ---- */

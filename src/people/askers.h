@@ -9,6 +9,7 @@
 #include <safelight.h>
 
 #include "journal/namesakes.h"
+#include "quorum/request.h"
 
 struct sl_askers {
     struct sl_journal *journal; /* borrowed; NULL: no keeper answered */
@@ -26,6 +27,14 @@ struct sl_asker {
 };
 void sl_asker_of(const struct sl_askers *a, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                  struct sl_asker *ret);
+
+/* Who signed a request, as far as this home knows; false: no member or administrator in force. `j`
+ * is NULL if no keeper answered. */
+bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
+                        const struct sl_request *r, char who[SL_ALIAS_MAX + 1]);
+/* SL_E_REFUSED: the journal knows the key of a request that came by hand, and it may get no yes. */
+sl_rc sl_asker_may_ask(const struct sl_journal *j, const struct sl_vault *v,
+                       const struct sl_request *r, bool vouch, struct sl_err *err);
 
 struct sl_asked_row {
     const struct sl_journal_entry *entry;

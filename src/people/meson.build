@@ -55,6 +55,7 @@ sources = files(
   'release_tells.c',
   'release_watched.c',
   'release_withdrawal.c',
+  'request_subject.c',
   'revoked.c',
   'speak.c',
   'trustee_requests.c',

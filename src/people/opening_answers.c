@@ -13,6 +13,7 @@
 #include "desk/files.h"
 #include "desk/onward.h"
 #include "desk/scribe.h"
+#include "desk/statement.h"
 #include "format/deeds.h"
 #include "home/drawer.h"
 #include "people/believed.h"
@@ -253,16 +254,48 @@ sl_rc sl_asking_take(struct sl_asking *a, const char *path, struct sl_err *err)
 
 /* ---- asking ---- */
 
+/* Append the LOCKER text, unless the key is in every trustee's invitation. */
+static sl_rc append_key(struct sl_asking *a, struct sl_buf *letter, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
+    struct sl_statement_found found = { 0 };
+    struct sl_locker_text *t = &found.text;
+    const char *alias = a->open->vault->lockers[a->locker].alias;
+    struct sl_id later;
+
+    sl_later_locker_id(&a->sealed, alias, &later);
+    if (sl_id_same(&later, &a->sealed.locker)) {
+        t->key = a->sealed;
+        (void)snprintf(t->name, sizeof t->name, "%s", alias);
+    } else {
+        if (a->journal != NULL && a->open->vault->sealed[a->locker].len == 0)
+            SL_TRY(sl_statement_find(a->journal, &a->sealed.locker, &found, err));
+        if (found.authors == 0)
+            return SL_OK;
+        if (!found.trusted)
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("the journal has only a copy of '%s', by another key than its author's"), alias);
+        if (sl_statement_signs(t) != SL_SIGNS_NAME) /* LTEXT-4 */
+            t->name[0] = '\0';
+    }
+    SL_TRY(sl_locker_text_write(t, &bytes, err));
+    return sl_post_write(SL_POST_LOCKER, sl_buf_view(&bytes), letter, err);
+}
+
 sl_rc sl_asking_write(struct sl_asking *a, const struct asked_request *r, const char *out,
                       struct sl_err *err)
 {
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto((size_t)2 * SL_POST_TEXT_MAX);
     char id[SL_FOLDER_TEXT], name[NAME_ROOM];
 
+    SL_TRY(sl_post_write(SL_POST_REQUEST, sl_buf_view(&r->bytes), &letter, err));
+    SL_TRY(append_key(a, &letter, err));
     sl_id_text(&r->request.id, id);
     (void)snprintf(name, sizeof name, "r-%s", id);
     SL_TRY(sl_drawer_put(a->open->home, a->open->vault, SL_DRAWER_ASKED, name,
                          sl_buf_view(&r->bytes), err));
-    return sl_file_post_write(a->sl, out, SL_POST_REQUEST, sl_buf_view(&r->bytes), err);
+    return sl_file_write(a->sl, out, sl_buf_view(&letter), err);
 }
 
 /* Body: the request, for the trustees and for who asks; care: which locker, and its hash. */

@@ -14,15 +14,14 @@
 #include "desk/onward.h"
 #include "desk/quorum.h"
 #include "desk/scribe.h"
-#include "desk/texts.h"
 #include "format/deeds.h"
-#include "journal/who.h"
 #include "people/askers.h"
 #include "people/believed.h"
 #include "people/joint_trustee.h"
 #include "people/makers.h"
 #include "people/orders.h"
 #include "people/people.h"
+#include "people/request_subject.h"
 #include "people/trustee_said.h"
 #include "people/trustee_texts.h"
 #include "quorum/answer.h"
@@ -35,13 +34,13 @@ struct desk { /* a trustee at work */
     struct sl_journal *journal; /* NULL: no keeper answered */
     struct sl_quorum quorum;
     struct sl_askers askers;
-    struct sl_text_ids statements; /* read when a request is about one */
+    struct sl_subjects subjects;
 };
 
 static void desk_clear(struct desk *d)
 {
     sl_askers_clear(&d->askers);
-    sl_text_ids_clear(&d->statements);
+    sl_text_ids_clear(&d->subjects.statements);
     sl_journal_free(d->journal);
     sl_vault_open_clear(&d->open);
 }
@@ -58,6 +57,8 @@ static sl_rc desk_lay(struct desk *d, bool by_hand, struct sl_err *err)
     if (rc != SL_OK)
         sl_tell(d->sl, SL_SAY_WARNING, "%s", why.text);
     SL_TRY(sl_vault_quorum(d->open.vault, &d->quorum, err)); /* others may be in force since */
+    d->subjects =
+        (struct sl_subjects){ .vault = d->open.vault, .quorum = &d->quorum, .askers = &d->askers };
     return sl_askers_look(d->journal, &d->askers, err);
 }
 
@@ -73,35 +74,23 @@ static sl_rc desk_open(struct sl *sl, const struct sl_home_at *at, bool by_hand,
 
 struct paper { /* a request at hand, and the locker it is about, as the trustee knows it */
     struct sl_request request;
-    struct sl_sealed_locker sealed;
+    struct sl_subject subject;
     struct sl_buf bytes;
     const struct sl_journal_entry *entry; /* NULL: it came by hand */
-    int locker;                           /* in the vault; -1: one made since */
-    char statement[SL_TEXT_NAME];         /* it is about this one; "": about a locker */
     bool text; /* it is no request: `entry` asks for a text to be signed (trustee_texts.h) */
 };
 
 /* Everything that a trustee's program checks before it computes anything with C: signature, locker,
  * production, epochs, and the locker's proof. */
-static sl_rc judge(struct desk *d, struct paper *p, struct sl_err *err)
+static sl_rc judge(struct desk *d, struct paper *p, struct sl_view letter, struct sl_err *err)
 {
     const struct sl_vault *v = d->open.vault;
 
     SL_TRY(sl_request_read(sl_buf_view(&p->bytes), &p->request, err));
     if (!sl_same(p->request.production, v->production, sizeof v->production))
         return sl_fail(err, SL_E_REFUSED, _("this request is about another production"));
-    SL_TRY(sl_vault_sealed(v, d->journal, &p->request.locker, p->request.locker_epoch, &p->sealed,
-                           err));
-    SL_TRY(sl_locker_check(&d->quorum, &p->sealed, err));
-    p->locker = sl_vault_locker_of(v, &p->request.locker, p->request.locker_epoch);
-    struct sl_sealed_locker key;
-    if (p->locker < 0 && d->journal != NULL &&
-        sl_texts_find(d->journal, &p->request.locker, &key)) {
-        if (d->statements.count == 0)
-            SL_TRY(sl_text_ids_read(d->journal, &d->statements, err));
-        sl_texts_name(&d->statements, &key.locker, p->statement);
-    }
-    return sl_request_check(&d->quorum, &p->sealed, &p->request, err);
+    SL_TRY(sl_subject_of(&d->subjects, &p->request, letter, &p->subject, err));
+    return sl_request_check(&d->quorum, &p->subject.key, &p->request, err);
 }
 
 static sl_rc from_journal(struct desk *d, const struct sl_journal_entry *e, struct paper *p,
@@ -111,7 +100,7 @@ static sl_rc from_journal(struct desk *d, const struct sl_journal_entry *e, stru
     p->bytes = sl_buf_upto(SL_SLIP_BYTES);
     p->entry = e;
     SL_TRY(sl_journal_body(d->journal, e, &p->bytes, err));
-    SL_TRY(judge(d, p, err));
+    SL_TRY(judge(d, p, (struct sl_view){ 0 }, err));
     if (!sl_same(p->request.requester, e->says->by.key, sizeof e->says->by.key))
         return sl_fail(err, SL_E_REFUSED, _("this request is signed by another than who wrote it"));
     return SL_OK;
@@ -142,21 +131,8 @@ static unsigned others_of(const struct desk *d, const struct paper *p)
     unsigned count = 0;
 
     while ((e = sl_believed(d->journal, SL_ENTRY_REQUEST, e)) != NULL)
-        count += e != p->entry && e->locker >= 0 && e->locker == p->locker ? 1 : 0;
+        count += e != p->entry && e->locker >= 0 && e->locker == p->subject.locker ? 1 : 0;
     return count;
-}
-
-/* Who asks, as far as this home knows; false: a key that nobody named. */
-static bool who_asks(const struct desk *d, const struct sl_request *r, char who[SL_ALIAS_MAX + 1])
-{
-    who[0] = '\0';
-    if (d->journal == NULL) {
-        (void)snprintf(who, SL_ALIAS_MAX + 1, "%s", _("maker"));
-        return sl_same(r->requester, d->open.vault->maker, sizeof r->requester);
-    }
-    enum sl_role role = sl_journal_role_of(d->journal, r->requester, who);
-    return (role == SL_ROLE_MAKER || role == SL_ROLE_MEMBER) &&
-           !sl_journal_revoked(d->journal, r->requester);
 }
 
 static void show(struct desk *d, const struct paper *p, struct sl_request_line *line)
@@ -165,15 +141,13 @@ static void show(struct desk *d, const struct paper *p, struct sl_request_line *
 
     *line = (struct sl_request_line){ 0 };
     sl_request_text(&p->request, line->id);
-    (void)who_asks(d, &p->request, line->who);
+    (void)sl_asker_is_member(d->journal, d->open.vault, &p->request, line->who);
     sl_asker_of(&d->askers, p->request.requester, &asks);
     line->namesakes = asks.namesakes;
     line->named = asks.named;
     line->revoked = asks.revoked;
     sl_words_of("request", sl_buf_view(&p->bytes), line->words);
-    line->locker = p->locker >= 0            ? d->open.vault->lockers[p->locker].alias
-                   : p->statement[0] != '\0' ? p->statement
-                                             : "?";
+    line->locker = p->subject.name;
     line->reason = p->request.reason;
     line->epoch = p->request.locker_epoch;
     if (p->entry != NULL)
@@ -195,6 +169,7 @@ struct round { /* through the productions of a home */
     bool all; /* not only each person's newest */
     /* All requests come first, then all texts, then all orders: NULL for what was shown. */
     sl_request_each *each;
+    sl_request_subject_each *subject; /* instead of `each` */
     sl_text_each *text;
     sl_order_each *order;
     void *who;
@@ -203,6 +178,11 @@ struct round { /* through the productions of a home */
     struct sl_err failed;    /* the first production whose requests are not known */
     bool met;                /* keepers were added: nobody calls them before they were seen */
 };
+
+static bool lists_requests(const struct round *r)
+{
+    return r->each != NULL || r->subject != NULL;
+}
 
 /* Whether this person can read a request at all. */
 static bool is_for_me(struct desk *d, const struct sl_journal_entry *e)
@@ -243,7 +223,8 @@ static sl_rc list_request(struct desk *d, const struct round *r, const struct sl
         show(d, &p, &line);
         line.production = d->open.vault->alias;
         line.sent = row->sent;
-        rc = r->each(r->who, &line, err);
+        rc = r->subject != NULL ? r->subject(r->who, &line, &p.subject.shown, err)
+                                : r->each(r->who, &line, err);
     } else if (d->quorum.epoch > 0 && !is_for_me(d, row->entry)) {
         rc = SL_OK;                 /* those before were asked */
     } else if (rc != SL_E_SYSTEM) { /* somebody's doing: said, and passed over */
@@ -302,12 +283,13 @@ static sl_rc list_known(struct round *r, const char *alias, struct desk *d, stru
     if (d->open.vault->role != SL_ROLE_TRUSTEE)
         return SL_OK;
     r->trusted++;
-    if (r->each == NULL) /* where keepers moved was shown a moment ago: the next command tries it */
+    /* where keepers moved was shown a moment ago: the next command tries it */
+    if (!lists_requests(r))
         d->open.tried = UINT32_MAX;
     sl_rc rc = desk_lay(d, false, err);
     r->met |= d->open.met_keepers;
     SL_TRY(rc);
-    return (r->each != NULL ? list_all : r->text != NULL ? list_texts : list_orders)(d, r, err);
+    return (lists_requests(r) ? list_all : r->text != NULL ? list_texts : list_orders)(d, r, err);
 }
 
 /* Keepers that are away, or a damaged file, hide no other production's requests. */
@@ -326,7 +308,7 @@ static sl_rc list_next(void *who, const char *alias, struct sl_err *err)
         return sl_fail(err, rc, "%s", why.text);
     if (r->failed.rc == SL_OK)
         r->failed = why;
-    else if (r->each != NULL) /* said once, not again for its texts */
+    else if (lists_requests(r)) /* said once, not again for its texts */
         sl_tell(r->sl, SL_SAY_WARNING, "%s", why.text);
     return SL_OK;
 }
@@ -335,6 +317,7 @@ static sl_rc list_home(struct round *r, struct sl_home *home, struct sl_err *err
 {
     SL_TRY(sl_home_productions(home, list_next, r, err));
     r->each = NULL;
+    r->subject = NULL;
     if (r->text != NULL && r->met)
         sl_tell(
             r->sl, SL_SAY_WARNING,
@@ -393,6 +376,7 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
                        .at = &job->at,
                        .all = !job->newest,
                        .each = job->request,
+                       .subject = job->subject,
                        .text = job->text,
                        .order = job->order,
                        .who = job->who };
@@ -521,49 +505,23 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
     return p->text ? SL_OK : from_journal(d, m->entry, p, err);
 }
 
-/* A key that this home knows, and not as that of a member: a kit's that was found, say. For these
- * nobody can vouch. Whose key the maker took back may be free, and the maker's home in strange
- * hands: the trustee who knows their voice decides. */
-static sl_rc may_ask(const struct desk *d, const struct sl_request *r, bool vouch,
-                     struct sl_err *err)
-{
-    char who[SL_ALIAS_MAX + 1] = "", words[SL_WORDS_BYTES];
-
-    if (d->journal == NULL || who_asks(d, r, who))
-        return SL_OK;
-    enum sl_role role = sl_journal_role_of(d->journal, r->requester, who);
-    if (role == 0 || (role == SL_ROLE_MEMBER && vouch))
-        return SL_OK;
-    sl_words_of("key", (struct sl_view){ r->requester, sizeof r->requester }, words);
-    if (role == SL_ROLE_MEMBER)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the maker took back the key of '%s', who asks here\n"
-                         "  it may be in strange hands, and so may be the maker's home: call "
-                         "them on a number that you know, and compare the six words of their key: "
-                         "%s\n"
-                         "  if it is theirs, and you would say yes without the maker, add --vouch"),
-                       who, words);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the key that signed this request is that of '%s', who may not ask: a kit, a "
-                     "trustee, or somebody whose key was taken back"),
-                   who);
-}
-
 static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct paper *p,
                        struct sl_err *err)
 {
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_POST_INPUT_MAX);
     char who[SL_ALIAS_MAX + 1], words[SL_WORDS_BYTES];
 
     p->bytes = sl_buf_upto(SL_POST_TEXT_MAX);
-    SL_TRY(sl_file_post(d->sl, job->in, SL_POST_REQUEST, &p->bytes, err));
-    sl_rc rc = judge(d, p, err);
+    SL_TRY(sl_file_read(d->sl, job->in, _("text of this kind"), &letter, err));
+    SL_TRY(sl_file_post_at(job->in, sl_buf_view(&letter), SL_POST_REQUEST, 0, &p->bytes, err));
+    sl_rc rc = judge(d, p, sl_buf_view(&letter), err);
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading '%s'"), sl_show(job->in).text);
     if (job->yes)
-        SL_TRY(may_ask(d, &p->request, job->vouch, err));
-    if (who_asks(d, &p->request, who) || job->vouch || !job->yes)
+        SL_TRY(sl_asker_may_ask(d->journal, d->open.vault, &p->request, job->vouch, err));
+    if (sl_asker_is_member(d->journal, d->open.vault, &p->request, who) || job->vouch || !job->yes)
         return SL_OK; /* a no reveals nothing, whoever asked */
     sl_words_of("request", sl_buf_view(&p->bytes), words);
     return sl_fail(err, SL_E_REFUSED,
@@ -578,7 +536,7 @@ static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct p
 static sl_rc make_answer(struct desk *d, const struct paper *p, bool yes, struct sl_answer *ret,
                          struct sl_err *err)
 {
-    const struct sl_asked asked = { &d->quorum, &p->sealed, &p->request };
+    const struct sl_asked asked = { &d->quorum, &p->subject.key, &p->request };
     struct sl_share share = { 0 };
 
     sl_rc rc = sl_vault_share(&d->open, &share, err);
@@ -638,6 +596,7 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
     if (p->text)
         return sl_text_answer(d->sl, &d->open, &d->askers, p->entry, job, ret, err);
     show(d, p, &ret->line);
+    ret->subject = p->subject.shown;
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", ret->line.locker);
     (void)snprintf(ret->reason, sizeof ret->reason, "%s", p->request.reason);
     ret->line.locker = ret->locker;
@@ -652,8 +611,11 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
         return sl_fail(err, SL_E_REFUSED,
                        _("the maker took back the key that signed this request: it gets no yes"));
     if (job->yes)
-        SL_TRY(sl_joint_before_yes(d->sl, &d->open, d->journal, p->locker, job->names, err));
-    if (job->yes && job->confirm != NULL)
+        SL_TRY(
+            sl_joint_before_yes(d->sl, &d->open, d->journal, p->subject.locker, job->names, err));
+    if (job->yes && job->confirm_subject != NULL)
+        SL_TRY(job->confirm_subject(job->who, &ret->line, &ret->subject, err));
+    else if (job->yes && job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)
         sl_tell(d->sl, SL_SAY_WARNING,

@@ -1,2 +1,2 @@
-sources = files('answer.c', 'block.c', 'deal.c', 'dealing.c', 'gathering.c', 'locker.c', 'order.c',
-  'post.c', 'proof.c', 'request.c', 'yes.c')
+sources = files('answer.c', 'block.c', 'deal.c', 'dealing.c', 'gathering.c', 'locker.c',
+  'locker_text.c', 'order.c', 'post.c', 'proof.c', 'request.c', 'yes.c')

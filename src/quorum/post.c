@@ -32,6 +32,8 @@ static const struct words WORDS[SL_POST_KINDS] = {
                          "BEGINSAFELIGHTANSWER", "ENDSAFELIGHTANSWER" },
     [SL_POST_CARD] = { "-----BEGIN SAFELIGHT CARD-----\n", "-----END SAFELIGHT CARD-----\n",
                        "BEGINSAFELIGHTCARD", "ENDSAFELIGHTCARD" },
+    [SL_POST_LOCKER] = { "-----BEGIN SAFELIGHT LOCKER-----\n", "-----END SAFELIGHT LOCKER-----\n",
+                         "BEGINSAFELIGHTLOCKER", "ENDSAFELIGHTLOCKER" },
 };
 
 /* QUORUM-28: over kind and bytes. */
@@ -125,6 +127,7 @@ static const char *name_of(enum sl_post_kind kind)
     switch (kind) {
     case SL_POST_REQUEST: return _("a request");
     case SL_POST_ANSWER: return _("an answer");
+    case SL_POST_LOCKER: return _("the second part of a request");
     case SL_POST_CARD:
     case SL_POST_KINDS: break;
     }

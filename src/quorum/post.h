@@ -16,6 +16,7 @@ enum sl_post_kind {
     SL_POST_REQUEST, /* a request */
     SL_POST_ANSWER,  /* an answer, sealed as an age file to who asked */
     SL_POST_CARD,    /* a person's card (docs/format/people.md) */
+    SL_POST_LOCKER,  /* the key that a request asks for (locker_text.h) */
     SL_POST_KINDS,
 };
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/say.h"
+#include "desk/statement.h"
 #include "desk/texts.h"
 #include "record/bundle.h"
 #include "record/inside.h"
@@ -57,7 +58,8 @@ static sl_rc tell_statements(struct sl *sl, const struct sl_archive *a, struct s
         const struct sl_journal_entry *e = a->all.shut_at[i];
         struct sl_sealed_locker key;
         char name[SL_TEXT_NAME];
-        if (e->belief != SL_BELIEF_YES || sl_texts_key(a->journal, e, &key, NULL) != SL_OK)
+        if (e->belief != SL_BELIEF_YES || sl_texts_key(a->journal, e, &key, NULL) != SL_OK ||
+            sl_statement_is_copy(a->journal, e))
             continue;
         sl_texts_name(&all, &key.locker, name);
         sl_tell(sl, SL_SAY_INFO,

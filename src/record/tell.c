@@ -14,7 +14,9 @@
 #include "desk/quorum.h"
 #include "desk/scribe.h"
 #include "home/state.h"
+#include "journal/who.h"
 #include "offload/offload.h"
+#include "quorum/locker_text.h"
 #include "record/inside.h"
 
 #define ROLL_DIGITS 16 /* of the id: nobody meets two */
@@ -33,7 +35,8 @@ static sl_rc write_telling(const struct sl_telling_word *words, size_t count, st
 
 struct whom { /* it is sealed to this one recipient (TELL-3) */
     struct sl_age_recipient to;
-    struct sl_buf key; /* for care: what opens it, sealed to the trustees; or empty */
+    struct sl_buf key;           /* for care: what opens it, sealed to the trustees; or empty */
+    uint8_t salt[SL_SALT_BYTES]; /* of that key; it names the author (TELL-13) */
 };
 
 static sl_rc say(struct sl_scribe *b, const struct whom *whom, const struct sl_telling_word *words,
@@ -46,7 +49,8 @@ static sl_rc say(struct sl_scribe *b, const struct whom *whom, const struct sl_t
                                     .body = sl_buf_view(&body),
                                     .to = &whom->to,
                                     .to_count = 1,
-                                    .care = sl_buf_view(&whom->key) };
+                                    .care = sl_buf_view(&whom->key),
+                                    .care_salt = whom->salt };
     return sl_scribe_say(b, &says, err);
 }
 
@@ -201,13 +205,14 @@ static void whom_clear(struct whom *w)
 #define AUTO_WHOM __attribute__((cleanup(whom_clear))) struct whom
 
 /* A key of its own, which t trustees put together for this text and no other. It is wiped here. */
-static sl_rc for_trustees(const struct sl_vault *v, const struct sl_scribe *b, struct whom *ret,
-                          struct sl_err *err)
+static sl_rc for_trustees(const struct sl_vault *v, const struct sl_journal *j,
+                          const struct sl_scribe *b, struct whom *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     struct sl_sealed_locker sealed;
     struct sl_quorum quorum;
-    uint8_t session[SL_SIGN_PUBLIC_BYTES];
+    uint8_t session[SL_SIGN_PUBLIC_BYTES], author[SL_SIGN_PUBLIC_BYTES];
+    char name[SL_ALIAS_MAX + 1] = "";
     struct sl_id id;
 
     SL_TRY(sl_vault_quorum(v, &quorum, err));
@@ -216,15 +221,20 @@ static sl_rc for_trustees(const struct sl_vault *v, const struct sl_scribe *b, s
     sl_telling_key_id(session, &id);
     SL_TRY(sl_locker_seal(&quorum, &id, 0, identity, &sealed, err));
     sl_age_identity_recipient(identity, &ret->to);
+    sl_sign_key_public(&v->sign, author);
+    /* Only the journal has names, and the founder's depends on the reader's language. */
+    if (j != NULL && !sl_same(author, v->maker, sizeof author))
+        (void)sl_journal_role_of(j, author, name);
+    sl_statement_salt(&sealed, author, name, ret->salt);
     ret->key = sl_buf_upto(SL_LOCKER_BYTES_MAX);
     return sl_locker_write(&sealed, &ret->key, err);
 }
 
-static sl_rc choose_whom(const struct sl_story *s, const struct sl_scribe *b, struct whom *ret,
-                         struct sl_err *err)
+static sl_rc choose_whom(const struct sl_story *s, const struct sl_journal *j,
+                         const struct sl_scribe *b, struct whom *ret, struct sl_err *err)
 {
     if (s->whom == SL_STORY_TRUSTEES)
-        return for_trustees(s->vault, b, ret, err);
+        return for_trustees(s->vault, j, b, ret, err);
     ret->to = s->whom == SL_STORY_PERSON ? s->to : s->vault->lockers[s->locker].recipient;
     return SL_OK;
 }
@@ -251,7 +261,7 @@ sl_rc sl_story_tell(struct sl_story *s, struct sl_vault_open *o, struct sl_journ
 
     SL_TRY(may_tell(s, o->vault, err));
     SL_TRY(sl_scribe_open_by_day(s->sl, o->home, o->vault, j, &b, err));
-    SL_TRY(choose_whom(s, b, &whom, err));
+    SL_TRY(choose_whom(s, j, b, &whom, err));
     if (s->whom != SL_STORY_LOCKER)
         SL_TRY(sl_story_seal(s, &whom.to, err));
     SL_TRY(say_all(s, b, &whom, err));

@@ -10,7 +10,7 @@ slow_tests = ['in_bad', 'in_hidden', 'in_lists', 'in_reports', 'in_verdict', 'in
               'junk_votes', 'keeper_conflicts', 'consent',
               'record', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked',
               'voice', 'vigil', 'release', 'asked', 'back', 'heirs', 'heirs_voice', 'in_clear',
-              'words_typed', 'out_cut', 'out_long', 'makers', 'one_key']
+              'words_typed', 'out_cut', 'out_long', 'makers', 'one_key', 'statement_author']
 unfilled = ['in_clips', 'in_last',
             'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes', 'in_kill', 'in_killed',
             'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',

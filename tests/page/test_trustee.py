@@ -29,7 +29,9 @@ from films import write_list
 from firefox import Firefox
 from name_lists import signs_a_list
 from orders import shows_an_order
-from screens import paper_gets_no_secret, warnings_come_first, what_was_given_last_counts
+from screens import (paper_gets_no_secret, speaks_each_language, warnings_come_first,
+                     what_was_given_last_counts)
+from statements import answers_for_a_later_locker, greets_a_lawyer_as_no_trustee, opens_a_statement
 
 SAFELIGHT = os.environ["SAFELIGHT"]
 PAGE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "safelight.html")
@@ -45,30 +47,6 @@ VECTOR[-1] = "1816"
 VECTOR_KEY = "AGE-SECRET-KEY-10ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALSMLMAVJ"
 PASSPHRASE = "olive tram ladder winter moth"
 WRONG = "document.querySelector('section:not([hidden]) .wrong').dataset.code"
-# Of each heading: whether its letters join, so that its ink is narrower than that of the same ones
-# kept apart; whether it begins at the right; whether it ends at the left, as a full stop has to.
-DRAWN = """(() => {
-    const canvas = new OffscreenCanvas(4000, 50), sign = new Range();
-    const pen = canvas.getContext("2d", { willReadFrequently: true });
-    const ink = (text) => {
-        pen.clearRect(0, 0, 4000, 50);
-        pen.fillText(text, 0, 30);
-        const dots = new Uint32Array(pen.getImageData(0, 0, 4000, 50).data.buffer);
-        return dots.reduce((end, dot, i) => dot === 0 ? end : Math.max(end, i % 4000), 0);
-    };
-    const left = (text, i) => {
-        sign.setStart(text, i);
-        sign.setEnd(text, i + 1);
-        return sign.getBoundingClientRect().left;
-    };
-    return [...here().querySelectorAll("h1[data-say], h2[data-say]")].map((heading) => {
-        const text = heading.firstChild, { data, length } = text;
-        pen.font = getComputedStyle(heading).font;
-        pen.textAlign = "left";
-        return [ink(data) < 0.9 * ink([...data].join("\\u200c")), left(text, 0) > innerWidth / 2,
-            left(text, length - 1) < left(text, length - 2), data];
-    });
-})()"""
 
 
 class Film:
@@ -81,14 +59,18 @@ class Film:
         self.run("cy", "trustee", "new", "--name", "Cy", "--out", "cy.card", "--no-passphrase")
         self.run("ed", "person", "new", "--name", "Ed", "--out", "ed.card", "--no-passphrase")
 
-    def run(self, who: str, *words: str, code: int = 0) -> str:
-        """The program in that person's home; what it says."""
+    def says(self, who: str, *words: str, code: int = 0) -> subprocess.CompletedProcess[str]:
+        """The program in that person's home."""
         done = subprocess.run([SAFELIGHT, "--home", self.top / "homes" / who, *words],
                               cwd=self.top, capture_output=True, text=True, check=False,
                               stdin=subprocess.DEVNULL)
         if done.returncode != code:
             raise RuntimeError(f"{who}: {' '.join(words)}: {done.returncode}\n{done.stderr}")
-        return done.stdout
+        return done
+
+    def run(self, who: str, *words: str, code: int = 0) -> str:
+        """Its standard output."""
+        return self.says(who, *words, code=code).stdout
 
     def found(self, lockers: tuple[str, ...] = ("camera", "sound")) -> None:
         """With ana.card, which a page made."""
@@ -566,25 +548,6 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
         yield f"number {number}: {done.stdout!r} {done.stderr!r}"
 
 
-def speaks_each_language(person: Person) -> Iterator[str]:
-    """Letters join where they should, and lines begin at their side. Lists count in the digits of
-    the numbers in them."""
-    screens = person.browser.run("[...document.querySelectorAll('section')].map((one) => one.id)")
-    for screen in screens:
-        person.browser.run(f"show('{screen}')")
-        person.look(screen)  # where nobody has come by yet
-    for language, digits in (("fa", "persian"), ("ar", "decimal"), ("fr", "decimal")):
-        person.speak(language)
-        for screen in screens:
-            person.browser.run(f"show('{screen}')")
-            yield from (f"{screen} in {language}: {heading}" for *drawn, heading
-                        in person.browser.run(DRAWN) if drawn != [language != "fr"] * 3)
-        counted = person.browser.run("getComputedStyle(part('all-numbers')).listStyleType")
-        if counted != digits:
-            yield f"lists count as {counted} in {language}"
-    person.speak("en")
-
-
 def digits_of_any_keyboard_open_a_key(person: Person) -> Iterator[str]:
     """A passphrase of numbers, locked on a Persian phone, opens on another computer."""
     person.go("card")
@@ -663,6 +626,11 @@ def main() -> int:
                     steps |= {
                         "numbers_are_those_of_the_program":
                             lambda: numbers_are_those_of_the_program(person, film),
+                        "opens_a_statement": lambda: opens_a_statement(person, film),
+                        "answers_for_a_later_locker":
+                            lambda: answers_for_a_later_locker(person, film),
+                        "greets_a_lawyer_as_no_trustee":
+                            lambda: greets_a_lawyer_as_no_trustee(person),
                         "shows_an_order": lambda: shows_an_order(person, film),
                         "key_file_opens_with_age": lambda: key_file_opens_with_age(film),
                         "key_file_opens_with_the_program":

@@ -123,8 +123,9 @@ static void post__of_a_card_survives_mail(void)
 /* QUORUM-28: the checksum is over the kind too. */
 static void post__of_one_kind_is_not_read_as_another(void)
 {
-    static const char *const names[] = { "a request", "an answer", "a card" };
-    static const char *const lines[] = { "REQUEST", "ANSWER", "CARD" };
+    static const char *const names[] = { "a request", "an answer", "a card",
+                                         "the second part of a request" };
+    static const char *const lines[] = { "REQUEST", "ANSWER", "CARD", "LOCKER" };
 
     for (enum sl_post_kind is = 0; is < SL_POST_KINDS; is++)
         for (enum sl_post_kind want = 0; want < SL_POST_KINDS; want++) {

@@ -51,6 +51,7 @@ foreach story, suites : {
   '45-recover-from-trustees': ['story', 'once'],
   '80-nobody-alone': ['story', 'once', 'program'],
   '81-by-hand': ['story', 'once'],
+  '81-whose-statement': ['story', 'once'],
   '82-people-bad-input': ['story', 'journey'],
   '83-kits': ['story', 'once'],
   '84-passphrase-change': ['story', 'once'],
