@@ -95,7 +95,9 @@ function hasNotes(key) {
 /** @param {Told} [key] undefined: none is unlocked yet */
 function withoutNotes(key) {
     return key ? make("p", {},
-        _("This key has no locker called notes. Testimony needs a locker of its own: everybody who opens the footage, the editor too, could read it otherwise. Ask a friend abroad to set one up and to send you the page."))
+        _("This key has no locker called notes. Testimony needs a locker of its own."), " ",
+        _("Otherwise everybody who opens the footage could read it, the editor too."), " ",
+        _("Ask a friend abroad to set up such a locker and to send you the page."))
         : button("unlock", _("Go on"), () => anyKey().then(forOthers));
 }
 
