@@ -38,7 +38,7 @@ struct sl_saying {
     size_t to_count;
     struct sl_view care;               /* without salt; empty: none */
     const struct sl_age_key *file_key; /* of its slips (BACK-4); NULL: drawn */
-    const uint8_t *care_salt;          /* SL_SALT_BYTES (TELL-13); NULL: random */
+    const uint8_t *care_salt;          /* SL_SALT_BYTES (TELL-16); NULL: random */
 };
 sl_rc sl_scribe_say(struct sl_scribe *b, const struct sl_saying *s, struct sl_err *err);
 /* The same with a care body that was salted before: the founding's, whose hash is the

@@ -8,7 +8,7 @@
 #include "journal/load.h"
 #include "quorum/locker_text.h"
 
-/* Whether the statement in this entry names another key than the entry's author (TELL-13). */
+/* Whether the statement in this entry names another key than the entry's author (TELL-16). */
 bool sl_statement_is_copy(struct sl_journal *j, const struct sl_journal_entry *e);
 
 struct sl_statement_found {

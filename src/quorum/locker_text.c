@@ -100,7 +100,7 @@ static bool is_later_locker(const struct sl_locker_text *t)
     return t->name[0] != '\0' && sl_id_same(&id, &t->key.locker);
 }
 
-/* ---- a statement: TELL-13, LTEXT-4 ---- */
+/* ---- a statement: TELL-16, LTEXT-4 ---- */
 
 static void write_tag(const struct sl_sealed_locker *key, const uint8_t *author, const char *name,
                       uint8_t ret[TAG_BYTES])

@@ -35,7 +35,7 @@ void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, st
 /* ---- the author of a statement ---- */
 
 /* Anybody can certify another author's session (SESSION-8). So a statement names its author in the
- * salt of its key, which the session signs (TELL-13). `name` is "" if the author knows none. */
+ * salt of its key, which the session signs (TELL-16). `name` is "" if the author knows none. */
 void sl_statement_salt(const struct sl_sealed_locker *key,
                        const uint8_t author[SL_SIGN_PUBLIC_BYTES], const char *name,
                        uint8_t ret[SL_SALT_BYTES]);

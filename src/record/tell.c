@@ -36,7 +36,7 @@ static sl_rc write_telling(const struct sl_telling_word *words, size_t count, st
 struct whom { /* it is sealed to this one recipient (TELL-3) */
     struct sl_age_recipient to;
     struct sl_buf key;           /* for care: what opens it, sealed to the trustees; or empty */
-    uint8_t salt[SL_SALT_BYTES]; /* of that key; it names the author (TELL-13) */
+    uint8_t salt[SL_SALT_BYTES]; /* of that key; it names the author (TELL-16) */
 };
 
 static sl_rc say(struct sl_scribe *b, const struct whom *whom, const struct sl_telling_word *words,

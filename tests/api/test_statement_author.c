@@ -99,7 +99,7 @@ static struct sl_request_subject shown(struct crew *c, struct planted *p)
     return ret;
 }
 
-/* TELL-13, LTEXT-5 */
+/* TELL-16, LTEXT-5 */
 static void statement__claimed_by_another_key_is_not_shown_as_theirs(void)
 {
     struct planted p;

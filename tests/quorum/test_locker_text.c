@@ -116,7 +116,7 @@ static void later_locker__fits_one_name_and_one_key(void)
     scene_end(&s);
 }
 
-/* LTEXT-4, TELL-13 */
+/* LTEXT-4, TELL-16 */
 static void statement__cannot_be_passed_off_as_anothers(void)
 {
     struct sl_locker_text heron, ibis, forged;
