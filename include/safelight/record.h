@@ -79,6 +79,9 @@ struct sl_record_line {
     struct sl_record_sorted as;
     const struct sl_record_file *files;
     size_t file_count;
+    /* A date that this home cannot verify, because it does not trust the root certificate of an
+     * authority. It may be forged. 0: there is none, or `dated` is earlier. */
+    int64_t dated_unchecked;
 };
 typedef sl_rc sl_record_each(void *who, const struct sl_record_line *line, struct sl_err *err);
 

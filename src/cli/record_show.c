@@ -122,6 +122,9 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
                      : line->files[i].shut
                          ? _(": its locker is not open here, or it did not get through")
                          : _(": it did not get through"));
+    if (line->dated_unchecked > 0)
+        sl_cli_print(o, _("  dated    %s, not checked: a root certificate is not trusted here\n"),
+                     day_of(line->dated_unchecked).text);
     if (line->dated > 0)
         sl_cli_print(o, _("  dated    it exists since %s: two authorities say so\n"),
                      day_of(line->dated).text);
@@ -141,6 +144,7 @@ void sl_cli_record_json(struct sl_json_pen *p, const struct sl_record_line *line
     sl_cli_pen_name(p, "author", "author64", line->author);
     sl_json_word(p, "day", day_of(line->day).text);
     sl_json_i64(p, "dated", line->dated);
+    sl_json_i64(p, "dated_unchecked", line->dated_unchecked);
     sl_json_bool(p, "believed", line->believed);
     sl_json_bool(p, "twice", line->twice);
     sl_json_bool(p, "sorted", line->sorted);

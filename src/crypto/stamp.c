@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Requests to authorities of time, and their replies. See stamp.h.
+ * Requests to authorities of time, and their replies. See stamp.h and stamp_root.h.
  */
 #include "crypto/stamp.h"
 
@@ -15,6 +15,7 @@
 
 #include "base/say.h"
 #include "crypto/inside.h"
+#include "crypto/stamp_root.h"
 
 #define REQUEST_VERSION 1
 /* clang-format off */
@@ -30,6 +31,8 @@ OWNED(big, BIGNUM, BN_free)
 OWNED(verify, TS_VERIFY_CTX, TS_VERIFY_CTX_free)
 OWNED(bio, BIO, BIO_free)
 OWNED(x509, X509, X509_free)
+OWNED(store, X509_STORE, X509_STORE_free)
+OWNED(chain, X509_STORE_CTX, X509_STORE_CTX_free)
 #define AUTO(kind) __attribute__((cleanup(free_##kind)))
 
 /* ---- asking ---- */
@@ -91,6 +94,19 @@ static bool read_time(TS_RESP *resp, time_t *ret)
         return false;
     *ret = timegm(&tm);
     return true;
+}
+
+/* The caller frees it. NULL: it is no reply with a time. */
+static TS_RESP *parse_reply(struct sl_view reply, time_t *when)
+{
+    const unsigned char *at = reply.at;
+    TS_RESP *resp =
+        reply.len <= SL_STAMP_REPLY_MAX ? d2i_TS_RESP(NULL, &at, (long)reply.len) : NULL;
+
+    if (resp != NULL && at == reply.at + reply.len && read_time(resp, when))
+        return resp;
+    TS_RESP_free(resp);
+    return NULL;
 }
 
 static bool add_roots(X509_STORE *store, struct sl_view pem)
@@ -159,14 +175,13 @@ sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
                      const uint8_t *nonce, struct sl_view roots, struct sl_stamp *ret,
                      struct sl_err *err)
 {
-    const unsigned char *at = reply.at;
     struct sl_stamp s = { 0 };
     time_t when = 0;
 
     if (reply.len > SL_STAMP_REPLY_MAX)
         return sl_fail(err, SL_E_BROKEN, _("the reply of an authority is too long"));
-    AUTO(resp) TS_RESP *resp = d2i_TS_RESP(NULL, &at, (long)reply.len);
-    if (resp == NULL || at != reply.at + reply.len || !read_time(resp, &when)) {
+    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+    if (resp == NULL) {
         ERR_clear_error();
         return sl_fail(err, SL_E_BROKEN, _("this is no reply of an authority that signs times"));
     }
@@ -278,4 +293,97 @@ bool sl_stamp_is_intact(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES
     }
     ERR_clear_error();
     return good;
+}
+
+/* ---- the two halves ---- */
+
+static bool is_for(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])
+{
+    AUTO(req) TS_REQ *req = make_request(hash, NULL);
+    AUTO(verify) TS_VERIFY_CTX *ctx = req != NULL ? TS_REQ_to_TS_VERIFY_CTX(req, NULL) : NULL;
+
+    return ctx != NULL && TS_RESP_verify_response(ctx, resp) == 1;
+}
+
+sl_rc sl_stamp_claim(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
+                     struct sl_stamp *ret, struct sl_err *err)
+{
+    struct sl_stamp s = { 0 };
+    time_t when = 0;
+    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+
+    bool good =
+        resp != NULL && is_for(resp, hash) &&
+        PKCS7_verify(TS_RESP_get_token(resp), NULL, NULL, NULL, NULL, PKCS7_NOVERIFY) == 1 &&
+        name_signer(resp, s.signer);
+    ERR_clear_error();
+    if (!good)
+        return sl_fail(err, SL_E_BROKEN, _("this is no reply of an authority that signs times"));
+    s.time = when;
+    *ret = s;
+    return SL_OK;
+}
+
+static sl_rc put_pem(X509 *certificate, struct sl_buf *out, struct sl_err *err)
+{
+    AUTO(bio) BIO *pem = BIO_new(BIO_s_mem());
+    char *text = NULL;
+
+    if (pem == NULL || PEM_write_bio_X509(pem, certificate) != 1)
+        return sl_fail_memory(err);
+    long len = BIO_get_mem_data(pem, &text);
+    return sl_buf_put(out, (struct sl_view){ (const uint8_t *)text, (size_t)len }, err);
+}
+
+/* The root belongs to `ctx`. NULL: there is none. */
+static X509 *find_root(TS_RESP *resp, time_t when, X509_STORE *store, X509_STORE_CTX *ctx)
+{
+    PKCS7 *token = TS_RESP_get_token(resp);
+    X509 *signer = signing_certificate(resp);
+
+    if (signer == NULL || X509_STORE_CTX_init(ctx, store, signer, token->d.sign->cert) != 1 ||
+        X509_STORE_CTX_set_purpose(ctx, X509_PURPOSE_TIMESTAMP_SIGN) != 1)
+        return NULL;
+    X509_STORE_CTX_set_time(ctx, 0, when);
+    if (X509_verify_cert(ctx) != 1)
+        return NULL;
+    STACK_OF(X509) *chain = X509_STORE_CTX_get0_chain(ctx);
+    return sk_X509_value(chain, sk_X509_num(chain) - 1);
+}
+
+sl_rc sl_stamp_root(struct sl_view reply, struct sl_view roots, bool system, struct sl_buf *out,
+                    struct sl_err *err)
+{
+    time_t when = 0;
+    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
+    AUTO(store) X509_STORE *store = X509_STORE_new();
+    AUTO(chain) X509_STORE_CTX *ctx = X509_STORE_CTX_new();
+    X509 *root = NULL;
+
+    if (store == NULL || ctx == NULL)
+        return sl_fail_memory(err);
+    if (resp != NULL && (!system || X509_STORE_set_default_paths(store) == 1) &&
+        add_roots(store, roots))
+        root = find_root(resp, when, store, ctx);
+    ERR_clear_error();
+    if (root == NULL)
+        return sl_fail(err, SL_E_REFUSED, _("its certificate chain ends in no known root"));
+    return put_pem(root, out, err);
+}
+
+sl_rc sl_stamp_roots_copy(struct sl_view pem, struct sl_buf *out, struct sl_err *err)
+{
+    AUTO(bio) BIO *in = pem.len > 0 ? BIO_new_mem_buf(pem.at, (int)pem.len) : NULL;
+    const size_t before = out->len;
+
+    while (in != NULL) {
+        AUTO(x509) X509 *root = PEM_read_bio_X509(in, NULL, NULL, NULL);
+        if (root == NULL)
+            break;
+        SL_TRY(put_pem(root, out, err));
+    }
+    ERR_clear_error();
+    if (out->len == before)
+        return sl_fail(err, SL_E_USAGE, _("the root of an authority is no certificate (PEM)"));
+    return SL_OK;
 }

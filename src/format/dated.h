@@ -15,7 +15,10 @@
 #define SL_DATED_PAGE_BYTES                                                                        \
     ((size_t)SL_DATED_LINES * (2 * SL_SHA256_BYTES + 1)) /* as it is signed */
 
-enum sl_dated_kind { SL_DATED_RFC3161 = 1 }; /* others are kept and passed over */
+enum sl_dated_kind {
+    SL_DATED_RFC3161 = 1,
+    SL_DATED_ROOT = 2
+}; /* others are kept and passed over */
 
 struct sl_dated {
     uint8_t lines[SL_DATED_LINES][SL_SHA256_BYTES]; /* rising, none twice */

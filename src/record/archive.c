@@ -13,6 +13,7 @@
 void sl_archive_clear(struct sl_archive *a)
 {
     sl_dates_clear(&a->dates);
+    sl_kept_roots_clear(&a->kept_roots);
     sl_authorities_clear(&a->authorities);
     sl_accounts_clear(&a->accounts);
     sl_told_all_clear(&a->all);
@@ -36,7 +37,9 @@ sl_rc sl_archive_open(struct sl *sl, const struct sl_home_at *at, struct sl_arch
     SL_TRY(sl_accounts_of(&ret->all, &ret->accounts, err));
     SL_TRY(sl_vault_home_path(at, home, sizeof home, err));
     SL_TRY(sl_authorities_read(sl, home, &ret->authorities, err));
-    return sl_dates_read(sl, ret->journal, sl_buf_view(&ret->authorities.roots), &ret->dates, err);
+    ret->kept_roots = (struct sl_kept_roots){ .sl = sl, .open = &ret->open };
+    return sl_dates_read(ret->journal, sl_buf_view(&ret->authorities.roots), &ret->kept_roots,
+                         &ret->dates, err);
 }
 
 static sl_rc show_one(const struct sl_archive *a, const struct sl_account *one,

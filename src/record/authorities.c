@@ -14,9 +14,12 @@
 #define FILE_MAX  8192u
 #define ROOTS_MAX 65536u
 
-/* Both answer whoever asks; the second is qualified under the law of the European Union. */
+/* Four operators, of which any two suffice. safelight-record(1) names the root of each, and
+ * Debian's ca-certificates has all of them. */
 static const char USUAL[] = "digicert http://timestamp.digicert.com\n"
-                            "sectigo http://timestamp.sectigo.com/qualified\n";
+                            "sectigo http://timestamp.sectigo.com\n"
+                            "globalsign http://timestamp.globalsign.com/tsa/r6advanced1\n"
+                            "certum http://time.certum.pl\n";
 
 void sl_authorities_clear(struct sl_authorities *a)
 {
@@ -43,6 +46,22 @@ static bool is_name(struct sl_view name)
     return name.len > 0 && name.len < SL_AUTHORITY_NAME;
 }
 
+/* A system update may remove the file. That must not block the other authorities, or hide texts. */
+static sl_rc read_root(struct sl *sl, const char *name, const char *path, struct sl_buf *roots,
+                       struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(ROOTS_MAX);
+    SL_AUTO_CLEAR(buf) pem = sl_buf_upto(ROOTS_MAX);
+    struct sl_err why = { 0 };
+
+    if (sl_file_read(sl, path, _("root of an authority"), &file, &why) == SL_OK &&
+        sl_stamp_roots_copy(sl_buf_view(&file), &pem, &why) == SL_OK)
+        return sl_buf_put(roots, sl_buf_view(&pem), err);
+    sl_tell(sl, SL_SAY_WARNING, _("the root certificate of the authority '%s' is not used: %s"),
+            name, why.text);
+    return SL_OK;
+}
+
 static sl_rc read_line(struct sl *sl, const char *home, struct sl_view line,
                        struct sl_authorities *a, struct sl_err *err)
 {
@@ -63,8 +82,7 @@ static sl_rc read_line(struct sl *sl, const char *home, struct sl_view line,
         return SL_OK;
     (void)snprintf(path, sizeof path, "%s%s%.*s", root.at[0] == '/' ? "" : home,
                    root.at[0] == '/' ? "" : "/", (int)root.len, (const char *)root.at);
-    SL_TRY(sl_file_read(sl, path, _("root of an authority"), &a->roots, err));
-    return sl_buf_put(&a->roots, sl_view_of("\n"), err);
+    return read_root(sl, one->name, path, &a->roots, err);
 }
 
 sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities *ret,
@@ -76,7 +94,7 @@ sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities
     char path[SL_PATH_MAX + 32];
     struct stat st;
 
-    *ret = (struct sl_authorities){ .roots = sl_buf_upto(ROOTS_MAX) };
+    *ret = (struct sl_authorities){ .roots = sl_buf_upto((size_t)SL_AUTHORITIES_MAX * ROOTS_MAX) };
     (void)snprintf(path, sizeof path, "%s/%s", home, FILE_NAME);
     if (sl_os_of(sl)->fstatat(sl_os_of(sl)->self, SL_OS_CWD, path, &st) == 0)
         SL_TRY(sl_file_read(sl, path, _("list of authorities"), &file, err));

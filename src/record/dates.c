@@ -56,30 +56,77 @@ static int64_t second(const struct judging *j)
     return j->count < 2 ? 0 : next;
 }
 
-sl_rc sl_dated_judge(const struct sl_dated *d, struct sl_view roots, int64_t *since,
+void sl_dated_hash(const struct sl_dated *d, uint8_t ret[SL_SHA256_BYTES])
+{
+    uint8_t text[SL_DATED_PAGE_BYTES];
+
+    sl_dated_page(d, text);
+    sl_sha256_of((struct sl_view){ text, sizeof text }, ret);
+}
+
+int64_t sl_dated_time(const struct sl_dated_page *page)
+{
+    return page->since != 0 ? page->since : page->unchecked;
+}
+
+bool sl_dated_has_root(const struct sl_dated *d, struct sl_view root)
+{
+    for (size_t i = 0; i < d->count; i++)
+        if (d->proofs[i].kind == SL_DATED_ROOT && d->proofs[i].bytes.len == root.len &&
+            memcmp(d->proofs[i].bytes.at, root.at, root.len) == 0)
+            return true;
+    return false;
+}
+
+void sl_dated_page_clear(struct sl_dated_page *page)
+{
+    for (size_t i = 0; i < SL_DATED_PROOFS_MAX; i++)
+        sl_buf_clear(&page->replies[i].root);
+    sl_buf_clear(&page->bytes);
+}
+
+/* DATED-7. A root in the entry is only passed on to exports: any member can write one. */
+static sl_rc judge_reply(struct sl_dated_page *page, size_t which, struct sl_view roots,
+                         struct sl_kept_roots *kept, struct sl_err *err)
+{
+    const struct sl_view bytes = page->d.proofs[which].bytes;
+    struct sl_dated_reply *r = &page->replies[which];
+    const bool intact = sl_stamp_claim(bytes, page->hash, &r->stamp, NULL) == SL_OK;
+
+    r->root = sl_buf_upto(SL_STAMP_ROOT_MAX);
+    if (intact && sl_kept_roots_find(kept, bytes, &r->root)) {
+        r->state = SL_REPLY_CHECKED;
+    } else if (sl_stamp_check(bytes, page->hash, NULL, roots, &r->stamp, NULL) == SL_OK) {
+        r->state = SL_REPLY_CHECKED;
+        SL_TRY(sl_stamp_root(bytes, roots, true, &r->root, err));
+        sl_kept_roots_add(kept, bytes, sl_buf_view(&r->root));
+    } else if (intact) {
+        r->state = SL_REPLY_UNCHECKED;
+        for (size_t i = 0; i < page->d.count && r->root.len == 0; i++)
+            if (page->d.proofs[i].kind == SL_DATED_ROOT)
+                (void)sl_stamp_root(bytes, page->d.proofs[i].bytes, false, &r->root, NULL);
+    }
+    return SL_OK;
+}
+
+sl_rc sl_dated_judge(struct sl_dated_page *page, struct sl_view roots, struct sl_kept_roots *kept,
                      struct sl_err *err)
 {
-    uint8_t *page = malloc(SL_DATED_PAGE_BYTES), hash[SL_SHA256_BYTES];
-    struct judging j = { .count = 0 };
-    sl_rc rc = SL_E_REFUSED;
+    struct judging checked = { .count = 0 }, all = { .count = 0 };
 
-    SL_TRY(sl_have(page, err));
-    sl_dated_page(d, page);
-    sl_sha256_of((struct sl_view){ page, SL_DATED_PAGE_BYTES }, hash);
-    free(page);
-    for (size_t i = 0; i < d->count; i++) {
-        struct sl_stamp s;
-        if (d->proofs[i].kind != SL_DATED_RFC3161) /* of a later version */
+    sl_dated_hash(&page->d, page->hash);
+    for (size_t i = 0; i < page->d.count; i++) {
+        const struct sl_dated_reply *r = &page->replies[i];
+        if (page->d.proofs[i].kind != SL_DATED_RFC3161)
             continue;
-        rc = sl_stamp_check(d->proofs[i].bytes, hash, NULL, roots, &s, err);
-        if (rc == SL_OK)
-            note(&j, &s);
+        SL_TRY(judge_reply(page, i, roots, kept, err));
+        if (r->state == SL_REPLY_CHECKED)
+            note(&checked, &r->stamp);
+        if (r->state != SL_REPLY_NONE)
+            note(&all, &r->stamp);
     }
-    if (j.count == 0)
-        return rc == SL_E_REFUSED || rc == SL_E_BROKEN
-                   ? sl_fail(err, SL_E_REFUSED, _("nobody who is known has signed this page"))
-                   : rc;
-    *since = second(&j);
+    page->since = second(&checked);
+    page->unchecked = page->since == 0 && page->trusted ? second(&all) : 0;
     return SL_OK;
 }
 
@@ -88,38 +135,31 @@ sl_rc sl_dated_judge(const struct sl_dated *d, struct sl_view roots, int64_t *si
 void sl_dates_clear(struct sl_dates *d)
 {
     for (size_t i = 0; i < d->count; i++)
-        sl_buf_clear(&d->at[i].bytes);
+        sl_dated_page_clear(&d->at[i]);
     free(d->at);
     *d = (struct sl_dates){ 0 };
 }
 
-static sl_rc read_one(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_view roots,
-                      struct sl_dated_page *ret, struct sl_err *err)
-{
-    ret->bytes = sl_buf_upto(SL_SLIP_BYTES);
-    SL_TRY(sl_journal_care(j, e, &ret->bytes, err));
-    SL_TRY(sl_dated_read(sl_buf_view(&ret->bytes), &ret->d, err));
-    return sl_dated_judge(&ret->d, roots, &ret->since, err);
-}
-
 /* Whoever wrote the entry, a date is that of its proofs (DATED-5). */
-sl_rc sl_dates_read(struct sl *sl, struct sl_journal *j, struct sl_view roots, struct sl_dates *ret,
-                    struct sl_err *err)
+sl_rc sl_dates_read(struct sl_journal *j, struct sl_view roots, struct sl_kept_roots *kept,
+                    struct sl_dates *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
         void *at = ret->at;
         if (e.kind != SL_ENTRY_DATED || e.unread || e.malformed)
             continue;
-        SL_TRY(sl_go_on(sl, err));
+        SL_TRY(sl_go_on(kept->sl, err));
         SL_TRY(sl_grow(&at, ret->count, &ret->room, sizeof *ret->at, err));
         ret->at = at;
-        struct sl_dated_page *page = &ret->at[ret->count];
-        *page = (struct sl_dated_page){ 0 };
-        if (read_one(j, &e, roots, page, NULL) == SL_OK)
-            ret->count++;
-        else
-            sl_buf_clear(&page->bytes);
+        struct sl_dated_page *page = &ret->at[ret->count++];
+        *page = (struct sl_dated_page){ .bytes = sl_buf_upto(SL_SLIP_BYTES),
+                                        .trusted = e.belief == SL_BELIEF_YES };
+        if (sl_journal_care(j, &e, &page->bytes, NULL) == SL_OK &&
+            sl_dated_read(sl_buf_view(&page->bytes), &page->d, NULL) == SL_OK)
+            SL_TRY(sl_dated_judge(page, roots, kept, err));
+        if (sl_dated_time(page) <= 0)
+            sl_dated_page_clear(&ret->at[--ret->count]);
     }
     return sl_journal_sound(j, err);
 }
@@ -152,14 +192,41 @@ sl_rc sl_told_lines_of(const struct sl_vault *v, const struct sl_told *t, struct
     return SL_OK;
 }
 
-const struct sl_dated_page *sl_dates_of(const struct sl_dates *d, const struct sl_told_lines *l,
-                                        bool entry)
+/* Several entries may hold one page. A revoked key must not replace it with a damaged copy. */
+static unsigned rank(const struct sl_dated_page *page)
 {
-    const struct sl_dated_page *found = NULL;
+    unsigned roots = 0;
 
-    for (size_t i = 0; i < d->count; i++)
-        if (d->at[i].since > 0 && (found == NULL || d->at[i].since < found->since) &&
-            sl_dated_has(&d->at[i].d, entry ? l->entry : l->text))
-            found = &d->at[i];
+    for (size_t i = 0; i < page->d.count; i++)
+        roots += page->replies[i].root.len > 0 ? 1 : 0;
+    return roots + (page->trusted ? SL_DATED_PROOFS_MAX : 0);
+}
+
+static bool is_better(const struct sl_dated_page *page, const struct sl_dated_page *than,
+                      const struct sl_told_lines *l)
+{
+    if (than == NULL || sl_dated_time(page) != sl_dated_time(than))
+        return than == NULL || sl_dated_time(page) < sl_dated_time(than);
+    /* The text's own line does not lead to its author. */
+    const bool own = sl_dated_has(&page->d, l->text);
+    return own != sl_dated_has(&than->d, l->text) ? own : rank(page) > rank(than);
+}
+
+struct sl_text_date sl_dates_of(const struct sl_dates *d, const struct sl_told_lines *l,
+                                unsigned by)
+{
+    struct sl_text_date found = { NULL, NULL };
+
+    for (size_t i = 0; i < d->count; i++) {
+        const struct sl_dated_page *page = &d->at[i];
+        const struct sl_dated_page **best = page->since > 0 ? &found.checked : &found.unchecked;
+        if ((((by & SL_BY_TEXT) != 0 && sl_dated_has(&page->d, l->text)) ||
+             ((by & SL_BY_ENTRY) != 0 && sl_dated_has(&page->d, l->entry))) &&
+            is_better(page, *best, l))
+            *best = page;
+    }
+    if (found.checked != NULL && found.unchecked != NULL &&
+        found.unchecked->unchecked > found.checked->since)
+        found.unchecked = NULL;
     return found;
 }

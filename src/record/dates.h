@@ -5,9 +5,10 @@
  */
 #pragma once
 
-#include "crypto/stamp.h"
+#include "crypto/stamp_root.h"
 #include "desk/vault.h"
 #include "format/dated.h"
+#include "record/kept_roots.h"
 
 #define SL_AUTHORITIES_MAX SL_DATED_PROOFS_MAX
 #define SL_AUTHORITY_NAME  33u
@@ -32,22 +33,36 @@ struct sl_day {
 };
 struct sl_day sl_day_of(int64_t seconds);
 
-struct sl_dated_page { /* one that at least one authority has signed */
+struct sl_dated_reply { /* what this home knows of one proof of a page */
+    enum { SL_REPLY_NONE, SL_REPLY_UNCHECKED, SL_REPLY_CHECKED } state; /* DATED-7 */
+    struct sl_stamp stamp;                                              /* unless NONE */
+    struct sl_buf root; /* PEM, or empty. For an unchecked reply it comes from the entry */
+};
+struct sl_dated_page {
     struct sl_dated d;
     struct sl_buf bytes; /* which d points into */
-    int64_t since;       /* the second of them: DATED-5; 0: there is one alone */
+    uint8_t hash[SL_SHA256_BYTES];
+    struct sl_dated_reply replies[SL_DATED_PROOFS_MAX]; /* of d.proofs */
+    int64_t since;     /* the second checked authority (DATED-5); 0: there are not two */
+    int64_t unchecked; /* where since is 0: the same with the unchecked replies */
+    bool trusted;      /* its entry */
 };
+void sl_dated_page_clear(struct sl_dated_page *page);
+/* Verify the replies in page->d and fill in the rest. The home keeps the root of each valid one. */
+sl_rc sl_dated_judge(struct sl_dated_page *page, struct sl_view roots, struct sl_kept_roots *kept,
+                     struct sl_err *err);
+void sl_dated_hash(const struct sl_dated *d, uint8_t ret[SL_SHA256_BYTES]);
+/* Its date, checked or not; 0: it has none. */
+int64_t sl_dated_time(const struct sl_dated_page *page);
+bool sl_dated_has_root(const struct sl_dated *d, struct sl_view root);
+
 struct sl_dates {
     struct sl_dated_page *at;
     size_t count, room;
 };
-/* Judge a page by its proofs. *since as above; SL_E_REFUSED: nobody who is known has signed it. */
-sl_rc sl_dated_judge(const struct sl_dated *d, struct sl_view roots, int64_t *since,
-                     struct sl_err *err);
-/* All of them in the journal, whoever wrote the entries. The caller clears *ret, after a failure
- * too. */
-sl_rc sl_dates_read(struct sl *sl, struct sl_journal *j, struct sl_view roots, struct sl_dates *ret,
-                    struct sl_err *err);
+/* All pages in the journal that have a date. The caller clears *ret, after a failure too. */
+sl_rc sl_dates_read(struct sl_journal *j, struct sl_view roots, struct sl_kept_roots *kept,
+                    struct sl_dates *ret, struct sl_err *err);
 void sl_dates_clear(struct sl_dates *d);
 
 struct sl_told;
@@ -61,7 +76,12 @@ sl_rc sl_told_lines_of(const struct sl_vault *v, const struct sl_told *t, struct
 /* That of an entry that this home cannot read. */
 sl_rc sl_entry_line_of(const struct sl_vault *v, const struct sl_journal_entry *e,
                        struct sl_told_lines *ret, struct sl_err *err);
-/* The page with the earliest date that has the text's own line, or (`entry`) its entry's; NULL:
- * there is none that two authorities have signed. */
-const struct sl_dated_page *sl_dates_of(const struct sl_dates *d, const struct sl_told_lines *l,
-                                        bool entry);
+
+struct sl_text_date {
+    const struct sl_dated_page *checked;   /* the earliest; NULL: none */
+    const struct sl_dated_page *unchecked; /* the earliest, unless `checked` is earlier */
+};
+enum { SL_BY_TEXT = 1, SL_BY_ENTRY = 2 };
+/* The pages that date a text by those of its lines that `by` names. */
+struct sl_text_date sl_dates_of(const struct sl_dates *d, const struct sl_told_lines *l,
+                                unsigned by);

@@ -23,7 +23,7 @@ struct chosen { /* one text that leaves */
     struct sl_shown_account shown; /* for a fund its files are the copies that were made */
     struct sl_copy *copies;
     int64_t since; /* what is shown of it exists, by two authorities; 0: nobody says so */
-    struct sl_day dated;
+    struct sl_day dated, unchecked;
 };
 
 struct exporting {
@@ -153,14 +153,17 @@ static int by_day(const void *a, const void *b)
 static sl_rc find_date(const struct exporting *e, struct chosen *c, struct sl_err *err)
 {
     struct sl_told_lines l;
+    int64_t unchecked = e->job->court ? c->shown.line.dated_unchecked : 0;
 
     c->since = e->job->court ? c->shown.line.dated : 0;
     if (!e->job->court && c->shown.line.as.summary[0] != '\0') {
         SL_TRY(sl_told_lines_of(e->archive.open.vault, c->account->sorted, &l, err));
-        const struct sl_dated_page *page = sl_dates_of(&e->archive.dates, &l, false);
-        c->since = page != NULL ? page->since : 0;
+        const struct sl_text_date date = sl_dates_of(&e->archive.dates, &l, SL_BY_TEXT);
+        c->since = date.checked != NULL ? date.checked->since : 0;
+        unchecked = date.unchecked != NULL ? date.unchecked->unchecked : 0;
     }
     c->dated = sl_day_of(c->since);
+    c->unchecked = sl_day_of(unchecked);
     return SL_OK;
 }
 
@@ -176,6 +179,7 @@ static sl_rc put_in_order(struct exporting *e, struct sl_err *err)
     for (size_t i = 0; i < e->count; i++) {
         const struct sl_record_line *line = &e->chosen[i].shown.line;
         e->items[i] = (struct sl_sheet_item){ .line = line, .dated = e->chosen[i].dated.text };
+        e->items[i].unchecked = e->chosen[i].unchecked.text;
         e->items[i].amended = has_unsorted_addition(e, e->chosen[i].account);
         e->ret->amended += e->items[i].amended ? 1 : 0;
         for (size_t k = 0; k < e->count; k++)
@@ -274,7 +278,7 @@ static sl_rc write_all(struct exporting *e, struct sl_bundle *to, struct sl_err 
         SL_TRY(write_text(e, to, i, err));
         SL_TRY(e->job->court ? write_files(e, to, i, err) : write_copies(e, to, i, err));
     }
-    SL_TRY(sl_proofs_end(&e->proofs, err));
+    SL_TRY(sl_proofs_end(e->sl, &e->proofs, err));
     if (!e->coverage.complete)
         SL_TRY(put_sheet(e, to, "incomplete.txt", sl_sheet_incomplete, err));
     SL_TRY(put_sheet(e, to, "table.csv", sl_sheet_table, err));

@@ -166,6 +166,7 @@ struct sl_archive {
     struct sl_told_all all;
     struct sl_accounts accounts;
     struct sl_authorities authorities;
+    struct sl_kept_roots kept_roots;
     struct sl_dates dates;
 };
 sl_rc sl_archive_open(struct sl *sl, const struct sl_home_at *at, struct sl_archive *ret,

@@ -148,6 +148,12 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
     put_line(p, s->court ? line->text : line->as.summary);
     put(p, "</div>\n");
     put_files(p, s, (unsigned)i + 1);
+    if (s->items[i].unchecked[0] != '\0') {
+        (void)snprintf(text, sizeof text,
+                       _("The date %s could not be checked: a root certificate was not trusted."),
+                       s->items[i].unchecked);
+        put_line(p, text);
+    }
     if (s->items[i].dated[0] != '\0') {
         (void)snprintf(text, sizeof text, _("This exists since %s: two authorities say so."),
                        s->items[i].dated);
@@ -187,7 +193,7 @@ sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err
                               "are about. Names are aliases. Days stand in two calendars."));
     for (size_t i = 0; i < s->count; i++) {
         put_item(&p, s, i);
-        dated |= s->items[i].dated[0] != '\0';
+        dated |= s->items[i].dated[0] != '\0' || s->items[i].unchecked[0] != '\0';
     }
     if (dated)
         put_line(&p, _("This page proves nothing: check.sh does, for the files beside it. A date "

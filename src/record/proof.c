@@ -9,6 +9,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/say.h"
 #include "record/sheets.h"
@@ -24,17 +25,8 @@ sl_rc sl_proofs_begin(struct sl_archive *a, struct sl_bundle *to, bool entries,
 void sl_proofs_clear(struct sl_proofs *p)
 {
     free(p->pages);
+    free(p->at);
     *p = (struct sl_proofs){ 0 };
-}
-
-static void use_page(struct sl_proofs *p, const struct sl_dated_page *page)
-{
-    size_t i = 0;
-
-    while (i < p->page_count && p->pages[i] != page)
-        i++;
-    if (i == p->page_count)
-        p->pages[p->page_count++] = page;
 }
 
 static sl_rc write_body(struct sl_proofs *p, const struct sl_told *t, const struct sl_told_lines *l,
@@ -89,29 +81,93 @@ static sl_rc write_entry(struct sl_proofs *p, const struct sl_told *t,
     return sl_bundle_file(p->to, path, sl_buf_view(&bytes), err);
 }
 
-/* Nobody could make the line of a statement that waited for its trustees: then its entry's is the
- * older one. */
 sl_rc sl_proofs_write(struct sl_proofs *p, const struct sl_told *t, const char *name,
                       struct sl_err *err)
 {
-    struct sl_told_lines l;
+    struct sl_text_proof one = { .told = t };
+    void *at = p->at;
 
-    SL_TRY(sl_told_lines_of(p->archive->open.vault, t, &l, err));
-    const struct sl_dated_page *own = sl_dates_of(&p->archive->dates, &l, false),
-                               *entry = sl_dates_of(&p->archive->dates, &l, true);
-    if (!p->entries)
-        entry = NULL;
-    if (own == NULL && entry == NULL) {
+    SL_TRY(sl_told_lines_of(p->archive->open.vault, t, &one.lines, err));
+    one.date = sl_dates_of(&p->archive->dates, &one.lines,
+                           p->entries ? SL_BY_TEXT | SL_BY_ENTRY : SL_BY_TEXT);
+    if (one.date.checked == NULL && one.date.unchecked == NULL) {
         p->undated++;
         return SL_OK;
     }
-    SL_TRY(write_body(p, t, &l, name, err));
-    if (own != NULL)
-        use_page(p, own);
-    if (entry == NULL || (own != NULL && own->since <= entry->since))
-        return SL_OK;
-    use_page(p, entry);
-    return write_entry(p, t, &l, name, err);
+    (void)snprintf(one.name, sizeof one.name, "%s", name);
+    SL_TRY(sl_grow(&at, p->count, &p->room, sizeof *p->at, err));
+    p->at = at;
+    p->at[p->count++] = one;
+    return write_body(p, t, &one.lines, name, err);
+}
+
+/* A page has only the entry's line where the home that dated it could not read the text. A verifier
+ * then looks for that line alone, so the checked page must have it. */
+static bool needs_entry(const struct sl_text_proof *one)
+{
+    const struct sl_dated_page *checked = one->date.checked, *unchecked = one->date.unchecked;
+
+    if (checked != NULL && !sl_dated_has(&checked->d, one->lines.text))
+        return true;
+    return unchecked != NULL && !sl_dated_has(&unchecked->d, one->lines.text) &&
+           (checked == NULL || sl_dated_has(&checked->d, one->lines.entry));
+}
+
+/* A verifier looks for one line of a text, and fails an export with a page that has none. */
+static void drop_unusable(struct sl *sl, struct sl_text_proof *one)
+{
+    const struct sl_dated_page *page = one->date.unchecked;
+
+    if (page == NULL ||
+        sl_dated_has(&page->d, needs_entry(one) ? one->lines.entry : one->lines.text))
+        return;
+    sl_tell(sl, SL_SAY_WARNING,
+            _("'%s' is exported with its checked date only: the unchecked one of %s needs another "
+              "proof"),
+            one->name, sl_day_of(page->unchecked).text);
+    one->date.unchecked = NULL;
+}
+
+static bool is_new_root(const struct sl_dated_page *page, size_t which)
+{
+    const struct sl_buf *root = &page->replies[which].root;
+
+    for (size_t i = 0; i < which && root->len > 0; i++)
+        if (page->replies[i].root.len == root->len &&
+            memcmp(page->replies[i].root.at, root->at, root->len) == 0)
+            return false;
+    return root->len > 0;
+}
+
+static sl_rc write_roots(struct sl_bundle *to, const struct sl_dated_page *page, size_t number,
+                         struct sl_err *err)
+{
+    char path[64];
+    size_t written = 0;
+
+    for (size_t i = 0; i < page->d.count; i++) {
+        if (!is_new_root(page, i))
+            continue;
+        (void)snprintf(path, sizeof path, "dates/%zu/root-%zu.pem", number, ++written);
+        SL_TRY(sl_bundle_file(to, path, sl_buf_view(&page->replies[i].root), err));
+    }
+    return SL_OK;
+}
+
+static void warn_unchecked(struct sl *sl, const struct sl_dated_page *page, size_t number)
+{
+    for (size_t i = 0; i < page->d.count; i++) {
+        const struct sl_dated_reply *r = &page->replies[i];
+        if (r->state == SL_REPLY_UNCHECKED)
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("dates/%zu/%zu.tsr is exported but not checked: it claims %s and the signer "
+                      "'%s', whose root certificate is not trusted here"),
+                    number, i + 1, sl_day_of(r->stamp.time).text, sl_show(r->stamp.signer).text);
+        else if (r->state == SL_REPLY_NONE && page->d.proofs[i].kind == SL_DATED_RFC3161)
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("dates/%zu/%zu.tsr is exported but is no valid timestamp of its page"),
+                    number, i + 1);
+    }
 }
 
 static sl_rc write_page(struct sl_bundle *to, const struct sl_dated_page *page, size_t number,
@@ -131,24 +187,21 @@ static sl_rc write_page(struct sl_bundle *to, const struct sl_dated_page *page, 
         (void)snprintf(path, sizeof path, "dates/%zu/%zu.tsr", number, i + 1);
         SL_TRY(sl_bundle_file(to, path, page->d.proofs[i].bytes, err));
     }
-    return SL_OK;
+    return write_roots(to, page, number, err);
 }
 
-static int by_age(const void *a, const void *b)
+sl_rc sl_proofs_end(struct sl *sl, struct sl_proofs *p, struct sl_err *err)
 {
-    const struct sl_dated_page *x = *(const struct sl_dated_page *const *)a,
-                               *y = *(const struct sl_dated_page *const *)b;
-
-    return x->since < y->since ? -1 : x->since > y->since ? 1 : 0;
-}
-
-/* The oldest first. The line of a statement's entry stands on a second page once it was opened, and
- * check.sh takes the first that has it. */
-sl_rc sl_proofs_end(struct sl_proofs *p, struct sl_err *err)
-{
-    qsort(p->pages, p->page_count, sizeof(void *), by_age);
-    for (size_t i = 0; i < p->page_count; i++)
+    for (size_t i = 0; i < p->count; i++)
+        drop_unusable(sl, &p->at[i]);
+    SL_TRY(sl_proofs_choose_pages(sl, p, err));
+    for (size_t i = 0; i < p->count; i++)
+        if (needs_entry(&p->at[i]))
+            SL_TRY(write_entry(p, p->at[i].told, &p->at[i].lines, p->at[i].name, err));
+    for (size_t i = 0; i < p->page_count; i++) {
         SL_TRY(write_page(p->to, p->pages[i], i + 1, err));
+        warn_unchecked(sl, p->pages[i], i + 1);
+    }
     return p->page_count == 0
                ? SL_OK
                : sl_bundle_file(p->to, "check.sh", sl_view_of(sl_record_check_sh), err);

@@ -11,9 +11,10 @@
 
 struct sl_sheet_item { /* one text, as it is shown */
     const struct sl_record_line *line;
-    unsigned adds_to;  /* the number of another one in this export; 0: to none */
-    const char *dated; /* the day since which two authorities know it, or "" */
-    bool amended;      /* it has an addition that is not sorted yet */
+    unsigned adds_to;      /* the number of another one in this export; 0: to none */
+    const char *dated;     /* the day since which two authorities know it, or "" */
+    bool amended;          /* it has an addition that is not sorted yet */
+    const char *unchecked; /* the day of a date that could not be verified, or "" */
 };
 struct sl_sheets {
     const struct sl_sheet_item *items; /* number i + 1 */

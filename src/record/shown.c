@@ -82,30 +82,15 @@ static const char *may_of(struct sl_shown_account *s, const struct sl_account *a
     return a->parted ? words[a->may] : word(s, a->sorted, "may");
 }
 
-/* As a whole: its own line, else that of its entry. */
-static sl_rc find_date(const struct sl_archive *at, const struct sl_told *t, int64_t *ret,
-                       struct sl_err *err)
-{
-    struct sl_told_lines l;
-
-    SL_TRY(sl_told_lines_of(at->open.vault, t, &l, err));
-    const struct sl_dated_page *own = sl_dates_of(&at->dates, &l, false),
-                               *entry = sl_dates_of(&at->dates, &l, true);
-    *ret = own != NULL ? own->since : 0;
-    if (entry != NULL && (own == NULL || entry->since < own->since))
-        *ret = entry->since;
-    return SL_OK;
-}
-
 sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
                       struct sl_shown_account *ret, struct sl_err *err)
 {
     const struct sl_vault *v = at->open.vault;
-
-    int64_t dated = 0;
+    struct sl_told_lines lines;
     const struct sl_journal_entry *e = a->told->entry;
 
-    SL_TRY(find_date(at, a->told, &dated, err));
+    SL_TRY(sl_told_lines_of(v, a->told, &lines, err));
+    const struct sl_text_date date = sl_dates_of(&at->dates, &lines, SL_BY_TEXT | SL_BY_ENTRY);
     ret->files = calloc(a->file_count + 1, sizeof *ret->files);
     SL_TRY(sl_have(ret->files, err));
     SL_TRY(sl_wiped_new(room_for(a), &ret->texts, err));
@@ -118,7 +103,8 @@ sl_rc sl_account_show(const struct sl_archive *at, const struct sl_account *a,
         .locker = a->told->locker >= 0 ? v->lockers[a->told->locker].alias : "",
         .author = e->says->by.alias,
         .day = e->claimed,
-        .dated = dated,
+        .dated = date.checked != NULL ? date.checked->since : 0,
+        .dated_unchecked = date.unchecked != NULL ? date.unchecked->unchecked : 0,
         .sorted = a->sorted != NULL,
         .twice = a->twice,
         .believed = e->belief == SL_BELIEF_YES,

@@ -94,6 +94,16 @@ static void put_title(struct sl_pen *p, unsigned number, const char *act, const 
     put(p, "\",");
 }
 
+static void put_dates(struct sl_pen *p, const struct sl_sheet_item *item)
+{
+    put(p, item->dated);
+    if (item->unchecked[0] == '\0')
+        return;
+    put(p, item->dated[0] != '\0' ? " (not checked: " : "(not checked: ");
+    put(p, item->unchecked);
+    put(p, ")");
+}
+
 sl_rc sl_sheet_table(const struct sl_sheets *s, struct sl_buf *out, struct sl_err *err)
 {
     struct sl_pen p = sl_pen_to(out, err);
@@ -119,7 +129,7 @@ sl_rc sl_sheet_table(const struct sl_sheets *s, struct sl_buf *out, struct sl_er
         put(&p, ",");
         put_files(&p, s, (unsigned)i + 1);
         put(&p, ",");
-        put(&p, s->items[i].dated);
+        put_dates(&p, &s->items[i]);
         put(&p, ",");
         put_title(&p, (unsigned)i + 1, act, line->as.date);
         put_quoted(&p, line->as.summary, SL_CSV_PROSE);

@@ -29,6 +29,7 @@ foreach story, suites : {
   '55-live-system': ['root'],
   '53-lists': ['story', 'journey'],
   '56-clear': ['story', 'once'],
+  '57-dates-stay': ['story', 'once'],
   '57-the-record': ['story', 'once'],
   '57-verify-an-export': ['story', 'once'],
   '57-withdrawn-consent': ['story', 'once'],

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The root certificate with which this home verified each timestamp reply, so that the reply stays
+ * valid here when the root leaves the system's store (docs/format/home.md, `roots/`).
+ *
+ * A root is kept for one reply and vouches for no other: a root may have been removed because its
+ * key was stolen, and could then sign any past date.
+ */
+#pragma once
+
+#include "desk/vault.h"
+
+struct sl_kept_roots {
+    struct sl *sl;
+    const struct sl_vault_open *open;
+    struct sl_shelf *shelf; /* NULL until the folder is needed */
+    bool warned;
+};
+void sl_kept_roots_clear(struct sl_kept_roots *k);
+
+/* Append the root (PEM) of this reply. False: this home has none, or cannot read it. */
+bool sl_kept_roots_find(struct sl_kept_roots *k, struct sl_view reply, struct sl_buf *root);
+/* Warns once where the home cannot be written: the reply is valid today all the same. */
+void sl_kept_roots_add(struct sl_kept_roots *k, struct sl_view reply, struct sl_view root);
