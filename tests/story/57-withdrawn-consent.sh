@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: consent that was withdrawn is not exported, whichever keepers are away or
-# rolled back (TELL-13 to TELL-15), and an export mentions a correction that is not sorted yet.
+# rolled back (TELL-13, TELL-14, TELL-15), and an export mentions an unsorted correction.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
