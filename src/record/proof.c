@@ -156,17 +156,18 @@ static sl_rc write_roots(struct sl_bundle *to, const struct sl_dated_page *page,
 
 static void warn_unchecked(struct sl *sl, const struct sl_dated_page *page, size_t number)
 {
+    size_t written = 0;
+
     for (size_t i = 0; i < page->d.count; i++) {
         const struct sl_dated_reply *r = &page->replies[i];
+        written += r->state != SL_REPLY_NONE ? 1 : 0;
         if (r->state == SL_REPLY_UNCHECKED)
             sl_tell(sl, SL_SAY_WARNING,
                     _("dates/%zu/%zu.tsr is exported but not checked: it claims %s and the signer "
                       "'%s', whose root certificate is not trusted here"),
-                    number, i + 1, sl_day_of(r->stamp.time).text, sl_show(r->stamp.signer).text);
+                    number, written, sl_day_of(r->stamp.time).text, sl_show(r->stamp.signer).text);
         else if (r->state == SL_REPLY_NONE && page->d.proofs[i].kind == SL_DATED_RFC3161)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("dates/%zu/%zu.tsr is exported but is no valid timestamp of its page"),
-                    number, i + 1);
+            sl_tell(sl, SL_SAY_WARNING, _("a damaged timestamp of dates/%zu is left out"), number);
     }
 }
 
@@ -181,10 +182,10 @@ static sl_rc write_page(struct sl_bundle *to, const struct sl_dated_page *page, 
     text.len = SL_DATED_PAGE_BYTES;
     (void)snprintf(path, sizeof path, "dates/%zu/page.txt", number);
     SL_TRY(sl_bundle_file(to, path, sl_buf_view(&text), err));
-    for (size_t i = 0; i < page->d.count; i++) {
-        if (page->d.proofs[i].kind != SL_DATED_RFC3161)
+    for (size_t i = 0, written = 0; i < page->d.count; i++) {
+        if (page->replies[i].state == SL_REPLY_NONE) /* it would fail the whole export */
             continue;
-        (void)snprintf(path, sizeof path, "dates/%zu/%zu.tsr", number, i + 1);
+        (void)snprintf(path, sizeof path, "dates/%zu/%zu.tsr", number, ++written);
         SL_TRY(sl_bundle_file(to, path, page->d.proofs[i].bytes, err));
     }
     return write_roots(to, page, number, err);
