@@ -109,8 +109,8 @@ struct sl_record_sorting {
      * keeper that answers has the text. */
     const char *may;
 };
-/* The same. Of both: SL_E_RETRY where consent is withdrawn, and at most half of the keepers have the
- * withdrawal. */
+/* The same. Of both: SL_E_RETRY where consent is withdrawn, and at most half of the keepers have
+ * the withdrawal. */
 sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err);
 
 /* ---- dated ---- */

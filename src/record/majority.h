@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Why an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds once more
- * than half of the keepers hold it, and an export reads at least half of them: one keeper is in
- * both sets. Keepers that are marked lost do not count.
+ * Why an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds once
+ * more than half of the keepers hold it, and an export reads at least half of them: one keeper is
+ * in both sets. Keepers that are marked lost do not count.
  */
 #pragma once
 

@@ -151,8 +151,8 @@ static sl_rc withdraw(struct sl *sl, struct sl_archive *a, const struct sl_told 
     return sl_withdrawn_confirm(sl, &a->open, &written, err);
 }
 
-/* Whether the same withdrawal is the only current sorting. Then it is not written again: a home that
- * writes to few keepers waits for others to copy it to the rest. */
+/* Whether the same withdrawal is the only current sorting. Then it is not written again: a home
+ * that writes to few keepers waits for others to copy it to the rest. */
 static bool is_written(const struct sl_account *a, const struct sl_record_sorted *before,
                        const struct sl_record_sorted *as)
 {

@@ -133,8 +133,8 @@ dated_again() {
         [ "$(field one C dated)" -gt "$claimed" ] &&
         is "$(field one C dated_unchecked)" "$claimed" &&
         exported one C && is "$(count page.txt)" 2 &&
-        cmp out/dates/1/root-1.pem tsa/north/ca.crt && cmp out/dates/2/root-1.pem tsa/fake1/ca.crt &&
-        verifies
+        cmp out/dates/1/root-1.pem tsa/north/ca.crt &&
+        cmp out/dates/2/root-1.pem tsa/fake1/ca.crt && verifies
 }
 that "  nor_prevent_a_real_one,_which_does_not_replace_it" dated_again
 
