@@ -275,26 +275,6 @@ bool sl_stamp_same_authority(const struct sl_stamp_signer *a, const struct sl_st
            memcmp(a->key, b->key, sizeof a->key) == 0;
 }
 
-bool sl_stamp_is_intact(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES])
-{
-    AUTO(resp) TS_RESP *resp = decode_reply(reply);
-    X509 *signer = signing_certificate(resp);
-    X509_STORE *store = X509_STORE_new();
-    time_t when = 0;
-    bool good = false;
-
-    if (signer != NULL && store != NULL && read_time(resp, &when) &&
-        X509_STORE_add_cert(store, signer) == 1 &&
-        X509_STORE_set_flags(store, X509_V_FLAG_PARTIAL_CHAIN) == 1) {
-        X509_VERIFY_PARAM_set_time(X509_STORE_get0_param(store), when);
-        good = verify(resp, hash, NULL, store); /* which frees the store */
-    } else {
-        X509_STORE_free(store);
-    }
-    ERR_clear_error();
-    return good;
-}
-
 /* ---- the two halves ---- */
 
 static bool is_for(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES])

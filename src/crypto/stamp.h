@@ -41,6 +41,3 @@ struct sl_stamp_signer {
 bool sl_stamp_signer_of(struct sl_view reply, struct sl_stamp_signer *ret);
 /* Two certificates belong to one authority if they share the organization, issuer or key. */
 bool sl_stamp_same_authority(const struct sl_stamp_signer *a, const struct sl_stamp_signer *b);
-/* Whether the reply would be valid for this hash if its signer were trusted. Anybody can make such
- * a reply: this only distinguishes a missing root from an altered reply. */
-bool sl_stamp_is_intact(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES]);

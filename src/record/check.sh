@@ -155,15 +155,17 @@ read_reply() { # FILE. Writes reply and signer.pem; sets $seconds and $when.
 }
 
 # Certificates expire. What counts is that they were valid at the time that was signed.
-verify_reply() { # OPTION...: which certificates to trust
-    ssl ts -verify -in "$tmp/reply" -digest "$page_hash" -attime "$seconds" "$@" >/dev/null
-}
-
 is_trusted() {
     set --
     [ ! -s "$tmp/roots.pem" ] || set -- -CAfile "$tmp/roots.pem"
     [ ! -d "$system_folder" ] || set -- "$@" -CApath "$system_folder"
-    verify_reply "$@"
+    ssl ts -verify -in "$tmp/reply" -digest "$page_hash" -attime "$seconds" "$@" >/dev/null
+}
+
+# Anybody can make such a reply. This only tells an unknown authority from an altered page.
+signs_the_page() {
+    ssl asn1parse -inform DER -in "$tmp/signed" |
+        grep -Eiqx " *[0-9]+:d=2 [ hl=0-9]*prim: OCTET STRING +\[HEX DUMP]:$page_hash"
 }
 
 # Two certificates belong to one authority if they share the organization, the issuer or the key.
@@ -210,7 +212,7 @@ check_page() { # NUMBER. Adds its hashes to the list "lines", and its authoritie
                 printf '  exists since %s, says %s\n' "$when" "$signer" >>"$tmp/signed.$1"
             fi
             cat "$tmp/marks" >>"$tmp/seen"
-        elif verify_reply -CAfile "$tmp/signer.pem" -partial_chain; then # intact, but anybody's
+        elif signs_the_page; then
             unproved "$reply" "its signer has no root certificate on this machine or in ROOTS"
         else
             wrong "$reply" "it is not a valid timestamp of its page"

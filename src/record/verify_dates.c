@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/say.h"
+#include "crypto/stamp_root.h"
 #include "desk/sl.h"
 #include "record/verify.h"
 
@@ -41,7 +42,7 @@ static sl_rc check_reply(struct sl_verifying *v, struct sl_export_page *page, st
 
     sl_sha256_of(sl_buf_view(&page->lines), hash);
     rc = sl_stamp_check(reply, hash, NULL, sl_buf_view(&v->roots), &stamp, &why);
-    if (rc == SL_E_REFUSED && sl_stamp_is_intact(reply, hash))
+    if (rc == SL_E_REFUSED && sl_stamp_claim(reply, hash, &stamp, NULL) == SL_OK)
         return sl_verify_unproved(
             v, path, _("its signer has no root certificate on this machine or in ROOTS"), err);
     if (rc == SL_E_REFUSED || rc == SL_E_BROKEN)

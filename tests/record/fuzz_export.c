@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "crypto/secret.h"
+#include "crypto/stamp_root.h"
 #include "fuzz/fuzz.h"
 #include "record/verify.h"
 
@@ -40,13 +41,14 @@ static void as_proof(struct sl_view bin, const struct sl_view *entry)
 static void as_reply(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES])
 {
     struct sl_stamp_signer signer;
+    struct sl_stamp stamp;
 
     if (!sl_stamp_signer_of(in, &signer))
         return;
     for (const char *at = signer.subject; *at != '\0'; at++)
         if (*at < ' ' || *at > '~')
             abort();
-    if (sl_stamp_is_intact(in, hash)) /* a reply cannot hold its own hash */
+    if (sl_stamp_claim(in, hash, &stamp, NULL) == SL_OK) /* a reply cannot hold its own hash */
         abort();
 }
 

@@ -171,14 +171,14 @@ def replies():
     assert "Notary" not in both(False, "one authority alone")
 
 
-def sign(path, subject, key, issuer):
+def sign(path, subject, key, issuer, config="tsa/berg/ca.cnf"):
     """Another timestamp of the page beside `path`, under a new certificate."""
     request = openssl(f"req -new -key {key} -subj {subject}")
     openssl(f"x509 -req -CA {issuer}.crt -CAkey {issuer}.key -set_serial 7 -extfile tsa/berg/ca.cnf"
             " -extensions tsa -out other.crt", input=request)
     (WORK / "query").write_bytes(
         openssl("ts -query -sha256 -cert", input=(path.parent / "page.txt").read_bytes()))
-    path.write_bytes(openssl("ts -reply -config tsa/berg/ca.cnf -section t -queryfile query "
+    path.write_bytes(openssl(f"ts -reply -config {config} -section t -queryfile query "
                              f"-signer other.crt -inkey {key} -chain {issuer}.crt"))
 
 
@@ -201,6 +201,11 @@ def authorities():
     (WORK / "three.pem").write_bytes(b"".join(
         (WORK / name).read_bytes() for name in ("tsa/root.pem", "other-root.crt")))
     both(True, "says O=third\\1B[2J", ROOTS="three.pem")
+    # Nor does one whose signature names its whole chain, as commercial authorities' do.
+    (WORK / "chain.cnf").write_text(
+        (WORK / "tsa/berg/ca.cnf").read_text() + "ess_cert_id_chain=yes\n")
+    sign(COPY / "dates/1/3.tsr", "/O=third", "other.key", "other-root", "chain.cnf")
+    both(True, "dates/1/3.tsr: unproved: its signer has no root")
     # An older page whose authorities are unknown does not hide a later one.
     fresh("fund", "cp -r dates/1 dates/2; rm dates/1/*.tsr")
     sign(COPY / "dates/1/1.tsr", "/O=third", "other.key", "other-root")
