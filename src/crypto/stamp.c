@@ -201,14 +201,6 @@ sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
 
 /* ---- replies that a stranger hands over ---- */
 
-/* The caller frees it. NULL: it is malformed. */
-static TS_RESP *decode_reply(struct sl_view reply)
-{
-    const unsigned char *at = reply.at;
-
-    return reply.len <= SL_STAMP_REPLY_MAX ? d2i_TS_RESP(NULL, &at, (long)reply.len) : NULL;
-}
-
 /* The certificate that the only signature names, which `resp` owns; or NULL. */
 static X509 *signing_certificate(TS_RESP *resp)
 {
@@ -254,7 +246,8 @@ static bool hash_organization(const X509_NAME *name, uint8_t ret[SL_SHA256_BYTES
 
 bool sl_stamp_signer_of(struct sl_view reply, struct sl_stamp_signer *ret)
 {
-    AUTO(resp) TS_RESP *resp = decode_reply(reply);
+    time_t when = 0;
+    AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
     const X509 *signer = signing_certificate(resp);
     char issuer[SL_STAMP_SUBJECT_TEXT];
 

@@ -198,8 +198,8 @@ static bool add_root(struct sl_dated *page, struct sl_view root)
     return true;
 }
 
-/* Replies come first, because their files in an export are numbered by position. Space is reserved
- * for the root of each. */
+/* Replies come first, because earlier releases number their files in an export by position. Space
+ * is reserved for the root of each. */
 static void add_proofs(struct dating *d, const bool valid[SL_AUTHORITIES_MAX])
 {
     struct sl_dated *page = &d->page.d;
