@@ -12,6 +12,8 @@ import re
 import shutil
 import subprocess
 import sys
+from collections.abc import Iterator
+from typing import Any
 
 WORK = pathlib.Path.cwd()
 COPY = WORK / "a copy"
@@ -22,17 +24,17 @@ ENV = {"PATH": str(WORK / "tools"), "ROOTS": "tsa/root.pem", "SSL_CERT_FILE": "/
        "TMPDIR": str(WORK)}
 
 
-def run(command, **env):
+def run(command: list[Any], **env: str) -> Any:
     return subprocess.run(command, env=ENV | env, capture_output=True, timeout=120, check=False)
 
 
-def fresh(export="court", change=""):
+def fresh(export: str = "court", change: str = "") -> None:
     shutil.rmtree(COPY, ignore_errors=True)
     shutil.copytree(WORK / export, COPY)
     subprocess.run(["sh", "-ec", change], cwd=COPY, check=True)
 
 
-def both(passes, *expected, **env):
+def both(passes: bool, *expected: str, **env: str) -> str:
     """Both have this verdict, and print the same lines, which hold everything expected."""
     script, program = run(["sh", SCRIPT, COPY], **env), run(PROGRAM + [COPY], **env)
     lines = [sorted(line for line in done.stdout.splitlines() if b"NOT VERIFIED" not in line)
@@ -46,19 +48,19 @@ def both(passes, *expected, **env):
     return script.stdout.decode()
 
 
-def openssl(words, **more):
+def openssl(words: str, **more: Any) -> bytes:
     return subprocess.run(["openssl", *words.split()], check=True, capture_output=True,
                           **more).stdout
 
 
-def wrap(tag, inner):
+def wrap(tag: int, inner: bytes) -> bytes:
     size = (len(inner).bit_length() + 7) // 8
     length = bytes([len(inner)]) if len(inner) < 128 else \
         bytes([128 + size]) + len(inner).to_bytes(size, "big")
     return bytes([tag]) + length + inner
 
 
-def content(element):
+def content(element: bytes) -> tuple[bytes, bytes]:
     """The content of the first DER element, and what follows it."""
     length, at = element[1], 2
     if length > 127:
@@ -67,7 +69,7 @@ def content(element):
     return element[at:at + length], element[at + length:]
 
 
-def children(element):
+def children(element: bytes) -> Iterator[bytes]:
     rest = content(element)[0]
     while rest:
         after = content(rest)[1]
@@ -75,12 +77,12 @@ def children(element):
         rest = after
 
 
-def signed_data(reply):
+def signed_data(reply: bytes) -> list[bytes]:
     """Version, digests, signed content, certificates and signatures of a reply."""
     return list(children(content(list(children(list(children(reply))[1]))[1])[0]))
 
 
-def genuine():
+def genuine() -> None:
     fresh("fund")
     both(True, "2/text: unaltered", "a reviewer's summary")
     fresh("court", "touch incomplete.txt .DS_Store 1/Thumbs.db 1/._1.jpg dates/1/root-9.pem")
@@ -95,7 +97,7 @@ def genuine():
                 ASAN_OPTIONS="verify_asan_link_order=0") == said
 
 
-def seeded():
+def seeded() -> None:
     """Every signed file of both exports is altered; the slower script sees one change in four."""
     seed = int(os.environ.get("SEED", "3161"))
     draw, count = random.Random(seed), 0
@@ -126,7 +128,7 @@ def seeded():
     assert count >= 18
 
 
-def names():
+def names() -> None:
     added = ["1/text.pdf", "1/text.en.txt", "1/1.jpg.jpg", "1/.hidden", "1/..x", "1/._other.pdf",
              "1/01.jpg", "1/2.jpg", "dates/a", "dates/1/0.tsr", "note.txt", "-rf", "copies/1.jpg"]
     fresh(change="mkdir copies 01 3; mkfifo 2/2.ogg; ln -s 1 4; rm 2/text.txt index.html\n"
@@ -139,7 +141,7 @@ def names():
     assert not list(WORK.rglob("ran"))
 
 
-def moves():
+def moves() -> None:
     for change, expected in (
             ("mkdir t; mv 1/1.* t; mv 2/1.* 1; mv t/* 2; rmdir t", "belongs to another statement"),
             ("mkdir 3; mv 1/text.* 3", "3: WRONG: this statement is also under another number"),
@@ -152,7 +154,7 @@ def moves():
         both(False, expected)
 
 
-def replies():
+def replies() -> None:
     """The status text and the list of certificates are not signed."""
     fresh()
     said = both(True)
@@ -171,7 +173,8 @@ def replies():
     assert "Notary" not in both(False, "one authority alone")
 
 
-def sign(path, subject, key, issuer, config="tsa/berg/ca.cnf"):
+def sign(path: pathlib.Path, subject: str, key: str, issuer: str,
+         config: str = "tsa/berg/ca.cnf") -> None:
     """Another timestamp of the page beside `path`, under a new certificate."""
     request = openssl(f"req -new -key {key} -subj {subject}")
     openssl(f"x509 -req -CA {issuer}.crt -CAkey {issuer}.key -set_serial 7 -extfile tsa/berg/ca.cnf"
@@ -182,7 +185,7 @@ def sign(path, subject, key, issuer, config="tsa/berg/ca.cnf"):
                              f"-signer other.crt -inkey {key} -chain {issuer}.crt"))
 
 
-def authorities():
+def authorities() -> None:
     openssl("genpkey -algorithm ec -pkeyopt ec_paramgen_curve:P-256 -out other.key")
     for subject, key, issuer in (("/O=Berg/CN=second", "other.key", "tsa/tal/ca"),
                                  ("/O=renamed", "tsa/berg/tsa.key", "tsa/tal/ca"),
@@ -212,7 +215,7 @@ def authorities():
     both(True, "1/text: unaltered")
 
 
-def roots():
+def roots() -> None:
     fresh("fund", "cp ../tsa/root.pem dates/1/root-1.pem")
     both(False, "nobody whom this machine knows", ROOTS="")
     both(True, ROOTS="", SSL_CERT_FILE="tsa/root.pem")
