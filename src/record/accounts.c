@@ -41,19 +41,16 @@ static void put_together(const struct sl_told_all *all, struct sl_account *a)
 
 sl_rc sl_accounts_of(const struct sl_told_all *all, struct sl_accounts *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(accounts) a = { .at = calloc(all->count + 1, sizeof *a.at) };
-
-    SL_TRY(sl_have(a.at, err));
+    *ret = (struct sl_accounts){ .at = calloc(all->count + 1, sizeof *ret->at) };
+    SL_TRY(sl_have(ret->at, err));
     for (size_t i = 0; i < all->count; i++) {
         if (is(&all->at[i], "file") || is(&all->at[i], "sorted")) /* TELL-6: others are shown */
             continue;
-        struct sl_account *one = &a.at[a.count++];
+        struct sl_account *one = &ret->at[ret->count++];
         one->told = &all->at[i];
         put_together(all, one);
         SL_TRY(sl_consent_fill(all, one, err));
     }
-    *ret = a;
-    a = (struct sl_accounts){ 0 };
     return SL_OK;
 }
 

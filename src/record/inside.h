@@ -131,6 +131,7 @@ struct sl_accounts {
     struct sl_account *at;
     size_t count;
 };
+/* The caller clears *ret, after a failure too. */
 sl_rc sl_accounts_of(const struct sl_told_all *all, struct sl_accounts *ret, struct sl_err *err);
 void sl_accounts_clear(struct sl_accounts *a);
 /* The one that is called so: the beginning of its id, perhaps with "~" and the beginning of its
