@@ -13,6 +13,7 @@
 #include "base/os.h"
 #include "desk/desk.h"
 #include "home/held_files.h"
+#include "net/net.h"
 
 struct sl {
     const struct sl_os *os;
@@ -29,6 +30,8 @@ struct sl {
     bool keeps_words;           /* sl_keep_passphrase() */
     struct sl_secret *words;    /* the last that opened a home, or NULL */
     struct sl_held_files held;
+    struct sl_net_sleep sleep; /* not in the vault, which is copied while threads write this */
+    bool watches_sleep;
 };
 
 /* Note a passphrase (NULL: none) for the next home, where that is wanted. */

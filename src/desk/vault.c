@@ -66,8 +66,10 @@ void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v
     v->net.up_bytes_s = at->up_bytes_s;
     v->net.down_bytes_s = at->down_bytes_s;
     v->net.pace = &v->pace;
-    v->net.sleep = &v->sleep;
-    sl_net_sleep_begin(sl_os_of(sl), &v->sleep);
+    v->net.sleep = &sl->sleep;
+    if (!sl->watches_sleep)
+        sl_net_sleep_begin(sl_os_of(sl), &sl->sleep);
+    sl->watches_sleep = true;
     v->net.connections = at->connections;
     v->net.low_memory = at->low_memory;
     v->net.stopped = stopped;

@@ -55,10 +55,9 @@ struct sl_vault {
     struct sl_keeper_info keepers[SL_KEEPERS_MAX];
     struct sl_secret *access[SL_KEEPERS_MAX]; /* keeper/access.h; NULL: it wants nothing shown */
     uint32_t lost; /* bit i: keeper i is, by this home's own word (lost.h); not in its file */
-    struct sl_net_rules net;   /* how keepers are reached; only the proxy is stored */
-    struct sl_net_pace pace;   /* where its limits keep count */
-    struct sl_net_sleep sleep; /* where it notes that the computer slept */
-    struct sl_fleet *fleet; /* who was away in this command: fleet/patience.h; borrowed, or NULL */
+    struct sl_net_rules net; /* how keepers are reached; only the proxy is stored */
+    struct sl_net_pace pace; /* where its limits keep count */
+    struct sl_fleet *fleet;  /* who was away in this command: fleet/patience.h; borrowed, or NULL */
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     struct sl_age_identity *locker_identities[SL_LOCKERS_MAX]; /* NULL where it cannot read */
     struct sl_age_identity *person; /* whose home this is; NULL in kits and in homes on set */
