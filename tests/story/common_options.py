@@ -86,6 +86,7 @@ COMMANDS = {
     "record page": ("--out new", ALL),
     "record show": (ID, ALL),
     "record sort": (f"{ID} --may fund", ALL),
+    "record verify": ("missing", NOTHING),
     "refuse": (ID, ALL),
     "rehearse": ("--card missing", NOTHING),
     "release check": ("text.txt", NOTHING),
