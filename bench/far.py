@@ -8,7 +8,7 @@
             SFTP on one such line; namespaces joined by bench_line; needs root
 
 Everything lies on a tmpfs, so that the disk of this machine is no part of it. Ratios are medians of
-the ratios within each round. What is printed are the lines of docs/performance.md. All of it takes
+the ratios within each round. What is printed are the lines of docs/reference/performance.md. All of it takes
 some six minutes, of which the lines have four and want no quiet machine.
 """
 import argparse

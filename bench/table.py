@@ -368,7 +368,7 @@ class Table:
             shards.append(len(list(film.at.glob("keeper-0/*/f/*/*"))) - before - sum(shards))
         yield Row("a card that is offered again with a kit",
                   f"{shards[2] / shards[1]:.0%} is sent", "nothing", shards[2] == 0,
-                  "on purpose: [cards.md](cards.md#the-same-card-again)")
+                  "on purpose: [cards.md](../crew/cards.md#the-same-card-again)")
 
     def syncs(self) -> Iterator[Row]:
         text = subprocess.run([HERE / "syncs", self.said.safelight], check=True, text=True,

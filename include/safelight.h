@@ -182,14 +182,14 @@ sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_
                      struct sl_err *err);
 
 /* ---- the way in ---- */
-/* The roll's generation of the ASC MHL history (docs/mhl.md). It says nothing of who, where and on
+/* The roll's generation of the ASC MHL history (docs/crew/mhl.md). It says nothing of who, where and on
  * which machine unless it is asked to: NULL is not said. */
 struct sl_mhl_wish {
     bool c4; /* these hashes beside xxh128 */
     const char *hostname, *author, *location, *comment;
 };
 
-/* The roll's report (docs/report.md). It lies in the vault in any case; it says nothing of the
+/* The roll's report (docs/crew/report.md). It lies in the vault in any case; it says nothing of the
  * machine and of where the card was unless it is told what: NULL is not said. */
 struct sl_report_wish {
     const char *dir;         /* a folder for a copy at hand, with the verdict; NULL: none */
@@ -199,7 +199,7 @@ struct sl_report_wish {
 };
 
 /* Clearing: zeros over all of a card whose film is safe, so that nothing can be found on it any
- * more (docs/clearing.md). What a person is asked before: */
+ * more (docs/crew/clearing.md). What a person is asked before: */
 struct sl_clear_about {
     const char *card;
     const char *roll;  /* NULL: no clip is left, only what an interrupted clearing has to end */
@@ -220,7 +220,7 @@ enum sl_clear_end {
 };
 struct sl_cleared { /* what became of it */
     enum sl_clear_end end;
-    char kind[24];  /* a stable word for why not (docs/json.md) */
+    char kind[24];  /* a stable word for why not (docs/reference/json.md) */
     char text[480]; /* the same in a sentence */
 };
 
@@ -273,7 +273,7 @@ struct sl_verdict_mhl { /* the card held against the lists of hashes on it; all 
     uint64_t moved; /* files that lie elsewhere on the card than a list says, byte for byte */
 };
 
-struct sl_verdict { /* may the card be formatted? docs/safe-to-format.md */
+struct sl_verdict { /* may the card be formatted? docs/crew/safe-to-format.md */
     bool safe;
     bool left_out;         /* true: nothing was offloaded (dry run) */
     char sentence[512];    /* the verdict in one sentence */
@@ -289,12 +289,12 @@ struct sl_verdict { /* may the card be formatted? docs/safe-to-format.md */
     uint64_t files, folders, bytes, packs, parts;
     struct sl_verdict_mhl mhl;
     uint64_t clips;         /* of the card; one in several files counts once */
-    char card_type[24];     /* whose card: "sony-xavc", "mixed", "unknown" (docs/cards.md) */
+    char card_type[24];     /* whose card: "sony-xavc", "mixed", "unknown" (docs/crew/cards.md) */
     uint64_t resumed_bytes; /* of these, sealed by an earlier run that was killed */
     /* Of files and bytes: what earlier rolls hold already, which was not sent again. */
     uint64_t referred_files, referred_bytes;
     uint64_t elapsed_ms;
-    char reason_kinds[SL_REASON_MAX][24]; /* a stable word for each reason (docs/json.md) */
+    char reason_kinds[SL_REASON_MAX][24]; /* a stable word for each reason (docs/reference/json.md) */
     char number[12]; /* by which people speak of the roll, "412-093-785"; "": this machine does not
                         know it */
     unsigned said_disks; /* it is safe only if so many disks are what the person said they are

@@ -32,7 +32,7 @@ typedef enum SL_MUST_USE sl_rc {
 struct sl_err { /* text lives inside: no allocation, and it crosses threads by assignment */
     sl_rc rc;
     char text[480];
-    char kind[16]; /* a stable word where a program may act on it: "card-read" (docs/json.md); "" */
+    char kind[16]; /* a stable word where a program may act on it: "card-read" (docs/reference/json.md); "" */
 };
 
 #endif

@@ -13,7 +13,7 @@
 struct sl_plugged {
     const char *folder; /* where it is mounted; any bytes, not escaped */
     bool card; /* a camera or recorder wrote on it; all that follows up to `roll` is of it */
-    char card_type[24]; /* "sony-xavc", "mixed" (docs/cards.md); "" where it is no card */
+    char card_type[24]; /* "sony-xavc", "mixed" (docs/crew/cards.md); "" where it is no card */
     char maker[160];    /* the same for people */
     uint64_t clips, files, bytes;
     /* What a roll of it may be called: its reel, else day and minute of its newest clip; and a
@@ -25,7 +25,7 @@ struct sl_plugged {
     char trouble[480];   /* why it could not be read to the end; "" */
     bool half_cleared;   /* clearing it was interrupted: film can still be found on it */
     uint64_t all_bytes;  /* its size */
-    /* Why its file system is a poor choice for a keeper: a stable word (docs/json.md) and a
+    /* Why its file system is a poor choice for a keeper: a stable word (docs/reference/json.md) and a
      * message. Both are "" for a card, and where nothing is wrong. */
     const char *warning_kind, *warning;
 };

@@ -96,7 +96,7 @@ struct sl_author { /* body of AUTHOR: whom the maker lets write */
 sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_err *err);
 sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *err);
 
-/* What the machine that offloaded knows of the card (SAFE-18 of docs/safe-to-format.md). */
+/* What the machine that offloaded knows of the card (SAFE-18 of docs/crew/safe-to-format.md). */
 #define SL_VERDICT_READING 1u /* both readings agree, past memory; a card's own manifest does too */
 #define SL_VERDICT_PACKS   2u /* every pack was decoded, opened and compared */
 #define SL_VERDICT_NOTHING 4u /* nothing was skipped */

@@ -2,7 +2,7 @@
  *
  * The text of a vault file: one fact a line, words apart by single blanks, the keeper's place last
  * because it may hold blanks. The identities stand there as age's own strings, so that `age -d` and
- * `grep` get them out without us (docs/recover.md). See home.h.
+ * `grep` get them out without us (docs/editor/recover.md). See home.h.
  */
 #include <stdio.h>
 #include <stdlib.h>

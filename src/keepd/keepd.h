@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The keeper daemon: holds sealed objects for those whom its owner invited, adds only, and has no
- * key of theirs (docs/format/keep.md is what it speaks, docs/keeper.md how it is run).
+ * key of theirs (docs/format/keep.md is what it speaks, docs/supporters/keeper.md how it is run).
  *
  * All of it lies in one folder, the root: identity.pem (key and certificate), page (the address of
  * the owner's page, which has a secret in it), invited/<id>/ with the invitation, the folder it is

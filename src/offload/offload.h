@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Card to keepers: the whole journey, as one table of stages (offload.c), and the verdict on
- * whether the card may be formatted (docs/safe-to-format.md).
+ * whether the card may be formatted (docs/crew/safe-to-format.md).
  */
 #pragma once
 

@@ -12,7 +12,7 @@
 
 #define NAMED 5u
 
-/* For programs: docs/report.md. */
+/* For programs: docs/crew/report.md. */
 static const char *const WORDS[SL_GLANCE_ENDS] = {
     [SL_GLANCE_LATE] = "late",       [SL_GLANCE_PICTURE] = "picture",
     [SL_GLANCE_SOUND] = "sound",     [SL_GLANCE_NO_PICTURE] = "no-picture",

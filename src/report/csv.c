@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The report as a table (RFC 4180), for spreadsheets. See report.h and docs/report.md.
+ * The report as a table (RFC 4180), for spreadsheets. See report.h and docs/crew/report.md.
  *
  * A spreadsheet takes a cell that begins with = + - @ for a formula, and it may cut lines at ';' or
  * tabs instead of commas. So whatever a card or a person named stands in the first column, always

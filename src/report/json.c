@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The report as one JSON object, for programs: an entry a line. See report.h and docs/report.md.
+ * The report as one JSON object, for programs: an entry a line. See report.h and docs/crew/report.md.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The report of a roll: what was on the card, for people (HTML), for a spreadsheet (CSV) and for
- * programs (JSON), as docs/report.md describes them. Pure text, no I/O: fed in the order of the
+ * programs (JSON), as docs/crew/report.md describes them. Pure text, no I/O: fed in the order of the
  * walk, it gives pieces of text in order. Memory does not grow with the roll.
  *
  * It lies in the vault beside the card's files, written before anybody can say whether the card is

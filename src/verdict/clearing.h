@@ -3,7 +3,7 @@
  * May this card be cleared: may every byte of it be written over? That takes more than "safe to
  * format", for no word of a person's counts here, and whatever is in doubt stays. Whoever asks
  * fills one struct with what it knows, and one function says yes. No I/O. The conditions have
- * numbers: docs/clearing.md.
+ * numbers: docs/crew/clearing.md.
  */
 #pragma once
 

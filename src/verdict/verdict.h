@@ -2,7 +2,7 @@
  *
  * May the card be formatted? Whoever is asked fills one struct with what it knows, and one function
  * judges: no I/O, no clock, no memory of its own. Nothing else in the program sets `safe`
- * (tools/check_verdict.py). The conditions have numbers: docs/safe-to-format.md.
+ * (tools/check_verdict.py). The conditions have numbers: docs/crew/safe-to-format.md.
  */
 #pragma once
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * "Safe to format" and its conditions (docs/safe-to-format.md), one row for each that fails: the
+ * "Safe to format" and its conditions (docs/crew/safe-to-format.md), one row for each that fails: the
  * offload is done, the word is not said, and the reason is.
  */
 #include "api/again.h"

@@ -137,13 +137,15 @@ def is_said(quoted: str, have: dict[str, Entry]) -> bool:
 def judge_sheet(sheet: pathlib.Path, have: dict[str, Entry]) -> dict[str, list[str]]:
     """What is wrong with a translated sheet, by the name of the case."""
     text = sheet.read_text("utf-8")
-    english = (sheet.parents[1] / sheet.name).read_text("utf-8")
+    source, = (page for page in sheet.parents[1].glob(f"*/{sheet.name}")
+               if page.parent.name not in ("format", *MISREAD))
+    english, link = source.read_text("utf-8"), f"(../{source.parent.name}/{sheet.name})"
     quoted = re.findall(r"^\| `([^`]+)` \|", text, re.M)
     pieces = re.findall(r"^\|[^|«]*«\s?([^»]+?)\s?»[^|]*\|", text, re.M)
     said = "\n".join(told for entry in have.values() for told in entry.translations)
     said = said.replace("\u00a0", " ")
     return {
-        "points_to_the_english_one": [] if f"(../{sheet.name})" in text[:600] else [sheet.name],
+        "points_to_the_english_one": [] if link in text[:600] else [sheet.name],
         "has_the_same_commands": sorted(commands(text) ^ commands(english)),
         "quotes_what_the_program_says": [one for one in quoted if not is_said(one, have)] +
                                         [one for one in pieces if one not in said],

@@ -3,7 +3,7 @@
 """What whoever seizes a trustee's things finds, where the trustee has safelight.html and no home:
 the browser's profile, the key file, the paper. Somebody does in an ordinary window of Chromium all
 that the page is for, and closes it. Then everything is searched, and held against
-docs/threat-model.md (tests/seizure/page_rows.py, table.py). Prints TAP.
+docs/security/threat-model.md (tests/seizure/page_rows.py, table.py). Prints TAP.
 
 usage: test_profile.py     as test_trustee.py
 """
@@ -25,7 +25,7 @@ import canary  # noqa: E402
 import page_rows  # noqa: E402
 import table  # noqa: E402
 
-THREATS = pathlib.Path(os.environ["SL_SOURCE"], "docs/threat-model.md")
+THREATS = pathlib.Path(os.environ["SL_SOURCE"], "docs/security/threat-model.md")
 WITH_TEXT = ["key", "card", "accepted", "answered", "signed"]  # screens
 
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What whoever seizes things of the record finds. People tell in Chromium, with a kit, and for
 trustees; police plant a text with the page; a friend sorts, dates and exports. Then everything is
-searched, and held against docs/threat-model.md (tests/seizure/record_rows.py). Prints TAP.
+searched, and held against docs/security/threat-model.md (tests/seizure/record_rows.py). Prints TAP.
 
 usage: test_told.py     as test_tell.py, and it needs openssl and ffmpeg
 """
@@ -84,7 +84,7 @@ def main() -> int:
         case = Case(top / "one", {"ed": called("P"), "mina": called("P")})
         in_the_page(case)
         abroad(case)
-        judged = list(table.judged((SOURCE / "docs/threat-model.md").read_text("utf-8"),
+        judged = list(table.judged((SOURCE / "docs/security/threat-model.md").read_text("utf-8"),
                                    record_rows.ROWS, record_rows.World(top, THINGS)))
     print(f"1..{len(judged)}")
     for number, (title, faults) in enumerate(judged, 1):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is looked for behind each row of the tables "they seize" (docs/threat-model.md), by the
+"""What is looked for behind each row of the tables "they seize" (docs/security/threat-model.md), by the
 row's own first cell. table.py says how a row is judged. Two lockers were filled, and one of them
 was opened: what belongs to the other is called "other".
 """
@@ -402,7 +402,7 @@ ROWS: list[tuple[str, Row | str]] = [
         lambda world: world.found(None, "one/card"),
         {"Everything on it": CLIPS},
         {"What was offloaded from other cards": OTHERS})),
-    ("**the card**, after it was cleared ([clearing.md](clearing.md))",
+    ("**the card**, after it was cleared ([clearing.md](../crew/clearing.md))",
      NO_THING + "a story has no FAT; tests/clear/ searches the raw medium"),
     ("**the capture machine, off** (kit)", Row(
         capture_off,

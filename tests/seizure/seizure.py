@@ -193,7 +193,7 @@ def session_faults(kept, keepers, program, care):
 
 
 def judge_row(found):
-    page = pathlib.Path(__file__).parents[2] / "docs/threat-model.md"
+    page = pathlib.Path(__file__).parents[2] / "docs/security/threat-model.md"
     for _, faults in table.judged(page.read_text("utf-8"), memory_rows.ROWS, found):
         yield from faults
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the two sheets that people print, docs/trustee.md and docs/camera-assistant.md,
+# Goal of this test: the two sheets that people print, docs/supporters/trustee.md and docs/crew/camera-assistant.md,
 # hold word for word. Every command on them is typed at a terminal as it stands there, by somebody
 # who has nothing but the sheet, and what the sheet says comes of it. None of them is left out.
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -12,7 +12,7 @@ command -v python3 >/dev/null || no_story "no python3 here"
 mkdir ana set
 
 # --- a trustee, the third of three
-reads ana trustee.md
+reads ana supporters/trustee.md
 that "the_sheet__has_commands" test "$(wc -l <.commands)" -ge 10
 page() { # a program that was built after page/build has it
     left=0
@@ -109,7 +109,7 @@ echo "safelight trustee accept KEY.txt" >>.typed
 that "the_sheet__has_no_other_command" left_out
 
 # --- the camera assistant, with the kit and its passphrase
-reads set camera-assistant.md
+reads set crew/camera-assistant.md
 echo 'tape on until it says so' >set.words
 that "the_production__gives_a_kit" as maker kit camera --out set/cam.kit \
     --new-passphrase-file set.words

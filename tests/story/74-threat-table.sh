@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the tables of docs/threat-model.md say what a seizure gives, no less and no
+# Goal of this test: the tables of docs/security/threat-model.md say what a seizure gives, no less and no
 # more. Each thing that a row names is taken as the row says, locked or with its passphrase, and
 # searched. A row without a check fails, as does a check without its row (tests/seizure/rows.py).
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -85,7 +85,7 @@ that "somebody__founds_alone" founds_alone
 that "homes__get_passphrases" locks
 printf '{"locker": "%s", "roll": "%s", "asked": "%s"}' "$locker" "$roll" "$asked" >names
 that "every_row__is_read" python3 "$SL_SOURCE/tests/seizure/table.py" \
-    "$SL_SOURCE/docs/threat-model.md" "$work" "$work/rows"
+    "$SL_SOURCE/docs/security/threat-model.md" "$work" "$work/rows"
 for row in rows/*; do
     name=row_$(basename "$row" | sed 's/-/__/')
     case $(cat "$row") in
