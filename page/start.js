@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Starts the C of a page once in each of its forms, as common.js does in a browser: a compiler may
-// make one that never starts, and say nothing. make.py runs this on each page that it has made.
+// Starts a page's C code once in each form (WebAssembly and JavaScript), as common.js does in a
+// browser, because a compiler can silently produce a form that never starts. make.py runs this on
+// each page that it builds.
 //
-// usage: node start.js PAGE.html CALL      CALL is a function of the C that always tells something
+// usage: node start.js PAGE.html CALL
+//
+// CALL is a function of the C code that always returns a result.
 "use strict";
 
 /* eslint-env node */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Part of the public face (safelight.h): what the care key does for a production. Keepers asked for
- * proof, a keeper added and filled, a keeper tried out. Include safelight.h, not this.
+ * Public API: maintenance with the journal key. Verifies rolls at the keepers, and adds, fills,
+ * moves and tests keepers. Include safelight.h, not this file.
  */
 #ifndef SAFELIGHT_CARE_H
 #define SAFELIGHT_CARE_H
@@ -12,50 +12,52 @@
 struct sl_check {
     struct sl_home_at at;
     const char *roll; /* "camera/A001", "A001", or a number that status shows; NULL: every roll */
-    bool recall;      /* read no pack: say again what was said last, or is due by what keepers have
-                    proved since. A home that may only write says what it still knows of `roll` */
+    /* read no packs: repeat the last verdict, updated by what has been verified since. A write-only
+     * home reports what it still knows about `roll` */
+    bool recall;
     bool one_thread;
 };
-struct sl_check_keeper { /* what one keeper made of one roll */
+struct sl_check_keeper { /* the result of one keeper for one roll */
     char alias[65];
-    bool away;   /* some of it could not be asked */
-    bool proved; /* all of it, and not from memory */
-    bool far;    /* out of this machine's reach */
+    bool away;   /* unreachable for at least part of the check */
+    bool proved; /* everything was verified, and not from a cache */
+    bool far;    /* remote from this machine */
     uint64_t proved_shards, proved_slips;
-    uint64_t weak_shards, weak_slips; /* right, and nothing says that they left memory */
+    uint64_t weak_shards, weak_slips; /* correct, but possibly read from memory */
     uint64_t lied_shards, lied_slips, lacks_shards, lacks_slips;
-    bool unasked;      /* recalled: nobody knows that it has proved its shards; check asks it */
-    uint64_t unfilled; /* shards and slips that it was not given yet: it was added later */
+    bool unasked; /* with `recall`: its shards are not known to be verified; a full check asks it */
+    /* shards and stored entries not sent to it yet, because it was added later */
+    uint64_t unfilled;
     char first_trouble[256];
-    bool on_card; /* it lies on the roll's card: it has not proved, whatever it gives */
-    bool lost;    /* for good, by this home's own word: the verdict says nothing of it */
+    bool on_card; /* stored on the roll's own card, so never counted as verified */
+    bool lost;    /* marked in this home as permanently lost: the verdict does not mention it */
 };
 struct sl_checked {
     char locker[65], roll[80], author[65]; /* locker "": this home cannot read it */
     bool readable, whole;
-    int64_t offloaded;       /* when, in Unix seconds, as its author claims */
-    uint64_t files, bytes;   /* that the verdict speaks of; 0 where they cannot be read */
-    bool said;               /* the machine that offloaded it has said what it knows */
-    uint64_t packs, unbuilt; /* packs that cannot be rebuilt from who answers */
-    uint64_t entries, lost;  /* slips of entries that nobody gives */
+    int64_t offloaded;       /* time in Unix seconds, as its author claims */
+    uint64_t files, bytes;   /* covered by the verdict; 0 if they cannot be read */
+    bool said;               /* the machine that offloaded it has recorded its own findings */
+    uint64_t packs, unbuilt; /* unbuilt: packs that the reachable keepers cannot rebuild */
+    uint64_t entries, lost;  /* lost: entries that no keeper returns */
     struct sl_verdict verdict;
     unsigned keeper_count;
     struct sl_check_keeper keepers[32];
-    bool namesakes; /* other cards have this name, and were not asked for: say the number with it */
+    bool namesakes; /* other cards with this name were not checked, so show the roll's number too */
 };
 typedef sl_rc sl_check_each(void *who, const struct sl_checked *roll, struct sl_err *err);
-/* Shows each roll once it was checked. SL_OK: all of them are safe to format, or (no card)
- * kept; SL_E_UNSAFE: some are not yet; SL_E_BROKEN: of some, something cannot be rebuilt;
- * SL_E_MISSING: there is no such roll. Writes nothing to any keeper. */
+/* Check rolls, and call `each` after each one. SL_OK: all are safe to format, or kept if the source
+ * was not a card. SL_E_UNSAFE: some are not safe yet. SL_E_BROKEN: part of some roll cannot be
+ * rebuilt. SL_E_MISSING: there is no such roll. Writes nothing to any keeper. */
 sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *each, void *who,
                      struct sl_err *err);
 
-/* ---- a keeper more ---- */
+/* ---- adding, moving and filling keepers ---- */
 struct sl_filled {
-    uint64_t shards, slips;         /* sent by this run (dry run: would be) */
-    uint64_t had_shards, had_slips; /* there already, and right */
-    uint64_t weak;                  /* right, and nothing says that they left memory */
-    uint64_t unbuilt, lost;         /* packs and entries that nobody gives any more */
+    uint64_t shards, slips;         /* sent by this run, or to be sent in a dry run */
+    uint64_t had_shards, had_slips; /* already present and correct */
+    uint64_t weak;                  /* correct, but possibly read from memory */
+    uint64_t unbuilt, lost;         /* packs and entries that the keepers can no longer supply */
     uint64_t bytes;                 /* sent */
 };
 struct sl_person_line; /* people.h */
@@ -63,49 +65,53 @@ typedef sl_rc sl_keeper_each_kit(void *who, const struct sl_person_line *kit, st
 struct sl_keeper_add {
     struct sl_home_at at;
     const char *keeper; /* "NAME=URL[,labels]" or "NAME=@FILE", as for init */
-    const char *access; /* file with what it wants to be shown; NULL: nothing */
+    const char *access; /* file with its credentials; NULL: none */
     bool dry_run;
-    /* Shown each kit that gives nothing to it, before it is filled: kits read no journal, and have
-     * to be made anew. May be NULL. */
+    /* Called, before the keeper is filled, for each kit that will not upload to it. Kits do not
+     * read the journal, so they must be made again. May be NULL. */
     sl_keeper_each_kit *kit;
     void *who;
 };
-/* The maker's: add a keeper to a living production, say so in the journal, and fill it. Run again
- * it goes on. As sl_keeper_fill_one() fails; SL_E_USAGE, SL_E_REFUSED before anything was done. */
+/* Administrator only: add a keeper to an existing production, record it in the journal, and fill
+ * it. A second call resumes. Fails like sl_keeper_fill_one(), or with SL_E_USAGE or SL_E_REFUSED
+ * before anything is changed. */
 sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
                         struct sl_err *err);
 
 struct sl_keeper_move {
     struct sl_home_at at;
-    const char *alias, *place; /* "URL[,labels]"; labels that it has stay where none is said */
-    sl_keeper_each_kit *kit;   /* shown each kit that looks for it where it was; may be NULL */
+    const char *alias, *place; /* place: "URL[,labels]"; labels that are not given stay unchanged */
+    sl_keeper_each_kit *kit;   /* called for each kit that has the old address; may be NULL */
     void *who;
-    const char *access; /* file with what it wants to be shown from now on; NULL: as before */
-    /* Shown each home and kit that still has the old words, copies of this home as one line that is
-     * a maker's; may be NULL. */
+    const char *access; /* file with its new credentials; NULL: unchanged */
+    /* Called for each home and kit that still has the old credentials. Copies of this home appear
+     * as one line with the administrator's role. May be NULL. */
     sl_keeper_each_kit *due;
 };
-/* The maker's: a keeper has another address. It must answer there, with what it held; then the
- * journal says so, and other homes take it up. SL_E_MISSING: no such keeper, or nothing of it lies
- * there; SL_E_RETRY: it does not answer, or what was said has reached nobody yet.
+/* Administrator only: change a keeper's address. The keeper must answer at the new address with its
+ * existing data. The change is then recorded in the journal, and other homes follow it.
+ * SL_E_MISSING: there is no such keeper, or none of its data is at that address. SL_E_RETRY: it
+ * does not answer, or the journal entry has not reached any keeper yet.
  *
- * Where `place` is NULL only `access` is new, and every home can do it, for itself alone: it takes
- * no words from a journal. SL_E_REFUSED: the keeper does not let this home in with them. */
+ * If `place` is NULL, only the credentials (`access`) change. Any home can do that, but only for
+ * itself, because homes take no credentials from the journal. SL_E_REFUSED: the keeper rejects the
+ * new credentials. */
 sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct sl_err *err);
 
-/* Give a keeper that was added what the others have; what it has is not sent again. SL_E_BROKEN:
- * some of it nobody can rebuild, the rest was given; SL_E_UNSAFE: given, and not all proved. */
+/* Fill an added keeper with the data that it lacks, from the other keepers. SL_E_BROKEN: some data
+ * cannot be rebuilt, and the rest was sent. SL_E_UNSAFE: everything was sent, but not everything
+ * was verified. */
 sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          bool dry_run, struct sl_filled *ret, struct sl_err *err);
 
-/* Keeper `alias` is lost for good: a mark in this home alone. From then on nothing waits for it,
- * nobody counts it, and new kits leave it out; what it holds is read whenever it answers, and
- * sl_keeper_fill_one() takes the mark away. SL_E_REFUSED: a kit or a home on set, or no keeper
- * would be left. */
+/* Mark keeper `alias` as permanently lost, in this home only. After that, nothing waits for it, it
+ * is not counted, and new kits omit it. Its data is still read whenever it answers, and
+ * sl_keeper_fill_one() removes the mark. SL_E_REFUSED: this is a kit or a write-only home, or no
+ * keeper would remain. */
 sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          struct sl_err *err);
 
-/* ---- keepers one by one ---- */
+/* ---- listing and testing keepers ---- */
 typedef sl_rc sl_keeper_each_line(void *who, const struct sl_keeper_line *line, struct sl_err *err);
 sl_rc sl_keeper_list_all(struct sl *sl, const struct sl_home_at *at, sl_keeper_each_line *each,
                          void *who, struct sl_err *err);
@@ -114,25 +120,27 @@ enum sl_power { SL_POWER_UNKNOWN, SL_POWER_NO, SL_POWER_YES };
 struct sl_keeper_tested {
     char alias[65];
     bool away, timed;
-    uint64_t latency_us;                  /* median of small requests; where `timed` */
-    uint64_t write_bytes_s, read_bytes_s; /* of 4 MiB written for it and read back, else of shards
-                                             that lie there; 0: not with this credential */
-    bool left;                            /* these 4 MiB stay there: the keeper only adds */
-    enum sl_power write, read, list, prove, overwrite, remove; /* of this machine's credential */
-    bool empties;                                              /* this machine could empty it */
+    uint64_t latency_us; /* median of small requests; valid if `timed` */
+    /* measured by writing and reading back 4 MiB, or else on existing shards; 0: not possible with
+     * these credentials */
+    uint64_t write_bytes_s, read_bytes_s;
+    bool left; /* the 4 MiB of test data remain, because the keeper is append-only */
+    /* what this machine's credentials allow */
+    enum sl_power write, read, list, prove, overwrite, remove;
+    bool empties; /* this machine could delete everything there */
     bool account_empties;
     char note[160], trouble[256];
 };
 typedef sl_rc sl_keeper_each_tested(void *who, const struct sl_keeper_tested *t,
                                     struct sl_err *err);
-/* Try one keeper, or (alias NULL) all. Puts objects of its own at the keeper, beside the
- * production's, and takes them away again where that is possible. SL_E_RETRY where one is away. */
+/* Test one keeper, or all if `alias` is NULL. This stores test objects next to the production's,
+ * and deletes them where possible. SL_E_RETRY: a keeper is unreachable. */
 sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          sl_keeper_each_tested *each, void *who, struct sl_err *err);
 
-/* Two disks hold keeper `alias`, because one was copied: that in `folder` goes on being it. The
- * others that are plugged in keep what they have, under another name; *others counts them.
- * SL_E_MISSING: there is no such keeper, or none of it in `folder`. */
+/* Choose which disk is keeper `alias` after its disk has been copied: the one at `folder` remains
+ * the keeper. Other connected copies keep their data under another name, and *others counts them.
+ * SL_E_MISSING: there is no such keeper, or it is not in `folder`. */
 sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                            const char *folder, unsigned *others, struct sl_err *err);
 

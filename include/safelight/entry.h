@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Single entries of the journal: listed, shown, and checked by somebody who has nothing else. Part
- * of the public face; include <safelight.h>.
+ * Public API: list journal entries, export one, and verify an exported entry without access to the
+ * production. Include <safelight.h>, not this file.
  */
 #ifndef SAFELIGHT_ENTRY_H
 #define SAFELIGHT_ENTRY_H
@@ -12,36 +12,36 @@
 
 enum sl_entry_belief {
     SL_BELIEF_YES,
-    SL_BELIEF_UNKNOWN_AUTHOR, /* nobody that the maker named */
-    SL_BELIEF_REVOKED,        /* its author's key was taken back */
-    SL_BELIEF_NOT_ALLOWED,    /* its author may not write this kind */
-    SL_BELIEF_CONVICTED,      /* its session signed two entries with one number */
+    SL_BELIEF_UNKNOWN_AUTHOR, /* the administrator has not named this author */
+    SL_BELIEF_REVOKED,        /* its author's key was revoked */
+    SL_BELIEF_NOT_ALLOWED,    /* its author may not write this kind of entry */
+    SL_BELIEF_CONVICTED,      /* its session signed two entries with the same number */
     SL_BELIEF_MALFORMED,
-    SL_BELIEF_UNKNOWN_KIND, /* kept, counted, shown */
+    SL_BELIEF_UNKNOWN_KIND, /* still stored, counted and listed */
 };
 struct sl_entry_line {
     char id[SL_ENTRY_ID_TEXT];
     uint32_t kind;
-    const char *kind_word; /* "part", "request", ...; stable, for machines; "unknown" */
-    const char *author;    /* alias; "" where unknown */
+    const char *kind_word; /* "part", "request", ... or "unknown" (stable identifiers) */
+    const char *author;    /* alias; "" if unknown */
     uint8_t session[32];
     uint64_t number;
     int64_t claimed;
-    unsigned keepers; /* that hold it */
+    unsigned keepers; /* number of keepers that hold it */
     enum sl_entry_belief belief;
 };
 typedef sl_rc sl_entry_each(void *who, const struct sl_entry_line *line, struct sl_err *err);
 sl_rc sl_entry_list(struct sl *sl, const struct sl_home_at *at, sl_entry_each *each, void *who,
                     struct sl_err *err);
 
-/* Write one entry as a text (JSON) that stands alone: record, signature, who certified its session
- * and, where this home opens it, salt and body; the body that every member reads only with `care`.
- */
+/* Export one entry as self-contained JSON: its record, its signature, its session's certificate
+ * and, if this home can decrypt them, its salt and body. The body that all members can read is
+ * included only with `care`. */
 struct sl_entry_show {
     struct sl_home_at at;
-    const char *id;  /* the beginning of an entry's id, at least 6 digits */
+    const char *id;  /* prefix of an entry's id, at least 6 digits */
     const char *out; /* NULL or "-": standard output */
-    bool care;       /* disclose the body for care, too */
+    bool care;       /* also disclose the body that all members can read */
     bool bare;       /* disclose no body at all */
 };
 sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct sl_err *err);
@@ -49,21 +49,22 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
 struct sl_entry_verified {
     char id[SL_ENTRY_ID_TEXT];
     char production[65]; /* hex */
-    char author[65];     /* the long key, hex */
+    char author[65];     /* the author's long-term key, hex */
     char author_words[SL_WORDS_TEXT];
     char session[65]; /* hex */
     uint64_t number;
     uint32_t kind;
     const char *kind_word;
     int64_t claimed;
-    bool has_body, shows_body; /* the record names one; it is here and has that hash */
+    bool has_body, shows_body; /* the record has a body hash; the body is included and matches it */
     bool has_care, shows_care;
-    bool author_matches; /* `card` was given and is of the author's key */
+    bool author_matches; /* a contact file (`card`) was given, and has the author's key */
     size_t body_bytes, care_bytes;
 };
-/* Check one shown entry with nothing else at hand. `card` may be NULL. SL_E_BROKEN: it is none;
- * SL_E_REFUSED: a signature or a hash is wrong, or another person wrote it. `body_out` (may be
- * NULL) gets the disclosed body's bytes, "-": standard output. */
+/* Verify one exported entry without any other data. `card`, the expected author's contact file, may
+ * be NULL. SL_E_BROKEN: the file is not an exported entry. SL_E_REFUSED: a signature or hash is
+ * wrong, or the author is someone else. The disclosed body is written to `body_out` unless that is
+ * NULL; "-" is standard output. */
 sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const char *body_out,
                       struct sl_entry_verified *ret, struct sl_err *err);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How every function of Safelight fails: a code that says what to do next, and a text that says
- * what happened. See safelight.h.
+ * Public API: how every Safelight function reports failure. The code says what to do next, and the
+ * text says what happened. See safelight.h.
  */
 #ifndef SAFELIGHT_ERR_H
 #define SAFELIGHT_ERR_H
@@ -19,20 +19,22 @@
 
 typedef enum SL_MUST_USE sl_rc {
     SL_OK = 0,
-    SL_E_USAGE,     /* the person asked for something that cannot be */
-    SL_E_MISSING,   /* what was asked for is not there */
-    SL_E_BROKEN,    /* bytes are not what was written: never retried, always recorded */
-    SL_E_REFUSED,   /* a signature, a quorum, a passphrase or a keeper said no */
-    SL_E_RETRY,     /* network or keeper trouble that may pass */
-    SL_E_SYSTEM,    /* errno trouble: disk full, permissions, no memory */
-    SL_E_CANCELLED, /* somebody asked us to stop */
-    SL_E_UNSAFE,    /* done here, but not yet safe: do not format the card */
+    SL_E_USAGE,   /* the request is invalid */
+    SL_E_MISSING, /* the requested item does not exist */
+    SL_E_BROKEN,  /* data differs from what was written: never retried, always recorded */
+    /* rejected: a signature, quorum or passphrase check failed, or a keeper refused */
+    SL_E_REFUSED,
+    SL_E_RETRY,     /* a network or keeper problem that may be temporary */
+    SL_E_SYSTEM,    /* an errno failure: disk full, permissions, out of memory */
+    SL_E_CANCELLED, /* stopped on request */
+    SL_E_UNSAFE,    /* finished locally, but not yet safe: do not format the card */
 } sl_rc;
 
-struct sl_err { /* text lives inside: no allocation, and it crosses threads by assignment */
+struct sl_err { /* holds its text inline: needs no allocation, and can be copied between threads */
     sl_rc rc;
     char text[480];
-    char kind[16]; /* a stable word where a program may act on it: "card-read" (docs/reference/json.md); "" */
+    /* a stable code for programs to act on, such as "card-read" (docs/reference/json.md), or "" */
+    char kind[16];
 };
 
 #endif

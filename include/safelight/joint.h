@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Joint letters: "I sign once at least 50 do". Names are sealed in a page, counted by anybody, and
- * printed only if enough remain. Part of the public face; include it besides safelight.h.
+ * Public API: joint letters ("I sign once at least 50 do"). A web page encrypts each signer's name.
+ * Anyone can count the encrypted names, and they are printed only if enough remain. Include this
+ * file in addition to safelight.h.
  */
 #ifndef SAFELIGHT_JOINT_H
 #define SAFELIGHT_JOINT_H
@@ -11,96 +12,103 @@
 /* ---- letter and page ---- */
 
 struct sl_joint_make {
-    struct sl_home_at at; /* a production of its own, with trustees and one locker */
+    struct sl_home_at at; /* a separate production, with trustees and one locker */
     const char *text;     /* a file; "-": standard input */
-    unsigned names;       /* it is printed with so many or more: 2 to 1000 */
-    const char *out;      /* folder, made where it is missing */
+    unsigned names;       /* minimum number of names for printing: 2 to 1000 */
+    const char *out;      /* folder, created if missing */
     bool dry_run;
 };
 struct sl_joint_made {
-    struct sl_said_letter letter; /* LETTER.txt, and who has signed it */
+    struct sl_said_letter letter; /* LETTER.txt and its signers */
     char locker[65];
     char voice_digits[SL_DIGITS_TEXT];
-    char page[4097]; /* letter.html; "" until enough have signed */
+    char page[4097]; /* letter.html; "" until enough trustees have signed */
     char page_digits[SL_DIGITS_TEXT];
     char page_sha256[65];
 };
-/* Write LETTER.txt and VOICE.txt, and ask the trustees; whoever runs it again collects their
- * signatures. SL_OK: letter.html is written, by which people sign. SL_E_RETRY: signatures are
- * missing. SL_E_REFUSED: the production is not one for a letter, or its locker is open here.
- * SL_E_MISSING: this program was built without the page. No file is ever written over. */
+/* Write LETTER.txt and VOICE.txt, and ask the trustees to sign. Call again to collect their
+ * signatures. SL_OK: letter.html, the page on which people sign, is written. SL_E_RETRY: signatures
+ * are missing. SL_E_REFUSED: the production is unsuitable for a joint letter, or its locker is
+ * unlocked in this home. SL_E_MISSING: this program was built without the page. No file is ever
+ * overwritten. */
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
                            struct sl_joint_made *ret, struct sl_err *err);
 
 /* ---- counting, without a home ---- */
 
-#define SL_JOINT_NAMES_MAX 10000u     /* sealed names in one folder */
-#define SL_JOINT_FILE_MAX  (1u << 27) /* bytes of a file that is searched for them */
+#define SL_JOINT_NAMES_MAX 10000u     /* encrypted names in one folder */
+#define SL_JOINT_FILE_MAX  (1u << 27) /* largest file that is searched for names, in bytes */
 
 struct sl_joint_count {
-    const char *folder; /* sealed names in files of any name, and in folders beneath */
+    const char *folder; /* searched recursively for encrypted names, in files of any name */
     const char *letter; /* NULL: LETTER.txt in that folder */
-    const char *voice;  /* that was given before; NULL: the VOICE.txt beside the letter, if any */
+    /* a signers file received earlier; NULL: the VOICE.txt next to the letter, if any */
+    const char *voice;
 };
 struct sl_joint_counted {
-    unsigned promised; /* 0: the folder was not counted */
-    unsigned sealed;   /* names, each once */
-    unsigned copies;   /* of these, besides */
-    unsigned damaged;  /* sealed texts that are cut or changed, or no names: each is told of */
-    unsigned others;   /* files in which nothing sealed was found: likewise */
-    char sha256[65];   /* of the letter */
-    char voice_digits[SL_DIGITS_TEXT]; /* by which the letter was checked; "": it was not */
+    unsigned promised; /* the letter's minimum number of names; 0: the folder was not counted */
+    unsigned sealed;   /* distinct encrypted names */
+    unsigned copies;   /* additional copies of these */
+    /* encrypted texts that are truncated, altered or not names; each is reported */
+    unsigned damaged;
+    unsigned others; /* files without encrypted content; each is reported */
+    char sha256[65]; /* of the letter */
+    /* fingerprint of the signers file used to verify the letter; "": not verified */
+    char voice_digits[SL_DIGITS_TEXT];
 };
-/* SL_OK: the letter may be opened. SL_E_RETRY: too few names are there. SL_E_REFUSED: the letter is
- * not what the keys of that voice have signed. Nothing is opened. */
+/* Count the encrypted names without decrypting them. SL_OK: there are enough to decrypt.
+ * SL_E_RETRY: there are too few. SL_E_REFUSED: the keys in the signers file did not sign this
+ * letter. */
 sl_rc sl_count_joint_names(struct sl *sl, const struct sl_joint_count *job,
                            struct sl_joint_counted *ret, struct sl_err *err);
 
-/* ---- asking once more, striking, listing ---- */
+/* ---- confirming, removing and listing names ---- */
 
 enum sl_joint_answer {
-    SL_JOINT_WAITS,   /* nobody has asked them yet, or they have not answered */
-    SL_JOINT_KEPT,    /* they were asked once more, and said yes */
-    SL_JOINT_ANOTHER, /* the same; and they are another person than those whom they are like */
+    SL_JOINT_WAITS,   /* not asked yet, or no answer yet */
+    SL_JOINT_KEPT,    /* asked again, and confirmed */
+    SL_JOINT_ANOTHER, /* confirmed, and not the same person as any similar entry */
     SL_JOINT_STRUCK,
 };
 #define SL_JOINT_ID_TEXT 13u
 struct sl_joint_line {
-    char id[SL_JOINT_ID_TEXT]; /* the same in every run, and it tells nothing of the name */
-    const char *name, *reach;  /* plain text: nothing in it acts */
+    char id[SL_JOINT_ID_TEXT]; /* the same in every run; reveals nothing about the name */
+    const char *name, *reach;  /* plain text without control characters */
     enum sl_joint_answer answer;
-    /* One that may be the same person: one that is kept, where there is such a one. NULL: none. */
+    /* An entry that may be the same person, preferably a confirmed one. NULL: none. */
     const struct sl_joint_line *like;
-    bool twice; /* both are kept: no list is written while they are */
+    bool twice; /* both are confirmed; no list is written until that is resolved */
 };
 struct sl_joint_ids {
-    const char *const *at; /* each the beginning of an id, 4 digits or more */
+    const char *const *at; /* id prefixes of at least 4 digits */
     size_t count;
 };
 struct sl_joint_names {
-    struct sl_home_at at;                      /* where the locker is open */
-    const char *folder, *letter;               /* as above */
-    struct sl_joint_ids keep, another, strike; /* all of these are noted in the home, or none */
-    bool strike_rest;                          /* then all who still wait are struck */
-    /* Asked of each who waits or is kept twice, while enough remain; the answer is noted at once.
-     * NULL: nobody is asked. */
+    struct sl_home_at at;                      /* a home in which the locker is unlocked */
+    const char *folder, *letter;               /* as in struct sl_joint_count */
+    struct sl_joint_ids keep, another, strike; /* recorded in the home, all or none */
+    bool strike_rest; /* afterwards, remove every name that is still waiting */
+    /* Called for each name that is waiting or confirmed twice, as long as enough names remain. The
+     * answer is recorded at once. May be NULL. */
     sl_rc (*ask)(void *who, const struct sl_joint_line *line, enum sl_joint_answer *ret,
                  struct sl_err *err);
-    /* Shown every name in the end, sorted. May be NULL. */
+    /* Called for every name at the end, in sorted order. May be NULL. */
     sl_rc (*each)(void *who, const struct sl_joint_line *line, struct sl_err *err);
     void *who;
-    const char *out; /* write the list there; NULL: none is written */
+    const char *out; /* path for the list; NULL: do not write one */
 };
 struct sl_joint_named {
     struct sl_joint_counted counted;
-    bool opened;       /* the rest is filled in */
-    unsigned strange;  /* sealed names that do not open, or are for another letter: told of */
-    unsigned repeated; /* ... that say word for word what another one says */
-    unsigned waiting, kept, twice, struck; /* every other one is one of these */
+    bool opened; /* the names were decrypted, and the following members are set */
+    /* names that cannot be decrypted, or are for another letter; each is reported */
+    unsigned strange;
+    unsigned repeated;                     /* names that are identical to another one */
+    unsigned waiting, kept, twice, struck; /* every other name is in one of these counts */
     bool written;
 };
-/* SL_E_RETRY: too few are there to be opened; or, with `out`, somebody waits or is kept twice.
- * SL_E_REFUSED: too few remain, and nobody is printed; or the locker is not open here. */
+/* Decrypt the names. SL_E_RETRY: there are too few to decrypt or, with `out`, a name is waiting or
+ * confirmed twice. SL_E_REFUSED: too few remain, so no name is printed, or the locker is locked in
+ * this home. */
 sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
                           struct sl_joint_named *ret, struct sl_err *err);
 

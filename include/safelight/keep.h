@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Being a keeper for others: the daemon, and whom it keeps for. Part of the public face; include
- * <safelight.h>.
+ * Public API: run the append-only keeper server for other people, and manage its invitations.
+ * Include <safelight.h>, not this file.
  */
 #ifndef SAFELIGHT_KEEP_H
 #define SAFELIGHT_KEEP_H
@@ -11,33 +11,34 @@
 struct sl_secret;
 
 struct sl_keep {
-    const char *root;   /* its folder; made where it is missing */
-    const char *listen; /* "ADDRESS:PORT" in numbers; port 0: one that is free */
-    uint64_t quota;     /* bytes of objects of all productions together; 0: the disk decides */
-    bool show_page; /* say the secret address of the owner's page too: nobody keeps what is said */
+    const char *root;   /* the server's folder, created if missing */
+    const char *listen; /* numeric "ADDRESS:PORT"; port 0: any free port */
+    uint64_t quota; /* total bytes of objects for all productions; 0: limited only by the disk */
+    /* also report the secret address of the owner's page; only if messages are not logged */
+    bool show_page;
 };
-struct sl_kept { /* what it held in the end */
+struct sl_kept { /* the server's contents when it stopped */
     char where[64];
     uint64_t objects, bytes, disk_errors;
 };
-/* Serve until sl_stop(), which is a good end: SL_OK. Says where it listens. SL_E_USAGE: no address
- * to listen on; SL_E_REFUSED: another one runs on this folder; SL_E_SYSTEM: the folder or the
- * address cannot be used. */
+/* Report the listening address, and serve until sl_stop(), which gives SL_OK. SL_E_USAGE: no valid
+ * address to listen on. SL_E_REFUSED: another server is running on this folder. SL_E_SYSTEM: the
+ * folder or the address cannot be used. */
 sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *ret,
                     struct sl_err *err);
 
-/* The address of the owner's page, for a browser on this machine. Its secret lets whoever has it
- * see the page: the caller wipes *ret. SL_E_MISSING: this folder is no keeper's, or none has run on
- * it yet. */
+/* sl_keep_page() returns the address of the owner's page, for a browser on this machine. The
+ * address contains a secret that gives access to the page, so the caller must wipe *ret.
+ * SL_E_MISSING: this is not a keeper's folder, or no server has run on it yet. */
 #define SL_KEEP_PAGE_ROOM 144
 sl_rc sl_keep_page(struct sl *sl, const char *root, char ret[SL_KEEP_PAGE_ROOM],
                    struct sl_err *err);
 
 struct sl_keep_invite {
     const char *root;
-    const char *address; /* "HOST:PORT" as those who are invited reach it */
-    const char *name;    /* what its owner calls this production; NULL: "film", "film-2", ... */
-    uint64_t quota;      /* bytes of objects; 0: the disk decides */
+    const char *address; /* "HOST:PORT" at which invited people reach the server */
+    const char *name; /* the server owner's name for this production; NULL: "film", "film-2", ... */
+    uint64_t quota;   /* bytes of objects; 0: limited only by the disk */
 };
 struct sl_keep_invited {
     char name[65];
@@ -45,25 +46,25 @@ struct sl_keep_invited {
     struct sl_secret *words; /* the tokens; freed by sl_keep_invited_clear() */
 };
 void sl_keep_invited_clear(struct sl_keep_invited *i);
-/* Draw one production's tokens. They are shown here once; the keeper has their hashes only. */
+/* Generate the access tokens for one production. They are returned only this once; the keeper
+ * stores only their hashes. */
 sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
                          struct sl_keep_invited *ret, struct sl_err *err);
-/* The one line to hand over: the address and the tokens, without a line feed. Borrowed bytes: they
- * are secret. `each` is called once for every piece of it. */
+/* Produce the invitation line: the address and the tokens, without a newline. `each` is called once
+ * for every piece of the line. The bytes are borrowed and secret. */
 void sl_keep_invited_line(const struct sl_keep_invited *i,
                           void (*each)(void *who, const void *bytes, size_t count), void *who);
 
 struct sl_keep_line { /* one invitation */
     const char *name;
-    uint64_t quota, bytes, objects; /* quota 0: none */
-    bool begun, revoked;            /* somebody has begun to store; its tokens are void */
+    uint64_t quota, bytes, objects; /* quota 0: no limit */
+    bool begun, revoked; /* begun: data has been stored; revoked: its tokens are invalid */
 };
 typedef sl_rc sl_keep_each_line(void *who, const struct sl_keep_line *line, struct sl_err *err);
-/* SL_E_MISSING: this folder is no keeper's. */
+/* List the invitations. SL_E_MISSING: this is not a keeper's folder. */
 sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *each, void *who,
                        struct sl_err *err);
-/* Its tokens are void from now on; what is stored stays. SL_E_MISSING: no invitation of that name.
- */
+/* Revoke an invitation's tokens. Stored data remains. SL_E_MISSING: no invitation has that name. */
 sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, struct sl_err *err);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lockers and their opening: who may read what, requests, answers. Part of the public face; include
- * <safelight.h>.
+ * Public API: access to lockers. Covers grants, requests to unlock a locker, and the trustees'
+ * answers. Include <safelight.h>, not this file.
  */
 #ifndef SAFELIGHT_OPENING_H
 #define SAFELIGHT_OPENING_H
@@ -10,9 +10,9 @@
 
 /* ---- lockers ---- */
 enum sl_locker_state {
-    SL_LOCKER_SHUT,    /* this home cannot read it */
-    SL_LOCKER_GRANTED, /* somebody granted it to this person */
-    SL_LOCKER_OPENED,  /* a quorum opened it for this person */
+    SL_LOCKER_SHUT,    /* locked: this home cannot read it */
+    SL_LOCKER_GRANTED, /* granted to this person */
+    SL_LOCKER_OPENED,  /* a quorum unlocked it for this person */
     SL_LOCKER_HELD,    /* a production without trustees: this home holds the key */
 };
 struct sl_locker_line {
@@ -20,127 +20,134 @@ struct sl_locker_line {
     const char *recipient; /* "age1..." */
     uint32_t epoch;
     enum sl_locker_state state;
-    bool quorum; /* sealed to trustees */
+    bool quorum; /* its key is encrypted to the trustees */
 };
 typedef sl_rc sl_locker_each(void *who, const struct sl_locker_line *line, struct sl_err *err);
 sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *who,
                      struct sl_err *err);
 
-/* Seal an open locker's key to somebody's card. SL_E_REFUSED where it is not open here. */
+/* Grant a locker: encrypt its key to someone's contact file. SL_E_REFUSED: the locker is locked in
+ * this home. */
 struct sl_grant {
     struct sl_home_at at;
     const char *locker;
-    const char *card; /* "[ALIAS=]FILE" of somebody invited before */
+    const char *card; /* contact file of a person who is already invited, as "[ALIAS=]FILE" */
 };
 struct sl_granted {
     char alias[65];
-    char words[SL_WORDS_TEXT]; /* of the card */
+    char words[SL_WORDS_TEXT]; /* verification code of the contact file */
 };
 sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_granted *ret,
                       struct sl_err *err);
 
-/* Forget a locker on this machine: its key, and those of what was asked for it. It stays shut until
- * sl_open_locker(). The rest says what is not in this home's hands: the journal, at every keeper,
- * holds a key of the locker that the key of its person opens. */
+/* sl_close_locker() deletes a locker's key, and the keys of the requests for it, from this machine.
+ * The locker stays locked until sl_open_locker(). The still_* members report what this home cannot
+ * undo: the journal, at every keeper, holds a copy of the locker's key that this person's key can
+ * decrypt. */
 struct sl_closed_locker {
     bool was_open;
-    unsigned requests;   /* forgotten with it; answers to them open nothing here */
-    bool unknown;        /* no keeper answered: nobody knows of the following */
+    unsigned requests;   /* requests deleted with it; answers to them unlock nothing in this home */
+    bool unknown;        /* no keeper answered, so the following are unknown */
     bool still_granted;  /* to this person */
-    bool still_answered; /* trustees answered an earlier version, which had no keys of requests */
-    bool still_asked;    /* a request of such a version waits, and its answers would do the same */
+    bool still_answered; /* trustees answered an old-format request, which has no key of its own */
+    bool still_asked;    /* such a request is pending, and its answers would have the same effect */
 };
 sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *locker,
                       struct sl_closed_locker *ret, struct sl_err *err);
 
-/* ---- opening ---- */
+/* ---- unlocking ---- */
 #define SL_REQUEST_ID_TEXT 65u /* the hash of a request: 64 hex digits and NUL */
-#define SL_REQUEST_ID_SHOW 16  /* so many of them name it where a person reads and types */
-#define SL_EXPIRES_DAYS    30u /* of a request, where nothing else is said */
+#define SL_REQUEST_ID_SHOW 16  /* number of digits that users read and type */
+#define SL_EXPIRES_DAYS    30u /* default lifetime of a request */
 struct sl_open {
     struct sl_home_at at;
     const char *locker;
-    const char *reason;    /* asks; 1 to 600 bytes. NULL: only collect */
+    const char *reason;    /* makes a request; 1 to 600 bytes. NULL: only collect answers */
     unsigned expires_days; /* 0: never */
-    const char *out;       /* write the request there as text and not to the keepers */
-    const char *const *in; /* texts with answers; with them no keeper is needed */
+    const char *out;       /* write the request to this text file instead of to the keepers */
+    const char *const *in; /* text files with answers; no keeper is needed then */
     size_t in_count;
-    bool again;              /* ask anew although a request waits */
-    const char *reason_file; /* a file that has the reason, however it was saved; "-": stdin */
+    bool again; /* make a new request even if one is pending */
+    /* read the reason from this file, however it was saved; "-": standard input */
+    const char *reason_file;
 };
 struct sl_trustee_said {
     char alias[65];
-    bool yes, no, lied; /* none: has not answered */
+    bool yes, no, lied; /* all false: no answer yet */
 };
 struct sl_opening {
-    bool open;                        /* this home reads the locker now (or did already) */
-    bool was_open;                    /* it did already; nothing was asked */
+    bool open;                        /* this home can read the locker */
+    bool was_open;                    /* it was already unlocked, so no request was made */
     bool asked;                       /* this run made a request */
-    char request[SL_REQUEST_ID_TEXT]; /* the newest one that waits, "" for none */
-    char words[SL_WORDS_TEXT];        /* of that request, to be compared aloud where it goes by
-                                         hand */
+    char request[SL_REQUEST_ID_TEXT]; /* the newest pending request, or "" */
+    /* its verification code, to compare aloud if it is delivered as a file */
+    char words[SL_WORDS_TEXT];
     unsigned need, yes, no, lied;
     unsigned trustee_count;
     struct sl_trustee_said trustees[16];
 };
-/* Ask, or collect what was answered. SL_OK: open, or asked. SL_E_RETRY: answers are missing (*ret
- * says whose). SL_E_USAGE: nothing was asked yet and no reason is given;
- * err->kind is "no-reason" then. */
+/* Ask the trustees to unlock a locker, or collect their answers. SL_OK: it is unlocked, or the
+ * request was made. SL_E_RETRY: answers are missing, and *ret says whose. SL_E_USAGE, with
+ * err->kind "no-reason": there is no request yet, and no reason was given. */
 sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening *ret,
                      struct sl_err *err);
 
 /* ---- the trustee's side ---- */
 struct sl_request_line {
     char id[SL_REQUEST_ID_TEXT];
-    char who[65];       /* alias of the person who asks; "" where this home does not know the key */
-    unsigned namesakes; /* other keys that go by this name, or by one that looks like it */
-    int64_t named;      /* with namesakes: when the maker's entry says that this one was named */
-    char words[SL_WORDS_TEXT]; /* of the request, as at the requester's */
-    bool revoked;              /* the maker took back the key of who asks: gets no yes */
+    char who[65];       /* the requester's alias; "" if this home does not know the key */
+    unsigned namesakes; /* other keys with the same or a similar-looking name */
+    /* with namesakes: when this key was named, according to the administrator's entry */
+    int64_t named;
+    char words[SL_WORDS_TEXT]; /* the request's verification code, as the requester sees it */
+    bool revoked; /* the requester's key is revoked, so the request cannot be approved */
     const char *locker;
     const char *reason; /* not escaped */
     uint32_t epoch;
     int64_t claimed, expires; /* seconds since 1970; expires 0: never */
     bool expired;             /* by this machine's clock */
-    bool answered;            /* this trustee answered it already; what, where this home knows: */
+    bool answered; /* this trustee has answered; the next two say how, if this home knows */
     bool said_yes, said_no;
-    unsigned others; /* of this locker and epoch: requests besides this one */
+    unsigned others; /* other requests for this locker and epoch */
     unsigned need, trustees;
-    const char *production; /* as this home calls it; only where requests are listed */
-    unsigned sent;          /* requests by who asks; only where they are listed */
+    const char *production; /* its name in this home; set only in listings */
+    unsigned sent;          /* number of requests by this requester; set only in listings */
 };
 typedef sl_rc sl_request_each(void *who, const struct sl_request_line *line, struct sl_err *err);
-/* What a request would open. The person who asks chooses none of this. */
+/* What a request would unlock. The requester cannot choose any of these values. */
 struct sl_request_subject {
-    bool later;        /* a locker that was created after the founding */
+    bool later;        /* a locker that was created after the production was set up */
     bool from_request; /* its key came with the request, so the journal's warnings may be missing */
-    bool statement;    /* a statement; the rest is about its author */
+    bool statement;    /* a statement; the following members are about its author */
     char author[65];   /* alias; "": not known */
-    char author_words[SL_WORDS_TEXT]; /* of the author's key; "": not known */
-    bool name_signed;                 /* the statement itself says so; else only the journal does */
+    char author_words[SL_WORDS_TEXT]; /* verification code of the author's key; "": not known */
+    bool name_signed;   /* the statement itself names the author; otherwise only the journal does */
     bool disputed;      /* several keys claim it, or its author was renamed: `author` is "" */
     bool revoked;       /* the author's key was revoked */
-    unsigned namesakes; /* as in sl_request_line, of the author */
+    unsigned namesakes; /* as in sl_request_line, for the author */
     int64_t named;
     int64_t written; /* the day that the author signed, seconds since 1970; 0: not stated */
 };
 typedef sl_rc sl_request_subject_each(void *who, const struct sl_request_line *line,
                                       const struct sl_request_subject *subject, struct sl_err *err);
-/* Those of one production, or of all in the home where `at` names none. */
+/* List the requests of one production, or of all productions in the home if `at` names none. */
 sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *who,
                       struct sl_err *err);
-/* The same, and behind them every text that somebody asks the trustees to sign (voice.h). */
+/* sl_asked_list() lists the requests, and then every text that the trustees are asked to sign
+ * (voice.h). */
 struct sl_text_line;
 typedef sl_rc sl_text_each(void *who, const struct sl_text_line *line, struct sl_err *err);
 sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
                     sl_text_each *text, void *who, struct sl_err *err);
-/* The same, but of each person the newest requests and the newest texts, so many of both: somebody
- * who seized one home can send thousands. `sent` of a line says how many there are. */
+/* sl_asked_newest() is like sl_asked_list(), but lists only this many of each person's newest
+ * requests and texts, because someone who has seized a home can send thousands. Each line's `sent`
+ * gives the total. */
 #define SL_ASKED_NEWEST 8u
 sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_each *each,
                       sl_text_each *text, void *who, struct sl_err *err);
 
-/* All of that at once, and behind the texts every order that waits for a yes (order.h). */
+/* sl_asked() combines these listings, and after the texts lists every motion that is waiting for a
+ * vote (order.h). */
 struct sl_order_shown;
 typedef sl_rc sl_order_each(void *who, const struct sl_order_shown *line, struct sl_err *err);
 struct sl_asked_job {
@@ -156,41 +163,47 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
 
 struct sl_answer_job {
     struct sl_home_at at;
-    const char *id;  /* the beginning of a request's id, at least 6 digits; or NULL and: */
-    const char *in;  /* a text with one request, "-": standard input */
-    const char *out; /* write the answer there, sealed to who asks, "-": standard output. Needed
-                        with `in`; optional otherwise */
+    const char *id; /* prefix of a request's id, at least 6 digits; NULL to use `in` */
+    const char *in; /* a text file with one request; "-": standard input */
+    /* file for the answer, encrypted to the requester; "-": standard output. Required with `in`,
+     * otherwise optional */
+    const char *out;
     bool yes;
-    /* Shown the request, before a yes is made: SL_OK goes on, anything else ends it with that.
-     * NULL: goes on. */
+    /* Called with the request before it is approved. SL_OK continues; any other code stops the
+     * operation and is returned. NULL: continue. */
     sl_rc (*confirm)(void *who, const struct sl_request_line *line, struct sl_err *err);
-    /* `in`, from a key that this home does not know: its six words were compared. A text from
-     * before the maker took back the key of who asks: you know that it is theirs. */
+    /* The user vouches for the sender. For a request in `in` from a key that this home does not
+     * know: its verification code was compared. For a text sent before the requester's key was
+     * revoked: the user knows that it is genuine. */
     bool vouch;
     void *who;
-    /* The same where it is a text that is to be signed: `id` names one, or `in` is one and `out`
-     * ends in ".sig". */
+    /* Like `confirm`, for a text to be signed. It is used if `id` names a text, or if `in` is a
+     * text and `out` ends in ".sig". */
     sl_text_each *confirm_text;
-    bool now; /* sign a text that waits for silence all the same: you know more than the journal */
-    /* A release: the folder with the film that was watched. Nothing is signed unless the text lists
-     * its files, and no others. NULL: nothing is compared. */
+    /* sign even if the text's days without a check-in have not passed: the user knows more than the
+     * journal */
+    bool now;
+    /* For a release: the folder with the film that the trustee watched. Nothing is signed unless
+     * the text lists exactly its files. NULL: no comparison. */
     const char *watched;
-    sl_order_each *confirm_order; /* the same where `id` names an order (order.h) */
-    /* The locker of a joint letter (joint.h): a folder with its sealed names. Without one, or with
-     * too few in it, that locker gets no yes. */
+    sl_order_each *confirm_order; /* like `confirm`, if `id` names a motion (order.h) */
+    /* For the locker of a joint letter (joint.h): a folder with its encrypted names. Without this
+     * folder, or with too few names in it, the request cannot be approved. */
     const char *names;
     sl_request_subject_each *confirm_subject; /* not NULL: called instead of `confirm` */
 };
-/* SL_E_REFUSED: expired, for another production, of somebody who may not ask, or the locker's proof
- * does not hold. */
+/* The result of sl_answer_request(). That function returns SL_E_REFUSED if the request has expired,
+ * is for another production or is from someone who may not ask, or if the locker's proof is
+ * invalid. */
 struct sl_answered {
-    struct sl_request_line line; /* locker and reason point into the two below */
+    struct sl_request_line line; /* its locker and reason point to the next two members */
     char locker[65];
     char reason[601];
-    bool text;       /* it was a text: only line.id and what was said are filled in */
-    bool order;      /* it was an order; the same holds */
-    const char *did; /* then: "yes", "dealt", "handed-over", "nothing": stable */
-    struct sl_request_subject subject; /* of a request */
+    bool text;  /* it was a text: only line.id and the answer are set */
+    bool order; /* it was a motion: likewise */
+    /* for a motion: "yes", "dealt", "handed-over", "nothing" (stable identifiers) */
+    const char *did;
+    struct sl_request_subject subject; /* for a request */
 };
 sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct sl_answered *ret,
                         struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Orders of the trustees: another maker, or new trustees. Part of the public face; include
- * <safelight.h>.
+ * Public API: motions, by which the trustees replace the administrator or the trustees. Include
+ * <safelight.h>, not this file.
  */
 #ifndef SAFELIGHT_ORDER_H
 #define SAFELIGHT_ORDER_H
@@ -9,95 +9,100 @@
 #include <safelight.h>
 #include <safelight/opening.h>
 
-struct sl_order_newcomer { /* who is to be a trustee */
+struct sl_order_newcomer { /* a proposed trustee */
     char alias[65];
-    char words[SL_WORDS_TEXT]; /* six words of the card, to be compared aloud with them */
+    /* verification code of their contact file, to compare aloud with them */
+    char words[SL_WORDS_TEXT];
     bool accepted;
 };
 
 struct sl_order_shown {
-    char id[65];      /* SHA-256 of the order: names it for sl_answer_request() */
-    const char *what; /* "maker", "trustees": stable */
-    char who[65];     /* alias of who asks */
-    char alias[65];   /* "maker": who is to be it, and the key that signs for them, in hex */
+    char id[65];      /* SHA-256 of the motion; its id for sl_answer_request() */
+    const char *what; /* "maker" or "trustees" (stable identifiers) */
+    char who[65];     /* the proposer's alias */
+    char alias[65]; /* for "maker": the proposed administrator; `key` is their signing key in hex */
     char key[65];
-    char words[SL_WORDS_TEXT];    /* six words of that key, to be compared aloud with them */
-    int64_t claimed;              /* seconds since 1970; 0: not said */
-    unsigned yes, need, trustees; /* so many said yes, so many have to, of so many */
-    bool said_yes;                /* this home did */
+    char words[SL_WORDS_TEXT];    /* verification code of that key, to compare aloud with them */
+    int64_t claimed;              /* seconds since 1970; 0: not stated */
+    unsigned yes, need, trustees; /* votes in favour; votes needed; number of trustees */
+    bool said_yes;                /* this home voted in favour */
     bool holds;
-    char why_not[480]; /* why no trustee of today says yes to it, or who dealt falsely; "": all is
-                          well */
-    /* "trustees": what is to be done next, stable: "yes", "deal", "accept", "hand-over", "done" */
+    /* why no current trustee can vote for it, or who dealt false shares; "": no problem */
+    char why_not[480];
+    /* For "trustees", the next step, as a stable identifier: "yes", "deal", "accept", "hand-over"
+     * or "done". */
     const char *next;
-    bool mine;           /* by this home, too */
-    char waits_for[400]; /* names of those by whom it is to be done; "" while it wants a yes */
-    unsigned quorum, quorum_before; /* so many open a locker then, and now */
+    bool mine;                      /* this home must take that step too */
+    char waits_for[400];            /* names of those who must take it; "" while votes are needed */
+    unsigned quorum, quorum_before; /* the new quorum; the current one */
     unsigned newcomer_count;
     struct sl_order_newcomer newcomers[16];
-    bool revoked; /* the key that asked for it has been revoked */
+    bool revoked; /* the proposer's key has been revoked */
 };
 
-/* Ask the trustees for another maker, instead of every maker that there is: for any member or
- * trustee. SL_OK: it holds; SL_E_RETRY: they are asked, and *ret says how far it is. SL_E_REFUSED:
- * there are no trustees, or that key cannot be a maker's. */
+/* Propose a new administrator, who replaces all existing ones. Any member or trustee may do this.
+ * SL_OK: the motion has passed. SL_E_RETRY: the trustees have been asked, and *ret shows the
+ * progress. SL_E_REFUSED: there are no trustees, or that key cannot be an administrator's. */
 struct sl_order_maker {
     struct sl_home_at at;
-    const char *card; /* "[ALIAS=]FILE" of who is to be maker */
+    const char *card; /* the proposed administrator's contact file, as "[ALIAS=]FILE" */
     bool dry_run;
 };
 sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_order_shown *ret,
                      struct sl_err *err);
 
-/* Ask the old trustees for new ones, to whom some of them deal their shares on. Lockers and footage
- * stay as they are. SL_OK: the new ones are in force; SL_E_RETRY: *ret says how far it is.
- * SL_E_REFUSED: there are no trustees, or somebody cannot be one. */
+/* Propose new trustees. Some of the old trustees then reshare their shares to the new ones. Lockers
+ * and footage do not change. SL_OK: the new trustees have taken over. SL_E_RETRY: *ret shows the
+ * progress. SL_E_REFUSED: there are no trustees, or a proposed person cannot be one. */
 struct sl_order_trustees {
     struct sl_home_at at;
-    const char *const *cards; /* "[ALIAS=]FILE", each made for this quorum alone */
+    const char *const *cards; /* contact files, as "[ALIAS=]FILE", each made for this quorum only */
     size_t card_count;
-    unsigned quorum;     /* so many of them will open a locker */
-    const char *dealers; /* "ALIAS,ALIAS": old trustees who deal; NULL: those heard of last */
+    unsigned quorum; /* how many of them will be needed to unlock a locker */
+    /* "ALIAS,ALIAS": old trustees who reshare; NULL: the most recently active */
+    const char *dealers;
     bool dry_run;
 };
 sl_rc sl_order_trustees(struct sl *sl, const struct sl_order_trustees *job,
                         struct sl_order_shown *ret, struct sl_err *err);
 
-/* Every order of this production, the newest first. */
+/* List every motion of this production, newest first. */
 sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at,
                     sl_rc (*each)(void *who, const struct sl_order_shown *line, struct sl_err *err),
                     void *who, struct sl_err *err);
 
-/* The order whose id begins so (6 digits at least). Its text is written to `out`, a new file (NULL:
- * nowhere), for a trustee who reads it by hand. SL_E_MISSING: there is none, or more than one. */
+/* Find the motion whose id starts with `id` (at least 6 digits). Unless `out` is NULL, write its
+ * text to that new file, for a trustee who works offline. SL_E_MISSING: no motion matches, or more
+ * than one does. */
 sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id, const char *out,
                      struct sl_order_shown *ret, struct sl_err *err);
 
-/* What a maker said whom this home's person was ordered instead of: runs of that home which said
- * who belongs to the film. What others have seen for the shortest time comes first, and before
- * that what nobody else had seen yet, whatever dates it claims. */
+/* One run in which a previous administrator, whom this home's owner replaced, changed the
+ * production's membership. Runs that nobody else had seen are listed first, then those that others
+ * have known for the shortest time, whatever dates they claim. */
 struct sl_order_run {
-    char who[65];    /* the maker */
-    int64_t claimed; /* of its first word */
+    char who[65];    /* the previous administrator */
+    int64_t claimed; /* claimed time of the run's first change */
     bool unseen;
-    char text[1200]; /* what it said, one thing a line; each line ends with a newline */
+    char text[1200]; /* its changes, one per line; each line ends with a newline */
 };
 typedef sl_rc sl_order_run_each(void *who, const struct sl_order_run *run, struct sl_err *err);
 struct sl_order_settle {
     struct sl_home_at at;
-    unsigned undone; /* so many of the first runs do not stand */
-    bool dry_run;    /* show them, and take nobody's key back */
+    unsigned undone; /* cancel this many runs from the start of the list */
+    bool dry_run;    /* list the runs, but revoke no key */
     sl_order_run_each *each;
-    /* Asked once all were shown: how many of the first do not stand. NULL: `undone` says it. */
+    /* Called after all runs are listed, to ask how many of the first to cancel. NULL: use
+     * `undone`. */
     sl_rc (*choose)(void *who, unsigned runs, unsigned *undone, struct sl_err *err);
     void *who;
 };
 struct sl_order_settled {
-    unsigned makers; /* whose keys ended with this; 0: there was nobody left */
+    unsigned makers; /* administrators whose keys this call revoked; 0: none was left */
     unsigned runs, undone;
 };
-/* The old makers' keys end, for ever, and what they said stands but for those runs. SL_E_REFUSED:
- * this person is no maker whom the trustees ordered. */
+/* Permanently revoke the previous administrators' keys. Their changes remain valid, except for the
+ * cancelled runs. SL_E_REFUSED: this person is not an administrator appointed by the trustees. */
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err);
 

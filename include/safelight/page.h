@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Part of the public face: for people without Linux, who have a page in a browser. safelight.html
- * and a clip that it opens; tell.html, by which somebody tells what happened. Include it besides
- * safelight.h: only who hands something over needs it.
+ * Public API: browser pages for people without Linux. Writes safelight.html, encrypted clips for it
+ * to decrypt, and tell.html, with which a witness submits testimony. Include this file in addition
+ * to safelight.h if you need it.
  */
 #ifndef SAFELIGHT_PAGE_H
 #define SAFELIGHT_PAGE_H
@@ -10,7 +10,7 @@
 #include <safelight.h>
 
 struct sl_trustee_page {
-    char digits[SL_DIGITS_TEXT]; /* of the file, to be read aloud */
+    char digits[SL_DIGITS_TEXT]; /* the file's fingerprint, to be read aloud */
     char sha256[65];
 };
 /* Write the page for trustees as a new file. SL_E_MISSING: this program was built without it. */
@@ -19,51 +19,54 @@ sl_rc sl_trustee_page_write(struct sl *sl, const char *out, struct sl_trustee_pa
 
 struct sl_tell_page {
     struct sl_home_at at;
-    const char *locker; /* what is told goes there; NULL: the only one, or "notes" */
+    const char *locker; /* destination of the testimony; NULL: the only locker, or "notes" */
     const char *out;    /* a new file; "-": standard output */
 };
 struct sl_tell_page_made {
     char locker[65];
-    char digits[SL_DIGITS_TEXT]; /* of the file, to be read aloud */
+    char digits[SL_DIGITS_TEXT]; /* the file's fingerprint, to be read aloud */
     char sha256[65];
-    char doubt[256]; /* why perhaps nobody can ever open what is told; "": there is no reason */
+    char doubt[256]; /* why the testimony might never be decryptable; "": no such risk is known */
 };
-/* Write the page by which somebody tells what happened, sealed for a locker. SL_E_MISSING: no such
- * locker, or this program was built without the page. */
+/* Write the page with which a witness submits testimony, encrypted to a locker. SL_E_MISSING: there
+ * is no such locker, or this program was built without the page. */
 sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
                         struct sl_tell_page_made *ret, struct sl_err *err);
 
-/* A page holds a clip in the memory of its browser. Chromium has 2 GiB for that; what is more it
- * writes to a disk as it is. A clip that was looked at before may still be there: half of it. */
+/* The page holds a decrypted clip in the browser's memory. Chromium allows 2 GiB for that, and
+ * writes any excess to disk unencrypted. The limit is half as much, because the previous clip may
+ * still be in memory. */
 #define SL_PAGE_CLIP_MAX (UINT64_C(1) << 30)
 
 struct sl_hand_over {
     struct sl_home_at at;
-    const char *what; /* "camera/A001/CLIP/C0001.MP4"; a folder or a roll: as a tar */
-    const char *to;   /* the card of whoever gets it */
+    const char *what; /* "camera/A001/CLIP/C0001.MP4"; a folder or a roll is sent as a tar */
+    const char *to;   /* the recipient's contact file */
     const char *out;  /* a new age file; "-": standard output */
     bool dry_run;
     bool revoked;    /* as in struct sl_restore */
     bool one_thread; /* as in struct sl_restore */
-    uint64_t most;   /* bytes that one tar may have; 0: SL_PAGE_CLIP_MAX */
+    uint64_t most;   /* maximum bytes in one tar; 0: SL_PAGE_CLIP_MAX */
 };
 struct sl_handed_over {
     struct sl_person_shown to;
-    uint64_t bytes, sealed_bytes; /* of all files, of what is sent */
+    uint64_t bytes, sealed_bytes; /* total size of the files; size of the encrypted output */
     bool page_opens;              /* no more than SL_PAGE_CLIP_MAX */
-    struct sl_restored restored;  /* what keepers did, and how long it took */
+    struct sl_restored restored;  /* the keepers' results, and the elapsed time */
     uint64_t files;
-    unsigned tars; /* of a folder or roll: how many files are sent, see below; else 0 */
+    unsigned tars; /* for a folder or roll, the number of output files (see below); otherwise 0 */
 };
-/* What is more than SL_PAGE_CLIP_MAX goes into further tars, cut between files. Their names, from
- * number 0: "a001.age", "a001-2.age", "a001-3.age". To a pipe all goes as one. */
+/* Output larger than SL_PAGE_CLIP_MAX is split into several tars, at file boundaries. They are
+ * named, starting from number 0, "a001.age", "a001-2.age", "a001-3.age". Output to a pipe is not
+ * split. */
 #define SL_HANDED_FILES_MAX 99u
 void sl_handed_name(const char *out, unsigned number, char *ret, size_t room);
 
-/* Seal a clip, a folder or a roll to a person while it is restored: nothing of it lies open on a
- * disk. `out` gets its name when every byte was proved to be the card's. SL_E_USAGE: it is more
- * than a roll, one file of a folder is too large, or no card. SL_E_RETRY: a keeper is away that may
- * have what is missing. Else as sl_restore_tree(). */
+/* Restore a clip, folder or roll and encrypt it to one person, without writing plaintext to any
+ * disk. `out` gets its final name only after every byte is verified to be the card's. SL_E_USAGE:
+ * `what` is more than one roll, a file in the folder is too large, or `to` is not a contact file.
+ * SL_E_RETRY: an unreachable keeper may have the missing data. Other failures are those of
+ * sl_restore_tree(). */
 sl_rc sl_hand_over_clip(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,
                         struct sl_err *err);
 

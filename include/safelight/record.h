@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The record: what was done to people, and what people said. Told where it happened, by who cannot
- * read it again there; sorted abroad, and shown one by one. Part of the public face; include
- * <safelight.h>.
+ * Public API: the testimony record of what was done to people and what they said. A witness submits
+ * testimony on the spot, and cannot read it again there. It is reviewed abroad, and each testimony
+ * can be disclosed separately. Include <safelight.h>, not this file.
  */
 #ifndef SAFELIGHT_RECORD_H
 #define SAFELIGHT_RECORD_H
@@ -11,90 +11,99 @@
 
 #define SL_RECORD_ID_TEXT 33u    /* 32 hex digits and NUL */
 #define SL_RECORD_DAY     11u    /* "2026-05-14" and NUL */
-#define SL_RECORD_TEXT    49153u /* bytes of a text and NUL */
+#define SL_RECORD_TEXT    49153u /* maximum bytes of a text, plus NUL */
 
-/* ---- telling ---- */
+/* ---- submitting ---- */
 
 struct sl_record_add {
     struct sl_home_at at;
-    const char *locker;       /* NULL: the only one, or "notes" */
-    const char *const *files; /* texts, pictures, sound, film, or what the page made; "-": what is
-                                 typed */
+    const char *locker; /* NULL: the only one, or "notes" */
+    /* texts, pictures, sound, video, or the page's output; "-": typed text */
+    const char *const *files;
     size_t file_count;
-    /* Who alone may open it: "trustees", t of whom open this one text and no other, or the file of
-     * a person's card; NULL: who reads the locker. */
+    /* The only party that may decrypt it. "trustees": t of them can decrypt this one text and no
+     * other. Otherwise the path of a person's contact file. NULL: everyone who can read the
+     * locker. */
     const char *reader;
-    const char *about;  /* the id of what this adds to: all of it; a home that reads: six digits */
-    const char *memory; /* a folder whose files live in memory alone, or NULL */
-    bool typed;         /* standard input is a terminal, which cuts long lines */
+    /* id of the testimony that this adds to: in full, or six digits in a home that can read */
+    const char *about;
+    const char *memory; /* a folder on a RAM-only file system, or NULL */
+    bool typed;         /* standard input is a terminal, which truncates long lines */
 };
 struct sl_record_added {
     char id[SL_RECORD_ID_TEXT];
     uint64_t text_bytes;
-    unsigned files; /* that came with it */
+    unsigned files; /* number of attachments */
     bool waits;     /* no keeper has the text yet */
 };
-/* Told of each text that is safe: of several sealed files each is one. */
+/* Called for each testimony once it is safely stored. Each encrypted input file is a separate
+ * testimony. */
 typedef sl_rc sl_record_each_added(void *who, const struct sl_record_added *one,
                                    struct sl_err *err);
-/* SL_E_UNSAFE: sealed here, and no keeper has it yet. Where files did not get through the error
- * says so, and how to add them again: the text, which was told before, is safe. */
+/* Submit testimony. SL_E_UNSAFE: it is encrypted on this machine, but no keeper has it yet. If
+ * attachments fail, the error says so and explains how to add them again; the text is submitted
+ * first, and is safe. */
 sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_each_added *each,
                      void *who, struct sl_err *err);
 
-/* Read a text ("-": standard input) as it would be told. SL_E_USAGE: it is none, or too long. */
+/* Read a text ("-": standard input) in the form in which it would be submitted. SL_E_USAGE: it is
+ * not text, or it is too long. */
 sl_rc sl_record_text(struct sl *sl, const char *path, char ret[SL_RECORD_TEXT], struct sl_err *err);
 
-/* ---- reading and sorting ---- */
+/* ---- reading and reviewing ---- */
 
 struct sl_record_file {
     const char *name;   /* "1.jpg" */
     const char *sha256; /* hex */
     uint64_t bytes;
-    bool there; /* the roll that has it is whole */
-    bool shut;  /* else: it is of a statement, and may lie in a locker that is not open here */
+    bool there; /* the roll that holds it is complete */
+    /* if not `there`: it belongs to a statement, and may be in a locker that is locked in this
+     * home */
+    bool shut;
 };
-struct sl_record_sorted {     /* words that nobody said are "" */
+struct sl_record_sorted {     /* the reviewer's findings; members that were not given are "" */
     const char *date, *until; /* first and last day, "2026-05-14" */
-    const char *act;          /* a word of sl_record_act(), or one that is newer */
-    const char *who;          /* to whom: aliases */
+    const char *act;          /* an identifier from sl_record_act_at(), or a newer one */
+    const char *who;          /* aliases of the people affected */
     const char *heard;        /* "self", "colleague", "public", "unheard" */
-    const char *may;          /* who may see it: "court", "fund", "court,fund"; ",files" behind
-                                 "fund": it may have copies without metadata, too */
+    /* consent: "court", "fund" or "court,fund"; ",files" after "fund" also allows the fund copies
+     * without metadata */
+    const char *may;
     const char *summary;
 };
 struct sl_record_line {
     const char *id;
-    const char *about;  /* the id of what it adds to, or "" */
+    const char *about;  /* id of the testimony that it adds to, or "" */
     const char *text;   /* as it was written */
-    const char *locker; /* that it was told to */
-    const char *author; /* alias of who wrote the entry: a kit, say */
-    int64_t day;        /* on which that was, by its own word: seconds since 1970 */
-    int64_t dated;      /* since when two authorities know it; 0: they do not */
-    bool sorted;        /* somebody has */
-    /* Somebody else wrote another text under the same id: this one does not leave, unless it
-     * was sorted by its whole name, or before the other was written. */
+    const char *locker; /* the locker that it was submitted to */
+    const char *author; /* alias of the entry's author, such as a kit */
+    int64_t day;        /* day of submission, as claimed; seconds since 1970 */
+    int64_t dated; /* time by which two timestamp authorities had signed it; 0: they have not */
+    bool sorted;   /* it has been reviewed */
+    /* Someone else wrote another text with the same id. This one is not exported, unless it was
+     * reviewed under its full name or before the other was written. */
     bool twice;
-    bool believed; /* its author may write, and was not taken back */
+    bool believed; /* trusted: its author may write, and was not revoked */
     struct sl_record_sorted as;
     const struct sl_record_file *files;
     size_t file_count;
-    /* A date that this home cannot verify, because it does not trust the root certificate of an
-     * authority. It may be forged. 0: there is none, or `dated` is earlier. */
+    /* A timestamp that this home cannot verify, because it does not trust the root certificate of a
+     * timestamp authority. It may be forged. 0: there is none, or `dated` is earlier. */
     int64_t dated_unchecked;
 };
 typedef sl_rc sl_record_each(void *who, const struct sl_record_line *line, struct sl_err *err);
 
-/* Every text that this home can read, oldest first; *shut counts those that it cannot. */
+/* List every testimony that this home can read, oldest first. *shut counts those that it cannot
+ * read. */
 sl_rc sl_record_list(struct sl *sl, const struct sl_home_at *at, sl_record_each *each, void *who,
                      uint64_t *shut, struct sl_err *err);
-/* One of them, by the beginning of its id; its files go to the folder `out`, where that is named.
- */
+/* Show one testimony, selected by a prefix of its id. If `out` is given, its attachments are
+ * written to that folder. */
 sl_rc sl_record_show(struct sl *sl, const struct sl_home_at *at, const char *id, const char *out,
                      sl_record_each *each, void *who, struct sl_err *err);
 
-/* Show the text, and have somebody fill in what is known: *as begins with what was said before, and
- * is written anew as a whole. Its texts outlive the call. */
+/* Callback that shows a testimony and lets the reviewer fill in what is known. *as starts with the
+ * previous review, and is stored again as a whole. Its strings must outlive the call. */
 typedef sl_rc sl_record_ask(void *who, const struct sl_record_line *line,
                             struct sl_record_sorted *as, struct sl_err *err);
 sl_rc sl_record_sort(struct sl *sl, const struct sl_home_at *at, const char *id, sl_record_ask *ask,
@@ -105,54 +114,58 @@ struct sl_record_sorting {
     const char *id;
     sl_record_ask *ask;
     void *who;
-    /* The consent, if it is known beforehand; else NULL. With it a withdrawal is written even if no
-     * keeper that answers has the text. */
+    /* The consent, if it is known beforehand; otherwise NULL. With it, a withdrawal is written even
+     * if no reachable keeper has the text. */
     const char *may;
 };
-/* The same. Of both: SL_E_RETRY where consent is withdrawn, and at most half of the keepers have
- * the withdrawal. */
+/* Like sl_record_sort(). Both return SL_E_RETRY if consent is withdrawn and at most half of the
+ * keepers have the withdrawal. */
 sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, struct sl_err *err);
 
-/* ---- dated ---- */
+/* ---- timestamping ---- */
 
 struct sl_record_dated {
-    unsigned texts; /* on the page that was signed; 0: all had a date */
-    unsigned left;  /* that had no room on it: date again */
-    int64_t since;  /* when the second authority signed; 0: there is one alone */
-    char by[33];    /* the last that did */
+    unsigned texts; /* testimonies in the signed batch; 0: all already had a timestamp */
+    unsigned left;  /* testimonies that did not fit in the batch: call again */
+    int64_t since;  /* when the second timestamp authority signed; 0: only one has */
+    char by[33];    /* the last authority that signed */
 };
-/* Have authorities sign that what was told exists, and tell them nothing of it. SL_E_RETRY: none
- * has, or one alone. */
+/* Have RFC 3161 timestamp authorities certify that the testimonies exist, without revealing any
+ * content. SL_E_RETRY: fewer than two have signed. */
 sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_record_dated *ret,
                      struct sl_err *err);
 
-/* ---- shown to others ---- */
+/* ---- exporting ---- */
 
 struct sl_record_export {
     struct sl_home_at at;
-    const char *const *ids; /* beginnings; none: all that its authors have allowed */
+    const char *const *ids; /* id prefixes; none: everything that the authors have allowed */
     size_t id_count;
-    bool court;       /* their words and files; else summaries, for a fund, a festival, the press */
-    const char *card; /* one file that is sealed to its holder; NULL: a folder */
-    const char *out;  /* that file, or a new folder */
-    bool files;       /* for a fund: copies without metadata, where their author allows them */
-    const char *memory; /* where these are made: a folder whose files live in memory alone */
-    bool incomplete; /* export although a withdrawal of consent may be unseen, and say so in it */
+    /* export full texts and files; otherwise summaries, for a fund, a festival or the press */
+    bool court;
+    /* contact file: the export is one file encrypted to that person; NULL: a folder */
+    const char *card;
+    const char *out; /* that file, or a new folder */
+    bool files;      /* for a fund: include copies without metadata, if their author allows them */
+    const char *memory; /* a folder on a RAM-only file system, in which these copies are made */
+    /* export even if a withdrawal of consent may have been missed, and note that in the export */
+    bool incomplete;
 };
 struct sl_record_exported {
     unsigned texts, files;
-    unsigned left_out; /* that nobody has allowed to be shown */
-    unsigned undated;  /* texts and files in it that two authorities have not dated */
+    unsigned left_out; /* testimonies without consent to be shown */
+    unsigned undated;  /* exported texts and files that lack timestamps from two authorities */
     unsigned silent;   /* keepers that did not answer; warnings name them */
-    unsigned amended;  /* texts in it with an addition or correction that is not sorted yet */
+    unsigned amended;  /* exported texts with an addition or correction that is not reviewed yet */
     bool incomplete;
 };
-/* SL_E_REFUSED: one that was named stays here by its author's word, or all do. SL_E_RETRY: fewer
- * than half of the keepers answer, or a known entry is at none of them. Nothing is written then. */
+/* Export testimonies. SL_E_REFUSED: the author has not allowed the export of a named testimony, or
+ * none may be exported. SL_E_RETRY: fewer than half of the keepers answer, or an entry that is
+ * known to exist is at none of them. Nothing is written in these cases. */
 sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
                          struct sl_record_exported *ret, struct sl_err *err);
 
-/* ---- an export, verified ---- */
+/* ---- verifying an export ---- */
 
 #define SL_RECORD_SIGNER_TEXT 512u
 
@@ -171,14 +184,15 @@ struct sl_record_finding {
     const char *reason;    /* "" if it is unaltered; only then are the following members set */
     const char *statement; /* the signed id of the statement that it belongs to */
     bool summary;          /* a reviewer wrote it, not the author */
-    const struct sl_record_timestamp *timestamps; /* one for each authority, two at least */
+    /* one for each timestamp authority, at least two */
+    const struct sl_record_timestamp *timestamps;
     size_t timestamp_count;
 };
 typedef sl_rc sl_record_each_finding(void *who, const struct sl_record_finding *finding,
                                      struct sl_err *err);
 struct sl_record_verified {
-    uint64_t unaltered, unproved, wrong; /* findings */
-    bool incomplete;                     /* the export calls itself so; that is not signed */
+    uint64_t unaltered, unproved, wrong; /* numbers of findings */
+    bool incomplete; /* the export says that it is incomplete; this flag is not signed */
 };
 /* Check an export without a home or a network. SL_E_BROKEN: a finding is SL_RECORD_WRONG; *ret is
  * filled then, too. SL_E_USAGE: no such folder, or job->roots is unusable or inside it. */
@@ -186,23 +200,24 @@ sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
                        sl_record_each_finding *each, void *who, struct sl_record_verified *ret,
                        struct sl_err *err);
 
-/* What may have been done, one after the other; NULL past the end. */
+/* An item in the list of acts (kinds of abuse). sl_record_act_at() returns false past the end. */
 struct sl_record_act {
-    const char *word; /* stable: "arrest" */
+    const char *word; /* stable identifier, such as "arrest" */
     const char
-        *code; /* of HURIDOCS' vocabulary for human rights violations; "" where it has none */
-    const char *says; /* in the person's language */
+        *code; /* code in the HURIDOCS vocabulary of human rights violations; "" if it has none */
+    const char *says; /* description in the user's language */
 };
 bool sl_record_act_at(size_t index, struct sl_record_act *ret);
 
-/* A day, a month or a year as people write it ("1405-02-24", in any digits, "2026-05"): its first
- * day and its last. Years from 1300 to 1499 are Solar Hijri. SL_E_USAGE: it is none. */
+/* Parse a day, month or year as people write it ("1405-02-24", "2026-05", with digits of any
+ * script), and return its first and last day. Years from 1300 to 1499 are Solar Hijri. SL_E_USAGE:
+ * it is not a date. */
 sl_rc sl_record_days(const char *typed, char first[SL_RECORD_DAY], char last[SL_RECORD_DAY],
                      struct sl_err *err);
 /* By how many days `day` ("2026-05-14") is in the future, by this machine's clock. 0 or less: the
  * day has begun in some time zone. */
 sl_rc sl_record_days_ahead(struct sl *sl, const char *day, long *ret, struct sl_err *err);
-/* `day` in the Solar Hijri calendar: "1405-02-24"; "" where `day` is none. */
+/* Convert `day` to the Solar Hijri calendar ("1405-02-24"). Gives "" if `day` is not a date. */
 void sl_record_solar(const char *day, char ret[SL_RECORD_DAY]);
 
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Letters that people sign, and the voice by which everybody else judges them. Part of the public
- * face; include <safelight.h>.
+ * Public API: signed letters, and the signers file (VOICE.txt) with which others verify them.
+ * Include <safelight.h>, not this file.
  */
 #ifndef SAFELIGHT_VOICE_H
 #define SAFELIGHT_VOICE_H
@@ -13,58 +13,66 @@
 
 struct sl_say {
     struct sl_home_at at;
-    const char *text; /* the letter: a file, or "-" for standard input, with `out` */
-    const char *out;  /* write the letter there as it is signed; NULL: it is signed as it lies */
+    const char *text; /* the letter: a file, or "-" for standard input, which needs `out` */
+    /* write the letter to this path in the form that is signed; NULL: sign it in place */
+    const char *out;
     const char *original; /* the letter that this one translates; NULL: none */
-    bool mine;            /* the word of one person, who speaks for no film: signed at once */
+    bool mine;            /* a personal statement, not on behalf of a film: signed at once */
     bool dry_run;
 };
-/* One's own word is signed at once. For the makers' the trustees are asked, and whoever runs it
- * again collects their signatures, beside the letter. SL_OK: signed by enough, or asked;
- * SL_E_RETRY: signatures are missing (*ret says whose). SL_E_USAGE says what is wrong with the
- * letter, and what helps; nothing is written then. A file that exists is never written over. */
+/* Sign a letter. A personal letter is signed at once. For a letter from the film-makers, the
+ * trustees are asked; call again to collect their signatures next to the letter. SL_OK: enough have
+ * signed, or the request was made. SL_E_RETRY: signatures are missing, and *ret says whose.
+ * SL_E_USAGE: the message says what is wrong with the letter and how to fix it, and nothing is
+ * written. No file is ever overwritten. */
 sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
                     struct sl_err *err);
 
 /* ---- the trustee's side ---- */
 
 struct sl_text_line {
-    char id[65];         /* SHA-256 of the text: names it for sl_answer_request() */
-    char who[65];        /* alias of who asks; "" where it came by hand */
-    const char *purpose; /* "letter", "voice", "release", "withdrawal", "unknown": stable */
-    const char *text;    /* all of it, not escaped, nothing in it that acts; NULL with `why_not` */
-    char why_not[480];   /* why this home cannot sign it; "": it can */
-    int64_t claimed;     /* seconds since 1970; 0: not said */
+    char id[65];  /* SHA-256 of the text; its id for sl_answer_request() */
+    char who[65]; /* the requester's alias; "" if the text came as a file */
+    /* "letter", "voice", "release", "withdrawal", "unknown" (stable identifiers) */
+    const char *purpose;
+    /* the full text, not escaped, without control characters; NULL if `why_not` is set */
+    const char *text;
+    char why_not[480]; /* why this home cannot sign it; "": it can */
+    int64_t claimed;   /* seconds since 1970; 0: not stated */
     bool answered, said_yes, said_no;
-    unsigned need, trustees; /* so many of so many make it the makers' word */
-    /* It is to be signed once who asks has been silent for so many days; 0: at once. This home has
-     * counted so many, at so many looks. */
+    /* signatures needed for a statement by the quorum; number of trustees */
+    unsigned need, trustees;
+    /* The text is to be signed after `wait_days` days without a check-in by the requester; 0: at
+     * once. This home has counted `silent_days` such days, in `looks` observations. */
     unsigned wait_days, silent_days, looks;
-    unsigned heard;     /* how often they were heard since this home first saw the text, ... */
-    int64_t first_seen; /* ... by its own clock */
-    bool early;         /* they have not been silent for so long yet */
-    bool revoked;       /* the maker took back the key of who asks since: only `vouch` signs it */
-    unsigned namesakes; /* other keys that go by this name, or by one that looks like it */
-    int64_t named;      /* with namesakes: when the maker's entry says that this one was named */
-    unsigned sent;      /* texts by who asks; only where they are listed */
-    bool hands_on;      /* it is the voice of trustees who came after this one: signing it tells
-                           everybody who has the voice before to believe these */
+    unsigned heard;     /* the requester's signs of activity since this home first saw the text */
+    int64_t first_seen; /* when that was, by this machine's clock */
+    bool early;         /* the days without a check-in have not passed yet */
+    bool revoked;       /* the requester's key has since been revoked: signing needs `vouch` */
+    unsigned namesakes; /* other keys with the same or a similar-looking name */
+    /* with namesakes: when this key was named, according to the administrator's entry */
+    int64_t named;
+    unsigned sent; /* number of texts by this requester; set only in listings */
+    /* it is the signers file of this trustee's successors: signing it tells everyone with the
+     * previous signers file to trust them */
+    bool hands_on;
 };
 
-/* Let the others know that this person is there: an entry that says nothing else. SL_E_RETRY: it
- * has reached nobody yet. */
+/* Check in: write a journal entry that only says that this person is present. SL_E_RETRY: it has
+ * not reached any keeper yet. */
 sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *err);
 
-/* ---- the voice ---- */
+/* ---- the signers file ---- */
 
 struct sl_voice_get {
     struct sl_home_at at;
-    const char *out; /* folder, made where it is missing */
+    const char *out; /* folder, created if missing */
     bool mine;
-    const char *const *without; /* trustees who announced no key: left out for good */
+    const char *const *without; /* trustees who have announced no key, to be left out permanently */
     size_t without_count;
-    const char *in; /* take the makers' VOICE.txt that came by hand; `out` is NULL then */
-    /* `in`: shown its digits before it is kept. SL_OK goes on. NULL: goes on. */
+    const char *in; /* import the film-makers' VOICE.txt from this file; `out` must be NULL */
+    /* With `in`: called with the file's fingerprint before it is stored. SL_OK continues. NULL:
+     * continue. */
     sl_rc (*confirm)(void *who, const char *digits, struct sl_err *err);
     void *who;
     bool dry_run;
@@ -73,51 +81,59 @@ struct sl_voice_got {
     char path[4097]; /* VOICE.txt */
     char digits[SL_DIGITS_TEXT];
     char sha256[65];
-    bool known; /* it lay there already; `in`: this home had it */
-    bool page;  /* this program has a page that judges letters: voice.html is beside it */
+    bool known; /* the file already existed; with `in`: this home already had it */
+    /* voice.html, a page that verifies letters, is next to it (if this build has the page) */
+    bool page;
     char page_digits[SL_DIGITS_TEXT];
     char page_sha256[65];
-    bool made;                     /* the makers': this run made it, and said so in the journal */
-    unsigned need, trustees, keys; /* the makers': so many of so many; so many have a key in it */
-    /* Of trustees in the place of others: so many of those before have signed it, beside VOICE.txt,
-     * of so many who are needed; 0 and 0: those had no voice. */
+    bool made; /* film-makers' file: this run created it, and recorded it in the journal */
+    /* film-makers' file: signatures needed; trustees; trustees with a key in it */
+    unsigned need, trustees, keys;
+    /* For successor trustees: how many of the previous trustees have signed it, next to VOICE.txt,
+     * and how many must. Both are 0 if the previous trustees had no signers file. */
     unsigned before_signers, before_need;
 };
-/* The makers' voice is made once, by the maker; then every member gets the same. Made by somebody
- * else it has to be signed by enough of its own keys first: SL_E_RETRY while it is not. So has that
- * of trustees who came later, and then by those before them, for whoever was given the voice
- * before: VOICE.txt is written, and SL_E_RETRY while these are too few. */
+/* Export or import a signers file. The administrator creates the film-makers' file once, and every
+ * member then gets the same file. If someone else creates it, enough of its own keys must sign it
+ * first, and the result is SL_E_RETRY until they have. The same applies to the file of successor
+ * trustees, which the previous trustees must then sign too, for recipients of the previous file.
+ * VOICE.txt is written at that stage, but the result is SL_E_RETRY until enough of them have
+ * signed. */
 sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_voice_got *ret,
                      struct sl_err *err);
 
-/* Write a trustee's voice key as a text for the maker, who takes it by sl_acks_take(). */
+/* Write a trustee's public signing key as a text for the administrator, who imports it with
+ * sl_acks_take(). */
 sl_rc sl_voice_announce(struct sl *sl, const struct sl_home_at *at, const char *out,
                         struct sl_err *err);
 
-/* ---- judging, without a home ---- */
+/* ---- verifying, without a home ---- */
 
 struct sl_letter_check {
     const char *text;
-    const char *voice; /* the VOICE.txt that was given before; NULL: the one beside the letter */
+    /* a signers file (VOICE.txt) received earlier; NULL: the one next to the letter */
+    const char *voice;
 };
 struct sl_letter_checked {
-    char sentence[512]; /* the verdict; "": there is none */
-    bool filed;         /* judged by a voice that was named */
-    bool person;        /* the voice is one person's */
-    bool undone;        /* mail had changed line ends of the letter: undone to judge it */
+    char sentence[512]; /* the verdict, or "" */
+    bool filed;         /* verified with a signers file that the caller named */
+    bool person;        /* the signers file is for one person */
+    bool undone; /* email had changed the letter's line endings; this was undone to verify it */
     unsigned need, keys, signers;
-    char digits[SL_DIGITS_TEXT]; /* of the voice */
+    char digits[SL_DIGITS_TEXT]; /* fingerprint of the signers file */
     struct sl_letter_signature {
-        const char *is; /* "signed", "other-text", "strange-key", "damaged", "none": stable */
-    } signatures[16];   /* number i at i - 1 */
-    char original[65];  /* the letter says that it translates the one with this SHA-256; or "" */
-    /* Of a later voice, to which enough of these have handed their word on; "": none is there. */
+        /* "signed", "other-text", "strange-key", "damaged", "none" (stable identifiers) */
+        const char *is;
+    } signatures[16];  /* signature number i is at index i - 1 */
+    char original[65]; /* SHA-256 of the letter that this one claims to translate, or "" */
+    /* The fingerprint of a successor signers file that enough of these signers have signed, or
+     * "". */
     char next_digits[SL_DIGITS_TEXT];
 };
-/* Signatures are looked for beside the letter: LETTER.1.sig, LETTER.2.sig, ... SL_OK: enough have
- * signed it. SL_E_UNSAFE: so says a voice that came with it; or others speak by now, and their
- * voice is to be compared and filed first. SL_E_REFUSED, SL_E_BROKEN: no word of
- * theirs. SL_E_MISSING: no signature is there. */
+/* Verify a letter with the signatures next to it: LETTER.1.sig, LETTER.2.sig, ... SL_OK: enough
+ * keys have signed it. SL_E_UNSAFE: that is so only according to the enclosed signers file; or
+ * there are new signers, whose signers file must first be compared and saved. SL_E_REFUSED or
+ * SL_E_BROKEN: it is not their statement. SL_E_MISSING: there is no signature. */
 sl_rc sl_check_letter(struct sl *sl, const struct sl_letter_check *job,
                       struct sl_letter_checked *ret, struct sl_err *err);
 

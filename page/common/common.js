@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What every page does alike: sentences in the reader's language, and the C of this project, which
-// judges. It came compiled to WebAssembly; where a browser has none, the same C runs as JavaScript.
+// Code shared by all pages: translation into the user's language, and calls into this project's C
+// code, which makes all decisions. The C is compiled to WebAssembly; in a browser without
+// WebAssembly, the same code runs as JavaScript.
 "use strict";
 
 /* global compiled */

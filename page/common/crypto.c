@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What crypto/ has from OpenSSL, which is far too large for a page, by libsodium: hashes and keys
- * made from keys (crypto/derive.h), and the cipher of age files (crypto/aead.h). Random bytes are
- * the browser's.
+ * Replaces OpenSSL, which is far too large for a page, with libsodium: hashes and key derivation
+ * (crypto/derive.h), and the cipher of age files (crypto/aead.h). Random bytes come from the
+ * browser.
  */
 #include <sodium.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Handing on what a page has made: as a file, as letters that are pasted into a message, or
-// straight to a messenger.
+// Lets the user send what a page has produced: as a file, as text to paste into a message, or
+// directly to a messenger.
 "use strict";
 
 /* global part */

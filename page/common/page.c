@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How a page's script and its C talk. See page.h.
+ * Implements the interface between a page's script and its C code: numbered input slots, and a
+ * buffer of named results.
  */
 #include "common/page.h"
 

@@ -1,21 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How a page's script and its C talk: files go in under numbers, and what is found comes out under
- * names (common.js, ask()).
+ * The interface between a page's script and its C code: inputs are passed in numbered slots, and
+ * results come back as named values (common.js, ask()).
  */
 #pragma once
 
 #include "base/bytes.h"
 
-/* A function that the script may call. */
+/* Defines a function that the script can call. */
 #define PAGE_CALL(name) __attribute__((export_name(#name))) void name(void)
 
 #define PAGE_PLACES 40u
 
-/* The file under that number. `at` is NULL where none was given: an empty file has one. */
+/* Returns the input in slot `place`. `at` is NULL if none was given; for an empty file it is not
+ * NULL. */
 struct sl_view page_given(unsigned place);
 
-/* Tell the script. Without memory the page stops, as it does where its C is at fault. */
+/* Passes a named result to the script. If memory runs out, the page aborts, as it does on a bug in
+ * its C code. */
 void page_tell(const char *name, struct sl_view value);
 void page_tell_text(const char *name, const char *value);
 void page_tell_number(const char *name, unsigned value);

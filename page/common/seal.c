@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sealing for somebody what flows by, as an age file. seal.js drives it: begin, put, end; what is
- * sealed by then comes back each time. Only who has the key to the recipient opens it.
+ * Encrypts a stream as an age file that only the holder of the recipient's private key can decrypt.
+ * seal.js calls begin, put and end, and each call returns the ciphertext produced so far.
  */
 #include "common/page.h"
 #include "crypto/age_stream.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Sealing something for somebody who is not here. The C does it (seal.c); hand_on.js sends it away.
+// Encrypts data in a page to an age recipient. seal.c does the encryption, and hand_on.js sends the
+// result.
 "use strict";
 
 /* global askBytes, breathe */

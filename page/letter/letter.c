@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * letter.html: whether the letter in the page is what its trustees signed, and a name as it is
- * sealed for it. What goes wrong is told as a code; the page has the sentence for it.
+ * C code of letter.html. It verifies that the trustees signed the embedded letter, and prepares a
+ * name for encryption. Errors are reported as codes, and the page has the sentence for each.
  */
 #include <string.h>
 

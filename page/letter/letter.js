@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// letter.html: somebody reads a joint letter, and seals their name for it. The C judges the letter
-// and the name (letter.c). The page keeps no copy and gives no receipt: either would be evidence.
+// Script of letter.html, where a person reads a joint letter and encrypts their name for it. The C
+// code validates the letter and the name (letter.c). The page keeps no copy and gives no receipt,
+// because either would be evidence.
 "use strict";
 
 /* global _, ask, askBytes, copy, digits, handOn, offerLanguages, part, save, seal, start */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// tell.html: somebody tells what happened, and it is sealed for those who gave them the page. It
-// asks one thing, and requires nothing. Once it is sealed, or the page is left, nothing of it is
-// here.
+// The script of tell.html, on which a witness describes what happened. The testimony is encrypted
+// to the people who gave the witness the page. The page asks one question and has no required
+// fields. Nothing remains in it once the testimony is encrypted or the page is closed.
 "use strict";
 
 /* global _, copy, handOn, isRecipient, offerLanguages, part, piecesOf, save, seal, start */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A clip that was sealed to the person's card, for safelight.html. It is opened as it flows by: the
- * script reads the file and gathers what comes out (clip.js), and shows nothing of it before
- * page_clip_end() found it whole.
+ * Decrypts a clip that was encrypted to the person's contact file, for safelight.html. Decryption
+ * is streamed: the script (clip.js) reads the file and collects the plaintext, and shows none of it
+ * until page_clip_end() has confirmed that it is intact.
  */
 #include <safelight/page.h>
 #include <string.h>

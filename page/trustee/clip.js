@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// safelight.html: opening a clip that was sealed to the person's card, and showing it. The C opens
-// it (clip.c), slice by slice; what comes out lies in Blobs, outside of the script's own memory.
+// Decrypts and plays a clip that was encrypted to the person's contact file, in safelight.html. The
+// C code (clip.c) decrypts it slice by slice. The plaintext is held in Blobs, outside the script's
+// own memory.
 "use strict";
 
 /* global askBytes, complain, field, journeys, part, press, run, save, show, textOf */

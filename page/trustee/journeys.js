@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// safelight.html: making a card, accepting an invitation, answering a request, and the key on
-// paper. What is made and judged, the C makes and judges (person.c, trustee.c).
+// The tasks of safelight.html: making a contact file, accepting an invitation, answering a request,
+// and writing the key on paper. The C code (person.c, trustee.c) creates and validates all data.
 "use strict";
 
 /* global attempt, bdi, choose, date, day, digits, given, journeys, part, plainDigits */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An order of the trustees, for safelight.html: read, and shown. A yes to one, and what follows it,
- * are entries of the journal, which no page reaches (people/orders.c, people/order_handing.c).
+ * Parses and displays a motion in safelight.html. A vote, and the steps after it, are journal
+ * entries, which a page cannot write (people/orders.c, people/order_handing.c).
  */
 #include "quorum/order.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who keeps a part of the key: a card, a passphrase, the key file and the key on paper, for
- * safelight.html. The bytes are those of a home (home/person.c).
+ * A person's identity in safelight.html: the contact file, the passphrase, the key file and the
+ * recovery phrase. The formats are those of a home (home/person.c).
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// safelight.html: one screen after the other, each with one question. A journey (journeys.js) is a
-// function that waits for its answers; whoever goes back to the beginning leaves it where it is.
+// Screen handling for safelight.html: one screen at a time, each with one question. A task
+// (journeys.js) is a function that awaits the user's answers. Returning to the start abandons it.
 "use strict";
 
 /* global _, ask, copy, digits, offerLanguages, part, save, start, translate */

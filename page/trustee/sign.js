@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// safelight.html: signing a text in the makers' name. The page reads no journal: it asks for what
-// the journal would tell, and says what it cannot see.
+// Signs a text for the film-makers in safelight.html. The page cannot read the journal, so it asks
+// the user for what the journal would show, and says what it cannot check.
 "use strict";
 
 /* global _, attempt, bdi, choose, day, digits, field, given, journeys, part, plainDigits, put */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Texts that a trustee signs in the makers' name, in safelight.html. The steps are those of
- * people/trustee_texts.c for a text that came by hand.
+ * Validates and signs a text for the film-makers in safelight.html. The steps are those of
+ * people/trustee_texts.c for a text that came as a file.
  */
 #include "base/say.h"
 #include "people/joint_trustee.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a trustee accepts and answers in safelight.html. The steps are those of people/accept.c and
- * people/trustee_requests.c; without a journal, only the invitation and the LOCKER text are known.
+ * Accepts invitations and answers unlock requests in safelight.html. The steps are those of
+ * people/accept.c and people/trustee_requests.c. The page has no journal, so it knows only the
+ * invitation and the LOCKER text.
  */
 #include "trustee/trustee.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The one trustee who is at work in safelight.html. What goes wrong is told as a code; the script
- * has the sentence for it (sentences.js).
+ * State of the one trustee who is using safelight.html. Errors are reported as codes, and the page
+ * has the sentence for each (trustee.html).
  */
 #pragma once
 
@@ -10,34 +10,35 @@
 #include "quorum/quorum.h"
 
 struct trustee {
-    char name[128];             /* "" where the key came from paper */
-    struct sl_age_identity *me; /* NULL: nobody yet */
-    struct sl_buf key;          /* `me` under the passphrase, in armor */
-    struct sl_buf invitation;   /* sealed to `me`, in armor; empty before one was accepted */
-    struct sl_vault *vault;     /* what that invitation says */
+    char name[128];             /* "" if the key was restored from paper */
+    struct sl_age_identity *me; /* NULL until a key is loaded */
+    struct sl_buf key;          /* `me`, encrypted with the passphrase, in armor */
+    struct sl_buf invitation;   /* encrypted to `me`, in armor; empty until one is accepted */
+    struct sl_vault *vault;     /* the content of that invitation */
     struct sl_quorum quorum;
     struct sl_share share;
 };
 extern struct trustee at_work;
 
-/* Tell the code of what is wrong. */
+/* Reports an error code to the script. */
 void trustee_wrong(const char *code);
-/* SL_E_SYSTEM is a want of memory, whatever was done; else `code`. True where rc is SL_OK. */
+/* Returns true if rc is SL_OK. Otherwise reports `code`, or a lack of memory if rc is
+ * SL_E_SYSTEM. */
 bool trustee_right(sl_rc rc, const char *code);
 
-/* The digits at this place. */
+/* Parses the decimal number in this input slot. */
 int64_t trustee_number(unsigned place);
 
-/* Append a sealed file in armor. */
+/* Appends an encrypted file in armor. */
 sl_rc trustee_armor(struct sl_view sealed, struct sl_buf *out, struct sl_err *err);
-/* Tell the key file: identity, then invitation. */
+/* Passes the key file to the script: the identity, then the invitation. */
 void trustee_tell_key(void);
-/* Tell six words and their numbers. */
+/* Passes a verification code to the script, as six words and as their numbers. */
 void trustee_tell_words(const char *words);
 
-/* Open an invitation and hold it against everything that it says. NULL: it is right, and stands in
- * at_work; else the code. *words, where not NULL, gets those that are compared. */
+/* Decrypts and validates an invitation. If it is valid, stores it in at_work and returns NULL.
+ * Otherwise returns the error code. `words`, if not NULL, receives its verification code. */
 const char *trustee_invite(struct sl_view sealed, char *words);
 
-/* The clip that is being opened, and its key, are gone. */
+/* Discards the clip that is being decrypted, and its key. */
 void trustee_forget_clip(void);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A film's folder, for voice.html: first its list is weighed, then the script hands over file after
- * file, then what the list does not name, and what wants the film back; the verdict comes last. The
- * steps are those of people/release_check.c.
+ * Verifies a film's folder in voice.html. First the signatures on its list are checked. Then the
+ * script passes in each listed file, the unlisted files, and any withdrawal. The verdict comes
+ * last. The steps are those of people/release_check.c.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// A film's folder: the C weighs its list first, then every file goes through its hash, piece by
-// piece; where one is missing, so does what the list does not name; and the verdict comes last.
+// Verifies a film's folder. The C code checks the signatures on the list, then hashes every listed
+// file piece by piece. If a file is missing, it also hashes the unlisted files. The verdict comes
+// last.
 "use strict";
 
 /* global LETTER, LETTER_MAX, SIGNATURE_MAX, _, add, addName, answer, ask, breathe, bytesOf, day */

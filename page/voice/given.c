@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Texts with their signatures, as voice.js gives them. See given.h.
+ * Reads the texts and signatures that voice.js passes in, and reports outcomes back to it.
  */
 #include "voice/given.h"
 

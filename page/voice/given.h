@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What voice.js gives, and where it lies: a voice, texts with the signatures that have their names,
- * and signatures that were found in files of any name.
+ * The inputs that voice.js passes to the C code, and their slots: a signers file, texts with the
+ * signatures named after them, and signatures found in files of any name.
  */
 #pragma once
 
@@ -9,7 +9,7 @@
 #include "common/page.h"
 #include "voice/found.h"
 
-/* Signature i lies i places behind its text. */
+/* Signature i is i slots after its text. */
 enum {
     VOICE,
     LETTER,
@@ -20,14 +20,15 @@ enum {
 
 _Static_assert(PLACES_USED <= PAGE_PLACES, "places");
 
-/* Find the signatures of the text at this place, which says `file`; a place has one by its name.
- * *ret borrows from `v` and `file`. */
+/* Finds the signatures of the text in slot `place`, whose content is `file`. The slots after it
+ * hold the signatures that have the expected names. *ret borrows from `v` and `file`. */
 sl_rc page_signatures(unsigned place, const struct sl_voice_file *v, struct sl_view file,
                       struct sl_found *ret, struct sl_err *err);
-/* Any was found, whatever it is worth. */
+/* Returns true if any signature was found, valid or not. */
 bool page_signed(const struct sl_found *f);
 
-/* The later voices that page_later() was given, for sl_weighed_later(). */
+/* Returns the result for the successor signers files given to page_later(), for
+ * sl_weighed_later(). */
 const struct sl_weighed *page_later_voice(void);
-/* Tell what came of it: a stable word, and a sentence (may be empty). */
+/* Reports the outcome to the script: a fixed code, and a sentence (may be empty). */
 void page_tell_outcome(sl_rc rc, const char *sentence);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Voices after the one in this page, for voice.html: others may speak for the makers by now, and
- * their VOICE.txt may have come along. The command looks beside a text: people/later_voice.c.
+ * Checks successor signers files in voice.html. The trustees may have been replaced since this page
+ * was made, and their new VOICE.txt may be among the chosen files. people/later_voice.c does the
+ * same for the command.
  */
 #include "voice/given.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whose word a letter is, for voice.html. The steps are those of people/letter_check.c, which does
- * the same for files on a disk; the verdict is the rooms' own.
+ * Verifies who signed a letter, in voice.html. The steps are those of people/letter_check.c, which
+ * does the same for files on a disk, and the verdict comes from the same modules.
  */
 #include "voice/letter.h"
 

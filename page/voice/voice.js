@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// voice.html: files that somebody chose, the C's verdict on each text among them, and its words
-// once enough have signed them. All that comes from a file goes into the page as text.
+// Script of voice.html. It reads the files that the user chose, shows the C code's verdict on each
+// text among them, and shows a text's content once it has enough signatures. Everything from a file
+// is inserted into the page as plain text.
 "use strict";
 
 /* global _, ask, digits, judgeFilm, judgeFilmAgain, offerLanguages, part, showFilm, spoken */

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What is wrong with a disk that is plugged in, and what to do about it, in the reader's language.
-// The command finds the cause (`safelight cards`); an unknown cause is shown in its own words.
+// Explains what is wrong with a connected disk, and what to do about it, in the user's language.
+// `safelight cards` finds the cause; an unknown cause is shown as the command reported it.
 "use strict";
 
 /* global _, amount, APART, itSaid, listed, make, named, say, warning, world */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// How the window is drawn. A screen is a function that says what stands there now. It is called
-// again whenever something is heard, and only what differs is changed: so a field keeps what was
-// typed, and a clip goes on playing. Whatever comes from outside becomes text, and nothing else.
+// Renders the window. A screen is a function that returns its current content. It is called again
+// on every update, and only the differences are applied to the DOM, so a field keeps its input and
+// a clip keeps playing. All outside data is inserted as text, never as markup.
 "use strict";
 
 /* global _, digits, locale, part, warningsPanel */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The first evening: the questions that `safelight init` asks at a terminal (src/cli/plan.c and
-// carry.c), one a screen. Nothing is written before the last yes. Trustees and keepers far away
-// are for the terminal.
+// Setup of a new production: the questions that `safelight init` asks at a terminal (src/cli/plan.c
+// and carry.c), one per screen. Nothing is written before the final confirmation. Trustees and
+// remote keepers need the terminal.
 "use strict";
 
 /* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, diskWarnings, draw, field,

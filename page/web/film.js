@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The film: lockers and rolls, a clip played out of `safelight mount`, and asking the trustees for
-// a locker that is shut. The mount ends when this screen is left.
+// The film screen: lists lockers and rolls, plays a clip from `safelight mount`, and asks the
+// trustees to unlock a locker. The mount ends when the user leaves this screen.
 "use strict";
 
 /* global _, amount, APART, begin, big, button, chooseKey, date, digits, draw, ending, field, form,

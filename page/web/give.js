@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Film that leaves the vault: a roll saved to a disk, a clip sealed for one person. Both go on when
-// the window is closed.
+// Exports footage from the production: saves a roll to a disk, or encrypts a clip for one person.
+// Both continue if the window is closed.
 "use strict";
 
 /* global _, amount, back, bar, begin, big, blankDisks, button, bytesOf, field, form, heading, hear,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Kits, homes and disks: which one is meant, and its passphrase. That is held here, in the
-// window's memory, until the session ends; the server keeps none.
+// Lets the user choose a kit, a home or a disk, and asks for its passphrase. The passphrase is kept
+// only in the window's memory, until the session ends; the server keeps none.
 "use strict";
 
 /* global _, amount, big, button, field, form, heading, isKnown, itSaid, make, moment, named,

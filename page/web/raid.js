@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What one raid would cost, a line a raid, as `status` says it; and the pages for other people.
+// Two screens: what each possible raid would take, as `status` reports it; and the pages to give to
+// trustees and witnesses.
 "use strict";
 
 /* global _, answerOf, awayWords, begin, big, button, chooseKey, diskOf, ending, go,

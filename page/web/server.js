@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the window asks its server (src/web/), and what it has heard. Its key is in this script's
-// memory and nowhere else. A path may be any bytes: it is a string of them here, and travels in
-// base 64.
+// The window's requests to its server (src/web/), and the state that it has received. The window's
+// key is only in this script's memory. A path can hold any bytes, so it is a byte string here, and
+// is sent as base64.
 "use strict";
 
 /* global addWarning, draw, keyOf, leftAlone, noteRunWarnings, noteWarnings, stage, textOf,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// On set: the cards that are in and wait for their click, and what this laptop still has to send.
-// verdict.js shows each card from its click on.
+// The screen for use on set: connected cards that are waiting to be offloaded, and data that this
+// laptop has yet to send. verdict.js shows each card once its offload has started.
 "use strict";
 
 /* global _, addWarning, alias, begin, big, button, bytesOf, cardsAbove, cardWords, carryOn,

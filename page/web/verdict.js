@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The progress and the verdict of each card that was clicked. colourOf() is the one place where a
+// Shows the progress and the verdict of each offloaded card. colourOf() is the only place where a
 // card becomes amber or green, and cardsAbove() decides which card comes first.
 "use strict";
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The command's warnings. hear() collects those of every run, and draw() shows them at the bottom
-// of every screen until somebody has read them, so no screen has to ask for its own.
+// Shows the warnings of `safelight`. hear() collects them from every run, and draw() shows them at
+// the bottom of every screen until the user has read them, so no screen has to fetch its own.
 "use strict";
 
 /* global _, answerOf, APART, button, clockTime, draw, itSaid, listed, make, named, nameOf, pathOf,

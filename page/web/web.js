@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The window of `safelight web`: its ways, its beginning, and its two ends. It judges nothing: it
-// has the command run, and shows what that said.
+// Entry point of the `safelight web` window: navigation, startup, and the screens for a locked or
+// ended session. The window makes no decisions: it has `safelight` run, and shows the results.
 "use strict";
 
 /* global _, big, button, draw, firstEvening, follow, forgetCards, forgetWarnings, forOthers,

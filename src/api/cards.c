@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight cards: what is plugged in, and whose card it is, told by names alone. A disk with a
- * keeper's folder is a production's and no card; of any other, so many names are looked at as tell
- * whether a camera wrote on it.
+ * `safelight cards`: lists the connected media, and identifies each card's manufacturer from file
+ * names alone. A disk with a keeper's folder belongs to a production and is not a card. On any
+ * other disk, only enough names are read to decide whether a camera wrote it.
  */
 #include <safelight/plugged.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which rolls a person means, and what care makes of each: safelight check.
+ * `safelight check`: finds the rolls that the user named, and verifies each one at the keepers.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight offload --clear: the questions before an offload, and the end of a clearing that was
- * interrupted when no clip was left. What comes after a verdict is offload/clearing.c's.
+ * `safelight offload --clear`: asks for confirmation before an offload, and finishes an interrupted
+ * clearing of a card that has no clips left. offload/clearing.c does the clearing that follows a
+ * verdict.
  */
 #include "api/clear.h"
 

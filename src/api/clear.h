@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What people want of clearing cards, asked before an offload begins: nobody has to wait for a
- * verdict to say yes.
+ * Asks whether to overwrite cards with zeros (--clear). It asks before the offload starts, so that
+ * the user need not wait for the verdict to confirm.
  */
 #pragma once
 
 #include "clear/clear.h"
 
-/* One wish for each card, which the caller frees; *ret is NULL where job->clear is false. A card
- * that cannot be cleared is told of, and offloaded all the same. SL_E_CANCELLED: yes was not
- * said. */
+/* Return one decision for each card, in an array that the caller frees. *ret is NULL if job->clear
+ * is false. A card that cannot be cleared is reported, and is still offloaded. SL_E_CANCELLED: the
+ * user did not confirm. */
 sl_rc sl_clear_wishes(struct sl *sl, const struct sl_offload *job, const struct sl_queued *cards,
                       size_t count, struct sl_clear_wish **ret, struct sl_err *err);

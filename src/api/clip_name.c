@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What of a clip's name stays when an editing program has had it. See clip_name.h.
+ * Reduces a clip's name to the part that editing programs preserve, and recognises footage and
+ * proxy clips by extension and folder.
  */
 #include "api/clip_name.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Disks that cannot be used as they are: those that are plugged in but not mounted, and a write
- * test for one that is about to become a keeper. cards.c lists the mounted ones.
+ * Lists disks that are connected but not mounted, and runs a write test on a disk that is about to
+ * become a keeper. cards.c lists the mounted disks.
  */
 #include <safelight/plugged.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Single entries: listed, shown with salt and body, and checked by somebody who has nothing else
- * (docs/format/entry.md, "Shown alone"). A shown entry has no key of the session: the author's
- * certificate is over a hash of the block that has them.
+ * `safelight entry`: lists journal entries, exports one with its salt and body, and verifies an
+ * exported entry without any other data (docs/format/entry.md). An export contains no session keys,
+ * because the author's certificate covers only a hash of the block that holds them.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A clip by its name, as it stands on a log sheet: without the folders of the camera, in other
- * letters, without its ending, or with * and ? for what is not known. Looked for where nothing lies
- * at the path that a person named.
+ * Finds a clip by its name as written on a log sheet: without the camera's folders, in any letter
+ * case, without its extension, or with the wildcards * and ?. This is used when the path that the
+ * user gave does not exist.
  */
 #include <fnmatch.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A roll or a folder for somebody without Linux: a tar in an age file, which safelight.html opens.
- * A page has room for so much only, so more goes into further files, each a tar of its own that
- * begins with a whole clip. No file gets its name before all of them are whole.
+ * Hands over a roll or folder as a tar archive in an age file, which safelight.html can decrypt
+ * without Linux. A browser's memory is limited, so larger output is split between clips into
+ * several independent archives. No output file gets its final name until all are complete.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * See holdings.h. A keeper that listed every shard has those of all rolls that had begun until
- * then: the ledger knows it by one hash over them. Rolls that came later count where the keeper has
- * proved them, to this home or to the machine that offloaded.
+ * Finds out which shards each keeper has, without listing them all every time. A keeper that once
+ * listed every shard has those of all rolls started until then; the ledger records this as one hash
+ * over those rolls. A later roll counts if the keeper's copy was verified, by this home or by the
+ * machine that offloaded it.
  */
 #include "api/holdings.h"
 

@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which shards each keeper has, for status. One list of 10 TB has 800,000 names, so a keeper that
- * once listed all it should have is asked for one shard of it, whichever that is; the ledger knows
- * the day. Who does not have that one, or was not seen to have everything, gives its list anew.
+ * Finds out which shards each keeper has, for status. A listing of 10 TB has 800,000 names, so a
+ * keeper that once listed everything that it should have is asked for just one arbitrary shard; the
+ * ledger records the date of that listing. A keeper that lacks this shard, or was never seen to be
+ * complete, is listed again.
  */
 #pragma once
 
 #include "api/keepers.h"
 
-/* Say in s->lines and s->keepers, which have their names already, what each keeper is and holds,
- * and where[] it is. `all`: each gives its list, whatever is known. *full has a number for each
- * believed roll, with bit i where keeper i lists all of it; the caller clears it, after a failure
- * too. */
+/* Fill s->lines and s->keepers, which already have their names, with each keeper's details and
+ * contents, and where[] with its location. With `all`, every keeper is listed, whatever is already
+ * known. *full gets a bit mask for each trusted roll, with bit i set if keeper i lists all of it.
+ * The caller clears *full, even after a failure. */
 sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
                        struct sl_status *s, struct sl_keeper_place where[SL_KEEPERS_MAX],
                        struct sl_table *full, struct sl_err *err);
 
-/* These keepers (by place) were found to lack something, or to lie: the next status lists them. */
+/* Record that these keepers (a bit mask by index) lack data or lied, so that the next status lists
+ * them again. */
 void sl_holdings_doubt(const struct sl_vault_open *o, const struct sl_journal *j, uint32_t keepers);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Homes on disks that are plugged in, for who has only a kit on this machine, or nothing. Names are
- * looked at, and no file is opened: whoever uses one is shown its path, since a stick may be a
- * stranger's.
+ * Finds key folders (homes) on connected disks, for a user who has only a kit or nothing on this
+ * machine. It looks only at names and opens no file. A user is shown the path of the home that is
+ * used, because a USB stick may be a stranger's.
  */
 #include <safelight/plugged.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Being a keeper for others, as the public face shows it.
+ * `safelight keep`: the public API for running the append-only keeper server, and for creating,
+ * listing and revoking its invitations.
  */
 #include <stdio.h>
 #include <string.h>

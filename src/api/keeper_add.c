@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One keeper more for a living production. In this order, so that a kill at any moment loses
- * nothing and the same words go on: its folder is made, the maker's home knows it, the journal says
- * so (KEEPER), and care fills it (care/fill.c).
+ * `safelight keeper add`: adds a keeper to an existing production. The steps are ordered so that an
+ * interruption loses nothing and the same command resumes: create the keeper's folder, save it in
+ * the administrator's home, write a KEEPER entry to the journal, and fill it (care/fill.c).
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Two disks hold the same keeper, because one was copied: which of them goes on being it.
+ * `safelight keeper choose`: selects which disk remains the keeper after a keeper's disk has been
+ * copied.
  */
 #include "base/say.h"
 #include "desk/vault.h"

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A keeper of a living production got another address. In this order, so that a kill at any moment
- * loses nothing and the same words go on: it has answered there, the journal says so (MOVED), the
- * maker's home knows it. Or it wants to be shown other words: that each home is told by itself.
+ * `safelight keeper move`: changes a keeper's address. The steps are ordered so that an
+ * interruption loses nothing and the same command resumes: check that it answers there, write a
+ * MOVED entry to the journal, and save it in the administrator's home. The command also changes a
+ * keeper's credentials, which each home must do for itself.
  */
 #include <stdio.h>
 #include <string.h>

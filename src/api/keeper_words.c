@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A keeper wants to be shown other words: its password was changed, or a key was taken back. The
- * new ones take the place of all that it was shown before, in this home alone, and only once it has
- * let this home in with them.
+ * Replaces a keeper's credentials after a password change or a revoked key. The new credentials
+ * replace all the old ones, in this home only, and only after the keeper has accepted them.
  */
 #include <string.h>
 

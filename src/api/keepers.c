@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keepers one by one: what each holds and what it is (keeper list, status), what this machine's
- * credential can do there (keeper test), what of a raid would be left (status), and a keeper that
- * was added given what the others have (keeper fill).
+ * Operations on individual keepers: their details and contents (keeper list, status), what this
+ * machine's credentials allow there (keeper test), what each raid would leave (status), filling an
+ * added keeper (keeper fill), and marking one as lost.
  */
 #include "api/keepers.h"
 

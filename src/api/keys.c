@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lines of recipients and identities. See keys.h. Identity files are read into guarded memory and
- * never leave it; no error repeats a line of one.
+ * Parses lists of age recipients and identities. Identity files are read into guarded memory and
+ * never leave it, and no error message quotes a line of one.
  */
 #include "api/keys.h"
 

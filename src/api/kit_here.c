@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The kit that is at hand, for who offloads without saying with which: put into the home of a
- * machine, and found there or on a stick. Only names are looked at: the person is shown the path,
- * since a stick may be a stranger's.
+ * The default kit, for an offload that does not name one: creates it in a machine's home folder,
+ * and finds it there or on a USB stick. The search looks only at names, and the user is shown the
+ * path, because a USB stick may be a stranger's.
  */
 #include <safelight/plugged.h>
 

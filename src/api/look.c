@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Any part of any clip, for programs that look before they fetch: `safelight mount`, and whoever
- * plays one.
+ * The public API for random access to any part of any clip, for `safelight mount` and other
+ * programs that browse or play footage without restoring it.
  */
 #include <stdlib.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which cards of a queue lie on one disk, and the order that they get together. See mates.h.
+ * Finds which cards of a queue are partitions of the same disk, and gives them a joint verdict.
  */
 #include "api/mates.h"
 

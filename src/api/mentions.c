@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An edit list, XML or a project, word by word. No format is known here but the one line of an edit
- * list that has the reel:
+ * Scans an edit list, XML or project file word by word for possible clip names. The only format
+ * that it knows is the line of an edit list that gives the reel:
  *
  *     001  A001C003 V     C        01:00:00:00 01:00:04:00 ...
  *     * FROM CLIP NAME:  A001C003_230101_R1AB.MOV

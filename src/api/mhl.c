@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A tree of footage read once and held against the lists of hashes that lie in it: safelight mhl.
+ * `safelight mhl`: reads a folder of footage once, and compares it with the checksum manifests
+ * (MHL) in it.
  */
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight offload: what a card goes to, one card, and several one after the other. What stands
- * twice is refused before anything begins; then each card gets its own verdict, whatever became of
- * those before it.
+ * `safelight offload`: sets up the destination, and offloads one card or a queue of cards.
+ * Duplicate cards or roll names are refused before anything starts. Each card then gets its own
+ * verdict, whatever happened to the earlier ones.
  */
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls of one name: a card that was offered again, perhaps with more on it, or two cards that
- * somebody called alike? One card still has some file of those that it had, so their manifests tell
- * them apart. Where one cannot be read, has no file, or is too long to remember, its roll is taken
- * for the same card. See verbs.h.
+ * Decides whether rolls with the same name come from one card that was offloaded again, perhaps
+ * with more on it, or from different cards. The same card still has some of its earlier files, so
+ * the manifests are compared. A roll whose manifest is unreadable, has no files or is too large for
+ * memory counts as the same card.
  */
 #include <stdlib.h>
 #include <string.h>

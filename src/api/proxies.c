@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls of small copies, and the names that people give them. See proxies.h.
+ * Converts between the names and paths of proxy rolls and those of their originals.
  */
 #include "api/proxies.h"
 

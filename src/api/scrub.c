@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * "scrub": copies without metadata, one file after the other, into a folder of their own. What a
- * copy is, media/ knows.
+ * `safelight scrub`: makes copies of files without metadata, one at a time, in a separate folder.
+ * media/ does the decoding and encoding.
  */
 #include <errno.h>
 #include <fcntl.h>

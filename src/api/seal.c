@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * seal and unseal: age files for anyone, in place of `age` and `age -d`. One pass, from one end
- * (desk/stream.h) through crypto/age_stream.h to the other, in memory that does not grow with the
- * file.
+ * `safelight seal` and `safelight unseal`: encrypt and decrypt standard age files, like `age` and
+ * `age -d`. Data is streamed in one pass through desk/stream.h and crypto/age_stream.h, in constant
+ * memory.
  */
 #include <stdlib.h>
 #include <string.h>

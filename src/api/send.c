@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight send: what waits in the spool goes to its keepers.
+ * `safelight send`: uploads the contents of the spool to the keepers, or copies them to a disk to
+ * be carried there.
  */
 #include <safelight/plugged.h>
 

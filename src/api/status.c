@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight status: what each keeper is and holds, what rolls there are, and what of a raid would
- * be left.
+ * `safelight status`: reports each keeper's details and contents, the rolls, and what each possible
+ * raid would leave.
  */
 #include <stdio.h>
 #include <stdlib.h>

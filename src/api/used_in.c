@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The originals that a cut names, and no others. The words of any text are compared with the names
- * of clips (mentions.c), so that no format needs a parser. A cut is made from small copies, on
- * another machine: case, ending and most of the path differ. What is left of a path, or the reel of
- * an edit list, tells two clips of one name apart. Rolls of small copies say which originals are
- * still on their way.
+ * `restore --used-in`: selects only the originals that an edit uses. The words of any text are
+ * compared with clip names (mentions.c), so no format needs a parser. An edit is made from proxy
+ * clips on another machine, so case, extension and most of the path differ. The rest of the path,
+ * or the reel in an edit list, distinguishes clips with the same name. Proxy rolls show which
+ * originals have not been uploaded yet.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the words of a restore mean: lockers, rolls, paths in them, and clips by their names. A path
- * that is there is always itself; only what is not there is looked for. See wanted.h.
+ * Resolves the arguments of a restore to lockers, rolls, paths in them, and clips by name. An
+ * existing path always means itself; only a path that does not exist is searched for.
  */
 #include "api/wanted.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Once all that a restore is to bring was found: how much it is, and which folder each roll gets.
- * See wanted.h.
+ * Finishes the selection for a restore: removes duplicates, computes its size, and chooses each
+ * roll's folder.
  */
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A card that gave only a part of itself is offloaded again, and has two rolls then: A001 and
- * A001~2. Whoever says A001 means the card. So where that roll lacks something, this finds the one
- * that has all of it, and the rest. See verbs.h.
+ * Finds the complete roll for an incomplete one. A card that could be read only in part is
+ * offloaded again, and then has two rolls, A001 and A001~2. A user who types A001 means the card,
+ * so this looks for the roll that has all of A001 plus the rest.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names that a reader takes for one. See alike.h. The tables hold what alphabets of film crews have
- * in common; no table of Unicode's is needed for a warning.
+ * Reduces a name to a visual skeleton, to detect look-alike names. The tables cover look-alikes in
+ * the alphabets that film crews commonly use; a warning does not need Unicode's full tables.
  */
 #include "base/alike.h"
 

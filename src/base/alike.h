@@ -1,18 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names that a reader takes for one: "Ed", "ed" with a Cyrillic e, "e d", "éd" in either of its two
- * normal forms.
+ * Detects names that a reader could confuse, such as "Ed", "ed" with a Cyrillic e, "e d", and "éd"
+ * in either Unicode normal form.
  */
 #pragma once
 
 #include "base/bytes.h"
 
-/* What a Persian keyboard sends where an Arabic one sends this letter or digit. */
+/* Maps an Arabic letter or digit to the code point that a Persian keyboard sends for it. Other code
+ * points are unchanged. */
 uint32_t sl_persian(uint32_t point);
-/* The value of an ASCII, Persian or Arabic digit; 10: it is none. */
+/* Returns the value of an ASCII, Persian or Arabic digit, or 10 if `point` is not a digit. */
 unsigned sl_digit(uint32_t point);
 
-/* What `name` looks like: small letters, no blanks or marks, Latin letters for those of other
- * alphabets that are drawn alike, one for I, l and 1, and one for O and 0. Two names that give the
- * same are taken for one. Never longer than `name`, with its NUL. */
+/* Writes the visual skeleton of `name` to `ret`: lower case, without spaces or combining marks, and
+ * with Latin letters in place of look-alikes from other alphabets. I, l and 1 become one character,
+ * and so do O and 0. Names with the same skeleton count as the same name. The result is never
+ * longer than `name`, including its NUL. */
 void sl_alike(const char *name, char *ret);

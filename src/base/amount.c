@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sizes, counts and dates. See amount.h.
+ * Formats byte sizes and counts of shards, packs and entries, and converts Unix time to UTC.
  */
 #include "base/amount.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Base 64. See base64.h.
+ * Canonical Base64 encoding and decoding (RFC 4648), with or without padding. Not constant-time.
  */
 #include "base/base64.h"
 

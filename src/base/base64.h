@@ -1,23 +1,24 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Base 64 (RFC 4648, section 4), canonical only: one text for one run of bytes. Unpadded in age
- * headers, padded in armor, JSON and reports. Not for secrets (tables are indexed by
- * content): those have sl_secret_base64() and sl_secret_from_base64().
+ * Canonical Base64 (RFC 4648, section 4): each byte string has exactly one encoding. It is unpadded
+ * in age headers, and padded in armor, JSON and reports. Do not use it for secrets, because table
+ * lookups depend on the data: use sl_secret_base64() and sl_secret_from_base64().
  */
 #pragma once
 
 #include "base/bytes.h"
 
-/* Characters that `bytes` bytes make, without and with padding. */
+/* Encoded length of `bytes` bytes, without and with padding. */
 #define SL_BASE64_COLUMNS(bytes) (((bytes)*4u + 2u) / 3u)
 #define SL_BASE64_PADDED(bytes)  (((bytes) + 2u) / 3u * 4u)
 
-/* Write the unpadded text of `in` to `out`; returns how many characters. No NUL. */
+/* Writes the unpadded encoding of `in` to `out`, without a NUL. Returns the number of
+ * characters. */
 size_t sl_base64_write(struct sl_view in, char *out);
-/* Read unpadded text to `out`, which has room for text.len / 4 * 3 + 2 bytes. False where a
- * character is foreign, the length cannot be, or the bits left over are not zero. */
+/* Decodes unpadded text into `out`, which must hold text.len / 4 * 3 + 2 bytes. Returns false for
+ * an invalid character, an impossible length, or non-zero trailing bits. */
 bool sl_base64_read(struct sl_view text, uint8_t *out, size_t *ret_bytes);
-/* The same with =-signs up to a multiple of four, required where they belong. Reads at most `room`
- * bytes: false, too, where the text holds more. */
+/* Variants with '=' padding to a multiple of four characters. The decoder requires correct padding,
+ * and also returns false if the text encodes more than `room` bytes. */
 size_t sl_base64_write_padded(struct sl_view in, char *out);
 bool sl_base64_read_padded(struct sl_view text, uint8_t *out, size_t room, size_t *ret_bytes);

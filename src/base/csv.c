@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Escapes text for a CSV cell. See csv.h.
+ * Escapes quotes, control characters and bidi characters in the text of a CSV cell.
  */
 #include "base/csv.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The content of a quoted CSV cell (RFC 4180). Tables are printed to terminals and opened in
- * spreadsheets, so control and bidi characters are escaped as sl_plain() does it. A backslash
- * remains as it is.
+ * Escapes the content of a quoted CSV cell (RFC 4180). Tables are printed to terminals and opened
+ * in spreadsheets, so control and bidi characters are escaped as in sl_plain(). Backslashes are not
+ * escaped.
  */
 #pragma once
 
@@ -15,9 +15,9 @@ enum sl_csv_kind {
     SL_CSV_PROSE, /* keeps line breaks, and the direction marks that Persian and Arabic need */
 };
 
-/* Append `text` with its quotes doubled. The caller writes the quotes around the cell. */
+/* Appends `text` with its quotes doubled. The caller writes the quotes around the cell. */
 sl_rc sl_csv_put(struct sl_buf *out, struct sl_view text, enum sl_csv_kind kind,
                  struct sl_err *err);
 
-/* Whether sl_csv_put() escapes a character of this name. */
+/* Returns whether sl_csv_put() escapes any character of this name. */
 bool sl_csv_escapes(struct sl_view name);

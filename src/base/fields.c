@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lines of texts of ours. See fields.h.
+ * Writes and parses the "# name: value" lines of Safelight's text files.
  */
 #include "base/fields.h"
 

@@ -1,21 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Texts of ours: a first line that says what they are, then "# name: value", in a fixed order.
- * Whoever reads one takes the values out, writes it again, and compares.
+ * Header fields of Safelight's text files: a first line that names the format, then "# name: value"
+ * lines in a fixed order. A parser extracts the values, writes the text again, and compares.
  */
 #pragma once
 
 #include "base/bytes.h"
 
-/* Whether `text` begins with these words. */
+/* Returns whether `text` begins with `words`. */
 bool sl_field_begins(struct sl_view text, const char *words);
-/* The same, and *in goes on behind them. */
+/* Like sl_field_begins(), and on a match advances *in past the prefix. */
 bool sl_field_past(struct sl_view *in, const char *words);
-/* Whether two texts are the same, byte by byte. */
+/* Returns whether two texts are equal, byte for byte. */
 bool sl_field_same(struct sl_view a, struct sl_view b);
-/* Append one. SL_E_USAGE where the value is not 1 to `most` bytes of plain text (TEXT-7). */
+/* Appends one field. Returns SL_E_USAGE unless the value is 1 to `most` bytes of plain text
+ * (TEXT-7). */
 sl_rc sl_field_write(const char *name, const char *value, size_t most, struct sl_buf *out,
                      struct sl_err *err);
-/* Take the next line, if it is that of `name`, into `ret`, which has room for `most` bytes and NUL.
- * False: it is another, or too long; *in stays. */
+/* If the next line is the field `name`, consumes it and copies its value to `ret`, which must hold
+ * `most` bytes and a NUL. Returns false and leaves *in unchanged if the line is another field or is
+ * too long. */
 bool sl_field_take(struct sl_view *in, const char *name, char *ret, size_t most);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Identifies a file system by udev's database or by its signature. See file_system.h.
+ * Identifies a file system from udev's database or its on-disk signature, and warns about file
+ * systems that are unsuitable for a keeper.
  */
 #include "base/file_system.h"
 

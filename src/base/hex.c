@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hex. See hex.h. Some of it is secret (a home's keys): no table, no branch on a digit that is
- * written.
+ * Hexadecimal encoding and decoding. Some input is secret (a home's keys), so the encoder uses no
+ * lookup table and does not branch on the data.
  */
 #include "base/hex.h"
 

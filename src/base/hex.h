@@ -1,35 +1,36 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hex. What we write has lower-case digits only, and a text that is to mean one thing is read so;
- * what others write (percent-escapes, fingerprints, lists of hashes) may have either.
+ * Hexadecimal encoding. Safelight writes lower case only, and requires lower case in canonical
+ * text. Text from other sources (percent escapes, fingerprints, checksum manifests) may use either
+ * case.
  */
 #pragma once
 
 #include "base/bytes.h"
 
-/* Characters of `len` bytes; no NUL counted. */
+/* Encoded length of `len` bytes, excluding any NUL. */
 #define SL_HEX_TEXT(len) ((size_t)(len)*2u)
 
-/* 0..15, or -1 where `c` is no digit of lower-case hex. */
+/* Returns 0..15, or -1 if `c` is not a lower-case hex digit. */
 static inline int sl_hex_digit(int c)
 {
-    /* No branch: digits of names come at random, and each wrong guess of a processor costs more
-     * than this. */
+    /* Branch-free: the digits of names are random, and a mispredicted branch costs more than this
+     * arithmetic. */
     const unsigned figure = (unsigned)c - '0', letter = (unsigned)c - 'a';
 
     return (int)((figure + 1) * (figure < 10) + (letter + 11) * (letter < 6)) - 1;
 }
 
-/* The same, upper case too. */
+/* Like sl_hex_digit(), but also accepts upper case. */
 static inline int sl_hex_digit_any(int c)
 {
     return c >= 'A' && c <= 'F' ? c - 'A' + 10 : sl_hex_digit(c);
 }
 
-/* Write SL_HEX_TEXT(in.len) characters, no NUL. Cannot fail. */
+/* Writes SL_HEX_TEXT(in.len) characters without a NUL. Cannot fail. */
 void sl_hex_write(struct sl_view in, char *ret);
-/* Read exactly `count` bytes from twice as many lower-case digits. False for anything else, *ret
- * then holds nothing of use. */
+/* Decodes exactly `count` bytes from twice as many lower-case digits. Returns false for any other
+ * input, and the content of `ret` is then undefined. */
 bool sl_hex_read(struct sl_view text, uint8_t *ret, size_t count);
-/* The same, upper case too. */
+/* Like sl_hex_read(), but also accepts upper case. */
 bool sl_hex_read_any(struct sl_view text, uint8_t *ret, size_t count);

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The kernel's list of mounts. See mounts.h. A line is
+ * Parses the kernel's mount table (/proc/self/mountinfo). A line looks like this:
  *   36 35 98:0 /root /media/ana/DISK rw,noatime master:1 - ext4 /dev/sdb1 rw
- * and a disk's label, which may be a stranger's, stands in it with blanks as "\040".
+ *
+ * The mount point can contain a disk's label, which is untrusted; spaces appear as "\040".
  */
 #include "base/mounts.h"
 

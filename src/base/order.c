@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The order line. See order.h.
+ * Builds the last line of an offload: "safe to format", "do not format" or "kept", followed by the
+ * names of the cards and any conditions.
  */
 #include "base/order.h"
 

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whether to format, as one line: the last that people read of a run, and perhaps the only one. It
- * begins with exactly "safe to format" or "do not format", and speaks for all cards together. Where
- * there was no card, but folders of somebody's own, "kept" stands in the place of the first.
+ * Builds the verdict: the last line of a run, and perhaps the only one that the user reads. It
+ * begins with exactly "safe to format" or "do not format", and covers all cards together. If the
+ * sources were the user's own folders and not cards, "kept" replaces "safe to format".
  */
 #pragma once
 
 #include <stdbool.h>
 
-#define SL_ORDER_NAMES 320u /* bytes; further names are counted */
+#define SL_ORDER_NAMES 320u /* bytes; names that do not fit are only counted */
 
 struct sl_order_names {
     char text[SL_ORDER_NAMES];
-    unsigned count, more; /* more: of these, without room */
+    unsigned count, more; /* more: how many of them did not fit */
 };
-struct sl_order {                      /* begins as { 0 } */
-    struct sl_order_names all, unsafe; /* cards, and what is kept besides */
+struct sl_order {                      /* initialise with { 0 } */
+    struct sl_order_names all, unsafe; /* both cards and kept folders */
     struct sl_order_names cards, kept, uncleared;
     unsigned said_disks;
 };
@@ -25,15 +25,18 @@ struct sl_order_line {
     char text[3 * SL_ORDER_NAMES];
 };
 
-/* One more card, by any name that people know it by: a roll. */
+/* Adds a card under a name that the user knows, such as its roll. */
 void sl_order_add(struct sl_order *o, const char *name, bool safe);
-/* The same of a folder that is no card: nobody is told to format the disk beneath it. */
+/* Adds a folder that is not a card. The verdict never tells the user to format its disk. */
 void sl_order_keep(struct sl_order *o, const char *name, bool safe);
-/* One of them is safe only if so many disks are what a person said they are: the line says it. */
+/* Records that a source is safe only if `said_disks` disks are what the user declared them to be.
+ * The verdict states this condition. */
 void sl_order_rests_on(struct sl_order *o, unsigned said_disks);
 
-/* Somebody wanted this one cleared as well, and it was not: film can still be found on it. */
+/* Records that this card should have been overwritten but was not, so footage can still be
+ * recovered from it. */
 void sl_order_not_cleared(struct sl_order *o, const char *name);
 
-/* "safe" only where `ended_well`, there is a card, and each is safe. */
+/* Returns the verdict. It is "safe" only if `ended_well` is set, at least one source was added, and
+ * all are safe. */
 struct sl_order_line sl_order_line(const struct sl_order *o, bool ended_well);

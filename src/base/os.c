@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Loops around the seam that every room would otherwise write again: whole reads, whole writes,
- * a descriptor that closes itself. See os.h.
+ * Helpers on top of the OS abstraction that every module needs: complete reads and writes, cache
+ * eviction with retries, and descriptors and child processes that clean themselves up.
  */
 #include "base/os.h"
 

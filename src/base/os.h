@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The seam. Every file, folder, clock, random byte, sleep, child process and process exit is
- * reached through this one table; src/base/os_real.c is the only place with system calls.
- * Production, recorder, fault injector and simulator are four fillings of it.
+ * The OS abstraction. All access to files, folders, clocks, randomness, sleep, child processes and
+ * process exit goes through this function table; src/base/os_real.c makes the actual system calls.
+ * There are four implementations: the real one, a recorder, a fault injector and a simulator.
  *
- * Functions behave as the system call of that name: they return -1 and set errno on failure.
- * Descriptors belong to the filling; nobody passes them to anything else. EINTR is retried
- * inside and never seen outside. `self` is the filling's own and is handed back to it. All
- * functions may be called from several threads at once. What root makes in somebody's folder
- * belongs to them.
+ * Each function behaves like the system call of the same name: on failure it returns -1 and sets
+ * errno. Descriptors belong to the implementation and must not be passed to anything else. EINTR is
+ * retried internally. `self` is the implementation's context and is passed back to it. All
+ * functions are thread-safe. Anything that root creates in a user's folder is owned by that user.
  */
 #pragma once
 
@@ -21,50 +20,52 @@
 
 #include "base/bytes.h"
 
-#define SL_OS_CWD        (-100) /* AT_FDCWD: paths are taken from the working folder */
-#define SL_NAME_MAX      255u   /* bytes in a name that any disk has room for, without the NUL */
-/* Bytes in a name that is read: FAT, exFAT and NTFS have room for 255 letters, of three bytes each
- * where they are Thai, of two where they are Persian. What a program serves has 1024 at most. */
+#define SL_OS_CWD        (-100) /* AT_FDCWD: paths are relative to the working folder */
+#define SL_NAME_MAX      255u   /* bytes in a name that fits on any disk, without the NUL */
+/* Maximum bytes in a name that is read. FAT, exFAT and NTFS allow 255 characters, which take three
+ * bytes each in Thai and two in Persian. FUSE allows at most 1024 bytes. */
 #define SL_NAME_READ_MAX 1024u
 
-#define SL_OS_DISK_TEXT 160u /* the names of the disks beneath a file, with NUL */
+#define SL_OS_DISK_TEXT 160u /* names of the disks that hold a file, with NUL */
 
-struct sl_os_space { /* of the file system that holds a folder */
+struct sl_os_space { /* describes the file system that holds a folder */
     uint64_t free_bytes, all_bytes;
     uint64_t free_files;
-    /* FAT and exFAT, else 0: each of them belongs to a file or folder, but for exFAT's letters. */
+    /* FAT and exFAT only, otherwise 0. Every one of these bytes belongs to a file or folder, except
+     * for exFAT's up-case table. */
     uint64_t used_bytes;
-    uint32_t cluster_bytes; /* of FAT and exFAT: what is in use is a number of these; else 0 */
-    bool letters;           /* exFAT: a table of capital letters is in use, too, and has no name */
-    bool in_memory;         /* tmpfs, zram: the medium is memory; nothing outlives a power cut */
-    /* An overlay whose upper layer cannot be reached from here, and behaves like a tmpfs. That is
-     * inferred: reason enough to warn, and too little to put a secret there. */
+    uint32_t cluster_bytes; /* allocation unit of FAT and exFAT; otherwise 0 */
+    bool letters;           /* exFAT: the unnamed up-case table also uses space */
+    bool in_memory;         /* tmpfs, zram: nothing survives a power cut */
+    /* An overlay whose upper layer is inaccessible from here and behaves like a tmpfs. This is a
+     * heuristic: enough for a warning, but not enough to store a secret there. */
     bool seems_in_memory;
     bool
-        cached_below; /* what lies beneath reads through a cache of its own, which O_DIRECT does not
-                          pass by: a program (FUSE), a container file on a loop device, ZFS */
-    bool by_program;  /* a program serves it (FUSE) */
-    bool zfs;         /* it is ZFS, whose cache only its owner can turn off (primarycache) */
-    bool unplugs;     /* a disk beneath is a card in a reader, or hangs on USB and the like */
+        /* a lower layer has its own cache, which O_DIRECT does not bypass: FUSE, a container file
+         * on a loop device, ZFS */
+        cached_below;
+    bool by_program;  /* served by a program (FUSE) */
+    bool zfs;         /* ZFS, whose cache only its owner can disable (primarycache) */
+    bool unplugs;     /* an underlying disk is removable: a card in a reader, USB or similar */
     bool keeps_atime; /* mounted noatime or read-only: reading changes no access time */
-    /* Where the file system counts them itself (UDF): its files and folders, its top included. */
+    /* Number of files and folders, including the root, if the file system records it (UDF). */
     uint64_t names;
-    /* Names with the mark "hidden" are not listed (UDF, NTFS), unless it is mounted with this
-     * option; NULL: all are. */
+    /* The mount option that is needed to list files marked "hidden" (UDF, NTFS), or NULL if all
+     * files are listed. */
     const char *unhide;
-    bool bound; /* of a disk that can be unplugged only a folder is mounted here, not its top */
-    char device[64]; /* what is mounted: "/dev/sdb1", or "" */
+    bool bound;      /* only a subfolder of a removable disk is mounted, not its root */
+    char device[64]; /* the mounted device: "/dev/sdb1", or "" */
     bool ntfs;       /* mounted by one of the kernel's NTFS drivers */
     bool read_only;
 };
 
-#define SL_OS_VOLUMES_MAX 64u /* of one disk; more are not told of */
+#define SL_OS_VOLUMES_MAX 64u /* per disk; further partitions are not reported */
 
 struct sl_os_volume { /* a partition */
     char name[32];    /* "sdb2" */
     uint64_t bytes;
-    bool mine;     /* the file lies on it */
-    bool reserved; /* EFI's, or reserved: nobody's files */
+    bool mine;     /* the file is on this partition */
+    bool reserved; /* EFI or reserved partition: holds no user files */
 };
 
 struct sl_os_removable {       /* a partition of a removable disk, or such a disk that has none */
@@ -76,41 +77,42 @@ struct sl_os_removable {       /* a partition of a removable disk, or such a dis
 
 enum sl_os_system { SL_OS_SYSTEM_OTHER, SL_OS_SYSTEM_FAT, SL_OS_SYSTEM_EXFAT };
 
-struct sl_os_medium {         /* what a file lies on, for whoever would write over all of it */
-    enum sl_os_system system; /* as the kernel's own driver has it */
-    /* Which medium is in the drive now: another one has another number, until the machine is
-     * switched off. 0: that cannot be known. */
+struct sl_os_medium { /* the medium that holds a file, for callers that overwrite all of it */
+    enum sl_os_system system; /* according to the kernel's own driver */
+    /* Identifies the medium in the drive. Each medium has a different number until the machine is
+     * switched off. 0 means unknown. */
     uint64_t number;
-    bool card; /* made to be taken out: in a slot for cards, or on a cable; never built in */
+    bool card; /* designed for removal: in a card slot or on a cable, never built in */
 };
 
-struct sl_os_start {         /* a program, and what it is given */
+struct sl_os_start {         /* how to start a program */
     const char *const *argv; /* PATH is searched for argv[0] */
-    bool in, out;            /* a pipe to its stdin, from its stdout; else /dev/null */
-    bool quiet;              /* its stderr is /dev/null, too */
-    bool says;               /* ... or a pipe of its own */
-    bool passes;             /* it has `pass` as descriptor 3, and no other of ours */
+    bool in, out;            /* a pipe to its stdin, from its stdout; otherwise /dev/null */
+    bool quiet;              /* redirect its stderr to /dev/null */
+    bool says;               /* redirect its stderr to a separate pipe */
+    bool passes;             /* it inherits `pass` as descriptor 3, and no other descriptors */
     int pass;
 };
 
-struct sl_os_child { /* one that was started */
+struct sl_os_child { /* a child process */
     int id;
-    int in, out, said; /* our ends of its pipes, or -1: whoever started it closes them */
+    int in, out, said; /* our ends of its pipes, or -1; the caller closes them */
 };
 
 #define SL_OS_FOR_EVER UINT32_MAX
 
-struct sl_os_entry { /* one name in a folder */
+struct sl_os_entry { /* a directory entry */
     char name[SL_NAME_READ_MAX + 1];
     unsigned char type; /* DT_REG, DT_DIR, ... or DT_UNKNOWN */
-    uint64_t number;    /* its inode's; of a mount, that of the folder beneath; of FUSE, any */
+    /* inode number; for a mount point, that of the covered folder; arbitrary on FUSE */
+    uint64_t number;
 };
 
 struct sl_os {
     void *self;
 
-    /* openat2(2); `resolve` is 0 or RESOLVE_*; O_CLOEXEC is always added. O_DIRECT fails with
-     * EINVAL also where the file system would take it and read through the cache. */
+    /* openat2(2). `resolve` is 0 or RESOLVE_*, and O_CLOEXEC is always added. O_DIRECT also fails
+     * with EINVAL if the file system would accept the flag but still read through the cache. */
     int (*open)(void *self, int dir, const char *path, int flags, mode_t mode, uint64_t resolve);
     int (*close)(void *self, int fd);
     ssize_t (*read)(void *self, int fd, void *to, size_t count); /* pipes and terminals too */
@@ -118,99 +120,108 @@ struct sl_os {
     ssize_t (*preadv)(void *self, int fd, const struct iovec *to, int count, off_t at);
     ssize_t (*pwritev)(void *self, int fd, const struct iovec *from, int count, off_t at);
     int (*fsync)(void *self, int fd);
-    int (*syncfs)(void *self, int fd); /* all that was written to the file system that holds fd */
-    /* Have the disk begin on these bytes, and do not wait for it. That promises nothing: a sync
-     * does, and tells of what failed. */
+    int (*syncfs)(void *self, int fd); /* syncs the entire file system that holds fd */
+    /* Starts writeback of this range without waiting. It guarantees nothing: only a sync makes data
+     * durable and reports errors. */
     void (*write_back)(void *self, int fd, off_t at, size_t count);
     int (*fstat)(void *self, int fd, struct stat *ret);
-    int (*fstatat)(void *self, int dir, const char *path, struct stat *ret); /* never follows */
+    /* never follows symlinks */
+    int (*fstatat)(void *self, int dir, const char *path, struct stat *ret);
     int (*ftruncate)(void *self, int fd, off_t size);
     int (*fchmod)(void *self, int fd, mode_t mode);
     int (*futimens)(void *self, int fd, const struct timespec times[2]);
     int (*mkdirat)(void *self, int dir, const char *path, mode_t mode);
     int (*linkat)(void *self, int dir_from, const char *from, int dir_to, const char *to);
-    /* renameat2(2) with RENAME_NOREPLACE where `replace` is false. */
+    /* renameat2(2), with RENAME_NOREPLACE if `replace` is false. */
     int (*renameat)(void *self, int dir_from, const char *from, int dir_to, const char *to,
                     bool replace);
     int (*unlinkat)(void *self, int dir, const char *path, int flags);
-    /* Names of an open folder, "." and ".." left out, in the file system's order: puts some into
-     * `ret[0..room)`, returns how many (0 at the end only). Calls go on where the last one stopped.
-     * ENAMETOOLONG for a name over SL_NAME_READ_MAX: none is ever cut. */
+    /* Reads up to `room` entries of an open folder into `ret`, in the file system's order and
+     * without "." and "..". Returns the count, which is 0 only at the end. Each call continues
+     * after the previous one. A name over SL_NAME_READ_MAX fails with ENAMETOOLONG and is never
+     * truncated. */
     ssize_t (*list)(void *self, int fd, struct sl_os_entry *ret, size_t room);
-    int (*lock)(void *self, int fd); /* exclusive, at once or EWOULDBLOCK; gone with the process */
+    /* exclusive; succeeds at once or fails with EWOULDBLOCK; released on process exit */
+    int (*lock)(void *self, int fd);
     int (*space)(void *self, int fd, struct sl_os_space *ret);
-    /* Drop the cached pages of a file that was read or synced, then say whether any byte of the
-     * given range is still in memory: 1 yes, 0 no, -1 cannot be known (errno). Caches beneath
-     * (cached_below) are emptied too, which takes root where a program serves the file system, and
-     * the right to read the container file; those of ZFS and of a virtual machine's host cannot. */
+    /* Drops the cached pages of a file that was read or synced. Returns 1 if any byte of the range
+     * is still in memory, 0 if none is, and -1 with errno if that is unknown. Also flushes lower
+     * caches (cached_below), which requires root on FUSE and read access to a container file. The
+     * caches of ZFS and of a virtual machine's host cannot be flushed. */
     int (*forget)(void *self, int fd, off_t at, size_t count);
-    /* Names of the physical disks beneath a file, "sda", or "sda+sdb" for a volume over several:
-     * partitions, subvolumes and container files of one disk give the same; "net:HOST+net:ADDRESS"
-     * for what another machine serves. What shares a name shares a loss. Empty text where it cannot
-     * be known (memory, most of what programs serve, more names than there is room for). */
+    /* Writes the names of the physical disks that hold a file: "sda", or "sda+sdb" for a volume
+     * that spans several. Partitions, subvolumes and container files on one disk give the same
+     * name. Network storage gives "net:HOST+net:ADDRESS". Files that share a name can be lost
+     * together. The text is empty if the disks are unknown (memory, most FUSE file systems, too
+     * many names to fit). */
     int (*disk)(void *self, int fd, char ret[SL_OS_DISK_TEXT]);
-    /* Partitions of the disk beneath a file that can be unplugged, a loop device among them: what
-     * goes when that is formatted whole. How many, up to `room`: 0 where the file system takes the
-     * whole disk, or the disk stays in the machine. -1 where that cannot be known. */
+    /* Lists the partitions of the removable disk or loop device that holds a file; formatting the
+     * entire disk erases all of them. Returns the count, up to `room`; 0 if the file system fills
+     * the entire disk or the disk is not removable; -1 if unknown. */
     ssize_t (*volumes)(void *self, int fd, struct sl_os_volume *ret, size_t room);
     int (*medium)(void *self, int fd, struct sl_os_medium *ret);
-    /* All removable volumes, mounted or not, sorted by name; returns how many, up to `max`. Tiny
-     * and reserved ones are left out, and those that another device is built on (LUKS, RAID). No
-     * disk is read. */
+    /* Lists all removable volumes, mounted or not, sorted by name. Returns the count, up to `max`.
+     * Omits tiny and reserved volumes, and those that back another device (LUKS, RAID). Does not
+     * read any disk. */
     size_t (*removable)(void *self, struct sl_os_removable *ret, size_t max);
 
-    int (*clock)(void *self, struct timespec *ret); /* wall clock; a claim, nothing depends on it */
-    uint64_t (*monotonic_ns)(void *self); /* stands still while the computer is suspended */
-    uint64_t (*suspended_ns)(void *self); /* total time in suspend since it was switched on */
+    /* wall clock; untrusted, and nothing depends on it */
+    int (*clock)(void *self, struct timespec *ret);
+    uint64_t (*monotonic_ns)(void *self); /* does not advance while the computer is suspended */
+    uint64_t (*suspended_ns)(void *self); /* total time in suspend since boot */
     void (*sleep_ms)(void *self, unsigned ms);
-    int (*random)(void *self, void *to, size_t count); /* all of it, from the kernel, or -1 */
-    /* Run argv[0] (PATH is searched) with stdin from /dev/null, stdout into *out (NULL: to
-     * /dev/null) up to its limit, stderr untouched. Returns its exit status, or -1. */
+    /* fills all of `to` from the kernel, or returns -1 */
+    int (*random)(void *self, void *to, size_t count);
+    /* Runs argv[0] (PATH is searched) with stdin from /dev/null and stderr inherited. Captures
+     * stdout in *out up to its limit, or discards it if `out` is NULL. Returns the exit status, or
+     * -1. */
     int (*run)(void *self, const char *const *argv, struct sl_buf *out);
-    /* Start a program, and go on. It leads a group of its own, so that Ctrl-C at our terminal is
-     * ours alone to hear. Every child is waited for in the end; SL_AUTO_CHILD sees to it. */
+    /* Starts a program without waiting for it. The child leads its own process group, so Ctrl-C at
+     * the terminal reaches only this process. Every child must be waited for; SL_AUTO_CHILD ensures
+     * this. */
     int (*start)(void *self, const struct sl_os_start *how, struct sl_os_child *ret);
-    /* Its exit status as run() has it, once it has ended; it is nobody's child then. -1 with EAGAIN
-     * where it still runs after `ms` (SL_OS_FOR_EVER: it is waited for). */
+    /* Waits for a child and reaps it. Returns its exit status as run() does, or -1 with EAGAIN if
+     * it is still running after `ms` (SL_OS_FOR_EVER: no timeout). */
     int (*wait)(void *self, int child, unsigned ms);
-    /* End it at once, and all of its group. It is still to be waited for. */
+    /* Kills the child and its process group immediately. The caller must still wait for it. */
     int (*kill)(void *self, int child);
-    /* Ask it to stop, as Ctrl-C does. */
+    /* Asks the child to stop, as Ctrl-C does. */
     int (*interrupt)(void *self, int child);
-    /* Show `prompt` on the terminal and read one line without echo into `to` (the newline is not
-     * kept). Returns its length; -1 with ENXIO where there is no terminal, EINTR when a signal
-     * came (echo is on again), EMSGSIZE for a line longer than `room`. */
+    /* Shows `prompt` on the terminal and reads one line without echo into `to`, dropping the
+     * newline. Returns its length, or -1 with ENXIO (no terminal), EINTR (a signal arrived; echo is
+     * restored) or EMSGSIZE (the line is longer than `room`). */
     ssize_t (*ask)(void *self, const char *prompt, void *to, size_t room);
-    /* Whether `fd` (pipe, terminal) can be read, or written where `to_write`, without waiting: 1
-     * yes (or it has ended), 0 not within `ms`, -1 errno. A signal ends the wait early (0). */
+    /* Waits until `fd` (a pipe or terminal) is readable, or writable if `to_write`. Returns 1 if it
+     * is ready or closed, 0 after `ms` or when a signal arrives, and -1 with errno on failure. */
     int (*ready)(void *self, int fd, bool to_write, unsigned ms);
-    /* No core dump, and no other process of this person may look into this one. */
+    /* Disables core dumps, and prevents the user's other processes from inspecting this one. */
     int (*no_dumps)(void *self);
     uint64_t (*peak_bytes)(void *self); /* largest resident size of this process so far */
     void (*exit)(void *self, int status) __attribute__((noreturn));
 };
 
-/* The filling that calls the kernel. Never freed, never changes. */
+/* Returns the implementation that calls the kernel. It is static and immutable. */
 const struct sl_os *sl_os_real(void);
 
-/* Drop all of a synced file's pages from memory and see that they are gone. What another process
- * has in hand at that moment stays for a little longer, so it is tried SL_OS_FORGET_TRIES times,
- * with pauses of 1, 2, 4 ... ms. False: some are still there, or it cannot be known. */
+/* sl_os_forget_whole() evicts all pages of a synced file from memory and checks that they are gone.
+ * Pages that another process is using stay a little longer, so it tries SL_OS_FORGET_TRIES times,
+ * with pauses of 1, 2, 4 ... ms. It returns false if pages remain or the result is unknown. */
 #define SL_OS_FORGET_TRIES 6u
 bool sl_os_forget_whole(const struct sl_os *os, int fd, size_t bytes);
 
-/* Read exactly `count` bytes at `at`, or fewer only at the end of the file. Returns how many,
- * or -1 with errno. */
+/* Reads `count` bytes at offset `at`, or fewer only at the end of the file. Returns the number
+ * read, or -1 with errno. */
 ssize_t sl_os_pread_all(const struct sl_os *os, int fd, void *to, size_t count, off_t at);
 
-/* Write all of `from` at `at`. Returns 0, or -1 with errno (ENOSPC, EIO, ...; what was written
- * before stays written). */
+/* Writes all of `from` at offset `at`. Returns 0, or -1 with errno (ENOSPC, EIO, ...). A partial
+ * write is not undone. */
 int sl_os_pwrite_all(const struct sl_os *os, int fd, const void *from, size_t count, off_t at);
 
-/* Write all of `from` to a pipe or terminal. Returns 0, or -1 with errno. */
+/* Writes all of `from` to a pipe or terminal. Returns 0, or -1 with errno. */
 int sl_os_write_all(const struct sl_os *os, int fd, const void *from, size_t count);
 
-/* Close `*fd` if it is not -1 and set it to -1; for use through SL_AUTO_FD. */
+/* An owned descriptor, for use with SL_AUTO_FD. sl_fd_clear() closes `fd` unless it is -1, and sets
+ * it to -1. */
 struct sl_fd {
     const struct sl_os *os;
     int fd;
@@ -218,16 +229,16 @@ struct sl_fd {
 void sl_fd_clear(struct sl_fd *f);
 #define SL_AUTO_FD __attribute__((cleanup(sl_fd_clear))) struct sl_fd
 
-/* A program that runs beside us. Its way out ends it where it still runs, waits for it, and closes
- * its pipes; all zero is none. */
+/* An owned child process; all zeros means none. sl_child_clear() kills it if it is still running,
+ * waits for it, and closes its pipes. */
 struct sl_child {
     const struct sl_os *os;
     struct sl_os_child is;
 };
-/* Returns as os->start() does. */
+/* Starts a child process. Returns the same as os->start(). */
 int sl_child_start(const struct sl_os *os, const struct sl_os_start *how, struct sl_child *ret);
-/* As os->wait(); once that gave a status there is no child any more, only its pipes. */
+/* Like os->wait(). Once it has returned a status, the child is gone and only its pipes remain. */
 int sl_child_wait(struct sl_child *c, unsigned ms);
-void sl_child_close_in(struct sl_child *c); /* it reads to the end */
+void sl_child_close_in(struct sl_child *c); /* the child sees end of input */
 void sl_child_clear(struct sl_child *c);
 #define SL_AUTO_CHILD __attribute__((cleanup(sl_child_clear))) struct sl_child

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The way down from a file to the disks that hold it. See os_beneath.h. One walk serves both
- * questions: which disks, and whether every cache on the way can be emptied.
+ * Walks down the storage stack from a file to the disks that hold it. The same walk identifies the
+ * disks and, on request, flushes every cache on the way.
  */
 #include "base/os_beneath.h"
 

@@ -1,53 +1,54 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies beneath a file, as the kernel tells it: the disks below partitions, volumes, RAIDs and
- * container files; who serves it, where that is another machine; and which caches are on the way.
- * Part of the seam's ordinary filling (os_real.c) and used by nothing else.
+ * Asks the kernel about the storage under a file: the physical disks under partitions, volumes,
+ * RAIDs and container files; the server, if it is remote; and the caches in between. Used only by
+ * the real OS implementation (os_real.c).
  */
 #pragma once
 
 #include "base/os.h"
 
 struct sl_beneath {
-    char disks[SL_OS_DISK_TEXT]; /* as os->disk() gives them */
-    bool in_memory;              /* some of it is memory: nothing there outlives a power cut */
+    char disks[SL_OS_DISK_TEXT]; /* in the format of os->disk() */
+    bool in_memory;              /* some layer is RAM, so nothing survives a power cut */
     bool seems_in_memory;        /* see struct sl_os_space */
-    bool by_program;             /* a program serves the file system */
-    bool cached;  /* something on the way down reads through a cache of its own (os.h) */
-    bool zfs;     /* that is ZFS */
-    bool unplugs; /* one of the disks can be taken out while the machine runs */
+    bool by_program;             /* a program serves the file system (FUSE) */
+    bool cached;                 /* a lower layer reads through its own cache (os.h) */
+    bool zfs;                    /* that layer is ZFS */
+    bool unplugs;                /* one of the disks can be removed while the machine runs */
 };
 
-/* Never fails: what cannot be known is "". */
+/* Describes the storage under an open file. Never fails: `disks` is "" if they are unknown. */
 void sl_beneath_file(int fd, struct sl_beneath *ret);
 
-/* The same of the block device major:minor, by the tree at `sys` ("/sys"; tests have their own). */
+/* Describes the storage under the block device major:minor, using the sysfs tree at `sys` ("/sys",
+ * except in tests). */
 void sl_beneath_device(const char *sys, unsigned major_number, unsigned minor_number,
                        struct sl_beneath *ret);
 
-/* Does a file system of this kind (statfs's f_type) read through a cache that nothing here empties,
- * whatever O_DIRECT says? */
+/* Returns whether this type of file system (statfs's f_type) reads through a cache that Safelight
+ * cannot flush, regardless of O_DIRECT. */
 bool sl_beneath_hoards(uint32_t kind);
 #define SL_BENEATH_ZFS UINT32_C(0x2fc12fc1)
 
-/* The disk that can be unplugged on which a file lies: a card, a stick, a container file. */
+/* The removable disk that holds a file: a card, a USB stick or a container file. */
 struct sl_beneath_plugged {
     char disk[512];  /* its folder in /sys, or "" */
-    char volume[32]; /* the partition of it, or the disk itself: "sdb1" */
+    char volume[32]; /* the partition, or the disk itself: "sdb1" */
 };
-/* 1, or 0 where there is none. */
+/* Returns 1 if the file is on a removable disk, otherwise 0. */
 int sl_beneath_plugged(int fd, struct sl_beneath_plugged *ret);
 void sl_beneath_plugged_device(const char *sys, unsigned major_number, unsigned minor_number,
                                struct sl_beneath_plugged *ret);
 
-/* How the file system is mounted that a file lies on. -1: it cannot be known. */
+/* How the file system that holds a file is mounted. sl_beneath_mount() returns -1 if unknown. */
 struct sl_beneath_mount {
     char device[64];
     char options[1024]; /* ",rw,unhide," */
-    bool whole;         /* from its top, and not a folder of it */
+    bool whole;         /* its root is mounted, not a subfolder */
 };
 int sl_beneath_mount(int fd, struct sl_beneath_mount *ret);
 
-/* Empty every cache on the way down from an open file, its own excepted. 0, or -1 with errno where
- * one is left: then nobody knows whether a reading comes from the disk. */
+/* Flushes every cache under an open file, except the file's own page cache. Returns 0, or -1 with
+ * errno if a cache remains, in which case a read may not come from the disk. */
 int sl_beneath_forget(int fd);

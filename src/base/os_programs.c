@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The seam's other programs: one whose output is gathered, and one that runs beside us with pipes
- * in its hands. Only os_real.c uses it.
+ * Runs child processes with posix_spawn, either to completion with their output captured, or
+ * concurrently with pipes. Used only by os_real.c.
  */
 #include "base/os_programs.h"
 

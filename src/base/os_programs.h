@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Starting other programs, for the seam: as run, start, wait and kill of struct sl_os.
+ * Child processes for the OS abstraction: implements run, start, wait, kill and interrupt of struct
+ * sl_os.
  */
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The seam's ordinary filling: the Linux kernel. The only file with system calls besides
- * os_beneath.c, which finds disks for it, and os_programs.c, which starts programs; see os.h for
- * what each function promises.
+ * The Linux implementation of the OS abstraction; os.h has the contract of each function. The only
+ * other files that make system calls are its helpers: os_beneath.c and os_volumes.c, which identify
+ * disks, and os_programs.c, which starts programs.
  */
 #include "base/os.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The partitions of a disk. Who formats a card formats all of them. See os_volumes.h.
+ * Lists the partitions of a disk, because formatting a card erases all of them.
  *
- * udev tells anybody of what kind a partition is. Where there is none (a live system, a container)
- * the table itself does, to who may read the disk.
+ * Any user can get a partition's type from udev. Without udev (a live system, a container), the
+ * type comes from the partition table, which requires read access to the disk.
  */
 #include "base/os_volumes.h"
 

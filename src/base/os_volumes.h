@@ -1,30 +1,30 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The partitions of a disk, as the kernel lists them, and which of them are nobody's; and which
- * medium is in its drive. Part of the seam's ordinary filling (os_real.c) and used by nothing else.
+ * Lists the partitions of a disk as the kernel sees them, recognises reserved partitions, and
+ * identifies the medium in a drive. Used only by the real OS implementation (os_real.c).
  */
 #pragma once
 
 #include "base/os.h"
 #include "base/os_beneath.h"
 
-/* As os->volumes(), of the disk in `of`. `udev`: "/run/udev/data"; tests have their own. */
+/* Implements os->volumes() for the disk in `of`. `udev` is "/run/udev/data", except in tests. */
 ssize_t sl_volumes_of(const struct sl_beneath_plugged *of, const char *udev,
                       struct sl_os_volume *ret, size_t room);
 
-/* As os->removable(), by the trees at `sys` ("/sys") and `udev`. */
+/* Implements os->removable(), using the trees at `sys` ("/sys") and `udev`. */
 size_t sl_removable_volumes(const char *sys, const char *udev, struct sl_os_removable *ret,
                             size_t max);
 
-/* All but the file system, of the disk in `of`. */
+/* Fills in all of *ret except the file system type, for the disk in `of`. */
 void sl_medium_of(const struct sl_beneath_plugged *of, struct sl_os_medium *ret);
 
-/* Is a partition's kind, as udev writes it (a GPT's GUID, or "0xef"), one that holds no files of
- * anybody: EFI's, a reserved one? */
+/* Returns whether a partition type in udev's notation (a GPT GUID, or "0xef") is one that holds no
+ * user files: an EFI or reserved partition. */
 bool sl_volume_kind_is_reserved(const char *kind);
 
-#define SL_TABLE_BYTES (32u << 10) /* of a disk's beginning, in which its table stands */
+#define SL_TABLE_BYTES (32u << 10) /* bytes at the start of a disk that hold its partition table */
 
-/* The kind of the partition that begins at byte `at`, by the table (GPT or MBR) at the beginning of
- * its disk; "" where it has none there. */
+/* Looks up the type of the partition that starts at byte `at` in the partition table (GPT or MBR)
+ * from the start of its disk. Writes "" if there is no such partition. */
 void sl_volume_kind_in(struct sl_view table, uint64_t at, char ret[40]);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which page leaves memory is chosen by a clock: a hand goes round the frames, and takes the first
- * that was not used since it last came by. Of the first MiB of some bytes the pager knows where
- * each page is. For each further MiB a page tells that, an index, which goes aside like any other
- * once none of its pages is in memory: so a GiB leaves 28 KiB behind. See paged.h.
+ * Paged byte arrays that spill to a temporary file. Pages are evicted with the clock algorithm. The
+ * pager tracks the pages of an array's first MiB directly. Each further MiB has an index page,
+ * which can itself be spilled once none of its pages is in memory, so a spilled GiB leaves 28 KiB
+ * in memory.
  */
 #include "base/paged.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Memory for reading and writing disks directly. See pages.h.
+ * Allocates aligned memory for direct I/O, and returns unused heap memory to the system.
  */
 #include "base/pages.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Memory from which a disk is read and written past the page cache. The kernel splits such a call
- * wherever physical memory does not hang together, 254 pages at most to a request on many disks:
- * shards out of large pages reach the disk in a fifth of the requests.
+ * Aligned memory for direct I/O, which bypasses the page cache. The kernel splits a direct read or
+ * write wherever physical memory is not contiguous, and many disks accept at most 254 pages per
+ * request. With huge pages, a shard reaches the disk in a fifth of the requests.
  */
 #pragma once
 
@@ -10,27 +10,29 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#define SL_PAGE_BYTES 4096u /* what O_DIRECT wants of addresses and lengths, anywhere */
+/* alignment of addresses and lengths that satisfies O_DIRECT everywhere */
+#define SL_PAGE_BYTES 4096u
 
-struct sl_pages { /* such memory, lent */
+struct sl_pages { /* a borrowed region of aligned memory */
     uint8_t *at;
     size_t bytes; /* a multiple of SL_PAGE_BYTES */
 };
 
-/* `bytes` of memory, aligned to SL_PAGE_BYTES at least, in large pages where the system has some.
- * The caller gives it to free(). NULL when there is none. */
+/* Allocates `bytes` of memory, aligned to at least SL_PAGE_BYTES, in huge pages if available. The
+ * caller passes it to free(). Returns NULL if out of memory. */
 void *sl_pages_new(size_t bytes);
 
-/* The same in small pages only: it takes room, and gives it up, by 4 KiB and not by 2 MiB. */
+/* Like sl_pages_new() without huge pages, so that memory is committed and released in units of 4
+ * KiB instead of 2 MiB. */
 void *sl_pages_new_small(size_t bytes);
 
-/* Any memory of the heap that held no secret: what was in it may be gone, and takes no room. */
+/* Releases the physical pages of any heap range that held no secret. Its content may be lost. */
 void sl_pages_drop(uint8_t *at, size_t bytes);
-/* Any memory of the heap: it is zero from here on, and takes no room until it is used again. */
+/* Zeroes any heap range and releases its physical pages until it is used again. */
 void sl_pages_forget(uint8_t *at, size_t bytes);
 
-/* How the heap deals with the system from now on, for a program's main(). `little`: it gives back
- * all that it can, and asks more often. */
+/* Tunes how malloc returns memory to the system; call it from main(). With `little`, malloc returns
+ * as much as possible, at the cost of more system calls. */
 void sl_pages_thrift(bool little);
-/* After much was freed in small pieces: the system gets it back, for packs that need it. */
+/* Returns free heap memory to the system after many small frees, so that packs can use it. */
 void sl_pages_return(void);

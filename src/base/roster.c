@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is sorted is the group, the name, a NUL, the number in which it came, and the note: so the
- * order of these bytes is that of the rows. See roster.h.
+ * A sorted index of names in paged memory. Each sort key consists of the group, the name, a NUL,
+ * the insertion number and the note, so that byte order equals row order.
  */
 #include "base/roster.h"
 

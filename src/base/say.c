@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Escaping of names that came from a card, a keeper or a person before a terminal shows them.
+ * Escapes names from a card, a keeper or a person for display on a terminal, quotes them for a
+ * shell, and validates user-chosen names.
  */
 #include "base/say.h"
 

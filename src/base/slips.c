@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Slips of the finger between two words. See slips.h.
+ * Computes the Damerau-Levenshtein distance (optimal string alignment) between two words.
  */
 #include "base/slips.h"
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How nearly a word was typed right.
+ * Edit distance between two words, for recognising typing mistakes.
  */
 #pragma once
 
-#define SL_SLIPS_MAX 64u /* letters of a word that is compared */
+#define SL_SLIPS_MAX 64u /* maximum length of a word that is compared */
 
-/* Letters left out, added, changed, or swapped with their neighbour. Words longer than
- * SL_SLIPS_MAX bytes are as many slips apart as the longer one has bytes. */
+/* Returns the number of deletions, insertions, substitutions and adjacent transpositions between
+ * the words. If either is longer than SL_SLIPS_MAX bytes, returns the length of the longer one. */
 unsigned sl_slips(const char *typed, const char *name);

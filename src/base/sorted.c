@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An external merge sort of one pass. See sorted.h.
+ * Single-pass external merge sort of short byte strings.
  */
 #include "base/sorted.h"
 

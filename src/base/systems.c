@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The names of what systems leave on disks. See systems.h.
+ * The names of the housekeeping files and folders that operating systems leave on disks.
  */
 #include "base/systems.h"
 

@@ -1,24 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a Mac, Windows or Linux leaves on any disk for itself: views of folders, an index, an empty
- * trash. It comes by looking at a folder, and tells nothing of what people put there. card/ and
- * voice/ ask here.
+ * Recognises the housekeeping files that macOS, Windows and Linux leave on any disk: folder view
+ * settings, search indexes, an empty trash. Merely viewing a folder creates them, and they say
+ * nothing about the user's files. Used by card/ and voice/.
  */
 #pragma once
 
 #include <stdbool.h>
 
-/* Whether systems leave a file of this name in any folder: .DS_Store, Thumbs.db, ._clip.mov. */
+/* Returns whether operating systems create a file of this name in any folder: .DS_Store, Thumbs.db,
+ * ._clip.mov. */
 bool sl_systems_file(const char *name);
 
-/* A folder of theirs, which lies at the top of a disk only. */
+/* A system folder, which occurs only at the root of a disk. */
 struct sl_systems_folder {
     const char *name;
-    bool takes; /* people's files as well: what they threw away, or what was found after a fault */
+    bool takes; /* can also hold user files: deleted ones, or those recovered after a fault */
 };
-/* The one of this name; NULL: it is none of theirs. */
+/* Returns the system folder with this name, or NULL if there is none. */
 const struct sl_systems_folder *sl_systems_folder(const char *name);
 
-/* Whether what lies at this path, seen from the top of a folder that may be a whole disk, is
- * theirs. */
+/* Returns whether `path` is a system file or is inside a system folder. The path is relative to a
+ * folder that may be the root of a disk. */
 bool sl_systems_own(const char *path);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sorted in runs that fit into memory. These are merged, many at a time, from one table into the
- * next: so each page is read and written a few times, and in order. See table.h.
+ * Paged tables of fixed-size rows. Sorting first builds runs that fit in memory, then merges many
+ * runs at a time into a new table, so each page is read and written sequentially and only a few
+ * times.
  */
 #include "base/table.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is UTF-8, and what was cut. See utf8.h.
+ * Validates UTF-8, trims truncated characters, and checks the length of user-chosen text.
  */
 #include "base/utf8.h"
 

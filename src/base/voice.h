@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How a journey (offload, restore) speaks to whoever started it, and asks whether to go on. Called
- * from one thread at a time.
+ * The reporter: callbacks through which a long operation (offload, restore) sends messages and
+ * progress to its caller, and checks for cancellation. Each member states which threads may call
+ * it.
  */
 #pragma once
 
@@ -17,7 +18,7 @@ struct sl_voice {
     void (*progress)(void *who, const struct sl_progress *p);      /* one thread at a time */
 };
 
-/* SL_E_CANCELLED once somebody asked to stop. */
+/* Returns SL_E_CANCELLED once a stop has been requested. */
 static inline sl_rc sl_voice_go_on(const struct sl_voice *v, struct sl_err *err)
 {
     return v->stopped != NULL && v->stopped(v->who) ? sl_fail(err, SL_E_CANCELLED, _("stopped"))

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Opening a card and what lies beneath it, without following a link, crossing a mount or moving
- * an access time; and the sentences for when that fails. See card.h.
+ * Opens a card and the files on it without following links, crossing mounts or changing access
+ * times, and composes the error messages for failed reads.
  */
 #include "card/card.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files are held against the makers' patterns for small copies; what a pattern says of the clip
- * makes a path without an ending, which is looked up among all files. See clips.h.
+ * Pairs clips with their proxy clips. Each file is matched against the manufacturers' proxy
+ * patterns; a match gives the original's path without its extension, which is looked up among all
+ * files.
  */
 #include "card/clips.h"
 

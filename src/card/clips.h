@@ -1,41 +1,42 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The clips of a card, and which of them have a small copy that the camera wrote, by the table of
- * makers. Reads names and sizes only.
+ * Finds the clips on a card and pairs them with the proxy clips that the camera wrote, using the
+ * table of manufacturers. It reads only names and sizes.
  */
 #pragma once
 
 #include "base/own.h"
 #include "card/card.h"
 
-#define SL_CLIPS_FOLDER "Proxy" /* where editing programs look for small copies, beside clips */
+#define SL_CLIPS_FOLDER "Proxy" /* subfolder in which editing programs look for proxy clips */
 
 struct sl_clip {
-    char *path; /* on the card */
+    char *path; /* path on the card */
     uint64_t bytes;
-    char *copy; /* likewise, of its small copy; NULL: it has none */
+    char *copy; /* path of its proxy clip on the card; NULL if it has none */
     uint64_t copy_bytes;
-    /* What its small copy is called in a roll of such: "CLIP/Proxy/C0001.MP4". NULL: no name is
-     * left for one, since another clip there is called alike. */
+    /* The path of its proxy in the proxy roll, such as "CLIP/Proxy/C0001.MP4". NULL if another clip
+     * in the folder already takes that name. */
     char *as;
 };
 
 struct sl_clips {
-    struct sl_clip *at; /* in the order of their paths */
+    struct sl_clip *at; /* sorted by path */
     size_t count;
-    uint64_t beyond; /* further ones, where there is a limit */
+    uint64_t beyond; /* clips omitted because of a limit */
 };
 void sl_clips_clear(struct sl_clips *c);
 
-/* An observer of one walk. The caller owns *ret. */
+/* An observer that collects the clips during one walk. The caller owns *ret. */
 struct sl_clips_seen;
 sl_rc sl_clips_seen_new(struct sl_clips_seen **ret, struct sl_err *err);
 void sl_clips_seen_free(struct sl_clips_seen *s);
 SL_OWNED(clips_seen)
-/* Before the walk: a recorder's files count as clips, too; and only the first `most` files are
- * remembered, fewer where their paths are very long. */
+/* Makes audio recordings count as clips too, and keeps only the first `most` files (fewer if their
+ * paths are very long). Call this before the walk. */
 void sl_clips_with_sound(struct sl_clips_seen *s, size_t most);
-/* Fits struct sl_card_seer. Never fails; sl_clips_find() tells of it. */
+/* The callback for struct sl_card_seer. It returns no error; sl_clips_find() reports any
+ * failure. */
 void sl_clips_see(void *seen, const struct sl_card_item *item);
-/* The caller clears *ret. */
+/* Returns the clips that were seen. The caller clears *ret. */
 sl_rc sl_clips_find(const struct sl_clips_seen *s, struct sl_clips *ret, struct sl_err *err);

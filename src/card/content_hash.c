@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * SHA-256 and XXH3-128 over the same bytes. See content_hash.h.
+ * Computes SHA-256 and XXH128 over the same input, and wipes the content from the hash state and
+ * the stack.
  */
 #include "card/content_hash.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The two hashes of a file's content that a manifest carries, running side by side over one
- * reading: SHA-256, and XXH3 with 128 bits, which the film trade compares with (ASC MHL).
+ * Computes in one pass the two content hashes that a manifest records for each file: SHA-256, and
+ * XXH128 (128-bit XXH3), which the film industry uses in ASC MHL.
  */
 #pragma once
 
@@ -16,7 +16,7 @@ struct sl_content_digest {
     uint8_t xxh128[SL_CONTENT_XXH128_BYTES]; /* canonical: big-endian, as xxhsum -H2 prints it */
 };
 
-/* The caller owns *ret. SL_E_SYSTEM only when memory runs out. */
+/* The caller owns *ret. Fails only with SL_E_SYSTEM, when memory runs out. */
 struct sl_content_hash;
 sl_rc sl_content_hash_new(struct sl_content_hash **ret, struct sl_err *err);
 void sl_content_hash_free(struct sl_content_hash *h);
@@ -24,5 +24,6 @@ SL_OWNED(content_hash)
 
 void sl_content_hash_restart(struct sl_content_hash *h);
 void sl_content_hash_put(struct sl_content_hash *h, struct sl_view in);
-/* The digests of everything so far; the hash runs on (a cut file has its SHA-256 so far noted). */
+/* Returns the digests of the input so far. Hashing can continue afterwards, which is needed to
+ * record the SHA-256 at the point where a file is split. */
 void sl_content_hash_now(const struct sl_content_hash *h, struct sl_content_digest *ret);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Any set of the trade's digests over one reading. See digests.h.
+ * Computes any set of the MHL digests (C4, MD5, SHA-1, SHA-256 and the XXH family) in one pass.
  */
 #include "card/digests.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What clearing puts on a card, and leaves there when it is interrupted: files of zeros under names
- * that no camera gives. Serves walk.c; see card.h.
+ * Names and recognises the filler files that clearing writes to a card and leaves there if it is
+ * interrupted: files of zeros, with names that no camera uses.
  */
 #include <fcntl.h>
 #include <stdio.h>

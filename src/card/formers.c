@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How release 0.1 told a card: by all that a walk meets, with its times as they stood. A roll that
- * it left unfinished is found by trying what may have happened to the card since. See card.h.
+ * Computes the card identities used by release 0.1, which cover every item with its exact times. To
+ * find a roll that this release left unfinished, it tries every time shift, with and without
+ * operating system files.
  */
 #include <string.h>
 

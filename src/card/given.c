@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Single files from anywhere, seen as a card: nothing has to be copied into a folder first. See
- * card.h.
+ * Presents individual files from any location as a card, so that they need not be copied into one
+ * folder first.
  */
 #include <fcntl.h>
 #include <string.h>

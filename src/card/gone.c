@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A card that was pulled out gives the same errors as one with a bad sector. The difference is that
- * it gives nothing else: a place that was read before is read again, past the cache. See card.h.
+ * Distinguishes a removed card from one with a bad sector, and retries failed reads. Both give the
+ * same errors, so a location that was readable before is read again, bypassing the cache.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whether it is the same card: a hash over the walk, and over samples of its largest files. See
- * card.h for what exactly is hashed.
+ * Computes the identity by which a card is recognised: a hash of its listing and of samples from
+ * its largest files. card.h specifies the hashed bytes.
  */
 #include <assert.h>
 #include <stdio.h>

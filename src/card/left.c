@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a person leaves out of the card, so that a bad sector does not keep the rest from being
- * saved. People write paths as a shell completes them; the walk compares bytes. See card.h.
+ * Handles the paths that the user excludes with --leave-out, so that a bad sector does not prevent
+ * saving the rest. Paths are normalised, because users type them as a shell completes them and the
+ * walk compares bytes.
  */
 #include <errno.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a card's names say: clips by row of the table, numbers by series, names by where they may
- * go. All of it in tables of fixed size, so that the largest card costs what the smallest does. The
- * sentences are maker_say.c's.
+ * Analyses the names on a card: counts clips per manufacturer, tracks clip numbers per reel, and
+ * finds names that other systems cannot store. All tables are bounded, so memory does not grow with
+ * the card. maker_say.c composes the remarks.
  */
 #include "card/maker.h"
 

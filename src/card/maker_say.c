@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What an observer of a card has to say: whose it is, how many clips, and the remarks. A sentence
- * for each kind of remark, never one for each clip; SL_MAKER_LISTED clips are named in it and the
- * others counted.
+ * Composes the report on a card's names: the camera type, the number of clips, and remarks. There
+ * is one sentence for each kind of remark, not for each clip; it names up to SL_MAKER_LISTED clips
+ * and counts the rest.
  */
 #include <inttypes.h>
 #include <stdarg.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The makers of cameras and recorders, a row each, and how a path is held against a pattern. To
- * add a maker, add a row here and a case in tests/card/test_maker.c. A row that stands earlier is
- * asked earlier. What a row claims to be written always must stand in a manual: a wrong remark
- * teaches people not to read remarks.
+ * The table of camera and recorder manufacturers, one row each, and the pattern matcher. To add a
+ * manufacturer, add a row here and a case in tests/card/test_maker.c. Rows are tried in order. If a
+ * row claims that a file is always written, a manual must confirm it, because wrong remarks teach
+ * users to ignore remarks.
  */
 #define XXH_INLINE_ALL
 #include "card/makers.h"

@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The table of makers and the small language of its patterns; seen by this room (and its tests)
- * only.
+ * The table of camera manufacturers and its pattern syntax. Used only by this module and its tests.
  *
- * A pattern is held against the last components of a path, as many as it has; letters in any case
- * (ASCII). In it:
+ * A pattern is matched against as many trailing components of a path as it has, ignoring ASCII
+ * case. Its special characters are:
  *
- *   #  a digit of the clip's number        @  a letter, digit or '_' of the reel's name
- *   ^  the letter before that number       &  a digit of the reel's name
- *   %  a digit of the part's number        !  any digit
- *   ?  any one byte but '/'                *  any bytes but '/', or none (at most two in a pattern)
+ *   #  a digit of the clip number       @  a letter, digit or '_' of the reel name
+ *   ^  the letter before that number    &  a digit of the reel name
+ *   %  a digit of the part number       !  any digit
+ *   ?  any one byte except '/'          *  zero or more bytes except '/' (at most two uses)
  *
- * One that ends in '/' is held against folders, any other against files.
+ * A pattern that ends in '/' matches folders; any other matches files.
  */
 #pragma once
 
@@ -21,31 +20,31 @@
 
 #define SL_MAKER_REEL_BYTES 16u
 
-/* A small copy that the camera writes beside a clip, and the clip that it stands for, both as ends
- * of paths. In the copy's '*' is any bytes but '/', and '!' a digit; the clip's '*' are the same
- * bytes again, and its ending may be any where none is given. */
+/* Path suffixes of a proxy clip that the camera writes, and of its original. In `copy`, '*' matches
+ * any bytes except '/', and '!' matches a digit. In `clip`, each '*' repeats the same bytes, and
+ * any extension matches if none is given. */
 struct sl_maker_copy {
     const char *copy, *clip;
 };
 
 struct sl_maker_row {
     const char *id, *words;
-    const char *letter;     /* stands before a clip's number when it is said, where no '^' is */
-    const char *mark[3];    /* any of these folders says so even without a clip */
-    const char *clip[8];    /* what is a clip, or a file of one */
-    const char *uses[2];    /* further files that use up a number of the same series */
-    const char *sidecar[3]; /* this maker writes one beside every clip; only where that is sure */
-    struct sl_maker_copy copy[5]; /* in the order in which they are tried */
-    bool sidecar_counted; /* it cannot be told whose a sidecar is: compare how many there are */
-    bool gaps;            /* numbers run on without gaps until a clip is removed in the camera */
-    bool by_folder;       /* numbers begin anew in every folder */
+    const char *letter;           /* shown before a clip number if the pattern has no '^' */
+    const char *mark[3];          /* folders that identify the manufacturer even without clips */
+    const char *clip[8];          /* patterns for a clip, or for one file of a clip */
+    const char *uses[2];          /* other files that take a number from the same series */
+    const char *sidecar[3];       /* a file written next to every clip; only if that is certain */
+    struct sl_maker_copy copy[5]; /* proxy patterns, tried in order */
+    bool sidecar_counted; /* sidecars cannot be matched to clips, so only the counts are compared */
+    bool gaps;            /* numbers are consecutive unless a clip is deleted in the camera */
+    bool by_folder;       /* numbering restarts in every folder */
 };
 
-struct sl_maker_found {    /* what a pattern caught */
-    uint32_t number, part; /* 0 where the pattern has none */
-    unsigned digits;       /* of the number; 0: it has none */
+struct sl_maker_found {    /* the captures of a pattern */
+    uint32_t number, part; /* 0 if the pattern has none */
+    unsigned digits;       /* digits in the number; 0 if there is none */
     bool has_part;
-    char letter[2]; /* of a '^', or "" */
+    char letter[2]; /* the capture of '^', or "" */
     size_t reel_bytes;
     char reel[SL_MAKER_REEL_BYTES];
 };
@@ -54,14 +53,13 @@ extern const struct sl_maker_row sl_makers[];
 extern const size_t sl_maker_count;
 #define SL_MAKERS_MAX 32u
 
-/* Whether `path` is as `pattern` says; then *ret holds what it caught. */
+/* Returns whether `path` matches `pattern`. On a match, *ret holds the captures. */
 bool sl_maker_match(const char *pattern, struct sl_view path, bool folder,
                     struct sl_maker_found *ret);
 
-/* A letter as file systems without case see it; ASCII only. */
+/* Folds a letter's case as case-insensitive file systems do. ASCII only. */
 uint8_t sl_maker_fold(uint8_t b);
-/* Hash of a path, letters in any case alike: those of ASCII, and where `letters` is a locale of
- * UTF-8 every other that Unicode gives a capital (exFAT's table and macOS do the same). Bytes that
- * are no UTF-8 count as they are. Two paths that were chosen to hash alike make a wrong remark,
- * nothing more. */
+/* Returns a case-insensitive hash of a path. ASCII letters are always folded. If `letters` is a
+ * UTF-8 locale, so is every other letter that has a Unicode upper case, as on exFAT and macOS.
+ * Invalid UTF-8 bytes are hashed unchanged. A deliberate collision causes only a wrong remark. */
 uint64_t sl_maker_hash(struct sl_view path, locale_t letters);

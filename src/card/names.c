@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The names of one folder of a card: listed, checked, sorted by their bytes, held within the
- * walk's one limit. Serves walk.c.
+ * Lists one folder for the walk: validates the names, sorts them in byte order, and enforces the
+ * walk's memory limit.
  */
 #include <errno.h>
 #include <string.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whether the card holds more than was walked: beside the folder that somebody named, or where no
- * name leads. See card.h.
+ * Detects data on the card that the walk did not cover: outside the folder that the user named, or
+ * in space that belongs to no file.
  *
- * What lies beside a folder may be a mount whose server is gone, and would then hold the verdict
- * up for ever. So names and inode numbers are taken from the listing, and nothing is opened but
- * with RESOLVE_NO_XDEV: that ends at a mount without asking what is mounted.
+ * A neighbouring folder may be a mount whose server is unreachable, and accessing it would block
+ * the verdict for ever. Names and inode numbers are therefore taken from the listing, and
+ * everything is opened with RESOLVE_NO_XDEV, which stops at a mount without accessing it.
  */
 #include <errno.h>
 #include <fcntl.h>

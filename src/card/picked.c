@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Folders that are nowhere, as the seam would show them. Whoever opens one holds a descriptor of
- * the real card's folder, so that questions about disk and file system get true answers; which
- * folder or file it stands for is known here. See picked.h.
+ * Implements a virtual card's folders on top of the OS abstraction. Opening one gives a descriptor
+ * of the real card's folder, so that queries about the disk and file system return true answers. A
+ * table maps each descriptor to the virtual folder or file that it represents.
  */
 #include "card/picked.h"
 

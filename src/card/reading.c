@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The first reading: front to back into the caller's pieces. See reading.h.
+ * The first read of a file on a card: sequential, into the caller's buffers.
  *
- * Long files are read past the page cache as well: the second reading wants nothing there, and
- * to copy a card there first costs a quarter of what an offload does. The second reading goes on
- * beside this one, so the card has something to do while we hash.
+ * Large files bypass the page cache in this read too. The second read must not find them there, and
+ * copying a card into the cache costs a quarter of an offload's work. The second read runs
+ * concurrently, so the card stays busy while we hash.
  */
 #include "card/reading.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The second reading, past the page cache where that can be had. See second.h.
+ * The second read of a card's files, which bypasses the page cache where possible and records when
+ * it could not.
  */
 #include "card/second.h"
 

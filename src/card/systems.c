@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a Mac, Windows or Linux puts on every card for itself: an index, a log, an empty trash, the
- * views of folders. It comes and changes whenever the card is mounted, so it tells nothing about
- * the card; and an ordinary user may often not read it. Serves walk.c; see card.h.
+ * Recognises the files and folders that macOS, Windows or Linux creates on every card: search
+ * indexes, logs, an empty trash and folder view settings. They change whenever the card is mounted,
+ * so they do not identify it, and ordinary users often have no permission to read them.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The walk over a card: one folder's names are read and sorted, then met one by one; a folder's
- * content comes right after it. Only the deepest folder is open; those above it are opened again
- * by their path when the walk comes back. See card.h.
+ * Walks a card depth first. Each folder's names are read, sorted and visited in turn, and a
+ * folder's content follows it directly. Only the deepest folder is open; its ancestors are reopened
+ * by path when the walk returns to them.
  */
 #include <errno.h>
 #include <fcntl.h>

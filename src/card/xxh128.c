@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which vectors XXH3 gets. See xxh128.h.
+ * Selects the plain or the AVX2 implementation of XXH128 at run time.
  */
 #include "card/xxh128.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * XXH for this room, compiled in. The shared library would choose its vectors itself, but when it
- * calls something for the first time, the dynamic linker stores them on the stack: pieces of the
- * card, for whoever seizes the machine.
+ * XXH hashing, compiled into this module. The shared library would select vector instructions
+ * itself, but on its first call of a function the dynamic linker saves the vector registers on the
+ * stack. That would leave card content in memory for anyone who seizes the machine.
  */
 #pragma once
 
@@ -11,10 +11,10 @@
 
 #include "base/bytes.h"
 
-/* XXH3_128bits_update with 32-byte vectors where this processor has them. */
+/* XXH3_128bits_update(), using 32-byte vectors (AVX2) if the processor has them. */
 void sl_xxh128_put(XXH3_state_t *state, struct sl_view in);
 
-/* What it chooses from. avx2: only where sl_has_avx2 says so. */
+/* The implementations that it chooses between. Call the AVX2 one only if sl_has_avx2() is true. */
 void sl_xxh128_put_plain(XXH3_state_t *state, struct sl_view in);
 void sl_xxh128_put_avx2(XXH3_state_t *state, struct sl_view in);
 bool sl_has_avx2(void);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * XXH3 once more, compiled for vectors of 32 bytes (meson.build says so): two and a half times as
- * fast as for the 16 that every x86-64 has. See xxh128.h.
+ * XXH128 compiled for 32-byte AVX2 vectors (see meson.build). It is two and a half times as fast as
+ * with the 16-byte vectors that every x86-64 has.
  */
 #include "card/xxh128.h"
 

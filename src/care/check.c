@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A roll checked: of every pack k shards are read whole, the others are made of them, and each
- * keeper has to prove its own against those bytes; of every entry of the roll's sessions each
- * keeper's slip is read. Then the verdict (facts.c). Nothing is written to any keeper.
+ * Checks a roll. For each pack it reads k whole shards, computes the others, and verifies each
+ * keeper's shard against them. For each entry of the roll's sessions it reads every keeper's copy.
+ * facts.c then gives the verdict. Nothing is written to any keeper.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * See facts.h.
+ * Collects the facts for a check's verdict: each keeper's state, and what the journal says about
+ * the roll.
  */
 #include "care/facts.h"
 

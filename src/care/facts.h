@@ -1,17 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a check knows, as the facts of a verdict: of the keepers by what they have just proved, of
- * the card by the word of the machine that had it, which stands in the journal.
+ * Converts the results of a check into the facts for a verdict. Facts about keepers come from the
+ * verifications just made. Facts about the card come from the journal, as reported by the machine
+ * that read it.
  */
 #pragma once
 
 #include "care/inside.h"
 #include "verdict/verdict.h"
 
-/* Fill ret->verdict from what ret counts. `said` NULL: nothing that could be believed. */
+/* Fills ret->verdict from the counts in *ret. */
 void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret);
 
-/* later.c: see c->waits; once. */
+/* later.c: fills c->waits, on the first call only. */
 void sl_care_look_at_spool(struct care *c);
-/* later.c: what else is known of that name: a later offload that did not arrive withholds it. */
+/* later.c: adds what is known about other offloads of this name. A later one that did not arrive
+ * withholds "safe to format". */
 void sl_care_tell_others(const struct care *c, const struct sl_roll *roll, struct sl_facts *f);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A keeper that was added is given what the others have: its shard of every pack, made of k others
- * and of their session's tags, and every entry of known authors, sealed afresh for it. No pack and
- * no body is opened. What it holds already, right, is not sent again: a run that was killed goes on
- * with the next.
+ * Fills a newly added keeper. It receives its shard of every pack, computed from k others and the
+ * session's tag key, and a freshly encrypted copy of every entry by a known author. No pack or
+ * entry body is decrypted. Valid objects that it already holds are not sent again, so a killed run
+ * resumes.
  */
 #include <stdlib.h>
 

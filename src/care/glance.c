@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Many rolls at a glance, for who wants to know which are safe and not to wait: the judge is the
- * same, and what it hears of packs is what was proved before. But no keeper is asked for a byte:
- * an entry counts where a keeper lists it. So this is no order to format a card.
+ * A quick overview of which rolls are safe. It uses the same verdict rules as a check, with earlier
+ * verification results for the packs. Nothing is read from any keeper: an entry counts if a keeper
+ * lists it. The result is therefore not permission to format a card.
  */
 #include <stdlib.h>
 

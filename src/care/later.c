@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Was the card offered again, with more on it perhaps, and did that not arrive? People ask by a
- * roll's name whether its card may be formatted. So a verdict on it looks for other offloads of
- * that name: in the journal, among those that this home began, and in its spool.
+ * Looks for other offloads of the same roll name, in the journal, in this home's unfinished
+ * offloads and in its spool. Users ask by roll name whether a card may be formatted, so the verdict
+ * must consider a later offload, perhaps with more footage, that did not arrive.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packs one by one: k shards of each from whoever answers soonest, those at hand first
- * (fleet/gather.h); the other shards made of them.
+ * Processes packs one by one for check and fill: fetches k shards of each from the fastest keepers,
+ * local ones first (fleet/gather.h), and computes the other shards from them.
  */
 #include <stdlib.h>
 #include <string.h>

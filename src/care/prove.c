@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The packs of a check, without a roll and without a verdict. See prove.h.
+ * Verifies selected packs and entries as a check does, but without a roll or a verdict.
  */
 #include "care/prove.h"
 

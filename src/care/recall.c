@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What keepers have proved of a roll's packs before: to this home (fleet/ledger_proved.h), or to
- * the machine that offloaded it, by its word in the journal. Who was found to lack something, or to
- * lie, is not counted until a check finds otherwise.
+ * Looks up earlier verifications of a roll's packs: by this home (fleet/ledger_proved.h), or by the
+ * machine that offloaded it, as that machine reported in the journal. A keeper that was found to
+ * lack data or to lie does not count until a check finds otherwise.
  */
 #include "care/inside.h"
 #include "fleet/spool.h"

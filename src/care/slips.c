@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entries at their keepers: each slip is read, and past the cache. Keepers are asked side by side,
- * each for one after the other: a far one takes half a second for each.
+ * Verifies journal entries at their keepers by reading each stored copy, bypassing caches. Keepers
+ * are asked in parallel, each for one entry at a time, because a remote keeper takes half a second
+ * per entry.
  */
 
 #include "base/pages.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A person's yes to clearing one card, and what they are told before it. See clear.h.
+ * Asks the user to confirm clearing a card, with its description and a time estimate, and records
+ * why clearing was refused or failed.
  */
 #include <stdio.h>
 

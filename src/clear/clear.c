@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The clearing itself, from the mark to its end. See clear.h; medium.c has the card in its reader,
- * fill.c writes.
+ * The steps of clearing a card. medium.c checks and remounts the card; fill.c writes the zeros.
  *
- *   mounted    anew: that it can be, and that nobody has a clip open, shows before anything goes
- *   mark       an empty file at the top says that this card is being cleared
- *   clips      go one by one, each only if it is still what was read; then their folders
- *   mounted    anew: a clip that somebody opened meanwhile would keep its film
- *   filled     free space, and the top folder's places for names; all of that goes, the mark last
+ *   remount   shows that remounting works and no clip is open, before anything is deleted
+ *   marker    an empty file in the root records that the card is being cleared
+ *   delete    each clip, only if it is still the one that was read; then the folders
+ *   remount   a clip that was opened meanwhile would keep its data on the card
+ *   fill      free space and the root's directory slots; then delete the fillers, marker last
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Filling a card that holds no clip any more. What was removed lies in free space, so that is
- * filled with zeros until nothing more goes in. Names stay in the places of their folder: other
- * folders are free space by now, and the places of the top one are filled with names that say
- * nothing, while a full card keeps it from growing. See clear.h.
+ * Overwrites a card whose clips have been deleted. The deleted data is in free space, which is
+ * filled with zeros until the card is full. Old file names remain in directory slots. Subfolders
+ * are free space by then; the root's slots are filled with meaningless names while the full card
+ * keeps the root from growing.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What looking at a card, emptying and filling it share. Seen by this room only.
+ * State and helpers shared by the files that inspect, empty and overwrite a card. Internal to this
+ * module.
  */
 #pragma once
 
@@ -10,38 +11,40 @@
 #include "clear/clear.h"
 
 #define CLEAR_INSIDE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
-#define CLEAR_PIECE  ((size_t)4 << 20) /* written at once */
+#define CLEAR_PIECE  ((size_t)4 << 20) /* bytes per write */
 
-/* Bytes in use that belong to nothing that was walked, to the last cluster. */
+/* Returns the number of used bytes that belong to no walked file or folder, exact to the
+ * cluster. */
 uint64_t sl_clear_astray(const struct sl_os_space *space, const struct sl_card_totals *totals);
 
-struct clearing { /* one run */
+struct clearing { /* the state of one run */
     const struct sl_clear_in *in;
     const struct sl_os *os;
     const struct sl_clear_seen *judged;
     bool *begun;
-    struct sl_card *card;         /* NULL: it is not mounted, or was not opened yet */
-    int top;                      /* the card's own folder; the card's */
-    struct sl_buf files, folders; /* as the walk gave them; folders: paths, a NUL behind each */
-    size_t gone; /* what stands before this place in the list of files made room for the mark */
+    struct sl_card *card;         /* NULL while unmounted or not yet opened */
+    int top;                      /* descriptor of the root folder; owned by `card` */
+    struct sl_buf files, folders; /* in walk order; `folders` holds NUL-terminated paths */
+    size_t gone; /* files before this offset in `files` were deleted to make space for the marker */
     uint8_t *zeros;
-    uint64_t done, unsettled; /* bytes of zeros; of these, not yet on the medium for certain */
+    uint64_t done, unsettled; /* zero bytes written; of these, not yet synced */
 };
 
 /* fill.c */
-/* The card holds nothing but its mark. Write zeros over all that is free, and over every place for
- * a name in its top folder; then remove them, the mark last. */
+/* Requires that the card holds only the marker file. Fills all free space with zeros and every
+ * directory slot of the root with a name, then deletes these files, the marker last. */
 sl_rc sl_clear_fill(struct clearing *c, struct sl_err *err);
 
-/* medium.c: what touches the card asks here first */
-/* Is it still the medium that was judged? Did nobody ask to stop? */
+/* medium.c: every operation on the card goes through these checks first */
+/* Fails if the medium is not the one that was approved, or if the user asked to stop. */
 sl_rc sl_clear_still_there(const struct clearing *c, struct sl_err *err);
-/* Unmount and mount it, and open it again. SL_E_RETRY, of the kind "in-use", where somebody has a
- * file of it open. */
+/* Unmounts the card, mounts it and opens it again. Returns SL_E_RETRY with kind "in-use" if a
+ * process has a file on it open. */
 sl_rc sl_clear_mount_again(struct clearing *c, struct sl_err *err);
 sl_rc sl_clear_remove(struct clearing *c, const char *path, int flags, struct sl_err *err);
-/* All that was written so far is on the medium. */
+/* Flushes everything written so far to the medium. */
 sl_rc sl_clear_settle(struct clearing *c, struct sl_err *err);
-/* What a failed call on the card means, by errno; and a card that is not as it was. */
+/* sl_clear_broke() reports a failed system call on the card, from errno. sl_clear_changed() reports
+ * that the card has changed. */
 sl_rc sl_clear_broke(struct sl_err *err);
 sl_rc sl_clear_changed(struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a card and its disk say for and against clearing it. Whatever cannot be known speaks
- * against. See clear.h; verdict/clearing.h says what each fact means.
+ * Inspects a card and its device, and collects the facts that decide whether it may be cleared
+ * (defined in verdict/clearing.h). Anything that cannot be determined counts against clearing.
  */
 #include <fcntl.h>
 #include <stdio.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The card in its reader. Every step asks first whether it is still the same one: two of one maker
- * look alike, and the kernel would write to the second what is meant for the first. See clear.h.
+ * Deletes, syncs and remounts during clearing. Every step first checks that the same card is still
+ * in the reader: two cards from one manufacturer look alike, and the kernel would write data meant
+ * for the first card to the second.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What approve and refuse share: read the words, show the request, ask before a yes, answer.
+ * Code shared by `approve` and `refuse`: parses the arguments, shows the request, asks for
+ * confirmation before an approval, and sends the answer.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Words of the command line, by getopt_long(3): a verb's own options merged with those that every
- * verb takes, and one way to say what is wrong with them.
+ * Command-line parsing with getopt_long(3). Merges a command's own options with those that all
+ * commands accept, and reports usage errors in a uniform way.
  */
 #include <stdio.h>
 #include <stdlib.h>

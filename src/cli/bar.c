@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How far it is, as text. See bar.h. Plain ASCII, no escape codes.
+ * Estimates throughput and remaining time, and formats progress as JSON or as plain ASCII text
+ * without escape codes.
  */
 #include "cli/bar.h"
 

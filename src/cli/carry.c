@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A copy of the home, then a kit. See carry.h.
+ * Finishes an interactive `init` without trustees: copies the home to a second disk (or has the
+ * recovery phrase written down), then makes a kit for this machine.
  */
 #include "cli/carry.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The verbs, as verbs.c lists them: a page of help and what is run. One file each.
+ * Declares each command's help page and entry point, as verbs.c lists them, and the helpers that
+ * several commands share. Each command has its own file.
  */
 #pragma once
 
@@ -34,12 +35,12 @@ SL_CLI_VERB(status);
 SL_CLI_VERB(locker);
 SL_CLI_VERB(open);
 SL_CLI_VERB(requests);
-SL_CLI_VERB(appoint); /* order */
+SL_CLI_VERB(appoint); /* the command `order` */
 SL_CLI_VERB(approve);
 SL_CLI_VERB(refuse);
 SL_CLI_VERB(entry);
 SL_CLI_VERB(record);
-SL_CLI_VERB(speak); /* "say": that name is taken by out.h */
+SL_CLI_VERB(speak); /* the command `say`; out.h already has sl_cli_say() */
 SL_CLI_VERB(voice);
 SL_CLI_VERB(release);
 SL_CLI_VERB(letter);
@@ -52,76 +53,83 @@ SL_CLI_VERB(unseal);
 SL_CLI_VERB(help);
 SL_CLI_VERB(version);
 
-/* ---- shared by verbs ---- */
+/* ---- shared by commands ---- */
 
-/* What shows the rows of a list is given this. */
+/* Context for a callback that prints the rows of a list. */
 struct sl_cli_rows {
     struct sl_cli_out *out;
     struct sl_json_pen *pen;
     unsigned count;
 };
 
-/* "/dev/sdb1 (LABEL, 2 TB)" */
+/* Formats an unmounted disk as "/dev/sdb1 (LABEL, 2 TB)". */
 struct sl_unmounted;
 struct sl_cli_shown sl_cli_unmounted_name(const struct sl_unmounted *u);
 
-/* Whether a keeper did anything but answer rightly; say so on standard error (nothing where it
- * did); all reports as an array "keepers". */
+/* Keeper reports: test whether a keeper was unreachable, lied or lacked data; warn about that on
+ * standard error (nothing if all was well); write one report as JSON, or all as the array
+ * "keepers". */
 bool sl_cli_keeper_troubled(const struct sl_keeper_report *k);
 void sl_cli_keeper_warn(struct sl_cli_out *o, const struct sl_keeper_report *k);
 void sl_cli_keeper_report_json(struct sl_json_pen *p, const struct sl_keeper_report *k);
 void sl_cli_keepers_json(struct sl_json_pen *p, const struct sl_keeper_report *k, unsigned count);
 
-/* What a keeper is and holds, two or three lines; the same as fields of an open object. */
+/* Describes a keeper and what it holds: in two or three lines, or as fields of an open JSON
+ * object. */
 void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l);
 void sl_cli_keeper_line_json(struct sl_json_pen *p, const struct sl_keeper_line *l);
 
-/* That the film is lost with this home, and how to copy it; nothing where it is not. */
+/* Warns that this home is the only key to the film, and shows how to copy it. Prints nothing if
+ * there is another key. */
 void sl_cli_only_key(struct sl_cli *c, enum sl_only_key key);
-const char *sl_cli_only_key_word(enum sl_only_key key); /* for machines */
-/* Keepers that are not lost for good. */
+const char *sl_cli_only_key_word(enum sl_only_key key); /* the value for JSON */
+/* Returns the number of keepers that are not marked as permanently lost. */
 unsigned sl_cli_counted(const struct sl_status *s);
-/* What each raid would leave, what is left now, and what to do next. */
+/* Reports what each raid would leave, what is left now, and what to do next. */
 void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s);
 void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s);
 
-/* Write a command with the options that lead to this home, so that it works as it stands there. The
- * `name` is as people type it. */
-#define SL_CLI_COMMAND_BYTES 50000u /* a quote in a path becomes four letters */
+/* Formats a command with the options that select this home, so that the user can run it as printed.
+ * `name` must already be quoted for the shell. */
+#define SL_CLI_COMMAND_BYTES 50000u /* a quote in a path becomes four characters */
 void sl_cli_command(const struct sl_cli *c, const char *words, const char *name, char *ret);
 
-/* Ask at the terminal: SL_OK where yes is typed. Where there is no terminal nobody can be asked:
- * the command, which names what it is about, is the yes. `left` says what was not done. */
+/* Asks at the terminal, and returns SL_OK if the user types yes. Without a terminal it also returns
+ * SL_OK: the command names its subject, and counts as the confirmation. `left` is the message that
+ * says what was not done. */
 sl_rc sl_cli_want_yes(struct sl_cli *c, const char *question, const char *left, struct sl_err *err);
 
-/* "trustee" and "person" as one verb. */
+/* Implements both `trustee` and `person`. */
 sl_rc sl_cli_people(struct sl_cli *c, bool trustee, struct sl_err *err);
-/* "person list" and "kit list" as one; a new array of the open object. */
+/* Implements both `person list` and `kit list`. Adds an array to the open JSON object. */
 sl_rc sl_cli_everybody(struct sl_cli *c, struct sl_json_pen *pen, bool kits, struct sl_err *err);
-/* "approve" and "refuse" as one verb. */
+/* Implements both `approve` and `refuse`. */
 sl_rc sl_cli_answer(struct sl_cli *c, bool yes, struct sl_err *err);
 
-/* One invitation as init and invite show it; then, once, what to do with its words. */
+/* One invitation, as `init` and `invite` print it. The advice to compare verification codes follows
+ * once, after all invitations. */
 struct sl_cli_invitation {
     const char *alias, *out, *card_words, *words, *maker_words;
     bool trustee;
 };
-/* "  WHAT WORDS", and beneath it the same as numbers. */
+/* Prints a labelled verification code, "  WHAT WORDS", and the same code as numbers below it. */
 void sl_cli_print_words(struct sl_cli_out *o, const char *what, const char *words);
-/* Both in one field each: `key`, and `key` with "_numbers". */
+/* Writes a verification code as two JSON fields: `key`, and `key` with the suffix "_numbers". */
 void sl_cli_pen_words(struct sl_json_pen *p, const char *key, const char *words);
 void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *i);
-/* `call`: a whole sentence that says whom. */
+/* Prints how to compare verification codes. `call` is a full sentence that says whom to call. */
 void sl_cli_print_compare(struct sl_cli_out *o, const char *call);
 void sl_cli_invitation_json(struct sl_json_pen *p, const struct sl_cli_invitation *i);
-/* How many arrests open it, how many block it; nothing where there are no trustees. */
+/* Prints how many arrests would unlock a locker, and how many would block it. Prints nothing if
+ * there are no trustees. */
 void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustees);
 
-/* The verdict on rolls, as sl_check_rolls() speaks it: for `check`, and for `status ROLL`. */
+/* Prints the verdict of sl_check_rolls() on each roll, for `check` and for `status ROLL`. */
 sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *verb,
                          struct sl_err *err);
 
-/* A request in plain words, everything in it escaped; the same as fields of an open object. */
+/* Describes a request: as text with all untrusted content escaped, or as fields of an open JSON
+ * object. */
 struct sl_cli_request_text {
     char text[10240];
 };
@@ -130,40 +138,45 @@ void sl_cli_request_text(const struct sl_request_line *line,
 void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *line,
                          const struct sl_request_subject *subject);
 
-/* An order of the trustees in plain words, printed or (`tell`) said beside a question; the same as
- * fields of an open object. */
+/* Describes a trustees' motion: as text on standard output or, with `tell`, on standard error
+ * before a question; or as fields of an open JSON object. */
 void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out, bool tell);
 void sl_cli_order_json(struct sl_json_pen *p, const struct sl_order_shown *line);
 
-/* A text that is to be signed, whole, with a NUL behind; the same as fields of an open object. */
+/* Describes a text that is to be signed: in full and NUL-terminated, or as fields of an open JSON
+ * object. */
 #define SL_CLI_TEXT_ROOM (512u << 10)
 sl_rc sl_cli_text_line(const struct sl_text_line *line, struct sl_buf *out, struct sl_err *err);
 void sl_cli_text_json(struct sl_json_pen *p, const struct sl_text_line *line);
 
-/* Who of the trustees has signed a text; the same as fields of an open object (NULL: none). */
+/* Prints which trustees have signed a text, and writes the same as fields of an open JSON object
+ * (`pen` NULL: none). */
 void sl_cli_signers(struct sl_cli *c, const struct sl_said_letter *got, struct sl_json_pen *pen);
 
-/* `release` of a film's folder, which `release check` of a letter is not. */
+/* The `release` subcommands that work on a film's folder. cmd_release.c handles `release check` of
+ * a signed text. */
 sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *job,
                            struct sl_err *err);
 sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct sl_err *err);
 sl_rc sl_cli_release_against(struct sl_cli *c, const struct sl_release_against *job, bool object,
                              struct sl_err *err);
 
-/* What `entry verify` found; `card` is the word that named a card, or NULL. */
+/* Reports the result of `entry verify`. `card` is the argument that named a contact file, or
+ * NULL. */
 void sl_cli_print_verified(struct sl_cli_out *o, const struct sl_entry_verified *v,
                            const char *card);
 void sl_cli_verified_json(struct sl_json_pen *p, const struct sl_entry_verified *v,
                           const char *card);
 
-/* The page of `verb`, or the list of verbs where it is NULL; SL_E_USAGE where there is none. */
+/* Prints the help page of `verb`, or the list of commands if it is NULL. Returns SL_E_USAGE for an
+ * unknown command. */
 sl_rc sl_cli_show_page(struct sl_cli *c, const char *verb, struct sl_err *err);
 sl_rc sl_cli_show_version(struct sl_cli *c);
 
-/* Choose the language of this run; `program` is what it was started as. */
+/* Selects the language for this run. `program` is argv[0]. */
 void sl_cli_tongue(const struct sl_os *os, const char *program, bool to_programs);
 
-/* Made when the program is built (build.c.in): commit, compiler, libraries; where translations
- * are installed. */
+/* Generated at build time from build.c.in: the commit, compiler and libraries; and the folder where
+ * translations are installed. */
 extern const char sl_cli_build_text[];
 extern const char sl_cli_locale_dir[];

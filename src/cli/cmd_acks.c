@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight acks: at the maker's, acknowledgements of trustees who reach no keeper.
+ * safelight acks: the administrator imports acknowledgements from trustees who cannot reach a
+ * keeper.
  */
 #include <stdlib.h>
 

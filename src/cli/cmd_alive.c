@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight alive: a sign of life, for trustees who count silence.
+ * safelight alive: records a check-in, for trustees who count the days since the last one.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight approve: a trustee's yes to a request. See answer.c.
+ * safelight approve: a trustee approves a request, signs a text or votes for a motion. answer.c has
+ * the implementation.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight cards: what is plugged in.
+ * safelight cards: lists the cards and disks that are plugged in, or tests whether a folder can
+ * store footage.
  */
 #include <safelight/plugged.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight check: keepers asked for proof, and the verdict that a machine which only writes could
- * not speak.
+ * safelight check: verifies the keepers' copies of rolls, and gives the verdict that a write-only
+ * machine could not give.
  */
 #include <stdio.h>
 #include <string.h>

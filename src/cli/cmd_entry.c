@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight entry: one event of the journal, listed, shown so that it stands alone, and verified.
+ * safelight entry: lists journal entries, exports one as a self-contained text, and verifies such a
+ * text.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight hand-over: a clip, a folder or a roll for somebody who has no vault.
+ * safelight hand-over: encrypts a clip, a folder or a roll for someone who has no access to the
+ * production.
  */
 #include <safelight/page.h>
 

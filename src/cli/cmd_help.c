@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight help: the list of verbs, or one verb's page; and safelight version.
+ * safelight help: prints the list of commands, or one command's help page. Also implements
+ * safelight version.
  */
 #include <string.h>
 

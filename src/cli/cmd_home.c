@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight home: make further homes of a production, for the set and for abroad; forget what this
- * one has read.
+ * safelight home: creates another home for a production (write-only for the set, or a full copy for
+ * abroad), or deletes this home's journal cache.
  */
 
 #include "base/say.h"

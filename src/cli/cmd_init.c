@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight init: found a production, with trustees or without.
+ * safelight init: creates a production, with or without trustees.
  */
 #include <safelight/plugged.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight invite: a sealed invitation for the person whose card this is.
+ * safelight invite: writes an encrypted invitation for the owner of a contact file.
  */
 #include <stdio.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight keep: being a keeper for others.
+ * safelight keep: runs an append-only keeper server for other people's productions, and manages its
+ * invitations.
  */
 #include <string.h>
 

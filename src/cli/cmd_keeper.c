@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight keeper: one more for a living production, what each is, what can be done there.
+ * safelight keeper: adds, moves, refills, lists and tests the keepers of an existing production,
+ * marks one as lost, or chooses between cloned disks.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight kit: what lets a capture machine write, and nothing else; and its being taken back.
+ * safelight kit: creates, lists and revokes kits (write-only key files), and marks a revoked kit's
+ * roll as trusted.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight letter: a joint letter is made, and its names are counted (letter_names.c).
+ * safelight letter: creates a joint letter. letter_names.c counts and reviews the names of the
+ * people who signed it.
  */
 #include "base/say.h"
 #include "cli/letter.h"

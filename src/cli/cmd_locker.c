@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight locker: which there are and which are open here; grant one, close one.
+ * safelight locker: lists the lockers and whether each is unlocked here, grants one to a person, or
+ * locks one.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

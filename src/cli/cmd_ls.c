@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight ls: what is in the vault. Lines go out as they come, however many there are.
+ * safelight ls: lists a production's lockers, rolls and files. The output is streamed, so it can be
+ * of any length.
  */
 #include <stdlib.h>
 #include <string.h>

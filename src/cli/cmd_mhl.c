@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight mhl: a disk of footage held against the lists of hashes on it; for anyone, no
- * production needed.
+ * safelight mhl: verifies a folder of footage against the checksum manifests (MHL) in it. It needs
+ * no production.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight mount: what this home may read as files, until somebody has seen enough.
+ * safelight mount: shows the footage that this home can read as a read-only file system, until it
+ * is stopped.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight offload: a card into the vault, and the verdict on whether it may be formatted.
+ * safelight offload: backs up cards to the production's keepers, and prints the verdict on whether
+ * each is safe to format.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight open: ask the trustees to open a locker, or collect what they answered.
+ * safelight open: asks the trustees to unlock a locker, or collects their answers.
  */
 #include <fcntl.h>
 #include <safelight/plugged.h>

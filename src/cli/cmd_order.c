@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight order: what the trustees order when a maker or a trustee is lost or taken.
+ * safelight order: motions by which the trustees replace the administrator or themselves, when
+ * someone is lost or arrested.
  */
 #include <limits.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight passphrase: a new one for everything that this home keeps, or for a kit.
+ * safelight passphrase: changes the passphrase of all keys in this home, or of one kit.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight person: somebody who works on the film. See people.c.
+ * safelight person: keys, invitations, revocation and recovery for members of a production. This
+ * file has the help page; people.c has the implementation.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record: what was done to people, told, read, sorted.
+ * safelight record: submits, lists, reviews, timestamps, exports and verifies testimonies.
  */
 #include <string.h>
 

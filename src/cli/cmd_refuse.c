@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight refuse: a trustee's no to a request. See answer.c.
+ * safelight refuse: a trustee refuses a request. answer.c has the implementation.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight rehearse: everything on this machine, on sample footage, with two raids.
+ * safelight rehearse: simulates a production and two raids on this machine, with sample footage.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight release: a film that its makers let go, and whose word a text is. Who was given either
- * needs neither home nor keeper.
+ * safelight release: releases or withdraws a film with the trustees' signatures, and verifies a
+ * signed film or text. Verifying needs no home and no keeper.
  */
 #include <string.h>
 

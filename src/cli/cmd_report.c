@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight report: what was on a card, for people, spreadsheets and programs.
+ * safelight report: fetches a roll's report on the contents of its card, as HTML, XLSX, CSV or
+ * JSON.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight requests: who asks a trustee for what, and why.
+ * safelight requests: lists the unlock requests, texts to sign and motions that are addressed to a
+ * trustee.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight restore: files out of the vault, and (in JSON; the library says it aloud) which
- * keepers lied or lacked something.
+ * safelight restore: restores files from the keepers. The JSON output also lists the keepers that
+ * lied or lacked data; for people, the library prints those warnings.
  */
 #include <string.h>
 

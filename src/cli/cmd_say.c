@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight say: a text that is signed, so that others know whose word it is.
+ * safelight say: signs a text, in the film-makers' name or in one person's, so that others can
+ * verify who it is from.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight scrub: copies without metadata, and what stays in them all the same.
+ * safelight scrub: copies media files without their metadata, and warns about what remains in the
+ * copies.
  */
 #include <safelight/scrub.h>
 #include <string.h>

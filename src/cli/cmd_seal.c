@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight seal: make an age file, in place of `age`.
+ * safelight encrypt (also named `seal`): writes an age file, as `age` does.
  */
 #include <string.h>
 #include <unistd.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight send: push what waits in the spool to its keepers.
+ * safelight send: sends the objects waiting in the spool to their keepers, or copies them to a disk
+ * that is carried there.
  */
 #include <safelight/plugged.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight status: what is safe, what is not, and what it would survive.
+ * safelight status: reports on keepers, trustees, rolls and the journal: what is safe, what is not,
+ * and which losses the production would survive.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight trustee: somebody who holds a share and decides. See people.c.
+ * safelight trustee: keys, share and offline page for a trustee. This file has the help page;
+ * people.c has the implementation.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

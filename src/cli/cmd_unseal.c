@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight unseal: open an age file, in place of `age -d`.
+ * safelight decrypt (also named `unseal`): decrypts an age file, as `age -d` does.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight voice: the file by which others know whose word a text is.
+ * safelight voice: exports or imports the signers file (VOICE.txt), with which others verify signed
+ * texts.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight web: the window, for those who type nothing.
+ * safelight web: opens the window, the graphical interface for people who do not use a terminal.
  */
 #include <safelight/web.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Back with nothing: leaving a way back, and safelight person restore.
+ * Recovery after losing a machine: stores a recovery record at the keepers, and implements
+ * `safelight person restore`.
  */
 #include <string.h>
 

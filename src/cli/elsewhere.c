@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Homes and kits that are plugged in: which one is meant. See elsewhere.h.
+ * Lists the homes and kits on connected disks, and asks the user which one to use.
  */
 #include "cli/elsewhere.h"
 

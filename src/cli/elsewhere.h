@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a command works with where this machine has none of it, and a disk that is plugged in has.
+ * Finds a home or a kit on a connected disk when this machine has none of its own.
  */
 #pragma once
 
@@ -8,10 +8,12 @@
 
 #include "cli/question.h"
 
-/* `verb` found no production here: run it again with a home that is plugged in, once somebody said
- * so; where nobody can be asked, say the command. Else *err stays as it is. */
+/* Called after `verb` found no production here. If a home is on a connected disk and the user
+ * agrees, runs `verb` again with that home. If nobody can be asked, the error shows the command to
+ * run. Otherwise *err is unchanged. */
 sl_rc sl_cli_elsewhere(struct sl_cli *c, const struct sl_cli_verb *verb, struct sl_err *err);
 
-/* What an offload of `card` writes with: as sl_kit_find(), and of several kits one is asked for. */
+/* Finds the kit for offloading `card`, as sl_kit_find() does, but asks the user to choose if there
+ * are several. */
 sl_rc sl_cli_find_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
                       struct sl_err *err);

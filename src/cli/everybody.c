@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who has what: `person list` shows people, `kit list` kits.
+ * Prints the members (`person list`) or the kits (`kit list`) of a production, with their lockers
+ * and keepers.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An offload without words: all cards that are in, what they are written with, and a name for the
- * roll of each. One question a card.
+ * Interactive `offload` without arguments: finds all connected cards and the kit, and asks one
+ * question per card, for the name of its roll.
  */
 #include "cli/find_card.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Invitations as init and invite show them, and the quorum in one sentence as init and status do.
+ * Prints invitations and their verification codes for `init` and `invite`, and the one-sentence
+ * description of the quorum for `init` and `status`.
  */
 #include <stdio.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What keepers did: status names whoever lied or lacks something, --json of restore too.
+ * Reports keepers that were unreachable, lied or lacked data, as warnings and as JSON, for commands
+ * such as `status` and `restore`.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

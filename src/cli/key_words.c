@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight person words: 24 words that are a person, shown to be written by hand, and asked for to
- * see whether the paper is right.
+ * safelight person words: shows the 24-word recovery phrase to be written down by hand, or asks for
+ * it to check the written copy.
  */
 #include "cli/key_words.h"
 

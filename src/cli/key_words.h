@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What `person` does with the 24 words that are somebody.
+ * The parts of `person` that handle the 24-word recovery phrase and the recovery record.
  */
 #pragma once
 
@@ -8,22 +8,22 @@
 
 #include "cli/cli.h"
 
-struct sl_cli_typed_words { /* what the options say of them */
+struct sl_cli_typed_words { /* options about the recovery phrase */
     bool test, way_back;
-    int fd; /* -1: the terminal is asked */
+    int fd; /* -1: ask at the terminal */
     const char *card;
 };
 
-/* Leave a way back where `wanted`; else, where `asks` and somebody sits there, ask whether. The
- * production is c->at's. */
+/* Stores a recovery record for the production in c->at if `wanted`. Otherwise, if `asks` and there
+ * is a terminal, asks the user whether to store one. */
 sl_rc sl_cli_way_back(struct sl_cli *c, bool wanted, bool asks, struct sl_json_pen *pen,
                       struct sl_err *err);
-/* Back with nothing: a film, and who is back. */
+/* Implements `person restore`, and prints each recovered production and the user's role in it. */
 sl_rc sl_cli_come_back(struct sl_cli *c, const struct sl_back *job, struct sl_json_pen *pen,
                        struct sl_err *err);
 void sl_cli_come_back_film(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_accepted *a);
 
-/* The words of this home's person, and how to write them down. */
+/* Prints this home's recovery phrase, with advice on writing it down. */
 sl_rc sl_cli_show_key_words(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err);
 sl_rc sl_cli_key_words(struct sl_cli *c, const struct sl_cli_typed_words *t,
                        struct sl_json_pen *pen, struct sl_err *err);

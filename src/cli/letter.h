@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the two files of `safelight letter` share.
+ * Declarations shared by cmd_letter.c and letter_names.c, which implement `safelight letter`.
  */
 #pragma once
 
@@ -8,7 +8,7 @@
 
 #include "cli/cmd.h"
 
-struct sl_cli_names { /* the words of `letter names` */
+struct sl_cli_names { /* the arguments of `letter names` */
     struct sl_joint_names job;
     const char *voice;
     bool list;

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight letter names: anybody counts; who publishes sees each name, says what the person
- * answered, and gets the list. A name is shown only where that was asked for.
+ * safelight letter names: anyone can count the encrypted names for a joint letter. The publisher
+ * decrypts them, records each person's confirmation, and writes the list. Names are shown only on
+ * request.
  */
 #include <string.h>
 #include <strings.h>

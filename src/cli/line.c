@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Columns and pieces of a line. See line.h.
+ * Measures the display width of UTF-8 text, and builds a terminal line of limited width from text,
+ * names and bars.
  */
 #include "cli/line.h"
 

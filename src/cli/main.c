@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The command `safelight`: one line of words becomes one call of the public face. Prepares the
- * process (language, signals, descriptors), finds the verb, runs it, says how it went.
+ * Entry point of `safelight`: turns a command line into a call of the public API. Sets up the
+ * process (language, signals, file descriptors), finds the command, runs it and reports the
+ * outcome.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A word that was typed nearly right: which one was meant?
+ * Suggests the closest known name for a mistyped command or subcommand.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What `init`, `kit` and `status` say while the film would be lost with the home that they use.
+ * The warning that `init`, `kit` and `status` print while the home in use is the only key to the
+ * film.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

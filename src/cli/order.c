@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The last line of a run that speaks of cards. Whoever reads nothing else must not be misled by
- * what happens to stand there: so main gives it, after everything, and no verb prints it.
+ * Prints the verdict, the last line of any run that concerns cards. A user may read only that line,
+ * so nothing else may end up there: main() prints it after all other output, and no command prints
+ * it itself.
  */
 #include <stdio.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Standard output and standard error. See out.h. Both are written through the seam, so a full
- * disk behind standard output is noticed and told by the exit code.
+ * Buffered standard output, the JSON result object, and exit codes. Output goes through the OS
+ * abstraction, so a full disk behind standard output is detected and reflected in the exit code.
  */
 #include "cli/out.h"
 

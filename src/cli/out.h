@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Everything the command says: results to standard output, talk and progress to standard error,
- * one JSON object for machines. The only place of the program that writes to either.
+ * All output of the program: results on standard output, messages and progress on standard error,
+ * and one JSON object with --json. No other part of the program writes to either stream.
  */
 #pragma once
 
@@ -14,7 +14,8 @@
 #include "cli/bar.h"
 #include "json/json.h"
 
-#define SL_CLI_FURTHER 2u /* columns: so that the next line is not taken for another message */
+/* indent of a wrapped line, so that it does not look like a new message */
+#define SL_CLI_FURTHER 2u
 
 enum sl_cli_progress {
     SL_CLI_PROGRESS_AUTO,
@@ -25,115 +26,121 @@ enum sl_cli_progress {
 
 struct sl_cli_out {
     const struct sl_os *os;
-    bool json;  /* --json: results are one object, and sentences are not printed */
-    bool taken; /* standard output is a file of the verb's; sentences go to standard error */
+    bool json;  /* --json: one JSON object, and no text for people */
+    bool taken; /* stdout carries a file; text goes to stderr */
     bool quiet, verbose;
-    bool colours;  /* terminals may be sent them */
-    bool bold;     /* standard error is such a terminal */
+    bool colours;  /* colour codes may be sent to terminals */
+    bool bold;     /* stderr is a terminal that accepts colours */
     bool terminal; /* standard error is a terminal */
-    bool seen;     /* standard output is one */
-    bool dumb;     /* ... that cannot go back to an earlier line */
-    bool screen;   /* both are: whoever looks at it reads both */
+    bool seen;     /* standard output is a terminal */
+    bool dumb;     /* the terminal cannot move the cursor up */
+    bool screen;   /* both are terminals, so the user sees both */
     enum sl_cli_progress progress;
-    unsigned columns, rows; /* of that terminal, now */
+    unsigned columns, rows; /* current size of the terminal */
     struct sl_cli_bar bar;
     enum sl_cli_drawn { SL_CLI_DRAWN_NONE, SL_CLI_DRAWN_LINE, SL_CLI_DRAWN_PANEL } drawn;
-    unsigned drawn_columns; /* of the line that stands there */
-    uint64_t line_ns;       /* when the next plain line is due; 0: none was thought of */
-    struct sl_buf waiting;  /* for standard output */
+    unsigned drawn_columns; /* width of the progress line on screen */
+    uint64_t line_ns;       /* when the next plain line is due; 0: not set */
+    struct sl_buf waiting;  /* buffered standard output */
     struct sl_json_pen pen;
     struct sl_err pen_err;
-    bool begun;             /* the pen's object is open */
-    struct sl_err broken;   /* the first failure to write to standard output; rc 0: none */
-    char verdict[512];      /* that was printed last */
-    struct sl_buf warned;   /* every warning of this run, a NUL behind each */
-    bool ordering;          /* this run speaks of cards: its last line is the order */
-    bool order_is_optional; /* nobody asked whether to format: a failure prints no verdict */
+    bool begun;             /* the JSON object is open */
+    struct sl_err broken;   /* first error writing to stdout; rc 0: none */
+    char verdict[512];      /* the last verdict printed */
+    struct sl_buf warned;   /* this run's warnings, each NUL-terminated */
+    bool ordering;          /* this run concerns cards, and ends with a verdict */
+    bool order_is_optional; /* no verdict was requested: omit it on failure */
     struct sl_order order;
-    bool stands; /* the order holds though the run fails: for something else that was wanted */
+    bool stands; /* the verdict is valid although another step of the run failed */
 };
 
-/* A fresh one. `colour` is false where NO_COLOR is set. */
+/* Initialises *o. `colour` is false if NO_COLOR is set. */
 void sl_cli_out_init(struct sl_cli_out *o, const struct sl_os *os, bool colour);
 void sl_cli_out_clear(struct sl_cli_out *o);
-/* Look again how large the terminal is. */
+/* Reads the terminal's size again. */
 void sl_cli_measure(struct sl_cli_out *o);
 
 /* ---- results ---- */
 
-/* One piece of text for people; nothing with --json. Names in it are already plain. */
+/* Prints text for people; prints nothing with --json. Names in it must already be escaped. */
 void sl_cli_print(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
-/* The same of whole sentences, none of them a row of a table: at a terminal as sl_cli_wrap() breaks
+/* Like sl_cli_print(), for sentences and not for table rows: at a terminal, sl_cli_wrap() wraps
  * them. */
 void sl_cli_sentence(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
-/* Note that this verdict has just been printed. */
+/* Records that this verdict has just been printed. */
 void sl_cli_printed(struct sl_cli_out *o, const char *verdict);
-/* `out` is "-": the verb writes a file to standard output. SL_E_USAGE with --json, which wants it
- * for itself. Nothing for any other `out`, NULL too. */
+/* If `out` is "-", reserves standard output for the file that the command writes. That is
+ * SL_E_USAGE with --json, which needs standard output itself. Does nothing for any other `out`,
+ * including NULL. */
 sl_rc sl_cli_take_stdout(struct sl_cli_out *o, const char *out, struct sl_err *err);
-/* Bytes as they are. */
+/* Writes bytes unchanged to standard output. */
 void sl_cli_raw(struct sl_cli_out *o, struct sl_view bytes);
-/* Write what waits. SL_E_SYSTEM once standard output has failed; */
+/* Writes the buffered output. Returns SL_E_SYSTEM once standard output has failed. */
 sl_rc sl_cli_flush(struct sl_cli_out *o, struct sl_err *err);
 
-/* Write what waits if that is much, between two items of a list: SL_E_SYSTEM once standard output
- * has failed (a reader who left, a full disk: no use going on), or what the pen says. */
+/* Writes the buffered output if there is a lot; call it between the items of a list. Returns
+ * SL_E_SYSTEM once standard output has failed (a closed pipe or a full disk, so there is no point
+ * in continuing), or the JSON writer's error. */
 sl_rc sl_cli_drain(struct sl_cli_out *o, struct sl_err *err);
 
-/* The pen for this verb's object, open and with "verb" in it. Without --json it writes nothing. */
+/* Returns the JSON writer for this command's object, which is open and has the field "verb".
+ * Without --json the writer discards everything. */
 struct sl_json_pen *sl_cli_pen(struct sl_cli_out *o, const char *verb);
-/* The same, with "what" in it: which of the verb's ways was taken. Once a run. */
+/* Like sl_cli_pen(), and adds the field "what" with the subcommand. Call it once per run. */
 struct sl_json_pen *sl_cli_pen_what(struct sl_cli_out *o, const char *verb, const char *what);
-/* A sentence as a field: cut at a whole character where it had been cut within one. */
+/* Writes a message as a JSON field. If it was truncated inside a UTF-8 character, that character is
+ * dropped. */
 void sl_cli_pen_say(struct sl_json_pen *p, const char *key, const char *sentence);
-/* A name that may be any bytes, as sl_json_name() writes it; NULL: there is none. */
+/* Writes a name of arbitrary bytes, as sl_json_name() does. Writes nothing for NULL. */
 void sl_cli_pen_name(struct sl_json_pen *p, const char *key, const char *key64, const char *name);
-/* Close the object with "exit" and, where rc is not SL_OK, "error". */
+/* Adds "exit" and, if rc is not SL_OK, "error", and closes the JSON object. */
 void sl_cli_pen_close(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err);
 
-/* ---- talk ---- */
+/* ---- messages on standard error ---- */
 
-/* Bytes, whether somebody can read them or not. */
+/* Writes bytes to standard error, and ignores failure. */
 void sl_cli_to_stderr(struct sl_cli_out *o, const char *text, size_t len);
-/* One piece of text that a person needs before they answer: to standard error, always. */
+/* Prints text that the user needs before answering a question. It always goes to standard error. */
 void sl_cli_tell(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
 void sl_cli_say(struct sl_cli_out *o, enum sl_level level, const char *text);
 void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
 void sl_cli_say_error(struct sl_cli_out *o, const struct sl_err *err);
-/* What went wrong with the whole run. A verdict that is not "safe" is a result and an error: a
- * script that takes results finds it on standard output, a log of errors on standard error. Whoever
- * has both before them on one screen has just read it, and is not told twice. */
+/* Prints the error that ended the run. A verdict other than "safe" is both a result and an error:
+ * scripts find it on standard output, and error logs on standard error. If both streams go to the
+ * same screen, it is not printed twice. */
 void sl_cli_say_outcome(struct sl_cli_out *o, const struct sl_err *err);
 void sl_cli_say_progress(struct sl_cli_out *o, const struct sl_progress *p);
-/* Take line or panel off the screen; more talk may follow. */
+/* Erases the progress line or panel, so that other messages can follow. */
 void sl_cli_bar_off(struct sl_cli_out *o);
 
 /* ---- the outcome ---- */
 
-int sl_cli_exit_code(sl_rc rc);         /* safelight(1) lists them */
-const char *sl_cli_code_word(sl_rc rc); /* "ok", "usage", ...: for machines, never translated */
-/* Have ready what is said when somebody asks to stop; `off` takes away what is drawn. */
+int sl_cli_exit_code(sl_rc rc);         /* listed in safelight(1) */
+const char *sl_cli_code_word(sl_rc rc); /* "ok", "usage", ...: for JSON, never translated */
+/* Prepares the text that signal handlers print when the user asks to stop. `off` is the sequence
+ * that erases the progress display. */
 void sl_cli_ready_to_stop(struct sl_cli_out *o, const char *off);
 
-/* ---- the order ---- */
+/* ---- the verdict ---- */
 
-/* From here on the run speaks of these cards, and so does its last line, whatever comes: an error,
- * a signal. Said again when more is known; {0} where no card is known yet. */
+/* Sets the cards that this run concerns. From here on, its last line is their verdict, even after
+ * an error or a signal. Call it again when more is known; pass {0} if no card is known yet. */
 void sl_cli_order(struct sl_cli_out *o, const struct sl_order *cards);
-/* The last line, after the error if there is one. It goes to standard output; where that is a file
- * of the verb's or cannot be written, to standard error. Nothing with --json. Returns rc, or
- * SL_E_SYSTEM where only this could not be written. */
+/* Prints the verdict as the last line, after the error if there is one. It goes to standard output,
+ * or to standard error if standard output carries a file or cannot be written. Prints nothing with
+ * --json. Returns rc, or SL_E_SYSTEM if writing this line was the only failure. */
 sl_rc sl_cli_order_give(struct sl_cli_out *o, sl_rc rc);
-/* The order as one line for standard output or standard error, without its end. At a terminal that
- * is not dumb it has weight and colour, unless NO_COLOR is set, and a sign for whoever sees none.
- * It begins with its words all the same. */
+/* The verdict as one line for standard output or standard error, without a newline. On a terminal
+ * that is not dumb, it is bold and coloured (unless NO_COLOR is set), and ends with a symbol for
+ * readers who cannot see colour. It always begins with the verdict's text. */
 struct sl_cli_order_shown {
     char text[sizeof(struct sl_order_line) + 32];
 };
 struct sl_cli_order_shown sl_cli_order_shown(const struct sl_cli_out *o, bool ended_well,
                                              bool to_stderr);
-/* What stands above it: the margin, and what one raid would take. */
+/* Prints the lines above the verdict: how many keepers may be lost, and what one raid would
+ * take. */
 void sl_cli_print_margin(struct sl_cli_out *o, const struct sl_verdict *v);
-/* That, beneath its remarks and reasons; and all of it for machines. */
+/* Prints the remarks and reasons, followed by those lines; or writes the whole verdict as JSON. */
 void sl_cli_print_verdict(struct sl_cli_out *o, const struct sl_verdict *v);
 void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The few lines. See panel.h.
+ * Formats the multi-line progress display: one line overall, one for each stage, and one for each
+ * keeper.
  */
 #include "cli/panel.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What "trustee" and "person" share: one verb with two names, but that only a trustee holds a share
- * and can have it verified, and only a person can be taken back.
+ * Implements the commands `trustee` and `person`, which share `new`, `accept` and `show`. Only a
+ * trustee holds a share and can verify it, and only a person can be revoked.
  */
 #include <safelight/page.h>
 #include <safelight/plugged.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The questions of init. See plan.h. Each choice is told with its cost before it is asked for.
+ * The questions of an interactive `init`: trustees, disks, names, and how many disks may be lost.
+ * The cost of each choice is explained before its question.
  */
 #include "cli/plan.h"
 

@@ -1,34 +1,35 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A founding without words: the disks that are plugged in, asked for one by one, become the words
- * that init would have been given. Nothing is written here but a test file after the last yes.
+ * Interactive `init`: asks what each connected disk is for, and builds the arguments that `init`
+ * would otherwise be given. It writes nothing except a test file, after the final confirmation.
  */
 #pragma once
 
 #include "cli/question.h"
 
-#define SL_CLI_PLAN_DISKS 9u /* that are offered; more are named by words */
+#define SL_CLI_PLAN_DISKS 9u /* offered at most; more need arguments */
 
 struct sl_cli_plan {
-    struct sl_init job; /* borrows from all below */
+    struct sl_init job; /* points into the members below */
     char production[SL_CLI_TYPED];
     char home[SL_PATH_MAX + 1u];   /* on the stick that is carried away; "": the home stays here */
-    char kit[SL_PATH_MAX + 1u];    /* what stays here then */
-    char second[SL_PATH_MAX + 1u]; /* the disk of its copy; "": one that is put in later */
+    char kit[SL_PATH_MAX + 1u];    /* the kit that stays here in that case */
+    char second[SL_PATH_MAX + 1u]; /* the disk for the home's copy; "": plugged in later */
     char keepers[SL_CLI_PLAN_DISKS][SL_PATH_MAX + 2u * SL_ALIAS_MAX + 16u];
     char trustees[SL_TRUSTEES_MAX][SL_CLI_TYPED];
     const char *keeper_at[SL_CLI_PLAN_DISKS], *trustee_at[SL_TRUSTEES_MAX];
 };
 
-/* Ask until the last yes, then test that each keeper's disk can store footage. SL_E_CANCELLED: the
- * yes was not given; SL_E_MISSING: too few disks. */
+/* Asks all questions up to the final confirmation, then tests that each keeper's disk can store
+ * footage. Returns SL_E_CANCELLED if the user did not confirm, and SL_E_MISSING if there are too
+ * few disks. */
 sl_rc sl_cli_plan(struct sl_cli *c, struct sl_cli_plan *ret, struct sl_err *err);
 
-/* List the disks that are plugged in but not mounted, each with the likely reason. */
+/* Lists the disks that are plugged in but not mounted, each with the likely reason. */
 sl_rc sl_cli_explain_unmounted(struct sl_cli *c, struct sl_err *err);
 
-/* SL_OK where a file can be written in that folder; nothing is left there. */
+/* Returns SL_OK if a file can be written in `folder`. Leaves nothing there. */
 sl_rc sl_cli_may_write(const struct sl_os *os, const char *folder, struct sl_err *err);
 
-/* The commands that make the kit of a plan whose home is carried away, each in a line. */
+/* Prints the commands, one per line, that make the kit for a plan whose home is carried away. */
 void sl_cli_plan_tell_kit(struct sl_cli *c, const struct sl_cli_plan *plan);

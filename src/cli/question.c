@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Questions at a terminal. See question.h.
+ * Asks questions at a terminal, repeats them until the answer is valid, and parses typed numbers.
  */
 #include "cli/question.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is left of a production now, what the next loss would take, and the commands that help: for
- * `status`, which is what people ask after a raid.
+ * The part of `status` that people need after a raid: how many keepers are left, what the next loss
+ * would take, and which commands help.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The ways of `safelight record`, one file each. cmd_record.c reads the words.
+ * Declarations for the subcommands of `safelight record`, which have one file each. cmd_record.c
+ * parses the arguments.
  */
 #pragma once
 
 #include "cli/cmd.h"
 
-struct sl_cli_record { /* its words; NULL where they were not said */
+struct sl_cli_record { /* its options; NULL if not given */
     const char *to, *about, *out, *reader, *date, *until, *act, *who, *summary, *heard, *may;
     const char *roots;  /* verify */
     const char *locker; /* page */
@@ -14,21 +15,22 @@ struct sl_cli_record { /* its words; NULL where they were not said */
     bool incomplete;    /* export */
 };
 
-/* A text with all that is known of it: for people, and as fields of an open object. */
+/* Describes a testimony with all that is known about it: as text, or as fields of an open JSON
+ * object. */
 void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line, bool whole);
 void sl_cli_record_json(struct sl_json_pen *p, const struct sl_record_line *line);
 
-/* A folder whose files live in memory alone, on nearly every Linux. */
+/* Returns a folder that is kept only in memory on nearly every Linux system. */
 const char *sl_cli_record_memory(void);
 
-/* What is to be told: the files that were named, or what is typed. */
+/* Submits testimony from the named files, or from what the user types. */
 sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct sl_err *err);
-/* The page by which somebody tells: record_page.c. */
+/* Writes the page on which a witness writes a testimony (record_page.c). */
 sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
                              const struct sl_cli_record *w, struct sl_err *err);
-/* Check an export: record_verify.c. */
+/* Verifies an export (record_verify.c). */
 sl_rc sl_cli_record_verify(struct sl_cli *c, struct sl_json_pen *pen, const struct sl_cli_record *w,
                            struct sl_err *err);
-/* Take what the words say; where they say nothing, ask. */
+/* Reviews a testimony: applies the options, or asks questions if none were given. */
 sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const char *id,
                          struct sl_err *err);

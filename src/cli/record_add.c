@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record add: whoever types is told what not to write, and what is left on this machine.
+ * safelight record add: submits testimony. Warns the witness what not to write, and which traces
+ * remain on this machine.
  */
 #include <stdlib.h>
 #include <string.h>

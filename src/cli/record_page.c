@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record page: tell.html for who has no Linux, and a locker that hears them.
+ * safelight record page: writes tell.html, on which a witness without Linux encrypts a testimony to
+ * a locker.
  */
 #include <safelight/page.h>
 

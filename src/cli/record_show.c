@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One text of the record: for people, and for machines.
+ * Prints one testimony, as text for people or as JSON.
  */
 #include <string.h>
 #include <time.h>

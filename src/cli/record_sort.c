@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record sort: what words say, or answers to a few questions. Each proposes what is known
- * already, and "?" is an answer to all of them.
+ * safelight record sort: reviews a testimony, from options or by asking a few questions. Each
+ * question suggests the current value, and accepts "?" for unknown.
  */
 #include <stdio.h>
 #include <stdlib.h>

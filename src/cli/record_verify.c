@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record verify: prints what was found in an export, in the same lines as check.sh.
+ * safelight record verify: verifies an export, and prints the findings in the same lines as
+ * check.sh.
  */
 #include <stdlib.h>
 

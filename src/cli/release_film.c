@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A film's folder, as `release make` and `release check` speak of it.
+ * The `release` subcommands for a film's folder (make, check, withdraw and object): their questions
+ * and their output.
  */
 #include <safelight/plugged.h>
 #include <stdlib.h>

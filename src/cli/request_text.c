@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A request in plain words, as requests lists it and approve shows it before it asks. Who asks
- * wrote the reason: every character that a terminal would act on is escaped.
+ * Describes an unlock request, as `requests` lists it and `approve` shows it before asking. The
+ * requester wrote the reason, so all control characters in it are escaped.
  */
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Signals, and what their handlers write. See signals.h. Each text stands twice: the one that
- * handlers read is not the one that is written next. All of it is atomic, for a handler runs in the
- * middle of anything.
+ * Signal handlers, and the prepared lines that they print. Each line is double-buffered: handlers
+ * read one copy while the other is written. All access is atomic, because a handler can interrupt
+ * anything.
  */
 #include "cli/signals.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a signal does: the first SIGINT, SIGTERM or SIGHUP asks to stop, a second one of its kind
- * ends the program at once, with a last line; SIGUSR1 is answered with one line about where it is;
- * SIGTSTP takes the panel off the screen before the program pauses. A handler may only write what
- * is ready: lines are put here beforehand.
+ * Signal handling. The first SIGINT, SIGTERM or SIGHUP requests a stop; a second of the same kind
+ * ends the program at once, after a last line. SIGUSR1 prints one line of progress. SIGTSTP erases
+ * the panel before the program pauses. A handler can only write prepared text, so the lines are
+ * stored here in advance.
  */
 #pragma once
 
@@ -13,17 +13,20 @@
 #include "base/say.h"
 
 enum sl_cli_ready {
-    SL_CLI_READY_WHERE,    /* the answer to SIGUSR1 */
-    SL_CLI_READY_STOPPING, /* said when the first signal asks to stop; "" says nothing */
-    SL_CLI_READY_LAST,     /* said when a second one ends the program */
+    SL_CLI_READY_WHERE,    /* the reply to SIGUSR1 */
+    SL_CLI_READY_STOPPING, /* printed on the first stop signal; "": nothing */
+    SL_CLI_READY_LAST,     /* printed when a second signal ends the program */
     SL_CLI_READY_PAUSE,    /* written before a pause */
     SL_CLI_READY_COUNT
 };
 
-/* Catch them from now on. `sl` and `os` outlive the process's last signal. */
+/* Installs the signal handlers. `sl` and `os` must outlive the last signal that the process
+ * receives. */
 void sl_cli_signals(struct sl *sl, const struct sl_os *os);
-/* Have a line ready, cut at SL_CLI_READY_BYTES; from one thread at a time. */
+/* Stores a line for the handlers, truncated to SL_CLI_READY_BYTES. Call it from one thread at a
+ * time. */
 #define SL_CLI_READY_BYTES 1152u
 void sl_cli_ready(enum sl_cli_ready what, struct sl_view text);
-/* Somebody asked to stop: nothing is drawn any more, so that a second signal leaves no trace. */
+/* Returns whether a stop was requested. Nothing is drawn after that, so that a second signal leaves
+ * no progress display behind. */
 bool sl_cli_is_stopping(void);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Standard error: messages, errors, questions and the line that moves. See out.h.
+ * Output on standard error: messages, errors, the text of questions, and the progress display.
  */
 #include <stdarg.h>
 #include <stdio.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A text that is to be signed, as requests lists it and approve shows it before it asks: whole,
- * with a mark before each line, so that no line of it can be taken for one of ours.
+ * Describes a text that is to be signed, as `requests` lists it and `approve` shows it before
+ * asking. The text is shown in full, with a mark before each line, so that none of its lines can be
+ * mistaken for the program's own output.
  */
 #include <stdarg.h>
 #include <stdio.h>

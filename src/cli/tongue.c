@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The language of a run. gettext translates under a locale of a language, and a bare Debian has
- * none but C.UTF-8 and C. Whoever names a language has it there as well. C means the sentences of
- * the source, and so does --json: programs read them.
+ * Selects the language of a run. gettext translates only under a language's locale, and a minimal
+ * Debian has only C.UTF-8 and C, so a requested language is made to work there too. The C locale
+ * and --json give the English source messages, because programs read them.
  */
 #include <fcntl.h>
 #include <stdio.h>

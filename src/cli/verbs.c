@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The table of verbs, and who types each. What is not here does not exist.
+ * The table of all commands, each with its group in `safelight help`.
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What `safelight entry verify` found, for people and for machines.
+ * Prints the result of `safelight entry verify`, as text for people or as JSON.
  */
 #include "base/say.h"
 #include "cli/cmd.h"

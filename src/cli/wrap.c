@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lines broken between words. See wrap.h.
+ * Wraps lines between words for a terminal, without splitting quoted names, commands or
+ * right-to-left text.
  */
 #include "cli/wrap.h"
 

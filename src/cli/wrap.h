@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sentences for a terminal that has no room for them in one line: broken between words, and never
- * within what a person copies. Pure.
+ * Wraps messages to the width of a terminal. Lines break between words, and never inside text that
+ * a user would copy. It does no I/O.
  */
 #pragma once
 
 #include "base/bytes.h"
 
 struct sl_cli_wrap {
-    unsigned columns; /* of the terminal; 0: there is none, and every line stays as it is */
-    unsigned further; /* how much deeper a line goes on than it began */
+    unsigned columns; /* terminal width; 0: no terminal, do not wrap */
+    unsigned further; /* extra indent of continuation lines */
 };
 
-/* Append `text`, of any number of lines, to *out. Names in quotes and commands are kept whole,
- * however long: the terminal breaks them, and still copies them as one. So is every line that is
- * written from right to left, since terminals do not agree in how they turn its pieces. */
+/* Appends `text`, which may have any number of lines, to *out. Quoted names and commands are never
+ * split, however long: the terminal wraps them, and still copies them as one. Lines with
+ * right-to-left text are not split either, because terminals differ in how they reorder the
+ * pieces. */
 sl_rc sl_cli_wrap(const char *text, const struct sl_cli_wrap *to, struct sl_buf *out,
                   struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A person's own yes: the whole word before something that cannot be undone, its first letter
- * where nothing is lost by it.
+ * Reads a user's confirmation. An irreversible action needs the full word "yes"; where nothing can
+ * be lost, its first letter is enough.
  */
 #include <errno.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which library seals. See aead.h.
+ * ChaCha20-Poly1305 front end. Chooses between OpenSSL and libgcrypt, and uses libsodium for single
+ * short messages.
  */
 #include "crypto/aead.h"
 

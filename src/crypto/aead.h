@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * ChaCha20-Poly1305 (RFC 8439): one context per worker, keyed once and used for many
- * chunks. Serves the payload of age files and the tags of shards.
+ * ChaCha20-Poly1305 (RFC 8439). Each worker has one context, which is keyed once and reused for
+ * many chunks. Used for the payload of age files and for the tags of shards.
  */
 #pragma once
 
@@ -14,26 +14,27 @@
 
 struct sl_aead;
 
-/* The caller owns *ret. SL_E_SYSTEM when memory runs out. */
+/* Creates a context. The caller owns *ret. Returns SL_E_SYSTEM if out of memory. */
 sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err);
-/* The same, for many messages of 64 KiB without associated data: some processors do these faster by
- * another library. */
+/* Like sl_aead_new(), optimised for many 64 KiB messages without associated data. On some
+ * processors a different library is faster for these. */
 sl_rc sl_aead_new_for_chunks(struct sl_aead **ret, struct sl_err *err);
 void sl_aead_key(struct sl_aead *a, const uint8_t key[SL_AEAD_KEY_BYTES]);
 void sl_aead_free(struct sl_aead *a); /* wipes its copy of the key */
 SL_OWNED(aead)
 
-/* Seal `len` bytes from `in` to `out` (may be the same place), 16 bytes of tag to `tag`. */
+/* Encrypts `len` bytes from `in` to `out`, which may be the same, and writes the 16-byte tag to
+ * `tag`. */
 void sl_aead_seal(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
                   const uint8_t *in, size_t len, uint8_t *out, uint8_t tag[SL_AEAD_TAG_BYTES]);
-/* Open `len` bytes (without the tag). False, and `out` zeroed, if the tag is not right. `more`
- * is associated data, may be empty. */
+/* Decrypts `len` bytes, not counting the tag. If the tag is wrong, zeroes `out` and returns false.
+ * `more` is the associated data and may be empty. */
 bool sl_aead_open(struct sl_aead *a, const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view more,
                   const uint8_t *in, size_t len, const uint8_t tag[SL_AEAD_TAG_BYTES],
                   uint8_t *out);
 
-/* The same for one short message, without associated data. No context is made, which takes longer
- * than to seal a thousand bytes. Any thread may call them. */
+/* One-shot variants for a short message without associated data. They avoid creating a context,
+ * which takes longer than encrypting a thousand bytes. They are thread-safe. */
 void sl_aead_seal_one(const uint8_t key[SL_AEAD_KEY_BYTES],
                       const uint8_t nonce[SL_AEAD_NONCE_BYTES], struct sl_view in, uint8_t *out,
                       uint8_t tag[SL_AEAD_TAG_BYTES]);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * ChaCha20-Poly1305 by libgcrypt. The context is keyed once; each message sets only its nonce.
+ * ChaCha20-Poly1305 using libgcrypt. The context is keyed once; each message sets only its nonce.
  */
 #include <gcrypt.h>
 

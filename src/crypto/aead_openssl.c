@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * ChaCha20-Poly1305 by OpenSSL. The context is keyed once; each message sets only its nonce,
- * which saves the key schedule and every allocation on the way of a 64 KiB chunk.
+ * ChaCha20-Poly1305 using OpenSSL. The context is keyed once and each message sets only its nonce,
+ * so a 64 KiB chunk needs no key setup and no allocation.
  */
 #include <openssl/evp.h>
 

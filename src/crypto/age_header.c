@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Headers sealed and opened: the file key is drawn, wrapped for each recipient, and pins the
- * whole header by its MAC; opening tries stanzas in their order until one fits.
+ * Creates and decrypts age headers. Encryption generates the file key, wraps it for each recipient,
+ * and authenticates the header with a MAC. Decryption tries the stanzas in order until one matches.
  */
 #include <assert.h>
 #include <stdio.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The two texts of an age key: "AGE-SECRET-KEY-1..." for who opens, "age1..." for whom to seal to.
+ * Creates age keys, and parses and formats their text forms: "AGE-SECRET-KEY-1..." for an identity
+ * (secret key) and "age1..." for a recipient (public key).
  */
 #include <assert.h>
 #include <sodium.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text of an age header taken apart: version line, stanzas, MAC line (C2SP age.md, "ABNF
- * definition of file header"). Strict: one header has one spelling, nothing is skipped over.
+ * Parses an age header into its version line, stanzas and MAC line (C2SP age.md, "ABNF definition
+ * of file header"). The parser is strict: each header has exactly one encoding, and nothing is
+ * skipped.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The payload of an age file: chunks of 64 KiB, each under its number and whether it is the last
- * (STREAM). Any chunk can be sealed or opened by itself, in any order.
+ * Encrypts and decrypts the payload of an age file in 64 KiB chunks (STREAM). Each chunk's nonce
+ * holds its index and a last-chunk flag, so chunks can be processed independently and in any order.
  */
 #include <assert.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Opening an age file that flows by: is it armored? then header, nonce, chunks. One chunk is
- * held back until it is known whether another byte follows.
+ * Streaming decryption of an age file: detects armor, then reads the header, the nonce and the
+ * chunks. One chunk is buffered until it is known whether more data follows.
  */
 #include <assert.h>
 #include <stdlib.h>

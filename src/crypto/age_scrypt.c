@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The scrypt recipient of age: one passphrase, alone in its header (C2SP age.md, "The scrypt
- * recipient type"). libsodium does the work: it has vector code where OpenSSL's is plain C, so
- * the same second buys more for a defender; the two agree byte for byte.
+ * The scrypt recipient of age: a passphrase, which must be the header's only recipient (C2SP
+ * age.md, "The scrypt recipient type"). It uses libsodium, whose vectorised scrypt does more work
+ * per second than OpenSSL's plain C. The two give identical output.
  */
 #include <assert.h>
 #include <sodium.h>

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * age files as they flow by, of any length, armored or not: bytes are pushed in as they come,
- * what is ready is appended to a buffer that the caller empties. No I/O. Serves seal and unseal;
- * packs, whose parts lie apart, use crypto/age.h.
+ * Streaming encryption and decryption of age files of any length, with or without armor. The caller
+ * pushes input as it arrives, and empties the buffer that output is appended to. This module does
+ * no I/O. It serves the commands `seal` and `unseal`; packs, whose header and payload are stored
+ * separately, use crypto/age.h.
  *
- * A call appends at most what it was given plus SL_AGE_STREAM_SLACK bytes (a writer with armor:
- * half as much again), so the buffer's limit follows from the size of the pieces.
+ * A call appends at most its input plus SL_AGE_STREAM_SLACK bytes (50% more for a writer with
+ * armor), so the buffer's limit follows from the size of the input pieces.
  */
 #pragma once
 
@@ -15,35 +16,38 @@
 
 #define SL_AGE_STREAM_SLACK (SL_AGE_HEADER_MAX + 2u * SL_AGE_SEALED_CHUNK)
 
-/* How a reader gets its key: `open` is called once with the whole header and answers as
- * sl_age_header_open() and sl_age_header_open_passphrase() do (it may ask the person). */
+/* Callback that gives a reader its file key. `open` is called once with the complete header, and
+ * returns the same results as sl_age_header_open() and sl_age_header_open_passphrase(). It may
+ * prompt the user. */
 struct sl_age_unlock {
     void *self;
     sl_rc (*open)(void *self, struct sl_view header, struct sl_age_key *key, struct sl_err *err);
 };
 
-/* The caller owns *ret. */
+/* A streaming decryptor. The caller owns *ret. */
 struct sl_age_reader;
 sl_rc sl_age_reader_new(const struct sl_age_unlock *unlock, struct sl_age_reader **ret,
                         struct sl_err *err);
-/* Push the next bytes of the file. Plaintext that was authenticated is appended to *out, also
- * when the call fails: everything up to the last good chunk is good, and nothing after it is
- * ever released. A failure is final. SL_E_BROKEN for anything damaged, else what `open` said. */
+/* Pushes the next bytes of the file. Authenticated plaintext is appended to *out even if the call
+ * fails: all output up to the last valid chunk is authentic, and nothing after it is ever released.
+ * A failure is permanent. Returns SL_E_BROKEN for damaged input, or the error that `open`
+ * returned. */
 sl_rc sl_age_reader_put(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
                         struct sl_err *err);
-/* The file ends here: SL_OK only now means that it was whole. */
+/* Signals the end of the file. Only SL_OK from this call shows that the file was complete. */
 sl_rc sl_age_reader_finish(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err);
 void sl_age_reader_free(struct sl_age_reader *r);
 SL_OWNED(age_reader)
 
-/* Begin a file with a header that was sealed before, whose file key is `key` (used here only). */
+/* A streaming encryptor. It starts from an existing header and its file key `key`, which it does
+ * not retain. */
 struct sl_age_writer;
 sl_rc sl_age_writer_new(struct sl_view header, const struct sl_age_key *key, bool armored,
                         struct sl_age_writer **ret, struct sl_err *err);
-/* Push plaintext; sealed bytes are appended to *out as chunks fill. */
+/* Pushes plaintext. Ciphertext is appended to *out as chunks fill. */
 sl_rc sl_age_writer_put(struct sl_age_writer *w, struct sl_view in, struct sl_buf *out,
                         struct sl_err *err);
-/* Seal the last chunk. Without it the file is one that every reader refuses. */
+/* Encrypts the last chunk. Without this call, every reader rejects the file. */
 sl_rc sl_age_writer_finish(struct sl_age_writer *w, struct sl_buf *out, struct sl_err *err);
 void sl_age_writer_free(struct sl_age_writer *w);
 SL_OWNED(age_writer)

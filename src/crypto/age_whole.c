@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whole age files in memory: entries, kits, homes. Longer ones go through crypto/age_stream.h.
+ * Encrypts and decrypts small age files in memory: entries, kits and homes. Larger files use
+ * crypto/age_stream.h.
  */
 #include <stdlib.h>
 

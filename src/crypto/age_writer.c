@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sealing an age file that flows by. A full chunk waits until another byte follows: only then it
- * is known not to be the last.
+ * Streaming encryption of an age file. A full chunk is buffered until another byte arrives, because
+ * only then is it known not to be the last.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The X25519 recipient of age: a share of our own for each stanza, the wrapping key from both
- * points and the shared secret (C2SP age.md, "The X25519 recipient type"). libsodium multiplies.
+ * The X25519 recipient of age (C2SP age.md, "The X25519 recipient type"). Each stanza has its own
+ * ephemeral share, and the wrapping key is derived from both public keys and the shared secret.
+ * libsodium does the scalar multiplication.
  */
 #include <sodium.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Armor, both ways. A reader takes lines one by one: white space, the begin line, lines of 64
- * columns, one that may be shorter, the end line, white space. Nothing else is forgiven, or one
- * file would have many texts.
+ * Encodes and decodes the ASCII armor of age files. The decoder accepts only this sequence: white
+ * space, the begin line, lines of 64 columns, one line that may be shorter, the end line, white
+ * space. Anything more lenient would give one file many encodings.
  */
 #include "crypto/armor.h"
 

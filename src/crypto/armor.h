@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Armor of age files: strict PEM (RFC 7468, C2SP age.md "ASCII armor"), label AGE ENCRYPTED FILE,
- * lines of 64 columns. Streaming both ways; no I/O.
+ * ASCII armor for age files: strict PEM (RFC 7468, C2SP age.md "ASCII armor") with the label AGE
+ * ENCRYPTED FILE and lines of 64 columns. Streams in both directions and does no I/O.
  */
 #pragma once
 
@@ -11,17 +11,18 @@
 #define SL_ARMOR_BEGIN "-----BEGIN AGE ENCRYPTED FILE-----"
 #define SL_ARMOR_END   "-----END AGE ENCRYPTED FILE-----"
 
-/* Whether a file that starts like this (white space skipped, as age) wants to be armored: it
- * begins with dashes; the reader then judges the line. Needs at most the first SL_ARMOR_PEEK
- * bytes. */
+/* sl_armor_begins() returns whether a file with this start looks armored: after white space, which
+ * age also skips, it begins with dashes. The reader validates the line later. At most the first
+ * SL_ARMOR_PEEK bytes are needed. */
 #define SL_ARMOR_PEEK      1200u
-#define SL_ARMOR_BLANK_MAX 1024u /* bytes of white space before, and after; more is refused */
+#define SL_ARMOR_BLANK_MAX 1024u /* maximum bytes of white space before the armor, and after it */
 bool sl_armor_begins(struct sl_view start);
-/* Whether `start` is too short to tell: only white space, or a piece of the begin line. */
+/* Returns whether `start` is too short to decide: it is only white space, or a prefix of the begin
+ * line. */
 bool sl_armor_undecided(struct sl_view start);
 
-/* Wrap: begin line first, base64 lines as bytes come, end line at finish. Appends to *out. Starts
- * zeroed; holds nothing to free. */
+/* Armor encoder. Appends to *out the begin line, then Base64 lines as bytes arrive, and the end
+ * line on finish. Initialise it to zero; it needs no freeing. */
 struct sl_armor_writer {
     uint8_t left[48];
     size_t left_count;
@@ -31,10 +32,11 @@ sl_rc sl_armor_write(struct sl_armor_writer *w, struct sl_view in, struct sl_buf
                      struct sl_err *err);
 sl_rc sl_armor_finish(struct sl_armor_writer *w, struct sl_buf *out, struct sl_err *err);
 
-/* Unwrap: feed the file in any pieces, then finish. Decoded bytes are appended to *out, at most
- * three quarters of what was fed plus one line; on failure what stood before the trouble is
- * there. Whatever age's test kit refuses is SL_E_BROKEN with the line's number: lines end with LF
- * or CRLF, only whole lines of white space may stand before, and any after. */
+/* Armor decoder. Feed it the file in pieces of any size, then finish. Decoded bytes are appended to
+ * *out: at most three quarters of the input plus one line. After a failure, *out holds the data
+ * that preceded the error. Anything that age's test kit rejects gives SL_E_BROKEN with the line
+ * number. Lines end with LF or CRLF. Only entire lines of white space may precede the armor; any
+ * white space may follow it. */
 struct sl_armor_reader;
 sl_rc sl_armor_reader_new(struct sl_armor_reader **ret, struct sl_err *err);
 sl_rc sl_armor_read(struct sl_armor_reader *r, struct sl_view in, struct sl_buf *out,

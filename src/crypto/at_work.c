@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * OpenSSL and libgcrypt copy each key that they work with into a context of their own, and take the
- * memory for it like any other. What they take while this room keys something comes from locked
- * memory instead. The rest, such as the certificates of every authority, is no secret, and more
- * than a system locks.
+ * Allocator that keeps the key copies of OpenSSL and libgcrypt in locked memory. Both copy each key
+ * into a context in ordinary heap memory, so their allocations during key setup (SL_KEYING) come
+ * from a locked pool. Other allocations, such as CA certificates, are not secret and would exceed
+ * the system's limit on locked memory.
  *
- * OpenSSL takes our functions only before its first own use, and libssh uses it before main().
+ * OpenSSL accepts custom allocators only before its first use, and libssh uses it before main().
  */
 #include <gcrypt.h>
 #include <openssl/crypto.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bech32: twenty lines of polynomial over GF(32), the rest is being strict.
+ * Strict Bech32 encoding and decoding of 32-byte keys. The checksum is a polynomial over GF(32).
  */
 #include "crypto/bech32.h"
 

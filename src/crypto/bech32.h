@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bech32 (BIP-173) as age writes keys: a prefix, '1', 32 bytes, a checksum of six characters.
- * All in one case; the checksum is over the lower-case text.
+ * Bech32 (BIP-173) as age uses it for keys: a prefix, '1', 32 bytes of data and a six-character
+ * checksum. The text is all in one case; the checksum covers its lower-case form.
  */
 #pragma once
 
@@ -13,17 +13,17 @@
 
 enum sl_bech32 {
     SL_BECH32_GOOD = 0,
-    SL_BECH32_PREFIX,   /* not this prefix (in this case) and '1' */
+    SL_BECH32_PREFIX,   /* does not begin with the prefix (case-sensitive) and '1' */
     SL_BECH32_CASE,     /* upper and lower case mixed */
-    SL_BECH32_LENGTH,   /* not the length of 32 bytes, or left-over bits that are not zero */
+    SL_BECH32_LENGTH,   /* does not encode 32 bytes, or has non-zero trailing bits */
     SL_BECH32_FOREIGN,  /* a character that Bech32 does not use */
-    SL_BECH32_CHECKSUM, /* a slip of the pen */
+    SL_BECH32_CHECKSUM, /* wrong checksum, probably a typing mistake */
 };
 
-/* Read `text`, which must start with `prefix` exactly as spelled there. `ret` is filled only when
- * it is good. The caller wipes what is secret. */
+/* Decodes `text`, which must start with `prefix` in the same case. `ret` is filled only on success.
+ * The caller wipes it if it is secret. */
 enum sl_bech32 sl_bech32_read(struct sl_view text, const char *prefix,
                               uint8_t ret[SL_BECH32_BYTES]);
-/* Write the text, NUL included, in the case of `prefix`; at most SL_BECH32_TEXT_MAX bytes.
- * Returns the length without NUL. */
+/* Writes the NUL-terminated text, at most SL_BECH32_TEXT_MAX bytes, in the same case as `prefix`.
+ * Returns its length without the NUL. */
 size_t sl_bech32_write(const char *prefix, const uint8_t bytes[SL_BECH32_BYTES], char *ret);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Certificates of our own making: see certificate.h.
+ * Generates self-signed P-256 certificates with random names and dates, and computes their
+ * fingerprints.
  */
 #include "crypto/certificate.h"
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A certificate that a server makes for itself: a P-256 key (browsers take no Ed25519 there) and an
- * X.509 certificate whose name and dates are drawn. Whoever calls knows its fingerprint beforehand
- * and asks for nothing else; whoever scans a network finds nothing that two of them share. OpenSSL
- * makes the key, with its own random bytes: it serves TLS only, whose nonces are its library's too.
+ * Self-signed server certificates: a P-256 key (browsers do not accept Ed25519 here) and an X.509
+ * certificate with a random name and dates. Clients know the fingerprint in advance and check
+ * nothing else, and a network scan finds nothing that two servers have in common. OpenSSL generates
+ * the key with its own random source; the key is used only for TLS, whose nonces also come from the
+ * library.
  */
 #pragma once
 
@@ -13,11 +14,11 @@
 
 #define SL_CERTIFICATE_PEM_MAX 8192u /* key and certificate together */
 
-/* A new key and its certificate, PEM, end to end, as one text (no NUL). The caller owns *ret.
- * SL_E_SYSTEM: no memory, or OpenSSL refuses. */
+/* Generates a key and its certificate as one concatenated PEM text, without a NUL. The caller owns
+ * *ret. Returns SL_E_SYSTEM if out of memory or if OpenSSL fails. */
 sl_rc sl_certificate_new(struct sl_secret **ret, struct sl_err *err);
 
-/* SHA-256 of the certificate (DER) in such a text, and that the key beside it is its own.
- * SL_E_BROKEN where it is not, or is no such text. */
+/* Computes the SHA-256 of the certificate (DER) in such a text, and checks that the key matches it.
+ * Returns SL_E_BROKEN if the key does not match or the text is malformed. */
 sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES],
                                  struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * SHA-256, HMAC and HKDF by OpenSSL. The algorithms were fetched once, at the start; what can
- * still fail here is only the memory for a small context.
+ * SHA-256, HMAC and HKDF using OpenSSL, and repeated HMAC using libgcrypt. The algorithms are
+ * fetched once at start-up, so the only possible failure is the allocation of a small context.
  */
 #include "crypto/derive.h"
 

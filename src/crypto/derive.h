@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hashes and keys made from keys: SHA-256 (FIPS 180-4), HMAC-SHA-256 (RFC 2104), HKDF-SHA-256
- * (RFC 5869); OpenSSL does the work.
+ * Hashing and key derivation: SHA-256 (FIPS 180-4), HMAC-SHA-256 (RFC 2104) and HKDF-SHA-256 (RFC
+ * 5869), using OpenSSL (libgcrypt for struct sl_mac).
  */
 #pragma once
 
@@ -11,8 +11,9 @@
 
 #define SL_SHA256_BYTES 32u
 
-/* A running SHA-256. sl_sha256_now() gives the digest of everything so far and lets the hash run
- * on (it finishes a copy). SL_E_SYSTEM only when memory runs out. The caller owns *ret. */
+/* An incremental SHA-256. sl_sha256_now() finalises a copy, so it returns the digest so far and
+ * hashing can continue. sl_sha256_new() returns SL_E_SYSTEM only if out of memory. The caller owns
+ * *ret. */
 struct sl_sha256;
 sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err);
 void sl_sha256_restart(struct sl_sha256 *h);
@@ -21,15 +22,16 @@ void sl_sha256_now(const struct sl_sha256 *h, uint8_t ret[SL_SHA256_BYTES]);
 void sl_sha256_free(struct sl_sha256 *h);
 SL_OWNED(sha256)
 
-/* One-shot digests over one or several pieces, end to end. */
+/* One-shot digests of one piece, or of several concatenated pieces. */
 void sl_sha256_of(struct sl_view in, uint8_t ret[SL_SHA256_BYTES]);
 void sl_sha256_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_SHA256_BYTES]);
 
 /* HMAC-SHA-256 of `in` under `key`. */
 void sl_hmac_sha256(struct sl_view key, struct sl_view in, uint8_t ret[SL_SHA256_BYTES]);
 
-/* The same of many short texts: far cheaper with the last key. It holds what was made of the
- * key until it is freed. One thread's own; the caller owns *ret. */
+/* HMAC-SHA-256 of many short messages under the most recently set key, which is much cheaper than
+ * sl_hmac_sha256(). It holds key-derived state until it is freed. Not thread-safe. The caller owns
+ * *ret. */
 struct sl_mac;
 sl_rc sl_mac_new(struct sl_mac **ret, struct sl_err *err);
 void sl_mac_take(struct sl_mac *m, struct sl_view key);
@@ -37,10 +39,11 @@ void sl_mac_of(struct sl_mac *m, struct sl_view in, uint8_t ret[SL_SHA256_BYTES]
 void sl_mac_free(struct sl_mac *m);
 SL_OWNED(mac)
 
-/* HKDF-SHA-256: `count` bytes (1..8160) from input key material, salt (may be empty) and info. */
+/* HKDF-SHA-256: derives `count` bytes (1..8160) from input key material, salt (may be empty) and
+ * info. */
 void sl_hkdf_sha256(struct sl_view key, struct sl_view salt, struct sl_view info, uint8_t *ret,
                     size_t count);
 
-/* HMAC-SHA-256 of `head` and then the pieces, end to end, under `key`. */
+/* HMAC-SHA-256 under `key` of `head` concatenated with the pieces. */
 void sl_hmac_sha256_of_pieces(struct sl_view key, struct sl_view head, const struct sl_view *pieces,
                               size_t count, uint8_t ret[SL_SHA256_BYTES]);

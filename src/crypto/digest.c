@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * MD5, SHA-1 and SHA-2 by OpenSSL, SipHash by libsodium. See digest.h.
+ * MD5, SHA-1 and SHA-2 using OpenSSL, and SipHash using libsodium.
  */
 #include "crypto/digest.h"
 

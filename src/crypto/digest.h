@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The digests that other people's lists of hashes name a file by: MD5 (RFC 1321), SHA-1 and
- * SHA-512 (FIPS 180-4), by OpenSSL. They are for comparing with what others wrote down; nothing of
- * ours rests on the first two.
+ * The digests used in third-party checksum manifests: MD5 (RFC 1321), SHA-1 and SHA-512 (FIPS
+ * 180-4), using OpenSSL. They are only for comparison with checksums that others recorded;
+ * Safelight's security never depends on MD5 or SHA-1.
  */
 #pragma once
 
@@ -14,8 +14,8 @@ enum sl_digest_name { SL_DIGEST_MD5, SL_DIGEST_SHA1, SL_DIGEST_SHA256, SL_DIGEST
 #define SL_DIGEST_BYTES_MAX 64u
 #define SL_SHORT_KEY_BYTES  16u
 
-/* A running one. SL_E_SYSTEM where memory runs out, or where this machine's OpenSSL lacks it (MD5,
- * in a FIPS mode). The caller owns *ret. */
+/* An incremental digest. sl_digest_new() returns SL_E_SYSTEM if out of memory or if this machine's
+ * OpenSSL lacks the algorithm (MD5 in FIPS mode). The caller owns *ret. */
 struct sl_digest;
 sl_rc sl_digest_new(enum sl_digest_name name, struct sl_digest **ret, struct sl_err *err);
 void sl_digest_free(struct sl_digest *d);
@@ -23,13 +23,14 @@ SL_OWNED(digest)
 
 void sl_digest_restart(struct sl_digest *d);
 void sl_digest_put(struct sl_digest *d, struct sl_view in);
-/* Of everything since the (re)start, 16, 20 or 64 of them; only a restart may follow. */
+/* Writes the digest of all input since the last (re)start: 16, 20, 32 or 64 bytes. It must be
+ * restarted before further use. */
 void sl_digest_end(struct sl_digest *d, uint8_t ret[SL_DIGEST_BYTES_MAX]);
 
-/* SipHash-2-4: where a name stands in a table in memory. With a random key nobody who chooses the
- * names can make them meet. */
+/* SipHash-2-4, for in-memory hash tables. With a random key, an attacker who chooses the names
+ * cannot cause collisions. */
 uint64_t sl_short_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in);
-/* The same with 128 bits: it can stand for the name. */
+/* sl_wide_hash() is the 128-bit variant, wide enough to use in place of the name. */
 #define SL_WIDE_HASH_BYTES 16u
 void sl_wide_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in,
                   uint8_t ret[SL_WIDE_HASH_BYTES]);

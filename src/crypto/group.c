@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * ristretto255 by libsodium, whose functions for points and scalars run in constant time. It
- * refuses a product that is the identity, but neither reads nor adds with that care, and tells
- * nobody whether a scalar is canonical: that is added here.
+ * ristretto255 using libsodium's constant-time point and scalar functions. libsodium rejects the
+ * identity as a product, but not when decoding or adding, and does not report whether a scalar is
+ * canonical. This file adds those checks.
  */
 #include "crypto/group.h"
 

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The group ristretto255 (RFC 9496) by libsodium: points and scalars for sharing a key among
- * trustees and for opening lockers (docs/format/quorum.md). A struct sl_point is always a checked,
- * canonical point and never the identity (which libsodium's own validity check lets pass); every
- * function that could make the identity returns false instead. Secret scalars live in guarded
- * memory, 32 bytes, and whatever is computed with them takes the same time for all of them.
- * SHA-512 (FIPS 180-4) is libsodium's too.
+ * The group ristretto255 (RFC 9496), using libsodium: points and scalars for sharing a key among
+ * trustees and unlocking lockers (docs/format/quorum.md). A struct sl_point is always validated,
+ * canonical and not the identity (which libsodium's own validity check accepts); any function whose
+ * result would be the identity returns false. Secret scalars are 32 bytes in guarded memory, and
+ * all operations on them are constant-time. SHA-512 (FIPS 180-4) also comes from libsodium.
  */
 #pragma once
 
@@ -14,38 +13,41 @@
 
 #define SL_POINT_BYTES    32u
 #define SL_SCALAR_BYTES   32u
-#define SL_WIDE_BYTES     64u /* what is reduced to a scalar, or mapped to a point */
-#define SL_EXPAND_BYTES   ((size_t)255u * 64u) /* the most that one expansion gives */
+#define SL_WIDE_BYTES     64u /* input that is reduced to a scalar or mapped to a point */
+#define SL_EXPAND_BYTES   ((size_t)255u * 64u) /* maximum output of one expansion */
 #define SL_EXPAND_DST_MAX 255u
 
 struct sl_point { /* public, passed by value */
     uint8_t bytes[SL_POINT_BYTES];
 };
-struct sl_scalar { /* public: part of a proof, a trustee's number; below the group's order */
+/* public, such as part of a proof or a trustee's number; below the group's order */
+struct sl_scalar {
     uint8_t bytes[SL_SCALAR_BYTES];
 };
 
 /* ---- points ---- */
 
-/* Read an encoding. False, *ret untouched, for the identity and for what is not canonical. */
+/* Decodes a point. Returns false and leaves *ret unchanged for the identity or a non-canonical
+ * encoding. */
 bool sl_point_read(const uint8_t in[SL_POINT_BYTES], struct sl_point *ret);
 bool sl_point_same(const struct sl_point *a, const struct sl_point *b);
 void sl_point_base(struct sl_point *ret); /* the generator G */
-/* a + b, n p, n G. False, *ret untouched, where that is the identity. */
+/* Compute a + b, n p and n G. They return false and leave *ret unchanged if the result is the
+ * identity. */
 bool sl_point_add(const struct sl_point *a, const struct sl_point *b, struct sl_point *ret);
 bool sl_point_times(const struct sl_point *p, const struct sl_scalar *n, struct sl_point *ret);
 bool sl_point_base_times(const struct sl_scalar *n, struct sl_point *ret);
-/* The same by a secret scalar. What comes out is the caller's to judge: where it is secret, it is
- * wiped within the call (sl_wipe). */
+/* Multiplication by a secret scalar. If the result is secret, the caller must wipe it (sl_wipe)
+ * before returning. */
 bool sl_point_times_secret(const struct sl_point *p, const struct sl_secret *n,
                            struct sl_point *ret);
 bool sl_point_base_times_secret(const struct sl_secret *n, struct sl_point *ret);
 
-/* A sum that may be the identity on its way: whoever deals or answers could arrange that, and
- * must not stop honest others by it. Starts zeroed. */
+/* A sum whose intermediate value may be the identity. A malicious dealer or trustee could arrange
+ * that, and must not be able to block honest parties by doing so. Initialise it to zero. */
 struct sl_sum {
     struct sl_point point;
-    bool any; /* otherwise it is the identity */
+    bool any; /* false: the sum is the identity */
 };
 void sl_sum_add(struct sl_sum *sum, const struct sl_point *p);
 void sl_sum_add_times(struct sl_sum *sum, const struct sl_scalar *n, const struct sl_point *p);
@@ -54,24 +56,27 @@ bool sl_sum_point(const struct sl_sum *sum, struct sl_point *ret); /* false: the
 
 /* ---- public scalars ---- */
 
-/* Read an encoding. False, *ret untouched, where it is not below the order. Zero is a scalar. */
+/* Decodes a scalar; zero is valid. Returns false and leaves *ret unchanged unless it is below the
+ * group's order. */
 bool sl_scalar_read(const uint8_t in[SL_SCALAR_BYTES], struct sl_scalar *ret);
 void sl_scalar_number(uint32_t number, struct sl_scalar *ret);
 void sl_scalar_reduce(const uint8_t wide[SL_WIDE_BYTES], struct sl_scalar *ret);
 void sl_scalar_add(const struct sl_scalar *a, const struct sl_scalar *b, struct sl_scalar *ret);
 void sl_scalar_sub(const struct sl_scalar *a, const struct sl_scalar *b, struct sl_scalar *ret);
 void sl_scalar_mul(const struct sl_scalar *a, const struct sl_scalar *b, struct sl_scalar *ret);
-/* 1 / a. False, *ret untouched, for zero. */
+/* Computes 1 / a. Returns false and leaves *ret unchanged if `a` is zero. */
 bool sl_scalar_invert(const struct sl_scalar *a, struct sl_scalar *ret);
 
 /* ---- secret scalars: 32 bytes in guarded memory, owned by the caller ---- */
 
-/* Draw one: 64 random bytes, reduced; uniform (to 2^-259), zero as likely as any other. */
+/* Generates a random scalar by reducing 64 random bytes. The result is uniform (to within 2^-259),
+ * and zero is as likely as any other value. */
 sl_rc sl_scalar_draw(struct sl_secret **ret, struct sl_err *err);
-/* From 64 secret bytes, reduced. */
+/* Reduces 64 secret bytes to a scalar. */
 sl_rc sl_scalar_secret_reduce(const uint8_t wide[SL_WIDE_BYTES], struct sl_secret **ret,
                               struct sl_err *err);
-/* From its encoding. SL_E_BROKEN where that is not 32 bytes below the order. */
+/* Decodes a secret scalar. Returns SL_E_BROKEN unless `in` is 32 bytes and below the group's
+ * order. */
 sl_rc sl_scalar_secret_read(struct sl_view in, struct sl_secret **ret, struct sl_err *err);
 /* sum = sum x + more: one step of Horner's rule. */
 void sl_scalar_horner(struct sl_secret *sum, const struct sl_scalar *x,
@@ -79,18 +84,20 @@ void sl_scalar_horner(struct sl_secret *sum, const struct sl_scalar *x,
 /* sum = sum + n more. */
 void sl_scalar_add_times(struct sl_secret *sum, const struct sl_scalar *n,
                          const struct sl_secret *more);
-/* nonce - challenge * key: the public answer of a proof (RFC 9497, section 2.2.1). */
+/* Computes nonce - challenge * key, the public response of a proof (RFC 9497, section 2.2.1). */
 void sl_scalar_answer(const struct sl_secret *nonce, const struct sl_scalar *challenge,
                       const struct sl_secret *key, struct sl_scalar *ret);
 
-/* ---- hashes to the group ---- */
+/* ---- hashing to the group ---- */
 
 void sl_sha512_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_WIDE_BYTES]);
-/* expand_message_xmd with SHA-512 (RFC 9380, section 5.3.1): `len` bytes (1..SL_EXPAND_BYTES) from
- * the pieces, end to end, under a name for the purpose of at most SL_EXPAND_DST_MAX bytes. */
+/* expand_message_xmd with SHA-512 (RFC 9380, section 5.3.1). Derives `len` bytes
+ * (1..SL_EXPAND_BYTES) from the concatenated pieces, under a domain separation tag of at most
+ * SL_EXPAND_DST_MAX bytes. */
 void sl_expand_sha512(struct sl_view dst, const struct sl_view *in, size_t count, uint8_t *ret,
                       size_t len);
-/* HashToGroup and HashToScalar of RFC 9497, section 4.1, under their whole DST. */
+/* HashToGroup and HashToScalar of RFC 9497, section 4.1. `dst` is the complete domain separation
+ * tag. */
 void sl_point_hash(struct sl_view dst, const struct sl_view *in, size_t count,
                    struct sl_point *ret);
 void sl_scalar_hash(struct sl_view dst, const struct sl_view *in, size_t count,

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * ChaCha20 under the ring's key, each number once. No tag: a wrapped key stays in this process, or
- * lies in a page that is sealed as a whole. See keyring.h.
+ * Wraps keys with ChaCha20 under the keyring's key, with a counter as the nonce. There is no
+ * authentication tag, because a wrapped key either stays in this process or is in a page that is
+ * encrypted and authenticated as a whole.
  */
 #include "crypto/keyring.h"
 

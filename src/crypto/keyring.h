@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keys of which there are many, and a number that others choose. A secret of its own costs four
- * maps of the process, of which Linux grants some 65,000, and 16 KiB. So each is wrapped under one
- * key that only guarded memory has. Wrapped, it says nothing: it may be copied, and lie anywhere.
+ * Storage for many keys, whose number other people control. A separate guarded secret costs 16 KiB
+ * and four memory mappings, of which Linux allows a process about 65,000. Each key is therefore
+ * wrapped under one key that exists only in guarded memory. A wrapped key reveals nothing, and may
+ * be copied and stored anywhere.
  */
 #pragma once
 
@@ -12,23 +13,25 @@
 #define SL_WRAPPED_KEY_BYTES 32u
 
 struct sl_keyring;
-/* The caller owns *ret. SL_E_SYSTEM when locked memory runs out. */
+/* Creates a keyring. The caller owns *ret. Returns SL_E_SYSTEM if out of locked memory. */
 sl_rc sl_keyring_new(struct sl_keyring **ret, struct sl_err *err);
-void sl_keyring_free(struct sl_keyring *r); /* none of its keys is unwrapped after that */
+void sl_keyring_free(struct sl_keyring *r); /* its keys must not be unwrapped afterwards */
 SL_OWNED(keyring)
 
-struct sl_wrapped_key { /* zero: it unwraps to zeroes */
+struct sl_wrapped_key { /* all zeros unwraps to zeros */
     const struct sl_keyring *ring;
     uint64_t number;
     uint8_t bytes[SL_WRAPPED_KEY_BYTES];
 };
 
-/* By one thread at a time. */
+/* Wraps a key. Not thread-safe. */
 struct sl_wrapped_key sl_keyring_wrap(struct sl_keyring *r,
                                       const uint8_t key[SL_WRAPPED_KEY_BYTES]);
-/* By any thread, into guarded memory or for one call: whoever asks wipes it. */
+/* Unwraps a key; thread-safe. `ret` must be guarded memory, or a short-lived buffer that the caller
+ * wipes. */
 void sl_keyring_unwrap(const struct sl_wrapped_key *k, uint8_t ret[SL_WRAPPED_KEY_BYTES]);
-/* The same into *ret, which is made where it is NULL; the caller frees it. Fails as making does. */
+/* Unwraps a key into the secret *ret, allocating it if it is NULL. The caller frees it. Fails only
+ * if the allocation fails. */
 sl_rc sl_keyring_secret(const struct sl_wrapped_key *k, struct sl_secret **ret, struct sl_err *err);
-/* sl_mac_take() of it. */
+/* Calls sl_mac_take() with the unwrapped key. */
 void sl_mac_take_wrapped(struct sl_mac *m, const struct sl_wrapped_key *k);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * MD5 by OpenSSL, fetched when it is needed: it may be switched off where nothing else is.
+ * MD5 using OpenSSL. It is fetched on demand, because a system may disable MD5 alone.
  */
 #include "crypto/md5.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * MD5 (RFC 1321), because S3 stores name what they hold by it. It tells whether bytes arrived at
- * a server that has no reason to forge them; nothing of ours rests on it against an attacker.
+ * MD5 (RFC 1321), which S3 stores use to identify objects. It shows whether data reached a server
+ * that has no reason to forge it. No protection against an attacker depends on it.
  */
 #pragma once
 
@@ -9,6 +9,6 @@
 
 #define SL_MD5_BYTES 16u
 
-/* The digest of all pieces, end to end. False where this machine's OpenSSL has no MD5 (FIPS) or no
- * memory; *ret is untouched then. */
+/* Computes the digest of the concatenated pieces. Returns false and leaves *ret unchanged if out of
+ * memory or if this machine's OpenSSL has no MD5 (FIPS). */
 bool sl_md5_of_pieces(const struct sl_view *in, size_t count, uint8_t ret[SL_MD5_BYTES]);

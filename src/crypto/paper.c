@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A key as 24 numbers, as BIP-39 has it: 256 bits and 8 of a check, eleven a number. Any program
- * that knows BIP-39 reads them, too.
+ * Converts between a key and 24 numbers as in BIP-39: 256 key bits and 8 checksum bits, at eleven
+ * bits per number. Any BIP-39 implementation can read them.
  */
 #include "crypto/paper.h"
 

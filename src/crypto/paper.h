@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A key as people keep it without a machine: 24 numbers from 1 to 2048, the places of BIP-39's
- * words (docs/format/people.md, PEOPLE-22). The last eight bits are a check.
+ * Encodes a key as a recovery phrase: 24 numbers from 1 to 2048, which are positions in the BIP-39
+ * word list (docs/format/people.md, PEOPLE-22). The last eight bits are a checksum.
  */
 #pragma once
 
@@ -10,7 +10,8 @@
 
 #define SL_PAPER_NUMBERS 24u
 
-/* Numbers are as secret as the key: the caller wipes them. */
+/* Encodes a key. The numbers are as secret as the key, and the caller wipes them. */
 void sl_paper_write(const uint8_t key[SL_AGE_X25519_BYTES], unsigned ret[SL_PAPER_NUMBERS]);
-/* False: they are no key's, and *ret is untouched. */
+/* Decodes a key. Returns false and leaves *ret unchanged if the numbers are not a valid recovery
+ * phrase. */
 bool sl_paper_read(const unsigned numbers[SL_PAPER_NUMBERS], uint8_t ret[SL_AGE_X25519_BYTES]);

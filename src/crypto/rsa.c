@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * RSA keys: see rsa.h. All arithmetic is OpenSSL's.
+ * Converts RSA private keys between PEM and a compact form that holds only the public exponent and
+ * the primes. OpenSSL does all the arithmetic.
  */
 #include "crypto/rsa.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Secrets on top of libsodium's guarded memory, and the random bytes they are made of.
+ * Allocates secrets in libsodium's guarded memory, wipes memory, and generates random bytes.
  */
 #include "crypto/secret.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Secrets live behind guard pages, stay out of swap where memory can be locked, are wiped when
- * freed, and cannot be mistaken for ordinary bytes: no function takes both. Each purpose is its own
- * type, so that handing the sealing key to the signer does not compile. Start of everything
- * cryptographic: call sl_crypto_start() once, before any other function of this room.
+ * Secrets in guarded memory. They are surrounded by guard pages, locked against swapping where
+ * possible, and wiped when freed. No function accepts both a secret and ordinary bytes in the same
+ * place, and each key purpose has its own type, so passing an encryption key to the signer does not
+ * compile. Call sl_crypto_start() once before any other function of the crypto module.
  */
 #pragma once
 
@@ -13,45 +13,46 @@
 
 struct sl_secret;
 
-/* Prepare libsodium and OpenSSL and route libsodium's random bytes through os->random; `os` must
- * outlive the process's last use of this room. May be called again with another `os` (tests,
- * simulator), never while another thread draws. SL_E_SYSTEM if a library refuses to start. */
+/* Initialises libsodium and OpenSSL, and routes libsodium's randomness through os->random. `os`
+ * must outlive the last use of this module. It may be called again with another `os` (tests,
+ * simulator), but not while another thread generates random bytes. Returns SL_E_SYSTEM if a library
+ * fails to initialise. */
 sl_rc sl_crypto_start(const struct sl_os *os, struct sl_err *err);
 
-/* Fill `to` with random bytes from the kernel (through the seam). Aborts the process if the
- * kernel has none: nothing may go on with predictable keys. */
+/* Fills `to` with random bytes from the kernel, through the OS abstraction. Aborts the process if
+ * that fails, so that no predictable key is ever used. */
 void sl_random(void *to, size_t count);
 
-/* New secrets: drawn, or copied from bytes that the caller wipes (sl_wipe), or zeroed and to be
- * filled in through sl_secret_fill(). 1..SL_SECRET_BYTES_MAX bytes. The caller owns *ret.
- * SL_E_SYSTEM when locked memory runs out. */
+/* The functions below create a secret of 1..SL_SECRET_BYTES_MAX bytes: random, copied from bytes
+ * that the caller then wipes (sl_wipe), or zeroed for filling through sl_secret_fill(). The caller
+ * owns *ret. They return SL_E_SYSTEM if out of locked memory. */
 #define SL_SECRET_BYTES_MAX (16u << 20)
 sl_rc sl_secret_new(size_t len, struct sl_secret **ret, struct sl_err *err);
 sl_rc sl_secret_copy(struct sl_view from, struct sl_secret **ret, struct sl_err *err);
 sl_rc sl_secret_blank(size_t len, struct sl_secret **ret, struct sl_err *err);
 void sl_secret_free(struct sl_secret *s);
-/* False once the system refused to lock the memory of one (`ulimit -l`): it may be swapped out. */
+/* Returns false once the system has refused to lock a secret's memory (`ulimit -l`), so that it may
+ * be swapped out. */
 bool sl_secret_is_locked(void);
 bool sl_secret_same(const struct sl_secret *a, const struct sl_secret *b); /* constant time */
-struct sl_view sl_secret_expose(const struct sl_secret *s); /* reviewers grep for this word */
-uint8_t *sl_secret_fill(struct sl_secret *s); /* the bytes, to be written once, at birth */
+struct sl_view sl_secret_expose(const struct sl_secret *s); /* reviewers grep for "expose" */
+uint8_t *sl_secret_fill(struct sl_secret *s); /* for writing the bytes once, just after creation */
 void sl_wipe(void *at, size_t len);           /* not optimised away */
-/* Wipe what the calls just made left beneath the caller's own frame: compilers put vectors aside
- * there, with pieces of what was hashed in them, and a thread's stack lives as long as the run. */
-#define SL_STACK_BYTES 4096u /* that deep */
+/* sl_wipe_stack() wipes the stack below the caller's frame. Compilers spill vector registers there,
+ * which hold fragments of hashed data, and a thread's stack lasts for the entire run. */
+#define SL_STACK_BYTES 4096u /* depth that is wiped */
 void sl_wipe_stack(void);
-/* As deep as a walk through folders went: for a thread that waits from here on, perhaps for hours,
- * and would keep a name that it has met. */
+/* sl_wipe_stack_deep() wipes as much stack as a directory walk uses. It is for a thread that is
+ * about to wait, perhaps for hours, and would otherwise retain file names. */
 #define SL_STACK_DEEP_BYTES (128u << 10)
 void sl_wipe_stack_deep(void);
-/* Padded base 64 of secret bytes, in time that does not depend on them (base/base64.h is for
- * what is public). Writes to `to`, which has room for SL_BASE64_PADDED(in.len) characters and a
- * NUL; returns how many characters. */
+/* Encodes secret bytes as padded Base64 in constant time (base/base64.h is for public data). `to`
+ * must hold SL_BASE64_PADDED(in.len) characters and a NUL. Returns the number of characters. */
 size_t sl_secret_base64(struct sl_view in, uint8_t *to, size_t room);
-/* And back: SL_E_USAGE where `text` is no padded base 64 of at least one byte. The caller owns
- * *ret. */
+/* Decodes padded Base64 into a secret. Returns SL_E_USAGE unless `text` is valid and encodes at
+ * least one byte. The caller owns *ret. */
 sl_rc sl_secret_from_base64(struct sl_view text, struct sl_secret **ret, struct sl_err *err);
-/* Compare in constant time. */
+/* Compares in constant time. */
 bool sl_same(const void *a, const void *b, size_t len);
 SL_OWNED(secret)
 
@@ -64,6 +65,6 @@ struct sl_name_key { /* a session's key for object names, 32 bytes */
 struct sl_tag_key { /* a session's key for shard tags, 32 bytes */
     struct sl_secret *bytes;
 };
-struct sl_state_key { /* what a home seals its state for going on with, 32 bytes */
+struct sl_state_key { /* a home's key for encrypting its resume state, 32 bytes */
     struct sl_secret *bytes;
 };

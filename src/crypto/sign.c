@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Ed25519 by libsodium, which refuses low-order and non-canonical keys, low-order R and
- * non-canonical S. The long form of the secret key is made from the seed for one call and wiped.
+ * Ed25519 using libsodium, which rejects low-order and non-canonical keys, low-order R and
+ * non-canonical S. The secret key is expanded from the seed for each call and then wiped.
  */
 #include "crypto/sign.h"
 

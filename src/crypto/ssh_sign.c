@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Signatures as ssh-keygen makes them. All but key and signature is fixed, so a blob is three
- * constant pieces around the two; whoever reads one writes it again and compares.
+ * Creates and verifies signatures in ssh-keygen's format. Everything but the key and the signature
+ * is fixed, so a blob is three constant pieces around those two. The parser re-encodes what it read
+ * and compares.
  */
 #include "crypto/ssh_sign.h"
 

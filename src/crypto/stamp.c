@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Requests to authorities of time, and their replies. See stamp.h and stamp_root.h.
+ * Builds RFC 3161 timestamp requests, verifies replies, and extracts a reply's signer and root
+ * certificate.
  */
 #include "crypto/stamp.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An RFC 3161 reply in two halves: what it claims, and the root certificate that vouches for it.
- * Neither half alone makes a date valid; sl_stamp_check() does.
+ * The two halves of an RFC 3161 reply: what it claims, and the root certificate that vouches for
+ * it. Neither alone validates a timestamp; sl_stamp_check() does.
  */
 #pragma once
 
@@ -9,15 +9,15 @@
 
 #define SL_STAMP_ROOT_MAX 16384u /* one certificate as PEM */
 
-/* The time and signer of a reply that is for `hash` and is signed with the certificate it carries.
- * Anybody can make such a reply. SL_E_BROKEN otherwise. */
+/* Returns the time and signer of a reply that is for `hash` and is signed with the certificate that
+ * it contains, otherwise SL_E_BROKEN. Anybody can create such a reply. */
 sl_rc sl_stamp_claim(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
                      struct sl_stamp *ret, struct sl_err *err);
 
-/* Append, as PEM, the root in which the signer's chain ended when it signed: one of `roots` (PEM),
- * or with `system` one of the system's store. SL_E_REFUSED: it ends in none of them. */
+/* Appends, as PEM, the root of the signer's chain at the time of signing. The root must be in
+ * `roots` (PEM) or, with `system`, in the system's store; otherwise returns SL_E_REFUSED. */
 sl_rc sl_stamp_root(struct sl_view reply, struct sl_view roots, bool system, struct sl_buf *out,
                     struct sl_err *err);
 
-/* Append the certificates in `pem`, and nothing else of it. SL_E_USAGE: it has none. */
+/* Appends only the certificates in `pem`. Returns SL_E_USAGE if it has none. */
 sl_rc sl_stamp_roots_copy(struct sl_view pem, struct sl_buf *out, struct sl_err *err);

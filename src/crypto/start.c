@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Before anything else: libsodium draws its random bytes through the seam, OpenSSL reads no
- * configuration file and hands out the four algorithms this room uses, libgcrypt gets our memory.
+ * Initialises the crypto libraries. libsodium gets its randomness from the OS abstraction, OpenSSL
+ * reads no configuration file and supplies the four algorithms that this module uses, and libgcrypt
+ * uses our locked allocator.
  */
 #include <assert.h>
 #include <gcrypt.h>

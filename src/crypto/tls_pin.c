@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The pin is judged inside the handshake: before it holds, nothing of ours has been sent.
+ * Checks a pinned certificate during the TLS handshake, before any application data is sent.
  */
 #include "crypto/tls_pin.h"
 

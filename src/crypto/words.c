@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A hash as six words: bits taken off its front, eleven a word.
+ * Encodes the first 66 bits of a hash, or 66 random bits, as BIP-39 words of eleven bits each.
  */
 #include "crypto/words.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Words for keepers, and the proxy, through the life of a production. See access.h.
+ * Reads, validates and passes on keeper credentials and the network proxy, pins SSH host keys, and
+ * warns about unsafe keeper locations.
  */
 #include "desk/access.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses the added keepers that a home uses, saves them, and reports the others. See
- * added_keepers.h; keeper_claims.c has the evidence.
+ * Chooses the added keepers that a home uses, saves them, and reports the others. keeper_claims.c
+ * collects the evidence for the choice.
  */
 #include "desk/added_keepers.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Small files of people, whole. See files.h.
+ * Reads and writes the small files that people exchange: armoured texts, contact files, and
+ * age-encrypted invitations and keys. Also has helpers for paths.
  */
 #include "desk/files.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The evidence for each keeper that claims a place in a vault. See keeper_claims.h.
+ * Collects and ranks the evidence for each keeper that competes for a slot in a vault: who added
+ * it, and whether it is in use (DEED-23).
  */
 #include "desk/keeper_claims.h"
 

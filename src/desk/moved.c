@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keepers that moved: read from the journal, shown, tried, taken up. See moved.h.
+ * Handles keepers that moved: reads MOVED entries from the journal, reports them, tries the new
+ * address, and saves it.
  */
 #include "desk/moved.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One name with two keys, said. See namesakes.h.
+ * Reports names that are used for more than one key, and resolves a name given by the user to
+ * exactly one key.
  */
 #include "desk/namesakes.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * See office.h.
+ * Updates a home after the trustees pass a motion: makes it the administrator's home, saves the new
+ * trustees, and wipes an obsolete share and personal key (DEAL-8).
  */
 #include "desk/office.h"
 

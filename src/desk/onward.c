@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entries that wait here, and entries that others wait for. See onward.h.
+ * Sends control entries that are waiting in this home's spool, and copies entries to keepers that
+ * do not have them yet.
  */
 #include "desk/onward.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a person names in the vault: a locker, a roll, something in it. See vault.h.
+ * Resolves a path given by the user, such as "camera/A001/CLIP", to a locker, a roll and a path
+ * inside the roll.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Somebody waits for a keeper from which nothing comes, and to which nothing gets through. People
- * take a silence of minutes for a program that hangs, so the keeper is named. Who sends a film does
- * not wait at all: fleet/spill.c.
+ * Warns when a command is waiting for a keeper and no data moves in either direction. Users mistake
+ * minutes without output for a hang, so the warning names the keeper. Sending footage never waits
+ * like this: see fleet/spill.c.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The quorum of an open production. See quorum.h.
+ * Reads the quorum, encrypted locker keys and share of an open production, and checks the trustees'
+ * acceptances against the test locker.
  */
 #include "desk/quorum.h"
 

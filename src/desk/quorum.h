@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The quorum of an open production, as the journeys need it: its public block, each locker as it is
- * sealed to it, and whether the trustees' acceptances have opened the test locker.
+ * Access to the quorum of an open production: its public block, each locker's key as encrypted to
+ * it, and whether the trustees' acceptances have unlocked the test locker.
  */
 #pragma once
 
@@ -11,39 +11,46 @@
 #include "quorum/quorum.h"
 #include "quorum/request.h"
 
-/* The quorum in force, as this home knows it. SL_E_REFUSED where the production has no trustees. */
+/* Reads the quorum in force, as this home knows it. Returns SL_E_REFUSED if the production has no
+ * trustees. */
 sl_rc sl_vault_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err);
-/* The founding's, to which test and makers' voice belong. */
+/* Reads the quorum of the setup entry, to which the test locker and the film-makers' signers file
+ * belong. */
 sl_rc sl_vault_first_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err);
-/* The number of this home's person in the quorum in force; 0: none. */
+/* Returns the trustee number of this home's owner in the quorum in force, or 0. */
 unsigned sl_vault_trustee(const struct sl_vault *v);
 
-/* A locker as sealed to the quorum: from this home, else (`j` not NULL) from the journal; never
- * from a request. Its proof is not checked here. SL_E_MISSING where neither has it. */
+/* Finds a locker's key as encrypted to the quorum: in this home, or else in the journal if `j` is
+ * not NULL, but never in a request. Its proof is not checked here. Returns SL_E_MISSING if neither
+ * has it. */
 sl_rc sl_vault_sealed(const struct sl_vault *v, struct sl_journal *j, const struct sl_id *locker,
                       uint32_t epoch, struct sl_sealed_locker *ret, struct sl_err *err);
 
 struct sl_acceptances {
     struct sl_quorum quorum;
     uint32_t accepted; /* trustee i is bit i */
-    uint32_t lied;     /* signed a false answer for the test locker */
-    unsigned count;    /* of accepted */
-    bool opened;       /* together they opened the test locker */
+    uint32_t lied;     /* trustees who signed a false answer for the test locker */
+    unsigned count;    /* number of trustees in `accepted` */
+    bool opened;       /* together they unlocked the test locker */
 };
-/* What the journal holds of them. Fails where they are too few and one could not be fetched. */
+/* Collects the acceptances from the journal. It fails if there are too few and one could not be
+ * fetched. */
 sl_rc sl_vault_acceptances(const struct sl_vault *v, struct sl_journal *j,
                            struct sl_acceptances *ret, struct sl_err *err);
-/* Why perhaps nobody can ever open a locker whose key this home does not have: too few trustees
- * have shown that they can. "" where they have, and where there are no trustees. */
+/* Writes a warning if too few trustees have shown that they can unlock, so that a locker whose key
+ * this home lacks might never be readable. Writes "" if enough have, or if there are no
+ * trustees. */
 void sl_vault_doubt(const struct sl_vault *v, struct sl_journal *j, char ret[SL_VAULT_DOUBT]);
-/* The test locker and the maker's request for it, as this home has them. SL_E_REFUSED where the
- * test is one of the lockers under another name, or the request another's: what trustees answer to
- * it lies in the journal, for every member to put together. */
+/* Reads this home's copy of the test locker and of the administrator's request for it. Returns
+ * SL_E_REFUSED if the test locker is a real locker under another name, or the request is not the
+ * administrator's. This matters because the trustees' answers go into the journal, where any member
+ * can combine them. */
 sl_rc sl_vault_test(const struct sl_vault *v, struct sl_sealed_locker *locker,
                     struct sl_request *request, struct sl_err *err);
-/* Whether an answer is the acceptance of one of the trustees: its number, or SL_E_REFUSED. */
+/* Checks that an answer is a trustee's acceptance, and stores the trustee's number. Returns
+ * SL_E_REFUSED otherwise. */
 sl_rc sl_vault_acceptance(const struct sl_vault *v, struct sl_view answer, unsigned *number,
                           struct sl_err *err);
 
-/* A trustee's share, out of its home. The caller clears *ret. */
+/* Loads a trustee's share from the home. The caller clears *ret. */
 sl_rc sl_vault_share(const struct sl_vault_open *o, struct sl_share *ret, struct sl_err *err);

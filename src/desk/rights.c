@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rights to add entries: asked for, said, taken up. See rights.h.
+ * Obtains tokens for adding entries at append-only keepers, publishes them in RIGHT entries, and
+ * adopts them from the journal.
  */
 #include "desk/rights.h"
 

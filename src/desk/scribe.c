@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A few entries of one session. See scribe.h.
+ * Writes a short session of control entries, commits it to the spool in one step, and sends it to
+ * the keepers.
  */
 #include "desk/scribe.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The beginning and the end of one program's use of the library, and the two ways back to that
- * program: what it is told, and that it asked to stop.
+ * Creates and destroys the library context, passes messages and progress to the calling program,
+ * and records its request to stop.
  */
 #include <safelight/plugged.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds a statement's entry and its author in the journal. See statement.h.
+ * Finds a testimony's entry in the journal, and distinguishes its author from other keys that claim
+ * the same session.
  */
 #include "desk/statement.h"
 

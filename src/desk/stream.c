@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files, pipes and terminals as ends of seal and unseal. See stream.h. Nothing here is fast or
- * clever; what matters is that no file ever carries its name before it is whole, and that no
- * existing one is lost by accident.
+ * Reads and writes files, pipes and terminals for the encrypt and decrypt commands. The code
+ * favours safety over speed: a file never gets its name before it is complete, and an existing file
+ * is never lost by accident.
  */
 #include "desk/stream.h"
 

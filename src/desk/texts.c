@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Statements as lockers. See texts.h.
+ * Finds and names the testimonies that trustees can unlock, and adds them to an open production as
+ * temporary lockers.
  */
 #include "desk/texts.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The way in and what waits: offload and send as the public face gives them, and what all journeys
- * share (vault.h).
+ * Opens a production or kit for a command, loads its journal, applies new grants and other changes
+ * from it, and warns about untrusted or missing entries.
  */
 #include "desk/vault.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the journeys of the public face share: which home, which production, how they speak.
+ * Shared by the commands of the public API: opens the home and the production, loads the journal,
+ * resolves names, and sets up the reporter.
  */
 #pragma once
 
@@ -10,89 +11,95 @@
 #include "home/home.h"
 #include "journal/load.h"
 
-#define SL_VAULT_DOUBT 256u /* a reason not to trust a locker (desk/quorum.h), with NUL */
+#define SL_VAULT_DOUBT 256u /* size of a warning about a locker (desk/quorum.h), with NUL */
 
 struct sl_vault_open { /* an unlocked production in its home */
     struct sl_home *home;
     struct sl_vault *vault;
-    struct sl_fleet *fleet;  /* who of its keepers was away */
-    struct sl_secret *words; /* the passphrase; NULL where there is none */
+    struct sl_fleet *fleet;  /* tracks which keepers were unreachable */
+    struct sl_secret *words; /* the passphrase; NULL if there is none */
     struct sl_voice voice;
-    bool low_memory;  /* as the person said: for what is sealed under the passphrase again */
-    bool kit;         /* and no production of the home */
-    bool people;      /* the journal is asked what people say: sl_journal_load_people() */
-    uint64_t sent;    /* entries that had waited here, and that a look at the journal brought on */
-    bool met_keepers; /* the home knows keepers since a moment that `vault` does not have */
-    uint32_t tried;   /* bit i: where keeper i moved to was shown or tried by this command */
-    char doubt[SL_VAULT_DOUBT]; /* of the locker that an offload goes to */
-    struct sl_journal *journal; /* as that offload found it: its first card goes on from there */
+    bool low_memory;  /* the user's setting; applies when encrypting under the passphrase again */
+    bool kit;         /* opened from a kit, not from a production in the home */
+    bool people;      /* load only control entries: sl_journal_load_people() */
+    uint64_t sent;    /* waiting entries that were sent while loading the journal */
+    bool met_keepers; /* the home has just saved keepers that `vault` does not have */
+    uint32_t tried;   /* bit i: this command has reported or tried keeper i's new address */
+    char doubt[SL_VAULT_DOUBT]; /* warning about the locker that an offload writes to */
+    struct sl_journal *journal; /* as loaded for that offload; reused for its first card */
 };
 
-/* Open home and production (or kit) as `at` says, with every locker that was opened or granted
- * here. The caller clears it, also after a failure. */
+/* Opens the home and the production (or kit) named by `at`, with every locker that was unlocked or
+ * granted here. The caller clears *ret, even after a failure. */
 sl_rc sl_vault_open(struct sl *sl, const struct sl_home_at *at, struct sl_vault_open *ret,
                     struct sl_err *err);
 void sl_vault_open_clear(struct sl_vault_open *o);
-/* The same where `words` (NULL: none) opened another production of this home: nobody is asked for
- * them once more. */
+/* Does the same, but first tries `words` (NULL: none), the passphrase of another production in this
+ * home, so that the user is not asked again. */
 sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struct sl_secret *words,
                          struct sl_vault_open *ret, struct sl_err *err);
-/* The same, and SL_E_REFUSED unless it is a person's: who may ask, grant, invite. `role` 0: any. */
+/* Works like sl_vault_open(), but returns SL_E_REFUSED unless the home belongs to a person, who can
+ * request, grant or invite, with this role. A `role` of 0 accepts any. */
 sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role role,
                        struct sl_vault_open *ret, struct sl_err *err);
-/* SL_E_REFUSED where it is not, and says who can do what then. */
+/* Returns SL_E_REFUSED, with advice on the alternatives, unless this is the administrator's
+ * home. */
 sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err);
 
-/* The journal of an open production. What was granted to this person meanwhile is taken up first,
- * and what this home saw before is held against it. The caller owns *ret. */
+/* Loads the journal of an open production. It first adopts new grants to this person, and compares
+ * the journal with the entries that this home saw before. The caller owns *ret. */
 sl_rc sl_vault_journal(struct sl *sl, struct sl_vault_open *o, bool thorough,
                        struct sl_journal **ret, struct sl_err *err);
-/* The same, as long as this patience lasts. */
+/* Does the same, waiting for keepers only as long as `patience` allows. */
 sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thorough,
                               enum sl_patience patience, struct sl_journal **ret,
                               struct sl_err *err);
-/* Whether the maker took back the key of this home. */
+/* Returns whether the administrator has revoked this home's key. */
 bool sl_vault_is_revoked(const struct sl_vault *v, const struct sl_journal *j);
 
-/* A locker by name: its index. SL_E_MISSING names those that there are. */
+/* Finds a locker's index by name. Returns SL_E_MISSING with a list of the existing lockers
+ * otherwise. */
 sl_rc sl_vault_find_locker(const struct sl_vault *v, const char *name, int *ret,
                            struct sl_err *err);
-/* The same of a keeper. */
+/* Does the same for a keeper. */
 sl_rc sl_vault_find_keeper(const struct sl_vault *v, const char *name, size_t *ret,
                            struct sl_err *err);
-/* Keep a locker's identity for this person, on this machine; it must be that locker's. One that was
- * closed here stays closed. */
+/* Saves a locker's identity for this person on this machine. It must be the identity of that
+ * locker. A locker that was locked here stays locked. */
 sl_rc sl_vault_keep_locker(struct sl_vault_open *o, int locker,
                            const struct sl_age_identity *identity, struct sl_err *err);
 
-/* The home's path. SL_E_USAGE where none is named: it is the program that looks for one. */
+/* Copies the home's path. Returns SL_E_USAGE if none is given; finding a default is the calling
+ * program's job. */
 sl_rc sl_vault_home_path(const struct sl_home_at *at, char *ret, size_t room, struct sl_err *err);
-/* How keepers are reached in this run: the limits that were said, and that Ctrl-C stops a wait. The
- * proxy is the vault's own and stays. `sl` outlives the vault. */
+/* Sets the vault's network options for this run: the user's limits, and cancellation of waits by
+ * Ctrl-C. The vault's network proxy is unchanged. `sl` must outlive the vault. */
 void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v);
 struct sl_voice sl_vault_voice(struct sl *sl);
-/* Says that nothing gets through to a keeper: the `quiet` of sl_net_rules, for the vault `who`. */
+/* Warns that a keeper has stalled. It is the `quiet` callback of sl_net_rules, and `who` is the
+ * vault. */
 void sl_vault_quiet(void *who, const char *where, unsigned seconds);
-/* Keeper `place` was named as such by somebody else; and whether that was a moment ago. */
+/* Record that other code has reported keeper `place` as stalled, and return whether it was reported
+ * recently. */
 void sl_quiet_note(struct sl *sl, size_t place);
 bool sl_quiet_lately(const struct sl *sl, size_t place);
 
-/* "camera/A001/CLIP": its pieces, each possibly empty. SL_E_MISSING where locker or roll do not
- * exist. */
-struct sl_vault_path {          /* it is not moved */
+/* The components of a path such as "camera/A001/CLIP", each of which may be empty. Reading one
+ * returns SL_E_MISSING if the locker or roll does not exist. */
+struct sl_vault_path {          /* must not be moved, because `roll` points into it */
     int locker;                 /* -1: none was named */
-    const struct sl_roll *roll; /* NULL: none was named; else: */
+    const struct sl_roll *roll; /* NULL if none was named; otherwise points to `is` */
     struct sl_roll is;
     struct sl_view rest;
 };
 sl_rc sl_vault_path_read(const struct sl_vault_open *o, const struct sl_journal *j,
                          const char *what, struct sl_vault_path *ret, struct sl_err *err);
-/* The journal, and what `what` names in it, for a journey that rests on it: its parts are read anew
- * from keepers (sl_journal_anew()), and all of the journal where one of these lies about them. The
- * caller owns *j, after a failure too. */
+/* Loads the journal and resolves `what`, for a command that depends on its content. The parts are
+ * read again from the keepers (sl_journal_anew()); if a keeper returns altered data, the whole
+ * journal is loaded thoroughly. The caller owns *j, even after a failure. */
 sl_rc sl_vault_find(struct sl *sl, struct sl_vault_open *o, const char *what, struct sl_journal **j,
                     struct sl_vault_path *ret, struct sl_err *err);
-/* SL_E_REFUSED, and what to do, where this home does not hold the locker's key. */
+/* Returns SL_E_REFUSED, with advice, if this home does not have the locker's key. */
 sl_rc sl_vault_must_read(const struct sl_vault_open *o, int locker, struct sl_err *err);
-/* Parts of rolls in lockers that are not open here. */
+/* Counts the parts of rolls in lockers that are locked here. */
 uint64_t sl_vault_shut_parts(const struct sl_journal *j);

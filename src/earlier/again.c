@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What an unfinished roll refers to of earlier ones, when it is gone on with. The proofs on which
- * the run before relied are old by now: each of these packs, and each entry without which they do
- * not open, is proved once more. What is in them was compared with the card, and a shard that has
- * its tag is the one that was compared. See earlier.h.
+ * When an unfinished roll resumes, verifies again the packs that it reuses from earlier rolls, and
+ * the entries needed to decrypt them, because the previous run's verification is out of date. Their
+ * content was already compared with the card, and a shard with a valid tag is the same one that was
+ * compared.
  */
 #include "care/prove.h"
 #include "earlier/inside.h"

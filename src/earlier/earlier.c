@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The steps in their order, and what is left of them for the offload: places in old packs, without
- * the journal and without anything else that takes memory. See earlier.h.
+ * Runs the steps of the search for files that earlier rolls already hold. It keeps only their
+ * positions in the old packs, and frees the journal and everything else before the offload needs
+ * the memory.
  */
 #include <stdio.h>
 #include <stdlib.h>

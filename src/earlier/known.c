@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whole files of the locker's earlier rolls that are as long as one on the card: their manifests
- * are read, and of a cut file the pieces put together. What does not fit is not remembered.
+ * Indexes the complete files in the locker's earlier rolls that have the same size as a file on the
+ * card. It reads the rolls' manifests and joins files that are split across parts. Files beyond the
+ * memory limits are omitted.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The card's files that earlier rolls may hold: each of a length that they know is read whole, now,
- * and hashed, whole and stretch by stretch as the old packs have it. Name, length and time decide
- * nothing; the hash that was recorded only says which old packs are worth looking into.
+ * Reads and hashes each file of the card whose size occurs in an earlier roll, both as a whole and
+ * for each extent of the old packs. Name, size and time never decide a match, and the recorded hash
+ * only selects which old packs to check.
  */
 #include <stdlib.h>
 #include <string.h>

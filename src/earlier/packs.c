@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Old packs that a card's files may lie in, part by part: every keeper proves its shard of each,
- * and its slip of the part's entry; k shards are decoded and opened, and what comes out is held
- * against the card by its hash. Then as many files are taken as one set of keepers has in common.
+ * Checks the old packs that may hold a card's files, part by part. Verifies each keeper's shards
+ * and its copy of the part's entry, decodes and decrypts k shards, and compares the content with
+ * the card by hash. Then selects the files that one common set of keepers holds.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One parcel to its keeper. It is put, then proved against the bytes at hand; trouble that may pass
- * is tried again; what fails is kept in the spool, and the keeper counts as away. The others go on,
- * because footage must leave even when one door is shut.
+ * Uploads one object (a "parcel") to its keeper and verifies it against the local bytes. Temporary
+ * errors are retried. If the upload fails, the object goes to the spool and the keeper is marked
+ * unreachable. The other keepers continue, because footage must get out even when one is down.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One errand at one keeper; who is asked for a pack, and in which order. See gather.h.
+ * Fetches or verifies one shard at one keeper, and chooses the keepers to ask for a pack.
  */
 #include "fleet/gather.h"
 

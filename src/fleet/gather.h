@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packs at their keepers. Any k right shards give one back, from whoever answers soonest, and
- * nobody waits for the rest; and each keeper can be made to prove its own. Which keepers are asked
- * moves on with every pack, so that a liar is met. Tags name it before anything is decoded.
+ * Fetches and verifies packs at their keepers. Any k valid shards rebuild a pack, so the fastest
+ * keepers are used and the rest are not waited for. Each keeper's own shard can also be verified.
+ * The choice of keepers rotates with every pack, so that a lying keeper is eventually asked.
+ * Authentication tags identify it before anything is decoded.
  *
- * Each keeper has a lane of three hands, each with a handle of its own, so that its line is never
- * idle between two answers, however far away it is (gather_lanes.c). With `one_thread` everything
- * is done in the caller's, one after another, in a fixed order.
+ * Each keeper has a queue with three workers, each with its own handle, so that its connection is
+ * never idle between responses, whatever the latency (gather_lanes.c). With `one_thread`,
+ * everything runs sequentially in the caller's thread, in a fixed order.
  */
 #pragma once
 
@@ -16,96 +17,100 @@
 #include "format/session.h"
 #include "shard/shard.h"
 
-#define SL_GATHER_HANDS 3u /* for each keeper; with --low-memory there may be fewer */
+#define SL_GATHER_HANDS 3u /* workers per keeper; there may be fewer with --low-memory */
 
-/* Which shard of every pack of a session this keeper has: its seat's, or, of one that was added
- * later and filled by care, its own number. *given: it has a seat. False: another keeper has that
- * number in this session. */
+/* Finds which shard of each pack in a session this keeper holds. That is the shard assigned to it
+ * in the session (*given is true), or its own number if it was added and filled later. Returns
+ * false if another keeper has that number in this session. */
 bool sl_shard_of(const struct sl_session_brief *s, const struct sl_keeper_info *keeper,
                  uint8_t *ret, bool *given);
 
-/* The first line of a failure, where nothing was noted yet. */
+/* Copies the first line of an error text into `ret`, unless `ret` already holds one. */
 void sl_first_line(char *ret, size_t room, const char *text);
 
-/* Does the keeper hold these bytes under that name, past every cache? It is read back where this
- * kind has no proof, or this credential may not ask for one. *ret is PROVED or MEMORY. */
+/* Verifies that the keeper stores these bytes under `name`, bypassing caches. The object is read
+ * back if this kind has no other way to verify it, or if the credentials do not permit one. *ret is
+ * SL_HELD_PROVED or SL_HELD_MEMORY. */
 sl_rc sl_prove_held(struct sl_keeper *k, const struct sl_object *name, struct sl_view bytes,
                     struct sl_pages scratch, enum sl_held *ret, struct sl_err *err);
-/* What a failure to read or to prove says of the keeper. */
+/* Converts a failed read or verification into the state of the keeper's copy. */
 enum sl_held sl_held_of(sl_rc rc);
 
 struct sl_gather;
 struct sl_gather_in {
-    struct sl_hands *hands; /* outlive it */
+    struct sl_hands *hands; /* must outlive the gatherer */
     const struct sl_voice *voice;
-    size_t rooms;   /* of SL_FULL_BYTES: k for each pack at a time, and one more at least; ... */
-    size_t kept;    /* ... or less, where so many (k) are kept for the pack whose turn it is */
-    uint32_t away;  /* keepers (bit i: by place) that were away a moment ago */
-    uint32_t last;  /* that are asked for a shard after the others, */
-    uint32_t never; /* and never */
+    /* buffers of SL_FULL_BYTES: k per concurrent pack plus at least one, or fewer with `kept` */
+    size_t rooms;
+    size_t kept;    /* buffers (k) reserved for the pack whose turn it is */
+    uint32_t away;  /* keepers that were recently unreachable (bit i: keeper i) */
+    uint32_t last;  /* keepers to ask after the others */
+    uint32_t never; /* keepers never to ask */
     bool one_thread;
-    bool lean;   /* rooms that nobody has take no memory; whoever has one may drop pages of it */
-    bool eager;  /* shards will be wanted: every keeper is reached for at once */
-    bool seldom; /* one thread asks, if any: memory and hands are there from its first pack on */
+    bool lean;   /* unused buffers take no memory; a buffer's holder may drop its pages */
+    bool eager;  /* shards will be needed, so connect to every keeper immediately */
+    bool seldom; /* at most one thread fetches; memory and workers are set up at its first pack */
 };
 /* The caller owns *ret. */
 sl_rc sl_gather_new(const struct sl_gather_in *in, struct sl_gather **ret, struct sl_err *err);
-/* Whatever is under way is broken off. */
+/* Cancels any requests in progress. */
 void sl_gather_free(struct sl_gather *g);
 SL_OWNED(gather)
 
-struct sl_pack_at { /* a pack, to whoever fetches it; seats and keyring outlive the gathering */
-    struct sl_session_brief session; /* how many shards suffice, and who has which */
+struct sl_pack_at { /* a pack to fetch; the seats and the keyring must outlive the gatherer */
+    struct sl_session_brief session; /* how many shards suffice, and which keeper has which */
     struct sl_wrapped_key names, tags;
     uint64_t number;
     size_t turn; /* see sl_gather_turn() */
 };
 
-struct sl_said {      /* by one keeper, of one pack */
-    bool asked, over; /* not over: nobody waited for it */
+struct sl_said {      /* one keeper's result for one pack */
+    bool asked, over; /* `over` is false if the response was not waited for */
     enum sl_held held;
-    bool unfilled;     /* it lacks what nobody promised: it was added later */
-    bool unread;       /* it has the shard, and its disk does not give it */
-    char trouble[160]; /* the first, in one line; "" */
+    bool unfilled; /* the shard is missing, but was never promised: the keeper was added later */
+    bool unread;   /* the keeper has the shard, but its disk cannot read it */
+    char trouble[160]; /* first line of the first error, or "" */
 };
 
-/* It has the shard, whether or not that was proved. */
+/* Returns true if the keeper has the shard, whether or not it was verified on disk. */
 static inline bool sl_said_right(const struct sl_said *s)
 {
     return s->over && s->held <= SL_HELD_MEMORY;
 }
 
-struct sl_gathered { /* shards with right tags */
+struct sl_gathered { /* shards with valid authentication tags */
     unsigned count;
     uint8_t number[SL_KEEPERS_MAX];
-    unsigned place[SL_KEEPERS_MAX]; /* keeper, in the vault */
+    unsigned place[SL_KEEPERS_MAX]; /* index of the keeper in the vault */
     uint8_t *object[SL_KEEPERS_MAX];
-    unsigned more;                       /* of them, by sl_gather_rest() */
-    struct sl_said said[SL_KEEPERS_MAX]; /* by place in the vault */
+    unsigned more;                       /* how many of them sl_gather_rest() added */
+    struct sl_said said[SL_KEEPERS_MAX]; /* indexed like the vault's keepers */
 };
 
-/* Gather k right shards of a pack, or as many as there are. Fails only by our own trouble, and when
- * somebody asks to stop. *ret is the caller's until sl_gather_done(), after a failure too. */
+/* Fetches k valid shards of a pack, or as many as exist. Fails only on a local error or on
+ * cancellation. The caller holds *ret until sl_gather_done(), even after a failure. */
 sl_rc sl_gather_pack(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret,
                      struct sl_err *err);
-/* Of the k slices themselves only these leaves (bit n of leaves[i]: leaf n of shard i), each at its
- * place in the object; what else stands there is anything. *ret has fewer than were wanted where
- * one was not to be had so: then the pack is gathered whole. Fails, and is the caller's, as
- * above. */
+/* Fetches only the selected leaves of the k data shards (bit n of leaves[i]: leaf n of shard i).
+ * Each leaf is at its own offset in the object, and the remaining bytes are undefined. If a shard
+ * cannot be fetched this way, *ret has fewer than requested, and the whole pack must be fetched
+ * instead. Failures and ownership are as for sl_gather_pack(). */
 sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
                        const uint64_t leaves[SL_NEED_MAX], struct sl_gathered *ret,
                        struct sl_err *err);
-/* Every other shard that can be had, one after another. */
+/* Fetches all other available shards, one after another. */
 void sl_gather_rest(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret);
 void sl_gather_done(struct sl_gather *g, struct sl_gathered *done);
-/* The others wait for this pack, each with what it has: it finds room in any case. */
+/* Marks the pack that all others are waiting for while holding their buffers. This pack is
+ * guaranteed to get buffers. */
 void sl_gather_turn(struct sl_gather *g, size_t turn);
 
-/* Have keepers prove their shards of a pack: bytes[i] is keeper i's, whole; NULL: it is not asked.
- * All of them are waited for, and `said` tells what each did. Fails as above. */
+/* Verifies the keepers' shards of a pack. bytes[i] is the complete shard of keeper i, or NULL to
+ * skip that keeper. Waits for all of them, and stores each result in `said`. Fails like
+ * sl_gather_pack(). */
 sl_rc sl_gather_prove(struct sl_gather *g, const struct sl_pack_at *p,
                       const uint8_t *const bytes[SL_KEEPERS_MAX], struct sl_said *said,
                       struct sl_err *err);
 
-/* Something was wrong with what this keeper gave: it is asked after the others. */
+/* Marks a keeper that returned bad data, so that it is asked after the others. */
 void sl_gather_doubt(struct sl_gather *g, unsigned place);

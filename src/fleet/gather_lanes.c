@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Three hands for each keeper. Packs ask the lanes that will answer soonest; where one is much
- * later than the others of its pack, one keeper more is asked, and whoever is later still is not
- * waited for. Who has to prove its shard is waited for. See gather.h.
+ * The request queues and worker threads (three per keeper) that fetch shards. Each pack goes to the
+ * queues expected to respond first. If one keeper is much slower than the others for a pack, one
+ * more keeper is asked, and the slowest is not waited for. Verifications are always waited for.
  */
 #include <stdlib.h>
 #include <string.h>

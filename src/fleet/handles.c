@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Handles that are kept. See handles.h.
+ * A lock-free pool of open keeper handles, and an estimate of the memory that their connections
+ * use.
  */
 #include "fleet/handles.h"
 

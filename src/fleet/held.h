@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is known of one keeper and of something that it should hold: a shard, an entry, a whole
- * roll. This is the one list of such states; a roll's is the worst of all that belongs to it. "Safe
- * to format" counts SL_HELD_PROVED and nothing else.
+ * The state of a keeper's copy of a shard, an entry or a whole roll. This is the only list of such
+ * states. A roll's state is the worst state of its objects. Only SL_HELD_PROVED counts for "safe to
+ * format".
  */
 #pragma once
 
-/* From the best to the worst. */
+/* Ordered from best to worst. */
 enum sl_held {
-    SL_HELD_PROVED,  /* it gave it back, past every cache that we know of */
-    SL_HELD_MEMORY,  /* ... and nothing says that it left memory: it has it, and proved nothing */
-    SL_HELD_TAKEN,   /* it took it, and can prove nothing to this machine */
-    SL_HELD_WAITS,   /* it waits here until the keeper takes it */
-    SL_HELD_UNHEARD, /* it was away, or did not say */
-    SL_HELD_LACKS,   /* nothing is there, and nothing waits here for it */
-    SL_HELD_LIES,    /* it stores other bytes than it was given */
+    SL_HELD_PROVED,  /* verified, bypassing every known cache */
+    SL_HELD_MEMORY,  /* read back, but possibly from memory: stored, not verified */
+    SL_HELD_TAKEN,   /* accepted, but this machine cannot verify it */
+    SL_HELD_WAITS,   /* waiting in the spool for the keeper */
+    SL_HELD_UNHEARD, /* the keeper was unreachable or gave no answer */
+    SL_HELD_LACKS,   /* neither at the keeper nor in the spool */
+    SL_HELD_LIES,    /* the keeper stores altered data */
 };
 
 static inline enum sl_held sl_held_worse(enum sl_held a, enum sl_held b)

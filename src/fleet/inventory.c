@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A name becomes a mark, which no keeper can choose. Whenever memory is full, its marks go to the
- * file as one sorted run. In the end the runs are merged behind the last of them, one first byte
- * at a time; then two bytes of a mark say which few to read. See inventory.h.
+ * A searchable set of a keeper's object names, with bounded memory. Each name becomes a keyed hash
+ * (a "mark"), which no keeper can choose. When memory is full, the marks are written to a temporary
+ * file as one sorted run. At the end the runs are merged and appended to the file, one leading byte
+ * at a time. The first two bytes of a mark then select the few marks to read.
  */
 #include "fleet/inventory.h"
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The ledger: see ledger.h. Three books: what goes with its roll goes file by file, and where only
- * lists are known nobody looks for proofs. Each run that has something to write does so in a file
- * of its own, which it locks: "ledger/roll-HEX", "ledger/stay-HEX" and "ledger/list-HEX", rows of
- * ROW_BYTES:
+ * Stores the ledger of what keepers hold. It has three "books", so that the facts about unfinished
+ * rolls can be deleted as whole files, and facts from listings are never searched for
+ * verifications. Each run writes to its own locked files, "ledger/roll-HEX", "ledger/stay-HEX" and
+ * "ledger/list-HEX", in rows of ROW_BYTES:
  *
  *   tag      16   HKDF-SHA-256 of the state key over state, keeper and thing
  *   number    4   one more than the highest that its writer knew
- *   time      4   seconds since 1970, where it may be known; else zero
- *   check     8   of the above, HMAC-SHA-256 under a key of its own
+ *   time      4   Unix time, if this home may record it; otherwise zero
+ *   check     8   HMAC-SHA-256 of the above, under a separate key
  */
 #include "fleet/ledger.h"
 

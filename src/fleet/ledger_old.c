@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What release 0.1 noted of keepers, in small files of several forms, becomes rows of the ledger;
- * then the files go. A kill in between leaves both, and the next command does it again.
+ * Imports the keeper records of release 0.1 into the ledger, then deletes their files. If the
+ * process is killed in between, both remain and the next command repeats the import.
  *
  *   sent/TAG                  a receipt: the tag of an object that left the spool
- *   spool/tally/GG/GROUP-ID   lines: "p KEEPER" has proved its object of the group
- *   seen/proved-KEEPER        when it last proved all it was asked for: eight bytes
- *   seen/doubt-KEEPER         empty: it once took without proof what had waited
+ *   spool/tally/GG/GROUP-ID   lines "p KEEPER": that keeper's object of the group was verified
+ *   seen/proved-KEEPER        when it last passed all verifications: eight bytes
+ *   seen/doubt-KEEPER         empty: it once accepted a spooled object without verification
  *   seen/roll-HEX             by the hash of a roll's last part: a byte and the id of each keeper
  *
- * What an unfinished roll owed lies under its card's seal, and waits for the card (home/state.h).
+ * What an unfinished roll still had to send is encrypted with its card's state, and can be read
+ * only with that card (home/state.h).
  */
 #include <fcntl.h>
 #include <stdio.h>

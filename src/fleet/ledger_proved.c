@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What keepers have proved, by the ledger. See ledger_proved.h.
+ * Records and queries in the ledger which keepers were verified, overall and for each roll.
  */
 #include "fleet/ledger_proved.h"
 

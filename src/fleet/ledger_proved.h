@@ -1,42 +1,44 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What keepers have proved to this home, for status and for checks that recall it. Only homes with
- * the care key remember it: a machine that may only write keeps no trace of what it sent when.
+ * Records which keepers' copies this home has verified, for status and for checks that reuse
+ * earlier results. Only homes with the journal key record this: a write-only machine keeps no trace
+ * of what it sent or when.
  */
 #pragma once
 
 #include "home/home.h"
 
-/* Now. What cannot be remembered is forgotten: no journey fails for it. */
+/* Records that the keeper passed verification at the current time. Errors are ignored, so that no
+ * operation fails because of this record. */
 void sl_proved_note(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper);
-/* When it last proved all it was asked for, as this machine's clock claimed; 0: never, or it cannot
- * be read. */
+/* Returns when the keeper last passed all verifications, by this machine's clock. Returns 0 if it
+ * never did or the record is unreadable. */
 int64_t sl_proved_when(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper);
 
-/* ---- of one roll ---- */
+/* ---- per roll ---- */
 
-struct sl_proved_roll { /* bit i: keeper i of the vault; each keeper in one set at most */
-    uint32_t all;       /* it has proved every pack */
-    uint32_t not_all;   /* it lacks something, or lies */
-    uint32_t all_but;   /* all but what waited in this home's spool */
-    uint32_t on_card;   /* it lay on the card itself: whatever it proves counts for nothing */
+struct sl_proved_roll { /* bit i: keeper i of the vault; each keeper is in at most one set */
+    uint32_t all;       /* every pack was verified */
+    uint32_t not_all;   /* something is missing or altered */
+    uint32_t all_but;   /* all verified, except what waited in this home's spool */
+    uint32_t on_card;   /* the keeper was on the card itself, so its copies do not count */
 };
-/* Keepers that are in no set keep the word that stands there. Where they were not `asked` for all
- * of it now (an offload that goes on), whoever has failed before stays so. Who lay on the
- * card does until an offload finds it elsewhere: no check can see that. As above, no journey fails
- * for it. */
+/* Updates a roll's record. Keepers in none of the sets keep their recorded state. Unless they were
+ * `asked` for the whole roll this time (they are not when an offload resumes), an earlier failure
+ * remains. A keeper marked as on the card stays so until an offload finds it elsewhere, because a
+ * check cannot detect this. Errors are ignored. */
 void sl_proved_roll_note(struct sl_home *h, const struct sl_vault *v,
                          const uint8_t last_part[SL_SHA256_BYTES],
                          const struct sl_proved_roll *fresh, bool asked);
-/* Where it cannot be read, nobody has proved anything. */
+/* Returns a roll's record. If it is unreadable, no keeper counts as verified. */
 struct sl_proved_roll sl_proved_roll(struct sl_home *h, const struct sl_vault *v,
                                      const uint8_t last_part[SL_SHA256_BYTES]);
-/* The same for many rolls, one after the other: what other processes write meanwhile may be
- * missing. */
+/* Like sl_proved_roll(), for looking up many rolls in a row. It may miss what other processes write
+ * meanwhile. */
 struct sl_proved_roll sl_proved_roll_before(struct sl_home *h, const struct sl_vault *v,
                                             const uint8_t last_part[SL_SHA256_BYTES]);
-/* Something is about to leave the spool that its keeper took, or read back from memory only. From
- * then on a spool that is empty proves nothing of this keeper. */
+/* Call this before an object leaves the spool that its keeper only accepted, or returned only from
+ * memory. From then on, an empty spool does not imply that this keeper's copies were verified. */
 sl_rc sl_proved_doubt(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper,
                       struct sl_err *err);
 bool sl_proved_is_doubted(struct sl_home *h, const struct sl_vault *v, const struct sl_id *keeper);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Tags are keyed hashes already, so their first bytes choose the slot. See ledger_rows.h.
+ * Hash table of ledger rows. Tags are already keyed hashes, so their first bytes select the slot.
  */
 #include "fleet/ledger_rows.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `send --stay` goes on for days. Now and then it says what is abroad and how long the rest takes;
- * and once, when nothing gets through any more, since when. See outlook.h.
+ * Progress reports for `send --stay`, which can run for days. It periodically reports what the
+ * remote keepers hold and how long the rest will take. When the connection goes down, it reports
+ * once since when.
  */
 #include <stdio.h>
 #include <time.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How long the rest takes, in words. See outlook.h.
+ * Estimates and formats the time left to upload proxy clips and originals.
  */
 #include "fleet/outlook.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What whoever minds a line needs to know while it is sent for days: what is abroad, how long the
- * rest takes, and since when nothing gets through. Sentences, and nothing else; told to the clock
- * by whoever waits (spool_send.c).
+ * Formats the progress messages of an upload that takes days: what the remote keepers hold, and how
+ * long the rest will take. These functions only build text. The waiting thread (spool_send.c)
+ * prints it at intervals, and reports when the connection is down.
  */
 #pragma once
 
@@ -12,21 +12,21 @@
 
 #define SL_OUTLOOK_TEXT 300u
 
-struct sl_outlook { /* what far keepers lack */
-    unsigned need;  /* so many of them give everything back */
+struct sl_outlook { /* what remote keepers still lack */
+    unsigned need;  /* keepers needed to restore everything */
     unsigned count;
     struct {
-        uint64_t copies, all; /* bytes: of small copies, and together with these */
+        uint64_t copies, all; /* bytes of proxy clips, and total bytes including them */
     } lacks[SL_KEEPERS_MAX];
-    uint64_t bytes_s; /* as measured, outages included; 0: not known */
+    uint64_t bytes_s; /* measured rate, including outages; 0: unknown */
 };
 
-/* "" where there is nothing to say. `had_copies`: some waited earlier in this command. True: they
- * can be read abroad. */
+/* Each writes "" if there is nothing to report. `had_copies`: proxy clips were waiting earlier in
+ * this command. Returns true if the proxy clips can be restored from the remote keepers. */
 bool sl_outlook_copies(const struct sl_outlook *o, bool had_copies, char ret[SL_OUTLOOK_TEXT]);
 void sl_outlook_originals(const struct sl_outlook *o, char ret[SL_OUTLOOK_TEXT]);
 
-/* "9 days", "5 hours", "20 minutes": rounded up, never less than a minute. */
+/* A duration such as "9 days", "5 hours" or "20 minutes": rounded up, and at least one minute. */
 struct sl_span {
     char text[48];
 };

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Parcels: one object each, on its way to one keeper; and the lanes that take them there. What
- * stands here is guarded by the gate, except what a thread has in its hands. See sending.h.
+ * Internal types for uploading (see sending.h). A "parcel" is one object on its way to one keeper,
+ * a "load" is one parcel for each keeper, and a "lane" is a keeper's upload queue. The mutex
+ * (`gate`) protects everything here, except what a thread is currently working on.
  */
 #pragma once
 
@@ -11,39 +12,39 @@
 #include "fleet/turns.h"
 
 #define TICK_MS 50u
-#define SOON_MS 2000u /* between probes for a keeper that somebody waits for */
+#define SOON_MS 2000u /* between probes of a keeper that is being waited for */
 
 enum parcel_state {
     PARCEL_DUE,      /* neither at its keeper nor in the spool */
-    PARCEL_SPILLING, /* in the hand of its lane, while the spiller writes it to the spool, ... */
-    PARCEL_SPOOLED,  /* ... where it is; its lane goes on with it all the same */
-    PARCEL_SETTLED,  /* its lane sees to the rest: no spilling any more */
+    PARCEL_SPILLING, /* its lane is sending it while the spill thread writes it to the spool */
+    PARCEL_SPOOLED,  /* in the spool; its lane continues to send it */
+    PARCEL_SETTLED,  /* its lane handles the rest; it must not be spilled */
 };
 
 struct parcel {
     struct parcel *next;
     struct lane *lane;
-    struct load *load; /* NULL: it comes out of the spool, and no other name of it is known */
+    struct load *load; /* NULL: it comes from the spool, and its alternative names are unknown */
     enum parcel_state state;
-    enum sl_held held;     /* what came of it at its keeper; first SL_HELD_WAITS */
-    struct sl_object name; /* attempt 0, or the first that nothing wrong stands under */
-    struct sl_id group;    /* in the spool */
+    enum sl_held held;     /* result at its keeper; initially SL_HELD_WAITS */
+    struct sl_object name; /* of attempt 0, or of the first attempt not occupied by wrong data */
+    struct sl_id group;    /* its group in the spool */
     struct sl_view pieces[2];
-    size_t count;       /* of these; 0: it has yet to be made */
-    bool lent;          /* its pieces lie in the memory of its load */
-    bool came;          /* by somebody's hand: it was there already */
-    uint64_t roll_left; /* of its roll, objects that wait for this keeper, itself included */
+    size_t count;       /* number of pieces; 0: not yet generated */
+    bool lent;          /* its pieces point into its load's memory */
+    bool came;          /* already at the keeper, delivered on a disk */
+    uint64_t roll_left; /* objects of its roll that wait for this keeper, including this one */
 };
 
 struct queue {
     struct parcel *head, **tail;
 };
 
-struct load { /* what was given at once */
+struct load { /* the objects of one call to sl_sending_give() */
     struct load *next;
     struct sl_load in;
-    unsigned left, lent;                /* parcels: under way; that need its memory */
-    uint32_t proved, spooled, answered; /* lanes */
+    unsigned left, lent;                /* parcels in progress; parcels that need its memory */
+    uint32_t proved, spooled, answered; /* bit sets of lanes */
     struct parcel parcels[SL_KEEPERS_MAX];
 };
 
@@ -52,61 +53,65 @@ struct lane {
     const struct sl_keeper_info *info;
     unsigned number;
     struct queue queue;
-    struct parcel *at; /* in hand */
-    /* What waits in the spool is sent in passes, each from what has waited longest on; another one
-     * where something came meanwhile. The first is followed by one over what the keeper took
-     * earlier, and can prove by now: in the order of names, from behind `after` on. */
+    struct parcel *at; /* the parcel being sent */
+    /* The spool is sent in passes, oldest object first, with another pass if more arrived
+     * meanwhile. The first pass is followed by one that tries to verify what the keeper accepted
+     * earlier, in name order, starting after `after`. */
     enum { NOTHING_WAITS, SOMETHING_WAITS, MORE_WAITS } waits;
     enum { FIRST_PASS, PASS_OF_TAKEN, LATER_PASS } pass;
     struct sl_spool_line line;
     struct sl_object after;
     bool said_weak;         /* see sl_lane.weak */
-    uint64_t spilled;       /* by this run, and not yet sent */
-    uint64_t due_before;    /* due_bytes when all was given */
-    uint64_t away_ns;       /* when that was seen last */
-    unsigned looked;        /* for it, in vain */
-    struct sl_way way;      /* of its own: by it the lane learns what moves */
-    uint64_t busy_ns;       /* atomic: since when an object is under way; 0: none is */
-    uint64_t moved_ns;      /* atomic: when bytes last got through */
-    uint64_t through_bytes; /* atomic: so many did */
+    uint64_t spilled;       /* objects spooled by this run and not yet sent */
+    uint64_t due_before;    /* due_bytes when the last load was submitted */
+    uint64_t away_ns;       /* when it was last found unreachable */
+    unsigned looked;        /* unsuccessful probes */
+    struct sl_way way;      /* its own, so that the lane can measure its traffic */
+    uint64_t busy_ns;       /* atomic: when the current upload began; 0: idle */
+    uint64_t moved_ns;      /* atomic: when bytes were last transferred */
+    uint64_t through_bytes; /* atomic: bytes transferred */
     uint64_t stuck_ns;      /* when `stuck` was set */
     struct sl_turn turn;
-    bool stuck;  /* none do: only retry.c waits for it, until it has taken something */
-    bool placed; /* where it is was seen when it had taken something, or was back */
-    /* Of its own thread: */
+    bool stuck;  /* stalled: until it accepts an object, only retry.c waits for it */
+    bool placed; /* its location was determined after an upload or a reconnection */
+    /* Used only by the lane's own thread: */
     struct sl_keeper *keeper;
     struct sl_spool *spool;
     struct sl_pages scratch;
 };
 
-struct minding {                   /* minding.c: of whoever waits for days */
-    uint64_t at_ns, moved_ns;      /* the last look; when a byte last got through */
-    uint64_t through, bytes, ns;   /* counted until then; the pace, outages included */
-    uint64_t look_ns, say_ns;      /* when it is time again */
-    bool told, had_copies, abroad; /* that the line is dead; there were; they can be read */
+struct minding {                 /* minding.c: progress of a long upload */
+    uint64_t at_ns, moved_ns;    /* the last measurement; when a byte was last transferred */
+    uint64_t through, bytes, ns; /* bytes counted so far; the rate, including outages */
+    uint64_t look_ns, say_ns;    /* when to next estimate and report */
+    /* outage reported; proxy clips were waiting; they are restorable remotely */
+    bool told, had_copies, abroad;
 };
 
 struct sl_sending {
     struct sl_sending_in in;
-    struct sl_way looks; /* to see who is back */
+    struct sl_way looks; /* for probing unreachable keepers */
     struct lane lanes[SL_KEEPERS_MAX];
     struct sl_crew *crew;
-    struct sl_spool *spool, *spillers; /* of whoever gives; a handle serves one thread */
-    uint8_t *rooms[SL_KEEPERS_MAX];    /* SL_SPOOL_ROOM bytes each, free ones */
+    /* for the submitting thread and the spill thread; a handle serves one thread */
+    struct sl_spool *spool, *spillers;
+    uint8_t *rooms[SL_KEEPERS_MAX]; /* free buffers of SL_SPOOL_ROOM bytes each */
     size_t room_count;
-    uint8_t *spillers_room; /* where shards are made: lanes may hold all others for long */
-    unsigned connected;     /* to servers, now */
+    /* the spill thread's buffer for generating shards; lanes may hold all others for long */
+    uint8_t *spillers_room;
+    unsigned connected; /* current connections to servers */
     struct load *loads;
     struct queue to_spool;
     bool spilling;
-    bool no_room;            /* in the spool: nothing more is spilled in this run */
-    char spool_trouble[160]; /* why the spool last took nothing */
+    bool no_room;            /* the spool is full: nothing more is spilled in this run */
+    char spool_trouble[160]; /* the last error from writing to the spool */
     unsigned wanted;         /* enum sl_wanted */
-    size_t packs, slips; /* whose memory is needed; that are neither at a keeper nor safe here */
+    /* packs whose memory is in use; stored entries neither at a keeper nor in the spool */
+    size_t packs, slips;
     uint64_t start_ns, held_up_ns, held_up_all_ns;
-    uint64_t looked_ns;    /* at the line, ... */
-    struct sl_width width; /* ... which takes so many objects at a time */
-    uint64_t shared;       /* the `sent` of whoever had the last turn */
+    uint64_t looked_ns;    /* when the connection was last measured */
+    struct sl_width width; /* how many objects to send at a time */
+    uint64_t shared;       /* `sent` of the lane that had the last turn */
     uint64_t retry_ns;     /* when all other lanes had first finished; 0: not yet */
     bool retries;          /* sl_sending_finish() waits for keepers to come back */
     struct minding minding;
@@ -118,44 +123,50 @@ struct sl_sending {
 /* sending.c */
 void sl_parcel_queue(struct queue *q, struct parcel *p);
 struct parcel *sl_parcel_next(struct queue *q);
-/* What came of it is told; nobody needs it any more, and the spool forgets what it may. With the
- * gate held, which the last of a load gives up meanwhile. */
+/* sl_parcel_tell() reports a parcel's result. sl_parcel_over() releases the parcel, and lets the
+ * spool drop copies that are not needed. Call both with the mutex held; the last parcel of a load
+ * releases it temporarily. */
 void sl_parcel_tell(struct sl_sending *s, struct parcel *p, enum sl_held held);
 void sl_parcel_over(struct sl_sending *s, struct sl_spool *spool, struct parcel *p);
-/* Make it in `room`, where it has no pieces. With the gate held, which is given up meanwhile.
- * False: all has failed. */
+/* Generates the shard in `room` if the parcel has no pieces. Call it with the mutex held, which it
+ * releases temporarily. Returns false if the whole upload has failed. */
 bool sl_parcel_make(struct sl_sending *s, struct parcel *p, uint8_t *room);
-bool sl_sending_stopped(const struct sl_sending *s); /* by whoever gives, or by the person */
-/* Somebody waits for memory, and lanes have all of it. With the gate held. */
+bool sl_sending_stopped(const struct sl_sending *s); /* by the submitter or by the user */
+/* Returns true if the submitter is waiting for memory and the lanes hold all of it. Call it with
+ * the mutex held. */
 bool sl_sending_lacks_room(const struct sl_sending *s);
 bool sl_lane_has_work(const struct lane *l);
 void sl_lane_trouble(struct lane *l, const struct sl_err *why);
 
-/* deliver.c: the gate is not held */
-/* Put and prove; then the spool and its load know. */
+/* deliver.c: call these without the mutex */
+/* Stores and verifies a parcel, then updates the spool and its load. */
 void sl_parcel_deliver(struct sl_sending *s, struct parcel *p);
-/* Write it to the spool, and tell. False: the spool does not take it. */
+/* Writes a parcel to the spool and reports this. Returns false if the spool cannot store it. */
 bool sl_parcel_spool(struct sl_sending *s, struct sl_spool *spool, struct parcel *p);
-/* Reach, put and prove, and again where that may help. SL_E_REFUSED: other bytes stand there. */
+/* Connects, stores and verifies, retrying where that may help. SL_E_REFUSED: the keeper has
+ * different data under that name. */
 sl_rc sl_parcel_try(struct sl_sending *s, struct parcel *p, struct sl_err *err);
-/* What its keeper has taken leaves the spool, or is kept there until k+1 others have proved. */
+/* Removes an accepted object from the spool or, if it is unverified, keeps it there until k+1 other
+ * keepers' copies are verified. */
 void sl_parcel_settle(struct sl_sending *s, struct parcel *p);
-/* It has what it should hold: so much less is due. */
+/* Subtracts an accepted object from the bytes that are due. */
 void sl_lane_took(struct sl_sending *s, struct lane *l, enum sl_object_kind kind);
 sl_rc sl_lane_reach(struct lane *l, struct sl_err *err);
-/* Does it answer, and where is it? Asked once, by a handle of its own. */
+/* Probes once, with a separate handle, whether the keeper responds, and returns its location. */
 bool sl_lane_glance(struct sl_sending *s, const struct lane *l, struct sl_keeper_place *ret);
 void sl_lane_gave_up(struct sl_sending *s, struct lane *l, sl_rc rc, const struct sl_err *why);
 
-/* spool_send.c: send some of what waits; with the gate held, which is given up meanwhile */
+/* spool_send.c: sends some spooled objects. Call it with the mutex held, which it releases
+ * temporarily. */
 void sl_lane_push(struct sl_sending *s, struct lane *l, uint8_t *room);
 
-/* minding.c: the gate is not held */
+/* minding.c: call this without the mutex */
 void sl_sending_mind(struct sl_sending *s);
-/* Nothing gets through to anybody: then no keeper is to blame. */
+/* Returns true if no data reaches any keeper, in which case no single keeper is at fault. */
 bool sl_line_is_silent(const struct sl_sending *s);
 
-/* retry.c: the lanes that are still worth waiting for, one bit each; with the gate held */
+/* retry.c: returns the lanes that are still worth waiting for, one bit each. Call it with the mutex
+ * held. */
 uint32_t sl_lanes_to_retry(const struct sl_sending *s);
 
 /* spill.c */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Patience, and who was away. See patience.h.
+ * Applies timeouts to keeper connections, remembers which keepers were unreachable in this command,
+ * and sends a request to all keepers in parallel.
  */
 #include "fleet/patience.h"
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The way to the keepers of a production: how long each is waited for, and what breaks the waiting
- * off. Whoever was silent for as long as somebody waits for an answer is away for the rest of the
- * command: a server that takes a connection and says nothing costs one patience, however many
- * journeys ask.
+ * Connects to a production's keepers with timeouts and cancellation. A keeper that stays silent for
+ * a whole timeout counts as unreachable for the rest of the command. A server that accepts
+ * connections and never responds therefore costs one timeout, however many operations use it.
  */
 #pragma once
 
@@ -12,71 +11,80 @@
 #include "home/home.h"
 #include "keeper/keeper.h"
 
-/* From the longest to the shortest: something is under way, over a line that may die for minutes;
- * somebody waits for the answer, for so much silence, once; as many as suffice have answered, and
- * who is much later is not waited for. */
+/* Timeout policies, from longest to shortest:
+ *   - WORK: a transfer is in progress, on a connection that may be down for minutes.
+ *   - ANSWER: the user is waiting; one attempt, with at most SL_ANSWER_MS of silence.
+ *   - GLANCE: once enough keepers have responded, a much slower one is not waited for. */
 enum sl_patience {
     SL_PATIENCE_WORK,
     SL_PATIENCE_ANSWER,
     SL_PATIENCE_GLANCE,
 };
 #define SL_ANSWER_MS    10000u
-#define SL_GLANCE_MS    2000u /* later than this, and ... */
-#define SL_GLANCE_TIMES 3u    /* ... than so many times the slowest of the others */
+#define SL_GLANCE_MS    2000u /* a keeper is late after this time, if it is also ... */
+#define SL_GLANCE_TIMES 3u    /* ... this many times slower than the slowest of the others */
 
-/* Who was away, in one command. `vault->fleet` points to it; NULL: nobody remembers. Any thread. */
+/* Remembers which keepers were unreachable during one command. `vault->fleet` points to it; if that
+ * is NULL, nothing is remembered. Thread-safe. */
 struct sl_fleet;
 sl_rc sl_fleet_new(struct sl_fleet **ret, struct sl_err *err);
 void sl_fleet_free(struct sl_fleet *f);
 SL_OWNED(fleet)
 
-struct sl_way { /* outlives every handle that was reached through it, and stays where it is */
+/* connection settings; must not move, and must outlive every handle opened through it */
+struct sl_way {
     const struct sl_os *os;
     const struct sl_vault *vault;
     enum sl_patience patience;
-    struct sl_net_rules net;      /* the vault's, with this patience and our own word for "stop" */
-    const struct sl_voice *voice; /* may stop it, too; NULL: none */
-    bool anew;                    /* who was away in this command is asked all the same */
+    struct sl_net_rules net; /* the vault's, with this timeout and our own cancellation callback */
+    const struct sl_voice *voice; /* can also cancel; NULL: none */
+    bool anew;                    /* also try keepers that were unreachable in this command */
     bool hurry;                   /* atomic */
 };
 
 void sl_way_begin(struct sl_way *w, const struct sl_os *os, const struct sl_vault *v,
                   enum sl_patience patience);
-void sl_way_clear(struct sl_way *w); /* its proxy may have a password */
-/* Change the patience, also of handles that are open; nobody uses one at this moment. */
+void sl_way_clear(struct sl_way *w); /* wipes it, because the network proxy may have a password */
+/* Changes the timeout policy, for open handles too. No handle may be in use during the call. */
 void sl_way_wait(struct sl_way *w, enum sl_patience patience);
-/* While `hurry` holds, whatever a handle waits for is broken off. Any thread. */
+/* While `hurry` is set, every wait on these handles is cancelled. Thread-safe. */
 void sl_way_hurry(struct sl_way *w, bool hurry);
 
-/* Reach keeper `place` of the vault, as sl_keeper_open() does. SL_E_RETRY as well where it was away
- * in this command for as long as we would wait. The caller owns *ret. */
+/* Opens keeper `place` of the vault, like sl_keeper_open(). Also returns SL_E_RETRY if the keeper
+ * was already unreachable in this command with at least the current timeout. The caller owns
+ * *ret. */
 sl_rc sl_way_reach(const struct sl_way *w, size_t place, struct sl_keeper **ret,
                    struct sl_err *err);
-/* Does it take a whole shard (sl_keeper_must_take())? Somebody waits for the answer. */
+/* Tests whether the keeper accepts a whole shard (sl_keeper_must_take()), with
+ * SL_PATIENCE_ANSWER. */
 sl_rc sl_way_try_out(const struct sl_os *os, const struct sl_vault *v, size_t place,
                      struct sl_err *err);
-/* What came of asking keeper `place`: SL_E_RETRY is remembered, anything else forgets it. */
+/* Records the result of a request to keeper `place`. SL_E_RETRY marks it unreachable; any other
+ * result clears the mark. */
 void sl_way_heard(const struct sl_way *w, size_t place, sl_rc rc, const struct sl_err *why);
-/* The same for who knows how long it took. Whoever takes connections and says nothing costs a whole
- * patience, other than who refuses them: was that so? */
+/* Like sl_way_heard(), for a caller that knows the duration. The other two functions report whether
+ * a keeper was silent: accepting a connection without responding costs a full timeout, unlike
+ * refusing it. */
 void sl_way_heard_after(const struct sl_way *w, size_t place, uint64_t ns, sl_rc rc,
                         const struct sl_err *why);
 bool sl_way_is_silence(const struct sl_way *w, uint64_t ns);
 bool sl_way_was_silent(const struct sl_way *w, size_t place);
 
-/* ---- all of them, side by side ---- */
+/* ---- all keepers in parallel ---- */
 
 typedef sl_rc sl_way_ask(void *who, size_t place, unsigned hand, struct sl_err *err);
 struct sl_asking_all {
     uint32_t places; /* bit i: keeper i of the vault */
-    unsigned hands;  /* for each: the first one's word counts, others may reach for it, too */
-    size_t at_once;  /* most in all; 1: this thread alone, in order */
+    /* workers per keeper; only the first one's result counts, the others may connect too */
+    unsigned hands;
+    size_t at_once; /* most workers in total; 1: only this thread, in order */
     sl_way_ask *ask;
     void *who;
 };
 struct sl_answers {
-    sl_rc rc[SL_KEEPERS_MAX]; /* SL_OK for who was not asked */
+    sl_rc rc[SL_KEEPERS_MAX]; /* SL_OK for keepers that were not asked */
     struct sl_err why[SL_KEEPERS_MAX];
 };
-/* Ask each, and wait as long as the patience of the way says; who did not answer is SL_E_RETRY. */
+/* Runs the request for each keeper, and waits according to the timeout policy of `w`. A keeper that
+ * did not respond gets SL_E_RETRY. */
 void sl_way_each(struct sl_way *w, const struct sl_asking_all *a, struct sl_answers *ret);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One object into one keeper. See put.h.
+ * Stores and verifies one object at one keeper, moving on to the next attempt's name if a name is
+ * occupied by wrong data.
  */
 #include "fleet/put.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One object into one keeper: put, then proved against the bytes at hand. What stands under its
- * name and is not what was sent cannot be taken away; the next attempt's name is as good, and
- * readers try them all. Every journey that gives something to a keeper does it here.
+ * Stores one object at one keeper, then verifies it against the local bytes. Wrong data under the
+ * object's name cannot be deleted, so the next attempt's name is used instead; readers try all the
+ * names. Every operation that stores something at a keeper uses this.
  */
 #pragma once
 
@@ -10,30 +10,32 @@
 #include "keeper/keeper.h"
 
 struct sl_putting {
-    struct sl_object name; /* of the first attempt; afterwards: under which it was put last */
-    const struct sl_view *pieces; /* its bytes, end to end */
+    struct sl_object name;        /* in: the first attempt's name; out: the name last used */
+    const struct sl_view *pieces; /* its bytes, to be concatenated */
     size_t count;
     struct sl_pages scratch;
-    /* For the names of later attempts; `names` NULL: its session's keys are gone, and with them
-     * every other name. */
+    /* Used to derive the names of later attempts. `names` is NULL if the session's keys are gone,
+     * so that no other name can be derived. */
     const struct sl_name_key *names;
     const struct sl_id *keeper;
     uint64_t number;
     uint8_t shard;
-    void (*renamed)(void *who, const struct sl_object *name); /* or NULL; each time */
-    void (*landed)(void *who); /* or NULL: its keeper has taken it, and is to prove it */
+    /* called on each change of name; may be NULL */
+    void (*renamed)(void *who, const struct sl_object *name);
+    void (*landed)(void *who); /* called between upload and verification; may be NULL */
     void *who;
 };
 
-/* *ret: SL_HELD_PROVED, _MEMORY or _TAKEN. SL_E_REFUSED, SL_E_BROKEN: other bytes stand there under
- * every name. SL_E_SYSTEM: its disk is in trouble; later, and under the name that is in `p` now.
- * SL_E_RETRY: as for any keeper. */
+/* On success *ret is SL_HELD_PROVED, _MEMORY or _TAKEN.
+ *   - SL_E_REFUSED, SL_E_BROKEN: every name is occupied by different data.
+ *   - SL_E_SYSTEM: the keeper's disk has a problem; retry later with the name left in `p`.
+ *   - SL_E_RETRY: the keeper is unreachable. */
 sl_rc sl_put(struct sl_keeper *k, struct sl_putting *p, enum sl_held *ret, struct sl_err *err);
 
-/* One object that waits in the spool, to its keeper: put, proved, and away from where it waited.
- * *ret: as sl_put() says; SL_HELD_WAITS, and SL_OK, where another command sent it meanwhile. What
- * fails goes on waiting. */
-struct sl_push_room { /* sl_push_room_new(); free() */
+/* Sends one spooled object: stores it, verifies it, and removes it from the queue. *ret is as for
+ * sl_put(), or SL_HELD_WAITS with SL_OK if another command has sent it meanwhile. After a failure
+ * the object stays in the spool. */
+struct sl_push_room { /* allocate with sl_push_room_new(), release with free() */
     _Alignas(SL_KEEPER_SCRATCH_ALIGN) uint8_t scratch[SL_KEEPER_SCRATCH];
     uint8_t object[SL_SPOOL_ROOM];
 };

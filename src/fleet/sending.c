@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lanes and the parcels in them: who has what in hand, and when memory is free again. See
- * sending.h.
+ * The upload queues and their worker threads: hands each submitted object to its keeper's queue,
+ * and tracks when its memory can be reused.
  */
 #include <stdlib.h>
 #include <string.h>

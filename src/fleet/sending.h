@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Objects on their way to the keepers of a production. Each keeper has a lane, with a thread and a
- * handle of its own, so that one that is slow or away delays nobody: what it should hold waits in
- * the spool, and the same lane sends it when it has nothing else to do.
+ * Uploads objects to a production's keepers. Each keeper has an upload queue (a "lane") with its
+ * own thread and handle, so that a slow or unreachable keeper does not delay the others. Its
+ * objects wait in the spool, and its lane sends them when it is otherwise idle.
  *
- * Whoever gives something shares a gate with the lanes, and is told under it what came of each
- * object. With one_thread there is no crew: whoever gives does it all, in the order of the lanes.
+ * The submitter shares a mutex (`gate`) with the lanes, and receives each object's result while
+ * that mutex is held. With one_thread there are no workers: the submitter does everything, in lane
+ * order.
  */
 #pragma once
 
@@ -14,27 +15,28 @@
 #include "flow/crew.h"
 #include "keeper/disks.h"
 
-#define SL_SHOW_MS      200u   /* between two looks at how far it is */
-#define SL_STALL_MAX_MS 50000u /* more for a stalled keeper that is needed: a minute in all */
+#define SL_SHOW_MS      200u /* between progress updates */
+/* extra wait for a stalled keeper that is needed: one minute in total */
+#define SL_STALL_MAX_MS 50000u
 
 enum sl_lane_state {
-    SL_LANE_KEEPS_UP, /* it is given what comes */
-    SL_LANE_BEHIND,   /* that goes to the spool, until it has caught up */
-    SL_LANE_AWAY,     /* likewise, until it is seen again */
+    SL_LANE_KEEPS_UP, /* new objects go straight to the keeper */
+    SL_LANE_BEHIND,   /* new objects go to the spool until the keeper has caught up */
+    SL_LANE_AWAY,     /* new objects go to the spool until the keeper is reachable */
 };
 
-struct sl_lane {    /* what is known of the way to one keeper */
-    unsigned place; /* in the vault */
+struct sl_lane {    /* status of one keeper's upload queue */
+    unsigned place; /* index of the keeper in the vault */
     enum sl_lane_state state;
-    enum sl_held given; /* the worst that came of what it was given */
-    bool weak;          /* what had waited for it was read back from memory only */
-    uint64_t due_bytes; /* it should hold them, and has not taken them yet */
-    uint64_t waiting;   /* objects in the spool for it, when they were counted; ... */
-    bool unproved;      /* ... none, but some that it took and did not prove */
+    enum sl_held given; /* the worst result of the objects submitted */
+    bool weak;          /* a spooled object was read back only from memory */
+    uint64_t due_bytes; /* bytes that the keeper has yet to accept */
+    uint64_t waiting;   /* its objects in the spool at the last count */
+    bool unproved;      /* none wait, but some were accepted and not verified */
     struct sl_keeper_place where;
-    char trouble[256]; /* the first, in one line */
-    bool said;         /* that was */
-    bool refuses;      /* the keeper was present at its last failure, and took nothing since */
+    char trouble[256]; /* first line of the first error */
+    bool said;         /* `trouble` has been reported */
+    bool refuses; /* the keeper was reachable at its last failure, and has accepted nothing since */
 };
 
 /* Does this failure come from a keeper that is present, rather than from one that is absent? */
@@ -43,85 +45,93 @@ static inline bool sl_lane_is_refusal(sl_rc rc)
     return rc == SL_E_SYSTEM || rc == SL_E_REFUSED || rc == SL_E_USAGE;
 }
 
-struct sl_load { /* one object for each keeper: the shards of a pack, or the slips of an entry */
+/* one object for each keeper: the shards of a pack, or the stored copies of an entry */
+struct sl_load {
     enum sl_object_kind kind;
     uint64_t number;                 /* of the pack or entry, in its session */
-    const struct sl_name_key *names; /* of that */
-    void *memory;                    /* where the pieces lie; the sender's, as is: */
+    const struct sl_name_key *names; /* name key of that session */
+    void *memory;                    /* holds the pieces; this and `of` belong to the submitter */
     void *of;
     struct {
         uint8_t shard;
-        struct sl_view pieces[2]; /* none: it is made when it is due */
-    } to[SL_KEEPERS_MAX];         /* by lane */
+        struct sl_view pieces[2]; /* empty: generated when needed */
+    } to[SL_KEEPERS_MAX];         /* indexed by lane */
 };
 
-struct sl_sending_in { /* outlives the sending */
+struct sl_sending_in { /* must outlive the upload */
     const struct sl_os *os;
     const struct sl_voice *voice;
     struct sl_home *home;
     const struct sl_vault *vault;
     struct sl_gate *gate;
-    const struct sl_disk_card *cards; /* that are going to be formatted */
+    const struct sl_disk_card *cards; /* cards that will be formatted */
     size_t card_count;
-    struct sl_lane lanes[SL_KEEPERS_MAX]; /* as they are known before */
+    struct sl_lane lanes[SL_KEEPERS_MAX]; /* initial status */
     size_t lane_count;
-    int64_t begun_s; /* when the roll was begun whose objects are given; 0: none is */
-    size_t rooms;    /* objects that lanes may make, or copy to free the memory of their load */
-    size_t packs; /* whose memory can be under way: whoever waits for room then waits for a lane */
+    int64_t begun_s; /* when the roll being uploaded was begun; 0: no roll */
+    /* buffers in which lanes generate objects, or copy them to free a load's memory */
+    size_t rooms;
+    size_t packs; /* most packs in memory at once; beyond that, the submitter waits for a lane */
     bool one_thread, low_memory;
-    bool stays; /* sl_sending_finish() waits for who is away, too */
-    /* Told with the gate held: object `name` of a load is with its keeper (*_PROVED, _MEMORY,
-     * _TAKEN), in the spool (_WAITS), or neither (_LACKS); nobody reads that memory any more. */
+    bool stays; /* sl_sending_finish() also waits for unreachable keepers */
+    /* Callbacks, made with the mutex held. `told`: object `name` of a load is at its keeper
+     * (*_PROVED, _MEMORY, _TAKEN), in the spool (_WAITS), or in neither (_LACKS). `freed`: the
+     * load's memory will not be read again. */
     void *who;
     void (*told)(void *who, const struct sl_load *l, size_t lane, const struct sl_object *name,
                  enum sl_held held);
     void (*freed)(void *who, const struct sl_load *l);
-    /* Asked without the gate, by several threads: the SL_FULL_BYTES of a shard that has no pieces,
-     * out of its load's memory. A failure is everybody's. NULL: all have pieces. */
+    /* Generates the SL_FULL_BYTES of a shard that has no pieces, from its load's memory. Several
+     * threads call it, without the mutex. A failure fails the whole upload. NULL if all shards have
+     * pieces. */
     sl_rc (*make)(void *who, const struct sl_load *l, size_t lane, uint8_t *to, struct sl_err *err);
-    /* Asked without the gate, by sl_sending_finish(): are the keepers that have finished too few?
-     * NULL: stalled and unreachable keepers are waited for only after a sleep. */
+    /* Called by sl_sending_finish() without the mutex: returns true if too few keepers have
+     * finished. If NULL, stalled and unreachable keepers are waited for only after the computer
+     * wakes from sleep. */
     bool (*needs_more)(void *who);
 };
 
 struct sl_sending;
 
-/* What waits in the spool is sent from the beginning on; with one_thread, before this returns. The
- * caller owns *ret. */
+/* Starts the upload. Spooled objects are sent straight away; with one_thread, before this returns.
+ * The caller owns *ret. */
 sl_rc sl_sending_new(const struct sl_sending_in *in, struct sl_sending **ret, struct sl_err *err);
-/* Stop every lane at once: what is in hand is given up. */
+/* Stops all lanes immediately, abandoning transfers in progress. */
 void sl_sending_stop(struct sl_sending *s);
 void sl_sending_free(struct sl_sending *s);
 SL_OWNED(sending)
 
-/* Hand each lane its object; the gate is not held. */
+/* Submits one object to each lane. Call it without the mutex. */
 sl_rc sl_sending_give(struct sl_sending *s, const struct sl_load *l, struct sl_err *err);
-/* Wait until every slip that was given is at its keeper, in the spool, or lost. SL_E_CANCELLED
- * where that does not come about. */
+/* Waits until every submitted stored entry is at its keeper, in the spool, or lost. Returns
+ * SL_E_CANCELLED if stopped before then. */
 sl_rc sl_sending_settle(struct sl_sending *s, struct sl_err *err);
-/* All was given: wait while lanes still bring keepers up, and tell how it goes. Keepers that are
- * needed are tried again for a limited time. SL_E_CANCELLED when stopped. */
+/* Call this after the last load. It waits while the lanes are still uploading, and reports
+ * progress. Keepers that are needed are retried for a limited time. Returns SL_E_CANCELLED when
+ * stopped. */
 sl_rc sl_sending_finish(struct sl_sending *s, struct sl_err *err);
 
-/* With the gate held: */
+/* Call these with the mutex held: */
 const struct sl_lane *sl_sending_lane(const struct sl_sending *s, size_t lane);
-const char *sl_sending_spool_trouble(const struct sl_sending *s); /* why it last took nothing */
-/* Wait a moment for room, or for the end of all that was given. Who holds that up is sent past the
- * spool. Fails as soon as something has failed, or when stopped. */
+/* the last error from writing to the spool */
+const char *sl_sending_spool_trouble(const struct sl_sending *s);
+/* Waits briefly for free memory, or for submitted objects to finish. The objects of a keeper that
+ * causes the delay are diverted to the spool. Fails as soon as the upload has failed or is
+ * stopped. */
 enum sl_wanted { SL_WANTED_ROOM = 1, SL_WANTED_SLIPS = 2, SL_WANTED_END = 4 };
 sl_rc sl_sending_wait(struct sl_sending *s, enum sl_wanted wanted, struct sl_err *err);
-/* The first failure is everybody's. */
+/* The first failure fails the whole upload. */
 void sl_sending_fail(struct sl_sending *s, const struct sl_err *why);
 sl_rc sl_sending_failed(const struct sl_sending *s, struct sl_err *err);
 
-/* Count what waits in the spool, into the lanes. */
+/* Counts the spooled objects, and stores the counts in the lanes. */
 void sl_sending_count(struct sl_sending *s);
-/* What there is to say of keepers, once each. */
-bool sl_sending_has_news(const struct sl_sending *s); /* with the gate held */
+/* Warnings about keepers, each reported once. */
+bool sl_sending_has_news(const struct sl_sending *s); /* call with the mutex held */
 void sl_sending_say(struct sl_sending *s);
 struct sl_progress_keeper sl_lane_progress(const struct sl_lane *l, const char *alias,
                                            uint64_t done, uint64_t all);
 
-/* Send what waits in the spool of a production, each object proved. Trouble with a keeper is said
- * and leaves its things waiting. `in` has no gate and no lanes yet. */
+/* Sends and verifies everything in a production's spool. A problem with a keeper is reported, and
+ * its objects stay in the spool. The mutex and lanes of `in` must not be set yet. */
 sl_rc sl_send_waiting(const struct sl_sending_in *in, struct sl_sent *ret, struct sl_err *err);

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who holds the others back: when somebody waits, all memory is under way in the lanes, and one of
- * them at least has nothing to do, then the longest lanes are what all wait for. With patience for
- * a moment; then what they have is written to the spool here, and they are behind until they have
- * caught up.
+ * The thread that diverts ("spills") a slow keeper's objects to the spool. If the submitter is
+ * waiting, all memory is queued and at least one lane is idle, the longest lanes are the
+ * bottleneck. After a short delay their objects are written to the spool, and those lanes count as
+ * behind until they catch up.
  *
- * Some lines let small requests pass and swallow what is large: then a keeper answers, and takes
- * nothing. It is named, and what it should have is written to the spool. Whether the command waits
- * for it at the end is decided in retry.c.
+ * Some networks pass small requests but drop large ones, so that a keeper responds but accepts
+ * nothing. Such a keeper is reported and its objects are spooled. retry.c decides whether the
+ * command waits for it at the end.
  */
 #include "base/say.h"
 #include "fleet/parcel.h"

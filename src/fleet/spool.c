@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The spool, laid out like a keeper: <keeper's id in hex>/<f or s>/<2 hex>/<32 hex>, each object
- * with a SHA-256 of it and its name behind it (nobody here can tell otherwise whether this disk has
- * kept it well, and a keeper would prove that it holds what is wrong), and behind that the id of
- * its group. What a keeper took and did not prove lies beneath "answered/" likewise. Why something
- * left, and who has proved a group, stands in the ledger.
+ * Stores the spool, laid out like a keeper: <keeper's id in hex>/<f or s>/<2 hex>/<32 hex>. Each
+ * file holds the object, a SHA-256 of the object and its name, and the id of its group. Without
+ * that hash, local corruption would go unnoticed and the keeper's wrong copy would pass
+ * verification. Accepted but unverified objects use the same layout under "answered/". The ledger
+ * records why an object left, and whose copies of a group were verified.
  */
 #include "fleet/spool.h"
 

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The spool: sealed objects that a keeper should hold and does not yet (it was away, slow, full, or
- * broke off), and those that it took and cannot prove, until k+1 keepers have proved the same pack.
- * They are as unreadable here as they are there. A keeper with anything in the spool has not proved
- * what it should hold; `send`, and every offload, push what waits.
+ * The spool holds encrypted objects that a keeper has not received yet, because it was unreachable,
+ * slow, full or interrupted. It also holds objects that a keeper accepted but that cannot be
+ * verified, until k+1 keepers' copies of the same pack are verified. Objects are as unreadable here
+ * as at a keeper. A keeper with anything in the spool is not fully verified. `send` and every
+ * offload upload what is waiting.
  */
 #pragma once
 
@@ -12,8 +13,8 @@
 struct sl_spool;
 struct sl_voice;
 
-/* Open (make) the spool of a production. One handle serves one thread; any number of handles and
- * processes work side by side. The caller owns *ret. */
+/* Opens a production's spool, creating it if necessary. A handle serves one thread; any number of
+ * handles and processes may work concurrently. The caller owns *ret. */
 sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
                     struct sl_err *err);
 void sl_spool_free(struct sl_spool *s);
@@ -23,29 +24,30 @@ SL_OWNED(spool)
 void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v,
                           const struct sl_voice *voice);
 
-/* What this handle keeps from here on belongs to one roll, begun then (Unix time). In line it
- * stands together, behind older rolls and before younger ones. */
+/* Assigns everything that this handle stores from here on to one roll, begun at `begun_s` (Unix
+ * time). The roll's objects are queued together, after older rolls and before newer ones. */
 void sl_spool_of_roll(struct sl_spool *s, int64_t begun_s);
 
-/* Keep an object for a keeper, durably; its pieces end to end, at most SL_SPOOL_PIECES_MAX. SL_OK
- * as well when it waits there already; SL_E_REFUSED where other bytes do. */
+/* Durably stores an object for a keeper, concatenated from at most SL_SPOOL_PIECES_MAX pieces.
+ * Returns SL_OK if the same object is already waiting, and SL_E_REFUSED if different data has its
+ * name. */
 #define SL_SPOOL_PIECES_MAX 4u
 sl_rc sl_spool_put(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
                    const struct sl_view *pieces, size_t count, struct sl_err *err);
 
-/* The same for a shard of a pack, or a slip of an entry: all that is kept of it for any keeper is
- * one group, with a random id. */
+/* Like sl_spool_put(), for a shard of a pack or a stored entry. All keepers' objects for one pack
+ * or entry form a group with a random id. */
 sl_rc sl_spool_put_of(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
                       const struct sl_object *name, const struct sl_view *pieces, size_t count,
                       struct sl_err *err);
-/* Keep an object that its keeper took and cannot prove: until k+1 others have proved theirs it may
- * have to be sent again. It does not wait. */
+/* Stores an object that its keeper accepted but that cannot be verified. It is not queued, but may
+ * have to be sent again until k+1 other keepers' copies are verified. */
 sl_rc sl_spool_put_answered(struct sl_spool *s, const struct sl_id *group,
                             const struct sl_id *keeper, const struct sl_object *name,
                             const struct sl_view *pieces, size_t count, struct sl_err *err);
 
-/* Slips of entries that stand or fall together: every keeper's copy of each, and all that one
- * command says. When this returns SL_OK they are durable, in one file of the home. */
+/* Atomically stores a batch of entries: every keeper's copy of every entry that one command writes.
+ * On SL_OK they are durable, in one file in the home. */
 struct sl_spool_slip {
     struct sl_id keeper, group;
     struct sl_object name;
@@ -53,48 +55,53 @@ struct sl_spool_slip {
 };
 sl_rc sl_spool_put_together(struct sl_spool *s, const struct sl_spool_slip *slips, size_t count,
                             struct sl_err *err);
-/* Take in hand what this handle put together: it waits, and is sent from where it lies. Other
- * commands leave it alone. sl_spool_settle() then lays out what no keeper took, each where it waits
- * for its keeper. In between functions about all that waits do not see it. */
+/* sl_spool_take() locks the batches that this handle stored, so that they can be sent directly from
+ * their files while other commands leave them alone. sl_spool_settle() then moves whatever was not
+ * accepted into each keeper's queue. In between, functions that cover the whole spool do not see
+ * the batches. */
 sl_rc sl_spool_take(struct sl_spool *s, struct sl_err *err);
 sl_rc sl_spool_settle(struct sl_spool *s, struct sl_err *err);
-/* A handle for another thread that has the same in hand. `from` outlives it. The caller owns
- * *ret. */
+/* Returns a handle for another thread that shares the same batches. `from` must outlive it. The
+ * caller owns *ret. */
 sl_rc sl_spool_share(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err);
-/* Lay out what earlier commands put together and did not come to send. After a kill that is all of
- * it: some goes to its keeper for the second time. sl_spool_open() does it, too, and goes on where
- * it cannot. */
+/* Moves batches that earlier commands did not finish sending into the keepers' queues. After a kill
+ * the whole batch is queued, so some entries are sent twice. sl_spool_open() also does this, and
+ * ignores errors. */
 sl_rc sl_spool_lay_out(struct sl_spool *s, struct sl_err *err);
 
-/* k+1 keepers have proved the same group: what one of the others took is not kept any longer. */
+/* Deletes an accepted but unverified object, once k+1 keepers' copies of its group are verified. */
 sl_rc sl_spool_spare(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
                      struct sl_err *err);
-/* Who has proved a group of which something is here: with k+1 of them sl_spool_tidy() spares what
- * is kept of it. What is not noted is kept for longer. */
+/* Records the keepers whose copies were verified, for a group that still has objects here. With k+1
+ * of them, sl_spool_tidy() deletes the group's accepted but unverified objects. If this is not
+ * recorded, they are merely kept longer. */
 sl_rc sl_spool_proved(struct sl_spool *s, const struct sl_id *group,
                       const struct sl_id *const *keepers, size_t count, struct sl_err *err);
 
-/* How many objects wait for one keeper; how many it took, and has not proved. */
+/* Count the objects that wait for one keeper, and those that it accepted but that are
+ * unverified. */
 sl_rc sl_spool_count(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
                      struct sl_err *err);
 sl_rc sl_spool_answered(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
                         struct sl_err *err);
-/* How many bytes wait for one keeper. */
+/* Counts the bytes that wait for one keeper. */
 sl_rc sl_spool_bytes(struct sl_spool *s, const struct sl_id *keeper, uint64_t *ret,
                      struct sl_err *err);
 
-/* The same, and how much of it are small copies: what is dated before the year 2000. */
+/* Like sl_spool_bytes(), and also counts the bytes of proxy clips, whose files are dated before the
+ * year 2000. */
 sl_rc sl_spool_weigh(struct sl_spool *s, const struct sl_id *keeper, uint64_t *copies,
                      uint64_t *all, struct sl_err *err);
 
-/* Names of what waits for (`answered`: was taken by) one keeper, from behind *after on (NULL: from
- * the first), at most `room`, in a fixed order. */
+/* Returns up to `room` names of objects that wait for one keeper (with `answered`: that it accepted
+ * unverified), in a fixed order. It starts after *after, or at the first if `after` is NULL. */
 sl_rc sl_spool_names(struct sl_spool *s, const struct sl_id *keeper, bool answered,
                      const struct sl_object *after, struct sl_object *ret, size_t room,
                      size_t *count, struct sl_err *err);
 
-/* The same one by one, what has waited longest first. `line` is all zero at first, and again behind
- * the last one, which is SL_E_MISSING and no error. What comes meanwhile comes last. */
+/* Iterates over a keeper's waiting objects, oldest first. `line` must be zero initially. After the
+ * last object it is zero again and the result is SL_E_MISSING, which is not an error. Objects added
+ * meanwhile come last. */
 struct sl_spool_due;
 struct sl_spool_line {
     struct sl_spool_due *at, *last;
@@ -102,55 +109,60 @@ struct sl_spool_line {
 };
 sl_rc sl_spool_next(struct sl_spool *s, const struct sl_id *keeper, struct sl_spool_line *line,
                     struct sl_object *ret, struct sl_err *err);
-/* How many shards of one roll still wait: of that which was given last, itself included. */
+/* Counts the waiting shards of the roll that the last returned object belongs to, including that
+ * object. */
 uint64_t sl_spool_line_left(const struct sl_spool_line *line);
 void sl_spool_line_clear(struct sl_spool_line *line);
 
-/* Let an object that waits be taken for one that does so since then: it goes before what came
- * earlier. SL_OK as well where it has left. */
+/* Sets a waiting object's timestamp to `since_s`, which determines its position in the queue. Also
+ * returns SL_OK if the object has left the spool. */
 sl_rc sl_spool_date(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
                     int64_t since_s, struct sl_err *err);
 
-/* Put what waits for a keeper on a disk that somebody carries to it, the longest first. Where the
- * disk is full before the end that is said in *ret, and is no failure. */
+/* Copies a keeper's waiting objects, oldest first, to a disk that somebody will carry to the
+ * keeper. A disk that fills up is reported in *ret and is not an error. */
 struct sl_disk_loaded;
 sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_voice *voice,
                      const struct sl_keeper_info *keeper, const char *disk,
                      struct sl_disk_loaded *ret, struct sl_err *err);
-/* What waits for this keeper may come to it by somebody's hand: before it is sent it is asked for.
- * That ends once nothing waits for it. */
+/* Marks that this keeper's waiting objects may arrive on a disk, so that the keeper is checked for
+ * each one before it is sent. The mark is removed when nothing is waiting. */
 sl_rc sl_spool_by_hand(struct sl_spool *s, const struct sl_id *keeper, bool comes,
                        struct sl_err *err);
 bool sl_spool_comes_by_hand(struct sl_spool *s, const struct sl_id *keeper);
 
-/* One of them, read into `to` (of SL_SPOOL_ROOM bytes): *bytes points into it, *group is all zero
- * where it has none. SL_E_MISSING: it is not there any more; SL_E_BROKEN: this disk altered it. */
+/* Reads one object into `to` (SL_SPOOL_ROOM bytes). *bytes points into `to`; *group is all zero if
+ * it has no group. SL_E_MISSING: it has left the spool. SL_E_BROKEN: the local disk corrupted
+ * it. */
 #define SL_SPOOL_ROOM ((size_t)SL_FULL_BYTES + 64u)
 sl_rc sl_spool_get(struct sl_spool *s, const struct sl_id *keeper, bool answered,
                    const struct sl_object *name, uint8_t *to, struct sl_view *bytes,
                    struct sl_id *group, struct sl_err *err);
 
-/* It waits no longer, and the ledger knows why: its keeper has proved it, which counts for its
- * group; has read it back from memory only, so that it has it and does not count until a check has
- * proved it; or took it, and proves nothing. Of the first two nothing is kept here, either. Or it
- * is lost, which is noted before it goes. */
+/* Removes an object from the queue and records the reason, `held`, in the ledger:
+ *   - It was verified, which counts for its group. No copy is kept here.
+ *   - It was read back only from memory, which does not count until a check verifies it. No copy is
+ *     kept here.
+ *   - It was accepted but cannot be verified.
+ *   - It is lost. This is recorded before the file is removed. */
 sl_rc sl_spool_leave(struct sl_spool *s, enum sl_held held, const struct sl_id *group,
                      const struct sl_id *keeper, const struct sl_object *name, struct sl_err *err);
-/* Its keeper took it and cannot prove it: it waits no longer, and is kept as put_answered() does.
- * The pieces are its bytes. */
+/* Removes an accepted but unverifiable object from the queue, and keeps it as
+ * sl_spool_put_answered() does. `pieces` are its bytes. */
 sl_rc sl_spool_took(struct sl_spool *s, const struct sl_id *group, const struct sl_id *keeper,
                     const struct sl_object *name, const struct sl_view *pieces, size_t count,
                     struct sl_err *err);
 
-/* Whether an object is here: it waits for its keeper, or (`answered`) that took it. Where this disk
- * does not say, it is. */
+/* Returns true if an object is waiting here for its keeper (with `answered`: is kept after being
+ * accepted). Also returns true if a disk error prevents checking. */
 bool sl_spool_has(struct sl_spool *s, const struct sl_id *keeper, bool answered,
                   const struct sl_object *name);
-/* What became of an object that waited here, while a roll is unfinished. SL_HELD_WAITS: it does, or
- * this disk does not say; SL_HELD_LACKS: it is neither here, nor did it leave as it should. */
+/* Returns what became of a spooled object; valid while a roll is unfinished. SL_HELD_WAITS: it is
+ * still waiting, or a disk error prevents checking. SL_HELD_LACKS: it is not here and was not
+ * recorded as sent. */
 enum sl_held sl_spool_fate(struct sl_spool *s, const struct sl_id *keeper,
                            const struct sl_object *name);
 
-/* Spare what need not be kept; and where nothing is here and no roll unfinished, the ledger forgets
- * what goes with rolls. */
+/* Deletes copies that are not needed any more. If the spool is empty and no roll is unfinished, the
+ * ledger also drops its facts about unfinished rolls. */
 sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err);

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What waits for a keeper goes on a disk, which somebody carries there. Its owner copies one folder
- * into the keeper's, and needs no credential. It goes on waiting here until the keeper proves it,
- * behind everything that is on no disk, and is asked for before it is sent. See spool.h.
+ * Copies a keeper's waiting objects to a disk that somebody carries to the keeper. The keeper's
+ * owner copies one folder from it and needs no credentials. The objects stay in the spool until
+ * they are verified at the keeper. They move to the end of the queue, and the keeper is checked for
+ * each one before it is sent.
  */
 #include <safelight/plugged.h>
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * In which order what waits is sent: what has waited longest first, by the dates of the files. So
- * one roll after the other is whole at its keeper, and an entry follows what it speaks of. See
- * spool.h.
+ * Orders the spool for sending: oldest first, by file modification time. Rolls therefore become
+ * complete at a keeper one after another, and an entry follows the data that it describes.
  */
 #include <stdio.h>
 #include <stdlib.h>

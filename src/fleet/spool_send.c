@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What waits in the spool goes to its keepers: by lanes that have nothing else to do, and by
- * `send`, which is lanes and nothing else. Each object is removed with its proof, so that an
- * interruption at any moment loses nothing and nothing is sent again.
+ * Sends spooled objects to their keepers, from idle upload queues and for the `send` command. Each
+ * object is removed as soon as it is verified, so an interruption at any moment loses nothing and
+ * causes no repeated upload.
  */
 #include <stdio.h>
 #include <string.h>

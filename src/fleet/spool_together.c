@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entries that wait together (spool.h). A kill between two copies of one entry would leave a keeper
- * that never hears of what another holds. So all copies first lie in one file, "together/" and a
- * random id. Who put it there takes it in hand, locked, and sends them from there; what a keeper
- * does not take is laid out for it, and the file goes. A row of it is a keeper's id, an object's
- * name, the id of its group, the slip, and the SHA-256 of all that.
+ * Spools a batch of entries atomically. A kill between two copies of one entry would leave one
+ * keeper permanently without an entry that another holds. All copies are therefore first written to
+ * one file, "together/" plus a random id. Its writer locks the file and sends from it. Whatever a
+ * keeper does not accept is moved to that keeper's queue, and the file is deleted. Each row holds a
+ * keeper's id, an object name, a group id, the stored entry, and a SHA-256 of all these.
  */
 #include <errno.h>
 #include <stdio.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A thin line: how many objects it is given at a time, and whose. See turns.h.
+ * Measures a slow connection to decide how many objects to upload at a time, and which keeper goes
+ * next.
  */
 #include "fleet/turns.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hands of one job, and the gate where they meet. See crew.h.
+ * Worker thread groups (crews), and the mutex and condition variable (gate) that synchronise them,
+ * using pthreads.
  */
 #include "flow/crew.h"
 

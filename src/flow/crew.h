@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Threads: one job, several hands, each with a number of its own. They meet at a gate: one lock and
- * a wait, for anything that moves or for one thing. A line has a crew (line.h); so have lanes to
- * keepers, which outlive it and must not hold it back. Nothing else starts threads.
+ * Worker threads and their synchronisation. A crew is a group of numbered threads that run one job.
+ * A gate is a mutex with a wait, either for any change or for one condition. A pipeline has a crew
+ * (line.h), and so do the keepers' upload queues, which outlive the pipeline and must not block it.
+ * No other module starts threads.
  */
 #pragma once
 
@@ -14,41 +15,42 @@
 
 struct sl_gate;
 
-/* The caller owns *ret. */
+/* Creates a gate. The caller owns *ret. */
 sl_rc sl_gate_new(struct sl_gate **ret, struct sl_err *err);
-void sl_gate_free(struct sl_gate *g); /* nobody is at it any more */
+void sl_gate_free(struct sl_gate *g); /* no thread may still be using it */
 SL_OWNED(gate)
 
 void sl_gate_lock(struct sl_gate *g);
 void sl_gate_unlock(struct sl_gate *g);
-/* Something moved: everybody who waits looks again. */
+/* Wakes all threads in sl_gate_wait(), so that they recheck their conditions. */
 void sl_gate_wake(struct sl_gate *g);
-/* With the lock held: give it up, and take it again when something moved, or after `ms` (0: however
- * long it takes). May come back early. */
+/* Releases the lock, which must be held, and takes it again after a wake-up or after `ms` (0: no
+ * timeout). May return spuriously. */
 void sl_gate_wait(struct sl_gate *g, unsigned ms);
-/* The same, but only until ready(who) holds, and with no need of sl_gate_wake(): whoever gives up
- * the lock asks. So `ready` reads only what the gate guards. Of several who wait for the same, one
- * is called, and the next when that one has had its turn.
+/* Like sl_gate_wait(), but waits for ready(who) and needs no sl_gate_wake(): every thread that
+ * releases the lock evaluates `ready`, which must therefore read only state that the gate protects.
+ * If several threads wait for the same condition, they are woken one at a time.
  *
- * For where footage flows. A thread that is woken for nothing makes its core look busy; so the
- * system puts the one with work behind another, while that core falls idle. */
+ * Use it where footage is processed. A needless wake-up makes a core look busy, so the scheduler
+ * queues a thread with real work behind another while that core goes idle. */
 void sl_gate_await(struct sl_gate *g, bool (*ready)(const void *who), const void *who, unsigned ms);
 
 #define SL_CREW_MAX 104u
 struct sl_crew;
 
-/* Start `count` threads (1..SL_CREW_MAX) that each run work(job, number) once, numbers from 0.
- * SL_E_SYSTEM where not all can be started: `leave` is then called once, and must make those that
- * did start return (NULL: they do by themselves). The caller owns *ret. */
+/* Starts `count` threads (1..SL_CREW_MAX) that each call work(job, number) once, numbered from 0.
+ * If not all can be started, calls `leave` once and returns SL_E_SYSTEM. `leave` must make the
+ * started threads return, and may be NULL if they do so by themselves. The caller owns *ret. */
 sl_rc sl_crew_start(size_t count, void (*work)(void *job, size_t number), void (*leave)(void *job),
                     void *job, struct sl_crew **ret, struct sl_err *err);
-/* Run each(job, number) once for every number below `count`, on so many threads as `hands` says and
- * SL_CREW_MAX allows; with one hand, or where no thread can be started, in the caller's own, in
- * order. Returns when all is done. */
+/* Calls each(job, number) once for every number below `count`, on `hands` threads (at most
+ * SL_CREW_MAX). If `hands` is 1 or no thread can be started, it runs them in order on the calling
+ * thread. Returns when all are done. */
 void sl_crew_each(size_t count, size_t hands, void (*each)(void *job, size_t number), void *job);
-/* Said by a hand that mostly computes: when it is woken, it lets the one on its core go on. Else
- * each pack that is passed on breaks into the one hash that all wait for, and a core runs dry.
- * Hands that wait for disks and lines do not say it: they are to be quick. */
+/* Marks the calling thread as CPU-bound, so that it does not preempt another thread when it wakes.
+ * Otherwise each pack that is passed on would interrupt the one hashing thread that all others wait
+ * for, and leave a core idle. Threads that wait for disks or the network must respond quickly and
+ * do not call it. */
 void sl_crew_hand_computes(void);
-/* Wait until all have returned; NULL is nobody. */
+/* Waits until all threads have returned. Accepts NULL. */
 void sl_crew_join(struct sl_crew *c);

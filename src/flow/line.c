@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One gate for the whole line, no cleverness: items are whole packs (megabytes), so it is taken a
- * few hundred times a second at most.
+ * Runs a pipeline of stages with bounded queues. One mutex protects the entire pipeline: items are
+ * packs of several megabytes, so it is taken at most a few hundred times a second.
  */
 #include "flow/line.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Small bodies for care: OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION, CHECKPOINT. See
- * docs/format/bodies.md; the founding has a file of its own.
+ * Encodes and decodes the small journal bodies: OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION and
+ * CHECKPOINT (docs/format/bodies.md). The body of the setup entry is in format/founding.c.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A page of blinded lines with its proofs. See docs/format/dated.md.
+ * Builds, encodes and decodes timestamp pages: 256 salted hashes and their timestamp proofs. See
+ * docs/format/dated.md.
  */
 #include "format/dated.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A page of 256 blinded lines, and who says when it was there (docs/format/dated.md). Each line
- * stands for an entry, for a text, or for nothing; who sees the page learns neither which nor how
- * many.
+ * A timestamp page: 256 blinded hashes ("lines") and the proofs of when the page existed
+ * (docs/format/dated.md). Each line represents an entry or a testimony, or is random padding. The
+ * page reveals neither which lines are real nor how many.
  */
 #pragma once
 
@@ -11,17 +11,17 @@
 
 #define SL_DATED_LINES        256u
 #define SL_DATED_PROOFS_MAX   16u
-#define SL_DATED_PROOFS_BYTES 40960u /* of all of them */
+#define SL_DATED_PROOFS_BYTES 40960u /* total size of all proofs */
 #define SL_DATED_PAGE_BYTES                                                                        \
-    ((size_t)SL_DATED_LINES * (2 * SL_SHA256_BYTES + 1)) /* as it is signed */
+    ((size_t)SL_DATED_LINES * (2 * SL_SHA256_BYTES + 1)) /* size of the page as signed */
 
 enum sl_dated_kind {
     SL_DATED_RFC3161 = 1,
     SL_DATED_ROOT = 2
-}; /* others are kept and passed over */
+}; /* proofs of other kinds are kept but ignored */
 
 struct sl_dated {
-    uint8_t lines[SL_DATED_LINES][SL_SHA256_BYTES]; /* rising, none twice */
+    uint8_t lines[SL_DATED_LINES][SL_SHA256_BYTES]; /* ascending, without duplicates */
     size_t count;
     struct sl_dated_proof {
         uint16_t kind;
@@ -29,21 +29,23 @@ struct sl_dated {
     } proofs[SL_DATED_PROOFS_MAX];
 };
 
-/* The care body of a DATED entry. SL_E_USAGE: lines or proofs do not fit. */
+/* Appends the journal body of a DATED entry. Returns SL_E_USAGE if the lines or proofs do not
+ * fit. */
 sl_rc sl_dated_write(const struct sl_dated *d, struct sl_buf *out, struct sl_err *err);
-/* Views of *ret point into `in`. */
+/* Parses such a body. The views in *ret point into `in`. */
 sl_rc sl_dated_read(struct sl_view in, struct sl_dated *ret, struct sl_err *err);
 
-/* Sort `count` lines among others that are drawn (DATED-4). SL_E_USAGE: too many. */
+/* Fills a page with `count` lines plus random ones, and sorts it (DATED-4). Returns SL_E_USAGE if
+ * there are too many lines. */
 sl_rc sl_dated_fill(const uint8_t (*lines)[SL_SHA256_BYTES], size_t count, struct sl_dated *ret,
                     struct sl_err *err);
 bool sl_dated_has(const struct sl_dated *d, const uint8_t line[SL_SHA256_BYTES]);
-/* What authorities sign the SHA-256 of (DATED-1). */
+/* Writes the page as text. Timestamp authorities sign the SHA-256 of this text (DATED-1). */
 void sl_dated_page(const struct sl_dated *d, uint8_t ret[SL_DATED_PAGE_BYTES]);
 
-/* The salt of an entry's line, made with an identity's 32 bytes: care's for the entry (DATED-2), a
- * locker's or a person's for the text in it (DATED-3). And a line: over the entry's hash, or over
- * the body. */
+/* sl_dated_salt() derives the salt of a line from the 32 bytes of an identity: the journal key for
+ * an entry (DATED-2), or a locker's or person's key for the testimony in it (DATED-3).
+ * sl_dated_line() computes the line, over the entry's hash or over the body. */
 void sl_dated_salt(struct sl_view identity, const uint8_t entry[SL_SHA256_BYTES],
                    uint8_t ret[SL_SHA256_BYTES]);
 void sl_dated_line(const uint8_t salt[SL_SHA256_BYTES], struct sl_view of,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bodies of the entries by which people act on lockers: LOCKER, GRANT, REQUEST, ANSWER, ACCEPTED,
- * REVOKED, BELIEVED; KEEPER and RIGHT. See docs/format/deeds.md. Each has one judge for its reader
- * and its writer.
+ * Encodes and decodes the bodies of LOCKER, GRANT, REQUEST, ANSWER, ACCEPTED, REVOKED, BELIEVED,
+ * KEEPER, MOVED and RIGHT entries (docs/format/deeds.md). The reader and the writer of each body
+ * share one validation function.
  */
 #include "format/deeds.h"
 

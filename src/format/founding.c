@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The founding of a production: who makes it, which keepers hold it, which lockers there are. See
- * docs/format/bodies.md.
+ * Encodes, decodes and validates the setup entry of a production: its administrator, keepers,
+ * lockers and trustees. See docs/format/bodies.md.
  */
 #include "format/founding.h"
 

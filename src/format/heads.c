@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The heads that an entry has seen: 72 bytes each, sorted by session. See docs/format/slip.md.
+ * Encodes and decodes an entry's list of heads: the newest entry that its author had seen of each
+ * session. Each head takes 72 bytes, and the list is sorted by session. See docs/format/slip.md.
  */
 #include <string.h>
 

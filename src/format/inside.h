@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What only the format room sees: faces that tests and fuzz targets use too. The pen that writes
- * every layout is in format/pen.h.
+ * Internal functions of the format module, also used by tests and fuzz targets. The field writer
+ * that all layouts use is in format/pen.h.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "format/pen.h"
 
-/* ---- faces that tests and fuzz targets use too ---- */
+/* ---- also used by tests and fuzz targets ---- */
 
 struct sl_age_recipient;
 struct sl_keeper_info;
@@ -16,23 +16,26 @@ struct sl_slip;
 struct sl_part;
 struct sl_manifest_line;
 
-/* The plaintext of a slip to its pieces (views into it), as sl_slip_open() does after opening. */
+/* Splits the plaintext of a stored entry into its fields, as sl_slip_open() does after decrypting.
+ * The views point into `plain`. */
 sl_rc sl_slip_read(struct sl_view plain, struct sl_slip *ret, struct sl_err *err);
 
-/* A keeper as foundings, invitations and KEEPER entries lay it out (docs/format/bodies.md). */
+/* Writes a keeper in the layout shared by setup entries, invitations and KEEPER entries
+ * (docs/format/bodies.md). */
 void sl_keeper_info_write(struct sl_pen *p, const struct sl_keeper_info *k);
-/* DEED-13, PEOPLE-20: one that a home can write down, a line each. */
+/* Checks that a home can store the keeper with one line per field (DEED-13, PEOPLE-20). */
 sl_rc sl_keeper_info_judge(const struct sl_keeper_info *k, struct sl_err *err);
 sl_rc sl_keeper_info_read(struct sl_cur *c, struct sl_keeper_info *k, struct sl_err *err);
 
-/* A recipient as age spells it: written behind its length, read from its text alone. SL_E_BROKEN:
- * `what` ("a card") names none that is known (BODY-5, PEOPLE-6). */
+/* A recipient in age's text form. It is written with a length prefix, and read from the text alone.
+ * Reading returns SL_E_BROKEN for an unrecognised recipient, with `what` ("a contact file") in the
+ * message (BODY-5, PEOPLE-6). */
 void sl_recipient_write(struct sl_pen *p, const struct sl_age_recipient *r);
 sl_rc sl_recipient_read(struct sl_view text, const char *what, struct sl_age_recipient *ret,
                         struct sl_err *err);
 
-/* One line of a manifest, without its newline: its fields, judged alone; *ret is untouched on
- * failure only in that nobody may use it. And the other way round, with the newline. */
+/* Parses one manifest line, given without its newline, and validates it in isolation. After a
+ * failure, *ret must not be used. The writer does the reverse, and appends the newline. */
 sl_rc sl_manifest_line_read(struct sl_view text, struct sl_manifest_line *ret, struct sl_err *err);
 sl_rc sl_manifest_line_write(const struct sl_manifest_line *line, struct sl_buf *out,
                              struct sl_err *err);

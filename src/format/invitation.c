@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An invitation to a production: what a bare machine needs to take part, signed by its maker. See
- * docs/format/people.md. What trustees deal and seal is only carried here: the quorum room judges
- * it where it is used.
+ * Encodes, signs, decodes and validates invitations. An invitation holds everything that a new
+ * machine needs to join a production (docs/format/people.md). Shares and encrypted locker keys are
+ * opaque here; the quorum module validates them when they are used.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The texts of keep://: see docs/format/keep.md. Every text has one spelling.
+ * Formats and parses the messages of the keep:// protocol (docs/format/keep.md). Every message has
+ * exactly one valid encoding.
  */
 #include "format/keep.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The manifest of a part (docs/format/manifest.md): one JSON object a line, zstd. What stood on the
- * card, in the order of the walk, and where its bytes lie. Line by line both ways, so that memory
- * does not grow with the roll.
+ * The manifest of a part (docs/format/manifest.md): one JSON object per line, compressed with zstd.
+ * It lists the card's files and folders in traversal order, and where their bytes are stored. It is
+ * written and read line by line, so memory use does not grow with the roll.
  */
 #pragma once
 
@@ -12,80 +12,88 @@
 #include "crypto/derive.h"
 #include "format/part.h"
 
-#define SL_MANIFEST_LINE_MAX    (1u << 20) /* bytes of one line */
-#define SL_MANIFEST_EXTENTS_MAX 130u       /* of one line: two in every pack of a part */
+#define SL_MANIFEST_LINE_MAX    (1u << 20) /* bytes per line */
+#define SL_MANIFEST_EXTENTS_MAX 130u       /* per line: two in every pack of a part */
 #define SL_MANIFEST_WINDOW_LOG  23         /* zstd windows up to 8 MiB */
 #define SL_XXH128_BYTES         16u
-#define SL_MANIFEST_REPORT      "report" /* that word for a roll's report */
-#define SL_MANIFEST_PARTLY      "partly" /* for what there is of files that have gaps */
-#define SL_MANIFEST_MADE_MAX    16u      /* letters of the word for what we made */
+#define SL_MANIFEST_REPORT      "report" /* value of `made` for a roll's report */
+/* value of `made` for the readable pieces of files with gaps */
+#define SL_MANIFEST_PARTLY      "partly"
+#define SL_MANIFEST_MADE_MAX    16u /* maximum length of `made` */
 
 _Static_assert(SL_MANIFEST_EXTENTS_MAX == 2u * (SL_PART_PACKS_MAX + 1u), "two in every pack");
 
 enum sl_manifest_type { SL_MANIFEST_FILE, SL_MANIFEST_FOLDER };
 
-/* The chain of an ASC MHL history as the signed entry names it (mhl/manifest.h). */
+/* Identifies the chain file of an ASC MHL history in the signed entry (mhl/manifest.h). */
 struct sl_manifest_head {
-    uint32_t generations; /* 0: this file is no chain */
+    uint32_t generations; /* 0: this file is not a chain file */
     uint8_t sha256[SL_SHA256_BYTES];
 };
 
 struct sl_extent {
     uint64_t pack;   /* number of the pack within the session */
-    uint64_t offset; /* within the pack's content, its head not counted */
-    uint64_t bytes;  /* not 0 */
-    /* Of the entry with the part that has this pack, of whichever session; zero: this part. */
+    uint64_t offset; /* within the pack's content, not counting its header */
+    uint64_t bytes;  /* never 0 */
+    /* Hash of the entry whose part contains this pack, in any session. Zero means this part. */
     uint8_t entry[SL_SHA256_BYTES];
 };
-/* Does it lie in a pack of an earlier part (MANIFEST-21)? */
+/* Returns whether the extent is in a pack of an earlier part (MANIFEST-21). */
 bool sl_extent_is_earlier(const struct sl_extent *x);
 
 struct sl_manifest_line {
     enum sl_manifest_type type;
-    uint8_t path[SL_PATH_MAX]; /* any bytes but NUL; beneath the card; "." for the card itself */
+    /* any bytes except NUL; relative to the card; "." for the card itself */
+    uint8_t path[SL_PATH_MAX];
     size_t path_bytes;
     uint32_t mode; /* permission bits, 07777 at most */
     int64_t mtime_s;
     uint32_t mtime_ns;
-    /* files only: */
+    /* Files only: */
     uint64_t size;  /* of the whole file */
-    uint64_t from;  /* first byte that this part holds; 0 unless an earlier part cut it */
-    uint64_t until; /* one past the last byte that this part holds; size unless cut */
-    uint8_t sha256[SL_SHA256_BYTES]; /* of the whole file; where until < size: of [0, until) */
-    /* Canonical form, of the whole file; only where until == size. */
+    uint64_t from;  /* first byte in this part; 0 unless the file began in an earlier part */
+    uint64_t until; /* one past the last byte in this part; `size` unless the file continues */
+    uint8_t sha256[SL_SHA256_BYTES]; /* of the whole file; if until < size, of [0, until) */
+    /* Hash of the whole file, in canonical form. Set only if until == size. */
     uint8_t xxh128[SL_XXH128_BYTES];
-    size_t extent_count; /* their bytes add up to until - from */
+    size_t extent_count; /* their sizes add up to until - from */
     struct sl_extent extents[SL_MANIFEST_EXTENTS_MAX];
-    /* What the program made of the card and sent with the roll: "mhl", ...; "": the card's. */
+    /* Kind of a file that Safelight generated and added to the roll, such as "mhl". Empty for the
+     * card's own files. */
     char made[SL_MANIFEST_MADE_MAX + 1];
-    bool replaced; /* a file of the card; in a whole roll a made one stands in its place */
-    bool replaces; /* that made one; `instead_of` is the content of the card's */
+    bool replaced; /* a card file that a generated file replaces in a complete roll */
+    bool replaces; /* that generated file; `instead_of` is the hash of the card's file */
     uint8_t instead_of[SL_SHA256_BYTES];
-    struct sl_manifest_head head; /* of a made file */
+    struct sl_manifest_head head; /* for a generated file */
 };
 
-/* ---- writing: lines are collected and packed at the end ---- */
+/* ---- writing: lines are collected, then compressed at the end ---- */
 struct sl_manifest_writer;
 sl_rc sl_manifest_writer_new(struct sl_manifest_writer **ret, struct sl_err *err);
 void sl_manifest_writer_free(struct sl_manifest_writer *w);
 SL_OWNED(manifest_writer)
-/* SL_E_USAGE when the manifest would pass SL_MANIFEST_RAW_MAX: end the part first. */
+/* Adds a line. Returns SL_E_USAGE if the manifest would exceed SL_MANIFEST_RAW_MAX; the caller must
+ * end the part first. */
 sl_rc sl_manifest_add(struct sl_manifest_writer *w, const struct sl_manifest_line *line,
                       struct sl_err *err);
 uint64_t sl_manifest_raw_bytes(const struct sl_manifest_writer *w); /* so far */
-/* Zstd frame of all lines, appended to *out; starts the writer afresh. */
+/* Appends all lines to *out as one zstd frame, and resets the writer. */
 sl_rc sl_manifest_finish(struct sl_manifest_writer *w, struct sl_buf *out, struct sl_err *err);
 
 /* ---- reading ---- */
-/* Walk the zstd bytes of a part's manifest: `each` gets every line, judged: path relative, no "",
- * "." or ".." component (but the lone "." folder), no NUL, no leading or trailing '/', lengths and
- * sizes within limits, hash fields of the right length, extents of packs of `part` in rising
- * order over the whole manifest, not overlapping, inside the content of a pack of `need` slices
- * (and before the manifest itself, where that stands in the last pack), adding up. Whether an
- * earlier part has the packs that it is said to have, whoever opens that part has to see. Unknown
- * JSON fields are ignored; a missing, doubled or ill-typed known one is SL_E_BROKEN with the
- * line's number. Unpacked bytes beyond part->manifest_raw or the limit: SL_E_BROKEN. `each` may
- * stop the walk by failing. Memory: one line and zstd's window (at most 8 MiB). */
+/* Decompresses a part's manifest and calls `each` for every line, after these checks:
+ *   - The path is relative, and has no NUL, no leading or trailing '/', and no "", "." or ".."
+ *     component (except the folder "." itself).
+ *   - Lengths and sizes are within their limits, and hashes have the right length.
+ *   - Extents in the packs of `part` ascend over the whole manifest, do not overlap, and add up.
+ *     They are inside the content of a pack of `need` slices, and before the manifest if that is in
+ *     the last pack.
+ *
+ * Code that opens an earlier part must check that it has the packs referred to. Unknown JSON fields
+ * are ignored. A known field that is missing, duplicated or of the wrong type gives SL_E_BROKEN
+ * with the line number. Decompressing to more than part->manifest_raw or the limit also gives
+ * SL_E_BROKEN. `each` can stop the walk by failing. Memory use is one line plus the zstd window (at
+ * most 8 MiB). */
 typedef sl_rc sl_manifest_each(void *who, const struct sl_manifest_line *line, struct sl_err *err);
 sl_rc sl_manifest_walk(struct sl_view packed, const struct sl_part *part, unsigned need,
                        sl_manifest_each *each, void *who, struct sl_err *err);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One line of a manifest: JSON to struct and back, judged alone. manifest_read.c judges it
- * beside its neighbours (extents that rise, packs that exist). See docs/format/manifest.md.
+ * Converts one manifest line between JSON and a struct, and validates it in isolation.
+ * manifest_read.c has the checks across lines (extents ascend, packs exist). See
+ * docs/format/manifest.md.
  */
 #include <string.h>
 

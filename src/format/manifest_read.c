@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Walking a packed manifest line by line: unpacked piece by piece, so that memory does not grow
- * with what it claims, and every line judged beside its neighbours and its part. See
- * docs/format/manifest.md.
+ * Reads a compressed manifest line by line. It is decompressed as a stream, so memory use does not
+ * depend on the size that it claims. Each line is checked against the preceding lines and the part.
+ * See docs/format/manifest.md.
  */
 #define ZSTD_STATIC_LINKING_ONLY /* for ZSTD_getFrameHeader */
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Collecting the lines of a part's manifest and packing them. See docs/format/manifest.md.
+ * Collects the lines of a part's manifest and compresses them with zstd. See
+ * docs/format/manifest.md.
  */
 #define ZSTD_STATIC_LINKING_ONLY /* for ZSTD_createCCtx_advanced */
 #include <stddef.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names of stored objects: what a keeper sees instead of ids. See docs/format/names.md.
+ * Derives the names under which keepers store objects, with HMAC-SHA-256 under the session's name
+ * key, and converts names and ids to and from text. See docs/format/names.md.
  */
 #include "format/name.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names of stored objects (docs/format/names.md): what a keeper sees instead of ids. Two keepers
- * who compare notes find nothing equal, and a name tells nothing without the session's name key.
+ * Names of stored objects (docs/format/names.md), which keepers see instead of ids. Two keepers
+ * that compare their names find none in common, and a name reveals nothing without the session's
+ * name key.
  */
 #pragma once
 
@@ -9,10 +10,10 @@
 #include "base/limits.h"
 #include "crypto/derive.h"
 
-#define SL_ID_BYTES     16u /* keepers, lockers and rolls are known by 16 random bytes */
+#define SL_ID_BYTES     16u /* keepers, lockers and rolls are identified by 16 random bytes */
 #define SL_NAME_BYTES   16u
 #define SL_OBJECT_TEXT  38u /* "f/ab/abcdef..." with NUL */
-#define SL_ATTEMPTS_MAX 4u  /* attempts 0..3 at one object; readers try them in order */
+#define SL_ATTEMPTS_MAX 4u  /* attempts 0..3 to store one object; readers try them in order */
 #define SL_FOLDER_TEXT  33u /* a keeper's folder: its id in hex, with NUL */
 
 struct sl_id {
@@ -21,7 +22,7 @@ struct sl_id {
 
 enum sl_object_kind {
     SL_OBJECT_FULL = 'f', /* SL_FULL_BYTES: one shard of one pack */
-    SL_OBJECT_SLIP = 's', /* SL_SLIP_BYTES: one entry, sealed for one keeper */
+    SL_OBJECT_SLIP = 's', /* SL_SLIP_BYTES: one entry, encrypted separately for each keeper */
 };
 
 struct sl_object {
@@ -29,29 +30,32 @@ struct sl_object {
     uint8_t name[SL_NAME_BYTES];
 };
 
-/* The name of pack or entry `number`, shard `shard` (0 for slips), at `keeper`, `attempt`. */
+/* Derives the name at `keeper` of pack or entry `number`, for the given `shard` (0 for a stored
+ * entry) and `attempt`. */
 void sl_object_of(const struct sl_name_key *key, enum sl_object_kind kind,
                   const struct sl_id *keeper, uint64_t number, uint8_t shard, uint32_t attempt,
                   struct sl_object *ret);
 
-/* The same by a key that lies wrapped (crypto/keyring.h). */
+/* Does the same with a wrapped key (crypto/keyring.h). */
 struct sl_wrapped_key;
 void sl_object_by_wrapped(const struct sl_wrapped_key *key, enum sl_object_kind kind,
                           const struct sl_id *keeper, uint64_t number, uint8_t shard,
                           uint32_t attempt, struct sl_object *ret);
 
-/* The same for many names of one key after another: sl_mac_take() has given it the name key. */
+/* Does the same for many names under one key. `key` must have received the name key through
+ * sl_mac_take(). */
 void sl_object_by(struct sl_mac *key, enum sl_object_kind kind, const struct sl_id *keeper,
                   uint64_t number, uint8_t shard, uint32_t attempt, struct sl_object *ret);
 
-/* "f/<2 hex>/<32 hex>", and back (SL_E_BROKEN for anything else, upper case included). */
+/* Convert a name to and from "f/<2 hex>/<32 hex>". Reading returns SL_E_BROKEN for anything else,
+ * including upper case. */
 void sl_object_text(const struct sl_object *o, char ret[SL_OBJECT_TEXT]);
 sl_rc sl_object_read(struct sl_view text, struct sl_object *ret, struct sl_err *err);
 
-/* Bytes that every object of this kind has. */
+/* Returns the fixed size of objects of this kind. */
 size_t sl_object_bytes(enum sl_object_kind kind);
 
-/* 16 random bytes, their hex, and back. */
+/* Generate a random 16-byte id, and convert an id to and from hex. */
 void sl_id_draw(struct sl_id *ret);
 void sl_id_text(const struct sl_id *id, char ret[SL_FOLDER_TEXT]);
 sl_rc sl_id_read(struct sl_view text, struct sl_id *ret, struct sl_err *err);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The head inside a pack, and how much a pack holds. See docs/format/pack.md.
+ * Encodes and decodes the header inside a pack, and computes how much a pack holds. See
+ * docs/format/pack.md.
  */
 #include "format/pack_head.h"
 

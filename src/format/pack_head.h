@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The head inside a pack (docs/format/pack.md): repeats, beneath the seal, what the pack is, so
- * that its meaning is authenticated and not only its bytes. Content follows, then zeroes.
+ * The header inside a pack (docs/format/pack.md). It repeats the pack's identity inside the
+ * ciphertext, so that the pack's meaning is authenticated as well as its bytes. The content follows
+ * it, padded with zeros.
  */
 #pragma once
 
@@ -22,7 +23,7 @@ struct sl_pack_head {
 void sl_pack_head_write(const struct sl_pack_head *h, uint8_t ret[SL_PACK_HEAD_BYTES]);
 sl_rc sl_pack_head_read(struct sl_view in, struct sl_pack_head *ret, struct sl_err *err);
 
-/* Plaintext bytes of a pack of k slices (its payload is exactly k * SL_SLICE_BYTES), and of its
- * content, the head not counted. */
+/* Return the plaintext size of a pack of k slices, whose encrypted payload is exactly k *
+ * SL_SLICE_BYTES, and the size of its content without the header. */
 uint64_t sl_pack_plain_bytes(unsigned need);
 uint64_t sl_pack_content_bytes(unsigned need);

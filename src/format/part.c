@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A part of a roll: the body of a PART entry, and the body for care beside it. See
- * docs/format/part.md.
+ * Encodes, decodes and validates the two bodies of a PART entry: the one encrypted to the locker,
+ * and the journal body. See docs/format/part.md.
  */
 #include "format/part.h"
 

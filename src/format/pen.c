@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writing layouts field by field, and the few decoder's helpers that every page needs.
+ * Writes binary layouts field by field, and provides the checks that all decoders share: magic,
+ * version, reserved bytes, end of input and text fields.
  */
 #include "format/pen.h"
 

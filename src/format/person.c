@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A person's signing key and card. See docs/format/people.md; invitations are in invitation.c.
+ * Derives a person's signing key, and writes and reads contact files. See docs/format/people.md;
+ * invitations are in invitation.c.
  */
 #include "format/person.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The record of an entry: 256 signed bytes that everything else hangs on by hashes. See
- * docs/format/entry.md.
+ * Encodes, decodes, signs and hashes the record of a journal entry: 256 bytes that commit to the
+ * rest of the entry through hashes. See docs/format/entry.md.
  */
 #include "format/record.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What explains a session, as it stands in every slip of it. See docs/format/session.md.
+ * Encodes, decodes and certifies the session block that every stored entry contains, and derives
+ * and parses roll numbers. See docs/format/session.md.
  */
 #include "format/session.h"
 

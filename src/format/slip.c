@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A slip: one entry as a keeper holds it, an age file of exactly 64 KiB sealed to care. Here its
- * outer form; what it says of itself is judged in slip_body.c. See docs/format/slip.md.
+ * Encrypts and decrypts stored entries: age files of exactly 64 KiB, encrypted to the journal key.
+ * Signatures and hashes are verified in slip_body.c. See docs/format/slip.md.
  */
 #include "format/slip.h"
 

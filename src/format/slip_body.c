@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What hangs on an entry's record by hashes: body, care body, heads, session; made here for the
- * writer and held against the record for the reader. See docs/format/slip.md and entry.md.
+ * Salts, encrypts and hashes an entry's bodies, and verifies the body, journal body, heads and
+ * session block against the entry's signed record. See docs/format/slip.md and entry.md.
  */
 #include <assert.h>
 #include <string.h>

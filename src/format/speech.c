@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bodies of VOICE, TEXT, SAID and ALIVE entries. See docs/format/voice.md.
+ * Encodes and decodes the bodies of VOICE (signing key), TEXT (text to sign), SAID (signature or
+ * refusal) and ALIVE (check-in) entries. See docs/format/voice.md.
  */
 #include "format/speech.h"
 

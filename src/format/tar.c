@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * See tar.h.
+ * Writes ustar headers, and a pax header for any name, size or time that ustar cannot represent.
  */
 #include "format/tar.h"
 

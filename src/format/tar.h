@@ -1,25 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Headers of a tar, for several files that travel as one: ustar, and where that has no room or no
- * letters for a name, a pax header before it (POSIX.1-2001). GNU tar, bsdtar and macOS read both.
- * Nothing of it is stored in a vault.
+ * Tar headers, for sending several files as one. The format is ustar, preceded by a pax header
+ * (POSIX.1-2001) when ustar cannot hold a name's length or characters. GNU tar, bsdtar and macOS
+ * read both. Tar is never stored at a keeper.
  */
 #pragma once
 
 #include "base/bytes.h"
 
 #define SL_TAR_BLOCK     ((size_t)512)
-#define SL_TAR_END_BYTES (2 * SL_TAR_BLOCK) /* zeroes, behind everything */
+#define SL_TAR_END_BYTES (2 * SL_TAR_BLOCK) /* zeros at the end of the archive */
 
 struct sl_tar_entry {
-    struct sl_view path; /* bytes as they are; a folder's without a slash at its end */
+    struct sl_view path; /* raw bytes; no trailing slash for a folder */
     bool folder;
     uint32_t mode, mtime_ns;
     int64_t mtime_s;
     uint64_t bytes;
 };
 
-/* Put what stands before the content of this file, or all of a folder, behind what is in `to`. */
+/* Appends the headers of a file or folder to `to`. A file's content must follow them. */
 sl_rc sl_tar_head(const struct sl_tar_entry *e, struct sl_buf *to, struct sl_err *err);
-/* So many zeroes stand behind the content. */
+/* Returns the number of zero bytes that must follow content of this size. */
 size_t sl_tar_padding(uint64_t bytes);

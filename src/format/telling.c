@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Words and text of what somebody told. See docs/format/telling.md.
+ * Encodes, decodes and validates the fields and text of a testimony. See docs/format/telling.md.
  */
 #include "format/telling.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The keys of a way back. See way_back.h.
+ * Derives the name key and file key of a recovery record from a person's identity, with
+ * HKDF-SHA-256 (docs/format/back.md).
  */
 #include "format/way_back.h"
 

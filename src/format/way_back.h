@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The keys of a way back (docs/format/back.md): made from a person's identity alone, so that 24
- * words and one keeper's folder are enough to find its entry there, and to open it.
+ * Keys of a recovery record (docs/format/back.md). They are derived from a person's identity alone,
+ * so the recovery phrase and one keeper's folder are enough to find the record and decrypt it.
  */
 #pragma once
 
@@ -9,15 +9,15 @@
 #include "crypto/age.h"
 #include "crypto/secret.h"
 
-#define SL_WAYS_BACK_MAX   16u /* of one person */
-#define SL_WAY_BACK_NUMBER 1u  /* of its entry, in a session of its own */
+#define SL_WAYS_BACK_MAX   16u /* per person */
+#define SL_WAY_BACK_NUMBER 1u  /* number of the record's entry, which has its own session */
 
 struct sl_way_back_keys {
-    struct sl_name_key names; /* of the session */
-    struct sl_age_key slip;   /* file key of the entry's slip, at every keeper */
+    struct sl_name_key names; /* name key of the session */
+    struct sl_age_key slip;   /* file key of the stored entry, the same at every keeper */
 };
-/* Those of way back number `n` (below SL_WAYS_BACK_MAX). The caller clears *ret, after a failure
- * too. */
+/* Derives the keys of recovery record `n` (below SL_WAYS_BACK_MAX). The caller clears *ret, even
+ * after a failure. */
 sl_rc sl_way_back_keys(const struct sl_age_identity *person, uint8_t n,
                        struct sl_way_back_keys *ret, struct sl_err *err);
 void sl_way_back_keys_clear(struct sl_way_back_keys *k);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Small secret files sealed to the person. See drawer.h.
+ * Stores, reads and lists small secret files in the home, each encrypted with age to the home's
+ * owner.
  */
 #include "home/drawer.h"
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One file beside the states: "SLGROWN1", 32 random bytes, the sealed text with its tag. Name and
- * key are drawn from the state key, salted with the card's identity; the key over the random bytes,
- * so that it seals one text. See grown.h.
+ * Stores the progress of a card's proxy clips in one file beside the states: "SLGROWN1", 32 random
+ * bytes, and the ciphertext with its tag. The name and the key are derived from the state key,
+ * salted with the card's identity. The key also depends on the random bytes, so it encrypts only
+ * one message.
  */
 #include "home/grown.h"
 

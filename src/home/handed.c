@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Pages that this home handed out. See handed.h.
+ * Stores and finds the page that was handed out with each signers file, encrypted to the home's
+ * owner under a name that only the owner can derive.
  */
 #include "home/handed.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Pages that this home handed out (docs/format/home.md, "Pages that went out"): people compare
- * their digits, and a newer program makes others, so the same page has to go out again.
+ * Keeps the pages that this home has handed out (docs/format/home.md, "Pages that went out").
+ * People compare a page's fingerprint, and a newer program would generate a different page, so the
+ * same page must be handed out again.
  */
 #pragma once
 
@@ -9,10 +10,10 @@
 
 #define SL_HANDED_BYTES_MAX (1u << 20)
 
-/* Keep the page that goes out with this voice, sealed to the person; what was kept for the same
- * voice is replaced. */
+/* Stores the page that accompanies this signers file (`voice`), encrypted to the person. It
+ * replaces any page stored for the same signers file. */
 sl_rc sl_handed_keep(struct sl_home *h, const struct sl_age_identity *person, struct sl_view voice,
                      struct sl_view page, struct sl_err *err);
-/* Append it to *ret. SL_E_MISSING: none went out. */
+/* Appends the stored page to *ret. SL_E_MISSING: none was handed out. */
 sl_rc sl_handed_find(struct sl_home *h, struct sl_age_identity *person, struct sl_view voice,
                      struct sl_buf *ret, struct sl_err *err);

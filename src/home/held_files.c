@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps files open that are about to be removed. See held_files.h.
+ * Keeps files open that are about to be removed, so that removing them does not wait for the disk.
  */
 #include "home/held_files.h"
 

@@ -17,8 +17,8 @@ struct sl_held_files {
     struct sl_fd at[SL_HELD_FILES_MAX];
     size_t count;
 };
-/* Open the files in one folder of a production. Any that do not open or fit are only removed more
- * slowly. */
+/* Opens the files in one folder of a production. Any that cannot be opened or do not fit are merely
+ * removed more slowly. */
 void sl_held_files_add(struct sl_held_files *held, struct sl_home *h, const struct sl_vault *v,
                        const char *folder);
 void sl_held_files_clear(struct sl_held_files *held);

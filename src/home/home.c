@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The folder of a home: finding productions in it, storing and loading their vault files. See
- * home.h.
+ * Opens a home (key folder), finds the productions in it, and stores and loads their vault files.
  */
 #include "home/home.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The makers' voices that a home has taken. See kept_voice.h.
+ * Stores and loads the film-makers' signers files (VOICE.txt) that this home has accepted, one for
+ * each quorum epoch.
  */
 #include "home/kept_voice.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Kits: what lets a capture machine write, in one file. The vault of a machine that reads nothing,
- * under a passphrase. See keys.h.
+ * Writes and reads kits. A kit is one file that lets a capture machine write: a vault without
+ * decryption keys, under a passphrase.
  */
 #include <stdio.h>
 #include <string.h>

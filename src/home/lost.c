@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which keepers are lost. See lost.h.
+ * Stores and loads the marks for keepers that the user has declared permanently lost.
  */
 #include "home/lost.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Notes about things by their hash, in the drawer "asked". See noted.h.
+ * Stores encrypted notes about requests and texts in the folder "asked", looked up by the item's
+ * hash.
  */
 #include "home/noted.h"
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a home notes of a request or a text, found again by that thing's hash. The hash stands
- * inside, sealed, and only the person's key makes the file's name of it: texts of a released film
- * are public, and a home that is off must not say that its owner was asked about them.
+ * A home's private notes about a request or a text, looked up by that item's hash. The hash is
+ * stored only in encrypted form, and deriving the file name from it requires the person's key. The
+ * texts of a released film are public, and a locked home must not reveal that its owner was asked
+ * about them.
  */
 #pragma once
 
@@ -11,21 +12,22 @@
 
 #define SL_NOTED_BYTES_MAX 15000u
 
-/* What a trustee said to it, and how long the author of a text has been silent. */
+/* The kinds of note: a trustee's answer, and how long a text's author has gone without a
+ * check-in. */
 enum sl_noted { SL_NOTED_SAID, SL_NOTED_SILENCE };
 
-/* Note `plain` of the thing with that hash; what was noted before is replaced. */
+/* Stores `plain` as the note for the item with this hash, replacing any existing note. */
 sl_rc sl_noted_put(struct sl_home *h, const struct sl_vault *v, enum sl_noted kind,
                    const uint8_t hash[SL_SHA256_BYTES], struct sl_view plain, struct sl_err *err);
-/* SL_E_MISSING: nothing is noted. The caller owns *ret. */
+/* SL_E_MISSING: there is no note. The caller owns *ret. */
 sl_rc sl_noted_get(struct sl_home *h, const struct sl_vault *v, enum sl_noted kind,
                    const uint8_t hash[SL_SHA256_BYTES], struct sl_secret **ret, struct sl_err *err);
 
-/* Show all of that kind. One that is damaged is passed over. */
+/* Calls `each` for every note of this kind, skipping damaged ones. */
 typedef void sl_noted_each(void *who, const uint8_t hash[SL_SHA256_BYTES], struct sl_view plain);
 sl_rc sl_noted_list(struct sl_home *h, const struct sl_vault *v, enum sl_noted kind,
                     sl_noted_each *each, void *who, struct sl_err *err);
 
-/* Earlier versions called the files by the hash itself: give them their names. Until a command can
- * write, they are found as they are. */
+/* Renames notes in the older format, which are named by the hash itself. Until a command can write
+ * to the home, they are still found under those names. */
 sl_rc sl_noted_tidy(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);

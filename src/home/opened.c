@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lockers that were opened, granted or closed in a home. See opened.h.
+ * Stores, loads and deletes the keys of lockers that were unlocked in a home or granted to it.
  */
 #include "home/opened.h"
 

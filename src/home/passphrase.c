@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reading one passphrase from where the person said it is. See passphrase.h for the rules. The
- * bytes never touch ordinary memory: every reader is given a place within a secret.
+ * Reads a passphrase from the source that the user chose; passphrase.h has the rules. The bytes
+ * never touch ordinary memory, because every read goes directly into a guarded buffer.
  */
 #include "home/passphrase.h"
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where a passphrase comes from: a file, a descriptor, a command, or the terminal. Everything
- * that is unlocked (homes, kits, sealed identities, age files) asks here, so that all of it is
- * unlocked the same way.
+ * Reads a passphrase from a file, a descriptor, a command or the terminal. Homes, kits, encrypted
+ * identities and age files all use this, so that they are unlocked in the same way.
  */
 #pragma once
 
@@ -11,33 +10,36 @@
 #include "base/os.h"
 #include "crypto/secret.h"
 
-#define SL_PASSPHRASE_TRIES  3u   /* at the terminal, when two typed ones differ or one is wrong */
-#define SL_PASSPHRASE_PROMPT 600u /* a question and what is said before it, with NUL */
+/* attempts at the terminal, after a mismatch or a wrong passphrase */
+#define SL_PASSPHRASE_TRIES  3u
+#define SL_PASSPHRASE_PROMPT 600u /* bytes of a prompt and its introduction, with NUL */
 
-/* Whether a source other than the terminal is named. */
+/* Returns true if a source other than the terminal is set. */
 bool sl_passphrase_named(const struct sl_passphrase_from *from);
 
-/* Read one passphrase, 1..SL_AGE_PASSPHRASE_MAX bytes, straight into guarded memory. The first
- * source that is set counts: file, descriptor, command, else the terminal shows `prompt`
- * ("passphrase of the home"; ": " is added) and, where `twice`, asks again until both agree. Lines
- * before the last one of `prompt` are said once.
+/* Reads one passphrase of 1..SL_AGE_PASSPHRASE_MAX bytes directly into guarded memory. It uses the
+ * first source that is set: file, descriptor, command. Otherwise the terminal shows `prompt` (such
+ * as "your passphrase"; ": " is appended) and, with `twice`, asks until two entries match. Lines of
+ * `prompt` before its last are shown only once.
  *
- * A file and a command's output hold exactly one line, with or without its newline (LF or CR LF,
- * not part of the passphrase). Of a descriptor one line is read byte by byte, so what follows it
- * stays unread. SL_E_USAGE: empty, too long, more than one line, or no terminal to ask at;
- * SL_E_MISSING: no such file; SL_E_SYSTEM: cannot be read, or the command failed;
- * SL_E_CANCELLED: interrupted at the terminal. The caller owns *ret. */
+ * A file or a command's output must be exactly one line. A final LF or CR LF is optional and is not
+ * part of the passphrase. A descriptor is read byte by byte up to the end of one line, so the rest
+ * stays unread. The caller owns *ret.
+ *   - SL_E_USAGE: empty, too long, more than one line, or no terminal.
+ *   - SL_E_MISSING: no such file.
+ *   - SL_E_SYSTEM: a read error, or the command failed.
+ *   - SL_E_CANCELLED: interrupted at the terminal. */
 sl_rc sl_passphrase_read(const struct sl_os *os, const struct sl_passphrase_from *from,
                          const char *prompt, bool twice, struct sl_secret **ret,
                          struct sl_err *err);
 
-/* What a person is asked for wherever their home is opened: it has one passphrase, and that one
- * name. Things with a passphrase of their own (a kit, a file) are named by it. */
+/* Returns the prompt used whenever a home is unlocked: a home has one passphrase, always under this
+ * name. Prompts for things with their own passphrase (a kit, a file) name that thing. */
 const char *sl_passphrase_yours(void);
 
-/* Read one and open something with it. Where it was typed and `opens` says SL_E_REFUSED, it may be
- * typed again, SL_PASSPHRASE_TRIES times in all; any other source is read once. The caller owns
- * *ret, the one that opened it. */
+/* Reads a passphrase and passes it to `opens`. If it was typed and `opens` returns SL_E_REFUSED,
+ * the user may try again, SL_PASSPHRASE_TRIES times in total. Any other source is read once. The
+ * caller owns *ret, the correct passphrase. */
 typedef sl_rc sl_passphrase_opens(void *who, const struct sl_secret *words, struct sl_err *err);
 sl_rc sl_passphrase_open(const struct sl_os *os, const struct sl_passphrase_from *from,
                          const char *prompt, sl_passphrase_opens *opens, void *who,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who the person of a home is: an identity file as age reads it, under the home's passphrase. See
- * keys.h.
+ * Stores, loads and deletes the identity of a home's owner: an age identity file, encrypted with
+ * the home's passphrase.
  */
 #include <stdio.h>
 

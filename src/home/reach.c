@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * From a vault to its keepers: address, labels, what it wants to be shown, and how the world is
- * reached, put together in one place, so that no journey can leave the proxy out.
+ * Opens a production's keepers. Address, labels, credentials and network settings are combined in
+ * this one place, so that no operation can omit the network proxy.
  */
 #include "home/home.h"
 #include "keeper/keeper.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Another passphrase for a home: identity, productions and shares, file by file, each in one step.
- * First everything is opened, so that nothing is changed where something does not open. See keys.h.
+ * Changes a home's passphrase by re-encrypting its identity, productions and shares, each file
+ * atomically. Everything is decrypted first, so that nothing is changed if any file cannot be
+ * decrypted.
  */
 #include <stdio.h>
 

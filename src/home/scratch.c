@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Held in memory, then sealed chunk by chunk. No chunk of a text is sealed twice under one key:
- * only what is held can be written anew, and the last chunk is held until it is full. Pages are
- * written again and again, each time under the next nonce. See scratch.h.
+ * Temporary storage that starts in memory and then encrypts chunk by chunk to an unnamed file. No
+ * chunk of a text is encrypted twice under one key: only the part in memory can be overwritten, and
+ * the last chunk stays in memory until it is full. Pages can be rewritten, each time with a new
+ * nonce.
  */
 #include "home/scratch.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies under a passphrase. New seals have the one spelling (text/text.h), so that the keyboard
- * on which it is typed tomorrow has no say; what an older release sealed opens with the bytes that
- * were typed then, and with those of a Mac.
+ * Encrypts and decrypts files with a passphrase. Encryption uses one normalised Unicode spelling
+ * (text/text.h), so that the keyboard does not matter. Decryption also tries the bytes as typed and
+ * the spelling of a Mac, for files in the older format.
  */
 #include "home/inside.h"
 

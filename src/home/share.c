@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A trustee's share at rest: one file, which the home's passphrase opens. See keys.h.
+ * Stores, loads and deletes a trustee's share: one file, protected by the home's passphrase.
  */
 #include "base/say.h"
 #include "home/inside.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * State files of offloads. File: "SLSTATE1", 24 random bytes, 8 that tell its roll to who has the
- * state key, sealed state with its tag, then the slips (already sealed to care, 64 KiB each). The
- * key is drawn anew for every writing: HKDF of the state key, salted with the card's identity, over
- * those 32 bytes. See state.h.
+ * Reads, writes and locks the state files of offloads. A file holds "SLSTATE1", 24 random bytes, 8
+ * bytes that identify its roll to a holder of the state key, the encrypted state with its tag, and
+ * the stored entries (64 KiB each, already encrypted to the journal key). Every write derives a new
+ * key: HKDF of the state key, salted with the card's identity, over those 32 bytes.
  */
 #include "home/state.h"
 

@@ -1,17 +1,18 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the files of a home's states share.
+ * Declarations shared by the files that implement offload states.
  */
 #pragma once
 
 #include "home/state.h"
 
-/* Numbers and slips, and SL_STATE_SESSIONS_MAX sessions of 48 bytes: always as long. */
+/* Fixed size of the plaintext: counters, stored entries' hashes, and SL_STATE_SESSIONS_MAX sessions
+ * of 48 bytes. */
 #define STATE_PLAIN_BYTES (4096u + SL_STATE_SESSIONS_MAX * 48u)
 
 /* Extension of a file whose roll has had its verdict: see sl_state_retire(). */
 #define STATE_RETIRED ".done"
 
-/* What goes into the seal. The caller owns *ret. */
+/* Serialises a state for encryption. The caller owns *ret. */
 sl_rc sl_state_write(const struct sl_roll_state *s, const struct sl_waiting_slip *slips,
                      size_t count, struct sl_secret **ret, struct sl_err *err);

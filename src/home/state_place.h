@@ -8,11 +8,12 @@
 #include "shelf/shelf.h"
 
 #define MAGIC_BYTES 8u
-#define FRESH_BYTES 32u /* of these the last are the roll's */
+#define FRESH_BYTES 32u /* the last OWN_BYTES of these identify the roll */
 #define OWN_BYTES   8u
-#define MARK_BYTES  (MAGIC_BYTES + FRESH_BYTES) /* no two files begin with the same */
+#define MARK_BYTES  (MAGIC_BYTES + FRESH_BYTES) /* this prefix is unique to each file */
 #define NAME_HEX    33u
-#define ROLL_BYTES  8u /* of a name: which roll, for who has the state key */
+/* bytes of a file name that identify the roll to a holder of the state key */
+#define ROLL_BYTES  8u
 #define ROLL_HEX    (2 * ROLL_BYTES + 1)
 
 struct sl_state_place {
@@ -21,7 +22,7 @@ struct sl_state_place {
     struct sl_fd lock;
     struct sl_state_key key; /* borrowed from the vault */
     uint8_t card[SL_SHA256_BYTES];
-    uint8_t mark[MARK_BYTES]; /* how the file began that was read or saved last; zero: none */
+    uint8_t mark[MARK_BYTES]; /* prefix of the file last read or saved; zero: none */
     char file[ROLL_HEX + NAME_HEX + 8], lock_file[ROLL_HEX + NAME_HEX + 8];
     char retired_file[NAME_HEX + 8];
     bool retired; /* by this handle */
@@ -33,5 +34,5 @@ sl_rc sl_state_place_lock(struct sl_state_place *p, bool *ret, struct sl_err *er
 void sl_state_place_leave(struct sl_state_place *p);
 bool sl_state_has_file(const struct sl_state_place *p, const char *file);
 sl_rc sl_state_drop_owed(struct sl_state_place *p, struct sl_err *err);
-/* Give a retired state its former name again, if this place has one. */
+/* Renames this slot's retired state, if there is one, back to its original name. */
 sl_rc sl_state_revive(const struct sl_state_place *p, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What stands inside the seal of a state file, written and read: numbers, the newest entry's slips
- * by their hashes, and which runs wrote the roll's parts. See state.h and docs/format/home.md.
+ * Serialises and parses the plaintext of a state file: counters, the hashes of the newest entry's
+ * stored copies, and the sessions that wrote the roll's parts. See docs/format/home.md.
  */
 #include <string.h>
 

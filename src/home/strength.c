@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A passphrase is read as a guesser would write it down: a piece that is repeated, is a row of keys
- * or a word that everybody tries counts as one sign, however long it is.
+ * Scores a passphrase as an attacker would: a repetition, a row of keys or a very common word
+ * counts as one character, whatever its length.
  */
 #include "home/strength.h"
 

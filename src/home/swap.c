@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads /proc/swaps (proc_swaps(5)) and what /sys says of the devices named there. See swap.h.
+ * Detects unencrypted swap from /proc/swaps (proc_swaps(5)) and from what /sys reports about the
+ * devices listed there.
  */
 #include "home/swap.h"
 

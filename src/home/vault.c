@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text of a vault file: one fact a line, words apart by single blanks, the keeper's place last
- * because it may hold blanks. The identities stand there as age's own strings, so that `age -d` and
- * `grep` get them out without us (docs/editor/recover.md). See home.h.
+ * Writes and parses the text of a vault file, which holds a production's settings, keys and
+ * keepers. It has one fact per line, with fields separated by single spaces; a keeper's location is
+ * last because it may contain spaces. Identities use age's own format, so that `age -d` and `grep`
+ * can extract them without Safelight (docs/editor/recover.md).
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Addresses to listen on: numbers only, because a name would have to be looked up.
+ * Parses and formats listening addresses, and recognises local clients. Only numeric addresses are
+ * accepted, because a name would need a DNS lookup.
  */
 #include <arpa/inet.h>
 #include <netinet/in.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The server itself: from libmicrohttpd's callbacks to the three calls of a handler.
+ * The HTTP server: adapts libmicrohttpd's callbacks to those of struct sl_httpd_handler.
  */
 #include "httpd/httpd.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A latch for the threads that a server brings with it (our own start in flow/ only, and so do
- * their locks): held for a few instructions, or for something that happens once in a while. Whoever
- * finds it taken sleeps a millisecond and looks again.
+ * A spinlock for the threads that the server library creates (our own threads and locks exist only
+ * in flow/). Hold it only for a few instructions or for a rare event. A thread that finds it taken
+ * sleeps for a millisecond and tries again.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who calls. Every account of a machine can reach 127.0.0.1, and the kernel's table of connections
- * says to which of them the other end belongs.
+ * Identifies the local user behind a loopback connection. Every account on a machine can reach
+ * 127.0.0.1, and the kernel's TCP table shows which one owns the other end.
  */
 #include <arpa/inet.h>
 #include <fcntl.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Times that libmicrohttpd does not keep: it closes who is silent, and not who says one byte now
- * and then. Each connection has a deadline for what it is about; whoever misses it is shut. And
- * libmicrohttpd turns away who comes when all lines are taken, be they idle: so the longest idle
- * one is shut before that. Behind an onion service everybody has one address.
+ * Connection deadlines. libmicrohttpd closes silent connections, but not those that trickle data,
+ * so each connection has a deadline for its current phase. libmicrohttpd also rejects new clients
+ * when all connections are taken, even by idle ones, so the longest-idle connection is closed
+ * before that happens. Behind an onion service, all clients share one address.
  */
 #include <string.h>
 

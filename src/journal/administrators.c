@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is or was an administrator (maker). Fills the tables of offices.h with the motions that count
- * and with nothing else (AUTH-5), and answers for a key.
+ * Determines which keys are or were administrators. Fills the tables of offices.h with the motions
+ * that count and no others (AUTH-5), and looks up keys in them.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Stores motions and approvals as they are read, verifies approvals, and counts them. See
- * ballots.h.
+ * Stores motions and votes as they are read from the journal, verifies the votes against a quorum,
+ * and counts them.
  */
 #include "journal/ballots.h"
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text of every motion and every approval that was read, whoever wrote the entry, in paged
- * tables without a limit (AUTH-4). Bodies are kept while their entry is open, so no keeper is asked
- * for them twice. Nothing here has authority: orders.c says which quorums may verify approvals.
+ * Holds every motion text and every vote ("approval") that was read, whoever wrote the entry, in
+ * paged tables without a limit (AUTH-4). Bodies are saved while their entry is decrypted, so they
+ * are never fetched twice. Nothing here has authority by itself: orders.c decides against which
+ * quorums votes are verified.
  */
 #pragma once
 
@@ -13,59 +14,62 @@
 
 struct sl_ballot { /* the body of one entry */
     uint8_t motion[SL_SHA256_BYTES];
-    uint8_t cited[SL_SHA256_BYTES]; /* by an approval: the motion, or the motion with a block */
+    /* hash that a vote cites: of the motion, or of the motion with a block */
+    uint8_t cited[SL_SHA256_BYTES];
     uint8_t entry[SL_SHA256_BYTES];
     uint64_t number; /* of the entry in its session */
     int64_t claimed;
-    size_t at; /* in `bodies` */
+    size_t at; /* offset in `bodies` */
     uint32_t session, bytes;
-    uint32_t epoch;    /* of the quorum that an approval claims to come from */
+    uint32_t epoch;    /* of the quorum that a vote claims to come from */
     uint32_t verified; /* bit i: it verifies against quorum i of the chain */
     uint8_t trustee;
 };
 
 struct sl_ballots {
     struct sl_table texts, approvals;
-    struct sl_table waiting; /* administrator's entries by keys that are no administrator's yet */
+    /* administrative entries by keys not yet known to be an administrator's */
+    struct sl_table waiting;
     struct sl_paged bodies;
 };
 struct sl_ballots sl_ballots_new(struct sl_pager *pager);
 void sl_ballots_clear(struct sl_ballots *b);
 
-/* `to` is one of the three tables. */
+/* Adds a row and its body. `to` is one of the three tables. */
 sl_rc sl_ballots_add(struct sl_ballots *b, struct sl_table *to, struct sl_ballot row,
                      struct sl_view body, struct sl_err *err);
 struct sl_ballot sl_ballot_at(const struct sl_table *t, size_t row);
 sl_rc sl_ballot_body(const struct sl_ballots *b, const struct sl_ballot *row, struct sl_buf *ret,
                      struct sl_err *err);
 
-/* Sort texts and approvals by their hashes, and forget what was verified. Everything below needs
- * that order. */
+/* Sorts texts and votes by hash, and resets their verification. All functions below require this
+ * order. */
 sl_rc sl_ballots_sort(struct sl_ballots *b, struct sl_err *err);
-/* The first row of that motion, or of a later one. */
+/* Returns the first row of this motion or, if it has none, of the next one. */
 size_t sl_ballots_seek(const struct sl_table *t, const uint8_t motion[SL_SHA256_BYTES]);
-/* The motion with that hash. *found is false if no entry has its text. */
+/* Parses the motion with this hash. *found is false if no entry has its text. */
 sl_rc sl_ballots_text(const struct sl_ballots *b, const uint8_t motion[SL_SHA256_BYTES],
                       struct sl_quorum_order *ret, bool *found, struct sl_err *err);
 
-/* Verify every approval of its epoch against `q`, which is quorum `index` of the chain. */
+/* Verifies every vote of q's epoch against `q`, which is quorum `index` of the chain. */
 sl_rc sl_ballots_verify(struct sl_ballots *b, const struct sl_quorum *q, size_t index,
                         struct sl_err *err);
 
-struct sl_tally { /* of one cited hash */
+struct sl_tally { /* the votes for one cited hash */
     uint8_t motion[SL_SHA256_BYTES], cited[SL_SHA256_BYTES];
     bool to_block;
     uint32_t by[SL_QUORUMS_MAX]; /* for each quorum of the chain; bit i is trustee i */
-    size_t row;                  /* of one of these approvals */
+    size_t row;                  /* row of one of these votes */
 };
-/* The next hash that a verified approval cites, from *row on. False: there are no more. */
+/* Tallies the next hash that a verified vote cites, starting at *row. Returns false if there are no
+ * more. */
 bool sl_tally_next(const struct sl_ballots *b, size_t *row, struct sl_tally *ret);
 struct sl_tally sl_tally_of(const struct sl_ballots *b, const uint8_t motion[SL_SHA256_BYTES],
                             const uint8_t cited[SL_SHA256_BYTES]);
-/* The block of a tally that is `to_block`. */
+/* Reads the public block of a tally that has `to_block` set. */
 sl_rc sl_tally_block(const struct sl_ballots *b, const struct sl_tally *t,
                      const uint8_t production[SL_PRODUCTION_BYTES], struct sl_quorum *ret,
                      struct sl_err *err);
-/* AUTH-2: the trustees of a block that is not in the chain who accepted their share of it. */
+/* Finds the trustees who accepted their share of a block that is not in the chain (AUTH-2). */
 sl_rc sl_ballots_accepted(const struct sl_ballots *b, const struct sl_tally *t,
                           const struct sl_quorum *block, uint32_t *ret, struct sl_err *err);

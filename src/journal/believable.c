@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the maker has to name so that one roll of a key that was taken back is believed, and nothing
- * else of that key: the session in which it ends, those that it was gone on from, and later runs
- * that brought no more of it and only said what became of the card. Each is named by its number of
- * entries and the hash of the last, so that whoever holds the key can add nothing to it. Care sees
- * all of this: the maker needs no locker's key.
+ * Lists the sessions that the administrator must name to mark one roll of a revoked key as trusted,
+ * and nothing else by that key: the session in which the roll ends, the sessions that it resumed,
+ * and later runs that only added a verdict. Each is pinned by its entry count and last hash, so the
+ * key's holder cannot add to it. The journal key is enough for this; no locker key is needed.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What people said, on its way from keeper to keeper. Who takes part may not write everywhere, and
- * one keeper that takes an entry is enough: whoever may write carries it on to the others, sealed
- * afresh for each. Until then they are behind with it, and lack nothing.
+ * Copies members' and trustees' entries between keepers. These people may not have write access
+ * everywhere, so one keeper is enough to accept an entry. Any home with write access then copies it
+ * to the others, encrypting it separately for each. Until then, those keepers count as behind, not
+ * as missing the entry.
  */
 #include "base/say.h"
 #include "fleet/gather.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds sessions by their public key. An entry is signed by its session's key and does not name the
- * author, so anybody who reads the journal can certify that key in a block of their own. Each block
- * is therefore a session of its own, and none displaces another (SESSION-8). Where only the key is
- * cited, it means the most trusted of them.
+ * Finds sessions by their public key. An entry is signed by its session key and does not name its
+ * author, so any reader of the journal can certify that key in a session block of their own. Each
+ * block therefore counts as a separate session, and none displaces another (SESSION-8). A reference
+ * to the key alone means the most trusted of them.
  */
 #include <string.h>
 

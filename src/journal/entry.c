@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where entries are kept, and what they say: each as long as its kind needs. See entry.h.
+ * Stores and retrieves the entries of a loaded journal and their content, in paged tables. Each row
+ * is only as long as its kind needs.
  */
 #include "journal/entry.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One entry again: its slip fetched from any keeper that holds it, for its bodies or the whole of
- * it. See load.h.
+ * Fetches one known entry again, from the cache or from any keeper that holds it, to read its
+ * bodies or the whole stored entry.
  */
 #include <string.h>
 

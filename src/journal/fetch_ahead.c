@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Slips fetched before their turn, each keeper's by threads of its own, so that a journal costs the
- * time of the slowest keeper and not of all of them one after another. What comes is handed
- * over in the order that was asked for, whoever answered first: loading is the same every time.
- * With a limit of one connection nothing is fetched ahead and no thread is started.
+ * Prefetches stored entries with separate threads for each keeper, so that loading takes as long as
+ * the slowest keeper instead of the sum of all. Results are delivered in request order, which keeps
+ * loading deterministic. With a limit of one connection, nothing is prefetched and no thread is
+ * started.
  */
 #include <assert.h>
 #include <stdlib.h>

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names of slips that had wrong bytes, or could not be read, when this home last read them. Who
- * knows an entry need not read it at every keeper that lists it. A keeper that was caught is read
- * again each time, so that it is named each time, and no longer than it lies.
+ * Remembers the names of stored entries that had wrong bytes or were unreadable when this home last
+ * read them. Normally a known entry is not read at every keeper. These names are read again on
+ * every load, so the keeper is reported for exactly as long as the fault lasts.
  *
- * They lie in seen/doubted.age, written as a home's memory is (seen.h): a row has the name, zero
- * bytes behind it, and the number 1.
+ * They are stored in seen/doubted.age, in the layout of seen.h. Each row has the name, zero padding
+ * and the number 1.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where things are: an entry's slip in a keeper's list (listing.h), and the index of known entries
- * by session and number. See load.h.
+ * Lookups in a journal: finds an entry's stored copy in a keeper's listing (listing.h), and finds
+ * known entries by session and number.
  */
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a journey rests on, read anew: the parts of a roll, and the earlier parts that they refer
- * to, at every keeper that lists them. What a home remembers found them, and proves nothing. A
- * short journal is read whole: it costs little, and whoever lies in any entry is named. Of a longer
- * one an entry that nobody can foresee is read besides, each time another.
+ * Reads again, at every keeper that lists them, the entries that a command depends on: a roll's
+ * parts and the earlier parts that they refer to. The cache only locates entries and proves
+ * nothing. A short journal is read completely, which is cheap and exposes a keeper that altered any
+ * entry. In a longer journal, one more entry is chosen at random each time.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How much of one author goes on from here. Whoever seized a kit can write as many sessions as its
- * keepers take, under the kit's key or under keys that they draw. Everything was read, judged and
- * counted by now; what one author has beyond the limits of load.h is left out, so that it costs
- * those nothing who list, check and restore. What others have seen of an author stays, whatever the
- * flood; of the rest, what most keepers hold, and then what claims to be oldest.
+ * Limits the sessions kept per author. An attacker who seized a kit can write as many sessions as
+ * the keepers accept, under the kit's key or under new keys. After everything is read, evaluated
+ * and counted, sessions beyond the limits in load.h are dropped, so they do not slow down listing,
+ * checking or restoring. Sessions that other authors have seen are always kept. The rest are ranked
+ * by the number of keepers that hold them, then by claimed age.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What this home need not read again. Nobody can delete what a seized kit flooded its keepers with.
- * So the names of slips that were left out (flood_limit.c) are remembered in seen/passed.age; the
- * next load puts them off until all others were read, and reads them only where something speaks
- * for them by then: their author was named, or somebody who is believed has seen them.
+ * Avoids reading a flood again. Entries from a seized kit cannot be deleted at the keepers, so the
+ * names of those that flood_limit.c dropped are saved in seen/passed.age. The next load defers them
+ * until all others are read. It then reads them only if their author has been authorised, or a
+ * trusted author has seen them.
  *
- * The file is written as a home's memory is (seen.h), with other words in its rows: the slip's name
- * and the first 16 bytes of its session; the entry's number, and 1; its author's key.
+ * The file has the layout of seen.h. Each row has the stored entry's name and the first 16 bytes of
+ * its session, the entry's number + 1, and its author's key.
  */
 #include <stdio.h>
 #include <stdlib.h>

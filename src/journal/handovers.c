@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who has handed over to which new trustees, who of these has accepted, and the entries that prove
- * it. See motions.h.
+ * Tracks handovers to new trustees: which old trustees handed over to which public block, which new
+ * trustees accepted their shares, and the entries that prove it.
  */
 #include <stdlib.h>
 #include <string.h>

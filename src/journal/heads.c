@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What authors have seen of each other. Heads travel with every entry; those of entries that are
- * believed name entries that exist, whether keepers give them or not. missing.c counts.
+ * Tracks which entries authors have seen of each other. Every entry carries a list of heads. The
+ * heads in a trusted entry name entries that must exist, whether or not a keeper returns them.
+ * missing.c counts the absent ones.
  */
 #include <assert.h>
 #include <stdlib.h>

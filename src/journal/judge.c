@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who may do what, in one place. Makers and trustees are the founding's and whom trustees ordered
- * (orders.c), and whom a maker names may write as capture machine or member. What anybody else
- * wrote, or wrote beyond their role, or after their key was taken back, is kept, counted and shown,
- * and changes nothing. See docs/format/entry.md (ENTRY-9) and deeds.md.
+ * Decides who may write which entries. Administrators and trustees come from the setup entry and
+ * from passed motions (orders.c). An administrator authorises kits and members. An entry by anyone
+ * else, beyond its author's role, or by a revoked key is kept, counted and shown, but has no
+ * effect. See docs/format/entry.md (ENTRY-9) and deeds.md.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the journal shows of each keeper's use: whether sessions write to it, and whether it has
- * proved footage. See keeper_use.h.
+ * Scans the journal for evidence of each keeper's use: whether sessions write to it, and whether
+ * footage was verified there.
  */
 #include "journal/keeper_use.h"
 

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What trusted entries show of a keeper's use, whether or not this home knows the keeper. It
- * decides between added keepers that exclude each other (DEED-23).
+ * Evidence from trusted entries that a keeper is in use, whether or not this home knows the keeper.
+ * It decides between added keepers that conflict (DEED-23).
  */
 #pragma once
 
 #include "journal/load.h"
 
 struct sl_keeper_use {
-    struct sl_seat seat;  /* the keeper that is asked about */
-    bool proved_footage;  /* to an offload */
+    struct sl_seat seat;  /* the keeper in question */
+    bool proved_footage;  /* an offload verified footage there */
     bool used_by_trustee; /* a trustee's session has this seat; no administrator can forge that */
-    bool used;            /* any session has */
+    bool used;            /* some session has this seat */
 };
 
-/* Fill in each of `asked`, which is reordered. The journal must have its rolls: not `people`. */
+/* Fills in each element of `asked`, and reorders the array. The journal must have been loaded with
+ * its rolls, not with `people`. */
 sl_rc sl_journal_keeper_use(const struct sl_journal *j, struct sl_keeper_use **asked, size_t count,
                             struct sl_err *err);

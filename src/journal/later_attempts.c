@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Slips that are stored under a later attempt's name. Only those who can decrypt an entry's body
- * can check it, so anybody who reads the journal can store a copy of the entry with another body.
- * The author's own slip has the earlier name, and is therefore taken in first (SESSION-10).
+ * Handles entries stored under a later attempt's name. Only those who can decrypt an entry's body
+ * can check it, so any reader of the journal could store a copy of the entry with another body. The
+ * author's own copy has the earlier name, and is therefore processed first (SESSION-10).
  */
 #include "journal/inside.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sorted rows, and where each front begins among them. See listing.h.
+ * Reads a keeper's listing of stored entries into a sorted table, indexes it by name prefix, and
+ * tracks the state of each name.
  */
 #include "journal/listing.h"
 

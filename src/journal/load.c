@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Loading the journal from keepers. All are asked for their lists at once. Then, for each keeper in
- * turn: names of entries that are known by now are explained, the others are fetched
- * (fetch_ahead.c) and opened, which may explain more. At the end every known entry is looked for at
- * every keeper, so that who lacks or alters one is named. See load.h.
+ * Loads the journal from the keepers. All are asked for their listings at once. Then, for each
+ * keeper in turn, the names of known entries are matched, and the rest are fetched (fetch_ahead.c)
+ * and decrypted, which may identify more names. Finally, every known entry is looked up at every
+ * keeper, to report any keeper that lacks or altered one.
  */
 #include "journal/load.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The sheets of what a home has read: found, written, and made fewer. See memory.h.
+ * Finds, opens and writes the files of a home's journal cache, and starts a merge when there are
+ * too many.
  */
 #include "journal/memory.h"
 

@@ -1,20 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a home has read of the journal, it does not read again. Entries never change, and a slip is
- * 64 KiB whatever it says: so each one that was opened is kept in the home, without its padding.
+ * The journal cache, which saves a home from fetching an entry twice. Entries never change, and a
+ * stored entry takes 64 KiB whatever its content, so each decrypted entry is cached without its
+ * padding.
  *
- * Who loads the journal asks here before it asks a keeper, and only for names that a keeper lists
- * now. What is remembered is never evidence that a keeper holds it: an entry that no keeper lists
- * is missing, and a name that had wrong bytes is read every time. A thorough load reads everything
- * from keepers, and takes nothing from here.
+ * A load consults the cache before the keepers, but only for names that a keeper currently lists.
+ * The cache is never evidence that a keeper holds an entry: an entry that no keeper lists is
+ * missing, and a name that had wrong bytes is fetched every time. A thorough load fetches
+ * everything and takes nothing from the cache.
  *
- * Bodies of parts are kept as they were sealed to their locker; no other body is. So no grant, no
- * answer and no reason of a request is here: these are read from a keeper whenever they are wanted.
+ * The bodies of parts and testimonies are cached, still encrypted to their recipient. No other body
+ * is, so grants, answers and the reasons for requests are always fetched from a keeper.
  *
- * It lies in the home's folder seen/. Each run that learned something adds a sheet, "read-HEX"
- * (memory_sheet.h); of more than SL_MEMORY_SHEETS the smaller ones become one. "new-HEX" is one
- * under way, locked by who writes it. Nothing is synced. A sheet that is lost, cut short, of
- * another production or older than the home costs reading, and nothing else.
+ * The cache is in the home's folder seen/. Each run that read new entries adds a file ("sheet")
+ * named "read-HEX" (memory_sheet.h). Above SL_MEMORY_SHEETS files, the smaller ones are merged.
+ * "new-HEX" is a file being written, locked by its writer. Nothing is synced. A file that is lost,
+ * truncated, from another production or older than the home only causes entries to be fetched
+ * again.
  */
 #pragma once
 
@@ -28,16 +30,19 @@
 struct sl_memory;
 struct opened_slip;
 
-/* Open what is there. A sheet that is damaged is removed, and `voice` (may be NULL) says so; it
- * is needed until sl_memory_keep(). SL_E_SYSTEM: no memory, or no folder. The caller owns *ret. */
+/* Opens the cache. A damaged file is removed and reported through `voice`, which may be NULL and
+ * must stay valid until sl_memory_keep(). Returns SL_E_SYSTEM if memory runs out or the folder is
+ * unavailable. The caller owns *ret. */
 sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_voice *voice,
                      struct sl_memory **ret, struct sl_err *err);
 void sl_memory_free(struct sl_memory *m);
 SL_OWNED(memory)
-/* Before a journal is read with it: what it notes of that lies in this pager, which outlives it. */
+/* Sets the pager for the cache's tables. Call it before loading a journal. The pager must outlive
+ * the cache. */
 void sl_memory_begin(struct sl_memory *m, struct sl_pager *pager);
 
-/* Remove all of it, durably; adds to *ret. `v` need have no more than its alias. */
+/* sl_memory_forget() durably removes the whole cache, and adds the totals to *ret. Only the alias
+ * of `v` is used. */
 struct sl_forgotten {
     unsigned files;
     uint64_t bytes;
@@ -45,23 +50,24 @@ struct sl_forgotten {
 sl_rc sl_memory_forget(struct sl_home *h, const struct sl_vault *v, struct sl_forgotten *ret,
                        struct sl_err *err);
 
-/* The first sheet from *number on, which becomes its own; NULL: there is none. One that turns out
- * to be damaged while it is read is given up: it is not there any more. */
+/* Returns the first cache file at or after *number, and updates *number; NULL if there is none.
+ * Call sl_memory_give_up() for a file that turns out to be damaged; it is then skipped. */
 struct sl_sheet *sl_memory_sheet(struct sl_memory *m, uint32_t *number);
 void sl_memory_give_up(struct sl_memory *m, uint32_t number, const struct sl_err *why);
-/* An entry of that hash was met there: it need not be learned. */
+/* Records that the entry with this hash is already cached, so it need not be added. */
 sl_rc sl_memory_has(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
 
-/* A row once more, with its bytes: of an entry the body for care, with its salt. SL_E_MISSING: it
- * is not remembered. Borrowed until the next call, as is the sealed body that the row names. */
+/* Reads a row again, with its bytes; for an entry, these are the salted journal body. Returns
+ * SL_E_MISSING if the row is not cached. The bytes are borrowed until the next call, as is the
+ * encrypted body from sl_memory_body(). */
 sl_rc sl_memory_row(struct sl_memory *m, const struct sl_remembered *r, struct sl_row *ret,
                     struct sl_err *err);
 sl_rc sl_memory_body(struct sl_memory *m, const struct sl_remembered *r,
                      const struct sl_row_place *body, struct sl_view *ret, struct sl_err *err);
 
-/* Remember an entry that was read from a keeper, of the session with this index in the journal.
- * Trouble is said once, by sl_memory_keep(). */
+/* Caches an entry that was read from a keeper. `session` is its session's index in the journal.
+ * Errors are reported once, by sl_memory_keep(). */
 void sl_memory_learn(struct sl_memory *m, size_t session, const struct opened_slip *s);
-/* All was read and judged: what was learned stays, but for what the journal left out. False: it
- * does not, and that was said. */
+/* Commits the newly cached entries, except those that the journal dropped. Call it once everything
+ * is read and evaluated. Returns false, after a warning, if they could not be saved. */
 bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j);

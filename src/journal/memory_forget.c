@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Forgetting what a home has read (memory.h), before somebody else holds it in their hands.
+ * Deletes a home's journal cache (memory.h), for use before the home may fall into someone else's
+ * hands.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What memory.c and memory_merge.c share of a home's memory.
+ * Internal structures of the journal cache, shared by memory.c, memory_merge.c and the other cache
+ * files.
  */
 #pragma once
 
@@ -19,14 +20,14 @@ static inline bool begins(const char *name, const char *front)
     return strncmp(name, front, strlen(front)) == 0 && strlen(name) < NAME_ROOM;
 }
 
-struct held { /* a sheet that is there */
+struct held { /* an existing cache file */
     char name[NAME_ROOM];
     struct sl_fd file;
     uint64_t bytes;
-    struct sl_sheet *sheet; /* NULL: given up */
+    struct sl_sheet *sheet; /* NULL: abandoned as unusable */
 };
 
-struct written { /* of a session of the journal: rows of this sheet, and 1 */
+struct written { /* a session's rows in the file being written: row number + 1 */
     uint32_t session, heads;
     uint8_t heads_hash[SL_SHA256_BYTES];
 };
@@ -38,24 +39,26 @@ struct sl_memory {
     struct sl_fd dir;
     struct held *held;
     size_t held_count, held_room;
-    struct sl_table known; /* the front of the hash of each entry that is there */
+    struct sl_table known; /* hash prefix of each cached entry */
     bool sorted;
-    /* the sheet under way */
-    char name[SL_FOLDER_TEXT], into[NAME_ROOM]; /* ""; else what it becomes, in place of another */
-    int locker;                                 /* whose key seals it, or SL_SHEET_OF_HOME */
+    /* The file being written: */
+    /* `into` is "", or the name of the file that this one replaces */
+    char name[SL_FOLDER_TEXT], into[NAME_ROOM];
+    int locker; /* the locker whose key encrypts it, or SL_SHEET_OF_HOME */
     struct sl_fd file;
     struct sl_sheet_out *out;
-    struct sl_table written; /* by session of the journal */
-    struct sl_err trouble;   /* nothing more is learned */
+    struct sl_table written; /* indexed by the journal's session index */
+    struct sl_err trouble;   /* once set, nothing more is cached */
 };
 
-/* Open what is in the folder. */
+/* Opens the cache files in the folder. */
 sl_rc sl_memory_look(struct sl_memory *m, struct sl_err *err);
-/* A sheet to add rows to: the one under way, or a *new one where that is full. */
+/* Ensures that there is a file to add rows to. Sets *new if it had to start one, because there was
+ * none or the current one was full. */
 sl_rc sl_memory_make_ready(struct sl_memory *m, bool *new, struct sl_err *err);
-/* It is whole, and gets its name. */
+/* Completes the current file and gives it its final name. */
 sl_rc sl_memory_end_sheet(struct sl_memory *m, struct sl_err *err);
-void sl_memory_leave_sheet(struct sl_memory *m); /* it goes */
-/* memory_merge.c: of the smaller sheets one, without what the journal left out. Trouble is no
- * loss. */
+void sl_memory_leave_sheet(struct sl_memory *m); /* discards the current file */
+/* Merges the smaller files into one, omitting entries that the journal dropped. A failure loses
+ * nothing (memory_merge.c). */
 void sl_memory_merge(const struct sl_memory *m, const struct sl_journal *j);

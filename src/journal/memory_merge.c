@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Of many sheets one. Large ones stay, so that each entry is written anew only a few times. What
- * the journal left out of a flood goes; what no keeper lists at this moment stays.
+ * Merges journal cache files into one. Large files are left alone, so each entry is rewritten only
+ * a few times. Entries dropped by the flood limit are removed; entries that no keeper currently
+ * lists are kept.
  */
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What parts of open lockers say. See memory_parts.h.
+ * Reads, writes and removes the per-locker cache files that hold the decrypted fields of parts.
  */
 #include "journal/memory_parts.h"
 

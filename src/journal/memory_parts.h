@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What parts say, for each locker that is open in this home: of which roll they are, by what name,
- * how many there are. A part's body is sealed to its locker, and opening one costs more than all
- * else that is done with an entry. So each is opened once.
+ * Caches the decrypted fields of parts (roll id, roll name, part number and totals) for each locker
+ * that is unlocked in this home. Decrypting a part's body costs more than all other work on an
+ * entry, so it is done only once.
  *
- * It is one sheet for a locker (memory_sheet.h), "parts-ID-EPOCH" in the home's folder seen/, under
- * a key that is made from the locker's identity. That lies in open/ and goes when the locker is
- * closed, and the file goes with it. Entries never change, and are named by their hash: so what a
- * file says is right however old it is. A lost or damaged one costs opening parts again, and
- * nothing else.
+ * Each locker has one cache file (memory_sheet.h), seen/parts-ID-EPOCH, encrypted with a key
+ * derived from the locker's identity. That identity is stored in open/, and locking the locker
+ * removes both it and the file. Entries never change and are identified by hash, so a file is
+ * correct however old it is. Losing or damaging one only means decrypting the parts again.
  */
 #pragma once
 
@@ -17,25 +16,27 @@
 
 struct sl_parts;
 
-/* Read what is there. What cannot be read is as if it were not there, and is written anew. The
- * caller owns *ret, which `pager` outlives. */
+/* Reads the existing files. An unreadable file is treated as absent, and is rewritten later. The
+ * caller owns *ret, and `pager` must outlive it. */
 sl_rc sl_parts_open(struct sl_home *h, const struct sl_vault *v, struct sl_pager *pager,
                     struct sl_parts **ret, struct sl_err *err);
 void sl_parts_free(struct sl_parts *p);
 SL_OWNED(parts)
 
 struct sl_part_told {
-    bool known; /* else its body has to be opened */
-    int locker; /* -1: none that is open here opens it */
+    bool known; /* false: the body must be decrypted */
+    int locker; /* -1: no locker unlocked here can decrypt it */
     struct sl_part_body body;
 };
-/* What the body of this part says. `p` may be NULL. SL_E_SYSTEM: the pager is not sound. */
+/* Looks up the cached fields of a part. `p` may be NULL. Returns SL_E_SYSTEM if the pager has
+ * failed. */
 sl_rc sl_parts_tell(const struct sl_parts *p, const uint8_t hash[SL_SHA256_BYTES],
                     struct sl_part_told *ret, struct sl_err *err);
 
-/* Keep what was learned, as far as its locker is still open. SL_OK where another command is at it:
- * this one's is learned again. */
+/* Saves newly decrypted fields, for lockers that are still unlocked. If another command holds the
+ * folder's lock, it returns SL_OK without saving, and the parts are decrypted again next time. */
 sl_rc sl_parts_keep(struct sl_home *h, const struct sl_journal *j, struct sl_err *err);
 
-/* The locker was closed: its file goes, also one that another command is about to write. */
+/* Removes the file of a locker that was locked, including one that another command is about to
+ * write. */
 sl_rc sl_parts_forget(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rows of what a home has read, written and read. See memory_row.h.
+ * Encodes and decodes the rows of the journal cache: sessions, lists of heads, entries and parts.
  */
 #include "journal/memory_row.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A sealed file of rows, and of the bodies that they speak of. See memory_sheet.h.
+ * Writes and reads one encrypted file of the journal cache, which holds rows and the entry bodies
+ * that they refer to.
  */
 #include "journal/memory_sheet.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What this home has read before, taken in as if a keeper had given it: an entry that some keeper
- * lists now, and that was judged when it was read. See memory.h.
+ * Loads cached entries into the journal as if a keeper had returned them. An entry is used only if
+ * some keeper currently lists it. Its signatures were verified when it was first read.
  */
 
 #include <string.h>

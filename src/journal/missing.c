@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is missing: entries that believed authors, this home's memory, or the chains themselves say
- * there are, and that no keeper gives. An entry that somebody has seen otherwise than we hold it is
- * told too, and convicts nobody: who lies there cannot be known.
+ * Counts missing entries: those that no keeper returns, although trusted authors, this home's own
+ * record or the hash chains show that they exist. It also reports entries that an author saw with
+ * different content. That proves nobody guilty, because there is no way to know which side is
+ * lying.
  */
 #include <stdio.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists and finds motions, and says which entries they need. See motions.h.
+ * Lists and finds the motions in a journal, and determines which entries they depend on.
  */
 #include "journal/motions.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One name with two keys. See namesakes.h.
+ * Lists the people and kits in a journal, looks them up by name or key prefix, and finds names that
+ * are used for more than one key.
  */
 #include "journal/namesakes.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One name with two keys. The program gives every name once; whoever holds the maker's key need
- * not. Who decides about people reads their names, so they must hear of it.
+ * Detects one name used for two keys. Safelight assigns each name only once, but a holder of the
+ * administrator's key can bypass that. People make decisions by name, so they must be warned.
  */
 #pragma once
 
@@ -9,32 +9,34 @@
 
 struct sl_namesake {
     char alias[SL_ALIAS_MAX + 1];
-    char looks[SL_ALIAS_MAX + 1]; /* as below */
+    char looks[SL_ALIAS_MAX + 1]; /* result of sl_journal_looks() */
     uint8_t key[SL_SIGN_PUBLIC_BYTES];
     enum sl_role role;
-    int64_t named;  /* as the maker's entry claims, in seconds since 1970; 0: not known */
-    size_t session; /* that says so, an index of the journal's; SIZE_MAX: the founding does */
-    bool revoked;   /* taken back since */
+    /* time claimed by the administrator's entry, in seconds since 1970; 0: unknown */
+    int64_t named;
+    size_t session; /* index of the session that added the key; SIZE_MAX: the setup entry */
+    bool revoked;   /* the key has been revoked */
 };
 
-/* What names are compared by: a person's is read by people, a machine's is typed as it stands. */
+/* Computes the form in which names are compared. A person's name is read by people, so lookalikes
+ * get the same form. A machine's name is typed, so it is left unchanged. */
 void sl_journal_looks(const char *alias, enum sl_role role, char ret[SL_ALIAS_MAX + 1]);
 
-/* Everybody whose name, or one that looks like it, another key has too. Those of one name follow
- * each other, the oldest naming first. Machines that only write count where a person is called so.
- * The caller frees *ret. */
+/* Lists every key whose name, or a lookalike, another key also has. Keys with one name are
+ * adjacent, oldest first. Write-only machines are included only if a person has the same name. The
+ * caller frees *ret. */
 sl_rc sl_journal_namesakes(const struct sl_journal *j, struct sl_namesake **ret, size_t *count,
                            struct sl_err *err);
 
-/* Everybody whom founding or maker named, each key once: the maker, the trustees, then the oldest
- * naming first. The caller frees *ret. */
+/* Lists every key from the setup entry or added by an administrator, each once: the administrator,
+ * the trustees, then the rest, oldest first. The caller frees *ret. */
 sl_rc sl_journal_everybody(const struct sl_journal *j, struct sl_namesake **ret, size_t *count,
                            struct sl_err *err);
 
 #define SL_KEY_DIGITS_LEAST 8u
 
-/* Whom the maker named in that role and `name` means: an alias or, since two may go by one, the
- * beginning of a key in hex; all 64 digits are always a key. Each key once. Returns how many there
- * are, at most `room`. */
+/* Finds the keys that an administrator added in this role and that match `name`. Because two keys
+ * may share an alias, `name` may also be a key prefix in hex; 64 hex digits always mean a key. Each
+ * key is listed once. Returns the number found, at most `room`. */
 size_t sl_journal_called(const struct sl_journal *j, const char *name, enum sl_role role,
                          struct sl_namesake *ret, size_t room);

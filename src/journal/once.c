@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A table that is at most half full. See once.h.
+ * String interning, in an open-addressing hash table that is at most half full.
  */
 #include "journal/once.h"
 

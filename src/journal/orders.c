@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Derives who has authority from the ballots (ballots.h), starting at the founding: first the chain
- * of quorums, then the administrators. It starts anew whenever more was read, so the result depends
- * on the set of entries alone (AUTH-3). See orders.h.
+ * Derives authority from the motions and votes (ballots.h), starting at the setup entry: first the
+ * chain of quorums, then the administrators. It starts again whenever more entries were read, so
+ * the result depends only on the set of entries (AUTH-3).
  */
 #include "journal/orders.h"
 

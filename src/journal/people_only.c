@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What people say, from few slips. One slip explains its session, and with that the names of all
- * its entries: whoever knows them knows which slips in a keeper's list are which, without reading
- * them. A kit says nothing but what became of cards (judge.c). So where requests are asked for,
- * two entries of each of its sessions are read at most: any one, and the first. Of the others it is
- * known that they are there. Anybody who reads the journal can put another session's name key into
- * a session of their own; the first entry shows whose names they are (SESSION-9).
+ * Loads the control entries while fetching few others. One stored entry reveals its session block,
+ * and so the names of all that session's entries in a keeper's listing. A kit writes no control
+ * entries (judge.c), so at most two entries of each kit session are read: an arbitrary one and the
+ * first. The first is needed because any reader of the journal can put another session's name key
+ * into a session of their own (SESSION-9).
  *
- * These count as listed: what is hidden or rolled back shows. What they say, and whether a kit
- * contradicts itself in them, is for whoever asks about rolls.
+ * The unread entries count as listed, so hiding and rollback are still detected. Their content, and
+ * whether a kit contradicts itself, is checked only by a load with rolls.
  */
 
 #include <string.h>

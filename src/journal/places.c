@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Open addressing, at most two thirds full. A slot keeps its hash, whose first bits say where it
- * belongs: so growing reads no row, and goes through the pages in their order. See places.h.
+ * A paged hash index with open addressing, at most two thirds full. Each slot stores its hash,
+ * whose top bits determine its position. Growing therefore reads no rows, and visits the pages in
+ * order.
  */
 #include "journal/places.h"
 

@@ -1,28 +1,28 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where to look for something among the rows of a table (base/table.h, whose rule holds here too):
- * sessions by their bytes, entries by session and number, parts by their hash. It gives the few
- * rows that may be it, and whoever asks compares. Others choose what is looked for; factors that
- * they cannot know keep it from meeting in one place.
+ * A hash index over the rows of a table; the error rule of base/table.h applies. It finds sessions
+ * by key, entries by session and number, and parts by hash. A lookup yields a few candidate rows,
+ * which the caller compares. An attacker may choose the keys, so secret random multipliers prevent
+ * deliberate collisions.
  */
 #pragma once
 
 #include "base/table.h"
 
-struct sl_places { /* it may be moved */
+struct sl_places { /* may be moved in memory */
     struct sl_table slots;
     size_t count;
     uint64_t factors[2];
 };
 struct sl_places sl_places_new(struct sl_pager *pager);
-void sl_places_clear(struct sl_places *p); /* it has none then */
+void sl_places_clear(struct sl_places *p); /* leaves an empty index */
 
-struct sl_places_key { /* 16 bytes by which things differ */
+struct sl_places_key { /* 16 bytes that distinguish rows */
     uint64_t one, other;
 };
 struct sl_places_key sl_places_key_of(const uint8_t bytes[static sizeof(struct sl_places_key)]);
 
-/* SL_E_SYSTEM: the pager is not sound, or `row` is beyond 2^31. */
+/* Adds a row. Returns SL_E_SYSTEM if the pager has failed, or `row` is 2^31 or more. */
 sl_rc sl_places_add(struct sl_places *p, struct sl_places_key key, size_t row, struct sl_err *err);
 
 struct sl_places_look {

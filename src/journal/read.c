@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What care, and this home's lockers, can read of an entry while its slip is open. One function a
- * kind. Nothing is believed here: what entries say of authors is put aside for judge.c.
+ * Parses a decrypted entry as far as the journal key and this home's locker keys allow, with one
+ * function per kind. Nothing is trusted yet: authorisations and revocations are only recorded for
+ * judge.c.
  */
 #include <stdio.h>
 #include <stdlib.h>

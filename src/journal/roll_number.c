@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The number by which people speak of a roll (SESSION-7), and the roll that they mean by one. A
- * roll that was interrupted stands in several sessions: all of them lead to the first.
+ * Computes the number by which users refer to a roll (SESSION-7), and finds a roll by its number.
+ * An interrupted roll spans several sessions, and takes its number from the first.
  */
 #include <string.h>
 

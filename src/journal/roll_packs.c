@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which packs parts of rolls need: their own, and those of earlier parts in which files of theirs
- * lie (PART-14). An earlier part is known by the hash of its entry, so it counts whatever has
- * become of its author since: what it holds was compared when it was referred to.
+ * Determines the packs that parts of rolls need: their own, and those of earlier parts that hold
+ * some of their files (PART-14). An earlier part is identified by the hash of its entry, so it
+ * counts even if its author was revoked later: its content was compared when the reference was
+ * made.
  */
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Links the sessions of a roll of proxy clips in a home that cannot open its locker (BODY-26). Such
- * a roll grows over several runs, and only the encrypted parts name the part before. But each run
- * ends with a verdict that names the roll and counts its parts and packs so far.
+ * Links the sessions of a roll of proxy clips in a home that cannot unlock its locker (BODY-26).
+ * Such a roll grows over several runs, and only the encrypted parts name the previous part.
+ * However, each run ends with a verdict that names the roll and counts its parts and packs so far.
  */
 #include <string.h>
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls in lockers that this home cannot read. Care sees no name and no part's number, but every
- * offload is a session, the session that takes up a killed one's roll says so, and parts follow one
- * another in them. So care tells rolls apart and knows their packs.
+ * Assembles the rolls in lockers that this home cannot read. The journal key reveals neither roll
+ * names nor part numbers. However, every offload is a session, a resuming session names the
+ * interrupted one, and parts are in sequence within a session. That is enough to distinguish rolls
+ * and list their packs.
  */
 #include <stdio.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls put together from their parts. Each part names the entry of the part before it, so a roll
- * is a chain; where a machine was restored from a snapshot there may be two continuations, and the
- * one that ends the roll, else the longer one, is shown. What a key wrote that was taken back makes
- * rolls of its own, so that it changes nothing of the others. See load.h.
+ * Assembles rolls from their parts. Each part names the entry of the previous part, so a roll is a
+ * chain. A machine restored from a snapshot can fork the chain; the branch that completes the roll
+ * is then shown, or else the longer one. Entries by a revoked key form separate rolls, so they
+ * cannot affect the others.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A home's memory of the journal: read, compared, joined with what is there now, stored. See
- * seen.h.
+ * Detects rollback: reads the home's record of entries seen before, compares it with the loaded
+ * journal, adds the new entries and saves it. Also opens and saves the other state in seen/ that a
+ * load uses.
  */
 #include "journal/seen.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sessions, and the entries of each. A journal of many years has tens of thousands, and whoever
- * seized a kit can write as many more: nothing here looks at all of them for one.
+ * Stores the sessions of a journal, and indexes the entries of each. A journal of many years has
+ * tens of thousands of sessions, and a seized kit can add as many again, so no lookup here scans
+ * them all.
  */
 #include <assert.h>
 #include <stdalign.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Counting an author's silence. See silence.h.
+ * Counts the time since the authors of a waiting text last wrote an entry, and encodes and decodes
+ * the file that stores the count.
  */
 #include "journal/silence.h"
 

@@ -1,22 +1,22 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How long authors have been silent, as one home counts it (docs/format/voice.md, VIGIL-2). Days
- * are counted from look to look, so that a clock that jumps adds a week at most, a cut line adds
- * nothing, and who does not look is late and never early. No I/O. A home keeps this of each text
- * that waits:
+ * Counts the days since the authors of a waiting text last checked in, as seen by one home
+ * (docs/format/voice.md, VIGIL-2). Time is added from one check of the journal to the next. A clock
+ * jump therefore adds at most a week, a network outage adds nothing, and a home that checks rarely
+ * is late, never early. There is no I/O here. A home stores this for each waiting text:
  *
- *   bytes   what
- *   8       magic, "SLWAIT", a newline and a zero
- *   4       version, 1
- *   4       looks since the author was heard
- *   4       how often they were heard since the first look
- *   4       sessions below, 1024 at most
- *   4       how many days of silence the text waits for
- *   8       the first look, seconds since 1970 by the home's clock
- *   8       the last one
- *   8       seconds of silence
- *   8       fingerprint of the authors' sessions that are not below; 0: there are none
- *   12 each the first 8 bytes of a session, how many entries of it were seen (4)
+ *   bytes    field
+ *   8        magic: "SLWAIT", a newline and a zero byte
+ *   4        version: 1
+ *   4        checks since the author was last active
+ *   4        times that the author was found active since the first check
+ *   4        number of sessions below, at most 1024
+ *   4        days without a check-in that the text waits for
+ *   8        time of the first check, in seconds since 1970 by the home's clock
+ *   8        time of the last check
+ *   8        seconds without a check-in
+ *   8        fingerprint of the authors' sessions not listed below; 0: there are none
+ *   12 each  first 8 bytes of a session, number of its entries seen (4)
  */
 #pragma once
 
@@ -24,17 +24,18 @@
 
 #define SL_SILENCE_SESSIONS_MAX 1024u
 #define SL_SILENCE_HEAD_BYTES   60u
-#define SL_SILENCE_EACH_BYTES   12u /* a session */
+#define SL_SILENCE_EACH_BYTES   12u /* per session */
 #define SL_SILENCE_BYTES_MAX                                                                       \
     (SL_SILENCE_HEAD_BYTES + SL_SILENCE_EACH_BYTES * SL_SILENCE_SESSIONS_MAX)
 
-struct sl_silence { /* all zero: there was no look yet */
+struct sl_silence { /* all zero before the first check */
     uint32_t looks, heard;
-    uint32_t wait; /* days; known here where no keeper answers */
+    uint32_t wait; /* days; stored so that it is known when no keeper is reachable */
     int64_t first, last;
     uint64_t seconds;
-    /* What was seen of the author: keepers that roll back, and give it again, are no sign of life.
-     * Sessions that do not fit here share one fingerprint; any change of it ends the silence. */
+    /* The author's entries seen so far, so that a keeper that rolls back and then restores entries
+     * does not fake a check-in. Sessions that do not fit in the table share the fingerprint `rest`;
+     * any change to it resets the count. */
     uint64_t rest;
     size_t session_count;
     struct sl_silence_session {
@@ -43,21 +44,22 @@ struct sl_silence { /* all zero: there was no look yet */
     } sessions[SL_SILENCE_SESSIONS_MAX];
 };
 
-/* What the journal says of a text's wait. Each who asked for one has to be silent: nobody's word
- * takes the place of another's (VIGIL-5). */
+/* The waiting condition of a text, according to the journal. Everyone who asked for a wait must
+ * have stopped checking in; no author's request replaces another's (VIGIL-5). */
 struct sl_wait {
-    unsigned days; /* the longest; 0: it waits for nothing */
+    unsigned days; /* the longest wait requested; 0: no wait */
     size_t author_count, author_room;
-    const uint8_t **authors; /* keys, borrowed from the journal; sorted, each once */
+    const uint8_t **authors; /* keys, borrowed from the journal; sorted, without duplicates */
 };
 sl_rc sl_wait_add(struct sl_wait *w, const uint8_t author[SL_SIGN_PUBLIC_BYTES], unsigned days,
                   struct sl_err *err);
 void sl_wait_clear(struct sl_wait *w);
 
-/* A look at the journal, at `now` by this machine's clock. It counts only where that is sound. */
+/* Updates the count from the journal, at time `now` by this machine's clock. The result is valid
+ * only if sl_journal_sound() succeeds. */
 void sl_silence_look(struct sl_silence *s, const struct sl_journal *j, const struct sl_wait *w,
                      int64_t now);
-/* Whole days of silence. */
+/* Returns the number of whole days without a check-in. */
 unsigned sl_silence_days(const struct sl_silence *s);
 
 sl_rc sl_silence_write(const struct sl_silence *s, struct sl_buf *out, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is, was or is to be a trustee: the keys of the founding, and those that approved motions
- * name. See orders.h.
+ * Looks up current, former and elected trustees: the keys in the setup entry, and those named by
+ * passed motions.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entries that only this home's spool has. See unsent.h.
+ * Compares the spool with the loaded journal, to find entries that no reachable keeper has.
  */
 #include "journal/unsent.h"
 

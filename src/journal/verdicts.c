@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The verdict that the offloading machine left of a roll, readable or not, found by the roll's last
- * part; and the qualification in the entry before it.
+ * Finds the offloading machine's verdict on a roll, readable or not, by the roll's last part. Also
+ * reads the qualification in the entry before the verdict.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The memory of a journal: its tables share one pager, which holds as much as the home says while
- * the journal is read, and little once packs are moved beside it. See load.h.
+ * Manages a journal's memory. Its tables share one pager, which uses as much memory as the home
+ * allows during loading, and little while packs are being transferred.
  */
 #include <stdlib.h>
 

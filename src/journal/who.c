@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is who. See who.h; what each may do stands in judge.c.
+ * Looks up the role, name and revocation status of keys in a loaded journal. judge.c defines what
+ * each role may write.
  */
 #include "journal/who.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What people say, brought into memory: whoever decides about people asks of it again and again,
- * and nothing of that may fail. See entry.h.
+ * Copies the control entries (about people, keys and keepers) from the paged tables into memory.
+ * Access decisions read them repeatedly, and those reads must not fail.
  */
 #include <stdlib.h>
 #include <string.h>

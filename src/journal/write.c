@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sessions and their entries, made. See write.h.
+ * Generates a session's keys, and signs, chains and encrypts its entries for each keeper.
  */
 #include "journal/write.h"
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A small, bounded face of JSON (RFC 8259): read one object from a line, strictly typed; write one
- * compact line, fields in the order given. Serves the manifest of a part and every --json.
+ * A small JSON (RFC 8259) API with resource limits. It reads one strictly typed object from a line,
+ * and writes one compact line with fields in the given order. Used for the manifest of a part and
+ * for all --json output.
  *
- * Reading is Jansson's, behind limits of our own: hostile text costs neither stack nor memory nor
- * time. Writing is our own, straight into a buffer, because cards hold 100,000s of files.
+ * Jansson does the parsing, behind limits that bound the stack, memory and time that hostile input
+ * can use. The writer is our own and writes directly into a buffer, because a card can hold
+ * hundreds of thousands of files.
  */
 #pragma once
 
@@ -14,46 +16,48 @@
 #include "base/bytes.h"
 #include "base/own.h"
 
-#define SL_JSON_DEPTH_MAX  16u   /* objects and arrays within one another, the outermost counted */
-#define SL_JSON_FIELDS_MAX 1024u /* fields in all objects of one text together */
+#define SL_JSON_DEPTH_MAX  16u   /* nesting of objects and arrays, including the outermost */
+#define SL_JSON_FIELDS_MAX 1024u /* total fields in all objects of one text */
 
 /* ---- reading ---- */
 
-/* An object or an array of a text that was read. Parts handed out by the functions below live as
- * long as the whole that sl_json_read() gave. */
+/* A parsed object or array. Values returned by the functions below remain valid as long as the root
+ * from sl_json_read(). */
 struct sl_json;
 
-/* Read exactly one object (white space around it is let pass). SL_E_BROKEN for anything that is not
- * JSON, not an object, not UTF-8, has a field twice, a NUL in a text, a whole number beyond 64
- * bits, or passes a limit above; *ret is untouched then. The caller frees *ret. The caller limits
- * in.len: memory is at most some 40 times that. */
+/* Parses exactly one object, with optional white space around it. Returns SL_E_BROKEN and leaves
+ * *ret unchanged if the input is not JSON, not an object or not UTF-8, or has a duplicate field, a
+ * NUL in a string or an integer beyond 64 bits, or exceeds a limit above. The caller frees *ret.
+ * The caller must limit in.len, because parsing uses up to about 40 times as much memory. */
 sl_rc sl_json_read(struct sl_view in, struct sl_json **ret, struct sl_err *err);
 void sl_json_free(struct sl_json *whole);
 SL_OWNED(json)
 
-/* Whether the object has this field, of any type (null too). */
+/* Returns whether the object has this field, of any type including null. */
 bool sl_json_has(const struct sl_json *object, const char *key);
 
-/* A field of exactly this type; SL_E_BROKEN, naming the field, where it is missing or another
- * type, and *ret untouched. A text has no NUL within; none is counted. A number must be whole,
- * written without fraction or exponent, and in [least, most]. */
+/* Get a field of exactly the given type. If it is missing or has another type, they return
+ * SL_E_BROKEN with the field's name and leave *ret unchanged. A string contains no NUL, and its
+ * length counts none. A number must be an integer in [least, most], written without a fraction or
+ * exponent. */
 sl_rc sl_json_get_text(const struct sl_json *object, const char *key, struct sl_view *ret,
                        struct sl_err *err);
 sl_rc sl_json_get_int(const struct sl_json *object, const char *key, int64_t least, int64_t most,
                       int64_t *ret, struct sl_err *err);
 sl_rc sl_json_get_bool(const struct sl_json *object, const char *key, bool *ret,
                        struct sl_err *err);
-/* A text of exactly `count` bytes in lower-case hex. */
+/* Gets exactly `count` bytes from a string of lower-case hex. */
 sl_rc sl_json_get_hex(const struct sl_json *object, const char *key, uint8_t *ret, size_t count,
                       struct sl_err *err);
-/* A text in canonical base64 of at most `room` bytes. */
+/* Gets at most `room` bytes from a string of canonical Base64. */
 sl_rc sl_json_get_base64(const struct sl_json *object, const char *key, uint8_t *ret, size_t room,
                          size_t *count, struct sl_err *err);
-/* An array of at most `count_max` items. */
+/* Gets an array of at most `count_max` items. */
 sl_rc sl_json_get_array(const struct sl_json *object, const char *key, size_t count_max,
                         const struct sl_json **ret, struct sl_err *err);
 
-/* Items of an array, by index; the same rules. `what` names the array in the error. */
+/* Access array items by index, with the same rules as for fields. `what` names the array in
+ * errors. */
 size_t sl_json_count(const struct sl_json *array);
 sl_rc sl_json_item_int(const struct sl_json *array, size_t index, int64_t least, int64_t most,
                        const char *what, int64_t *ret, struct sl_err *err);
@@ -64,34 +68,36 @@ sl_rc sl_json_item_array(const struct sl_json *array, size_t index, size_t count
 
 /* ---- writing ---- */
 
-/* Writes into a buffer that the caller owns. After the first failure it writes nothing more, and
- * sl_json_finish() says what that was and takes back everything written. `key` is a plain ASCII
- * word of ours, NULL for an item of an array. */
+/* A JSON writer that appends to a buffer that the caller owns. After the first failure it writes
+ * nothing more, and sl_json_finish() returns that failure and discards the output. `key` is a plain
+ * ASCII constant, or NULL for an array item. */
 struct sl_json_pen {
     struct sl_buf *out;
     struct sl_err *err;
-    size_t begin;  /* length of *out when the pen was made */
-    uint32_t open; /* bit d: what is open at depth d is an object */
+    size_t begin;  /* length of *out when the writer was created */
+    uint32_t open; /* bit d: the open container at depth d is an object */
     unsigned depth;
-    bool comma; /* something stands before, within what is open */
+    bool comma; /* the open container already has a member */
     sl_rc rc;
-    /* NULL, or called between two items of a list: it may take away what was written so far. */
+    /* Optional callback between two array items. It may drain the output written so far. */
     void (*between)(void *who);
     void *who;
 };
 
 struct sl_json_pen sl_json_to(struct sl_buf *out, struct sl_err *err);
-void sl_json_object(struct sl_json_pen *p, const char *key); /* key NULL at the outermost */
+/* key is NULL for the outermost object */
+void sl_json_object(struct sl_json_pen *p, const char *key);
 void sl_json_array(struct sl_json_pen *p, const char *key);
-void sl_json_end(struct sl_json_pen *p); /* of the innermost object or array */
-void sl_json_text(struct sl_json_pen *p, const char *key, struct sl_view text); /* UTF-8, else
-                                                                                   SL_E_USAGE */
-void sl_json_word(struct sl_json_pen *p, const char *key, const char *word);    /* a C string */
+void sl_json_end(struct sl_json_pen *p); /* closes the innermost object or array */
+/* SL_E_USAGE unless UTF-8 */
+void sl_json_text(struct sl_json_pen *p, const char *key, struct sl_view text);
+void sl_json_word(struct sl_json_pen *p, const char *key, const char *word); /* a C string */
 void sl_json_i64(struct sl_json_pen *p, const char *key, int64_t value);
 void sl_json_u64(struct sl_json_pen *p, const char *key, uint64_t value); /* 2^63 - 1 at most */
 void sl_json_bool(struct sl_json_pen *p, const char *key, bool value);
 void sl_json_hex(struct sl_json_pen *p, const char *key, struct sl_view bytes);
-/* A name that may be any bytes: under `key` where it is UTF-8, else in base64 under `key64`. */
+/* Writes a name of arbitrary bytes: under `key` if it is UTF-8, otherwise in Base64 under
+ * `key64`. */
 void sl_json_name(struct sl_json_pen *p, const char *key, const char *key64, struct sl_view name);
-/* Ends the line with a newline. Everything opened must have been ended. */
+/* Ends the line with a newline. All objects and arrays must be closed. */
 sl_rc sl_json_finish(struct sl_json_pen *p);

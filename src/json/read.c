@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reading JSON through Jansson. The text is looked over first: how deep it goes and how many
- * fields it has decides what Jansson may cost, and is bounded before Jansson sees it.
+ * Parses JSON with Jansson. A first pass limits the nesting depth and the number of fields, which
+ * bounds the resources that Jansson can use.
  */
 #include <jansson.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writing JSON straight into a buffer: compact, one line, fields in the order given. See json.h.
+ * Writes compact, single-line JSON directly into a buffer, with fields in the given order.
  */
 #include <assert.h>
 #include <stdio.h>

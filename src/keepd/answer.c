@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * From a request to what is done for it: who may do what stands in one table. There is no verb that
- * overwrites or removes.
+ * Routes and authorises the keeper daemon's HTTP requests. One table defines which token may
+ * perform which operation. No operation overwrites or deletes.
  */
 #include <inttypes.h>
 #include <stdio.h>

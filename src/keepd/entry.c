@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The right to add entries, which whoever takes part in a production may hold: a token that stores
- * slips and does nothing else. Two files beside the invitation remember it, so that one that was
- * given out before there was this right can have it too, and older versions read the invitation:
- * `entry`, the hash of the token, and `entered`, how many slips it was ever let store.
+ * The entry token, which any member of a production may hold, and which can only store entries. Its
+ * state is in two files next to the invitation: `entry` holds the token's hash, and `entered`
+ * counts all the entries that it was ever allowed to store. They are separate files, so that the
+ * token can be added to an existing invitation without changing the invitation's format.
  */
 #include <inttypes.h>
 #include <stdio.h>

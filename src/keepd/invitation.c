@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An invitation as the daemon keeps it: a few lines of text, in one order, with the hashes of its
- * tokens and never the tokens.
+ * Parses and writes the daemon's invitation files. An invitation is these lines of text, in this
+ * order. It holds the hashes of its tokens, never the tokens.
  *
  *   safelight keep invitation 1
  *   name NAME

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The daemon from its start to its end, and what it does now and then.
+ * Starts and stops the keeper daemon, and runs its periodic tasks.
  */
 #include "keepd/keepd.h"
 

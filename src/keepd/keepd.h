@@ -1,14 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The keeper daemon: holds sealed objects for those whom its owner invited, adds only, and has no
- * key of theirs (docs/format/keep.md is what it speaks, docs/supporters/keeper.md how it is run).
+ * The keeper daemon: an append-only server that stores encrypted objects for the productions that
+ * its owner invited, and holds none of their keys. docs/format/keep.md specifies the protocol, and
+ * docs/supporters/keeper.md explains how to run it.
  *
- * All of it lies in one folder, the root: identity.pem (key and certificate), page (the address of
- * the owner's page, which has a secret in it), invited/<id>/ with the invitation, the folder it is
- * bound to and that folder itself, laid out as a folder keeper's; and, of the token that adds
- * entries, its hash and how much it has stored.
- * Nothing else is remembered: what it holds is counted anew at each start, so that no kill can make
- * the count wrong.
+ * All state is in one folder, the root:
+ *   - identity.pem: the key and certificate
+ *   - page: the secret URL of the owner's status page
+ *   - invited/<id>/: the invitation, the name of the folder that it is bound to, that folder (laid
+ *     out like a folder keeper's), and the entry token's hash and usage count
+ *
+ * Nothing else is stored. Usage is recounted at each start, so that a kill cannot make the count
+ * wrong.
  */
 #pragma once
 
@@ -16,18 +19,19 @@
 #include "format/keep.h"
 #include "httpd/httpd.h"
 
-#define SL_KEEPD_INVITED_MAX  256u /* invitations of one root */
-#define SL_KEEPD_UPLOADS      32u  /* objects that arrive, or are read for proofs, at one time: */
-                                   /* SL_FULL_BYTES of memory each */
-#define SL_KEEPD_UPLOADS_EACH 24u  /* of these for one production */
+#define SL_KEEPD_INVITED_MAX  256u /* invitations per root */
+#define SL_KEEPD_UPLOADS      32u  /* objects being uploaded, or read for proofs, at one time */
+                                   /* Each of these takes SL_FULL_BYTES of memory. */
+#define SL_KEEPD_UPLOADS_EACH 24u  /* limit on these per production */
 #define SL_KEEPD_ENTRIES_MAX                                                                       \
-    (UINT64_C(1) << 30)              /* bytes that one invitation's people may add, ... */
-#define SL_KEEPD_ENTRIES_PART 16u    /* ... and at most this part of its quota */
-#define SL_KEEPD_FRESH_S      86400u /* a write token may ask for a proof so long after a put */
-#define SL_KEEPD_TEST_S       600u   /* between two tests whether the disk takes writes */
-#define SL_KEEPD_ID_TEXT      33u    /* of an invitation, with NUL */
+    (UINT64_C(1) << 30)           /* bytes that one invitation's entry token may add */
+#define SL_KEEPD_ENTRIES_PART 16u /* it may also add at most 1/16 of the invitation's quota */
+/* a write token may request a proof for this long after a put */
+#define SL_KEEPD_FRESH_S      86400u
+#define SL_KEEPD_TEST_S       600u /* interval between write tests of the disk */
+#define SL_KEEPD_ID_TEXT      33u  /* an invitation's ID, with NUL */
 
-/* ---- invitations: whether the daemon runs or not ---- */
+/* ---- invitations: these work whether or not the daemon is running ---- */
 
 struct sl_keepd_invited {
     char id[SL_KEEPD_ID_TEXT];
@@ -36,32 +40,34 @@ struct sl_keepd_invited {
 };
 void sl_keepd_invited_clear(struct sl_keepd_invited *i);
 
-/* Draw tokens for one more production, of at most `quota` bytes of objects (0: as much as the disk
- * takes), called `name` by the owner. Makes the root and its identity where they are missing. Only
- * hashes of the tokens are kept. SL_E_USAGE: no name, or one that is taken; SL_E_REFUSED: as many
- * invitations as there can be. */
+/* Generates tokens for another production, which the owner calls `name` and which may store `quota`
+ * bytes of objects (0: limited only by the disk). Creates the root and its identity if they are
+ * missing. Only hashes of the tokens are stored. Returns SL_E_USAGE if the name is invalid or
+ * taken, and SL_E_REFUSED if the limit on invitations is reached. */
 sl_rc sl_keepd_invite(const struct sl_os *os, const char *root, const char *name, uint64_t quota,
                       struct sl_keepd_invited *ret, struct sl_err *err);
 
-struct sl_keepd_line { /* one invitation, as its owner sees it */
+struct sl_keepd_line { /* one invitation, as shown to the keeper's owner */
     char id[SL_KEEPD_ID_TEXT];
     char name[SL_ALIAS_MAX + 1];
-    uint64_t quota, used; /* bytes of objects; quota 0: none */
+    uint64_t quota, used; /* bytes of objects; quota 0: unlimited */
     uint64_t objects;
     bool bound, revoked;
 };
 typedef sl_rc sl_keepd_each(void *who, const struct sl_keepd_line *line, struct sl_err *err);
-/* Every invitation, in no order. SL_E_MISSING: there is no keeper in this folder. */
+/* Calls `each` for every invitation, in no particular order. Returns SL_E_MISSING if the folder
+ * holds no keeper. */
 sl_rc sl_keepd_list(const struct sl_os *os, const char *root, sl_keepd_each *each, void *who,
                     struct sl_err *err);
 
-/* The tokens of the invitation of that name are taken by nobody from now on (a daemon that runs
- * sees it within two seconds). What was stored stays. SL_E_MISSING: there is none. */
+/* Revokes the tokens of the named invitation; a running daemon notices within two seconds. Stored
+ * objects remain. Returns SL_E_MISSING if there is no such invitation. */
 sl_rc sl_keepd_revoke(const struct sl_os *os, const char *root, const char *name,
                       struct sl_err *err);
 
-/* The address of the owner's page, for a browser on this machine. It has a secret in it: the caller
- * wipes *ret. SL_E_MISSING: there is no keeper in this folder, or none has run yet. */
+/* sl_keepd_page() gets the URL of the owner's status page, for a browser on this machine. It
+ * contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds no keeper,
+ * or the keeper has never run. */
 #define SL_KEEPD_PAGE_TEXT 144u /* "https://ADDRESS:PORT/SECRET" with NUL */
 sl_rc sl_keepd_page(const struct sl_os *os, const char *root, char ret[SL_KEEPD_PAGE_TEXT],
                     struct sl_err *err);
@@ -70,27 +76,28 @@ sl_rc sl_keepd_page(const struct sl_os *os, const char *root, char ret[SL_KEEPD_
 
 struct sl_keepd;
 
-/* Open the root (it and its identity are made where they are missing), count what it holds, and
- * listen. `quota` bounds all productions together (0: the disk does). SL_E_REFUSED: another daemon
- * runs on this root. The caller owns *ret. */
+/* Opens the root (creating it and its identity if they are missing), counts its contents, and
+ * starts listening. `quota` limits all productions together (0: limited only by the disk). Returns
+ * SL_E_REFUSED if another daemon is running on this root. The caller owns *ret. */
 sl_rc sl_keepd_new(const struct sl_os *os, const char *root, const char *listen, uint64_t quota,
                    struct sl_keepd **ret, struct sl_err *err);
-/* Stops listening, ends what is under way (an object that is being stored is stored), frees. */
+/* Stops listening, ends requests in progress (an object that is being stored is completed), and
+ * frees the daemon. */
 void sl_keepd_free(struct sl_keepd *k);
 SL_OWNED(keepd)
 
-/* To be called a few times a second, from the thread that made it: deadlines, new and revoked
- * invitations, the test of the disk. */
+/* Enforces deadlines, loads new and revoked invitations, and tests the disk. Call it a few times a
+ * second, from the thread that created the daemon. */
 void sl_keepd_tick(struct sl_keepd *k);
 
 struct sl_keepd_state {
     char where[SL_HTTPD_LISTEN_TEXT];
     uint8_t fingerprint[SL_SHA256_BYTES];
-    uint64_t objects, used; /* of all productions */
-    uint64_t free_bytes;    /* of the disk */
-    uint64_t disk_errors;   /* since the start */
-    int64_t since;          /* when this keeper was made */
-    int64_t tested;         /* when the disk last took a write */
+    uint64_t objects, used; /* total for all productions */
+    uint64_t free_bytes;    /* free space on the disk */
+    uint64_t disk_errors;   /* since the daemon started */
+    int64_t since;          /* when this keeper was created */
+    int64_t tested;         /* time of the last successful write test */
     bool healthy, in_memory, as_root;
 };
 void sl_keepd_state_of(struct sl_keepd *k, struct sl_keepd_state *ret);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is done with one object: stored once, read, proved past the page cache, listed. Answers are
- * HTTP's numbers; why a disk failed is the owner's to know, not the caller's.
+ * The keeper daemon's object operations: store once, read, prove possession with a read that
+ * bypasses the page cache, and list. Results are HTTP status codes; the cause of a disk failure is
+ * not revealed to the client.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the daemon's owner does: inviting, looking, revoking. Each works on the root alone, whether
- * a daemon runs on it or not.
+ * Commands for the keeper daemon's owner: create, list and revoke invitations. They use only the
+ * root folder, and work whether or not a daemon is running.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The one page that the owner sees: how much, since when, free space, and whether it is well. No
- * name, no address, no folder; no script, nothing from elsewhere.
+ * Renders the owner's status page: stored data, creation date, free space and disk health. It shows
+ * no name, address or folder, and uses no scripts or external resources.
  */
 #include <inttypes.h>
 #include <stdarg.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The daemon's folder: opening it, its identity, and what lies in it for each invitation.
+ * The keeper daemon's root folder: opens and locks it, loads the TLS identity, and reads each
+ * invitation's files.
  */
 #include <errno.h>
 #include <fcntl.h>

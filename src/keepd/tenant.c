@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One invitation in a running daemon: whose token it is, which folder it is bound to, how much it
- * may still store. Counts start from what lies there, and an object counts before it is stored.
+ * The runtime state of each invitation (tenant): its tokens, the folder that it is bound to, and
+ * its remaining quota. Counters start from what is on disk, and an object is counted before it is
+ * stored.
  */
 #include <errno.h>
 #include <stdio.h>

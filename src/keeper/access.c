@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What keepers want to be shown: read from what a person gave, looked up, narrowed. Values stay in
- * guarded memory from the first byte to the last, and no message shows a piece of what was given:
- * whoever forgets a name writes a password in its place.
+ * Parses a keeper's credentials from user input, looks them up, and restricts them to one role.
+ * Values stay in guarded memory throughout. No message shows any part of the input, because a user
+ * who forgets a name writes a password in its place.
  */
 #include "keeper/access.h"
 

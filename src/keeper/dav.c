@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The WebDAV kind of keeper: <path>/<32 hex of the folder's id>/{f,s,t} on somebody's server. The
- * server is a stranger: only what it proves counts, and where it points nobody goes.
+ * The WebDAV keeper: opens the connection, authenticates and sends requests. Objects are stored
+ * under <path>/<32 hex of the folder's id>/{f,s,t}. The server is untrusted: only verified data
+ * counts, and redirects are never followed.
  */
 #include "keeper/dav.h"
 

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the files of the WebDAV kind share. dav.c: reaching a server and its words; dav_objects.c:
- * put, prove, get; dav_claim.c: one at a time; dav_list.c: what lies there; dav_try.c: whether it
- * can be a keeper at all, and what its credential can do; multistatus.c: what the server says of
- * its things.
+ * Declarations shared by the files of the WebDAV keeper:
+ *   - dav.c: connection and credentials
+ *   - dav_objects.c: put, prove and get
+ *   - dav_claim.c: one writer at a time for each name
+ *   - dav_list.c: listing
+ *   - dav_try.c: tests of the server's suitability and of the credentials' permissions
+ *   - multistatus.c: parser for the server's descriptions of files and folders
  */
 #pragma once
 
@@ -12,38 +15,38 @@
 #include "keeper/multistatus.h"
 #include "keeper/trust.h"
 
-#define SL_DAV_BASE_MAX 3600u /* of the root's URL, percents included */
-#define SL_DAV_TEXT     128u  /* of a path beneath the root: "/<folder>/f/ab/<32 hex>" and less */
-#define SL_DAV_PARTS    3u    /* of enum sl_access_part */
+#define SL_DAV_BASE_MAX 3600u /* bytes of the root URL, percent-encoded */
+#define SL_DAV_TEXT     128u /* bytes of a path below the root, at most "/<folder>/f/ab/<32 hex>" */
+#define SL_DAV_PARTS    3u   /* roles used from enum sl_access_part */
 
 struct dav_login {
-    struct sl_secret *user, *password; /* both NULL: nothing is shown */
+    struct sl_secret *user, *password; /* both NULL: no authentication */
 };
 
-struct dav_keeper { /* `dav` is a folder on a WebDAV server */
+struct dav_keeper { /* a keeper in a folder on a WebDAV server */
     struct sl_keeper keeper;
     const struct sl_os *os;
     const struct sl_net_rules *rules;
     struct sl_keeper_trust trust;
     struct sl_net *net;
-    bool away;             /* the last asking had no answer */
-    char bin[SL_DAV_TEXT]; /* the folder that holds our old claims; "": none yet */
+    bool away;             /* the last request got no response */
+    char bin[SL_DAV_TEXT]; /* folder for our released claims; "": none yet */
     unsigned binned;
     struct dav_login login[SL_DAV_PARTS];
-    bool drafts_made;  /* t/ was seen to be there */
-    bool seen_as_http; /* base is https://, and the server behind a proxy wants to read http:// */
-    char path[1026];   /* of the root, percents undone, no '/' at its end */
+    bool drafts_made;  /* t/ is known to exist */
+    bool seen_as_http; /* base is https://, but the server behind a reverse proxy expects http:// */
+    char path[1026];   /* of the root, percent-decoded, without a trailing '/' */
     char base[SL_DAV_BASE_MAX];
     char folder[SL_FOLDER_TEXT];
 };
 
-/* One request to a path beneath the root. */
+/* One request to a path below the root. */
 #define SL_DAV_NO_CACHE "Cache-Control: no-cache"
 
 struct dav_ask {
     const char *method, *path; /* "/<folder>/t/..", or "/" */
     enum sl_access_part as;
-    const char *header[3]; /* as many as are not NULL */
+    const char *header[3]; /* unused ones are NULL */
     const struct sl_view *pieces;
     size_t count;
     uint8_t *to;
@@ -54,39 +57,40 @@ struct dav_ask {
     bool again;
 };
 
-/* Paths: "/<folder>/<rest>". */
+/* Build paths of the form "/<folder>/<rest>". */
 void sl_dav_path(const struct dav_keeper *d, const char *rest, char ret[SL_DAV_TEXT]);
 void sl_dav_object_path(const struct dav_keeper *d, const struct sl_object *o,
                         char ret[SL_DAV_TEXT]);
 
-/* Ask; every answer is SL_OK. */
+/* Sends a request. Returns SL_OK for any response, whatever its status. */
 sl_rc sl_dav_ask(struct dav_keeper *d, const struct dav_ask *q, struct sl_net_answer *ret,
                  struct sl_err *err);
-/* What an answer means that is none of those its caller waits for; never SL_OK. */
+/* Converts a response that the caller did not expect into an error. Never returns SL_OK. */
 sl_rc sl_dav_no(const struct dav_keeper *d, const struct sl_net_answer *a, struct sl_err *err);
 
-/* PUT, once; and GET of at most `room` bytes, past every cache on the way. */
+/* sl_dav_write() sends a PUT, without retrying. sl_dav_read() sends a GET for at most `room` bytes,
+ * bypassing all intermediate caches. */
 sl_rc sl_dav_write(struct dav_keeper *d, const char *path, const struct sl_view *pieces,
                    size_t count, struct sl_net_answer *ret, struct sl_err *err);
 sl_rc sl_dav_read(struct dav_keeper *d, enum sl_access_part as, const char *path, uint8_t *to,
                   size_t room, struct sl_net_answer *ret, struct sl_err *err);
 
-/* PROPFIND of `path`, at depth 0 or 1, shown to `each`. SL_E_MISSING: 404. *date_s (may be NULL)
- * gets the server's clock, or -1. */
+/* Sends a PROPFIND for `path` at depth 0 or 1, and passes each result to `each`. Returns
+ * SL_E_MISSING for 404. *date_s (may be NULL) receives the server's time, or -1. */
 sl_rc sl_dav_find(struct dav_keeper *d, enum sl_access_part as, const char *path, bool deep,
                   sl_dav_each *each, void *who, int64_t *date_s, struct sl_err *err);
-/* The one thing at `path`. */
+/* Returns the properties of the single file or folder at `path`. */
 sl_rc sl_dav_stat(struct dav_keeper *d, enum sl_access_part as, const char *path,
                   struct sl_dav_thing *ret, struct sl_err *err);
-/* MKCOL; one that is there already is as good (*was_there may be NULL). */
+/* Creates a folder with MKCOL, and succeeds if it already exists. `was_there` may be NULL. */
 sl_rc sl_dav_make(struct dav_keeper *d, const char *path, bool *was_there, struct sl_err *err);
-/* MOVE that must not write over anything: *ret is what the server answered. */
+/* Sends a MOVE that must not overwrite anything. *ret is the server's response. */
 sl_rc sl_dav_move(struct dav_keeper *d, const char *from, const char *to, bool again,
                   struct sl_net_answer *ret, struct sl_err *err);
-/* DELETE of a draft of ours, for tidiness: whether it worked is for nobody to know. */
+/* Deletes one of our temporary files as a best-effort cleanup. The result is ignored. */
 void sl_dav_drop(struct dav_keeper *d, const char *path);
 
-/* Rows of the table. */
+/* Operations for struct sl_keeper_kind. */
 sl_rc sl_dav_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                  size_t count, struct sl_err *err);
 sl_rc sl_dav_prove(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
@@ -99,30 +103,31 @@ sl_rc sl_dav_powers(struct sl_keeper *k, struct sl_keeper_powers *ret, struct sl
 sl_rc sl_dav_pace(struct sl_keeper *k, struct sl_view bytes, uint8_t *back,
                   struct sl_keeper_pace *ret, struct sl_err *err);
 
-/* Drafts (t/): make the folder where it is missing, and take away what others left there more than
- * a day ago. */
+/* Temporary files (t/): create the folder if it is missing, and remove files that others left there
+ * more than a day ago. */
 sl_rc sl_dav_drafts(struct dav_keeper *d, struct sl_err *err);
 void sl_dav_tidy(struct dav_keeper *d);
-/* "/<folder>/t/<32 hex>", drawn. */
+/* Generates a random path "/<folder>/t/<32 hex>". */
 void sl_dav_draft_path(const struct dav_keeper *d, char ret[SL_DAV_TEXT]);
 
-#define SL_DAV_OTHERS_MAX 2u /* so many are waited for */
+#define SL_DAV_OTHERS_MAX 2u /* most claim holders to wait for */
 
-/* Others who were seen to hold a claim that we want; all zero at first. */
+/* Tracks other writers seen holding a claim that we want. Initialise it to zero. */
 struct sl_dav_turn {
     unsigned others;
-    int64_t changed_s; /* of the last one's: told apart by it, and nothing else */
-    uint64_t since_ns; /* when we first saw it */
+    int64_t changed_s; /* modification time of the last claim, used only to identify it */
+    uint64_t since_ns; /* when we first saw that claim */
 };
 
-/* Try to be the one who may move to the name of `o` (*ret: we are). Then unclaim. Asked again and
- * again with the same *turn it ends a claim that a dead one has left. */
+/* Tries to claim the exclusive right to move a file to the name of `o`. *ret is true on success;
+ * release the claim with sl_dav_unclaim(). Repeated calls with the same *turn eventually remove a
+ * claim left by a dead process. */
 sl_rc sl_dav_claim(struct dav_keeper *d, const struct sl_object *o, struct sl_dav_turn *turn,
                    bool *ret, struct sl_err *err);
 void sl_dav_unclaim(struct dav_keeper *d, const struct sl_object *o);
-/* Take away what unclaiming has gathered. */
+/* Deletes the folder of released claims. */
 void sl_dav_empty_bin(struct dav_keeper *d);
 
-/* Does it refuse to move one thing onto another when told so? SL_E_REFUSED: it writes over what
- * stands there, and can be no keeper. */
+/* Tests whether the server obeys "Overwrite: F" on a MOVE. SL_E_REFUSED: it overwrites existing
+ * files, so it cannot be a keeper. */
 sl_rc sl_dav_judge(struct dav_keeper *d, struct sl_err *err);

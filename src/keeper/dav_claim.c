@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Only one at a time moves something to a name. "Overwrite: F" alone does not see to that: Apache
- * looks first and renames then, and of two who come at once both are told that they won. Making a
- * folder is one step everywhere, so whoever made the folder t/<name of the object> may move, and
- * takes it away again. A claim that nobody took away (a process was killed) is ended by the next
- * who wants that name, once it has seen it stand there for longer than any live one can. Nobody's
- * clock has a say: what the server tells of its age only shows whether it is still the same.
+ * Locks ("claims") that let only one writer at a time MOVE a file to a given name. "Overwrite: F"
+ * alone is not enough: Apache checks first and renames afterwards, so two simultaneous writers both
+ * succeed. Creating a folder is atomic on every server, so the writer that creates t/<object name>
+ * may move, and then removes that folder. A claim left by a killed process is removed by the next
+ * writer, once it has watched the claim for longer than a live one can last. The server's timestamp
+ * is not trusted as an age; it only shows whether the claim is still the same one.
  *
- * A claim is given up by moving it into a folder of this handle's, which goes with the handle. Some
- * servers (Nextcloud) keep each thing that is deleted in a trash bin, with its name, until a person
- * empties it: so it is one for thousands of objects, and names none.
+ * A claim is released by moving it into a folder that belongs to this handle and is deleted with
+ * it. Some servers (Nextcloud) keep each deleted item, with its name, in a trash bin until a person
+ * empties it. This way the bin gets one item for thousands of objects, and that item names none of
+ * them.
  */
 #include <assert.h>
 #include <stdio.h>

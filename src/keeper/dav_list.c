@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies on a WebDAV server: one look at f/ (or s/), one at each of its folders. Each answer is
- * bounded by the dialler; where it points to does not matter, because nothing of it is followed.
+ * Lists the objects on a WebDAV server, with one request for f/ (or s/) and one for each subfolder,
+ * and cleans up old temporary files. The HTTP client limits the size of each response. URLs in a
+ * response are never followed.
  */
 #include <stdio.h>
 #include <stdlib.h>

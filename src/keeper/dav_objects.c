@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Objects on a WebDAV server. Servers differ in nearly everything about PUT (conditions that are
- * not heeded, half uploads that stay to be seen), but all of them move one thing to a free name and
- * to no other when told so: so every upload is a draft under a drawn name, looked at, and moved.
+ * Stores, verifies and reads objects on a WebDAV server. Servers handle PUT inconsistently: some
+ * ignore conditions, and some leave partial uploads visible. All of them can MOVE without
+ * overwriting, so each upload goes to a random temporary name, is checked, and is then moved.
  */
 #include <stdio.h>
 #include <stdlib.h>

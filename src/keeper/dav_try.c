@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Can this server be a keeper, and what could whoever holds this credential do there? Tried out
- * with drafts of our own, because what servers say of themselves (OPTIONS, privileges) is not so.
+ * Tests whether a WebDAV server can be a keeper, what the credentials permit there, and how fast it
+ * is. The tests use temporary files of our own, because what servers report about themselves
+ * (OPTIONS, privileges) is unreliable.
  */
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The folder kind of keeper: <path>/<32 hex of the folder's id>/{f,s,t}. The disk may be pulled
- * out at any moment, and may come back from a stranger's hands: nothing beneath the folder is
- * followed, and only plain files of the right length are read.
+ * The folder keeper: stores objects under <path>/<32 hex of the folder's id>/{f,s,t}. The disk may
+ * be unplugged at any moment, and a stranger may have altered it. Links below the folder are
+ * therefore never followed, and only regular files of the right length are read.
  */
 #include <assert.h>
 #include <errno.h>

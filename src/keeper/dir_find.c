@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where a folder keeper lies today. Disks change places, users' names and machines, so a folder is
- * known by its own name, which was drawn for it. It is looked for where the person said, where the
- * production's other keepers lie, and on each disk that is plugged in, beneath every end of the
- * path that was said. A disk may be a stranger's: no link on it is followed.
+ * Locates a folder keeper, and chooses between copies of one. Mount points, user names and machines
+ * change, so the folder is identified by its random name. The search covers the configured path,
+ * the paths of the production's other keepers, and each suffix of the configured path on every
+ * connected disk. A disk may be a stranger's, so no link on it is followed.
  */
 #include <fcntl.h>
 #include <limits.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies in a folder keeper: f/ab/abcd... and s/ab/abcd.... Names that we never give (a file
- * manager's leavings, a stranger's links) are counted and passed by.
+ * Lists the objects in a folder keeper: f/ab/abcd... and s/ab/abcd.... Names that Safelight never
+ * creates (a file manager's files, a stranger's links) are counted and skipped.
  */
 #include <errno.h>
 #include <stdio.h>

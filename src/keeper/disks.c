@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What counts as one loss. See disks.h.
+ * Compares the disks, hosts and device= labels of keepers to find those that can be lost together,
+ * or with the card, and counts the independent ones.
  */
 #include "keeper/disks.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names sorted by their fronts first, in place. See fronts.h.
+ * In-place bucket sort and lookup of object names, indexed by their leading bits.
  */
 #include "keeper/fronts.h"
 

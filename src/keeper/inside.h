@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The kinds of keeper, for the list in keeper.c; and what the files of the folder kind share.
+ * Internal declarations of the keeper module: the kinds of keeper for the list in keeper.c, helpers
+ * that they share, and the folder keeper's handle.
  */
 #pragma once
 
@@ -11,58 +12,63 @@
 
 extern const struct sl_keeper_kind sl_keeper_dir;
 extern const struct sl_keeper_kind sl_keeper_sftp;
-extern const struct sl_keeper_kind sl_keeper_dav, sl_keeper_davs; /* plain, and with TLS */
+extern const struct sl_keeper_kind sl_keeper_dav, sl_keeper_davs; /* without and with TLS */
 extern const struct sl_keeper_kind sl_keeper_s3;
 extern const struct sl_keeper_kind sl_keeper_keep;
 
-/* Whom a dialled kind reached, noted after each answer: a server may be on this very machine under
- * a name that does not say so. */
+/* Records the peer that a network keeper reached. Call it after each response: a server may be on
+ * this machine under a name that does not reveal it. */
 void sl_keeper_met(struct sl_keeper *k, const struct sl_net_peer *peer);
 
-/* Say whose trouble it is. keeper.c does for every row of the table but open() and list(). */
+/* Adds the keeper's name to an error. keeper.c does this for every operation except open() and
+ * list(). */
 sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err);
 
 #define SL_KEEPER_TEMP (SL_FOLDER_TEXT + 2u)
-/* A name for what is on its way to its own, or only tried: "t/<32 hex>", drawn. */
+/* Generates a random name "t/<32 hex>" for an upload in progress or a test file. */
 void sl_keeper_draw_temp(char ret[SL_KEEPER_TEMP]);
-/* What is listed as `name` in the folder "<kind>/<folder in hex>", if it is an object there. */
+/* Parses `name`, as listed in the folder "<kind>/<folder in hex>". Returns false unless it is an
+ * object name that belongs in that folder. */
 bool sl_keeper_listed(enum sl_object_kind kind, uint8_t folder, const char *name,
                       struct sl_object *ret);
 
-struct dir_keeper { /* `dir` is a folder on a disk that this machine sees as its own */
+struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     struct sl_keeper keeper;
     const struct sl_os *os;
     struct sl_shelf *shelf;
     bool in_memory;             /* tmpfs: no proof can be better than SL_PROOF_MEMORY */
     bool cached_below;          /* O_DIRECT alone does not reach the disk (base/os.h) */
-    bool zfs;                   /* it is ZFS that caches */
-    unsigned shards;            /* put by this handle */
+    bool zfs;                   /* the cache is that of ZFS */
+    unsigned shards;            /* shards stored through this handle */
     struct sl_folder_id within; /* as in struct sl_keeper_place */
 };
 
-/* One folder of a keeper's, wherever its disk is plugged in. */
+/* One copy of a keeper's folder, wherever its disk is mounted. */
 struct dir_copy {
-    int root, folder;            /* open for the call; `folder` is kept by who sets it to -1 */
+    int root, folder; /* open during the callback, which can keep `folder` by setting it to -1 */
     char plain[SL_KEEPER_PLAIN]; /* the root's path */
     struct sl_folder_id within;
 };
-/* May fail, which ends the search with its failure. */
+/* An error from this callback ends the search and is returned. */
 typedef sl_rc dir_copy_each(void *who, struct dir_copy *copy, struct sl_err *err);
-/* Show each folder of this keeper's once: first that where the person said, if it is there. */
+/* Calls `each` once for every copy of this keeper's folder, starting with the one at the configured
+ * path, if it exists. */
 sl_rc sl_keeper_dir_find(const struct sl_keeper_at *at, dir_copy_each *each, void *who,
                          struct sl_err *err);
 
 #define DIR_FLAGS  (O_RDONLY | O_DIRECTORY)
-/* A keeper's disk holds nothing else of ours to follow into. */
+/* Nothing of ours on a keeper's disk is reached through a link. */
 #define DIR_INSIDE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
 
-/* What sl_keeper_place_of() tells of a folder alone. */
+/* Implements sl_keeper_place_of() for a folder keeper. */
 void sl_keeper_dir_place(struct sl_keeper *k, struct sl_keeper_place *ret);
-/* The person's word, primarycache=metadata or none: ZFS keeps none of its files in memory. */
+/* Returns true if the user declared primarycache=metadata or none, meaning that ZFS caches none of
+ * the keeper's files. */
 bool sl_keeper_is_uncached(const char *labels);
 
-/* The address of a server in the spelling of KINDS, where a person gave it in another: in place.
- * SL_E_USAGE: it may mean two things; the message has both. What is no such address stays. */
+/* Rewrites a server address in place, from another common notation to a scheme in KINDS.
+ * SL_E_USAGE: the address is ambiguous, and the message shows both meanings. Any other text is left
+ * unchanged. */
 sl_rc sl_keeper_spell(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err);
 
 sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,

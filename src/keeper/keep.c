@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Our own daemon as a keeper: keep://HOST:PORT/FINGERPRINT (docs/format/keep.md). The certificate
- * is the one that the address names and no other; tokens to write, to read, to audit and to add
- * entries are words of the access, and each request shows the least of them that does.
+ * Client for Safelight's own keeper server: keep://HOST:PORT/FINGERPRINT (docs/format/keep.md).
+ * Only the certificate with that fingerprint is accepted. The credentials hold tokens to write,
+ * read, audit and add entries, and each request uses the least privileged token that is sufficient.
  */
 #include <assert.h>
 #include <inttypes.h>

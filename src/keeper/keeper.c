@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The list of kinds, and the thin functions that make callers read well. What callers may never
- * do (objects of another length, reads past the end) is asserted here, once for all kinds.
+ * The list of keeper kinds, and the thin wrappers that dispatch to them. Preconditions (correct
+ * object size, no read past the end) are asserted here once for all kinds.
  */
 #include "keeper/keeper.h"
 

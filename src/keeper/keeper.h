@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A keeper holds sealed objects and reads none. Offload puts and proves through this face,
- * restore and check get and list through it. There is no overwrite and no delete.
+ * The interface to a keeper, which stores encrypted objects and cannot read them. Offload stores
+ * and verifies through it; restore and check read and list through it. There is no overwrite and no
+ * delete.
  *
- * A keeper is known by its URL and by the id of the folder drawn for it. One handle serves one
- * thread; each worker opens its own. Every message names the keeper as the person wrote it.
+ * A keeper is identified by its URL and by the random id of its folder. A handle serves one thread,
+ * so each worker opens its own. Every message names the keeper as the user wrote it.
  */
 #pragma once
 
@@ -14,23 +15,23 @@
 #include "base/pages.h"
 #include "format/name.h"
 
-/* What a proof rests on; the verdict of offload says which. */
+/* How a keeper's copy was verified. The verdict of an offload reports this. */
 enum sl_proof {
-    SL_PROOF_NONE,   /* this kind cannot prove to a machine that may only write */
-    SL_PROOF_MEMORY, /* read back and equal, but nothing says that it left memory */
-    SL_PROOF_MEDIUM, /* read back past the page cache, and equal */
-    SL_PROOF_FAR,    /* read back over the network, or a MAC or checksum that the far side made */
+    SL_PROOF_NONE,   /* this kind cannot be verified from a write-only machine */
+    SL_PROOF_MEMORY, /* read back and equal, but possibly never written to disk */
+    SL_PROOF_MEDIUM, /* read back bypassing the page cache, and equal */
+    SL_PROOF_FAR,    /* read back over the network, or a MAC or checksum computed by the server */
 };
 
-/* Does a proof count for "safe to format" (SAFE-10)? */
+/* Returns true if this verification counts for "safe to format" (SAFE-10). */
 static inline bool sl_proof_counts(enum sl_proof p)
 {
     return p == SL_PROOF_MEDIUM || p == SL_PROOF_FAR;
 }
 
-#define SL_KEEPER_SCRATCH       (1u << 20) /* bytes to lend to prove(), for who has no other wish */
+#define SL_KEEPER_SCRATCH       (1u << 20) /* default size of the scratch buffer for prove() */
 #define SL_KEEPER_SCRATCH_ALIGN SL_PAGE_BYTES
-#define SL_KEEPER_NOTE          160u /* a word of its own for status, with NUL */
+#define SL_KEEPER_NOTE          160u /* bytes of a keeper's note for status, with NUL */
 #define SL_KEEPER_PLAIN         160u /* a keeper's URL as messages show it, with NUL */
 
 struct sl_keeper_info;
@@ -38,71 +39,75 @@ struct sl_keeper_kind;
 struct sl_net_rules;
 struct sl_secret;
 
-/* Every kind's handle starts with this. */
+/* The handle of every kind of keeper begins with this struct. */
 struct sl_keeper {
     const struct sl_keeper_kind *kind;
-    char plain[SL_KEEPER_PLAIN]; /* where it is */
-    char copy[SL_KEEPER_PLAIN];  /* where the same folder lies once more; "": nowhere */
-    char shut[256];   /* a folder of it could not be listed: why, and what to do; "": none */
-    bool far;         /* out of this machine's reach: seizing the machine does not seize it */
-    bool met;         /* whom it dialled has answered, so that the next two are known */
-    char host[256];   /* whom it dials, as its URL says; "" for a folder */
-    char address[46]; /* of whom it dialled; "" for a folder, through a proxy, and before */
-    char key[24];     /* "key:..." or "pub:...", as sl_keeper_place has them; "" where none */
-    bool uncached;    /* it lies on ZFS that keeps no file in memory, by the person's word */
-    bool reads_only;  /* it was shown no word that writes: asking it to store anything is in vain */
-    bool says;        /* set by whoever sends what a person said: those entries may go by the right
-                         to add them. A roll's go only where its shards can */
-    bool spares_line; /* set by whoever asks for what came by hand: what stands there is not sent
-                         once more for the sake of a proof */
-    bool can_prove;   /* with what this handle may do; a kind that can only tell by trying sets it
-                         with its first proof */
+    char plain[SL_KEEPER_PLAIN]; /* its location, for messages */
+    char copy[SL_KEEPER_PLAIN];  /* location of a second copy of the folder; "": none */
+    char shut[256]; /* why one of its folders could not be listed, with advice; "": none */
+    bool far;       /* remote: seizing this machine does not seize the keeper */
+    bool met;       /* the server has responded, so `address` and `key` are known */
+    char host[256]; /* from the URL; "" for a folder */
+    /* of the server; "" for a folder, through a network proxy, or before it responds */
+    char address[46];
+    char key[24];    /* "key:..." or "pub:...", as in sl_keeper_place; "": none */
+    bool uncached;   /* the user declared that it is on ZFS that caches no files */
+    bool reads_only; /* there are no write credentials, so storing would fail */
+    /* set by the sender of a person's entries, which may use the token for adding entries; a roll's
+     * entries go only where its shards can */
+    bool says;
+    /* set by a caller that checks for data delivered on a disk: existing objects are not sent again
+     * just to verify them */
+    bool spares_line;
+    /* with this handle's credentials; some kinds learn it only from their first verification */
+    bool can_prove;
 };
 
-/* Everything that it takes to reach one keeper. All borrowed for the call, except `os`, `net` and
- * `access`, which outlive the handle. */
+/* Everything needed to reach one keeper. All members are borrowed for the call, except `os`, `net`
+ * and `access`, which must outlive the handle. */
 struct sl_keeper_at {
     const struct sl_os *os;
-    const struct sl_net_rules *net; /* NULL: no proxy, no limits */
+    const struct sl_net_rules *net; /* NULL: no network proxy, no limits */
     const char *url, *labels;       /* as in struct sl_keeper_info */
-    const struct sl_secret *access; /* keeper/access.h; NULL: none */
+    const struct sl_secret *access; /* credentials (keeper/access.h); NULL: none */
     const struct sl_id *folder;
-    bool create; /* make the folder where it is missing: only when a keeper is added */
-    /* Every keeper of the production: a folder is looked for where the others lie, and on each disk
-     * that is plugged in, because disks change places. None: it lies where `url` says. */
+    bool create; /* create the folder if it is missing; only when a keeper is added */
+    /* All keepers of the production. Mount points change, so a folder is also searched for at the
+     * other keepers' paths and on every connected disk. If there are none, only `url` is used. */
     const struct sl_keeper_info *all;
     size_t count;
 };
 
-/* What the credential at hand can do, as tried out with objects of its own (sl_keeper_try). */
+/* The permissions of the credentials, as tested with temporary objects (sl_keeper_try). */
 enum sl_can { SL_CAN_UNKNOWN, SL_CAN_NO, SL_CAN_YES };
 struct sl_keeper_powers {
     enum sl_can write, read, list, prove;
-    enum sl_can overwrite, remove; /* yes: whoever holds this credential could empty the keeper */
+    enum sl_can overwrite, remove; /* yes: anyone with these credentials could erase the keeper */
 };
 
-/* How fast it takes and gives a shard's worth of bytes (sl_keeper_pace). */
+/* How long the keeper takes to write and read one shard (sl_keeper_pace). */
 struct sl_keeper_pace {
-    uint64_t write_ns, read_ns; /* for SL_FULL_BYTES, durable where the kind can; 0: it could not */
-    bool left;                  /* what was written is still there: this keeper only adds */
-    struct sl_err no;           /* why it took nothing, where the server said so; else empty */
+    uint64_t write_ns, read_ns; /* for SL_FULL_BYTES, durably if the kind can; 0: not possible */
+    bool left;                  /* the test object remains, because this keeper is append-only */
+    struct sl_err no;           /* the server's reason for refusing the write, or empty */
 };
 
-/* Told of every object by list(): its name and how many bytes the keeper says it has, which may
- * be another number than its kind has. May fail, which ends the list with its failure. */
+/* Called by list() for each object, with its name and the size that the keeper reports, which may
+ * differ from the size of its kind. An error ends the listing and is returned. */
 typedef sl_rc (*sl_keeper_each)(void *who, const struct sl_object *name, uint64_t bytes,
                                 struct sl_err *err);
 
-/* One row per kind of keeper. The functions below this table say what each promises. */
+/* The operations of one kind of keeper. Their contracts are on the functions declared below. */
 struct sl_keeper_kind {
     const char *scheme;
-    bool account_empties; /* whoever has the account can remove everything; only ours says no */
-    bool has_authorities; /* a connection may hold all that the system trusts */
-    size_t bytes;         /* of its handle */
-    /* Fill the handle, which is blank but for its kind and where it is. It is freed on failure. */
+    bool account_empties; /* the account can delete everything; false only for keep:// */
+    bool has_authorities; /* a connection may load all the system's CA certificates */
+    size_t bytes;         /* size of its handle */
+    /* Initialises the handle, which is zero except for its kind and location. It is freed on
+     * failure. */
     sl_rc (*open)(struct sl_keeper *k, const struct sl_keeper_at *at, struct sl_err *err);
     void (*free)(struct sl_keeper *k);
-    /* NULL: this kind makes nothing ready */
+    /* NULL: this kind needs no preparation */
     sl_rc (*expect)(struct sl_keeper *k, const struct sl_object *names, size_t count,
                     struct sl_err *err);
     sl_rc (*put)(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
@@ -113,175 +118,186 @@ struct sl_keeper_kind {
                  uint8_t *to, struct sl_err *err);
     sl_rc (*list)(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each, void *who,
                   uint64_t *odd, struct sl_err *err);
-    /* NULL: this kind cannot know */
+    /* NULL: this kind cannot report free space */
     sl_rc (*space)(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err);
-    void (*meet)(struct sl_keeper *k); /* ask it a trifle; NULL: open() has asked already */
+    /* sends a trivial request; NULL: open() has already sent one */
+    void (*meet)(struct sl_keeper *k);
     sl_rc (*powers)(struct sl_keeper *k, struct sl_keeper_powers *ret, struct sl_err *err);
     sl_rc (*pace)(struct sl_keeper *k, struct sl_view bytes, uint8_t *back,
                   struct sl_keeper_pace *ret, struct sl_err *err);
-    /* NULL: it never has anything to say */
+    /* NULL: this kind never has a note */
     sl_rc (*note)(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_err *err);
-    /* NULL: this kind has no such right */
+    /* NULL: this kind has no token for adding entries */
     sl_rc (*entry)(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err);
-    /* NULL: who may read asks for no byte */
+    /* NULL: a read of zero bytes is used instead */
     sl_rc (*holds)(struct sl_keeper *k, const struct sl_object *name, bool *ret,
                    struct sl_err *err);
 };
 
-/* The kind that a URL names. SL_E_USAGE, saying what a keeper looks like, for any other text and
- * for kinds that this version does not have. */
+/* Returns the kind of keeper that a URL names. For any other text, or an unsupported kind, returns
+ * SL_E_USAGE with a description of the valid forms. */
 sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, struct sl_err *err);
 
-/* Is it reached over the network, and no folder here? */
+/* Returns true if the URL names a server rather than a local folder. */
 bool sl_keeper_is_dialled(const char *url);
 
-/* The same, and whether whoever has its account could empty it. SL_E_USAGE as above. */
+/* Sets *ret if anyone with the account could erase this kind of keeper. Fails like
+ * sl_keeper_kind_of(). */
 sl_rc sl_keeper_account_empties(const char *url, bool *ret, struct sl_err *err);
 
-/* Reach a keeper and its folder there. A folder on a disk is known by its name, wherever that disk
- * is plugged in today. Where two disks have it, one of them a copy, the handle reads from one; what
- * would write there, and every proof, is SL_E_RETRY and names both.
+/* Connects to a keeper and opens its folder. A folder on a disk is found by its name, wherever that
+ * disk is mounted. If two disks hold copies of the folder, the handle reads from one; every write
+ * and every verification returns SL_E_RETRY and names both.
  *
- * With `at->create` the folder is made where it is missing, durably: only when a keeper is added,
- * because a disk that is not plugged in leaves an empty place behind; its root (the URL's own path)
- * is never made. SL_E_USAGE: not a keeper's URL;
- * SL_E_RETRY: the root is not there; SL_E_MISSING: the root is, our folder is not; SL_E_REFUSED:
- * a link or a file stands where a folder should, or the keeper does not take the credential. A kind
- * whose keepers have no folders until something lies in them (S3) finds only with its first object
- * whether it is the right one. The caller owns *ret. */
+ * With `at->create`, a missing folder is created durably. Use it only when adding a keeper, because
+ * an unplugged disk leaves an empty mount point behind. The root (the URL's own path) is never
+ * created. A kind that has no empty folders (S3) finds out only with its first object whether the
+ * location is right. The caller owns *ret.
+ *   - SL_E_USAGE: not a keeper's URL.
+ *   - SL_E_RETRY: the root does not exist.
+ *   - SL_E_MISSING: the root exists, but our folder does not.
+ *   - SL_E_REFUSED: a link or a file is where a folder should be, or the keeper rejects the
+ *     credentials. */
 sl_rc sl_keeper_open(const struct sl_keeper_at *at, struct sl_keeper **ret, struct sl_err *err);
 void sl_keeper_free(struct sl_keeper *k);
 SL_OWNED(keeper)
 
-/* Objects of these names are put next: what they share is made ready for all of them in one step.
- * Fails as sl_keeper_put() does. */
+/* Announces the objects that will be stored next, so that shared preparation is done in one step.
+ * Fails like sl_keeper_put(). */
 sl_rc sl_keeper_expect(struct sl_keeper *k, const struct sl_object *names, size_t count,
                        struct sl_err *err);
 
-/* Store an object: the pieces end to end, exactly as long as its kind is. Durable when it returns
- * SL_OK, which it also does when the same bytes stand there already. SL_E_REFUSED: something else
- * stands there, and stays (try the next attempt's name). SL_E_RETRY: the keeper is away.
- * SL_E_SYSTEM: disk full and the like. After a failure nothing, or the whole object, stands
- * there. */
+/* Stores an object: the concatenated pieces, which must have exactly the size of its kind. SL_OK
+ * means that it is durable, and is also returned if the same bytes are already stored. After a
+ * failure, either nothing or the complete object is stored.
+ *   - SL_E_REFUSED: different data has this name and stays there (try the next attempt's name).
+ *   - SL_E_RETRY: the keeper is unreachable.
+ *   - SL_E_SYSTEM: the disk is full, or a similar error. */
 sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                     size_t count, struct sl_err *err);
 
-/* Compare what the keeper stores with these bytes, past every cache that this kind knows of.
- * `scratch` is the caller's; so much is read at once. *ret says what the proof rests on, and is
- * SL_PROOF_NONE on every failure. SL_E_BROKEN: it stores other bytes, or an object of another
- * length; SL_E_MISSING: it stores nothing under this name. */
+/* Verifies the keeper's copy against these bytes, bypassing every cache that this kind knows of.
+ * The caller provides `scratch`, whose size sets how much is read at once. *ret says how the copy
+ * was verified, and is SL_PROOF_NONE on any failure. SL_E_BROKEN: the content or length differs.
+ * SL_E_MISSING: nothing is stored under this name. */
 sl_rc sl_keeper_prove(struct sl_keeper *k, const struct sl_object *name,
                       const struct sl_view *pieces, size_t count, struct sl_pages scratch,
                       enum sl_proof *ret, struct sl_err *err);
 
-/* Read exactly `count` bytes at `from` of an object into `to` (the bytes there are meaningless
- * after a failure). from + count lies within the kind's length. SL_E_MISSING: no such object;
- * SL_E_BROKEN: it has another length than its kind; SL_E_REFUSED: it is a link or no file. The
- * bytes are whatever the keeper says: the caller checks them. */
+/* Reads exactly `count` bytes at offset `from` of an object into `to`, whose content is undefined
+ * after a failure. from + count must not exceed the size of the kind. The bytes are untrusted, so
+ * the caller must check them. SL_E_MISSING: no such object. SL_E_BROKEN: its length is wrong for
+ * its kind. SL_E_REFUSED: it is a link or not a regular file. */
 sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
                     uint8_t *to, struct sl_err *err);
 
-/* Have the keeper take a token that adds entries and does nothing else: *ret is its bytes, for
- * sl_access_with_entry(), the same however often it is asked. Only who may write and read can.
- * SL_E_MISSING: it has no such right to give. The caller owns *ret. */
+/* Registers a token at the keeper that can only add entries. *ret receives its bytes for
+ * sl_access_with_entry(), and is the same on every call. Requires both write and read credentials.
+ * SL_E_MISSING: the keeper does not support such a token. The caller owns *ret. */
 sl_rc sl_keeper_entry_right(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err);
 
-/* Does it store a whole object under this name? What it holds there is not looked at.
- * SL_E_REFUSED: this credential may not ask; other failures as of sl_keeper_get(). */
+/* Checks whether a complete object is stored under this name, without examining its content.
+ * SL_E_REFUSED: the credentials do not permit the query. Otherwise fails like sl_keeper_get(). */
 sl_rc sl_keeper_holds(struct sl_keeper *k, const struct sl_object *name, bool *ret,
                       struct sl_err *err);
 
-/* Show every object of a kind, in no order. What lies in a folder that another user owns is passed
- * over, and k->shut says so. `odd` (may be NULL) gets how many names stand there
- * that are not ours. A list never proves absence. */
+/* Lists every object of a kind, in no particular order. Folders owned by another user are skipped,
+ * and k->shut reports this. `odd` (may be NULL) receives the number of names that are not ours. A
+ * listing never proves that an object is absent. */
 sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each, void *who,
                      uint64_t *odd, struct sl_err *err);
 
-/* Bytes that still fit; UINT64_MAX where the kind cannot know. */
+/* Returns the free space in bytes, or UINT64_MAX if this kind cannot report it. */
 sl_rc sl_keeper_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err);
 
 #define SL_KEEPER_ABOVE 64u
 
-struct sl_folder_id { /* as fstat() tells it */
+struct sl_folder_id { /* as returned by fstat() */
     uint64_t device, number;
 };
 
-/* Where a keeper is. One that is dialled and was not asked anything yet is asked for a trifle. */
+/* A keeper's physical location. To fill it in, a trivial request is sent to a server that has not
+ * been contacted yet. */
 struct sl_keeper_place {
-    /* Names of its disks, as os->disk() gives them; over the network its host by name, by address
-     * and by the key that it proved to have ("key:", and "pub:" where others may have it too).
-     * Keepers that share a name are one loss (disks.h). "" where nobody can know, as with a server
-     * on this very machine, or one that has not answered yet. */
+    /* The names of its disks, from os->disk(). For a server: its host name, its address, and the
+     * key that it authenticated with ("key:", or "pub:" if other servers may share that key).
+     * Keepers that share a name can be lost together (disks.h). "" if unknown, as for a server on
+     * this machine or one that has not responded yet. */
     char disk[SL_OS_DISK_TEXT];
-    bool far;    /* out of this machine's reach */
-    bool silent; /* it was dialled and has not answered: ask again once it has */
-    bool word;   /* that its proofs come from the medium is the person's word (primarycache=) */
-    bool zfs;    /* it has a folder on ZFS, and there is no such word */
-    /* Of a folder here: its own and those above it, nearest first. `astray`: there are more, or
-     * somebody closed the way up. */
+    bool far;    /* remote: out of this machine's reach */
+    bool silent; /* the server has not responded; ask again once it has */
+    bool word;   /* the user declared (primarycache=) that verification reads the disk */
+    bool zfs;    /* its folder is on ZFS, without that declaration */
+    /* For a local folder: itself and its ancestors, nearest first. `astray` means that the list is
+     * incomplete, because there are too many or a parent is inaccessible. */
     struct sl_folder_id above[SL_KEEPER_ABOVE];
     unsigned above_count;
     bool astray;
-    /* Of a folder that does not lie where the person said: the folder, or the top of the disk, that
-     * it was looked for in. What lies there too is lost with it. All zero: it lies where said. */
+    /* For a folder that was not at its configured path: the folder or disk root in which it was
+     * found. Anything else in there is lost with it. All zero if it is at its configured path. */
     struct sl_folder_id within;
 };
 void sl_keeper_place_of(struct sl_keeper *k, struct sl_keeper_place *ret);
-/* The open folder of a keeper on a disk, where that lies today. The handle keeps it. -1: it is a
- * server. */
+/* Returns the descriptor of a folder keeper's folder at its current location, or -1 for a server.
+ * The handle owns it. */
 int sl_keeper_folder(struct sl_keeper *k);
 
-/* Try what the credential can do, with names drawn for it beneath `t/` (a keeper that only adds
- * keeps them). Nothing of the production's is touched. */
+/* Tests the permissions of the credentials, using random names under `t/` (an append-only keeper
+ * retains them). The production's data is not touched. */
 sl_rc sl_keeper_try(struct sl_keeper *k, struct sl_keeper_powers *ret, struct sl_err *err);
 
-/* Write SL_FULL_BYTES of noise beneath `t/`, read them back, take them away again, and say how long
- * the two took. Where nothing can be taken away they stay: with keep:// one such object for each
- * folder, however often it is tried, with S3 one more each time. What the credential may not do is
- * 0 in *ret. SL_E_BROKEN: it gave other bytes back; else as put. */
+/* Writes SL_FULL_BYTES of noise under `t/`, reads it back, deletes it, and reports the time taken
+ * to write and to read. If deletion is impossible the object stays: keep:// retains one per folder
+ * however often this runs, and S3 gains one each time. An operation that the credentials do not
+ * permit has time 0 in *ret. SL_E_BROKEN: different bytes came back. Otherwise fails like
+ * sl_keeper_put(). */
 sl_rc sl_keeper_pace(struct sl_keeper *k, struct sl_keeper_pace *ret, struct sl_err *err);
 
-/* Before a keeper is relied on: does it take a whole shard, and give the same bytes back? What is
- * left there is as above. Fails as it does, or SL_E_REFUSED with the server's reason where it only
- * says no: a limit on its way, a full disk and a wrong credential are found here, not on set. */
+/* Checks, before a keeper is relied on, that it accepts a whole shard and returns the same bytes.
+ * This finds an upload limit, a full disk or wrong credentials before the shoot. It leaves the same
+ * test objects and fails in the same ways as sl_keeper_pace(); a plain refusal is SL_E_REFUSED with
+ * the server's reason. */
 sl_rc sl_keeper_must_take(struct sl_keeper *k, struct sl_err *err);
 
-/* Could a keeper in `folder` store a shard? Nothing is left there. */
+/* Tests whether a keeper in `folder` could store a shard. Leaves nothing behind. */
 sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struct sl_err *err);
 
-/* Choose between copies: the one in `root` stays the keeper's folder, and each other one that is
- * plugged in gets another name, durably: nothing in it is touched. *ret counts them. SL_E_MISSING:
- * there is none in `root`. */
+/* Chooses between copies of a keeper's folder. The one in `root` remains the keeper's. Every other
+ * connected copy is renamed durably, with its content untouched; *ret counts them. SL_E_MISSING:
+ * `root` has no copy. */
 sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned *ret,
                        struct sl_err *err);
 
-/* What this kind has to say for itself in `status`, in one sentence or "": whether SFTP syncs,
+/* Returns a one-sentence note for `status`, or "": for example, whether an SFTP server syncs or
  * whether a bucket locks objects. */
 sl_rc sl_keeper_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_err *err);
 
-/* ---- keepers as people write them ---- */
+/* ---- keeper specifications and labels ---- */
 
-/* Read "alias=URL[,device=..][,operator=..][,country=..][,tls=no]..." into *ret; id and shard are
- * left alone. Labels are public: everybody who knows the keeper knows them. SL_E_USAGE says what is
- * wrong. */
+/* Parses "alias=URL[,device=..][,operator=..][,country=..][,tls=no]..." into *ret, leaving id and
+ * shard unchanged. Labels are not secret: everyone who knows the keeper knows them. SL_E_USAGE
+ * explains what is wrong. */
 sl_rc sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct sl_err *err);
-/* Over SFTP: whose server it is must be settled when the keeper is named, because nobody can be
- * asked later, on the machines that only write. True: no label says it. */
+/* Returns true if this is an SFTP keeper without a host-key label. The host key must be pinned when
+ * the keeper is added, because write-only machines cannot ask anyone later. */
 bool sl_keeper_wants_pin(const struct sl_keeper_info *k);
-/* Then: look it up in this known_hosts text, or in the word `known-hosts` where one was given, and
- * add the label `host-key`. SL_E_REFUSED: nothing is known, and how to find out; SL_E_USAGE: the
- * labels have no room. No connection is made. */
+/* Looks up the host key in `known_hosts`, or in the credential `known-hosts` if there is one, and
+ * adds the label `host-key`. Makes no connection. SL_E_REFUSED: the key is unknown, and the message
+ * says how to obtain it. SL_E_USAGE: the labels would be too long. */
 sl_rc sl_keeper_pin(struct sl_keeper_info *k, const struct sl_secret *access,
                     struct sl_view known_hosts, struct sl_err *err);
-/* The value of one label ("device"), or "", into `ret` (of `room` bytes, cut to fit). */
+/* Copies the value of one label (such as "device"), or "", into `ret`, truncated to `room`
+ * bytes. */
 void sl_keeper_label(const char *labels, const char *label, char *ret, size_t room);
-/* The labels of *k were said anew: add what `had` says and they do not, but for how a server is
- * trusted. SL_E_USAGE: there is no room. */
+/* Completes the newly given labels of *k with those in `had` that they omit, except the labels that
+ * say how a server is authenticated. SL_E_USAGE: the labels would be too long. */
 sl_rc sl_keeper_labels_keep(struct sl_keeper_info *k, const char *had, struct sl_err *err);
-/* Leave of these keepers' labels what a machine on set uses: how each is spoken to, and who lies on
- * one device with whom. Whose it is and where it stands goes, and devices get numbers for names. */
+/* Reduces these keepers' labels to what a machine on set needs: the connection settings, and which
+ * keepers share a device. Operator and country are removed, and device names are replaced by
+ * numbers. */
 void sl_keeper_labels_on_set(struct sl_keeper_info *keepers, size_t count);
 
-/* Are the keeper's things out of this machine's reach? Can it prove to who may only write? */
+/* Whether the keeper is out of this machine's reach, and whether a write-only machine can verify
+ * its copies. */
 bool sl_keeper_is_far(const struct sl_keeper *k);
 bool sl_keeper_can_prove(const struct sl_keeper *k);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keepers as people write them: "attic=/mnt/attic,device=blue disk,country=FR". Labels are read
- * from the end, so that a path may hold commas.
+ * Parses keeper specifications such as "attic=/mnt/attic,device=blue disk,country=FR", and reads
+ * and edits their labels. Labels are parsed from the end, so that a path may contain commas.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * multistatus / response / (href, status, propstat / (prop, status)), by namespace: every server
- * likes another prefix. A propstat says at its end whether its properties are there, so they wait.
+ * Parses WebDAV Multi-Status XML: multistatus / response / (href, status, propstat / (prop,
+ * status)). Elements are matched by namespace, because servers use different prefixes. A propstat's
+ * status comes last, so its properties are held until then.
  */
 #include "keeper/multistatus.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names that a keeper lists. See names.h.
+ * A sorted set of object names, and a listing of a keeper that checks each object's length.
  */
 #include "keeper/names.h"
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The S3 kind of keeper: s3://host[:port]/bucket[/prefix], objects at
- * [prefix/]<folder's id in hex>/{f,s}/<2 hex>/<32 hex>. A store holds; buckets are made by people.
+ * The S3 keeper: s3://host[:port]/bucket[/prefix], with objects at [prefix/]<folder's id in
+ * hex>/{f,s}/<2 hex>/<32 hex>. Safelight never creates buckets.
  *
- * Write once rests on If-None-Match, which some stores ignore. Until one was seen to heed it we
- * look first (HEAD); where one is seen to ignore it, always. Two writers between whose look and
- * put the other's put falls would overwrite one another there: names are drawn by one writer, so
- * that needs two runs of the same home at once, and `status` says of such a keeper what it is.
+ * Write-once relies on If-None-Match, which some stores ignore. A HEAD request precedes each PUT
+ * until the store is seen to honour it, and always if the store is seen to ignore it. There, two
+ * writers could overwrite each other between HEAD and PUT. Only one writer generates each name, so
+ * this takes two simultaneous runs from the same home, and `status` reports such a keeper.
  */
 #include "keeper/s3.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One request to an S3 store: signed with the keys for what it wants to do, and asked. A refusal
- * comes as XML with a code; what it means for the person is said here.
+ * Sends one request to an S3 store, signed with the keys of the appropriate role, and translates
+ * the code in an XML error response into a message for the user.
  */
 #include <stdio.h>
 #include <stdlib.h>

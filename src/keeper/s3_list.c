@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists of an S3 store: pages of XML, each whole or nothing. Names that we never give are counted
- * and passed by. A store sends names in the order of their bytes; ours have to rise from page to
- * page, so that a list that goes in circles is noticed at its second round.
+ * Lists the objects in an S3 store. Each XML page is accepted completely or not at all. Names that
+ * Safelight never creates are counted and skipped. A store sends names in byte order, so ours must
+ * increase from page to page; this detects a listing that loops.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One object of an S3 store: put where nothing stands, proved, read. A proof is a checksum that
- * the store made and we did not send it: of what is sent once and whole the ETag is the MD5.
- * Where it is not (encryption by the store), only reading back proves.
+ * Stores (without overwriting), verifies and reads one object in an S3 store. Verification uses a
+ * checksum that the store computed and that we did not send: the ETag of a single-part upload is
+ * its MD5. Where it is not (server-side encryption), the object must be read back.
  */
 #include <stdio.h>
 #include <stdlib.h>

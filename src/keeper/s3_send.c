@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One upload to an S3 store, with the headers that its bucket wants besides the bytes: a lock where
- * one is asked for, and a checksum where the bucket locks, be it by a rule of its own that nobody
- * told us. Which checksum a store takes is found out by its refusals.
+ * Uploads one object to an S3 store with the headers that its bucket requires: an object lock if
+ * one is configured, and a checksum if the bucket locks objects, even by a default rule that we do
+ * not know of. The store's error responses show which checksum it accepts.
  */
 #include <stdio.h>
 

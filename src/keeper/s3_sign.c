@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Signature Version 4: a canonical text of the request, hashed, and signed with a key made for the
- * day, the region and the service. Kept apart from asking, so that it can be compared with another
- * program's line by line.
+ * AWS Signature Version 4: builds the canonical request, hashes it, and signs it with a key derived
+ * for the day, region and service. It is separate from the code that sends requests, so that it can
+ * be compared line by line with another implementation.
  */
 #include "keeper/s3_sign.h"
 

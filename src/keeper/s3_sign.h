@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * AWS Signature Version 4 for S3, in a header: what a request is, in, and what is sent besides,
- * out. Our own because libcurl's leaves out what stores insist on, and changes from version to
- * version.
+ * AWS Signature Version 4 for S3: takes a request and returns the headers to send with it. It is
+ * implemented here because libcurl's version omits parts that stores require, and changes between
+ * releases.
  */
 #pragma once
 
@@ -10,9 +10,9 @@
 #include "base/limits.h"
 #include "crypto/derive.h"
 
-#define SL_S3_PAIRS_MAX  12u                  /* of a query, or of headers */
+#define SL_S3_PAIRS_MAX  12u                  /* most query parameters, or headers */
 #define SL_S3_TARGET     4096u                /* path and query, escaped, with NUL */
-#define SL_S3_VALUE      (SL_ACCESS_MAX + 1u) /* of a header that is signed, with NUL */
+#define SL_S3_VALUE      (SL_ACCESS_MAX + 1u) /* bytes of a signed header's value, with NUL */
 #define SL_S3_KEY_MAX    256u                 /* bytes of an access key or a secret key */
 #define SL_S3_REGION_MAX 63u
 #define SL_S3_STAMP      17u /* "20261128T053204Z" with NUL */
@@ -22,32 +22,33 @@ struct sl_s3_pair {
 };
 
 struct sl_s3_key {
-    struct sl_view id, secret, token; /* token: empty where the keys are for good */
+    struct sl_view id, secret, token; /* the token is empty for permanent keys */
     const char *region;
 };
 
 struct sl_s3_request {
     const char *method, *host;      /* the Host header as it is sent */
-    const char *path;               /* "/bucket/key": bytes as they are, not escaped */
+    const char *path;               /* "/bucket/key", not escaped */
     const struct sl_s3_pair *query; /* not escaped; in any order */
     size_t query_count;
     const struct sl_s3_pair
-        *headers; /* names in lower case; besides host and the two x-amz- below */
+        *headers; /* lower-case names; in addition to host and the two x-amz- headers below */
     size_t header_count;
     uint8_t body_sha256[SL_SHA256_BYTES];
-    int64_t seconds; /* since 1970 */
+    int64_t seconds; /* Unix time */
 };
 
 struct sl_s3_signed {
-    char target[SL_S3_TARGET];   /* what to ask for: path and query, escaped as they were signed */
-    char date[SL_S3_STAMP + 16]; /* "x-amz-date: ..." */
+    char target[SL_S3_TARGET];              /* path and query, escaped exactly as signed */
+    char date[SL_S3_STAMP + 16];            /* "x-amz-date: ..." */
     char content[2 * SL_SHA256_BYTES + 32]; /* "x-amz-content-sha256: ..." */
     char authorization[1024];               /* "Authorization: ..." */
     char token[SL_S3_VALUE + 32]; /* "x-amz-security-token: ..."; "" where there is none */
 };
 
-/* Sign. SL_E_USAGE where something is longer than the limits above; *ret means nothing then. */
+/* Signs a request. Returns SL_E_USAGE if anything exceeds the limits above; *ret is then
+ * undefined. */
 sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *q,
                  struct sl_s3_signed *ret, struct sl_err *err);
-/* The moment as S3 writes it in headers. */
+/* Formats a time for S3 headers. */
 void sl_s3_stamp(int64_t seconds, char ret[SL_S3_STAMP]);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What keys can do at an S3 store, tried with an object of its own beneath t/, and what the
- * bucket says of itself. A store that answers everything with yes is found out here: it has to
- * give back the bytes that were put.
+ * Tests the permissions and speed of an S3 store with a temporary object under t/, and reads the
+ * bucket's lock and versioning settings. The store must return the bytes that were stored, which
+ * exposes a server that reports success for everything.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The SFTP kind of keeper: sftp://USER@HOST[:PORT]/PATH, beneath it <32 hex of the folder's id>/
- * {f,s,t}. One connection a handle; one that is lost is made again, with back-off. Whoever has the
- * account can remove everything; the server is not believed about what it stores before it has
- * given it back.
+ * The SFTP keeper: sftp://USER@HOST[:PORT]/PATH, with objects under <32 hex of the folder's
+ * id>/{f,s,t}. Each handle has its own connection, and reconnects with back-off. Anyone with the
+ * account can delete everything. The server is not trusted to hold an object until it has been read
+ * back.
  */
 #include "keeper/sftp.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies at an SFTP keeper: f/ and s/ first, then those folders that are there, many side by
- * side. What a group of folders holds is taken down first and shown when the server owes no answer:
- * a connection that is lost meanwhile shows nothing twice, and whoever is shown it may ask the
+ * Lists the objects at an SFTP keeper: first f/ or s/, then the existing subfolders, many in
+ * parallel. The results for a group of folders are collected first and reported when no request is
+ * outstanding. A lost connection therefore reports nothing twice, and the callback may use the
  * keeper.
  */
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The words of an SFTP keeper, and whose server it is, settled when the keeper is named: what the
- * person's own ssh knows of it becomes a label, so that every machine of the production holds the
- * server against the same key.
+ * Selects an SFTP keeper's credentials, and pins its host key when the keeper is added. The key
+ * from the user's own known_hosts becomes a label, so that every machine of the production checks
+ * the server against the same key.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Storing at an SFTP keeper: a drawn name in t/, write, sync, length, final name, sync of the
- * folder. A server has no locks: what lies in t/ and was last written an hour before the server's
- * now belongs to a writer that is dead, because a live one is dropped after minutes of silence.
+ * Stores an object at an SFTP keeper: write to a random name in t/, sync, check the length, rename,
+ * sync the folder. The server has no locks, so a file in t/ counts as abandoned once it is an hour
+ * old by the server's clock. A live writer is disconnected after minutes of silence.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Addresses of servers as people have them at hand: from their provider's page, or as other
- * programs write them. Where only one thing can be meant, that is taken.
+ * Converts server addresses from the notations of providers and other programs (https://, ssh://,
+ * user@host:/path) to a keeper's URL. An address is converted only if it is unambiguous.
  */
 #include <stdio.h>
 #include <string.h>

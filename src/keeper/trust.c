@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Labels and words to what the dialler judges TLS by.
+ * Parses a keeper's certificate pins, certificate authority and `tls` label for the HTTP client.
  */
 #include "keeper/trust.h"
 

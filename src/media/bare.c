@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Segments of a JPEG (ITU T.81, annex B), chunks of a PNG, boxes of an MP4, held against short
- * lists. See bare.h.
+ * Checks the segments of a JPEG (ITU T.81, annex B), the chunks of a PNG and the boxes of an MP4
+ * against short allow-lists.
  */
 #include "media/bare.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The cage is bubblewrap's. In it are /usr, which is everybody's, and the clip. See cage.h.
+ * Runs programs in a bubblewrap sandbox that contains only the system's /usr and the clip.
  */
 #include "media/cage.h"
 

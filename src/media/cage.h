@@ -1,36 +1,37 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The cage: whoever looks into a clip does it from here. FFmpeg decodes what strangers may have
- * made, in a hundred formats; so it runs as a process of its own, without network, home, /proc or
- * any file but the clip, which it can only read, and with limits. What it finds comes through a
- * pipe: it can write to no disk.
+ * The sandbox in which all clips are decoded. FFmpeg parses a hundred formats from untrusted
+ * sources, so it runs as a separate process with resource limits, without network, home or /proc,
+ * and with no user file except the clip, which is read-only. Its results come through a pipe: it
+ * cannot write to any disk.
  */
 #pragma once
 
 #include "base/os.h"
 
-/* What stands where the clip's path would, among the arguments of a caged program. */
+/* The clip's path inside the sandbox, for use in a program's arguments. */
 #define SL_CAGE_CLIP "/in"
 
-/* Containers of cameras. Lists of other files and addresses are none of them. */
+/* The container formats that cameras use. Playlists, which refer to other files and addresses, are
+ * excluded. */
 #define SL_MEDIA_CAMERAS "mov,mxf,mpegts,mpeg,avi,matroska"
 #define SL_MEDIA_FORMATS "-format_whitelist", SL_MEDIA_CAMERAS
 
 enum sl_cage_trouble {
     SL_CAGE_WORKS,
-    SL_CAGE_NO_BWRAP,  /* the program that makes the cage is not installed */
-    SL_CAGE_NO_FFMPEG, /* nor is what goes into it */
-    SL_CAGE_FORBIDDEN, /* this system, perhaps a container, lets nobody make one */
+    SL_CAGE_NO_BWRAP,  /* bubblewrap is not installed */
+    SL_CAGE_NO_FFMPEG, /* FFmpeg is not installed */
+    SL_CAGE_FORBIDDEN, /* this system, perhaps a container, does not allow sandboxes */
 };
 
-/* Try it, without a clip. */
+/* Test the sandbox, without a clip. */
 enum sl_cage_trouble sl_cage_try(const struct sl_os *os);
-/* In words, and what to do; NULL where it works. */
+/* Describe the problem and its remedy. Returns NULL for SL_CAGE_WORKS. */
 const char *sl_cage_words(enum sl_cage_trouble trouble);
 
-/* Start "ffmpeg" or "ffprobe" with these arguments (ended by NULL, SL_CAGE_ARGS at most), its
- * output in ret->is.out. `clip` is a descriptor of the file, O_PATH is enough. It dies with the
- * thread that started it. */
+/* sl_cage_start() starts "ffmpeg" or "ffprobe" in the sandbox with these arguments
+ * (NULL-terminated, at most SL_CAGE_ARGS). Its output is read from ret->is.out. `clip` is the
+ * file's descriptor; O_PATH is enough. The process dies with the thread that started it. */
 #define SL_CAGE_ARGS 96u
 sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *const *args, int clip,
                     struct sl_child *ret, struct sl_err *err);

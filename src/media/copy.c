@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A small copy: 540 lines, 1 Mbit/s at most, every picture and sound track of its clip. See
- * media.h.
+ * Makes a proxy clip with FFmpeg: 540 lines, at most 1 Mbit/s, with every frame and sound track of
+ * the original.
  */
 #include <string.h>
 

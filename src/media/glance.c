@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which files are worth a program, and the still that ffmpeg makes of one. See glance.h.
+ * Recognises media files by their first bytes, has ffmpeg make a thumbnail of a clip, and validates
+ * that thumbnail.
  */
 #include "media/glance.h"
 

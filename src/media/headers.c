@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads a part of a file for the header parsers. See headers.h.
+ * Reads a byte range of a file for the MP4, Matroska and picture header parsers.
  */
 #include "media/headers.h"
 

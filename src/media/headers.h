@@ -18,7 +18,7 @@ struct media_track_header {
     uint32_t id; /* MP4 only */
     bool picture, sound;
     bool off;                         /* disabled, or muted */
-    bool alpha_layer;                 /* transparency is stored apart from the picture */
+    bool alpha_layer;                 /* transparency is stored separately from the picture */
     struct media_crop crop;           /* Matroska */
     struct {                          /* MP4's clean aperture; width 0: none */
         double width, height, dx, dy; /* dx, dy: from the picture's centre */
@@ -34,11 +34,11 @@ struct media_headers {
     struct media_track_header tracks[MEDIA_TRACKS_MAX];
 };
 
-/* Add what the body of a `moov` box says to *ret. */
+/* Parse the body of a `moov` box into *ret. */
 void media_read_moov(struct sl_view moov, struct media_headers *ret);
-/* Add what the body of a top-level Matroska element says to *ret. */
+/* Parse the body of a top-level Matroska element into *ret. */
 void media_read_matroska(uint64_t id, struct sl_view body, struct media_headers *ret);
-/* Find those parts in a file, and read them. */
+/* Find these headers in a file, and parse them. */
 sl_rc media_mp4_headers(const struct sl_os *os, int file, struct media_headers *ret,
                         struct sl_err *err);
 sl_rc media_matroska_headers(const struct sl_os *os, int file, struct media_headers *ret,
@@ -50,7 +50,7 @@ struct media_picture_header {
     bool raw; /* a camera's raw file, whose first picture is a preview */
 };
 
-/* Of a whole PNG, WebP or TIFF file; all zero for anything else. */
+/* Parse a whole PNG, WebP or TIFF file. The result is all zero for anything else. */
 struct media_picture_header media_read_picture(struct sl_view file);
 
 /* Append `bytes` bytes at offset `at` to *ret, or fewer if the file ends first. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a clip is, by ffprobe's word: lines of "name=value", one stream after the other, then the
- * file. See media.h.
+ * Gets a clip's properties from ffprobe, whose output is "name=value" lines for each stream and
+ * then for the file.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An MP4 on its way out of the cage: ffmpeg writes it in fragments, mp4.c reads along, and in the
- * end it is an ordinary one, or none. See inside.h.
+ * Receives a fragmented MP4 from ffmpeg in the sandbox, and passes it on while mp4.c parses it. The
+ * result is either an ordinary MP4 or a failure.
  */
 #include <assert.h>
 #include <string.h>

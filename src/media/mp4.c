@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reading along: boxes at the top, of which `moov` tells of the tracks, and each `moof` of the
- * samples in the fragment behind it (ISO/IEC 14496-12, section 8.8). See mp4.h.
+ * Parses a fragmented MP4 as a stream. Of the top-level boxes, `moov` describes the tracks, and
+ * each `moof` describes the samples in the fragment after it (ISO/IEC 14496-12, section 8.8).
  */
 #include "media/mp4.h"
 

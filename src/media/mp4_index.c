@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The index of an ordinary MP4: the front's `moov` once more, with tables of all samples and the
- * lengths that were not known then (ISO/IEC 14496-12, sections 8.2 to 8.7). See mp4.h.
+ * Writes the index of an ordinary MP4: a copy of the initial `moov`, plus the tables of all samples
+ * and the durations that were unknown at the start (ISO/IEC 14496-12, sections 8.2 to 8.7).
  */
 #include <string.h>
 

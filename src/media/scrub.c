@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Makes the copy that scrub_look.c planned: ffmpeg's options. See scrub.h; scrub_judge.c reads the
- * copy.
+ * Runs ffmpeg with the options that make the copy without metadata that scrub_look.c planned.
+ * scrub_judge.c then checks the copy.
  */
 #include "media/scrub.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Copies that tell nothing but what is seen and heard: a picture, a film or a sound is decoded in
- * the cage, encoded again, and the copy judged. No byte of the original's metadata is copied.
+ * Copies that reveal only what is seen and heard. A picture, video or sound file is decoded in the
+ * sandbox and re-encoded, and the copy is then checked. No byte of the original's metadata is
+ * copied.
  */
 #pragma once
 
@@ -12,7 +13,7 @@
 
 enum sl_media_kind { SL_MEDIA_PHOTO, SL_MEDIA_DRAWING, SL_MEDIA_FILM, SL_MEDIA_SOUND };
 
-/* Tracks that the user chose, each counted from 1 within its kind. 0: the one that players take. */
+/* Tracks that the user chose, each counted from 1 within its kind. 0: the one that players use. */
 #define SL_MEDIA_NO_TRACK UINT_MAX
 struct sl_media_choice {
     unsigned picture, sound;
@@ -26,15 +27,15 @@ struct sl_media_scrub {
     /* A still picture. */
     bool tiff;
     bool jpeg;            /* ffmpeg applies its orientation */
-    unsigned orientation; /* of any other: Exif's 1 to 8; 0: none */
+    unsigned orientation; /* for other formats: Exif's 1 to 8; 0: none */
     char decoded[48];     /* HEIC: the path of its primary image in the sandbox; else "" */
-    /* Film. */
+    /* Video. */
     unsigned picture_stream;
     struct sl_media_look look;
     struct media_crop crop; /* of the upright picture */
     bool alpha;
     const char *decoder; /* NULL: ffmpeg's default */
-    /* Sound, alone or with film. */
+    /* Sound, alone or with video. */
     bool sound;
     unsigned sound_stream, channels;
     /* What the copy leaves out. The user has to be told. */
@@ -42,22 +43,22 @@ struct sl_media_scrub {
     size_t note_count;
 };
 
-/* "jpg", "png", "mp4", "m4a": what a copy is. */
+/* The copy's extension: "jpg", "png", "mp4" or "m4a". */
 const char *sl_media_ending(enum sl_media_kind kind);
 
-/* What `file`, open for reading, is. SL_E_USAGE: it cannot be copied, or a track has to be chosen,
- * and the message says what to do. SL_E_BROKEN: ffmpeg cannot read it. */
+/* Inspect `file`, which is open for reading, and plan its copy. SL_E_USAGE: it cannot be copied, or
+ * a track must be chosen; the message says what to do. SL_E_BROKEN: ffmpeg cannot read it. */
 sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_voice *voice, int file,
                           struct sl_media_choice choice, struct sl_media_scrub *ret,
                           struct sl_err *err);
 
-/* The copy, into `to`: its picture upright, one sound track, and no time. `watch` may be NULL. As
- * sl_media_copy() where it fails. */
+/* Write the copy to `to`, with its picture upright, one sound track, and no timestamps. `watch` may
+ * be NULL. Fails like sl_media_copy(). */
 sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_voice *voice, int file,
                           const struct sl_media_scrub *what, const struct sl_media_sink *to,
                           const struct sl_media_copying *watch, struct sl_err *err);
 
-/* Whether such a copy, open for reading, holds nothing but what a player needs. SL_E_BROKEN where
- * it does, or where that cannot be known. */
+/* Check that a copy, which is open for reading, holds nothing but what a player needs. SL_E_BROKEN:
+ * it holds more, or that cannot be determined. */
 sl_rc sl_media_scrub_judge(const struct sl_os *os, const struct sl_voice *voice, int copy,
                            enum sl_media_kind kind, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * HEIC pictures, of which FFmpeg reads only one tile. libheif decodes them inside the sandbox, into
- * its scratch folder, and FFmpeg encodes the primary image from there. See scrub_inside.h.
+ * Scrubs HEIC pictures, of which FFmpeg reads only one tile. libheif decodes them inside the
+ * sandbox, into its scratch folder, and FFmpeg encodes the primary image from there.
  */
 #include <stdio.h>
 

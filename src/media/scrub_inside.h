@@ -9,13 +9,13 @@
 
 #define SCRUB_PICTURE_MAX ((size_t)1 << 30)
 
-/* Containers of films, of sound, and pictures that ffmpeg reads whole. */
+/* The video containers, sound containers and picture formats that ffmpeg reads completely. */
 #define SCRUB_FORMATS                                                                              \
     "-format_whitelist", "mov,mxf,mpegts,mpeg,avi,matroska,jpeg_pipe,png_pipe,webp_pipe,"          \
                          "bmp_pipe,tiff_pipe,wav,w64,aiff,mp3,ogg,flac,aac,amr,caf,asf"
 
 struct scrub_stream {
-    unsigned index; /* ffmpeg's */
+    unsigned index; /* ffmpeg's stream index */
     uint32_t id;
     bool picture, sound, cover, is_default;
     bool cropped_by_ffmpeg; /* from version 7.1 it applies the container's crop itself */
@@ -34,7 +34,8 @@ struct scrub_streams {
     struct scrub_stream at[MEDIA_TRACKS_MAX];
 };
 
-/* *ret starts as zeros. SL_E_BROKEN: the file cannot be read. */
+/* List the file's streams in *ret, which must start zeroed. SL_E_BROKEN: the file cannot be
+ * read. */
 sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_voice *voice, int file,
                          struct scrub_streams *ret, struct sl_err *err);
 
@@ -47,7 +48,8 @@ sl_rc scrub_choose_track(const struct scrub_streams *all, bool sound, unsigned w
 __attribute__((format(printf, 2, 3))) void scrub_note(struct sl_media_scrub *plan,
                                                       const char *format, ...);
 
-/* SL_E_USAGE from both: heif-convert is not installed, or cannot read the file. */
+/* Both HEIC functions return SL_E_USAGE if heif-convert is not installed or cannot read the
+ * file. */
 sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
                          struct sl_media_scrub *ret, struct sl_err *err);
 /* Decode the file, then run ffmpeg with `args`; its output goes to *ret. */

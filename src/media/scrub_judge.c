@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A copy is read again before it gets its name: its parts by bare.c, its tags by ffprobe, and
- * whether its film carries messages (SEI), which cameras fill with times and places. See scrub.h.
+ * Checks a scrubbed copy before it gets its final name: its structure (bare.c), its tags (ffprobe),
+ * and that its video has no SEI messages, in which cameras store times and places.
  */
 #include <string.h>
 

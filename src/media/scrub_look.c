@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides what the copy of a file will show and play: what a player would, and nothing that the
- * file hides. A file for which that cannot be known is refused. See scrub.h.
+ * Plans a scrubbed copy, so that it shows and plays what a player would, and nothing that the file
+ * hides. A file for which that cannot be determined is refused.
  */
 #include <stdarg.h>
 #include <stdio.h>

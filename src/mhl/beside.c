@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which folder a classic list's paths are meant from: its own, or one that lies beside it, as some
- * tools have it ("A001.mhl" beside "A001"). Looked for before the list is read, and only where
- * nothing that it names lies in its own. See inside.h.
+ * Finds the base folder of a classic MHL file's paths: its own folder, or a sibling folder, as some
+ * tools write it ("A001.mhl" next to "A001"). The search runs before the manifest is read, and only
+ * if none of its files is in its own folder.
  */
 #include <ctype.h>
 #include <dirent.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Entries by their paths, and one file under several spellings. What is said of an entry stands in
- * book_words.c, other names in book_renames.c. See book.h.
+ * The core of the MHL path index: looks up entries by path, and merges different spellings of one
+ * file. Sizes and digests are in book_words.c, and renames are in book_renames.c.
  */
 #include <string.h>
 

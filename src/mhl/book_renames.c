@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files and folders that a generation gives another name. See book.h.
+ * Applies the file and folder renames of each generation to the MHL path index.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lists say of one entry: a chain of words within the book, the newest first. See book.h.
+ * Stores and compares the sizes and digests that manifests record for one entry of the MHL path
+ * index, as a linked list with the newest first.
  */
 #include <stddef.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The chain of a history: which manifests there are, in order, each by its C4, or by another hash
- * where the tool that wrote it knew no better. See manifest.h.
+ * Reads and writes the chain file of an ASC MHL history. The chain lists the manifests in order,
+ * each with its C4 ID, or with another hash if the writing tool used one.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files held against the histories that are open, from the card's own down to where the walk is.
- * See check.h.
+ * Compares each file with the open MHL histories (those from the card's root down to the current
+ * folder), and reports altered, missing and new files.
  */
 #include "mhl/check.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists that lie in a folder of reports beside the footage, and whose paths begin with "../": they
- * are read with the folder that holds both, as far as that is beneath the card. See inside.h.
+ * Handles standalone MHL files that are in a report folder next to the footage, and whose paths
+ * begin with "../". They are read relative to the folder that contains both, if that folder is on
+ * the card.
  */
 #include <fcntl.h>
 #include <string.h>

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hashes of folders, put together from those of the one reading and held against what the newest
- * manifest of each history says. Only what that manifest names goes into them, so that a file that
- * came later disagrees with nothing; whatever is told of a file in a folder is not told again of
- * the folders above it. See inside.h.
+ * Computes folder hashes from the file hashes, and compares them with the newest manifest of each
+ * MHL history. Only files in that manifest are included, so a file added later causes no mismatch.
+ * A finding about a file is not repeated for the folders above it.
  */
 #include <string.h>
 

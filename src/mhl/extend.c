@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A stack of histories that are being written, from the card's own down to where the walk is. See
- * extend.h.
+ * Adds a generation to each ASC MHL history during a check. It keeps a stack of the histories being
+ * written, from the card's root down to the current folder.
  */
 #include "mhl/extend.h"
 

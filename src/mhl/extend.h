@@ -1,20 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Every history on a disk made longer by one generation while the disk is checked (check.h), from
- * the same reading. A file that agrees is written down as verified, one that does not as failed,
- * one that no list named as original; one that is missing is not written down, so that it stays
- * missing. Of folders only the newest generation counts: where they differ, a new one would make
- * that vanish, and is written on a person's word only. A history that is damaged is left as it is,
- * and so are those above it, which could not refer to a new generation of it. For each item of the
- * walk, in this order:
+ * Adds one generation to every ASC MHL history on a disk while the disk is checked (check.h), from
+ * the same read. A matching file is recorded as verified, a differing one as failed, and an
+ * unlisted one as original. A missing file is not recorded, so that it remains missing. Only the
+ * newest generation counts for folders, so a new one would hide a folder mismatch; it is then
+ * written only if the user asks. A damaged history is not extended, nor are the histories above it,
+ * which could not refer to its new generation. For each item of the walk, call in order:
  *
  *     sl_mhl_extend_come_to()
  *     sl_mhl_check_folder(), sl_mhl_extend_folder()
- *     or sl_mhl_check_wants(), sl_mhl_extend_wants(), the reading with the hashes of both,
+ *     or sl_mhl_check_wants(), sl_mhl_extend_wants(), read the file with both sets of hashes,
  *        sl_mhl_check_file(), sl_mhl_extend_file()
  *
- * and sl_mhl_extend_end() before sl_mhl_check_end(). Whatever goes wrong with the writing (a disk
- * that is full or read-only) is told to one ear and ends nothing but that generation.
+ * Call sl_mhl_extend_end() before sl_mhl_check_end(). A write error (a full or read-only disk) is
+ * passed to a callback, and cancels only that generation.
  */
 #pragma once
 
@@ -22,33 +21,35 @@
 #include "mhl/write.h"
 
 struct sl_mhl_extend_how {
-    struct sl_mhl_check *check; /* outlives this */
+    struct sl_mhl_check *check; /* must outlive the extender */
     const struct sl_os *os;
     struct sl_card *card;
-    struct sl_mhl_write write; /* `transfer` and `ignore` are not looked at */
-    bool accept_folders;       /* write also where folders are not what was written down */
-    /* The history at `root` ("." for the card's own) stays as it was. May not be NULL. */
+    struct sl_mhl_write write; /* `transfer` and `ignore` are unused */
+    bool accept_folders;       /* write even if folders differ from the manifest */
+    /* Called when the history at `root` ("." for the card's root) is not extended. Must not be
+     * NULL. */
     void (*not_written)(void *who, struct sl_view root, const char *why);
     void *who;
 };
 
 struct sl_mhl_extend;
-/* The caller owns *ret. SL_E_SYSTEM only. Freed before its end it leaves unfinished histories as
- * they were. */
+/* The caller owns *ret. Fails only with SL_E_SYSTEM. Freeing it early leaves unfinished histories
+ * unchanged. */
 sl_rc sl_mhl_extend_new(const struct sl_mhl_extend_how *how, struct sl_mhl_extend **ret,
                         struct sl_err *err);
 void sl_mhl_extend_free(struct sl_mhl_extend *e);
 SL_OWNED(mhl_extend)
 
-/* Histories that `path` is not in get their generation, once the check has told what it found in
- * them. Fails as the check does. */
+/* Writes the new generation of each history that does not contain `path`, after the check has
+ * reported its findings there. Fails like the check. */
 sl_rc sl_mhl_extend_come_to(struct sl_mhl_extend *e, struct sl_view path, struct sl_err *err);
-/* SL_E_SYSTEM without memory. */
+/* Returns SL_E_SYSTEM if memory runs out. */
 sl_rc sl_mhl_extend_folder(struct sl_mhl_extend *e, const struct sl_card_item *item,
                            struct sl_err *err);
-/* Which hashes (SL_HASH_BIT) the reading is to give besides; 0: the file is written nowhere. */
+/* Returns the additional hashes (SL_HASH_BIT mask) to compute, or 0 if the file is not recorded in
+ * any history. */
 unsigned sl_mhl_extend_wants(const struct sl_mhl_extend *e, struct sl_view path);
 void sl_mhl_extend_file(struct sl_mhl_extend *e, const struct sl_card_item *item,
                         const struct sl_digests *d, enum sl_mhl_said said);
 sl_rc sl_mhl_extend_end(struct sl_mhl_extend *e, struct sl_err *err);
-uint64_t sl_mhl_extend_written(const struct sl_mhl_extend *e); /* generations */
+uint64_t sl_mhl_extend_written(const struct sl_mhl_extend *e); /* number of generations written */

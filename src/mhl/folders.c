@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The two hashes of a folder (ASC MHL 1.0, appendix on directory hashes). Content: the hash over
- * the sorted content hashes of its children. Structure: the hash over the sorted hashes of, for
- * each child, its name and its content hash (a file) or structure hash (a folder). Sorted by their
- * text, which for hex and for C4 is the order of the bytes.
+ * Computes the two hashes of a folder (ASC MHL 1.0, appendix on directory hashes). The content hash
+ * covers the sorted content hashes of its children. The structure hash covers one sorted hash per
+ * child, of its name and its content hash (file) or structure hash (folder). Hashes are sorted by
+ * their text, which for hex and C4 equals byte order.
  */
 #include <stdlib.h>
 #include <string.h>

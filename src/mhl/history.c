@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One history read off a card: chain first, then each manifest in the chain's order, held against
- * the C4 that the chain (and a history above) names it by. Whatever is wrong with it is told and
- * reading goes on with the rest. See check.h.
+ * Reads one MHL history from a card: first the chain, then each manifest in chain order, checked
+ * against the C4 that the chain and any parent history record for it. Defects are reported as
+ * findings, and reading continues.
  */
 #include <fcntl.h>
 #include <stdio.h>

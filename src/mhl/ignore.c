@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lines of a .gitignore held against paths. Matching costs pattern times path and no more, however
- * many stars there are: patterns come from strangers. See ignore.h.
+ * Matches paths against .gitignore-style patterns. Patterns are untrusted, so matching time is
+ * bounded by pattern length times path length, for any number of wildcards.
  */
 #include "mhl/ignore.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A manifest told record by record, ASC MHL and classic MHL alike. See manifest.h.
+ * Streaming decoder for ASC MHL and classic MHL manifests, which passes each record to a callback.
  */
 #include "mhl/manifest.h"
 

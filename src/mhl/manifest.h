@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decoders of what stands in an ascmhl folder, fed in pieces and telling record by record: a
- * manifest (ASC MHL v2.0, urn:ASC:MHL:v2.0; or classic MHL 1.x, no namespace) and the chain
- * (urn:ASC:MHL:DIRECTORY:v2.0). No I/O, no memory of what was told.
+ * Streaming decoders for the files in an ascmhl folder: manifests (ASC MHL v2.0, urn:ASC:MHL:v2.0;
+ * or classic MHL 1.x, without a namespace) and the chain (urn:ASC:MHL:DIRECTORY:v2.0). They pass on
+ * one record at a time, do no I/O, and keep no earlier records.
  */
 #pragma once
 
@@ -11,51 +11,52 @@
 #include "base/own.h"
 #include "card/digests.h"
 
-/* Ten million files with c4 and xxh128. */
+/* Enough for ten million files with c4 and xxh128. */
 #define SL_MHL_MANIFEST_BYTES_MAX (UINT64_C(8) << 30)
 #define SL_MHL_CHAIN_BYTES_MAX    (UINT64_C(64) << 20)
 
 enum sl_mhl_action { SL_MHL_UNSAID, SL_MHL_ORIGINAL, SL_MHL_VERIFIED, SL_MHL_FAILED };
 
-struct sl_mhl_record {             /* of a file; views live for the call */
-    struct sl_view path, previous; /* previous.len 0: it had no other name */
+struct sl_mhl_record { /* a file's record; its views are valid only during the callback */
+    struct sl_view path, previous; /* previous.len is 0 unless the file was renamed */
     bool has_size;
     uint64_t size;
-    bool exists; /* it asks for no more than that the file is there */
+    bool exists; /* the record requires only that the file exists */
     struct sl_digests digests;
     bool either_way;                          /* the XXH64 is an SL_HASH_EITHER_WAY */
-    enum sl_mhl_action action[SL_HASH_COUNT]; /* of each that stands in digests.have */
-    unsigned unread; /* SL_HASH_BIT of those whose text is no digest of that kind; of SL_HASH_COUNT
-                        where there is a hash of a kind that is not known */
+    enum sl_mhl_action action[SL_HASH_COUNT]; /* for each digest in digests.have */
+    /* SL_HASH_BIT mask of malformed digests; bit SL_HASH_COUNT is set for an unknown hash type */
+    unsigned unread;
 };
 
-/* The two hashes of a folder (write.h says what of); views live for the call. */
+/* The two hashes of a folder (see write.h). Its views are valid only during the callback. */
 struct sl_mhl_folder_record {
-    struct sl_view path, previous; /* "." for the history's own folder; previous as in a record */
+    struct sl_view path, previous; /* "." for the history's own folder; `previous` as for a file */
     struct sl_digests content, structure;
 };
 
-struct sl_mhl_manifest_ears { /* all but `record` may be NULL */
+struct sl_mhl_manifest_ears { /* callbacks; all except `record` may be NULL */
     void *who;
     sl_rc (*record)(void *who, const struct sl_mhl_record *r, struct sl_err *err);
     sl_rc (*pattern)(void *who, struct sl_view pattern, struct sl_err *err);
-    /* A manifest of a history beneath this one, and those of its hashes that are readable. */
+    /* Receives a reference to a nested history's manifest, with its well-formed hashes. */
     sl_rc (*reference)(void *who, struct sl_view path, const struct sl_digests *d,
                        struct sl_err *err);
     sl_rc (*folder)(void *who, const struct sl_mhl_folder_record *r, struct sl_err *err);
 };
 
-/* The caller owns *ret. SL_E_SYSTEM only. */
+/* The caller owns *ret. Fails only with SL_E_SYSTEM. */
 struct sl_mhl_manifest;
 sl_rc sl_mhl_manifest_new(const struct sl_mhl_manifest_ears *ears, struct sl_mhl_manifest **ret,
                           struct sl_err *err);
 void sl_mhl_manifest_free(struct sl_mhl_manifest *m);
 SL_OWNED(mhl_manifest)
-/* To be said before the first bytes of one that is not UTF-8, as of sl_xml_reader_decode(). */
+/* Call this before the first bytes of a manifest that is not UTF-8; see sl_xml_reader_decode(). */
 void sl_mhl_manifest_decode(struct sl_mhl_manifest *m);
-/* The next bytes, then the end. SL_E_BROKEN: no XML, or no list of hashes of a version that is
- * known; an ear's failure otherwise. After a failure only good for being freed. Records with no
- * path are passed over; one with two different digests of a kind is told as two. */
+/* Pass the next bytes, and then the end. These return SL_E_BROKEN if the input is not XML or not a
+ * manifest of a known version, or else a callback's failure. After a failure the decoder may only
+ * be freed. Records without a path are skipped. A record with two different digests of one type is
+ * passed on as two records. */
 sl_rc sl_mhl_manifest_put(struct sl_mhl_manifest *m, struct sl_view in, struct sl_err *err);
 sl_rc sl_mhl_manifest_end(struct sl_mhl_manifest *m, struct sl_err *err);
 
@@ -65,32 +66,34 @@ sl_rc sl_mhl_manifest_end(struct sl_mhl_manifest *m, struct sl_err *err);
 
 struct sl_mhl_link {
     uint32_t number;
-    char path[SL_NAME_MAX + 1]; /* a name beside the chain */
+    char path[SL_NAME_MAX + 1]; /* a file name in the chain's folder */
     uint8_t c4[64];
-    enum sl_trade_hash by; /* SL_HASH_C4; of a chain that names it by another hash alone that one,
-                              whose digest is `other`, until the manifest was read and has a C4 */
+    /* SL_HASH_C4, or the type of the digest in `other` if the chain has no C4 for the manifest and
+     * it has not been read yet */
+    enum sl_trade_hash by;
     uint8_t other[64];
 };
 struct sl_mhl_chain {
-    struct sl_mhl_link *links; /* as they stand */
+    struct sl_mhl_link *links; /* in file order */
     size_t count, room;
 };
 void sl_mhl_chain_clear(struct sl_mhl_chain *c);
 
-/* Read a whole chain file. SL_E_BROKEN: no XML, or no chain; a link without number, a name that is
- * none, no hash that can be read, past a limit. Order and gaps are the caller's to judge. *ret,
- * which is empty, is untouched on failure. */
+/* Parses a whole chain file. Returns SL_E_BROKEN if it is not XML or not a chain, if a link has no
+ * number, valid name or readable hash, or if a limit is exceeded. The caller checks order and gaps.
+ * *ret must be empty, and is unchanged on failure. */
 sl_rc sl_mhl_chain_read(struct sl_view in, struct sl_mhl_chain *ret, struct sl_err *err);
-/* Append the chain as a file. Every link can be carried. */
+/* Appends the chain file's text to `out`. Every link's path must be representable in XML. */
 sl_rc sl_mhl_chain_write(const struct sl_mhl_chain *c, struct sl_buf *out, struct sl_err *err);
 sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_link *link, struct sl_err *err);
 
-/* What a signed entry may say of a history: so many generations, and SHA-256 over, for each of
- * them: number (u32), length of its path (u32), path, its C4's 64 bytes; integers little-endian. A
- * chain that was only extended has it still, and one that lost or changed a link has not. */
+/* A summary of a history for a signed entry: the number of generations, and SHA-256 over each
+ * generation's number (u32), path length (u32), path and 64-byte C4, with integers little-endian.
+ * It still matches a chain that was only extended, but not one in which a link was removed or
+ * changed. */
 struct sl_mhl_head {
     uint32_t generations; /* 0: no history */
     uint8_t sha256[32];
 };
-/* Of the first `generations` links; false where there are not so many. */
+/* Computes the head of the first `generations` links. Returns false if the chain has fewer. */
 bool sl_mhl_head_of(const struct sl_mhl_chain *c, uint32_t generations, struct sl_mhl_head *ret);

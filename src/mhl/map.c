@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Open addressing, never more than half full. A slot has its key's hash, so that only the key that
- * is meant is brought into memory, and none when the table grows. See map.h.
+ * A hash table in paged memory, with open addressing and at most half full. Each slot holds its
+ * key's hash, so a lookup pages in only the matching key, and growing the table pages in none.
  */
 #include "mhl/map.h"
 

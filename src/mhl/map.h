@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keys of any bytes, each with a small value behind it, in paged memory (base/paged.h): a look-up
- * costs the same however many there are. Nothing is taken out again.
+ * A hash table in paged memory (base/paged.h), with keys of arbitrary bytes and small values.
+ * Lookups take constant time. Keys cannot be removed.
  */
 #pragma once
 
@@ -10,19 +10,21 @@
 
 struct sl_mhl_map {
     uint8_t key[SL_SHORT_KEY_BYTES];
-    struct sl_paged bytes; /* keys and values; its owner may append more, up to 4 GiB in all */
+    struct sl_paged bytes; /* keys and values; the owner may append more, up to 4 GiB in total */
     struct sl_paged slots;
     size_t count;
-    uint64_t steps; /* slots looked at so far: what a linear check keeps in step with the files */
+    uint64_t steps; /* slots probed so far; used to confirm that a check takes linear time */
 };
 
-/* `key` is random where strangers choose the keys, so that they cannot make them meet. */
+/* Creates a table. If the keys are untrusted, the hash `key` must be random, so that an attacker
+ * cannot cause collisions. */
 struct sl_mhl_map sl_mhl_map_new(struct sl_pager *pager, const uint8_t key[SL_SHORT_KEY_BYTES]);
-void sl_mhl_map_clear(struct sl_mhl_map *m); /* it is empty then */
+void sl_mhl_map_clear(struct sl_mhl_map *m); /* leaves it empty and usable */
 
-/* Where `key` stands in m->bytes; 0: nowhere, and `value` (which may be NULL) is untouched. */
+/* Looks up `key`, copies its value to `value` (may be NULL), and returns the key's offset in
+ * m->bytes. Returns 0 and leaves `value` unchanged if the key is absent. */
 uint32_t sl_mhl_map_get(struct sl_mhl_map *m, struct sl_view key, void *value, size_t bytes);
-/* Its value is this from now on; one key's is always as long. *at as above; `at` may be NULL.
- * It fails where the pager is not sound. */
+/* Sets a key's value, which must always have the same length for that key. *at receives the key's
+ * offset; `at` may be NULL. Fails if the pager has failed. */
 sl_rc sl_mhl_map_set(struct sl_mhl_map *m, struct sl_view key, const void *value, size_t bytes,
                      uint32_t *at, struct sl_err *err);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a list names and the walk did not meet is looked for by its content: files were sorted into
- * other folders, or renamed, since the list was written. First by size, then by hash; a file whose
- * hash the reading did not give is read once more. See inside.h.
+ * Searches by content for files that a manifest lists but the walk did not find, because they may
+ * have been moved or renamed. Candidates are matched by size, then by hash. A file is read again if
+ * the required hash was not computed.
  */
 #include <assert.h>
 #include <fcntl.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Where lists of hashes lie beneath a card, found before its content is read: a list may stand
- * behind the files it names. And the words for what a check finds. See check.h.
+ * Finds the checksum manifests on a card before its content is read, because a manifest may come
+ * after its files in the walk. Also holds the messages and codes for the findings of a check.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Paths in one spelling. See spelling.h.
+ * Path helpers for checksum manifests, and normalisation of separators and accents.
  */
 #include "mhl/spelling.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Manifest, then chain, each whole or not at all. See store.h.
+ * Writes a new MHL generation to disk: first the manifest, then the chain, each atomically.
  */
 #include "mhl/store.h"
 

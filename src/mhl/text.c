@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Digests, dates and paths as MHL writes them. See text.h.
+ * Converts digests (hex and C4), dates and paths to and from their MHL text forms, and escapes text
+ * for XML.
  */
 #include "mhl/text.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How MHL writes things down: digests, dates and paths as text, and back. ASC MHL v2.0 (ascmitc/
- * mhl-specification, where text and schema differ the schema) and classic MHL 1.x.
+ * Converts digests, dates and paths to and from their text forms in ASC MHL v2.0 and classic MHL
+ * 1.x. It follows ascmitc/mhl-specification, and the schema where that differs from the text.
  */
 #pragma once
 
@@ -9,45 +9,50 @@
 #include "base/limits.h"
 #include "card/digests.h"
 
-#define SL_C4_TEXT_BYTES  90u /* "c4" and 88 digits of base 58 */
+#define SL_C4_TEXT_BYTES  90u /* "c4" and 88 base-58 digits */
 #define SL_HASH_TEXT_ROOM 96u
 #define SL_DATE_TEXT_ROOM 32u
 
-/* "c4", "md5", "sha1", "xxh128", "xxh3", "xxh64"; "xxhash" for XXH32. */
+/* Returns the element name: "c4", "md5", "sha1", "xxh128", "xxh3", "xxh64", or "xxhash" for
+ * XXH32. */
 const char *sl_hash_name(enum sl_trade_hash kind);
 
-/* A digest as ASC MHL writes it: lower-case hex, or a C4 ID; ended by NUL. */
+/* Formats a digest as ASC MHL writes it: lower-case hex, or a C4 ID. The text is NUL-terminated. */
 void sl_hash_text(enum sl_trade_hash kind, const uint8_t *digest, char ret[SL_HASH_TEXT_ROOM]);
 
-/* What stands in an element of a list as a digest. `element` is its name: those above, and classic
- * MHL's xxhash64be, xxhash64 (which see) and xxhash (decimal). False where the element is none of
- * them. Where it is, *kind is set, and *good says whether the text was a digest of that kind (hex
- * in either case, zeroes in front may be left out), which then stands in ret. */
+/* Parses the digest in a manifest element. `element` is one of the names above, or classic MHL's
+ * xxhash64be, xxhash64 (see SL_HASH_EITHER_WAY) or xxhash (decimal). Returns false for any other
+ * element. Otherwise it sets *kind, and sets *good if the text is a valid digest, which is stored
+ * in `ret`. Hex may be in either case, and leading zeros may be omitted. */
 bool sl_hash_read(const char *element, struct sl_view text, enum sl_trade_hash *kind, bool *good,
                   uint8_t ret[SL_HASH_BYTES_MAX]);
 
-/* By the schema of classic MHL the bytes of this XXH64 stand in reverse; many tools write what
- * xxhsum prints. Nothing in a list tells which, and no other file fits either reading by chance:
- * it is given as it stands, and a file may agree with it turned round. */
+/* The classic MHL schema stores this XXH64 with its bytes reversed, but many tools write what
+ * xxhsum prints. A manifest does not show which order it uses, and a different file will not match
+ * either order by chance. The digest is therefore returned as written, and a file may match it in
+ * either order. */
 #define SL_HASH_EITHER_WAY "xxhash64"
 void sl_hash_turn(const uint8_t *digest, uint8_t ret[8]);
 
-/* "2026-11-28T08:09:01+00:00": UTC, whole seconds. False for years before 1 or after 9999, which
- * the schema's dateTime cannot carry the same way everywhere. */
+/* Formats a time as "2026-11-28T08:09:01+00:00": UTC, in whole seconds. Returns false for years
+ * before 1 or after 9999, which the schema's dateTime cannot represent portably. */
 bool sl_date_text(int64_t seconds, char ret[SL_DATE_TEXT_ROOM]);
-/* "2026-11-28_080901Z", as a manifest's name has it. False as above. */
+/* Formats a time as "2026-11-28_080901Z", for a manifest's file name. Returns false for the same
+ * years. */
 bool sl_date_name(int64_t seconds, char ret[SL_DATE_TEXT_ROOM]);
 
-/* A number of 1 to `digits_most` decimal digits, 19 at most. */
+/* Parses a number of 1 to `digits_most` decimal digits; the maximum is 19. */
 bool sl_mhl_read_number(struct sl_view text, size_t digits_most, uint64_t *ret);
 
-/* Whether a path of a list may be looked for beneath its folder: not empty, no longer than
- * SL_PATH_MAX, not absolute, no empty part, no "." or "..", no NUL. */
+/* Returns whether a manifest's path is safe to open inside its folder: not empty, at most
+ * SL_PATH_MAX bytes, not absolute, and without NUL or an empty, "." or ".." component. */
 bool sl_mhl_path_is_safe(struct sl_view path);
 
-/* Whether XML 1.0 can carry these bytes: valid UTF-8 without control characters other than tab,
- * line feed and carriage return, and without U+FFFE and U+FFFF. */
+/* Returns whether XML 1.0 can represent these bytes: valid UTF-8, without U+FFFE, U+FFFF or control
+ * characters other than tab, line feed and carriage return. */
 bool sl_mhl_can_carry(struct sl_view text);
-/* Append text that can be carried, escaped so that every reader gets the same bytes back. */
+/* Appends text, escaped so that every XML parser returns the same bytes. The text must be
+ * representable in XML. */
 sl_rc sl_mhl_put_escaped(struct sl_buf *out, struct sl_view text, struct sl_err *err);
-sl_rc sl_mhl_put_text(struct sl_buf *out, const char *text, struct sl_err *err); /* as it is */
+/* appends without escaping */
+sl_rc sl_mhl_put_text(struct sl_buf *out, const char *text, struct sl_err *err);

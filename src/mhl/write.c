@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text of a manifest, record by record. See write.h.
+ * Writes the XML text of an ASC MHL manifest, one record at a time.
  */
 #include "mhl/write.h"
 

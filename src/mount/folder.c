@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The folder at which a film is shown. When a mount is killed its folder stays, and whoever looks
- * into it reads "Transport endpoint is not connected": that one is ended here.
+ * Checks the mount point for a production's footage. A killed mount leaves its folder reporting
+ * "Transport endpoint is not connected", and is unmounted here.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A home's film as a file system that only reads. The room's face to others is sl_mount_serve() of
- * safelight/look.h; what it shows it has from that header.
+ * Internals of the mount module, which presents a home's footage as a read-only FUSE file system.
+ * Its public API is sl_mount_serve() in safelight/look.h, and it reads the footage through that
+ * header too.
  */
 #pragma once
 
@@ -10,9 +11,10 @@
 #include "base/err.h"
 #include "base/os.h"
 
-/* folder.c: an empty folder where nothing is mounted. What a killed mount left there is ended. */
+/* folder.c: checks that `dir` is an empty folder with nothing mounted on it. Unmounts anything that
+ * a killed mount left there. */
 sl_rc sl_mount_folder(const struct sl_os *os, const char *dir, struct sl_err *err);
 
-/* serve.c: what the kernel asks. */
+/* serve.c: the handlers for the kernel's FUSE requests. */
 struct fuse_lowlevel_ops;
 extern const struct fuse_lowlevel_ops sl_mount_answers;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * From an empty folder to a film in it, and back. See inside.h. Requests are answered by threads of
- * libfuse; who called waits for the end.
+ * Mounts the footage on an empty folder, and unmounts it at the end. libfuse's threads handle
+ * requests while the caller waits.
  */
 #define FUSE_USE_VERSION 35
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the kernel asks, and the answers. Nothing of a film ever changes, so the kernel may remember
- * each answer for as long as it likes. Called from several threads at once.
+ * Handlers for the kernel's FUSE requests. Stored footage never changes, so the kernel may cache
+ * each response indefinitely. They are called from several threads at once.
  */
 #define FUSE_USE_VERSION 35
 

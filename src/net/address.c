@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Addresses of keepers and proxies, taken apart strictly: what is not understood is refused before
- * anything is dialled. No message repeats the text, which may hold a password.
+ * Strict parsing of keeper and network proxy URLs. Anything unrecognised is rejected before a
+ * connection is made. Messages never repeat the URL, which may contain a password.
  */
 #include <arpa/inet.h>
 #include <stdio.h>

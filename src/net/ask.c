@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One request: judged, put to libcurl, asked until there is an answer or the tries are used up.
- * libcurl holds a login for one try only.
+ * Validates one HTTP request, passes it to libcurl, and retries until there is a response or no
+ * attempts remain. libcurl holds the credentials for only one attempt at a time.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A bare connected stream, for SSH: dialled like everything else, then left alone.
+ * Opens a raw TCP connection for SSH. It is made through libcurl like every other connection, and
+ * then handed to the caller.
  */
 #include <stdio.h>
 #include <string.h>

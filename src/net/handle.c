@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A handle, and how it dials: every option that holds for every connection is set here and nowhere
- * else. The environment has no say (proxies, authorities, key logs), and with a proxy the last word
- * on each socket is ours.
+ * Creates network handles, and is the only place that sets the libcurl options common to all
+ * connections. The environment is ignored (network proxies, certificate authorities, key logs).
+ * With a network proxy, each socket's destination is checked before it is opened.
  */
 #include <arpa/inet.h>
 #include <netinet/in.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A line that loses packets, and dies for a while. TCP doubles the time between its tries: after
- * half a minute without a line it may wait as long again while the line is up. Whoever hangs up in
- * its place and dials anew sends all of an object once more, and where outages are frequent none
- * ever arrives. So the connection stays, and is made to try every few seconds.
+ * Tunes TCP for connections with packet loss and temporary outages. TCP doubles its retransmission
+ * interval, so after a 30-second outage it may idle for as long again. Reconnecting instead would
+ * resend an entire object, and with frequent outages none would ever arrive. The connection is
+ * therefore kept open and made to retransmit every few seconds.
  */
 #include <linux/tcp.h>
 #include <netinet/in.h>

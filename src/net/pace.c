@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Waiting: for a limit of bytes per second, and before another try. Threads share a limit without
- * a lock: one number per direction says until when everything moved so far is paid for.
+ * Rate limiting and retry back-off. Threads share a rate limit without a lock: one timestamp per
+ * direction records when the data transferred so far will be within the limit.
  */
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Notices that this computer slept. A suspend stops the monotonic clock, and the kernel counts it
- * separately. A process that is stopped or frozen sees the monotonic clock jump instead. Either way
- * the open connections may be dead, and the network may need some seconds to come back.
+ * Detects that this computer slept. A suspend stops the monotonic clock, and the kernel counts it
+ * separately. A process that is stopped or frozen sees the monotonic clock jump instead. Either
+ * way, the open connections may be dead, and the network may need some seconds to come back.
  */
 #include "net/inside.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One try of a request as libcurl drives it: it takes the body from here, brings headers and body
- * here, and tells here about once a second how far it is. Every limit on what a server may do to
- * us stands in this file.
+ * libcurl callbacks for one attempt at a request: they supply the request body, receive the
+ * response headers and body, and check progress about once a second. All size and time limits on a
+ * server are enforced here.
  */
 #include <string.h>
 #include <strings.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What went wrong on a trip, in words: who, what, and whether it may pass. No URL is shown, only
- * host and port.
+ * Converts a failed attempt into an error message and a code that says whether a retry may help.
+ * Messages show only the host and port, never the URL.
  */
 #include <errno.h>
 #include <string.h>

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Receipts. When all shards of all packs of a part are accounted for, the part becomes an entry:
- * first durable here, together with the state for going on, in one atomic file; then sent to every
- * keeper. Parts become entries in their order, by one thread that holds up no lane.
+ * Tracks the delivery of shards. When every shard of a part is at its keeper or in the spool, the
+ * part becomes a journal entry. The entry is first saved locally, in one atomic file together with
+ * the resume state, and then sent to every keeper. One thread writes the parts in order, without
+ * blocking any upload queue.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The first meeting with a bad place: said, remembered, and passed over, so that a dying card is
- * read once and gives whatever it still has. See bad.h.
+ * Reports, records and skips unreadable files and folders when they are first found, so that one
+ * pass over a failing card saves everything that is still readable. Adds them to the verdict.
  */
 #include "offload/bad.h"
 

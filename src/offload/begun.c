@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Is there a roll to go on with? Between two runs a card may have crossed a border, or been in a
- * Mac: its times moved, files that systems keep for themselves came. What is read and recorded from
- * here on is the card as it was when the roll was begun, so all of the roll fits together.
+ * Finds the saved state of an unfinished roll for this card. Between two runs, the card's
+ * timestamps may have shifted (another time zone) and an operating system may have added its own
+ * files. The card is then presented as it was when the roll was started, so that the whole roll is
+ * consistent.
  */
 #include <stdio.h>
 #include <stdlib.h>

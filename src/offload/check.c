@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Third stage: before anything leaves, the pack is read back from k of its shards, not always the
- * same k, opened with its own key, and compared with the second reading of the card. What fails
- * here never reaches a keeper: a bad reader, bad memory, a bug. The card's first reading went into
- * the pack; so both readings and the sealed bytes are compared in one step. Then the key is wiped.
+ * Third pipeline stage: verifies each pack before it is sent. The pack is decoded from k of its
+ * shards (a different k each time), decrypted, and compared with a second read of the card. The
+ * pack holds the first read, so one comparison covers both reads and the ciphertext, and data
+ * corrupted by a bad reader, bad memory or a bug never reaches a keeper. The pack's key is then
+ * wiped.
  */
 #include <assert.h>
 #include <inttypes.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * After "safe to format": clearing the card, if somebody wants it. What this run knows of the film
- * meets here what the card says of itself (clear/look.c); verdict/clearing.c decides.
+ * Clears the card after a "safe to format" verdict, if the user wants that. Asks the keepers again,
+ * and combines the result with the facts about the card (clear/look.c) for the decision in
+ * verdict/clearing.c.
  */
 #include <stdlib.h>
 #include <string.h>

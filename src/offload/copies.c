@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A roll of small copies grows over several runs: first those that the camera wrote, then such as
- * are made, a few minutes' work at a time. Each run has a card of its own, put together for it, and
- * its parts go on where those of the last one ended. See offload.h.
+ * Continues a roll of proxy clips over several runs: first the proxies that the camera wrote, then
+ * generated ones, a few minutes' work at a time. Each run reads its own virtual card, and its parts
+ * follow those of the previous run.
  */
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What may differ from a list of hashes on the card without harm: clips that were deleted in the
- * camera, by the person's own word, and the camera's own books, which it writes anew; and all that
- * an interrupted clearing took away. See lists.h.
+ * Decides which differences from a checksum manifest (MHL) on the card are harmless: clips that the
+ * user declared as deleted, index files that the camera rewrites, and everything removed by an
+ * interrupted clearing.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What this machine knows of the card, its roll and its keepers, as the facts of a verdict. This is
- * the only place that reads a lane's state for one.
+ * Collects what this offload knows about the card, the roll and the keepers as the facts for a
+ * verdict. This is the only place that reads the state of the upload queues for a verdict.
  */
 #include <inttypes.h>
 #include <stdlib.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One hand takes clip after clip while the card is read; then the reader is a second one, so that
- * a clip that hangs the first keeps no other from its turn. See glances.h.
+ * Extracts metadata and thumbnails from a card's clips. One worker thread processes the clips in
+ * turn while the card is read. Afterwards the reader thread joins in, so that a clip that hangs the
+ * worker does not block the others.
  */
 #include "offload/glances.h"
 

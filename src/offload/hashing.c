@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The hand that hashes beside the reader. See hashing.h.
+ * Worker thread that computes each file's SHA-256 and XXH128, and any MHL hashes, while the reader
+ * fills the next pack.
  */
 #include "offload/hashing.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Hashing what the reader has read while it reads on: both together take longer than all that two
- * cores do beside them. One hand does it, in the order of the file, out of the pack's own memory.
- * So whoever wants a digest, and whoever wants to change the pack (seal.c), waits for it first.
- * Short pieces are hashed by the reader itself: to hand them over would cost more.
+ * Hashes file content in a worker thread while the reader continues, because reading and hashing in
+ * one thread would be the slowest stage on two cores. The worker hashes in file order, directly
+ * from the pack's memory, so code that needs a digest or modifies the pack (seal.c) must wait for
+ * it first. The reader hashes short pieces itself, which is cheaper than queueing them.
  */
 #pragma once
 
@@ -12,25 +12,25 @@
 
 struct offload;
 
-#define HASHING_PIECES 8u           /* handed over and not yet hashed, at most */
-#define HASHING_LEAST  (256u << 10) /* shorter pieces are not handed over */
+#define HASHING_PIECES 8u           /* maximum number of queued pieces */
+#define HASHING_LEAST  (256u << 10) /* shorter pieces are not queued */
 
 struct hashing {
-    struct sl_gate *gate; /* NULL: nothing was handed over yet */
+    struct sl_gate *gate; /* NULL until the first piece is queued */
     struct sl_crew *crew;
     bool quit;
-    uint64_t posted, done; /* pieces, counted from 1; the gate's. The reader alone posts */
+    uint64_t posted, done; /* piece counts, guarded by `gate`; only the reader posts */
     struct {
         struct iovec slots[SL_PACK_SLOTS_MAX];
-        size_t bytes; /* of them, from the first slot on */
+        size_t bytes; /* length, starting at the first slot */
     } pieces[HASHING_PIECES];
 };
 
-/* Hash `bytes` of the file at hand, which fill these slots one after the other. The memory stays as
- * it is until sl_hashing_wait(). SL_E_SYSTEM when no thread can be started. */
+/* Hashes `bytes` bytes of the current file, which fill `slots` in order. The memory must not change
+ * until sl_hashing_wait(). Returns SL_E_SYSTEM if the thread cannot be started. */
 sl_rc sl_hashing_put(struct offload *o, const struct iovec *slots, size_t bytes,
                      struct sl_err *err);
-/* Wait until the first `count` pieces are hashed; all of them (UINT64_MAX) for the reader. */
+/* Waits until the first `count` pieces are hashed. The reader passes UINT64_MAX to wait for all. */
 void sl_hashing_wait(struct offload *o, uint64_t count);
-/* Wait for all and let the hand go. */
+/* Waits for all pieces and stops the worker thread. */
 void sl_hashing_end(struct offload *o);

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Between two runs of one offload a keeper may lose what the first one gave it, or be put back from
- * an old copy. Nothing recorded earlier is believed: each keeper is asked for every shard of the
- * parts that earlier runs finished, and for the entries without which no shard opens. Who may only
- * be written to does not list what it has, and is asked for one after the other: a question for
- * each 4 MiB that it was sent. The newest alone are not enough: a copy that was put back lacks
- * them, but a disk that lost one folder of 256 has them.
+ * When an offload resumes, checks that each keeper still has what earlier runs sent: it may have
+ * lost data or been rolled back. Earlier results are not trusted. Each keeper is asked for every
+ * shard of the finished parts, and for the entries needed to decrypt them. A write-only keeper
+ * cannot list, so it gets one request per 4 MiB shard. Checking only the newest objects would
+ * detect a rollback, but not a disk that lost one of its 256 folders.
  */
 #include <stdatomic.h>
 #include <stdio.h>

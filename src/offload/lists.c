@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One reading, told to two rooms of the house: whoever compares (mhl/check.h) and whoever writes
- * (mhl/write.h). See lists.h.
+ * Passes the files read during an offload to the MHL check (mhl/check.h) and the MHL writer
+ * (mhl/write.h), and turns the findings into reasons and remarks for the verdict.
  */
 #include "offload/lists.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A look at every keeper before the card is read: who answers, where it lies, and whether it has
- * room for what it will be given.
+ * Checks every keeper before the card is read: whether it responds, on which disk it is, and
+ * whether it has enough free space for its shards.
  */
 #include <stdio.h>
 #include <string.h>

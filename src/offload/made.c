@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The files that we make, as the reader and the check see them. See made.h.
+ * Presents generated files (MHL manifests, reports, recovered data) to the read and check stages as
+ * if they were files on the card.
  */
 #include "offload/made.h"
 

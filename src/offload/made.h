@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the program makes of a card while it reads it, and sends with the roll: its generation of
- * the ASC MHL history, a report. The reader goes on with these files after the card's last, so they
- * go into packs, are checked and are listed like any other; `files`, `folders` and `bytes` of a
- * roll count the card's alone.
+ * Files that the program generates while it reads a card and stores with the roll: the ASC MHL
+ * generation and the report. The reader continues with them after the card's last file, so they are
+ * packed, checked and listed like any other file. A roll's `files`, `folders` and `bytes` count
+ * only the card's own.
  *
- * Who makes one names it with sl_made_add() before the end of the walk, writes into its text as
- * read.c and resume.c come to each item (where they tell lists.h), and ends it after the last.
- * The same card, the time at which the roll was begun and the same version of this program give
- * the same bytes, so that a killed run goes on in the middle of one. One that cannot promise this
- * says that it `varies`: it is kept within one part, and a later run does not compare it.
+ * A producer registers a file with sl_made_add() before the walk ends, appends to its text as
+ * read.c and resume.c reach each item (at the points where they call lists.h), and completes it
+ * after the last item. The same card, start time and program version must give the same bytes, so
+ * that an interrupted run can resume in the middle of such a file. A file that cannot guarantee
+ * this sets `varies`: it is kept within one part, and a later run does not compare it.
  */
 #pragma once
 
@@ -23,35 +23,37 @@ struct offload;
 struct rescue;
 
 struct made {
-    const char *word; /* of its line in the manifest: "mhl" */
+    const char *word; /* its kind in the manifest line, such as "mhl" */
     char path[2 * SL_NAME_MAX + 2];
-    struct sl_scratch *text; /* NULL: a folder, or: */
-    struct rescue *rescue;   /* what there is of a file that cannot be read whole (bad.h) */
+    struct sl_scratch *text; /* NULL for a folder, or if `rescue` is set */
+    struct rescue *rescue;   /* the recoverable data of a partly unreadable file (bad.h) */
     bool varies;
-    /* Of a chain of generations: */
+    /* For an MHL chain file only: */
     struct sl_manifest_head head;
-    bool replaces; /* the card's, of which this is the hash */
+    bool replaces; /* it replaces the card's chain file, whose hash is `instead_of` */
     uint8_t instead_of[SL_SHA256_BYTES];
 };
 
 struct made_files {
     struct made at[SL_MADE_MAX];
-    size_t count, next; /* next: the first that the reader has not come to */
+    size_t count, next; /* `next` is the first that the reader has not reached */
 };
 
-/* One more, a folder before what is in it; *ret is the offload's, and its text is there to be
- * written until the walk is over. */
+/* Registers a generated file or folder; a folder must come before its content. The offload owns
+ * *ret, and its text may be written until the walk ends. */
 sl_rc sl_made_add(struct offload *o, const char *word, const char *path, bool folder,
                   struct made **ret, struct sl_err *err);
-/* Make the next of them the reader's item; false after the last. */
+/* Makes the next generated file the reader's current item. Returns false after the last. */
 bool sl_made_next(struct offload *o);
-/* The reader is within a file that varies, and its part has room for more: that must not end. */
+/* Returns whether the current part must not end: the reader is inside a file that varies, and the
+ * part has space for more. */
 bool sl_made_keeps_part(const struct offload *o);
-/* The next file varies, and this part has no room for all of it: it should begin another. */
+/* Returns whether a new part should begin: the next file varies and does not fit in the current
+ * part. */
 bool sl_made_wants_part(const struct offload *o);
-/* What its line says beside what every line does. */
+/* Fills the fields of a manifest line that are specific to generated files. */
 void sl_made_describe(const struct made *m, struct sl_manifest_line *line);
-/* As sl_reading_next(), from a text. */
+/* Like sl_reading_next(), for a generated file. */
 sl_rc sl_made_read(const struct made *m, uint64_t at, const struct iovec *to, int count,
                    size_t *got, struct sl_err *err);
 void sl_made_clear(struct offload *o);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who gets the memory of an offload. Flights and rooms have what is left by all that grows with the
- * card's files and clips. The figures are by /proc/PID/smaps; tests/story/49 holds the sum.
+ * Divides the memory budget of an offload. Pack and shard buffers get what remains after the data
+ * that grows with the card's files and clips. The figures were measured with /proc/PID/smaps;
+ * tests/story/49 checks the total.
  */
 #include "fleet/handles.h"
 #include "offload/inside.h"

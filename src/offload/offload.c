@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The journey from a card to its keepers, as one table of stages:
+ * Runs an offload from the card to the keepers, as a pipeline of stages:
  *
- *   read     a file's bytes once, into the places of a pack,                          read.c part.c
- *            where a hand of its own hashes them                                      hashing.c
- *   seal     the pack to its locker; further slices; a head of tags for each          seal.c
- *   check    k shards decoded, opened, compared with the second reading of the card   check.c
- *   send     each shard to the lane of its keeper: put and proved, or kept in the     send.c
- *            spool; parts become entries, durable before they are sent            account.c
+ *   read    reads each file once, directly into a pack                        read.c part.c
+ *           while a worker thread hashes it                                   hashing.c
+ *   seal    encrypts the pack to its locker; computes parity slices and tags  seal.c
+ *   check   decodes k shards, decrypts, compares with a second read           check.c
+ *   send    queues each shard: uploaded and verified, or kept in the spool    send.c
+ *           writes parts as entries, saved locally before they are sent       account.c
  *
- * Before it: is there a killed run to go on with (resume.c), and what do earlier rolls hold already
- * (refer.c)? After it: the verdict (facts.c), and where that is wanted the card is cleared
- * (clearing.c).
+ * Before the pipeline, it resumes an interrupted run (resume.c) and finds files that earlier rolls
+ * already hold (refer.c). Afterwards, it gives the verdict (facts.c) and clears the card if
+ * requested (clearing.c).
  */
 #include "offload/offload.h"
 

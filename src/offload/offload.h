@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Card to keepers: the whole journey, as one table of stages (offload.c), and the verdict on
- * whether the card may be formatted (docs/crew/safe-to-format.md).
+ * Offloads a card to the keepers through a pipeline of stages (offload.c), and gives the verdict on
+ * whether the card is safe to format (docs/crew/safe-to-format.md).
  */
 #pragma once
 
@@ -16,35 +16,35 @@ struct sl_card_given;
 struct sl_clear_wish;
 struct sl_state_place;
 
-/* Another card of the same run, on another partition of the same disk: they are formatted together,
- * and only all of them are safe. */
+/* Another partition of the same disk that is offloaded in the same run. Partitions are formatted
+ * together, so they are safe only if all of them are. */
 struct sl_offload_mate {
-    char volume[32]; /* as os->volumes() names it */
+    char volume[32]; /* name from os->volumes() */
     const char *roll;
-    bool done; /* it was offloaded before this one, and nothing else is in its way */
+    bool done; /* already offloaded, and safe except for the other partitions */
 };
 
-/* How far a roll has come that grows over several runs, each with another card: all zero before the
- * first. Home to nobody's keys. */
+/* Progress of a roll that grows over several runs, each with a different card. It is zeroed before
+ * the first run, and contains no keys. */
 struct sl_roll_chain {
     struct sl_id roll;
     uint64_t next_part, packs, parts;
     uint8_t last_part[SL_SHA256_BYTES];
     uint64_t files, bytes;
-    uint32_t kept, weak, unproved, took; /* as struct sl_roll_state has them */
+    uint32_t kept, weak, unproved, took; /* as in struct sl_roll_state */
     int64_t begun_s;
 };
 
-/* This run writes small copies, from a card that was put together (card/picked.h). They are no card
- * that anybody formats: there is no verdict on it, no list of hashes, no report, and nobody waits
- * for a keeper that is slow. */
+/* Settings for a run that stores proxy clips from a virtual card (card/picked.h). Nobody formats
+ * such a card, so there is no verdict, checksum manifest or report, and the run does not wait for
+ * slow keepers. */
 struct sl_offload_copies {
     const struct sl_os *card_os;
-    struct sl_roll_chain *chain; /* gone on with, and brought up to date */
-    bool grows;                  /* more is to come: the roll does not end with this run */
-    const char *const *before;   /* paths that the chain's runs wrote: their folders are known */
+    struct sl_roll_chain *chain; /* continued and updated */
+    bool grows;                  /* more runs follow, so this one does not end the roll */
+    const char *const *before;   /* paths written by earlier runs, whose folders are recorded */
     size_t before_count;
-    struct sl_state_place **state; /* gets the run's state, to be dropped once `chain` is saved */
+    struct sl_state_place **state; /* receives the run's state; drop it once `chain` is saved */
 };
 
 struct sl_offload_in {
@@ -52,60 +52,65 @@ struct sl_offload_in {
     const struct sl_voice *voice;
     struct sl_home *home;
     const struct sl_vault *vault;
-    /* Read a moment ago, or NULL: who needs one first takes it. */
+    /* A recently loaded journal, or NULL. The first function that needs a journal takes ownership
+     * of it. */
     struct sl_journal **journal;
     const char *card; /* path of the folder */
-    /* Not what is in it, but these files: sl_card_give(). */
+    /* If set, these files are offloaded instead of the folder's content (sl_card_give()). */
     const struct sl_card_given *given;
     size_t given_count;
-    bool by_day; /* entries claim whole days (TELL-5) */
-    bool own;    /* it lies in the person's own: a card only if a camera wrote it */
-    /* All that the same order speaks for, this one among them: what lies on any of them is
-     * formatted, too. None: this card alone. */
+    bool by_day; /* entries record only the day, not the time (TELL-5) */
+    bool own;    /* in the user's home directory: a card only if a camera wrote it */
+    /* All cards that the same verdict line covers, including this one. Anything stored on any of
+     * them will be formatted too. If empty, only this card is considered. */
     const struct sl_disk_card *cards;
     size_t card_count;
-    int locker;       /* index in the vault */
+    int locker;       /* index in the production's lockers */
     const char *roll; /* checked by sl_alias_check() */
     struct sl_mhl_wish mhl;
-    struct sl_report_wish report;        /* `dir` is the caller's: `taker` gets what goes there */
-    const struct sl_report_taker *taker; /* of a copy of the report, with the verdict; or NULL */
+    struct sl_report_wish report; /* the caller handles `dir`; `taker` receives its content */
+    /* receives a copy of the report with the verdict; may be NULL */
+    const struct sl_report_taker *taker;
     const char
-        *doubt; /* why perhaps nobody can open what the locker gets; NULL or "": none known */
-    bool key_in_memory; /* this home is the only key, and is in memory (SAFE-23) */
-    uint32_t without;   /* bit i: leave keeper i of the vault out, by the person's own word */
-    const char *const *leave_out; /* paths on the card, by the person's own word (card/card.h) */
+        *doubt; /* why the locker may be impossible to unlock; NULL or "" if no problem is known */
+    bool key_in_memory;           /* this home holds the only key, and is in memory (SAFE-23) */
+    uint32_t without;             /* bit i: the user excluded keeper i of the production */
+    const char *const *leave_out; /* paths on the card that the user excluded (card/card.h) */
     size_t leave_out_count;
-    const char *const *deleted; /* what lists on the card name, and the camera deleted: as above */
+    const char *const *deleted; /* paths in the card's MHL that the user declared as deleted */
     size_t deleted_count;
     const struct sl_offload_mate *mates;
     size_t mate_count;
-    /* Where there are mates: the verdict for when all of them are safe. What is remembered for
-     * going on is then not forgotten, but handed to the caller. */
+    /* Used if there are `mates`: receives the verdict that applies once all partitions are safe.
+     * The resume state is then passed to the caller in `left` instead of being deleted. */
     struct sl_verdict *together;
     struct sl_state_place **left;
-    /* Somebody wants the card cleared once its film is safe; or NULL: then it may be offered. */
+    /* The user's request to clear the card once its footage is safe. If NULL, clearing may be
+     * offered instead. */
     const struct sl_clear_wish *clears;
-    sl_clear_ask *clear_ask; /* NULL: it is not offered */
+    sl_clear_ask *clear_ask; /* NULL: do not offer clearing */
     void *clear_who;
-    const struct sl_offload_copies *copies; /* NULL: a card like any other */
-    bool kit;                               /* `vault` is one: what waits is sent with it */
-    bool send_all;                          /* also what earlier rolls hold */
+    const struct sl_offload_copies *copies; /* NULL for an ordinary card */
+    bool kit;                               /* `vault` comes from a kit, which `send` also needs */
+    bool send_all;                          /* also send files that earlier rolls hold */
     bool dry_run, one_thread, low_memory;
-    unsigned workers; /* 0: as many as suits two cores */
-    /* NULL: a safe roll is forgotten here at once. Else its state goes there, for the caller to
-     * drop when the verdict has reached somebody. */
+    unsigned workers; /* 0: the default, tuned for two cores */
+    /* If NULL, the local state of a safe roll is deleted at once. Otherwise it is returned here,
+     * and the caller drops it after the user has received the verdict. */
     struct sl_state_place **kept;
 };
 
-/* Offload the card. SL_OK: safe to format. SL_E_UNSAFE: done here, and *verdict says what is
- * missing. Anything else: stopped by *err; what was written stays, and running it again goes on.
- * The card is written only where somebody wants it cleared; verdict->cleared says what became of
- * that. */
+/* Offloads the card. Returns SL_OK if it is safe to format, or SL_E_UNSAFE if the run finished but
+ * the card is not safe, with the reasons in *verdict. Any other result means that the error *err
+ * stopped the run; the data already written remains, and running again resumes. The card is written
+ * to only if the user wants it cleared; verdict->cleared holds the outcome. */
 sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
                      struct sl_err *err);
 
-/* Where a card lies; false where that cannot be known, and its turn will tell why. */
+/* Finds a card's location. Returns false if that fails; the card's offload will report the
+ * reason. */
 bool sl_offload_place(const struct sl_os *os, const char *path, struct sl_disk_card *ret);
-/* Was in->card begun here under another name than in->roll, and not under that one? Its name, or
- * "", also where the card cannot be read: its turn will tell why. */
+/* If an offload of in->card was started here under another name and not under in->roll, returns
+ * that name in `ret`. Otherwise returns "", also if the card cannot be read; its offload will
+ * report the reason. */
 void sl_offload_begun_as(const struct sl_offload_in *in, char ret[SL_ALIAS_MAX + 1]);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Parts on the reader's side: when one begins and ends, where its manifest goes, and handing filled
- * packs on. Ending a part fixes everything that its entry will say, and where the walk stands.
+ * Begins and ends the parts of a roll on the reader's side, places each part's manifest, and passes
+ * full packs to the next stage. Ending a part fixes the content of its entry and the walk position
+ * for resuming.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * First stage: walk the card and read each file once, straight into the places of a pack, hashing
- * as it goes. One call fills one pack. Where a part ends inside a file, the manifest gets the
- * offset and the hash of everything before it.
+ * First pipeline stage: walks the card and reads each file once, directly into a pack, hashing it
+ * on the way. Each call fills one pack. If a part ends inside a file, the manifest records the
+ * offset and the hash of the data before it.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files of the card that earlier rolls hold (earlier/earlier.h) go into no pack: their bytes are
- * read a second time, past the cache, for the hashes of manifest and lists, and the manifest says
- * in which old packs they lie. They must be what was found when these packs were opened. Keepers
- * that did not prove all of that do not count for this roll.
+ * Reuses files that earlier rolls already hold (earlier/earlier.h) instead of packing them again.
+ * Each is read a second time, bypassing the cache, to compute the hashes for the manifest and the
+ * MHL, and must match the content found in the old packs. The manifest refers to those packs. A
+ * keeper counts for this roll only if its copies of all of them are verified.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One reading, told to whoever writes the report. See reports.h.
+ * Passes the files read during an offload to the report writer, stores the report with the roll,
+ * and writes the user's local copy with the verdict.
  */
 #include "offload/reports.h"
 

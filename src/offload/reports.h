@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The report of a roll (report/report.h) during an offload: written of the one reading, as
- * lists.h is told of it, and sent with the roll as files that we made, in three kinds. The verdict
- * is not in them; a copy that the person wants at hand gets it once it was spoken.
+ * Produces a roll's report (report/report.h) during an offload. It is fed from the same read as
+ * lists.h, and stored with the roll as generated files in three formats. These do not contain the
+ * verdict; it is added to the user's local copy afterwards.
  *
- * What is sent is in the language of the source: a run that is gone on with in another language
- * must write the same bytes. Only what is said of clips (glances.h) may differ from run to run: so
- * the files of such a report vary (made.h).
+ * The stored report is not translated, because a run that resumes in another language must produce
+ * the same bytes. Only the information about clips (glances.h) may differ between runs, so the
+ * files of a report with clips are marked as varying (made.h).
  */
 #pragma once
 
@@ -18,39 +18,41 @@
 #include "verdict/verdict.h"
 
 struct reports {
-    /* What one walk has seen, before anything is read. */
-    struct sl_maker_report card; /* whose it is, in the language of the source */
-    uint64_t taken;              /* bit i: the card has something of our folder's i-th name */
-    struct sl_glances *glances;  /* at its clips; NULL: it is no card that has a report of them */
-    /* Of the reading under way. */
-    struct sl_scratch *later; /* items that wait for the glances' end; NULL: none has to */
-    struct sl_report *report; /* NULL: none is written */
+    /* Collected by the walk before the card is read. */
+    struct sl_maker_report card; /* the detected camera type, untranslated */
+    uint64_t taken;              /* bit i: the card already uses the i-th candidate folder name */
+    struct sl_glances *glances;  /* clip metadata and thumbnails; NULL if this report has none */
+    /* State of the current read. */
+    /* items held back until the clips are processed; NULL if not needed */
+    struct sl_scratch *later;
+    struct sl_report *report; /* NULL if no report is written */
     struct made *texts[SL_REPORT_KINDS];
 };
 
-/* For the walk that comes before the reading. */
+/* Call these for the walk that precedes the read. */
 sl_rc sl_reports_prepare(struct offload *o, struct sl_err *err);
 void sl_reports_see(struct offload *o, const struct sl_card_item *item);
 void sl_reports_know(struct offload *o, const struct sl_maker *maker);
-/* The reading begins, from the card's first item. A roll that is whole already is read again for a
- * copy only. */
+/* Call this when reading starts at the card's first item. For a roll that is already complete, the
+ * report is generated again only if a local copy is wanted. */
 sl_rc sl_reports_begin(struct offload *o, struct sl_err *err);
-/* The reader's item is done with: a folder (`d` NULL), or a file that was read whole and of which
- * lists.h was told. Items that we made are passed over. */
+/* Adds the reader's finished item: a folder (`d` is NULL), or a file that was read completely and
+ * already passed to lists.h. Generated items are ignored. */
 sl_rc sl_reports_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
-/* The walk is over. */
+/* Call this at the end of the walk. */
 sl_rc sl_reports_end(struct offload *o, struct sl_err *err);
 void sl_reports_stop(struct offload *o);
 
-/* Which clips have no picture; then the copy, where one was asked for, with this verdict. What
- * hinders it is said, and hinders nothing else. */
+/* Tells the user which clips have no thumbnail, then writes the local copy with this verdict if one
+ * was requested. A failure only causes a warning. */
 void sl_reports_give(const struct offload *o, const struct sl_verdict *v);
-/* Why the roll has no report, if so. */
+/* Adds a remark to the verdict if the roll has no report. */
 void sl_reports_tell(const struct offload *o, struct sl_facts *f);
 
-/* reports_clips.c, once the glances are over */
+/* reports_clips.c: call these after sl_glances_end() */
 struct sl_report_clip sl_reports_clip(const struct offload *o, const struct sl_glance *c);
 sl_rc sl_reports_show_clips(struct offload *o, struct sl_err *err);
-/* Whether clips were not even listed; and a sentence on that. */
+/* Returns whether some clips were omitted from the report's clip list, and writes a sentence about
+ * that to `ret`. */
 bool sl_reports_beyond(const struct offload *o, char ret[SL_REASON_TEXT]);
 void sl_reports_say_clips(const struct offload *o);

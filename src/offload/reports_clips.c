@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the glances at a card's clips (glances.h) have given, in words: for the report, and for
- * whoever sits at the offload. See reports.h.
+ * Converts the clip metadata and thumbnails (glances.h) into report items, and tells the user which
+ * clips have no thumbnail and why.
  */
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What there is of files that could not be read whole. Each is read once more, by windows; one that
- * fails is halved down to a page, and what stays bad is zeros. So every good byte keeps its place,
- * and players and repair tools find what they look for. A list says where nothing was.
+ * Recovers what it can of partly unreadable files. Each file is read again in windows. A window
+ * that fails is halved, down to one page, and unreadable pages become zeros. Every good byte keeps
+ * its offset, so that players and repair tools can use the file. A list records the missing ranges.
  *
- * A dying card may think for half a minute about every read. So after LOST_FINE_NS of tries in
- * vain no window is halved any more, and after LOST_ALL_NS nothing is tried; and where whole
- * windows give nothing, ever longer stretches are passed over.
+ * A failing card may take half a minute for each read. After LOST_FINE_NS spent on failed reads,
+ * windows are not halved; after LOST_ALL_NS, nothing more is tried. After entirely unreadable
+ * windows, increasingly long ranges are skipped.
  */
 #include <fcntl.h>
 #include <inttypes.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Going on after a kill. The state opened, so the card's walk and samples are the same; now all
- * that finished parts hold is read again, past the cache, and must give the same digest. Then the
- * reader stands where the last finished part ended. If it does not agree the card is offloaded
- * afresh.
+ * Resumes an interrupted offload. The saved state can be decrypted only if the card's listing and
+ * samples are unchanged. Everything in the finished parts is then read again, bypassing the cache,
+ * and must give the same digest; the reader continues after the last finished part. If the digest
+ * differs, the offload starts from the beginning.
  */
 #include <stdio.h>
 #include <string.h>

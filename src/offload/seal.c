@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Second stage: seal the pack to its locker, code the further slices, make a head of tags for every
- * shard. From here on the flight holds nothing in the clear.
+ * Second pipeline stage: encrypts the pack to its locker, computes the parity slices, and writes a
+ * header of authentication tags for every shard. After this stage the flight holds no plaintext
+ * content.
  */
 #include "offload/inside.h"
 

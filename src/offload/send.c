@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fourth stage: a checked pack is handed to the lanes, one shard to each. The flight comes back
- * when no lane needs its memory any more.
+ * Fourth pipeline stage: passes a checked pack to the keepers' upload queues, one shard each. The
+ * flight becomes free again when no queue needs its memory.
  */
 #include <string.h>
 

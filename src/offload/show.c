@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How far it is, for whoever watches: the card as a whole, its stages, and each keeper with what
- * waits for it. Numbers are read from where the work keeps them; nothing here decides anything.
+ * Reports the progress of an offload: for the whole card, each stage, and each keeper with its
+ * backlog. It only reads counters, and makes no decisions.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The roll of small copies: what the card has of them, the runs that write it, and what is
- * remembered of it for the case of a kill. See small.h.
+ * Manages the roll of proxy clips: finds the proxies on the card, runs the offloads that store
+ * them, and saves the progress so that an interrupted run can resume.
  */
 #include "offload/small.h"
 

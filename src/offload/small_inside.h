@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What small.c (the roll) and small_make.c (copies that are made for it) share.
+ * State shared by small.c (the roll of proxy clips) and small_make.c (generating missing proxies).
  */
 #pragma once
 
@@ -9,28 +9,28 @@
 #include "offload/small.h"
 
 struct sl_small {
-    struct sl_offload_in in; /* of the roll of small copies */
+    struct sl_offload_in in; /* offload settings for the proxy roll */
     const struct sl_voice *voice;
-    struct sl_voice quiet; /* of its runs: the card's own run says what is wrong with keepers */
+    /* silent reporter for its runs; the card's own run reports keeper problems */
+    struct sl_voice quiet;
     struct sl_card *card;
     uint8_t identity[SL_SHA256_BYTES];
     struct sl_clips clips;
-    bool *done;          /* of each clip: its small copy is in the vault */
-    const char **before; /* of these, what they are called, where the chain's roll has them */
+    bool *done;          /* per clip: its proxy is stored */
+    const char **before; /* paths of the stored proxies that are in the chain's roll */
     size_t before_count;
     size_t by_camera, missing;
-    bool makes,
-        finishes; /* finishes: somebody said stop, and what is finished goes in all the same */
-    const char *held_as; /* the card's own roll */
+    bool makes, finishes; /* finishes: ignore stop requests while finished proxies are stored */
+    const char *held_as;  /* name of the card's own roll */
     char roll[SL_ALIAS_MAX + 1];
     struct sl_roll_chain chain;
     bool ended;                   /* the chain's roll has its last part */
-    bool complete;                /* the card is held, and every clip has its proxy */
-    struct sl_state_place *state; /* of the last run, until sl_small_note() */
+    bool complete;                /* the card's roll is safe, and every clip has its proxy */
+    struct sl_state_place *state; /* state of the last run, until sl_small_note() */
 };
 
-/* Write these files into the roll; `grows`: more is to come. */
+/* Writes these files to the roll. Set `grows` if more will follow. */
 sl_rc sl_small_write(struct sl_small *s, const struct sl_picked_file *files, size_t count,
                      bool grows, struct sl_err *err);
-/* After each sl_small_write(): keep what a killed run would need to know. */
+/* Saves the progress needed to resume. Call this after each sl_small_write(). */
 sl_rc sl_small_note(struct sl_small *s, struct sl_err *err);

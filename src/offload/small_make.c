@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Small copies that the camera did not write: ffmpeg makes one after the other, from the card that
- * is still in. None touches a disk in the clear: a copy lies in the home's sealed scratch until it
- * goes into the vault, with those of the same minute. See small.h.
+ * Generates the proxy clips that the camera did not write, one at a time with ffmpeg, from the card
+ * in the reader. No proxy reaches a disk in plaintext: each stays in the home's encrypted scratch
+ * space until it is stored, together with the others finished in the same minute.
  */
 #include <errno.h>
 #include <fcntl.h>

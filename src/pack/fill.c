@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Filling and sealing the memory of one pack. Plaintext byte p lies at payload byte
- * p + 16 * (p / 65536) until its chunk is sealed in place. See pack.h.
+ * Fills a pack in memory and encrypts it in place. Until its chunk is encrypted, plaintext byte p
+ * is stored at payload byte p + 16 * (p / 65536).
  */
 #include "pack/pack.h"
 

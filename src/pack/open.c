@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Opening the content of a pack, chunk by chunk, from wherever its payload comes: shards in memory
- * (the check of an offload) or shards just fetched (a restore). See pack.h.
+ * Decrypts a pack's content chunk by chunk, from any source of payload: shards in memory (when an
+ * offload is verified) or shards that were just fetched (in a restore).
  */
 #include <assert.h>
 #include <stdlib.h>

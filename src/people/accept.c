@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Accepting an invitation: from a sealed file to a production in this home. A trustee's share is
- * held against the commitments first; then the answer for the test locker says, signed, that it is
- * right.
+ * Accepts an invitation: turns an encrypted file into a production in this home. A trustee's share
+ * is first verified against the commitments. The trustee then confirms that it is correct with a
+ * signed answer for the test locker.
  */
 #include "people/accept.h"
 

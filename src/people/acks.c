@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What trustees sent the maker by hand: that they accept, and the key by which they sign texts. Put
- * into the journal in their names.
+ * Imports the acknowledgements that trustees sent to the administrator as files: their acceptance
+ * and their signing key. Writes them to the journal on the trustees' behalf.
  */
 #include <stdio.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `alive`: a person is there, and says nothing else. Any entry of theirs tells others as much.
+ * The `alive` command: writes a check-in, a journal entry that shows only that this person is still
+ * active. Any other entry by the person shows the same.
  */
 #include "base/say.h"
 #include "format/speech.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who asks the trustees, and what of it is shown first. See askers.h.
+ * Identifies the authors of requests to the trustees, and orders the requests so that one author
+ * cannot hide those of others.
  */
 #include "people/askers.h"
 

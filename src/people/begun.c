@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What was begun, and what was written for others. See begun.h; the notes are described in
- * docs/format/home.md.
+ * Keeps notes in the home about started commands and the files that they wrote for others, so that
+ * an interrupted command can resume. docs/format/home.md describes the notes.
  */
 #include "people/begun.h"
 

@@ -1,12 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the maker's commands began, so that the same words again go on after a kill or a full disk:
- * `init`, `invite`, `kit`. A home notes three things in its drawer: of a command, that it began or
- * came to its end; of a file that it writes for others (an invitation, a kit), whose it is and its
- * six words, before the file has its name; of a keeper, which folder is about to be made there. So
- * an invitation can be told from one that holds the only copy of somebody's share, its words can be
- * shown again, no empty folder is left, and a keeper's invitation, which opens one folder for ever,
- * is not used up.
+ * Notes that let the administrator's commands `init`, `invite` and `kit` resume when they are run
+ * again with the same arguments after a kill or a full disk. The home notes three things:
+ *   - for a command: that it started or finished;
+ *   - for a file written for others (an invitation, a kit): whom it is for and its verification
+ *     code, noted before the file gets its name;
+ *   - for a keeper: which folder is about to be created there.
+ *
+ * As a result, a leftover invitation can be distinguished from one that holds the only copy of a
+ * share, its verification code can be shown again, no empty folder is left behind, and a keeper's
+ * invitation, which is bound to one folder for ever, is not wasted.
  */
 #pragma once
 
@@ -19,57 +22,61 @@
 
 struct sl_begun { /* one command */
     struct sl *sl;
-    struct sl_home *home; /* borrowed, as the vault: its alias, and the person to seal to */
+    /* borrowed, like `vault`, which gives the alias and the person to encrypt to */
+    struct sl_home *home;
     const struct sl_vault *vault;
-    uint8_t mark[SL_SHA256_BYTES]; /* of all that was said */
-    bool again;                    /* the same words began here, and did not come to their end */
-    bool ended;                    /* or did */
-    struct sl_secret *keys;        /* that were kept with them, or NULL */
-    struct sl_err taken;           /* why its file cannot be written, if it is not there already */
+    uint8_t mark[SL_SHA256_BYTES]; /* hash of all the arguments */
+    bool again;                    /* the same command started here and did not finish */
+    bool ended;                    /* the same command finished */
+    struct sl_secret *keys;        /* keys saved with the note, or NULL */
+    struct sl_err taken;           /* why the output file cannot be created as a new file */
 };
 void sl_begun_clear(struct sl_begun *b);
 
-/* One word more of the command; in the same order every time. */
+/* Adds one argument to the command's hash. The order must be the same in every run. */
 void sl_begun_says(struct sl_begun *b, struct sl_view word);
 void sl_begun_says_text(struct sl_begun *b, const char *word);
-/* What is noted of it: fills again, ended and keys. SL_E_SYSTEM where that cannot be read. */
+/* Reads the note about this command and sets `again`, `ended` and `keys`. Returns SL_E_SYSTEM if
+ * the note cannot be read. */
 sl_rc sl_begun_look(struct sl_begun *b, struct sl_err *err);
 
-/* It begins, with `keys` (may be empty) that it will need again. */
+/* Notes that the command has started, with the `keys` (may be empty) that it needs to resume. */
 sl_rc sl_begun_start(struct sl_begun *b, struct sl_view keys, struct sl_err *err);
-/* It is done; its keys are forgotten. */
+/* Notes that the command has finished, and removes its saved keys. */
 sl_rc sl_begun_end(struct sl_begun *b, struct sl_err *err);
 
-/* Judge where its file goes, before the home is opened: what stands there may be its own. */
+/* Checks the output path before the home is opened. An existing file is not yet an error, because
+ * an earlier run may have written it. */
 sl_rc sl_begun_place(struct sl_begun *b, const char *path, struct sl_err *err);
-/* Then: *written tells that an earlier run wrote it, with which words, and did not come to its end.
- * Anything else that stands there is SL_E_USAGE, and stays; where that is what the same words wrote
- * and ended with, its words are told again. */
+/* Call this after the home is opened. Sets *written, and the verification code in `words`, if an
+ * earlier run wrote the file but did not finish. Any other existing file causes SL_E_USAGE and is
+ * left alone. If a finished run of the same command wrote it, its verification code is printed
+ * again. */
 sl_rc sl_begun_found(const struct sl_begun *b, const char *path, bool *written,
                      char words[SL_WORDS_TEXT], struct sl_err *err);
 
-/* A file is about to be written, with these words ("": none). An invitation is for `whom`, who has
- * that key; a kit is for nobody (NULL). */
+/* Notes that a file is about to be written, with its verification code ("" if none). For an
+ * invitation, `whom` is the invited person's key. For a kit it is NULL. */
 sl_rc sl_begun_paper(const struct sl_begun *b, struct sl_view file, const char *words,
                      const uint8_t *whom, struct sl_err *err);
-/* Is the file at `path` one that this command wrote, and with which words? */
+/* Returns true, and the verification code, if this command wrote the file at `path`. */
 bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WORDS_TEXT]);
 
-/* Tell that it was written before, and its words. */
+/* Prints that the file was written earlier, with its verification code. */
 void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words);
-/* Remove a file that this home wrote for others, whatever the command: of a founding that came to
- * nothing. Any other stays. */
+/* Removes the file if any command in this home wrote it for others. This cleans up after a failed
+ * setup. Any other file is left alone. */
 sl_rc sl_begun_drop_paper(const struct sl_begun *b, const char *path, struct sl_err *err);
 
-/* Keepers of the vault from `first` on are about to be new: those whose folder an earlier command
- * was about to make, by the same address and words, have its id again. */
+/* The keepers from index `first` on are about to be added. If an earlier command was about to
+ * create a folder with the same address and credentials, the keeper gets that folder's id again. */
 sl_rc sl_begun_folders(struct sl_home *home, struct sl_vault *v, size_t first, struct sl_err *err);
-/* Their folders are about to be made. */
+/* Notes that the folders of these keepers are about to be created. */
 sl_rc sl_begun_make_folders(struct sl_home *home, const struct sl_vault *v, size_t first,
                             struct sl_err *err);
 
-/* Six words of the invitation that this home wrote last for each person: people call weeks later,
- * and compare them. */
+/* The verification code of the last invitation that this home wrote for each person. People may
+ * call weeks later to compare it. */
 struct sl_begun_invited {
     struct {
         uint8_t whom[SL_SIGN_PUBLIC_BYTES];
@@ -81,9 +88,10 @@ struct sl_begun_invited {
 sl_rc sl_begun_invited(struct sl_home *home, const struct sl_vault *v, struct sl_begun_invited *ret,
                        struct sl_err *err);
 void sl_begun_invited_clear(struct sl_begun_invited *all);
-/* "" where it wrote none for whoever has that key, or an earlier version wrote it. */
+/* Returns "" if this home wrote no invitation for that key, or if an earlier version wrote it. */
 const char *sl_begun_words_for(const struct sl_begun_invited *all,
                                const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
-/* Did any command about the production `alias` begin in this home? Opens nothing. */
+/* Returns true if any command for the production `alias` was started in this home. Decrypts
+ * nothing. */
 bool sl_begun_any(struct sl_home *home, const char *alias);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What several verbs ask of the journal's believed entries. See believed.h.
+ * Queries on the journal's trusted entries that several commands share: by hash, by author, and by
+ * grant.
  */
 #include "people/believed.h"
 

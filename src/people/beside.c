@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies beside a text that was signed. Messengers, browsers and mail programs give files other
- * names ("letter.1 (1).sig", "letter.1.sig.txt") and other bytes (UTF-16, a mark in front), or put
- * them into a mail. So a signature is looked for where its name says, and then by what it is: one
- * that holds over this text, by a key of this voice, is found in any small file. See beside.h.
+ * Finds the signatures and the signers file in the folder of a signed text. Messengers, browsers
+ * and mail programs rename files ("letter.1 (1).sig", "letter.1.sig.txt"), re-encode them (UTF-16,
+ * a byte order mark) or embed them in a mail. So signatures are searched first by name, then by
+ * content: a valid signature by a listed key is found in any small file.
  */
 #include "people/beside.h"
 

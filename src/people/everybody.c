@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is in a production, and who has what: trustees, members and kits, from the journal alone.
+ * Lists the trustees, members and kits of a production, with their lockers and keepers, from the
+ * journal alone.
  */
 #include "people/everybody.h"
 

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Founding a production. Keepers, lockers and care's key are drawn; with trustees a quorum is dealt
- * and every locker sealed to it and to those granted (founding_people.c); the entries are written
- * (into the spool), then the invitations, then the vault, which makes it a production; then the
- * spool goes to the keepers. The lockers' identities are wiped before the vault is written. After a
- * kill the same words found anew, or, where the vault stands, go on (founding_again.c).
+ * Creates a production. It generates the keeper ids, the locker keys and the journal key. With
+ * trustees it deals the shares, and encrypts every locker to the quorum and to those granted it
+ * (founding_people.c). It writes the entries to the spool, then the invitations, then the vault,
+ * which commits the production; then it sends the spool to the keepers. With trustees, the lockers'
+ * private keys are wiped before the vault is written. After a kill, the same command starts again
+ * or, if the vault exists, resumes (founding_again.c).
  */
 #include <errno.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A founding under way: what founding.c (keepers, lockers, entries) and founding_people.c
- * (trustees, shares, those granted, invitations) hand to each other.
+ * State of a production while it is being set up, shared by founding.c (keepers, lockers, entries)
+ * and founding_people.c (trustees, shares, initial grants, invitations).
  */
 #pragma once
 
@@ -13,7 +13,7 @@
 #include "people/people.h"
 #include "quorum/quorum.h"
 
-struct granted { /* somebody who can read from the first day */
+struct granted { /* a person who is granted lockers at setup */
     struct sl_card_file card;
     int lockers[SL_LOCKERS_MAX];
     size_t count;
@@ -23,45 +23,50 @@ struct founding {
     struct sl *sl;
     const struct sl_init *job;
     struct sl_vault *vault;
-    struct sl_card_file *trustees; /* job->trustee_count of them */
+    struct sl_card_file *trustees; /* job->trustee_count elements */
     struct granted *granted;
     size_t granted_count;
     struct sl_quorum quorum;
     struct sl_share shares[SL_TRUSTEES_MAX];
-    struct sl_buf salted; /* the founding's care body */
+    struct sl_buf salted; /* salted body of the setup entry, for the journal key */
     uint8_t salted_hash[SL_SHA256_BYTES];
     struct sl_begun begun; /* this command */
-    bool before;           /* one of this name began in the home before */
+    bool before;           /* a setup with this name was started in the home before */
 };
 void sl_founding_clear(struct founding *f); /* wipes the shares */
 
-/* Read the cards; judge t, m and who is named. SL_E_USAGE, SL_E_REFUSED: one key twice. */
+/* Reads the contact files and validates the quorum t, the number of trustees m, and the people
+ * named. Returns SL_E_USAGE, or SL_E_REFUSED if a key appears twice. */
 sl_rc sl_founding_people(struct founding *f, struct sl_err *err);
-/* Draw the secret and deal it; fill the public block in the vault. Nothing without trustees. */
+/* Generates the secret, splits it into shares, and stores the quorum's public block in the vault.
+ * Does nothing without trustees. */
 sl_rc sl_founding_deal(struct founding *f, struct sl_err *err);
-/* Seal every locker, and a test locker with the maker's request for it, to the quorum. The
- * production has its name by then. */
+/* Encrypts every locker's key to the quorum, and also a test locker, with the administrator's
+ * request for it. The production's id must be set. */
 sl_rc sl_founding_seal(struct founding *f, struct sl_err *err);
-/* Write every invitation. Those of a founding that came to nothing are removed first: nobody can
- * open anything with them. */
+/* Writes every invitation. Invitations from a failed setup are removed first, because they cannot
+ * unlock anything. */
 sl_rc sl_founding_invite(struct founding *f, struct sl_init_done *done, struct sl_err *err);
 
-/* Room for the papers of all invitations, and what they have in common: the maker's words. */
+/* Allocates the results for all invitations, and fills in what they share: the verification code of
+ * the administrator's key. */
 sl_rc sl_founding_papers(const struct founding *f, const struct sl_vault *v,
                          struct sl_init_done *done, struct sl_err *err);
 
-/* Write to each keeper once what a roll will: a warning for each that does not take it. */
+/* Makes one test write to each keeper, of the kind that a roll makes. Prints a warning for each
+ * keeper that rejects it. */
 void sl_founding_try_out(struct sl *sl, struct sl_vault *v);
 
 /* ---- founding_again.c ---- */
 
-/* What this command says, so that the same words are known again. The cards are read by then. */
+/* Hashes this command's arguments, so that a repeated run is recognised. The contact files must
+ * have been read. */
 void sl_founding_says(struct founding *f);
-/* SL_E_REFUSED: this home has a production of that name. */
+/* Returns SL_E_REFUSED, with the message that this home already has a production of that name. */
 sl_rc sl_founding_is_known(const struct founding *f, struct sl_err *err);
-/* The same, but where the same words founded it and did not come to their end, they
- * do: what waits is sent, and the invitations are shown. */
+/* Does the same, unless the same command created the production and did not finish. In that case it
+ * finishes: pending entries are sent, and the invitations are shown. */
 sl_rc sl_founding_again(struct founding *f, struct sl_init_done *done, struct sl_err *err);
-/* A founding that came to nothing had entries for the folders that this one goes on with: they are
- * forgotten before the first of its own waits there. */
+/* Discards the spooled entries that a failed setup left for the folders that this setup reuses.
+ * Call it before this setup spools its first entry. */
 sl_rc sl_founding_forget(const struct founding *f, struct sl_home *home, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `init` once more, where the home has the production already: after a kill between the vault and
- * the last word, its maker has never read the six words of the invitations. See founding.h.
+ * Resumes `init` when the home already has the production. If the first run was killed after it
+ * wrote the vault, the administrator has not yet seen the verification codes of the invitations.
  */
 #include <stdio.h>
 #include <string.h>

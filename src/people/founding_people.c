@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The people of a founding: trustees and their shares, those who can read from the first day, and
- * their invitations. See founding.h.
+ * Handles the people in a new production: the trustees and their shares, the members who are
+ * granted lockers at setup, and their invitations.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a home knows of its copies, and a copy that is made while the home's own disk may be pulled
- * out. See home_copies.h.
+ * Records whether a home has been copied, and makes a copy from memory, so that the original's disk
+ * may be unplugged meanwhile.
  */
 #include "people/home_copies.h"
 

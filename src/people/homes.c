@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Further homes of a production: for the set (where there are no trustees; else a kit is made), and
- * copies of this one for abroad. And what a home forgets before a border.
+ * Creates further homes for a production: a write-only one for the set (only without trustees;
+ * otherwise a kit is used), and a full copy to keep abroad. Also erases what a home has cached, for
+ * example before a border crossing.
  */
 #include <stdio.h>
 #include <string.h>

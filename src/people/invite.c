@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Invitations and grants, by those who have something to give. See invite.h.
+ * Writes invitations and grants: builds and encrypts the invitation file, and records the new
+ * member and their lockers in the journal.
  */
 #include "people/invite.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * An invitation, held against the journal. See invite_vouched.h. Whoever wrote it chose the keepers
- * in it: those of the founding are asked where the founding says they are, too, and a key that is
- * named or taken back anywhere is.
+ * Checks an invitation against the journal. Its author chose the keepers listed in it, so the
+ * original keepers are also asked, at their original addresses. A key counts as named, or as
+ * revoked, if any of these keepers says so.
  */
 #include "people/invite_vouched.h"
 

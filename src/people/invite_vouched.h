@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whether the journal vouches for an invitation: anybody can hand one on, a maker may be one no
- * more, and only the journal knows who is a person of the film (docs/format/back.md, BACK-2).
+ * Checks an invitation against the journal. Anybody can pass on an invitation, an administrator may
+ * have been replaced, and only the journal says who belongs to the production (docs/format/back.md,
+ * BACK-2).
  */
 #pragma once
 
@@ -9,22 +10,24 @@
 #include "format/person.h"
 
 struct sl_vouched {
-    unsigned keepers, answered; /* of the founding's */
-    bool named, revoked;        /* whom it is to */
-    bool believed;              /* who wrote it takes part, and was not taken back */
-    /* Trustees of today, where these are not the founding's any more. */
+    unsigned keepers, answered; /* counting the keepers named at setup */
+    bool named, revoked;        /* about the invited person */
+    bool believed;              /* the author is a participant and is not revoked */
+    /* The current trustees, if they have replaced the original ones. */
     unsigned later_count;
     char later[SL_TRUSTEES_MAX][SL_ALIAS_MAX + 1];
 };
-/* Ask the keepers of `v`, the vault that the invitation becomes, and those of the founding where it
- * had them. SL_E_RETRY: nobody answers. Sealed lockers that the invitation had no room for are
- * taken from the journal into `v`. */
+/* Reads the journal from the keepers of `v`, the vault built from the invitation, and from the
+ * original keepers at their original addresses. Returns SL_E_RETRY if no keeper answers. Encrypted
+ * locker keys that did not fit in the invitation are copied from the journal into `v`. */
 sl_rc sl_vouched_look(struct sl *sl, const struct sl_invitation *in,
                       const struct sl_founding *founding, struct sl_vault *v,
                       struct sl_vouched *ret, struct sl_err *err);
-/* Of one that was handed on: SL_E_REFUSED, and why, where it does not. */
+/* For an invitation that was passed on: returns SL_E_REFUSED, with the reason, if the journal does
+ * not vouch for it. */
 sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err);
-/* The same of a maker's, by who founded the film. A keeper that is away may be the one that has
- * whom it is to; and a share that fits is a trustee's, whoever is maker by now. */
+/* Does the same for an invitation by the original administrator, with two exceptions. The entry
+ * that names the invited person may be at an unreachable keeper. An invitation with a valid share
+ * is accepted even if the administrator has been replaced. */
 sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
                               const struct sl_vouched *vouched, struct sl_err *err);

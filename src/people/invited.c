@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What an invitation is held against. See invited.h.
+ * Builds a vault from an invitation, validates its lockers and share, and makes the trustee's
+ * acknowledgement. No I/O.
  */
 #include "people/invited.h"
 

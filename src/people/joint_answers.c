@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Open names and their answers. See joint_answers.h.
+ * Decrypts the names under a joint letter, and loads and stores each person's confirmation in the
+ * home.
  */
 #include "people/joint_answers.h"
 

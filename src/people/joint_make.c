@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `letter make`: a text gets the line that promises a number, the trustees sign it as they sign any
- * letter, and then it goes into the page by which people add their names.
+ * The `letter make` command: appends the line that promises a minimum number of names, has the
+ * trustees sign the letter like any other, and embeds it in the page with which people add their
+ * names.
  */
 #include <errno.h>
 #include <stdio.h>

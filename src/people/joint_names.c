@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `letter names` of who publishes: the names are opened, each is kept or struck, and the list is
- * written once nobody waits and as many remain as were promised.
+ * The `letter names` command for the publisher: decrypts the names, records whether each is kept or
+ * removed, and writes the list once everybody has answered and at least the promised number remain.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sealed names in a folder, and `letter names` for who only counts them. See joint_pile.h.
+ * Finds and counts the encrypted names for a joint letter in a folder. Implements `letter names`
+ * for a person who only counts them.
  */
 #include "people/joint_pile.h"
 

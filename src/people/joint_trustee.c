@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A trustee and a joint letter. See joint_trustee.h.
+ * A trustee's checks before signing a joint letter or its list of names, and before approving a
+ * request to decrypt the names.
  */
 #include "people/joint_trustee.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who still has the old words of a keeper. See keeper_words_due.h.
+ * Notes when a keeper's credentials changed, and lists the people and kits that still have the old
+ * ones.
  */
 #include "people/keeper_words_due.h"
 

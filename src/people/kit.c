@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Kits: made by the maker once the trustees have shown that their shares open something, announced
- * in the journal, and taken back there.
+ * Creates kits and records them in the journal, once the trustees have shown that their shares
+ * unlock the test locker. Also revokes the keys of kits, members and administrators.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A later voice beside a text. See later_voice.h.
+ * Searches the folder of a text for a successor signers file that the previous trustees have
+ * signed.
  */
 #include "people/later_voice.h"
 

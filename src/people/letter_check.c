@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `release check LETTER.txt`: a letter and its signatures as they lie in a folder, judged by a
- * voice that was filed before. Needs neither home nor keeper. See voice/weigh.h.
+ * The `release check LETTER.txt` command: verifies a letter and the signatures in its folder
+ * against a signers file that the reader obtained earlier. It needs no home and no keeper.
+ * voice/weigh.h does the verification.
  */
 #include "voice/weigh.h"
 

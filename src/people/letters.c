@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Letters as files of people. See letters.h.
+ * Reads, validates and writes the files of letters, translations and their signatures.
  */
 #include "people/letters.h"
 

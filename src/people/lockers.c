@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lockers of an open production: which there are, which this home reads, and closing one.
+ * Lists a production's lockers and which of them this home can read, and locks an unlocked locker
+ * again.
  */
 #include "base/say.h"
 #include "home/opened.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A voice of the makers: whose keys it may have, and who has signed a text by it. See makers.h.
+ * Validates the film-makers' signers file against the keys that trustees announced, and counts the
+ * signatures on a text in the journal.
  */
 #include "people/makers.h"
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The makers' voice as a home knows it: which key each trustee announced, the first VOICE.txt of
- * these trustees that was right and stays, and who has signed a text (docs/format/voice.md). Later
- * trustees have one of their own, which takes the place of the one before.
+ * The film-makers' signers file as a home knows it: which signing key each trustee announced, the
+ * first valid VOICE.txt of these trustees (which is never replaced), and who has signed a text
+ * (docs/format/voice.md). New trustees have their own signers file, which succeeds the previous
+ * one.
  */
 #pragma once
 
@@ -12,87 +13,96 @@
 #include "voice/voice.h"
 
 struct sl_makers {
-    struct sl_quorum quorum;                          /* whose voice it is */
-    struct sl_trustee_info trustees[SL_TRUSTEES_MAX]; /* number i at i - 1 */
-    unsigned number;            /* of the trustee whose home this is; 0: nobody's */
-    struct sl_voice_file voice; /* count 0: this home has seen none */
+    struct sl_quorum quorum; /* the quorum that the signers file belongs to */
+    struct sl_trustee_info trustees[SL_TRUSTEES_MAX]; /* trustee i at index i - 1 */
+    unsigned number;            /* this home's trustee number; 0 if it has none */
+    struct sl_voice_file voice; /* count is 0 if this home has seen none */
     struct sl_buf file;         /* VOICE.txt */
-    /* Count 0, or this home had seen none, and met several at once (VOICE-4): one of them. A
-     * trustee signs the same for each. */
+    /* If this home had seen no signers file and then found several at once (VOICE-4), this is one
+     * of them. Otherwise its count is 0. A trustee's signature is the same for each of them. */
     struct sl_voice_file met;
-    struct sl_voice_file without_me; /* or one that was passed over, for it lacks this trustee */
+    /* a signers file that was ignored because it lacks this trustee */
+    struct sl_voice_file without_me;
 };
-/* What home and journal (may be NULL) know, of the newest trustees who have a voice. SL_E_REFUSED:
- * there are no trustees. The one voice that was found is kept; that there are several is said. The
- * caller clears *ret, also after a failure. In makers_found.c. */
+/* Loads what the home and the journal (may be NULL) know about the newest trustees who have a
+ * signers file. Returns SL_E_REFUSED if there are no trustees. If exactly one signers file is
+ * found, it is stored; several cause a warning. The caller clears *ret, also after a failure.
+ * Defined in makers_found.c. */
 sl_rc sl_makers_load(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                      struct sl_makers *ret, struct sl_err *err);
-/* The same of the trustees in force, who may have none yet. */
+/* Does the same for the current trustees, who may have no signers file yet. */
 sl_rc sl_makers_today(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                       struct sl_makers *ret, struct sl_err *err);
-/* The same of the newest below that epoch who have one; quorum.count is 0 where nobody has. */
+/* Does the same for the newest trustees before that epoch who have a signers file. quorum.count is
+ * 0 if there are none. */
 sl_rc sl_makers_before(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, uint32_t epoch,
                        struct sl_makers *ret, struct sl_err *err);
-/* The same of those among whom this home's person is or was a trustee; else sl_makers_load(). */
+/* Does the same for the trustees among whom this home's person is or was. If there are none, it
+ * works like sl_makers_load(). */
 sl_rc sl_makers_mine(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                      struct sl_makers *ret, struct sl_err *err);
 void sl_makers_clear(struct sl_makers *m);
 
-/* Whether a trustee announced that key. Made from an identity, it is always the same. One who has
- * that identity could announce others: each is that trustee's, and none takes another's place. */
+/* Returns true if that trustee announced that key. The key is derived from an identity, so it is
+ * always the same. Somebody who has the identity could announce other keys: each counts as that
+ * trustee's, and none replaces another. */
 bool sl_makers_has_announced(const struct sl_journal *j, const struct sl_quorum *q, unsigned number,
                              const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Whether this home's trustee announced theirs. */
+/* Returns true if this home's trustee has announced their signing key. */
 bool sl_makers_is_announced(const struct sl_makers *m, const struct sl_vault *v,
                             const struct sl_journal *j);
-/* The keys that trustees announced: fills keys and `has` of *ret, and counts who is wanted. */
+/* Fills *ret with the keys that the trustees announced (`keys` and `has`), the number of trustees
+ * and the number of signatures needed. */
 void sl_makers_announced(const struct sl_makers *m, const struct sl_journal *j,
                          struct sl_voice_file *ret);
-/* VOICE-18: the trustees in `voice` who announced several keys, or the same key as another; bit i
- * is number i. A trustee's home knows its own key, and puts it into `voice`. */
+/* VOICE-18: returns the trustees in `voice` who announced several keys, or the same key as another
+ * trustee. Bit i is trustee i. A trustee's home knows its own key, and puts it into `voice`. */
 uint32_t sl_makers_key_conflicts(const struct sl_makers *m, const struct sl_vault *v,
                                  const struct sl_journal *j, struct sl_voice_file *voice);
-/* Hold a voice against the quorum and (`j` not NULL) against what trustees announced. SL_E_REFUSED
- * says which line is wrong. */
+/* Checks a signers file against the quorum and, if `j` is not NULL, against the keys that the
+ * trustees announced. With SL_E_REFUSED, `err` says which line is wrong. */
 sl_rc sl_makers_judge(const struct sl_makers *m, const struct sl_journal *j,
                       const struct sl_voice_file *voice, struct sl_err *err);
-/* Whether this trustee signs with a key that the voice lacks. */
+/* Returns true if this trustee's signing key is not in the signers file. */
 bool sl_makers_leaves_me_out(const struct sl_makers *m, const struct sl_vault *v,
                              const struct sl_voice_file *voice);
-/* Keep a voice as the first that this home has seen of these trustees. */
+/* Stores a signers file as the first that this home has seen for these trustees. */
 sl_rc sl_makers_keep(struct sl_makers *m, const struct sl_vault_open *o, struct sl_view file,
                      struct sl_err *err);
 
-/* The key by which this home's person signs texts. The caller frees ret->bytes. */
+/* Gets the key with which this home's person signs texts. The caller frees ret->bytes. */
 sl_rc sl_makers_own_key(const struct sl_vault *v, struct sl_sign_key *ret, struct sl_err *err);
-/* The same, and SL_E_REFUSED where the voice has no such line: VOICE-4. */
+/* Does the same, but returns SL_E_REFUSED if the signers file has no line with that key
+ * (VOICE-4). */
 sl_rc sl_makers_key(const struct sl_makers *m, const struct sl_vault *v,
                     const struct sl_voice_file *voice, struct sl_sign_key *ret, struct sl_err *err);
 
-/* Who has signed a text, as the journal has it. */
+/* The trustees who have signed a text, according to the journal. */
 struct sl_signers {
-    uint32_t yes, no; /* bit i: trustee i signed it; said something else */
-    struct sl_ssh_signature by[SL_TRUSTEES_MAX]; /* number i at i - 1 */
+    uint32_t yes, no; /* bit i: trustee i signed; answered without a valid signature */
+    struct sl_ssh_signature by[SL_TRUSTEES_MAX]; /* signature i at index i - 1 */
 };
 sl_rc sl_makers_signers(struct sl_journal *j, const struct sl_quorum *q,
                         const struct sl_voice_file *voice, struct sl_view text,
                         struct sl_signers *ret, struct sl_err *err);
 
-/* ---- announcing (trustee_voice.c) ---- */
+/* ---- announcing signing keys (trustee_voice.c) ---- */
 
 #define SL_ANNOUNCEMENT_BYTES 256u
 
-/* Say something, and with it a trustee's voice key, unless the journal has that. */
+/* Writes an entry. For a trustee, it also announces the signing key unless the journal already has
+ * it. */
 sl_rc sl_announce_with(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j,
                        const struct sl_saying *what, struct sl_err *err);
-/* Append a text for `acks`, which puts it into the journal. A trustee who is offline cannot know of
- * an appointed administrator, so that one opens it with the journal key. */
+/* Appends an encrypted text for `acks`, which writes it to the journal. A trustee who is offline
+ * cannot know about an appointed administrator, so such an administrator decrypts the text with the
+ * journal key. */
 enum { SL_FOR_FOUNDER = 1, SL_FOR_JOURNAL_KEY = 2 };
 sl_rc sl_text_for_maker(const struct sl_vault *v, struct sl_view bytes, unsigned readers,
                         struct sl_buf *out, struct sl_err *err);
-/* Append such a text with this trustee's signing key. */
+/* Appends such a text that announces this trustee's signing key. */
 sl_rc sl_announce_text(const struct sl_vault *v, struct sl_buf *out, struct sl_err *err);
-/* Whether `body` is such an announcement, and whose. SL_E_MISSING: it is something else. *known:
- * the journal has it. */
+/* Checks whether `body` is such an announcement, and sets *number to its trustee. Returns
+ * SL_E_MISSING if it is something else. Sets *known if the journal already has it. */
 sl_rc sl_announced(const struct sl_vault *v, const struct sl_journal *j, struct sl_view body,
                    unsigned *number, bool *known, struct sl_err *err);

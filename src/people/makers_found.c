@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which voice of the makers a home goes by. Each quorum has one: the first that a home has seen of
- * the founding's trustees, and that of later ones once enough of them have signed it. See makers.h.
+ * Chooses the signers file that a home trusts. Each quorum has one. For the original trustees it is
+ * the first that the home has seen. For later trustees it is the one that enough of them have
+ * signed.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A letter in the makers' name: the trustees are asked over the journal, and what they sign is
- * collected there and from files that came by hand. Every member can collect.
+ * Asks the trustees, through the journal, to sign a text for the film-makers, and collects their
+ * signatures from the journal and from files. Any member can collect them.
  */
 #include <stdio.h>
 

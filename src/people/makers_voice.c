@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The makers' VOICE.txt: made once out of the keys that trustees announced, then the same for
- * everybody; or taken as it came by hand. Trustees in the place of others make one more.
+ * Creates the film-makers' signers file, VOICE.txt, from the keys that the trustees announced, or
+ * imports it from a file. It is created once and is the same for everybody. New trustees create a
+ * new one.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A member whose home was seized: their key taken back, and what that does not undo.
+ * Revokes the key of a member whose home was seized, and lists the lockers that the key may still
+ * be able to read.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The voice after this home's own. See next_voice.h.
+ * Lets a replaced trustee sign the signers file of the new trustees, and ensures that they sign
+ * only one successor.
  */
 #include "people/next_voice.h"
 

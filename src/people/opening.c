@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Opening a locker: ask, or collect what was answered. See opening_answers.h for the gathering.
+ * Unlocks a locker: sends a request to the trustees, or collects their answers. opening_answers.h
+ * gathers the answers.
  */
 #include <stdio.h>
 #include <string.h>

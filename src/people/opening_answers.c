@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Requests of this person and their answers, gathered. See opening_answers.h.
+ * Creates this person's unlock requests, and gathers the trustees' answers from the journal and
+ * from files.
  */
 #include "people/opening_answers.h"
 

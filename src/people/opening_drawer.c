@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a home keeps of its requests: the key that opens the answers to each, found by its name
- * alone, and forgetting all of it with the locker. See opening_answers.h.
+ * Stores in the home the key that decrypts the answers to each unlock request, finds it by file
+ * name, and deletes the keys, requests and answers when the locker is locked.
  */
 #include <stdio.h>
 #include <string.h>

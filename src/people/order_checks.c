@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Checks a motion before it is proposed or approved. See order_checks.h.
+ * Checks a motion before it is proposed or approved: the administrators that it names, the keys
+ * that it appoints, and the limits of the journal's tables.
  */
 #include "people/order_checks.h"
 

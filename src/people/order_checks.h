@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whether the trustees in force can approve a motion, and what they are warned of before they do
+ * Checks whether the current trustees can approve a motion, and warns them before they do
  * (docs/format/order.md).
  */
 #pragma once
@@ -8,19 +8,20 @@
 #include "desk/vault.h"
 #include "journal/motions.h"
 
-/* The makers of today, as an order names them; returns how many. */
+/* Lists the current administrators as a motion names them, and returns their number. */
 size_t sl_order_makers(const struct sl_journal *j, struct sl_ordered_maker ret[SL_MAKERS_MAX]);
-/* DEAL-7: whether there is a maker whom it does not name. */
+/* DEAL-7: returns true if there is an administrator whom the motion does not name. */
 bool sl_order_lacks_maker(const struct sl_journal *j, const struct sl_quorum_order *is);
-/* ORDER-1: whether it names every maker that there is, and nobody else. */
+/* ORDER-1: returns true if the motion names every current administrator and nobody else. */
 bool sl_order_names_makers(const struct sl_journal *j, const struct sl_quorum_order *is);
 
-/* SL_E_REFUSED says why it cannot be approved. Once a trustee in force has `backed` it, what an
- * administrator says of the keys in it is only a warning (AUTH-8). */
+/* With SL_E_REFUSED, `err` says why the motion cannot be approved. Once a current trustee has
+ * `backed` it, an administrator's entries about its keys cause only a warning (AUTH-8). */
 sl_rc sl_order_check(const struct sl_journal *j, const struct sl_quorum_order *is, bool backed,
                      struct sl_err *err);
-/* AUTH-5: SL_E_REFUSED if an approval by this home's trustee could overflow a reader's tables. */
+/* AUTH-5: returns SL_E_REFUSED if a vote by this home's trustee could overflow a reader's
+ * tables. */
 sl_rc sl_order_check_capacity(const struct sl_vault *v, const struct sl_journal *j,
                               const struct sl_quorum_order *is, struct sl_err *err);
-/* Print the warnings for a trustee who is about to approve it. */
+/* Prints the warnings for a trustee who is about to vote for the motion. */
 void sl_order_warn(struct sl *sl, const struct sl_journal *j, const struct sl_journal_order *order);

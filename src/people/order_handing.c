@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Old trustees hand on. See order_handing.h.
+ * Tracks the progress of a motion for new trustees, and performs the old trustees' steps:
+ * re-sharing their shares and handing over.
  */
 #include "people/order_handing.h"
 

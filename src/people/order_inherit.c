@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A new trustee's share: added up from what old trustees dealt, kept, and only then said yes to.
- * See order_handing.h.
+ * Combines a new trustee's share from the pieces that the old trustees sent, stores it, and only
+ * then confirms it in the journal.
  */
 #include <string.h>
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A new maker takes the place of the old ones: their keys end, and what they said of people,
- * machines and keepers stands, but for what this person says does not. A thief who had the old
- * maker's home ends with that, and so do his words (ORDER-5).
+ * Lets a new administrator take over from the previous ones. Their keys are revoked. Their changes
+ * to people, kits and keepers remain valid, except those that the new administrator cancels. This
+ * shuts out a thief who has a previous administrator's home, and cancels the thief's changes
+ * (ORDER-5).
  */
 #include <stdarg.h>
 #include <stdio.h>

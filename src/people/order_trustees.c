@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * order trustees: somebody asks the trustees for others in their place. What these and those do for
- * it then is in order_handing.c and order_inherit.c.
+ * The `order trustees` command: proposes a motion to replace the trustees. The later steps of the
+ * old and new trustees are in order_handing.c and order_inherit.c.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Orders, and what trustees answer to them. Anybody in a film may ask for another maker or for new
- * trustees: what counts is how many trustees said yes, each after a call (docs/format/order.md).
+ * Proposes, lists and votes on motions. Anybody in a production may propose a new administrator or
+ * new trustees. The result depends only on how many trustees vote for the motion, each after a
+ * confirming call (docs/format/order.md).
  */
 #include "people/orders.h"
 

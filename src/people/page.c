@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The page for trustees as a file of its own. See voice/page.h.
+ * Writes safelight.html, the browser page for trustees (voice/page.h), to a file, and computes its
+ * fingerprint.
  */
 #include <safelight/page.h>
 

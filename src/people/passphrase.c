@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Another passphrase for a home, or for a kit.
+ * Changes the passphrase of a home or a kit.
  */
 #include "base/say.h"
 #include "desk/files.h"

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Cards of people: an identity in a home, and what the world may know of it.
+ * Creates a person's identity in a home, asks for its passphrase, and writes and reads the public
+ * contact file.
  */
 #include "people/people.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Back with nothing: 24 words become a home again.
+ * Restores a person's home on a new machine from their recovery phrase and, if a keeper is given,
+ * their recovery records.
  */
 #include <stdio.h>
 #include <stdlib.h>

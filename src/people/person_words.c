@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * 24 words that are a person: shown, asked for, put right. See person_words.h. What is typed, and
- * the key that comes of it, lie in guarded memory.
+ * Shows, reads, tests and corrects a person's recovery phrase (24 words). The typed text and the
+ * resulting key are held in guarded memory.
  */
 #include "people/person_words.h"
 

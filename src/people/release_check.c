@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `release check DIR`: a film's folder as it arrived, judged by a voice that was filed before.
- * Needs neither home nor keeper. Nothing of the list is read before enough have signed it.
+ * The `release check DIR` command: verifies a received film folder against a signers file that the
+ * reader obtained earlier. It needs no home and no keeper. The list is not parsed until it has
+ * enough valid signatures.
  */
 #include <fcntl.h>
 #include <stdio.h>

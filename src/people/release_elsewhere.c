@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files of a release under other names. See release_elsewhere.h.
+ * Finds renamed files of a release by hashing the files that the list does not name.
  */
 #include "people/release_elsewhere.h"
 

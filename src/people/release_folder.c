@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The folder of a film. See release_folder.h.
+ * Walks the folder of a release, hashes and searches its files, detects a disconnected disk, and
+ * rounds timestamps to the day.
  */
 #include "people/release_folder.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The texts beside a film that goes out. See release_laid.h.
+ * Holds the READ-ME.txt of a release, and recognises the files that `release make` adds to a film.
  */
 #include "people/release_laid.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What `release make` lays beside a film, for strangers: how to check it, the makers' voice, and
- * the page that judges by it.
+ * The files that `release make` adds to a film for its recipients: instructions for verifying it,
+ * the signers file, and the page that verifies against that file.
  */
 #pragma once
 
@@ -9,5 +9,6 @@
 #include "voice/release.h"
 
 struct sl_view sl_release_read_me(void);
-/* Whether it is one of the three, byte for byte as this program writes it for that VOICE.txt. */
+/* Returns true if `f` is one of these three files, byte for byte as this program writes it for that
+ * VOICE.txt. */
 bool sl_release_laid(const struct sl_release_file *f, struct sl_view voice);

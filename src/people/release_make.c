@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `release make DIR`: a finished film is listed where it lies, its trustees are asked to sign the
- * list, and nothing goes out that changed since. Any member can go on where another began.
+ * The `release make DIR` command: lists the files of a finished film in place, asks the trustees to
+ * sign the list, and refuses to finish if a file has changed since. Any member can continue a
+ * release that another began.
  */
 #include <stdio.h>
 #include <stdlib.h>

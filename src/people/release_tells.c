@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Looking for many words at once (Wu and Manber, 1994): a window of the shortest word's length
- * goes over the bytes, and two bytes at its end say how far it may jump. See release_tells.h.
+ * Searches for many names at once (Wu and Manber, 1994). A window as long as the shortest allowed
+ * name moves over the bytes, and its last two bytes determine how far it may advance.
  */
 #include "people/release_tells.h"
 

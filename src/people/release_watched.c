@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Is the film that was watched the one that is to be signed? See release_watched.h.
+ * Compares the folder of a film that a trustee watched with the release list that they are asked to
+ * sign.
  */
 #include "people/release_watched.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A film that is to be taken back: the withdrawal as the trustees sign it, one trustee's objection
- * to it, and what a folder holds of both. See voice/withdrawal.h for the rule.
+ * Withdraws a released film: asks the trustees to sign the withdrawal, signs one trustee's
+ * objection to it, and finds both in a folder. voice/withdrawal.h has the counting rule.
  */
 #include "people/release_withdrawal.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What lies beside a release and speaks against it: a withdrawal, objections to it.
+ * Finds a withdrawal, and objections to it, in the folder of a release.
  */
 #pragma once
 
@@ -9,16 +9,16 @@
 #include "voice/voice.h"
 #include "voice/withdrawal.h"
 
-struct sl_against { /* bit i: key i of the voice that released the film has signed it */
-    bool asked;     /* a WITHDRAWAL.txt is there, whatever it says, or one by another name */
+struct sl_against { /* bit i: signed by key i of the signers file that released the film */
+    bool asked;     /* there is a WITHDRAWAL.txt with any content, or a renamed withdrawal */
     uint32_t withdrawal, objection;
 };
-/* Texts about another release, or another film, count as nothing. `release`: the SHA-256 of
- * RELEASE.txt; `film`: the title in it. */
+/* Finds who signed the withdrawal and the objection. Texts about another release or another film do
+ * not count. `release` is the SHA-256 of RELEASE.txt, and `film` is the title in it. */
 sl_rc sl_against_look(struct sl_package *p, const struct sl_voice_file *v,
                       const uint8_t release[SL_SHA256_BYTES], const char *film,
                       struct sl_against *ret, struct sl_err *err);
 
-/* Whether this home's trustee has objected to every withdrawal of that release: their signature
- * under one would not count. */
+/* Returns true if this home's trustee has objected to every withdrawal of that release, so that
+ * their signature on one would not count. */
 bool sl_has_objected(const struct sl_vault_open *o, const struct sl_withdrawal *withdrawal);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the locker or statement that a request asks for. See request_subject.h.
+ * Finds the locker or statement that a request asks to unlock, in the home, the journal or the
+ * request's file.
  */
 #include "people/request_subject.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Rolls that were written with a revoked key, as people see them; and the maker's word for one of
- * them. A capture machine cannot know that its kit was revoked: its crew hears "safe to format",
- * and must find the card again.
+ * Reports rolls that were written with a revoked key, and lets the administrator trust one of them.
+ * A capture machine cannot know that its kit was revoked: its crew sees "safe to format", and must
+ * still be able to get the footage back.
  */
 #include "people/revoked.h"
 

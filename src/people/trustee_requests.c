@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The trustee's side of an opening: what is asked, by whom and why; a yes or a no, signed, for the
- * journal or by hand.
+ * The trustee's side of unlocking: lists the requests with their authors and reasons, and writes a
+ * signed approval or refusal to the journal or to a file.
  */
 #include <stdio.h>
 #include <stdlib.h>

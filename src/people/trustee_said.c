@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a trustee was shown and said. See trustee_said.h; the files are described in
- * docs/format/home.md.
+ * Stores which requests and texts a trustee was shown, and how they answered. docs/format/home.md
+ * describes the files.
  */
 #include "people/trustee_said.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The trustee's side of a text. See trustee_texts.h.
+ * Reads, validates and shows the texts that a trustee is asked to sign, and writes the signature or
+ * refusal to the journal or to a file.
  */
 #include "people/trustee_texts.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a trustee's home knows of the silence that a text waits for. See trustee_vigil.h, and
- * journal/silence.h for the counting.
+ * Stores in a trustee's home the days without a check-in that a text is waiting for.
+ * journal/silence.h does the counting.
  */
 #include "people/trustee_vigil.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How a trustee's voice key gets into the journal: with the first thing that they say there, or by
- * hand, through the maker. See makers.h.
+ * Announces a trustee's signing key in the journal, either with the trustee's first entry or
+ * through a file sent to the administrator. Declared in makers.h.
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Leaving a way back at every keeper. See way_back.h; finding one is in way_found.c.
+ * Stores a person's recovery record at every keeper. way_found.c finds it again.
  */
 #include "people/way_back.h"
 

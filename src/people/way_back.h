@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A way back: an invitation to oneself that lies at every keeper, and opens with the person's words
- * alone (docs/format/back.md). Left by who has a home, found by who has nothing.
+ * Recovery records. A recovery record is an invitation to oneself that is stored at every keeper
+ * and can be decrypted with the person's recovery phrase alone (docs/format/back.md). A person
+ * stores it while they have a home, and uses it after losing everything.
  */
 #pragma once
 
@@ -11,22 +12,23 @@
 #include "format/way_back.h"
 #include "people/invite.h"
 
-/* An invitation to the person of a home: all that this home has but its share. */
+/* An invitation to the owner of a home, with everything that the home has except its share. */
 struct sl_own_invitation {
     struct sl_card_file me;
-    int grants[SL_LOCKERS_MAX]; /* where the home itself holds the lockers */
-    struct sl_inviting in;      /* points into this */
+    int grants[SL_LOCKERS_MAX]; /* used if the home itself holds the lockers' keys */
+    struct sl_inviting in;      /* points into this struct */
 };
 sl_rc sl_own_invitation(const struct sl_vault_open *o, struct sl_view founding,
                         struct sl_own_invitation *ret, struct sl_err *err);
 
-struct sl_found_back {       /* in one folder of a keeper; `plain` is the receiver's to free */
+struct sl_found_back {       /* found in one keeper's folder; the receiver frees `plain` */
     struct sl_secret *plain; /* an invitation */
     struct sl_id keeper;
-    char root[SL_KEEPER_URL_MAX + 1]; /* where that folder lies */
+    char root[SL_KEEPER_URL_MAX + 1]; /* the location of that folder */
 };
 typedef sl_rc sl_found_back_each(void *who, struct sl_found_back *found, struct sl_err *err);
-/* Look for ways back of `me` in `place`: a folder of one keeper, named by its id, or what such
- * folders lie in. Shows the newest of each folder. SL_E_MISSING: there is none. */
+/* Searches `place` for recovery records of `me`. `place` is one keeper's folder, which is named by
+ * its id, or the parent of such folders. Calls `each` with the newest record in each folder.
+ * Returns SL_E_MISSING if there is none. */
 sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity *me,
                        sl_found_back_each *each, void *who, struct sl_err *err);

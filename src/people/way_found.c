@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finding a way back with nothing but a person's key and a keeper's folder. See way_back.h.
+ * Finds and verifies a recovery record, given only a person's key and a keeper's folder.
  */
 #include <fcntl.h>
 #include <stdio.h>

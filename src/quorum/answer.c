@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Answers, made by a trustee and judged by who asked. See docs/format/quorum.md, "Answer".
+ * Creates a trustee's answer to a request, and verifies it for the requester. An approval is a
+ * partial decryption with a DLEQ proof. See docs/format/quorum.md.
  */
 #include "quorum/answer.h"
 

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One trustee's answer to one request (docs/format/quorum.md): yes, with s_i C and a proof as in
- * RFC 9497 that it is that, or no. Signed, of one size, with room for the mark of duress that only
- * the other trustees will read (zeroes and ones look alike: drawn where there is none).
+ * One trustee's answer to one request (docs/format/quorum.md). An approval carries the partial
+ * decryption s_i C and an RFC 9497 proof that it is correct; a refusal carries neither. Answers are
+ * signed and have a fixed size. They reserve space for a duress mark for the other trustees, which
+ * is filled with random bytes when unused so that its presence cannot be detected.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "quorum/request.h"
 
-#define SL_MARK_BYTES   512u /* an ephemeral key, and 32 bytes for each of 15 others */
+#define SL_MARK_BYTES   512u /* an ephemeral key, and 32 bytes for each of 15 other trustees */
 #define SL_ANSWER_BYTES 780u
 
 enum sl_answer_says { SL_ANSWER_SAYS_YES = 1, SL_ANSWER_SAYS_NO = 2 };
@@ -21,34 +22,37 @@ struct sl_answer { /* public; no pointers */
     enum sl_answer_says says;
     struct sl_id locker;
     uint32_t locker_epoch;
-    uint8_t request[SL_SHA256_BYTES]; /* hash of the request that is answered */
-    struct sl_point part;             /* s_i C; meaningless for no */
+    uint8_t request[SL_SHA256_BYTES]; /* hash of the request being answered */
+    struct sl_point part;             /* s_i C; meaningless in a refusal */
     struct sl_dleq_proof proof;
     uint8_t mark[SL_MARK_BYTES];
-    uint8_t bytes[SL_ANSWER_BYTES]; /* as stored: what is signed and sent */
+    uint8_t bytes[SL_ANSWER_BYTES]; /* the encoding that is signed and sent */
 };
 
-/* What a trustee answers to, and with what. */
+/* The context of an answer: the quorum, the locker and the request. */
 struct sl_asked {
     const struct sl_quorum *quorum;
     const struct sl_sealed_locker *locker; /* from the journal, never from the request */
-    const struct sl_request *request;      /* read and signed; freshness is the program's to ask */
+    /* parsed, with its signature verified; the caller checks expiry */
+    const struct sl_request *request;
 };
 
-/* Answer yes, or no. Checks share, locker proof and request first, and touches C only then.
- * `mark` is SL_MARK_BYTES, or NULL: drawn. `key` is the trustee's own signing key, the one that
- * the quorum names: SL_E_REFUSED otherwise. */
+/* Create an approval or a refusal. The share, the locker's proof and the request are checked before
+ * C is used. `mark` is SL_MARK_BYTES long, or NULL for random bytes. `key` must be the signing key
+ * that the quorum lists for this trustee; otherwise the result is SL_E_REFUSED. */
 sl_rc sl_answer_yes(const struct sl_asked *asked, const struct sl_share *share,
                     const struct sl_sign_key *key, const uint8_t *mark, struct sl_answer *ret,
                     struct sl_err *err);
 sl_rc sl_answer_no(const struct sl_asked *asked, unsigned number, const struct sl_sign_key *key,
                    const uint8_t *mark, struct sl_answer *ret, struct sl_err *err);
 
-/* Read SL_ANSWER_BYTES. Form only: SL_E_BROKEN. (ret->bytes are what is written.) */
+/* Parses SL_ANSWER_BYTES, checking only the layout (SL_E_BROKEN). To write an answer, use
+ * ret->bytes. */
 sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *err);
 
-/* Whether it is signed by the trustee it names and answers this request about this locker.
- * SL_E_REFUSED says what is otherwise; nobody is accused by that. */
+/* Checks that the answer is signed by the trustee that it names, and answers this request for this
+ * locker. Returns SL_E_REFUSED with the mismatch, which is not evidence against anyone. */
 sl_rc sl_answer_fits(const struct sl_asked *asked, const struct sl_answer *a, struct sl_err *err);
-/* Whether a yes that fits is true. SL_E_REFUSED names the trustee, whose signature it bears. */
+/* Verifies the proof in an approval that passed sl_answer_fits(). Returns SL_E_REFUSED, naming the
+ * trustee who signed it, if the proof is invalid. */
 sl_rc sl_answer_true(const struct sl_asked *asked, const struct sl_answer *a, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bytes of what a founding deals: the public block (commitments and trustees' keys) and a
- * trustee's share. See docs/format/quorum.md.
+ * Encodes and decodes a quorum's public block (commitments and trustees' keys), a trustee's share,
+ * and the sub-shares used in resharing. See docs/format/quorum.md.
  */
 #include <assert.h>
 #include <string.h>

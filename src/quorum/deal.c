@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Dealing the quorum's secret: a polynomial drawn and evaluated in guarded memory, its commitments
- * made public, everything else wiped. And what a trustee does with a share that was dealt: hold it
- * against the commitments. First step of a founding.
+ * Shamir secret sharing with Feldman commitments, the first step in setting up a production with
+ * trustees. The polynomial is generated and evaluated in guarded memory, its commitments are
+ * published, and everything else is wiped. Also verifies a share against the commitments.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Shares dealt on to new trustees, and added up by them. See dealing.h.
+ * Resharing: splits an old trustee's share into sub-shares for new trustees, and verifies and adds
+ * up the sub-shares to form the new shares and public block (docs/format/order.md).
  */
 #include "quorum/dealing.h"
 

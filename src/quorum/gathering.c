@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Counting answers and putting t of them together by Lagrange, in the exponent: r Y comes out, s
- * never does.
+ * Counts answers, and combines t partial decryptions by Lagrange interpolation in the exponent. The
+ * result is r Y; the secret s is never reconstructed.
  */
 #include "quorum/gathering.h"
 

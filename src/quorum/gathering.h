@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Gathering answers until a locker opens. Answers to one epoch of one locker add up, whoever asked
- * and when; each is checked against the request it answers, false ones name their author, and any
- * t true ones open this one locker. Last step of an opening.
+ * Collects answers until a locker can be unlocked, which is the last step of a request. Answers for
+ * one epoch of one locker add up, regardless of who asked and when. Each is checked against its own
+ * request, and an invalid one identifies its author. Any t valid approvals unlock this one locker.
  */
 #pragma once
 
@@ -10,26 +10,29 @@
 #include "crypto/age.h"
 #include "quorum/answer.h"
 
-/* Borrows quorum and locker. Trustee i is bit i of the sets. */
+/* Borrows `quorum` and `locker`. In the sets, bit i is trustee i. */
 struct sl_gathering {
     const struct sl_quorum *quorum;
     const struct sl_sealed_locker *locker;
-    uint32_t yes;      /* true answers, counted once each */
-    uint32_t no;       /* signed refusals of those who said no other thing since */
-    uint32_t false_by; /* who signed a false answer; one of theirs may still count */
+    uint32_t yes;      /* valid approvals, one per trustee */
+    uint32_t no;       /* trustees who signed a refusal and have not approved since */
+    uint32_t false_by; /* trustees who signed a false answer; a valid one from them still counts */
     struct sl_point parts[SL_TRUSTEES_MAX + 1];
 };
 
-/* Checks the locker's proof. SL_E_REFUSED if it is not sealed to this quorum. */
+/* Starts collecting, and checks the locker's proof. Returns SL_E_REFUSED if its key is not
+ * encrypted to this quorum. */
 sl_rc sl_gathering_begin(const struct sl_quorum *q, const struct sl_sealed_locker *l,
                          struct sl_gathering *ret, struct sl_err *err);
-/* Count an answer to `request`. SL_OK: counted. SL_E_REFUSED: false (its author is in false_by),
- * for something else, not signed, or counted already; the gathering goes on without it. */
+/* Counts an answer to `request`. Returns SL_E_REFUSED if the answer is false (its author is added
+ * to `false_by`), is for something else, is not signed, or was already counted. Collecting can
+ * continue after that. */
 sl_rc sl_gathering_add(struct sl_gathering *g, const struct sl_request *request,
                        const struct sl_answer *a, struct sl_err *err);
-/* How many more trustees have to say yes. */
+/* Returns how many more trustees must approve. */
 unsigned sl_gathering_missing(const struct sl_gathering *g);
-/* Open with what was gathered. SL_E_REFUSED while some are missing; SL_E_BROKEN where the locker's
- * maker sealed something else than its recipient's identity. The caller frees *ret. */
+/* Decrypts the locker's key with the collected approvals. Returns SL_E_REFUSED if there are too
+ * few, and SL_E_BROKEN if the locker's creator encrypted something other than the identity for its
+ * recipient. The caller frees *ret. */
 sl_rc sl_gathering_open(const struct sl_gathering *g, struct sl_age_identity **ret,
                         struct sl_err *err);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What only the quorum room sees: the polynomial that is dealt, proofs that two points have one
- * logarithm (DLEQ, RFC 9497), and putting parts together; and what tests need to run foreign
- * vectors through the very same code.
+ * Internals of the quorum module: the sharing polynomial, proofs of discrete logarithm equality
+ * (DLEQ, RFC 9497), and combining partial decryptions. Tests use these to run external test vectors
+ * through the same code.
  */
 #pragma once
 
@@ -12,105 +12,112 @@
 
 #define SL_NO_RANDOM _("the system's random bytes cannot be random: do not use this machine")
 
-/* ---- dealing (deal.c) ---- */
+/* ---- secret sharing (deal.c) ---- */
 
 struct sl_poly { /* coefficients[0] is the secret; owned */
     size_t count;
     struct sl_secret *coefficients[SL_TRUSTEES_MAX];
 };
 void sl_poly_clear(struct sl_poly *p);
-/* Draw `count` coefficients. The caller clears *ret, which starts zeroed, on failure too. */
+/* Generates `count` random coefficients. *ret must start zeroed. The caller clears it, even after a
+ * failure. */
 sl_rc sl_poly_draw(struct sl_poly *ret, size_t count, struct sl_err *err);
-/* Its value at x. The caller frees *ret. */
+/* Evaluates the polynomial at x. The caller frees *ret. */
 sl_rc sl_poly_at(const struct sl_poly *p, uint32_t x, struct sl_secret **ret, struct sl_err *err);
-/* Deal this polynomial of exactly q->need coefficients. */
+/* Computes the commitments and shares of this polynomial, which must have exactly q->need
+ * coefficients. */
 sl_rc sl_poly_deal(const struct sl_poly *p, struct sl_quorum *q,
                    struct sl_share shares[SL_TRUSTEES_MAX], struct sl_err *err);
 
-/* What a dealer of an order deals to one new trustee (dealing.c): the bytes of a share, with a
- * magic of its own. */
+/* Encode and decode the sub-share that a dealer gives to one new trustee (dealing.c). It has the
+ * layout of a share, with a different magic. */
 sl_rc sl_value_write(const struct sl_share *v, struct sl_secret **ret, struct sl_err *err);
 sl_rc sl_value_read(struct sl_view in, struct sl_share *ret, struct sl_err *err);
 
-/* ---- one logarithm (proof.c) ---- */
+/* ---- DLEQ proofs (proof.c) ---- */
 
 #define SL_PROOF_PAIRS_MAX   16u
 #define SL_PROOF_CONTEXT_MAX 64u
 
-/* The statement: one k makes `key` from G and each to[i] from from[i]. `context` is RFC 9497's
- * contextString. Points are the caller's. */
+/* The statement to prove: there is one k with `key` = k G and to[i] = k from[i] for every i.
+ * `context` is the contextString of RFC 9497. The points are borrowed. */
 struct sl_statement {
     struct sl_view context;
     const struct sl_point *key, *from, *to;
     size_t count; /* 1..SL_PROOF_PAIRS_MAX */
 };
-/* Draw a nonce: hashed from fresh random bytes, k and the whole statement, so that neither a
- * broken source nor a machine set back repeats one for another statement. */
+/* Generates a nonce by hashing fresh random bytes, k and the whole statement. Neither a broken
+ * random source nor a restored snapshot can then repeat a nonce for another statement. */
 sl_rc sl_proof_nonce(const struct sl_statement *s, const struct sl_secret *k,
                      struct sl_secret **ret, struct sl_err *err);
 /* GenerateProof and VerifyProof of RFC 9497, section 2.2, with A = G. */
 bool sl_proof_with(const struct sl_statement *s, const struct sl_secret *k,
                    const struct sl_secret *nonce, struct sl_dleq_proof *ret);
 bool sl_proof_right(const struct sl_statement *s, const struct sl_dleq_proof *p);
-/* Nonce and proof in one. */
+/* Generates a nonce and computes the proof with it. */
 sl_rc sl_proof_make(const struct sl_statement *s, const struct sl_secret *k,
                     struct sl_dleq_proof *ret, struct sl_err *err);
 
-/* ---- what a share is used for (answer.c) ---- */
+/* ---- using a share (answer.c) ---- */
 
-/* A sealed locker and a request, or what stands for them in a yes to an order (yes.c). */
+/* The subject of an answer: an encrypted locker key and a request, or their substitutes in a vote
+ * on a motion (yes.c). */
 struct sl_about {
     struct sl_id locker;
     uint32_t epoch;
     struct sl_point c;
     uint8_t cites[SL_SHA256_BYTES];
 };
-/* A signed yes: s_i C, and the proof. Checks share and key; that C may be touched is the caller's
- * to know. `mark` as in sl_answer_yes(). */
+/* Creates a signed approval: s_i C and its proof. It checks the share and the key; the caller must
+ * have checked that C is safe to use. `mark` is as in sl_answer_yes(). */
 sl_rc sl_about_say_yes(const struct sl_quorum *q, const struct sl_about *about,
                        const struct sl_share *share, const struct sl_sign_key *key,
                        const uint8_t *mark, struct sl_answer *ret, struct sl_err *err);
-/* SL_E_REFUSED unless the answer is of this quorum, and signed by the trustee whom it names. */
+/* Returns SL_E_REFUSED unless the answer belongs to this quorum and is signed by the trustee that
+ * it names. */
 sl_rc sl_answer_signed(const struct sl_quorum *q, const struct sl_answer *a, struct sl_err *err);
-/* Whether a yes that is signed is true: QUORUM-25. SL_E_REFUSED says what is wrong with the
- * quorum's commitments. */
+/* Sets *ret to whether the proof in a signed approval is valid (QUORUM-25). Returns SL_E_REFUSED if
+ * the quorum's commitments are faulty. */
 sl_rc sl_about_proved(const struct sl_quorum *q, const struct sl_about *about,
                       const struct sl_answer *a, bool *ret, struct sl_err *err);
 
-/* ---- putting together (gathering.c) ---- */
+/* ---- combining (gathering.c) ---- */
 
-/* Lagrange's coefficient at 0 of numbers[which]: the product of j / (j - i) over the others. The
- * numbers differ. */
+/* Computes the Lagrange coefficient at 0 for i = numbers[which]: the product of j / (j - i) over
+ * all other numbers j. The numbers must be distinct. */
 void sl_weight_of(const uint8_t *numbers, size_t count, size_t which, struct sl_scalar *ret);
-/* The value at 0 of what has the values parts[i] at numbers[i] (Lagrange). SL_E_REFUSED for a
- * number that is 0, doubled or above `most`, and for no part at all; false sums are not seen. */
+/* Interpolates the value at 0 from the values parts[i] at numbers[i]. Returns SL_E_REFUSED if there
+ * are no parts, or a number is 0, duplicated or above `most`. It does not detect incorrect
+ * parts. */
 sl_rc sl_combine(const uint8_t *numbers, const struct sl_point *parts, size_t count, unsigned most,
                  struct sl_point *ret, struct sl_err *err);
 
-/* ---- small things ---- */
+/* ---- helpers ---- */
 
-/* Read a point or a proof off the cursor. False (the point then is not to be used) where it is
- * the identity or not canonical; a spoilt cursor gives the identity, hence false. */
+/* Read a point or a proof from the cursor. They return false for the identity element or a
+ * non-canonical encoding, and the point must then not be used. A failed cursor yields the identity
+ * element, and so false. */
 bool sl_point_take(struct sl_cur *c, struct sl_point *ret);
 bool sl_proof_take(struct sl_cur *c, struct sl_dleq_proof *ret);
-/* SL_E_BROKEN for suites that are not ours; `what` is the thing that names them ("an answer"). */
+/* Returns SL_E_BROKEN for unsupported cipher suites. `what` names the structure in the message ("an
+ * answer"). */
 sl_rc sl_suites_judge(unsigned suite, unsigned signing, const char *what, struct sl_err *err);
-/* SL_E_REFUSED for a number that no trustee of `count` has. */
+/* Returns SL_E_REFUSED unless `number` is between 1 and `count`. */
 sl_rc sl_number_judge(unsigned number, unsigned count, struct sl_err *err);
-/* G', the second generator of locker proofs. */
+/* Computes G', the second generator, used in locker proofs. */
 void sl_second_base(struct sl_point *ret);
-/* What a locker's proof says: one r makes C from G and C' from G'. It borrows both rooms, which
- * are filled in. */
+/* Builds the statement of a locker's proof: there is one r with C = r G and C' = r G'. It fills in
+ * `context` and `base2`, and the result borrows them. */
 #define SL_LOCKER_CONTEXT_BYTES 51u
 struct sl_statement sl_locker_statement(const struct sl_quorum *q, const struct sl_sealed_locker *l,
                                         uint8_t context[SL_LOCKER_CONTEXT_BYTES],
                                         struct sl_point *base2);
-/* Seal under the production, locker, epoch and recipient that stand in *l, whether or not they are
- * the identity's: how a maker would lie. */
+/* Encrypts `identity` under the production, locker, epoch and recipient in *l, even if they do not
+ * belong to it. This is how a dishonest administrator could cheat. */
 sl_rc sl_locker_seal_as(const struct sl_quorum *q, const struct sl_age_identity *identity,
                         const struct sl_secret *r, struct sl_sealed_locker *l, struct sl_err *err);
-/* Open a locker whose proof was checked with rY. SL_E_BROKEN: whoever sealed it sealed something
- * else. */
+/* Decrypts a locker's key with r Y. The locker's proof must have been checked. Returns SL_E_BROKEN
+ * if its creator encrypted something else. */
 sl_rc sl_locker_open_with(const struct sl_quorum *q, const struct sl_sealed_locker *l,
                           const struct sl_point *shared, struct sl_age_identity **ret,
                           struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sealing a locker's identity to the quorum, judging what others sealed, and opening with r Y once
- * enough answers gave it. See docs/format/quorum.md, "Sealed locker".
+ * Encrypts a locker's identity to the quorum (TDH2), verifies such a ciphertext, and decrypts it
+ * once enough answers have yielded r Y. See docs/format/quorum.md.
  */
 #include "quorum/locker.h"
 

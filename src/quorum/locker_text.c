@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes, reads and verifies the LOCKER text of a request. See locker_text.h.
+ * Writes, reads and verifies the LOCKER text, which accompanies a request so that a trustee can
+ * answer it without the journal (docs/format/locker-text.md).
  */
 #include "quorum/locker_text.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The LOCKER text that follows a request by hand (docs/format/locker-text.md). It carries a key
- * that is in no invitation, that of a statement or of a locker created after the founding, so that
- * a trustee without the journal can answer. The asker writes it, so nothing in it is used or shown
- * before it has been verified.
+ * The LOCKER text that follows a request sent as a file (docs/format/locker-text.md). It carries an
+ * encrypted key that is in no invitation: that of a testimony, or of a locker created after setup.
+ * A trustee can then answer without the journal. The requester writes the text, so nothing in it is
+ * used or shown before it has been verified.
  */
 #pragma once
 
@@ -12,41 +12,44 @@
 #include "quorum/request.h"
 
 struct sl_locker_text {
-    char name[SL_ALIAS_MAX + 1]; /* of the locker; of a statement's author, or "" */
+    char name[SL_ALIAS_MAX + 1]; /* name of the locker; for a testimony, its author's name or "" */
     struct sl_sealed_locker key;
-    bool statement; /* then the rest shows its entry, as in ENTRY-10 */
+    bool statement; /* a testimony; the fields below then prove its entry, as in ENTRY-10 */
     uint8_t record[SL_RECORD_BYTES], signature[SL_SIGNATURE_BYTES], salt[SL_SALT_BYTES];
     uint8_t author[SL_SIGN_PUBLIC_BYTES], block[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
 };
 
-/* Append the bytes; read bytes that fill `in` exactly. Only the layout is checked. */
+/* Append the encoding, and parse one that fills `in` exactly. Only the layout is checked. */
 sl_rc sl_locker_text_write(const struct sl_locker_text *t, struct sl_buf *out, struct sl_err *err);
 sl_rc sl_locker_text_read(struct sl_view in, struct sl_locker_text *ret, struct sl_err *err);
 
-/* Find in a letter the text with the key that `r` asks for, and verify it. SL_E_MISSING: there is
- * none; SL_E_BROKEN: none, but a text was damaged in transit; SL_E_REFUSED: it is forged. */
+/* Finds, in a message, the text with the key that `r` asks for, and verifies it. Returns
+ * SL_E_MISSING if there is none, SL_E_BROKEN if there is none but a text was damaged in transit,
+ * and SL_E_REFUSED if it is forged. */
 sl_rc sl_locker_text_find(struct sl_view letter, const struct sl_quorum *q,
                           const struct sl_request *r, struct sl_locker_text *ret,
                           struct sl_err *err);
 
-/* The id that a locker created after the founding must have (LTEXT-3). */
+/* Computes the id that a locker created after setup must have (LTEXT-3). */
 void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, struct sl_id *ret);
 
-/* ---- the author of a statement ---- */
+/* ---- the author of a testimony ---- */
 
-/* Anybody can certify another author's session (SESSION-8). So a statement names its author in the
- * salt of its key, which the session signs (TELL-16). `name` is "" if the author knows none. */
+/* Computes the salt of a testimony's key. Anyone can certify another author's session (SESSION-8),
+ * so a testimony names its author in this salt, which the session signs (TELL-16). `name` is "" if
+ * the author knows no name. */
 void sl_statement_salt(const struct sl_sealed_locker *key,
                        const uint8_t author[SL_SIGN_PUBLIC_BYTES], const char *name,
                        uint8_t ret[SL_SALT_BYTES]);
 
 enum sl_statement_signs {
-    SL_SIGNS_NO_AUTHOR,  /* its salt is random */
+    SL_SIGNS_NO_AUTHOR,  /* the salt is random and names no author */
     SL_SIGNS_OTHER_KEY,  /* t->author did not write it */
     SL_SIGNS_KEY,        /* t->author, and no name */
     SL_SIGNS_OTHER_NAME, /* t->author, and a name other than t->name */
     SL_SIGNS_NAME,       /* t->author and t->name */
 };
 enum sl_statement_signs sl_statement_signs(const struct sl_locker_text *t);
-/* The day on which its author claims to have written it, in seconds since 1970; 0: not stated. */
+/* Returns the day on which the author claims to have written the testimony, in seconds since 1970,
+ * or 0 if it is not stated. */
 int64_t sl_statement_day(const struct sl_locker_text *t);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text of an order. See order.h.
+ * Writes, parses and validates the text of a motion to replace the administrator or the trustees
+ * (docs/format/order.md).
  */
 #include "quorum/order.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Text for mail programs. Without all that they add (text/text.h) a reader finds
- * "BEGINSAFELIGHTREQUEST", base64, "ENDSAFELIGHTREQUEST".
+ * Writes and reads armoured text for email. After removing everything that mail programs add
+ * (text/text.h), the reader looks for "BEGINSAFELIGHTREQUEST", base64 and "ENDSAFELIGHTREQUEST".
  */
 #include "quorum/post.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Proofs that one number makes several points from as many others (DLEQ), as RFC 9497, section
- * 2.2 has them. Two uses: a trustee's answer is the share it should be, and a locker's C and C'
- * were made by somebody who knew r.
+ * Proofs of discrete logarithm equality (DLEQ), as in RFC 9497, section 2.2. They show that a
+ * trustee's answer was computed with the right share, and that a locker's C and C' were made by
+ * someone who knew r.
  */
 #include <assert.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Requests, written and read. See docs/format/quorum.md, "Request".
+ * Encodes, signs, decodes and checks requests to unlock a locker. See docs/format/quorum.md.
  */
 #include "quorum/request.h"
 

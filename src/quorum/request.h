@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A request to open one epoch of one locker (docs/format/quorum.md): who asks, why, until when.
- * Signed by who asks. It names the locker and does not carry it: a trustee takes C from the
- * journal. Reason and expiry bind programs and people, not arithmetic.
+ * A request to unlock one epoch of one locker (docs/format/quorum.md). It states the requester, the
+ * reason and the expiry, and is signed by the requester. It only names the locker: a trustee takes
+ * C from the journal. The reason and expiry are enforced by programs and people, not by
+ * cryptography.
  */
 #pragma once
 
@@ -19,32 +20,34 @@
 struct sl_request { /* public; no pointers */
     uint8_t production[SL_PRODUCTION_BYTES];
     uint32_t quorum_epoch;
-    struct sl_id id; /* drawn, so that asking the same again is another request */
+    struct sl_id id; /* random, so that a repeated request is distinct */
     struct sl_id locker;
     uint32_t locker_epoch;
     int64_t expires;                         /* seconds since 1970 UTC; 0: never */
-    uint8_t requester[SL_SIGN_PUBLIC_BYTES]; /* who signs; filled in by the writer */
-    char recipient[SL_RECIPIENT_MAX + 1];    /* age's own text: to whom answers are sealed */
-    char reason[SL_REQUEST_REASON_MAX + 1];  /* untrusted: sl_plain() before a terminal */
-    uint8_t hash[SL_SHA256_BYTES]; /* of the signed bytes; filled in by writer and reader */
+    uint8_t requester[SL_SIGN_PUBLIC_BYTES]; /* the signer; filled in on writing */
+    /* age recipient, as text, to which answers are encrypted */
+    char recipient[SL_RECIPIENT_MAX + 1];
+    char reason[SL_REQUEST_REASON_MAX + 1]; /* untrusted: pass through sl_plain() before printing */
+    uint8_t hash[SL_SHA256_BYTES]; /* of the signed bytes; filled in on writing and on reading */
 };
 
-/* Begin a request for this locker: numbers, and an id that is drawn. The caller adds expiry,
- * recipient and reason. */
+/* Initialises a request for this locker, with the epochs and a random id. The caller adds the
+ * expiry, recipient and reason. */
 void sl_request_for(const struct sl_quorum *q, const struct sl_sealed_locker *l,
                     struct sl_request *ret);
-/* Sign with the requester's key and append; fills requester and hash. SL_E_USAGE where recipient
- * or reason are empty, too long, or not UTF-8. */
+/* Signs the request with the requester's key and appends it, filling in `requester` and `hash`.
+ * Returns SL_E_USAGE if the recipient or reason is empty, too long or not UTF-8. */
 sl_rc sl_request_write(struct sl_request *r, const struct sl_sign_key *key, struct sl_buf *out,
                        struct sl_err *err);
-/* Read one that fills `in` exactly. SL_E_BROKEN for its form, SL_E_REFUSED where it is not signed
- * by the key it names. Whether that key may ask is the journal's to say. */
+/* Parses a request that fills `in` exactly. Returns SL_E_BROKEN if it is malformed, and
+ * SL_E_REFUSED if it is not signed by the key that it names. The journal decides whether that key
+ * may make requests. */
 sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *err);
 
-/* Whether it asks for this locker, this epoch of it, of this quorum: SL_E_REFUSED says what is
- * another. */
+/* Checks that the request is for this quorum, locker and locker epoch. Returns SL_E_REFUSED with
+ * the mismatch otherwise. */
 sl_rc sl_request_check(const struct sl_quorum *q, const struct sl_sealed_locker *l,
                        const struct sl_request *r, struct sl_err *err);
-/* SL_E_REFUSED once it has expired; `now` in seconds since 1970 UTC. Advice: no answer becomes
- * false by it. */
+/* Returns SL_E_REFUSED if the request has expired at `now` (seconds since 1970 UTC). Expiry is
+ * advisory: it does not invalidate any answer. */
 sl_rc sl_request_fresh(const struct sl_request *r, int64_t now, struct sl_err *err);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What belongs together: a text, its files, and what was said of it since. Whoever seized a kit can
- * write texts, too. So a file counts only from the session that told the text, no kit sorts
- * anything, and where two texts have one id only a sorting can say which was meant.
+ * Groups each testimony with its attachments and later reviews. Anyone who seizes a kit can submit
+ * testimony too, so an attachment counts only if it comes from the testimony's own session, and a
+ * kit cannot review. If two testimonies have the same id, only a review can say which is meant.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What may be done to people who make a film: one table. Codes are HURIDOCS' own, as relief funds
- * and archives have them (Micro-thesauri, lists 4 and 5).
+ * The table of acts (kinds of abuse) that a testimony can describe. The codes are from the HURIDOCS
+ * Micro-thesauri, lists 4 and 5, which relief funds and archives use.
  */
 #include <safelight/record.h>
 

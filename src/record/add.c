@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record add: what somebody brings is told to a locker. What came sealed is a text of its
- * own each; everything else in one command is one.
+ * `safelight record add`: submits testimony to a locker. Each encrypted input is a separate
+ * testimony; all other inputs of one command form a single testimony.
  */
 #include <stdio.h>
 #include <string.h>

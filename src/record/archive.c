@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record list and show: what was told, for who may read it.
+ * `safelight record list` and `record show`: loads the testimony record, and shows the testimonies
+ * that this home can read.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who signs times for this home. See dates.h.
+ * Reads this home's list of RFC 3161 timestamp authorities and their root certificates, or uses the
+ * default list.
  */
 #include <stdio.h>
 #include <string.h>

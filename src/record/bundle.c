@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A folder, or a sealed tar. See bundle.h.
+ * Writes exported files to a folder, to an age-encrypted tar archive, or to an open file.
  */
 #include "record/bundle.h"
 

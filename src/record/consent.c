@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The consent that is in force for a text. See consent.h.
+ * Works out the consent that is in force for a testimony, from its reviews.
  */
 #include "record/consent.h"
 

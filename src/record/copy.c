@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A file that was told, for a fund: a copy without metadata, as `safelight scrub` makes them. The
- * original is fetched into memory, and no byte of it reaches the export or a disk.
+ * Makes a copy of an attachment without metadata, as `safelight scrub` does, for an export to a
+ * fund. The original is fetched into memory, and none of its bytes reach the export or a disk.
  */
 #include <errno.h>
 #include <fcntl.h>

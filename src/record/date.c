@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record date: texts that nobody has dated get lines on a page, and authorities sign its
- * hash. They learn that somebody asked; not who, nor for what, nor for how much.
+ * `safelight record date`: puts a salted hash (a line) for each testimony without a timestamp on a
+ * page, and has RFC 3161 timestamp authorities sign the page's hash. They learn that someone asked,
+ * but not who, for what, or for how many testimonies.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Pages of dates, judged and looked through. See dates.h.
+ * Verifies the timestamped pages in the journal, computes a testimony's lines (salted hashes), and
+ * finds the earliest page that has them.
  */
 #include "record/dates.h"
 

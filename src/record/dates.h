@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Since when a text is known to exist: pages of lines that authorities have signed
- * (docs/format/dated.md), and who these authorities are.
+ * Timestamps, which prove that a testimony existed by a date. Declares the pages of hashes (lines)
+ * that RFC 3161 timestamp authorities have signed (docs/format/dated.md), and the list of those
+ * authorities.
  */
 #pragma once
 
@@ -17,13 +18,13 @@ struct sl_authority {
     char name[SL_AUTHORITY_NAME];
     char url[512];
 };
-struct sl_authorities { /* of this home */
+struct sl_authorities { /* the timestamp authorities that this home uses */
     struct sl_authority at[SL_AUTHORITIES_MAX];
     size_t count;
-    struct sl_buf roots; /* PEM, of those whom the machine does not know itself */
+    struct sl_buf roots; /* PEM root certificates, in addition to the system's */
 };
-/* As the home's file `authorities` says, lines `NAME URL [ROOT.pem]`; else those that most machines
- * know. The caller clears *ret, after a failure too. */
+/* Read the home's file `authorities`, with lines `NAME URL [ROOT.pem]`. Without that file, use
+ * default authorities that most systems trust. The caller clears *ret, even after a failure. */
 sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities *ret,
                           struct sl_err *err);
 void sl_authorities_clear(struct sl_authorities *a);
@@ -33,26 +34,26 @@ struct sl_day {
 };
 struct sl_day sl_day_of(int64_t seconds);
 
-struct sl_dated_reply { /* what this home knows of one proof of a page */
+struct sl_dated_reply { /* this home's result for one proof of a page */
     enum { SL_REPLY_NONE, SL_REPLY_UNCHECKED, SL_REPLY_CHECKED } state; /* DATED-7 */
-    struct sl_stamp stamp;                                              /* unless NONE */
-    struct sl_buf root; /* PEM, or empty. For an unchecked reply it comes from the entry */
+    struct sl_stamp stamp; /* set unless the state is NONE */
+    struct sl_buf root;    /* PEM, or empty; for an unchecked reply it comes from the entry */
 };
 struct sl_dated_page {
     struct sl_dated d;
-    struct sl_buf bytes; /* which d points into */
+    struct sl_buf bytes; /* the storage that `d` points into */
     uint8_t hash[SL_SHA256_BYTES];
-    struct sl_dated_reply replies[SL_DATED_PROOFS_MAX]; /* of d.proofs */
-    int64_t since;     /* the second checked authority (DATED-5); 0: there are not two */
-    int64_t unchecked; /* where since is 0: the same with the unchecked replies */
-    bool trusted;      /* its entry */
+    struct sl_dated_reply replies[SL_DATED_PROOFS_MAX]; /* one for each of d.proofs */
+    int64_t since;     /* time of the second verified authority (DATED-5); 0: fewer than two */
+    int64_t unchecked; /* if `since` is 0: the same, counting unchecked replies too */
+    bool trusted;      /* its journal entry is trusted */
 };
 void sl_dated_page_clear(struct sl_dated_page *page);
 /* Verify the replies in page->d and fill in the rest. The home keeps the root of each valid one. */
 sl_rc sl_dated_judge(struct sl_dated_page *page, struct sl_view roots, struct sl_kept_roots *kept,
                      struct sl_err *err);
 void sl_dated_hash(const struct sl_dated *d, uint8_t ret[SL_SHA256_BYTES]);
-/* Its date, checked or not; 0: it has none. */
+/* The page's timestamp, verified or not; 0 if it has none. */
 int64_t sl_dated_time(const struct sl_dated_page *page);
 bool sl_dated_has_root(const struct sl_dated *d, struct sl_view root);
 
@@ -60,20 +61,21 @@ struct sl_dates {
     struct sl_dated_page *at;
     size_t count, room;
 };
-/* All pages in the journal that have a date. The caller clears *ret, after a failure too. */
+/* Read all timestamped pages from the journal. The caller clears *ret, even after a failure. */
 sl_rc sl_dates_read(struct sl_journal *j, struct sl_view roots, struct sl_kept_roots *kept,
                     struct sl_dates *ret, struct sl_err *err);
 void sl_dates_clear(struct sl_dates *d);
 
 struct sl_told;
-/* The lines of a text: that of its entry, and that of its own body, with the salt of that one. */
+/* A testimony's two lines (salted hashes) and their salts: one for its journal entry, and one for
+ * its own body. */
 struct sl_told_lines {
     uint8_t entry_salt[SL_SHA256_BYTES], entry[SL_SHA256_BYTES];
     uint8_t salt[SL_SHA256_BYTES], text[SL_SHA256_BYTES];
 };
 sl_rc sl_told_lines_of(const struct sl_vault *v, const struct sl_told *t, struct sl_told_lines *ret,
                        struct sl_err *err);
-/* That of an entry that this home cannot read. */
+/* Compute only the entry's line, for an entry that this home cannot read. */
 sl_rc sl_entry_line_of(const struct sl_vault *v, const struct sl_journal_entry *e,
                        struct sl_told_lines *ret, struct sl_err *err);
 
@@ -82,6 +84,6 @@ struct sl_text_date {
     const struct sl_dated_page *unchecked; /* the earliest, unless `checked` is earlier */
 };
 enum { SL_BY_TEXT = 1, SL_BY_ENTRY = 2 };
-/* The pages that date a text by those of its lines that `by` names. */
+/* Find the pages that timestamp a testimony, using the lines that `by` selects. */
 struct sl_text_date sl_dates_of(const struct sl_dates *d, const struct sl_told_lines *l,
                                 unsigned by);

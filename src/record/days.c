@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Days as people write them, in two calendars. Days count from 1970-01-01. The Solar Hijri years
- * follow the rule of 33 years, which agrees with the calendar as it is kept from 1300 to 1499.
+ * Parses and converts dates in the Gregorian and Solar Hijri calendars. Days are counted from
+ * 1970-01-01. Solar Hijri leap years follow the 33-year rule, which matches the official calendar
+ * from 1300 to 1499.
  */
 #include <safelight/record.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record export: what its authors have allowed, for one reader. Numbers count from 1 in
- * each export, and nothing in it leads to a text that is not in it.
+ * `safelight record export`: exports, for one reader, the testimonies that their authors have
+ * allowed. Each export is numbered from 1, and nothing in it points to a testimony outside it.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A file that was told, back from keepers: held against the hash that stood beside the text. Those
- * of a text that was sealed to somebody alone are sealed to them, too.
+ * Fetches a testimony's attachment from the keepers, and checks it against the hash that was stored
+ * with the testimony. If the testimony was encrypted to particular readers, its attachments have
+ * the same extra layer of encryption.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One encrypted file for each timestamp reply that this home has verified. See kept_roots.h.
+ * Stores one encrypted file with the root certificate for each timestamp reply that this home has
+ * verified.
  */
 #include "record/kept_roots.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How many keepers a withdrawal of consent and an export need. See majority.h.
+ * Checks that more than half of the keepers hold a withdrawal of consent, and that an export has
+ * read at least half of them.
  */
 #include "record/majority.h"
 

@@ -1,24 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Why an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds once
- * more than half of the keepers hold it, and an export reads at least half of them: one keeper is
- * in both sets. Keepers that are marked lost do not count.
+ * Ensures that an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds
+ * once more than half of the keepers hold it, and an export reads at least half of them, so one
+ * keeper is in both sets. Keepers that are marked as lost do not count.
  */
 #pragma once
 
 #include "record/inside.h"
 
-struct sl_coverage { /* of the journal, as an export has read it */
+struct sl_coverage { /* how much of the journal an export has read */
     unsigned keepers, answered;
     bool complete;
 };
 
-/* Name the keepers that did not answer. SL_E_RETRY if a withdrawal may be unseen; with
- * `allow_incomplete` that is a warning. */
+/* Warn about the keepers that did not answer. Returns SL_E_RETRY if a withdrawal may have been
+ * missed; with `allow_incomplete`, that is only a warning. */
 sl_rc sl_coverage_judge(struct sl *sl, struct sl_archive *a, bool allow_incomplete,
                         struct sl_coverage *ret, struct sl_err *err);
 
-struct sl_withdrawn { /* the ids of a withdrawal's entries: one in each locker, or the person's */
+/* the ids of a withdrawal's entries: one for each locker, and the person's own */
+struct sl_withdrawn {
     char ids[SL_LOCKERS_MAX + 1][SL_RECORD_ID_TEXT];
     size_t count;
 };

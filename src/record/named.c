@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The text that a person means by the beginning of an id (TELL-11). Whoever writes a text chooses
- * its id, so a name may fit several: then they are listed, and none is chosen.
+ * Finds a testimony by a prefix of its id (TELL-11). The writer of a testimony chooses its id, so
+ * several may match; they are then listed, and none is chosen.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The page of an export: no script, nothing from elsewhere, and every text in its own direction.
+ * Writes an export's index.html. It has no scripts and no external resources, and each text has its
+ * own writing direction.
  */
 #include <stdio.h>
 #include <string.h>

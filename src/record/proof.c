@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Proofs of dates. See proof.h.
- *
- *   NAME.bin    32 bytes that blind it, and the body that was told (DATED-3). It leads to no entry
- *   NAME.entry  only where its entry is older: salts of both, record and signature (DATED-2)
+ * Writes the timestamp proofs of an export. Each text or file NAME gets:
+ *   - NAME.bin: a 32-byte salt and the submitted body (DATED-3). It does not point to any entry.
+ *   - NAME.entry, only if the entry's timestamp is older: both salts, the record and the signature
+ *     (DATED-2).
  */
 #include "record/proof.h"
 

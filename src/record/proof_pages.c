@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses the pages of dates for an export (DATED-9). Padding is random, so a line that appears on
- * two pages belongs to a real text, and a reader can count such lines.
+ * Chooses the timestamped pages for an export (DATED-9). Padding is random, so a line that appears
+ * on two pages belongs to a real testimony, and a reader can count such lines.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files of a text that its locker does not open: sealed once more, to who opens the text. They wait
- * in the home for the journey to the keepers, which seals them for the locker as it does all.
+ * Encrypts the attachments of a testimony that is addressed to particular readers instead of a
+ * locker. The encrypted files wait in the home, and the upload then encrypts them again to the
+ * locker, like all files.
  */
 #include <fcntl.h>
 #include <stdio.h>

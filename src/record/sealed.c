@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the page made on somebody's telephone: an age file to a locker, with a tar in it. It comes
- * as a file, or as letters in a message. Nothing that is opened here is written to a disk.
+ * Imports testimony that tell.html made on a witness's phone: a tar archive in an age file,
+ * encrypted to a locker. It arrives as a file, or as armored text in a message. Nothing that is
+ * decrypted here is written to a disk.
  */
 #include <fcntl.h>
 #include <stdio.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One text of the record, with all that is known of it, for the public face.
+ * Converts one testimony, with its attachments, review and timestamps, to the form of the public
+ * API.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record sort: what somebody abroad knows of a text, and who may see it by its author's
- * word. It stands beside the text and changes nothing of it.
+ * `safelight record sort`: records a review of a testimony, with what the reviewer knows about it
+ * and whom its author allows to see it. The review is stored next to the testimony and does not
+ * change it.
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writing `sorted` entries. See sorting.h.
+ * Writes reviews of testimonies, and limits on their consent, to the journal as `sorted` entries.
  */
 #include "record/sorting.h"
 

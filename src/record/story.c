@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What somebody brings, put together before it is told: texts become one text, everything else is
- * a file, known by its number. A text that cannot be kept as one is a file, too: nobody has to type
- * it again.
+ * Prepares a testimony for submission. Texts are joined into one, and everything else becomes a
+ * numbered attachment. A text that cannot be stored as text also becomes an attachment, so that
+ * nobody has to type it again.
  */
 #include <errno.h>
 #include <fcntl.h>

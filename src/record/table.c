@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The table of an export (RFC 4180), for Excel and Uwazi: UTF-8 with a byte order mark, days as
- * 2026-05-14, several values joined by '|'. Whoever told a text may be whoever seized a kit, so no
- * cell begins as a formula does.
+ * Writes an export's CSV table (RFC 4180) for Excel and Uwazi: UTF-8 with a byte order mark, dates
+ * as 2026-05-14, and multiple values joined by '|'. A testimony may come from someone who seized a
+ * kit, so no cell may start like a formula.
  */
 #include <stdio.h>
 #include <string.h>

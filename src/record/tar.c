@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A tar, block by block. See tar.h.
+ * Reads a ustar archive as a stream, and passes each file to callbacks.
  */
 #include "record/tar.h"
 

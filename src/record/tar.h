@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The files in a tar, as bytes come: POSIX.1-1988 (ustar), which the page writes and every system
- * reads. What is no file (folders, links, further headers) is passed over.
+ * Streaming reader for POSIX.1-1988 (ustar) archives, which tell.html writes and every system
+ * reads. Anything that is not a file (folders, links, extra headers) is skipped.
  */
 #pragma once
 
@@ -15,15 +15,15 @@ struct sl_tar_to {
     sl_rc (*put)(void *who, struct sl_view bytes, struct sl_err *err);
     sl_rc (*end)(void *who, struct sl_err *err);
 };
-struct sl_tar { /* begin with {.to = ...} */
+struct sl_tar { /* initialise with {.to = ...} */
     struct sl_tar_to to;
     uint8_t head[SL_TAR_BLOCK];
-    size_t have;        /* bytes of the next head */
-    uint64_t left, pad; /* of the content at hand, and of what fills its last block */
+    size_t have;        /* bytes of the next header read so far */
+    uint64_t left, pad; /* remaining bytes of the current content, and of its padding */
     bool in_file, ended;
 };
 
-/* The next bytes. SL_E_BROKEN: this is no tar. */
+/* Process the next bytes. SL_E_BROKEN: the input is not a tar archive. */
 sl_rc sl_tar_put(struct sl_tar *t, struct sl_view in, struct sl_err *err);
-/* Nothing comes any more. SL_E_BROKEN: it was cut short. */
+/* Finish at the end of the input. SL_E_BROKEN: the archive is truncated. */
 sl_rc sl_tar_finish(const struct sl_tar *t, struct sl_err *err);

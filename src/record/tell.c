@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A text is told: an entry for its locker, then one for each file, in a session that says nothing
- * else (TELL-5). The text is safe before the first file is sent, which may take hours.
+ * Submits a testimony: one entry for the text, then one for each attachment, in a session that
+ * holds nothing else (TELL-5). The text is safe before the first attachment is uploaded, which may
+ * take hours.
  */
 #include <inttypes.h>
 #include <stdio.h>

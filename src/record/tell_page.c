@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record page: the page by which somebody tells what happened, with a locker's recipient
- * in it. Whoever has the page can write to that locker, and read nothing.
+ * `safelight record page`: writes tell.html, the page with which a witness submits testimony, with
+ * a locker's public key in it. Anyone who has the page can write to that locker, but cannot read
+ * anything.
  */
 #include <safelight/page.h>
 

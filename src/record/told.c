@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Everything that was told, as far as this home opens it. What cannot be read is counted, and what
- * is damaged is said; neither hides the others.
+ * Reads all testimony entries that this home can decrypt. Entries for other readers are counted and
+ * damaged ones are reported; neither hides the rest.
  */
 #include <stdlib.h>
 #include <string.h>

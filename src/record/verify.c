@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight record verify: whether the texts and files of an export are those that two timestamp
- * authorities have dated. It needs no home. The whole operation is at the end of this file; above
- * it is step 3, which checks each text and file against its proof.
+ * `safelight record verify`: checks that an export's texts and files are the ones that two
+ * timestamp authorities timestamped. It needs no home. The entry point is at the end of this file;
+ * above it is step 3, which checks each text and file against its proof.
  */
 #include "record/verify.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The parts of `record verify`. It applies the same rules as check.sh, in the same three steps:
- * the names in the export, its pages of dates, its texts and files (docs/format/dated.md).
+ * The parts of `record verify`. It applies the same rules as check.sh, in the same three steps: the
+ * export's file names, its timestamped pages, and its texts and files (docs/format/dated.md).
  */
 #pragma once
 
@@ -14,7 +14,7 @@
 
 #define SL_EXPORT_ITEM_TEXT   24u  /* "123456.extension" with NUL */
 #define SL_EXPORT_PATH_TEXT   64u  /* any valid path with NUL */
-#define SL_EXPORT_ENTRY_BYTES 384u /* of NAME.entry */
+#define SL_EXPORT_ENTRY_BYTES 384u /* size of NAME.entry */
 
 /* ---- verify_format.c: decoders of untrusted bytes, without I/O ---- */
 
@@ -34,7 +34,7 @@ struct sl_export_name {
     unsigned number, index;         /* N, and K or the number of a file; 0 for a text */
     char item[SL_EXPORT_ITEM_TEXT]; /* "text", "1.jpg" */
 };
-/* What a path from the top of an export is, by the fixed pattern of names. */
+/* Classify a path, relative to the top of an export, by the fixed pattern of names. */
 struct sl_export_name sl_export_name_of(const char *path, bool folder);
 
 bool sl_export_is_page(struct sl_view page);
@@ -46,10 +46,11 @@ struct sl_export_proof {
     bool is_file, is_summary;
     char statement[SL_RECORD_ID_TEXT];
     uint8_t hash[SL_SHA256_BYTES]; /* DATED-3 */
-    uint8_t line[SL_SHA256_BYTES]; /* the one that dates it: the same, or DATED-2 */
+    /* the line that is timestamped: `hash`, or the entry's line (DATED-2) */
+    uint8_t line[SL_SHA256_BYTES];
 };
-/* Decode NAME.bin, and NAME.entry unless that is NULL. Views of *ret point into `bin`. False: one
- * is malformed, or they do not belong together. */
+/* Decode NAME.bin, and NAME.entry unless `entry` is NULL. The views in *ret point into `bin`.
+ * Returns false if one is malformed, or if they do not belong together. */
 bool sl_export_proof_read(struct sl_view bin, const struct sl_view *entry,
                           struct sl_export_proof *ret);
 
@@ -57,9 +58,9 @@ bool sl_export_proof_read(struct sl_view bin, const struct sl_view *entry,
 
 struct sl_export_page {
     unsigned number;
-    struct sl_buf lines; /* empty where page.txt is missing or malformed */
+    struct sl_buf lines; /* empty if page.txt is missing or malformed */
     bool used;
-    size_t count; /* of different authorities */
+    size_t count; /* number of different timestamp authorities */
     struct sl_record_timestamp by[SL_DATED_PROOFS_MAX];
 };
 
@@ -81,7 +82,7 @@ struct sl_verifying {
 
 /* Fill v->names, and report every file that is unsigned or does not belong in an export. */
 sl_rc sl_verify_names(struct sl_verifying *v, struct sl_err *err);
-/* A descriptor of a regular file of the export, or -1. It neither follows a link nor waits. */
+/* Open a regular file of the export, or return -1. This neither follows a link nor blocks. */
 int sl_verify_open(const struct sl_verifying *v, const char *path);
 /* Append a whole file to *ret. SL_E_MISSING: no such regular file; SL_E_BROKEN: it is larger than
  * the limit of *ret. Neither of the two fills *err. */
@@ -97,5 +98,5 @@ sl_rc sl_verify_follows(struct sl_verifying *v, unsigned *last, unsigned number,
 
 /* ---- verify_dates.c: step 2 ---- */
 
-/* Fill v->pages with who has signed each, and when. */
+/* Fill v->pages with each page's signers and their times. */
 sl_rc sl_verify_pages(struct sl_verifying *v, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Step 2 of `record verify`: which timestamp authorities have signed each page of dates, and when.
- * See verify.h.
+ * Step 2 of `record verify`: checks which timestamp authorities have signed each page of hashes,
+ * and when.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Step 1 of `record verify`: accounts for every name in an export. Also opens its files and
- * reports findings for the other steps. See verify.h.
+ * Step 1 of `record verify`: accounts for every file and folder name in an export. It also opens
+ * files and reports findings for the other steps.
  */
 #include <fcntl.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decodes what `record verify` finds in an export: names, pages of dates and proofs. All of it is
- * untrusted. See verify.h.
+ * Decodes the untrusted data that `record verify` finds in an export: names, timestamped pages and
+ * proofs.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Room for what was told: taken whole, and wiped when it is given back.
+ * Buffers for testimony: allocated at their full size, and wiped when they are freed.
  */
 #include <stdlib.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The acts before a raid: a card, the offload with the kit, and a look at what one keeper sees and
- * where keys lie. Every one of them calls safelight.h as a person's program does. See inside.h.
+ * The rehearsal's steps before the raids: prepare a card, offload it with the kit, inspect what one
+ * keeper sees, and search for keys. Each step uses safelight.h as any other program would.
  */
 #include <fcntl.h>
 #include <stdio.h>

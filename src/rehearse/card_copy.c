@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A card's tree copied into the rehearsal's folder; see card_copy.h. Folders get their mode and
- * time when the walk leaves them: both would change, or forbid, what is still to be written.
+ * Copies a card's files and folders into the rehearsal's folder. A folder gets its mode and time
+ * only when the walk leaves it, because later writes would change the time, and the mode might
+ * forbid them.
  */
 #include "rehearse/card_copy.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Recording and comparing facts; see facts.h. Both sides come in the order of the card's walk, so
- * the comparison is a merge.
+ * Records a snapshot of a card's files, and compares restored files with it. Both sides are in the
+ * order of the card's walk, so the comparison is a merge.
  */
 #include "rehearse/facts.h"
 

@@ -1,47 +1,48 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a card was, written down before the raid, and held against what came back after it: every
- * path, type, mode (but setuid and setgid, which restore never sets), time to the nanosecond, size
- * and SHA-256, and nothing beside them. The facts
- * stand in a file, in the order of the walk: no memory grows with the card.
+ * A snapshot of a card (its facts), recorded before the raid and compared with the restored files
+ * afterwards. It covers every path, type, mode (except setuid and setgid, which restore never
+ * sets), time to the nanosecond, size and SHA-256, and extra files are detected. The snapshot is a
+ * file in walk order, so memory use does not grow with the card.
  */
 #pragma once
 
 #include "base/limits.h"
 #include "base/os.h"
 
-#define SL_FACTS_SHOWN 8u /* differences told in words; the rest is counted */
+#define SL_FACTS_SHOWN 8u /* differences that are described; the rest are only counted */
 
-/* Called after every piece that was read; failing stops the work. */
+/* Called after every piece that is read. A failure stops the work. */
 typedef sl_rc sl_facts_tick(void *who, uint64_t bytes, const char *path, struct sl_err *err);
 
 struct sl_facts_job {
     const struct sl_os *os;
-    int dir;             /* folder of the facts file */
+    int dir;             /* folder of the snapshot file */
     const char *file;    /* its name there */
     sl_facts_tick *tick; /* may be NULL */
     void *who;
 };
 
-struct sl_facts { /* what was walked */
+struct sl_facts { /* totals of a walk */
     uint64_t files, folders, bytes;
-    uint64_t left_out; /* links and special files: told, never followed, not expected back */
+    /* links and special files: reported, never followed, not expected to be restored */
+    uint64_t left_out;
 };
 
-/* Walk the card at `path`, read every file, write the facts file (which must not exist). */
+/* Walk the card at `path`, read every file, and write the snapshot file, which must not exist. */
 sl_rc sl_facts_record(const struct sl_facts_job *job, const char *path, struct sl_facts *ret,
                       struct sl_err *err);
 
 struct sl_facts_verdict {
-    struct sl_facts same; /* came back exactly */
-    uint64_t missing;     /* stand in the facts and not here */
-    uint64_t extra;       /* stand here and not in the facts */
-    uint64_t differ;      /* are on both sides and not the same */
+    struct sl_facts same; /* restored exactly */
+    uint64_t missing;     /* in the snapshot, but not restored */
+    uint64_t extra;       /* restored, but not in the snapshot */
+    uint64_t differ;      /* in both, but different */
     unsigned told;
-    char tell[SL_FACTS_SHOWN][256]; /* "'A001/x.mxf' has another content"; escaped */
+    char tell[SL_FACTS_SHOWN][256]; /* "'A001/x.mxf' has different content"; escaped */
 };
-/* Hold what lies at `path` against the facts. SL_OK when the comparison was made, whatever it
- * found: sl_facts_agree() says whether all is as it was. */
+/* Compare the files at `path` with the snapshot. SL_OK means only that the comparison was made;
+ * sl_facts_agree() says whether everything matches. */
 sl_rc sl_facts_compare(const struct sl_facts_job *job, const char *path,
                        struct sl_facts_verdict *ret, struct sl_err *err);
 bool sl_facts_agree(const struct sl_facts_verdict *v);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A trustee who lies: no program of ours does, so the rehearsal takes a true answer, as text
- * (docs/format/quorum.md, "Answer" and "As text"), changes its proof, and signs and seals it anew
- * with that trustee's own key. Only the proof tells. See inside.h.
+ * Simulates a dishonest trustee. Safelight never produces a false answer, so the rehearsal takes a
+ * valid answer in text form (docs/format/quorum.md), alters its proof, signs it again with that
+ * trustee's own key, and encrypts it again. Only the proof reveals that it is false.
  */
 #include <fcntl.h>
 #include <stdio.h>

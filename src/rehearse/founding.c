@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The second act: a maker, three trustees and an editor with a home each, a production dealt to
- * the trustees, their acceptances, and a kit for the machine on set, refused for as long as too few
- * have accepted. See inside.h.
+ * The rehearsal's second step: creates a home each for an administrator, three trustees and an
+ * editor, sets up a production with the trustees, and has them accept. It then makes a kit for the
+ * laptop on set, which must be refused until enough trustees have accepted.
  */
 #include <stdio.h>
 #include <string.h>

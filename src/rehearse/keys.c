@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Does a key that reads lie where the capture machine is seized? Identities are taken from one
- * tree as text and looked for in others in every spelling that a program could have left; see
- * raid.h.
+ * Checks that the laptop on set holds no decryption key. It collects age identities, as text, from
+ * one folder tree, and searches other trees for them in every encoding that a program could have
+ * left.
  */
 #include <ctype.h>
 #include <fcntl.h>

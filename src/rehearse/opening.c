@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The trustees' part: the editor asks for a locker, they consent one by one, and only enough of
- * true answers open it, and it alone. By the keepers, or by texts that are carried. See inside.h.
+ * The trustees' part of the rehearsal. The editor requests a locker, and the trustees approve one
+ * by one, through the keepers or with files. Only a quorum of valid answers may unlock it, and no
+ * other locker may be unlocked.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The rehearsal's own folder: made, measured, removed. See inside.h.
+ * Creates the rehearsal's folder, tests its file system and free space, and removes it.
  */
 #include <errno.h>
 #include <fcntl.h>

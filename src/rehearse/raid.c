@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A keeper looked at, and a keeper made to lie; see raid.h. Knows of the objects only what is fixed
- * for ever: there are two sizes.
+ * Inspects a keeper's disk, and alters its objects so that it lies. It relies only on the permanent
+ * fact that objects have two sizes.
  */
 #include "rehearse/raid.h"
 

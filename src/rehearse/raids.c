@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The way out three times, each from the same offload: nothing lost, and after two raids. The
- * editor asks, two trustees consent, the editor restores into a new folder, and what came back is
- * held against what was noted before. See inside.h.
+ * Restores the same offload three times: with nothing lost, and after each of two raids. Each time
+ * the editor makes a request, two trustees approve, the editor restores into a new folder, and the
+ * result is compared with the card's snapshot.
  */
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The main job, rehearsed from curtain to curtain: a card in, two raids, the film back bit for bit.
- * The room's only face to others is sl_rehearse_all() of safelight.h; everything it does to the
- * vault it does through that header, as a person would.
+ * `safelight rehearse`: simulates the whole workflow, from offloading a card through two raids to a
+ * bit-for-bit restore. The module's only entry point is sl_rehearse_all() in safelight.h, and it
+ * acts on the production only through that header, as a user would.
  */
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The last act: the film goes out, signed by two trustees. Then its director is forced to take it
- * back, and a festival that was given the makers' voice before the shooting judges both. See
- * inside.h.
+ * The rehearsal's last step: two trustees sign the film's release, and its director is then forced
+ * to withdraw it. A festival, which received the film-makers' signers file before the shoot,
+ * verifies both.
  */
 #include <fcntl.h>
 #include <safelight/release.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The sample card: folders, clips by ffmpeg's generators, sidecars, then times and modes; see
- * sample.h. First thing in the flow of a rehearsal.
+ * The rehearsal's first step, which generates the sample card: folders, clips from ffmpeg's
+ * generators, sidecars, and finally times and modes.
  */
 #include "rehearse/sample.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What came of it, in a table that a person understands, and the judgement: all agrees, or it does
- * not. Last act of a rehearsal; see inside.h.
+ * Prints the rehearsal's results as a table, and decides whether the offload, the raids and the
+ * restores all went as expected.
  */
 #include <stdarg.h>
 #include <stdio.h>

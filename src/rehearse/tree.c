@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Laying aside, wiping and walking the rehearsal's own trees; see tree.h. Beneath the raid and the
- * comparison, above the seam.
+ * Copies, erases and walks folder trees inside the rehearsal's own folder, through the OS
+ * abstraction. The raids and the comparison use it.
  */
 #include "rehearse/tree.h"
 

@@ -1,41 +1,41 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Trees of the rehearsal's own folder: laid aside before a raid, wiped by it, walked to be looked
- * at. Everything here belongs to the rehearsal; the person's own card is never handed to it.
+ * Operations on folder trees inside the rehearsal's own folder: copy them before a raid, erase them
+ * in it, and walk them to inspect them. The user's own card is never passed to these functions.
  */
 #pragma once
 
 #include "base/limits.h"
 #include "base/os.h"
 
-#define SL_TREE_DEPTH_MAX   16u        /* folders inside folders of homes and keepers */
+#define SL_TREE_DEPTH_MAX   16u        /* maximum nesting of folders in homes and keepers */
 #define SL_TREE_PIECE_BYTES (1u << 20) /* read and written at a time */
 
-/* Open the folder `path` beneath `dir`, never through a symlink, however long the path is (longer
- * than one system call takes, too). The caller closes the descriptor. SL_E_MISSING: not there. */
+/* Open the folder `path` under `dir`, never following a symlink. The path may be longer than one
+ * system call accepts. The caller closes the descriptor. SL_E_MISSING: it does not exist. */
 sl_rc sl_tree_folder(const struct sl_os *os, int dir, const char *path, int *ret,
                      struct sl_err *err);
 
-/* Make the folder `name` (0700) in `dir`; SL_E_SYSTEM where something of that name is there. */
+/* Create the folder `name` (0700) in `dir`. SL_E_SYSTEM: that name already exists. */
 sl_rc sl_tree_make(const struct sl_os *os, int dir, const char *name, struct sl_err *err);
 
-/* Remove everything beneath the folder `name` of `dir`, and the folder with it unless `leave_it`.
- * Not being there is no failure. Folders that may not be written to are made writable first. No
- * symlink is followed; no memory is taken, whatever the depth. */
+/* Remove everything under the folder `name` of `dir`, and the folder itself unless `leave_it` is
+ * set. A missing folder is not an error. Read-only folders are made writable first. No symlink is
+ * followed, and no memory is allocated, whatever the depth. */
 sl_rc sl_tree_wipe(const struct sl_os *os, int dir, const char *name, bool leave_it,
                    struct sl_err *err);
 
-/* Lay a copy of the folder `from` aside as `to`, which must not exist; both in `dir`. Files are
- * hard links where `link` is set and the file system has them, bytes of their own otherwise. Modes
- * and times of copies are not kept. At most SL_TREE_DEPTH_MAX deep. */
+/* Copy the folder `from` to `to`, which must not exist; both are in `dir`. Files are hard-linked if
+ * `link` is set and the file system allows it, and copied otherwise. Copies do not keep modes and
+ * times. The depth is limited to SL_TREE_DEPTH_MAX. */
 sl_rc sl_tree_lay_aside(const struct sl_os *os, int dir, const char *from, const char *to,
                         bool link, struct sl_err *err);
 
-/* All that the open file `from` holds, to the open and empty file `to`. */
+/* Copy the whole open file `from` to the open, empty file `to`. */
 sl_rc sl_tree_copy_bytes(const struct sl_os *os, int from, int to, struct sl_err *err);
 
-/* One regular file of a tree: `name` in the open folder `dir`; `path` from the top of the walk.
- * All live as long as the call. A failure stops the walk. */
+/* One regular file of a tree: `name` in the open folder `dir`, with `path` relative to the top of
+ * the walk. All are valid only during the callback. A failure of the callback stops the walk. */
 struct sl_tree_file {
     int dir;
     const char *name, *path;
@@ -43,7 +43,8 @@ struct sl_tree_file {
 };
 typedef sl_rc sl_tree_each(void *who, const struct sl_tree_file *file, struct sl_err *err);
 
-/* Call `each` for every regular file beneath `name` of `dir`, in the file system's order. It may
- * change what a file holds, not which files there are. At most SL_TREE_DEPTH_MAX deep. */
+/* Call `each` for every regular file under `name` of `dir`, in the file system's order. The
+ * callback may change a file's contents, but must not add or remove files. The depth is limited to
+ * SL_TREE_DEPTH_MAX. */
 sl_rc sl_tree_walk(const struct sl_os *os, int dir, const char *name, sl_tree_each *each, void *who,
                    struct sl_err *err);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A report that leaves: its first bytes are held back until the verdict's place is found in them,
- * all others pass, but for pictures that nobody asked for. See report.h.
+ * Produces the user's copy of a stored report. It buffers the beginning until the position for the
+ * verdict is found, inserts the verdict, and passes on the rest. Pictures are removed unless they
+ * were requested.
  */
 #include "report/report.h"
 

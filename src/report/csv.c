@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The report as a table (RFC 4180), for spreadsheets. See report.h and docs/crew/report.md.
+ * Writes the report as CSV (RFC 4180) for spreadsheets, as described in docs/crew/report.md.
  *
- * A spreadsheet takes a cell that begins with = + - @ for a formula, and it may cut lines at ';' or
- * tabs instead of commas. So whatever a card or a person named stands in the first column, always
- * quoted, where every reader finds its end; and it never begins with one of these.
+ * A spreadsheet treats a cell that begins with = + - or @ as a formula, and may split lines at ';'
+ * or tabs instead of commas. Text from a card or a user is therefore in the first column, always
+ * quoted, where every parser finds its end, and it never begins with one of these characters.
  */
 #include <inttypes.h>
 #include <stdio.h>

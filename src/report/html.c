@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The report as one page, for people: what was taken, whose card, when, and every file. See
- * report.h. No script and no address: it can be opened anywhere, and asks nothing of anybody.
+ * Writes the report as one HTML page: what was offloaded, from which type of card, when, and every
+ * file. The page has no scripts or external URLs, so it opens anywhere and makes no network
+ * requests.
  *
- * Every name is isolated (<bdi>), so that one written from right to left leaves what stands around
- * it in place; what cannot be seen in it stands as a code (sl_plain()), in a colour of its own.
+ * Every name is isolated with <bdi>, so that right-to-left text does not reorder its surroundings.
+ * Invisible characters appear as escape codes (sl_plain()) in a different colour.
  */
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The clips of the page, above its list of files: a picture of each, and what it is. A picture is
- * one element within the page and has no other trace in it, so that a copy can leave it out
- * (copy.c).
+ * Writes the clip section of the HTML report, above the file list: a thumbnail and metadata for
+ * each clip. Each thumbnail is a single element that nothing else refers to, so that a copy can
+ * omit it (copy.c).
  */
 #include <inttypes.h>
 #include <stdio.h>

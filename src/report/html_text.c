@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Sentences and names in the page. Nothing that a stranger named acts in it, and everything can be
- * seen.
+ * Escapes sentences and file names for the HTML report, so that untrusted text cannot act as markup
+ * and every character is visible.
  */
 #include <string.h>
 

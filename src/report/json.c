@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The report as one JSON object, for programs: an entry a line. See report.h and docs/crew/report.md.
+ * Writes the report as one JSON object, with one file or folder per line, as described in
+ * docs/crew/report.md.
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One item in, a piece of text in every kind out. See report.h.
+ * Passes each item to the writers of all report formats, and buffers their output for the sinks.
  */
 #include "report/report.h"
 

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How the page looks: on a screen by day and by night, on a phone, on paper. Logical properties
- * only, so that it can be read from right to left; system fonts, nothing from elsewhere. The page's
- * policy names this text by its hash: nothing else in the page can bring a style.
+ * The style sheet of the HTML report, for light and dark screens, phones and print. It uses only
+ * logical properties, to support right-to-left languages, and only system fonts and no external
+ * resources. The page's Content Security Policy allows this text by its hash, so nothing else in
+ * the page can add a style.
  */
 #include "report/inside.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Cell by cell from csv.c's table into the one sheet of a workbook. The table comes out of the
- * vault, where whoever held a kit may have put it. See workbook.h.
+ * Converts the CSV written by csv.c, cell by cell, into a workbook with one sheet. The input is
+ * untrusted, because anyone who had a kit could have stored it.
  */
 #include "report/workbook.h"
 

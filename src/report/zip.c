@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Of each file a head, its packed bytes, and then its sum and sizes; at the end the directory, as
- * PKWARE's APPNOTE has them. See zip.h.
+ * Writes a ZIP file as PKWARE's APPNOTE specifies: for each file a header, the compressed data, and
+ * its CRC and sizes; then the central directory.
  */
 #include "report/zip.h"
 

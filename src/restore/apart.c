@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Two rolls in one folder: each brings a history of hashes (ascmhl), and a folder can have one. The
- * second roll's files would come without a chain, and no check would find them whole. So a roll is
- * refused there before anything is written.
+ * Refuses, before anything is written, to restore a roll into a folder that holds another roll's
+ * checksum history (ascmhl). A folder can have only one history, so the second roll's files would
+ * have no chain and could not be verified as complete.
  */
 #include <fcntl.h>
 #include <string.h>

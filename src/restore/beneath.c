@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Paths beneath the destination: every one is resolved by the kernel below one open folder, through
- * no link (openat2), in hops where it is longer than one call takes. A manifest is a stranger's
- * word, even when it is signed. Used by dest.c (files) and folders.c.
+ * Confines paths to the destination. The kernel resolves each one below one open folder without
+ * following links (openat2), in several steps if it is too long for one call. A manifest is
+ * untrusted even when it is signed. Used by dest.c (files) and folders.c.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Disks that Windows and cameras format (FAT, exFAT) have no names with ':' or a dot at their end,
- * none that differ by case only, and FAT no file over 4 GiB. What a roll has of that is said before
- * anything of it is written, so that another disk can be taken. See other_case.c for what lies
- * there already.
+ * Detects the limits of FAT and exFAT destinations, as formatted by Windows and cameras: no names
+ * with ':' or a final dot, no names that differ only by case, and on FAT no file over 4 GiB.
+ * Affected files of a roll are reported before anything is written, so that the user can choose
+ * another disk. other_case.c handles clashes with existing files.
  */
 #include <errno.h>
 #include <fcntl.h>

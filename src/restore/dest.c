@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files at the destination: made under temporary names with O_EXCL, in a folder of this run's own
- * that it holds a lock on, and named at the end without replacing anything. Paths are beneath.c's,
- * folders are folders.c's, and names.c says when a file may be named.
+ * Creates files at the destination. Each is written under a temporary name (O_EXCL) in a locked
+ * folder of this run, and finally renamed without replacing anything. beneath.c resolves paths,
+ * folders.c creates folders, and names.c decides when a file may be renamed.
  */
 #include <errno.h>
 #include <fcntl.h>

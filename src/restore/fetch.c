@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Second stage: a pack back from any k of its shards (fleet/gather.h). What this run needs of it is
- * opened into the cargo.
+ * Second stage of a restore: rebuilds a pack from any k of its shards (fleet/gather.h), and
+ * decrypts the range that this run needs into a `struct cargo`.
  */
 #include <inttypes.h>
 #include <stdio.h>

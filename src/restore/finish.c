@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Last stage, in the order of the packs: each file's content is hashed; at its end it is compared
- * with the manifest, and only then the file gets its mode and its time, and waits for its name.
+ * Last stage of a restore, in pack order: hashes each file and compares the result with the
+ * manifest. Only then does the file get its mode and time, and wait for its final name.
  */
 #include <string.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Folders of a restore: made at once, open to their owner; modes and times are remembered and set
- * at the very end, the deepest first, because content changes a folder's time and a read-only
- * folder takes none. See dest.c for files.
+ * Creates the folders of a restore, at first fully accessible to their owner. Their modes and times
+ * are set at the very end, deepest first, because adding files changes a folder's time and a
+ * read-only folder accepts none.
  */
 #include <assert.h>
 #include <errno.h>

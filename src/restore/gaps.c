@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which shards a keeper does not even say to have: also those that a restore has no need to fetch.
- * That it holds what it says is another matter (tags, proofs).
+ * Finds the shards that a keeper does not even claim to have, including those that a restore need
+ * not fetch. Authentication tags and verification check separately whether it really holds the
+ * others.
  */
 #include <stdlib.h>
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files of one part to whoever takes them, in order and pack after pack: nothing is written here,
- * so nothing of them need ever lie open on a disk. one.c hands over one file, several.c many.
+ * Streams the files of one part to a callback, in order and pack by pack. Nothing is written here,
+ * so no plaintext need reach a disk. one.c streams one file, and several.c streams many. The stages
+ * are:
  *
  *   want -> fetch -> hand
  */

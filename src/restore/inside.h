@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the stages of a restore hand to each other.
+ * Internal declarations of the restore pipeline, whose stages are:
  *
  *   want -> fetch -> write -> finish
  *
- * A cargo is one pack coming back. Packs are fetched by several workers, and in any
- * order; write and finish put them in order. Over far lines many are under way and few are open, so
- * memory for what is open is given to them in their order.
+ * A "cargo" is one pack being restored. Several workers fetch packs in any order; write and finish
+ * process them in order. With remote keepers many packs are in transit but few are decrypted, so
+ * plaintext buffers are assigned in pack order.
  */
 #pragma once
 
@@ -22,21 +22,23 @@
 #include "restore/restore.h"
 #include "shard/shard.h"
 
-#define CARGOES_MAX       8u /* with any 3 of 5 that many keep far lines busy */
+#define CARGOES_MAX       8u /* enough to keep remote connections busy with 3 of 5 */
 #define CONTENTS_FAR      2u
-#define CONTENTS_STAGES   3u           /* one is opened, one written, one hashed */
-#define CONTENTS_MAX      4u           /* with one more than stages, a core seldom runs dry */
-#define PACKS_NEAR        3u           /* whose shards disks are asked for at a time */
-#define MEMORY_BYTES      (112u << 20) /* of 128 MiB: packs, shards, journal and hands */
-#define THREADS_BYTES     (1u << 20)   /* of one keeper */
-#define FETCH_WORKERS     CARGOES_MAX  /* each waits for one pack; lanes do the fetching */
-#define LOOK_MS           50u          /* whether the line has failed */
+#define CONTENTS_STAGES   3u /* one each for decrypting, writing and hashing */
+#define CONTENTS_MAX      4u /* one more than the stages, so that a core is seldom idle */
+#define PACKS_NEAR        3u /* packs whose shards are requested from disks at a time */
+/* out of 128 MiB: for packs, shards, journal and connections */
+#define MEMORY_BYTES      (112u << 20)
+#define THREADS_BYTES     (1u << 20) /* per keeper */
+/* each waits for one pack; the keepers' queues do the fetching */
+#define FETCH_WORKERS     CARGOES_MAX
+#define LOOK_MS           50u /* between checks for a pipeline failure */
 #define FAILURES_SHOWN    20u
-/* Some 700,000 folders of usual names; what a hostile roll may make us remember. */
+/* Limits the memory that a hostile roll can use: about 700,000 folders with typical names. */
 #define FOLDERS_BYTES_MAX (64u << 20)
 
-/* Folders at the top of a destination that hold what is half written; no file of a card is given
- * such a name there. */
+/* Prefix of the temporary folders at the top of a destination. No file of a card is restored there
+ * under such a name. */
 #define SL_RESTORE_TEMPS ".safelight-restore-"
 #define SL_RESTORE_MODES 01777u /* no setuid, no setgid */
 
@@ -44,7 +46,7 @@ struct open_file;
 struct names;
 struct spelled;
 
-struct plan_line {              /* one line of a manifest, kept small */
+struct plan_line {              /* one line of a manifest, in compact form */
     size_t path_at, path_bytes; /* in the plan's paths */
     enum sl_manifest_type type;
     uint32_t mode, mtime_ns;
@@ -52,47 +54,49 @@ struct plan_line {              /* one line of a manifest, kept small */
     uint64_t size, from, until;
     uint8_t sha256[SL_SHA256_BYTES];
     size_t first_extent, extent_count;
-    size_t mark;            /* in the plan's marks, from 1; 0: nothing is to be said of it */
-    bool wanted;            /* to be written by this run */
-    bool kept;              /* a right file stands there already */
-    bool failed;            /* something it needs could not be had, or it cannot be written */
-    bool unlike;            /* its hash was wrong where a part's end had cut it */
-    struct open_file *file; /* where it does not fit one pack; the writing stage's until its end */
+    size_t mark; /* 1-based index in the plan's marks; 0: none */
+    bool wanted; /* to be written by this run */
+    bool kept;   /* the correct file already exists */
+    bool failed; /* its data is unavailable, or it cannot be written */
+    bool unlike; /* its hash was wrong at a boundary between parts */
+    /* if it does not fit in one pack; owned by the write stage until the file ends */
+    struct open_file *file;
 };
 
-struct plan_mark { /* of the few lines that say more: what was made of the card, and replaced */
-    char made[SL_MANIFEST_MADE_MAX + 1]; /* "": the card's */
+struct plan_mark { /* extra fields of the few lines for generated or replaced files */
+    char made[SL_MANIFEST_MADE_MAX + 1]; /* kind of generated file; "": a file of the card */
     bool replaced, replaces;
     uint8_t instead_of[SL_SHA256_BYTES];
     struct sl_manifest_head head;
 };
 
-struct plan_extent { /* as struct sl_extent */
+struct plan_extent { /* like struct sl_extent */
     uint64_t pack, offset, bytes;
-    size_t earlier; /* in the plan's earlier parts, from 1; 0: the part's own pack */
-    uint32_t stop;  /* in the plan's stops, once there is a route */
-    uint32_t cut;   /* its file goes on in that part, which was joined; else 0 */
+    size_t earlier; /* 1-based index in the plan's earlier parts; 0: the part's own pack */
+    uint32_t stop;  /* index in the plan's stops, once it has a route */
+    uint32_t cut;   /* the joined part in which its file continues, or 0 */
 };
 
 struct plan_earlier { /* an earlier part that this one refers to, or a later one that was joined */
     uint8_t entry[SL_SHA256_BYTES];
-    uint8_t before[SL_SHA256_BYTES]; /* hash of the file that goes on in it, up to there */
+    /* hash of the file that continues in this part, up to the boundary */
+    uint8_t before[SL_SHA256_BYTES];
     bool opened;
     struct plan *plan; /* for its packs */
-    struct sl_err why; /* it cannot be had */
+    struct sl_err why; /* why it is unavailable */
 };
 
-struct span { /* of the content of a pack */
+struct span { /* a range of a pack's content */
     uint64_t from, until;
 };
 
-struct plan_stop {     /* one pack on the way through a part's files */
+struct plan_stop {     /* one pack in the sequence needed for a part's files */
     struct plan *from; /* the part that names it */
     size_t in_part;
-    struct span wanted; /* all that these files have of it lies in here */
+    struct span wanted; /* covers everything that these files need from the pack */
 };
 
-struct plan { /* what stands in a part's manifest, and in those that were joined to it */
+struct plan { /* the content of a part's manifest, and of those joined to it */
     struct plan_line *lines;
     size_t count, room;
     struct plan_extent *extents;
@@ -107,106 +111,115 @@ struct plan { /* what stands in a part's manifest, and in those that were joined
     struct sl_buf body; /* of the entry; the part's views point into it */
     struct sl_part part;
     struct sl_journal_session session;
-    unsigned need; /* of its packs */
+    unsigned need; /* shards needed to rebuild each of its packs */
 };
 
-struct place_in_plan { /* how far a stage has come; each ordered stage has its own */
+struct place_in_plan { /* a stage's position; each ordered stage has its own */
     size_t line, extent;
     uint64_t offset; /* bytes of the line's extents before this one */
 };
 
 struct cargo {
-    size_t stop;      /* which of the plan's */
-    uint8_t *content; /* opened, at the offsets of the pack's content */
+    size_t stop;      /* index in the plan's stops */
+    uint8_t *content; /* plaintext, at the same offsets as in the pack's content */
     bool failed;
     char why[200];
-    struct sl_gathered got; /* what keepers said stays until it is told */
-    uint32_t misfits; /* keepers (bit i: by place) whose shard is not part of the pack after all */
+    struct sl_gathered got; /* the keepers' results are kept until they are reported */
+    /* keepers (bit i: keeper i) whose authenticated shard does not belong to the pack */
+    uint32_t misfits;
 };
 
-struct lacking { /* what a keeper does not even list */
+struct lacking { /* shards missing from a keeper's list */
     uint64_t shards;
     bool away;
     char trouble[160];
 };
 
-struct open_file { /* a file that does not fit one pack: written by one stage, named by the next */
+/* a file that does not fit in one pack: one stage writes it, the next names it */
+struct open_file {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_fd fd;
     char temp[40];
-    uint64_t until;    /* bytes it has where a part's end cut it */
-    struct sl_err why; /* rc is SL_OK while all went well; the next stage looks at the line's end */
+    uint64_t until; /* its length at the boundary between parts */
+    /* rc is SL_OK until an error; the next stage checks it at the end of the file */
+    struct sl_err why;
 };
 
 struct restore {
     const struct sl_restore_in *in;
     const struct sl_os *os;
-    bool looks; /* at manifests only: nothing else of their packs will be wanted */
+    bool looks; /* only manifests are read, and nothing else of their packs */
 
-    unsigned need_max; /* of every part: what cargoes have room for */
+    unsigned need_max; /* the largest k of any part, which sizes the cargoes */
     struct sl_restored *ret;
     struct plan *plan;
-    uint8_t *contents; /* of packs that are open */
+    uint8_t *contents; /* buffers for decrypted packs */
     size_t content_count;
-    bool lean; /* no room for a pack and its shards: these give way as it is opened */
-    bool opened[CONTENTS_MAX];         /* something to wipe was in it */
-    struct sl_gate *gate;              /* for: */
-    size_t landed;                     /* stops whose content nobody needs any more */
-    struct cargo cargoes[CARGOES_MAX]; /* packs have them in turn: */
+    /* a pack and its shards do not fit in memory together, so shards are freed during decryption */
+    bool lean;
+    bool opened[CONTENTS_MAX];         /* the buffer was used and must be wiped */
+    struct sl_gate *gate;              /* protects `landed` */
+    size_t landed;                     /* stops that are completely processed */
+    struct cargo cargoes[CARGOES_MAX]; /* used in rotation */
     size_t cargo_count;
     struct sl_gather *gather;
 
-    uint64_t missing[SL_KEEPERS_MAX]; /* shards not given */
+    uint64_t missing[SL_KEEPERS_MAX]; /* shards that each keeper did not return */
     struct lacking lacking[SL_KEEPERS_MAX];
-    struct sl_crew *lookers; /* who find that out, while packs come */
+    struct sl_crew *lookers; /* threads that fill `lacking` while packs are fetched */
     bool looked;
     size_t next_stop;
-    /* write */
+    /* write stage */
     struct place_in_plan writing;
-    struct cargo *early_write[CARGOES_MAX]; /* by stop: no two that are under way share a place */
+    /* indexed by stop; packs in progress never share a slot */
+    struct cargo *early_write[CARGOES_MAX];
     size_t next_write;
-    struct open_file *carry;              /* the file that a part's end cut */
-    const struct sl_restore_taker *taker; /* hand.c: who gets them instead of a destination */
-    /* finish */
+    struct open_file *carry;              /* the file that continues in the next part */
+    const struct sl_restore_taker *taker; /* hand.c: receives the files instead of a destination */
+    /* finish stage */
     struct place_in_plan finishing;
-    struct sl_sha256 *hash; /* of the file at hand; runs on over parts */
+    struct sl_sha256 *hash; /* of the current file; continues across parts */
     /* the destination */
     struct sl_fd dest, temps;
-    struct names *names; /* not given yet; with an open destination only */
+    struct names *names; /* files waiting for their final names; only with an open destination */
     char temps_name[64];
-    bool folds_case;         /* the destination does not tell 'a' from 'A' (exFAT) */
-    struct spelled *spelled; /* names there; see other_case.c */
-    bool strict;             /* nor does it take every name */
-    bool fat;                /* nor files over 4 GiB */
+    bool folds_case;         /* the destination is case-insensitive (exFAT) */
+    struct spelled *spelled; /* existing names there; see other_case.c */
+    bool strict;             /* it forbids some characters in names */
+    bool fat;                /* it forbids files over 4 GiB */
     struct sl_fd parent;
     char parent_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_sha256 *existing; /* hash of a file that is there, over parts */
+    struct sl_sha256 *existing; /* hash of an existing file; continues across parts */
     struct sl_fd existing_fd;
     uint64_t existing_done;
     char existing_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
-    struct sl_sorted folders; /* whose time is set at the end; with so many bytes: */
+    /* folders whose times are set at the end; `folder_bytes` is their size */
+    struct sl_sorted folders;
     size_t folder_bytes;
-    struct sl_scratch_place scratch; /* for them */
-    uint64_t shown, all_bytes;       /* failures told so far; of the roll, for progress */
-    struct sl_buf lost_cut; /* path of a file that goes on in the next part, and is lost already */
-    bool found;             /* something matched the path asked for */
-    size_t found_files;     /* that were named themselves, each with its end */
-    unsigned shortened;     /* names */
-    bool unwritable;        /* a failure was of this disk, not of the vault */
-    bool unrebuilt;         /* a failure was of the vault */
+    struct sl_scratch_place scratch; /* temporary storage for `folders` */
+    uint64_t shown, all_bytes;       /* failures reported so far; size of the roll, for progress */
+    /* path of a file that continues in the next part and has already failed */
+    struct sl_buf lost_cut;
+    bool found;         /* something matched the requested path */
+    size_t found_files; /* explicitly requested files that were found, including their ends */
+    unsigned shortened; /* number of shortened names */
+    bool unwritable;    /* a failure came from the destination disk */
+    bool unrebuilt;     /* a failure came from the stored data */
 };
 
-/* apart.c: SL_E_SYSTEM where the destination has another roll's history. */
+/* apart.c: returns SL_E_SYSTEM if the destination has another roll's checksum history. */
 sl_rc sl_restore_apart(struct restore *r, struct sl_err *err);
 
 /* plan.c */
-sl_rc sl_plan_part(struct restore *r, size_t part, struct sl_err *err); /* of the roll, from 0 */
-/* What the part's entry says, without its manifest. The caller owns *ret. */
+/* `part` is a 0-based index in the roll */
+sl_rc sl_plan_part(struct restore *r, size_t part, struct sl_err *err);
+/* Parses a part's entry, without its manifest. The caller owns *ret. */
 sl_rc sl_plan_open(struct restore *r, const struct sl_journal_entry *e, struct plan **ret,
                    struct sl_err *err);
-/* Then its manifest. */
+/* Reads the manifest of a plan from sl_plan_open(). */
 sl_rc sl_plan_read(struct restore *r, struct plan *p, struct sl_err *err);
-/* *ret counts from 1: among its marks; among its other parts, each of which is there once. */
+/* *ret is a 1-based index in the plan's marks, or in its other parts, each of which is listed
+ * once. */
 sl_rc sl_plan_add_mark(struct plan *p, const struct plan_mark *m, size_t *ret, struct sl_err *err);
 sl_rc sl_plan_add_part(struct plan *p, const uint8_t entry[SL_SHA256_BYTES], size_t *ret,
                        struct sl_err *err);
@@ -220,112 +233,119 @@ static inline void sl_plan_autofree(struct plan **p)
     sl_plan_free(*p);
 }
 struct sl_view sl_plan_path(const struct plan *p, const struct plan_line *l);
-/* Whether it is asked for; and whether all of the roll is. */
+/* Whether a path was requested, and (sl_plan_is_all) whether the whole roll was. */
 bool sl_plan_matches(const struct restore *r, struct sl_view path);
-/* SL_E_SYSTEM: the list of paths could not be read back, so that too little has matched. */
+/* SL_E_SYSTEM: the list of paths could not be read back, so some matches were missed. */
 sl_rc sl_plan_matched_soundly(const struct restore *r, struct sl_err *err);
 bool sl_plan_is_all(const struct restore *r);
 const struct plan_mark *sl_plan_mark(const struct plan *p, const struct plan_line *l);
-/* MANIFEST-19: a made file stands in this one's place, and the roll has it. */
+/* MANIFEST-19: returns true if a generated file replaces this one and the roll contains it. */
 bool sl_plan_leaves_out(const struct restore *r, const struct plan_line *l);
-/* The roll's report is no part of the card: it comes out where its own path is named, or by
- * texts.c. */
+/* Returns true for a file that is skipped because it is not part of the card. The roll's report is
+ * restored only if its own path is requested, or through texts.c. */
 bool sl_plan_stays(const struct restore *r, const struct plan_line *l);
 
-/* join.c: the plan takes in parts behind *part of the roll, which becomes the last of them. */
+/* join.c: adds the parts after *part to the plan, and sets *part to the last one added. */
 sl_rc sl_plan_join(struct restore *r, size_t *part, struct sl_err *err);
 
 /* route.c */
-/* Through the packs of all lines that are wanted; lines may change their places. Asks the journal.
- */
+/* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
 sl_rc sl_plan_route(struct restore *r, struct sl_err *err);
-/* The pack that an extent lies in. SL_E_BROKEN: there is no such pack, or nobody gives its part. */
+/* Finds the pack that holds an extent. SL_E_BROKEN: there is no such pack, or no keeper returns its
+ * part. */
 sl_rc sl_plan_find(struct restore *r, const struct plan_extent *x, struct plan_stop *ret,
                    struct sl_err *err);
 
-/* restore.c: what every way out needs. *out is an AUTO_RESTORE, to be cleared after a failure too.
- * `eager`: shards will be asked for. */
+/* restore.c: setup for every kind of restore. *out is an AUTO_RESTORE, and must be cleared even
+ * after a failure. `eager`: shards will be fetched. */
 sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_restored *ret,
                          struct restore **out, struct sl_err *err);
 void sl_restore_clear(struct restore **owner);
 #define AUTO_RESTORE __attribute__((cleanup(sl_restore_clear))) struct restore
-/* Wait until fewer than `count` packs before this stop are under way. SL_E_CANCELLED when the line
- * fails meanwhile. */
+/* Waits until fewer than `count` packs before this stop are in progress. SL_E_CANCELLED: the
+ * pipeline failed meanwhile. */
 sl_rc sl_restore_await(struct restore *r, size_t stop, size_t count, struct sl_line *line,
                        struct sl_err *err);
-/* The first stage: packs in the order of the plan's stops. */
+/* The first stage: emits packs in the order of the plan's stops. */
 sl_rc sl_restore_want(void *job, void *item, struct sl_line *line, struct sl_err *err);
-/* All the way through the plan's stops. */
+/* Runs the pipeline over all the plan's stops. */
 sl_rc sl_restore_go(struct restore *r, const struct sl_stage *stages, size_t count,
                     struct sl_err *err);
-/* The last stage is done with the next pack. */
+/* Records that the last stage has finished the next pack. */
 void sl_restore_land(struct restore *r);
 
-/* memory.c: how many packs are under way, of a roll that has so many; *rooms for their shards. */
+/* memory.c: decides how many packs are in progress at once, for a roll of `packs` packs. *rooms is
+ * the number of shard buffers. */
 void sl_restore_share_memory(struct restore *r, uint64_t packs, size_t *rooms);
-/* Memory for packs under way, unless it is there: most manifests need none. */
+/* Allocates the pack buffers if they do not exist yet. Most manifests can be read without them. */
 sl_rc sl_restore_contents(struct restore *r, struct sl_err *err);
 void sl_restore_forget_contents(struct restore *r);
 
 /* fetch.c */
 sl_rc sl_restore_fetch(void *job, void *item, struct sl_line *line, struct sl_err *err);
-/* Bring so much of one pack into the cargo, opened. Who asked for a path gets no more of the pack
- * than that takes, where it can be had so. In a line (NULL: outside of one) it waits for its turn
- * to be open. */
+/* Fetches and decrypts the wanted range of one pack into the cargo. When a path was requested, only
+ * the necessary leaves are fetched if possible. In a pipeline (`line` is not NULL) it waits for its
+ * turn before decrypting. */
 sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *c,
                     struct sl_line *line, struct sl_err *err);
-/* Add what keepers did with this pack to the report. One thread at a time. */
+/* Adds the keepers' results for this pack to the report. One thread at a time. */
 void sl_fetch_tell(struct restore *r, const struct cargo *c);
 
-/* The same over any payload (pack/pack.h), which `who` outlives *ret with. */
+/* Like sl_restore_open(), over any payload source (pack/pack.h). `who` must outlive *ret. */
 sl_rc sl_restore_opener(const struct sl_restore_pack *p, sl_pack_payload_fn *payload, void *who,
                         struct sl_pack_opener **ret, struct sl_err *err);
 
-/* hand.c: to r->taker, all lines of the plan that are wanted. SL_E_BROKEN: something of them cannot
- * be rebuilt; SL_E_RETRY: nor can that be known, as a keeper is away. */
+/* hand.c: streams all wanted lines of the plan to r->taker. SL_E_BROKEN: some data cannot be
+ * rebuilt. SL_E_RETRY: it cannot be rebuilt at present, and a keeper is unreachable. */
 sl_rc sl_hand_part(struct restore *r, struct sl_err *err);
-/* What cannot be had now may lie at a keeper that is away: fail as above. */
+/* Fails with `why`: SL_E_RETRY if an unreachable keeper may have the data, otherwise
+ * SL_E_BROKEN. */
 sl_rc sl_hand_lacks(const struct restore *r, const char *why, struct sl_err *err);
 
-/* swap.c: tags are right and the pack does not open: which shard never fits? */
+/* swap.c: searches for k shards that decrypt, when all tags are valid but the first choice
+ * fails. */
 typedef bool sl_swap_try(void *who, const struct sl_gathered *g, const unsigned *chosen);
 bool sl_swap_search(const struct sl_gathered *g, unsigned need, sl_swap_try *opens, void *who,
                     unsigned *chosen);
 
 /* write.c, finish.c */
-/* A file that lies whole in one pack: never written before its hash was right. */
+/* Returns true for a file that is entirely in one pack. Such a file is written only after its hash
+ * is verified. */
 bool sl_line_is_small(const struct plan *p, const struct plan_line *l);
-/* The line's open file: new, or the one that the part before cut. NULL: out of memory. */
+/* Returns the line's open file: a new one, or the one continued from the previous part. NULL: out
+ * of memory. */
 struct open_file *sl_line_file(struct restore *r, struct plan_line *l);
 void sl_open_file_free(struct restore *r, struct open_file *f);
 sl_rc sl_restore_write(void *job, void *item, struct sl_line *line, struct sl_err *err);
 sl_rc sl_restore_finish(void *job, void *item, struct sl_line *line, struct sl_err *err);
-/* What was hashed so far, held against the manifest at the end of a line. */
+/* Compares the hash so far with the manifest, at the end of a line. */
 sl_rc sl_line_hash_agrees(const struct restore *r, const struct plan_line *l, struct sl_err *err);
-/* Lines that no pack carries any more: folders, empty files, files that are there. */
+/* Finishes the remaining lines that need no pack: folders, empty files and existing files. */
 void sl_finish_rest(struct restore *r);
 
-/* beneath.c: paths, only beneath the destination */
-/* SL_E_REFUSED where the name is one of our own. */
+/* beneath.c: paths confined to the destination */
+/* SL_E_REFUSED: the name is reserved for our temporary files. */
 sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t room,
                    struct sl_err *err);
 
 /* short_names.c */
-/* `ret` has room for `most` bytes and a NUL; `name` is longer. */
+/* Shortens `name`, which is longer than `most` bytes. `ret` must hold `most` bytes and a NUL. */
 void sl_short_name(const char *name, size_t most, char *ret);
-/* Shorten each name of a path for which the destination has no room. */
+/* Shortens each component of a path that is too long for the destination. */
 void sl_short_names(const struct restore *r, char *path);
-/* `path` is the line's at the destination: say that it is called otherwise there; and how many. */
+/* Report that a line was restored under a shortened name (`path` is its destination path), and the
+ * total of such names. */
 void sl_short_names_say(struct restore *r, const struct plan_line *l, const char *path);
 void sl_short_names_sum_up(const struct restore *r);
 
-/* A path of the destination, as messages have it. */
+/* Formats a destination path for messages. */
 #define PATH_SHOWN 300u
 const char *sl_dest_shown(const char *path, char to[PATH_SHOWN]);
-/* Open `path`, however long, beneath `dir` and through no link; -1 with errno. */
+/* Opens `path`, of any length, below `dir` without following links. Returns -1 and sets errno on
+ * failure. */
 int sl_beneath_open(const struct restore *r, int dir, const char *path, int flags);
-/* The open folder that holds `path`, kept until another is asked for; `make`: with every folder
- * that leads to it. -1 with errno. *name points at the last name of `path`. */
+/* Returns the open parent folder of `path`, valid until another is requested, or -1 with errno.
+ * `make` creates missing folders. *name points to the last component of `path`. */
 int sl_dest_parent(struct restore *r, const char *path, bool make, const char **name);
 
 /* folders.c */
@@ -336,56 +356,58 @@ sl_rc sl_dest_folder_times(struct restore *r, struct sl_err *err);
 
 /* dest.c: files */
 sl_rc sl_dest_open(struct restore *r, struct sl_err *err);
-/* Before the folders get their times: the destination itself may be one of them. */
+/* Call this before setting the folders' times, because the destination itself may be one of those
+ * folders. */
 void sl_dest_drop_temps(struct restore *r);
 void sl_dest_close(struct restore *r);
 sl_rc sl_dest_temp(struct restore *r, char name[40], int *fd, struct sl_err *err);
-/* Give a file that is on the disk the name that its line says. */
+/* Gives a synced temporary file the name from its manifest line. */
 sl_rc sl_dest_name(struct restore *r, const struct plan_line *l, const char *temp,
                    struct sl_err *err);
 void sl_dest_drop(struct restore *r, const char *temp);
 
 /* names.c */
 sl_rc sl_names_begin(struct restore *r, struct sl_err *err);
-/* All that was written beneath the destination outlives a power cut. */
+/* Makes everything written to the destination durable. */
 sl_rc sl_names_sync(struct restore *r, struct sl_err *err);
-/* A whole file with the line's content gets mode and time, and its name before the plan goes. On
- * failure `temp` is still the caller's. */
+/* Sets the mode and time of a complete, verified file, and queues it to get its name before the
+ * plan is freed. On failure the caller still owns `temp`. */
 sl_rc sl_names_wait(struct restore *r, struct plan_line *l, int fd, const char *temp,
                     struct sl_err *err);
-/* Sync what waits, name it and count it; what fails is told. */
+/* Syncs, renames and counts the queued files, and reports failures. */
 void sl_names_give(struct restore *r);
 void sl_names_give_if_due(struct restore *r);
-/* Add what waits, for progress. */
+/* Adds the queued files to the progress counters. */
 void sl_names_waiting(const struct restore *r, uint64_t *files, uint64_t *bytes);
 
-/* other_case.c: destinations that do not tell letters from their other case. */
+/* other_case.c: case-insensitive destinations. */
 void sl_dest_learn_case(struct restore *r);
-/* Whether `name` (one component) stands in the folder `up`, which sl_dest_parent() gave last,
- * spelled in another case only. Looks only where the destination folds case and something answers
- * to the name. */
+/* Returns true if `name` (one component) exists only in a different case in the folder `up`, the
+ * last result of sl_dest_parent(). It searches only if the destination is case-insensitive and the
+ * name resolves. */
 bool sl_dest_is_other_case(struct restore *r, int up, const char *name);
 void sl_dest_forget_spelling(struct restore *r);
 sl_rc sl_dest_other_case(const char *path, struct sl_err *err);
 
-/* carries.c: names and sizes that FAT and exFAT have no room for. */
+/* carries.c: names and sizes that FAT and exFAT cannot store. */
 void sl_dest_learn_names(struct restore *r);
-/* SL_E_SYSTEM: the destination cannot carry this line under this path. */
+/* SL_E_SYSTEM: the destination cannot store this line under this path. */
 sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, const char *path,
                       struct sl_err *err);
-/* Say what of the roll will not come, before anything is written. */
+/* Warns, before anything is written, about files of the roll that cannot be restored here. */
 sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err);
 
-/* Fail: something else stands at `path`, or where a folder on the way to it should. */
+/* Returns the error for an obstacle at `path`, or in the place of one of its parent folders. */
 sl_rc sl_dest_in_the_way(const char *path, struct sl_err *err);
-/* Does a file of that length stand there? */
+/* Returns true if a file of this length exists at `path`. */
 bool sl_dest_has(struct restore *r, const char *path, uint64_t bytes);
-/* Is the right file there already, as far as this line says? Anything else there is an error, but
- * the card's own file that this one replaces (from when the roll was not whole). */
+/* Checks whether the correct file already exists, as far as this line covers it. Anything else
+ * there is an error, except the card's own file that this one replaces (restored while the roll was
+ * incomplete). */
 sl_rc sl_dest_existing(struct restore *r, const struct plan_line *l, const char *path, bool *ret,
                        struct sl_err *err);
 void sl_restore_failed(struct restore *r, struct plan_line *l, const struct sl_err *why);
-/* A file that is restored, or was found. */
+/* Counts a file that was restored or already existed. */
 void sl_restore_count(struct restore *r, const struct plan_line *l, bool kept);
-/* Count and say a failure that is no line's. */
+/* Counts and reports a failure that belongs to no manifest line. */
 void sl_restore_said(struct restore *r, const struct sl_err *why);

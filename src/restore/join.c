@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One plan for several parts. Where a plan ends, cores and lines run dry, and all wait for the
- * disk; and footage has a part for every 64 packs. So a plan takes in the parts that follow, for as
- * long as it stays small. Their packs are found like those of earlier parts (route.c), and a file
- * that was cut between two becomes one line.
+ * Combines several parts into one restore plan. At the end of a plan, cores and connections go idle
+ * while everything waits for the disk, and footage has a part for every 64 packs. A plan therefore
+ * absorbs the following parts while it stays small. Their packs are found like those of earlier
+ * parts (route.c), and a file split between two parts becomes one line.
  *
- * A part that is unusual in any way is left for a plan of its own, which says what is wrong.
+ * Any unusual part is left for a plan of its own, which reports what is wrong.
  */
 #include <stdlib.h>
 #include <string.h>

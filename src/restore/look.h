@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Any part of any file, from keepers, without a destination. Nothing is fetched but the leaves in
- * which the bytes lie, and a little ahead where somebody reads in order:
+ * Random-access reading of any file directly from the keepers, without a destination. Only the
+ * leaves that hold the requested bytes are fetched, plus some read-ahead for sequential reads.
  *
- *   names     look_names.c   manifests as folders of files, each with the packs that it lies in
- *   packs     look_packs.c   which part names a pack, and its open payload
- *   leaves    look_leaves.c  a cache of leaves, sealed as keepers gave them, and those on their way
- *   asking    look_asking.c  who is asked for them: the keeper of the slice, else any k others
+ *   look_names.c: manifests as a tree of files, each with its packs
+ *   look_packs.c: finds the part that names a pack, and decrypts its payload
+ *   look_leaves.c: a cache of encrypted leaves, including those in transit
+ *   look_asking.c: fetches leaves from the slice's keeper, or else from any k others
  *
- * Memory does not grow with what is read. What is open is used by many threads; it is one table of
- * packs, leaves and lanes behind one gate.
+ * Memory use does not grow with the amount read. Many threads may share one reader; one mutex
+ * protects its table of packs, leaves and queues.
  */
 #pragma once
 
@@ -20,17 +20,17 @@
 #include "journal/load.h"
 
 struct sl_looking;
-struct sl_looking_in { /* all outlive it */
+struct sl_looking_in { /* everything here must outlive the reader */
     const struct sl_os *os;
     const struct sl_voice *voice;
     const struct sl_vault *vault;
-    struct sl_journal *journal;   /* nobody else uses it meanwhile */
-    const struct sl_aside *aside; /* for the names of large rolls; may be NULL */
+    struct sl_journal *journal;   /* for the reader's exclusive use */
+    const struct sl_aside *aside; /* temporary storage for the names of large rolls; may be NULL */
     uint64_t cache_bytes;
     bool low_memory;
 };
 
-/* As in safelight/look.h. */
+/* These follow the contracts in safelight/look.h. */
 sl_rc sl_looking_new(const struct sl_looking_in *in, struct sl_looking **ret, struct sl_err *err);
 void sl_looking_free(struct sl_looking *l);
 SL_OWNED(looking)

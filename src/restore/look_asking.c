@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is asked for leaves. The keeper that has the slice itself gives them as they are. Where it is
- * away, lied, or is much later than usual while somebody waits, the same leaves of any k others are
- * asked for, and decoded. Whatever is right first counts. Each keeper has a lane of a few hands,
- * each with a handle of its own; nothing is asked for by whoever reads, so that one dead disk or
- * line holds up nobody.
+ * Fetches leaves for the random-access reader. The keeper that holds the slice returns them
+ * directly. If it is unreachable, has lied, or is much slower than usual while a reader waits, the
+ * same leaves are fetched from any k others and decoded. The first valid result is used. Each
+ * keeper has a queue with a few workers, each with its own handle. Reading threads never contact a
+ * keeper, so one dead disk or connection blocks nobody.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the four files of the reader share. See look.h.
+ * Internal declarations of the random-access reader (look.h).
  */
 #pragma once
 
@@ -14,32 +14,32 @@
 #include "restore/look.h"
 #include "shard/shard.h"
 
-#define LOOK_PACKS     64u /* open at a time; with low memory */
+#define LOOK_PACKS     64u /* packs open at a time; LOOK_PACKS_LOW with low memory */
 #define LOOK_PACKS_LOW 16u
-#define LOOK_PARTS     16u          /* likewise */
-#define LOOK_TREES     1024u        /* rolls whose names stay: others are read again */
-#define LOOK_RUN       8u           /* leaves that are asked for together at most */
-#define LOOK_AHEAD_MAX (2u << 20)   /* bytes */
-#define LOOK_SLACK     (512u << 10) /* who reads so near to the last place goes on in order */
+#define LOOK_PARTS     16u          /* parts open at a time */
+#define LOOK_TREES     1024u        /* rolls whose names are cached; others are read again */
+#define LOOK_RUN       8u           /* most leaves per request */
+#define LOOK_AHEAD_MAX (2u << 20)   /* most bytes of read-ahead */
+#define LOOK_SLACK     (512u << 10) /* a read this close to the previous one counts as sequential */
 #define LOOK_SPARE     16u
-#define LOOK_HANDS     3u      /* for each keeper */
-#define LOOK_WAYS      16u     /* places that a leaf may have in the cache */
-#define LOOK_TICK_MS   50u     /* whether somebody is late */
-#define LOOK_LATE_MS   250u    /* nobody is late before that */
-#define LOOK_AWAY_MS   20000u  /* then whoever was away or late is asked first again */
-#define LOOK_LOST_MS   2000u   /* then what could not be had is asked for again */
-#define LOOK_SAID_MS   600000u /* then a keeper that lies is named again */
+#define LOOK_HANDS     3u      /* workers per keeper */
+#define LOOK_WAYS      16u     /* cache associativity: possible slots for a leaf */
+#define LOOK_TICK_MS   50u     /* between checks for late responses */
+#define LOOK_LATE_MS   250u    /* no response is late before this time */
+#define LOOK_AWAY_MS   20000u  /* until an unreachable or late keeper is preferred again */
+#define LOOK_LOST_MS   2000u   /* until an unavailable leaf is requested again */
+#define LOOK_SAID_MS   600000u /* until a lying keeper is reported again */
 
 /* ---- names ---- */
 
-struct look_piece { /* of a file: bytes that lie end to end in one pack */
-    uint64_t at;    /* in the file */
+struct look_piece { /* a contiguous range of a file within one pack */
+    uint64_t at;    /* offset in the file */
     uint64_t offset, bytes, pack;
-    uint32_t part; /* in its tree's parts */
+    uint32_t part; /* index in its tree's parts */
 };
 
 struct look_node {
-    uint32_t number; /* of a folder: the group of what lies in it. The roll's own is 0 */
+    uint32_t number; /* for a folder, the roster group of its children; 0 for the roll itself */
     uint32_t mode, mtime_ns;
     bool folder;
     int64_t mtime_s;
@@ -47,19 +47,19 @@ struct look_node {
     size_t first_piece, piece_count;
 };
 
-struct look_files {         /* of a roll. What is paged is asked with the gate `names` held */
-    struct look_node top;   /* node 0; */
-    struct sl_roster nodes; /* each row is the next, by its name in its folder */
+struct look_files {         /* a roll's files; hold the mutex `names` to access paged members */
+    struct look_node top;   /* node 0 */
+    struct sl_roster nodes; /* row i is node i + 1; sorted by folder and name */
     struct sl_paged pieces;
-    uint8_t (*parts)[SL_SHA256_BYTES]; /* entries */
+    uint8_t (*parts)[SL_SHA256_BYTES]; /* hashes of the parts' entries */
     size_t part_count, part_room;
 };
 
-struct look_tree { /* a roll that somebody has looked into */
+struct look_tree { /* a roll whose content has been accessed */
     struct sl_roll roll;
     struct look_files *files;
-    unsigned users;          /* atomic; more only with the gate `names` held */
-    struct look_tree *older; /* that was used before it; the same gate's */
+    unsigned users;          /* atomic; incremented only with the mutex `names` held */
+    struct look_tree *older; /* next in least-recently-used order; protected by the same mutex */
 };
 
 /* The caller owns *ret. */
@@ -69,48 +69,49 @@ void sl_look_files_free(struct sl_looking *l, struct look_files *f);
 
 /* ---- packs ---- */
 
-struct look_part { /* an entry's part, opened */
+struct look_part { /* a decrypted part entry */
     struct sl_buf body;
-    struct sl_part part; /* points into it */
+    struct sl_part part; /* points into `body` */
     uint8_t entry[SL_SHA256_BYTES];
     struct sl_journal_session session;
-    uint64_t used; /* 0: nobody ever */
+    uint64_t used; /* time of last use; 0: never */
 };
 
-struct look_head { /* what a keeper's shard of a pack begins with, and which attempt that was */
+struct look_head { /* the header of a keeper's shard, and the attempt under which it is stored */
     struct sl_shard_head head;
     uint32_t attempt;
 };
 
 struct look_pack {
     struct sl_looking *l;
-    size_t session; /* index in the journal, and 1; 0: nothing is here */
+    size_t session; /* index in the journal + 1; 0: this slot is empty */
     struct sl_pack_at at;
-    struct sl_part part; /* of the one that names it: locker, epoch, and this pack first */
+    /* from the part that names it: locker, epoch, and this pack as the first */
+    struct sl_part part;
     struct sl_buf header;
-    uint64_t room; /* of its content, for files */
+    uint64_t room; /* bytes of its content that are available for files */
     unsigned users;
     uint64_t used;
-    uint32_t avoided; /* keepers whose shard has right tags, and is no part of it */
-    uint32_t lacked;  /* that have none: they are asked after the others */
-    struct look_head *heads[SL_KEEPERS_MAX]; /* none changes once it is there */
-    struct sl_gate *mine;                    /* who holds it has all that follows: */
+    uint32_t avoided; /* keepers whose shard has valid tags but does not belong to the pack */
+    uint32_t lacked;  /* keepers without a shard; they are asked last */
+    struct look_head *heads[SL_KEEPERS_MAX]; /* immutable once set */
+    struct sl_gate *mine;                    /* protects the following members */
     struct sl_pack_opener *opener;
-    bool known;    /* atomic: chunk 0 was right */
-    bool starved;  /* bytes of the payload could not be had */
-    bool hopeless; /* no choice of its shards opens */
+    bool known;    /* atomic: chunk 0 was valid */
+    bool starved;  /* some payload bytes were unavailable */
+    bool hopeless; /* no combination of its shards decrypts */
 };
 
 sl_rc sl_look_packs_start(struct sl_looking *l, struct sl_err *err);
 void sl_look_packs_end(struct sl_looking *l);
-/* The pack that a piece lies in, held for the caller until sl_look_pack_leave(). Asks the journal
- * where its part is not open. */
+/* Returns the pack that holds a piece, reserved for the caller until sl_look_pack_leave(). Uses the
+ * journal if the pack's part is not cached. */
 sl_rc sl_look_pack(struct sl_looking *l, const struct look_tree *t, const struct look_piece *p,
                    struct look_pack **ret, struct sl_err *err);
 void sl_look_pack_leave(struct sl_looking *l, struct look_pack *p);
-/* Have what is needed for this stretch of its content brought. Does not wait. */
+/* Starts fetching the data for this range of the pack's content. Does not wait. */
 void sl_look_pack_want(struct sl_looking *l, struct look_pack *p, uint64_t from, uint64_t until);
-/* Open `bytes` of its content. The caller has the pack. */
+/* Decrypts `bytes` of the pack's content. The caller must hold the pack. */
 sl_rc sl_look_pack_read(struct sl_looking *l, struct look_pack *p, uint64_t offset, size_t bytes,
                         uint8_t *to, struct sl_err *err);
 
@@ -119,93 +120,97 @@ sl_rc sl_look_pack_read(struct sl_looking *l, struct look_pack *p, uint64_t offs
 enum look_state { LOOK_NOTHING, LOOK_COMING, LOOK_THERE, LOOK_LOST };
 
 struct look_load;
-struct look_leaf {  /* a place in the cache */
-    size_t session; /* as its pack has it */
+struct look_leaf {  /* a slot in the cache */
+    size_t session; /* as in struct look_pack */
     uint64_t pack;
-    uint64_t used; /* a count; of what is lost, when that was, in ns */
+    uint64_t used; /* a use counter; for LOOK_LOST, the time of failure in ns */
     uint8_t slice, leaf;
     enum look_state state;
-    sl_rc why;              /* it is lost */
-    struct look_load *load; /* it comes */
+    sl_rc why;              /* for LOOK_LOST: the reason */
+    struct look_load *load; /* for LOOK_COMING: the fetch */
 };
 
-/* Leaves that lie side by side in one slice, on their way: from whoever has it, or decoded from the
- * same leaves of others. */
+/* A fetch of consecutive leaves of one slice: from its keeper, or decoded from the same leaves of
+ * other keepers. */
 struct look_load {
     struct look_pack *pack;
     unsigned slice, first, count;
-    uint64_t late_ns;               /* from then on it is late; 0: not asked for yet */
-    uint32_t asked, failed;         /* keepers, by place */
-    uint8_t number[SL_KEEPERS_MAX]; /* of the shard that each was asked for */
-    unsigned open, others;          /* asks that are not over; of these for other shards */
-    bool helped;                    /* others are asked for theirs */
-    bool settled;                   /* nobody waits for what still comes */
-    unsigned got;                   /* of others */
+    uint64_t late_ns;               /* when it becomes late; 0: not requested yet */
+    uint32_t asked, failed;         /* bit i: keeper i */
+    uint8_t number[SL_KEEPERS_MAX]; /* the shard requested from each keeper */
+    unsigned open, others;          /* pending requests; of those, requests for other shards */
+    bool helped;                    /* other keepers have been asked for their shards */
+    bool settled;                   /* remaining responses are not needed */
+    unsigned got;                   /* responses from other keepers */
     struct look_ask *from[SL_NEED_MAX];
-    sl_rc why; /* what kept it, if anything did: the worst */
+    sl_rc why; /* the worst error, if any */
 };
 
 sl_rc sl_look_leaves_start(struct sl_looking *l, struct sl_err *err);
 void sl_look_leaves_end(struct sl_looking *l);
-/* Have these leaves brought, unless they are there or on their way. Does not wait. With the gate
- * held. */
+/* Starts fetching these leaves unless they are cached or in transit. Does not wait. Call it with
+ * the mutex held. */
 void sl_look_leaves_want(struct sl_looking *l, struct look_pack *p, unsigned slice, unsigned first,
                          unsigned last);
-/* With the gate held: its leaves are at `bytes`, or cannot be had (NULL). */
+/* Completes a fetch: its leaves are at `bytes`, or are unavailable (NULL). Call it with the mutex
+ * held. */
 void sl_look_leaves_came(struct sl_looking *l, struct look_load *load, const uint8_t *bytes);
-/* Copy bytes of the payload, waiting for them. */
+/* Copies bytes of the payload, waiting until they arrive. */
 sl_rc sl_look_payload(struct sl_looking *l, struct look_pack *p, uint64_t at, size_t len,
                       uint8_t *to, struct sl_err *err);
-/* Forget all that is here of a pack: it had right tags, and did not open. */
+/* Evicts all leaves of a pack that had valid tags but could not be decrypted. */
 void sl_look_leaves_drop(struct sl_looking *l, const struct look_pack *p);
 
-/* ---- asking ---- */
+/* ---- fetching ---- */
 
-struct look_ask { /* one keeper, for the leaves of a load out of its own shard */
+struct look_ask { /* a request to one keeper for a load's leaves from its own shard */
     struct look_ask *next;
     struct look_load *load;
     unsigned place;
     uint64_t began_ns;
-    uint8_t *bytes; /* a head, and the leaves behind it */
+    uint8_t *bytes; /* a shard header followed by the leaves */
 };
 
-struct look_lane {        /* to one keeper */
-    struct sl_gate *gate; /* for the queue; taken after the common one, which has the rest */
+struct look_lane { /* one keeper's request queue */
+    /* protects the queue; locked after the common mutex, which protects the rest */
+    struct sl_gate *gate;
     struct look_ask *head, **end;
-    uint64_t took_ns; /* an answer, on the average of late */
-    uint64_t away_ns; /* until then it is asked after the others */
-    uint64_t said_ns; /* when it was named */
-    bool there;       /* when this began; never changes */
+    uint64_t took_ns; /* moving average of the response time */
+    uint64_t away_ns; /* until this time it is asked last */
+    uint64_t said_ns; /* when it was last reported as lying */
+    bool there;       /* reachable at the start; never changes */
 };
 
 sl_rc sl_look_lanes_start(struct sl_looking *l, struct sl_err *err);
 void sl_look_lanes_end(struct sl_looking *l);
-/* With the gate held: */
+/* Call these with the mutex held: */
 void sl_look_load_begin(struct sl_looking *l, struct look_load *load);
-void sl_look_load_hurry(struct sl_looking *l, struct look_load *load); /* somebody waits for it */
-void sl_look_misfit(struct sl_looking *l, unsigned place); /* its shard is no part of a pack */
+/* a reader is waiting for it */
+void sl_look_load_hurry(struct sl_looking *l, struct look_load *load);
+/* reports a shard that does not belong to its pack */
+void sl_look_misfit(struct sl_looking *l, unsigned place);
 
-/* ---- all of it ---- */
+/* ---- the reader ---- */
 
 struct sl_looking {
     struct sl_looking_in in;
     int64_t newest[SL_LOCKERS_MAX]; /* when the last roll of each locker was begun */
-    struct sl_gate *journal;        /* whose turn it is to ask it; taken before the other gate */
-    struct sl_gate *names; /* whose turn it is to ask the pager; no other is taken with it held */
+    struct sl_gate *journal;        /* protects the journal; locked before `gate` */
+    struct sl_gate *names; /* protects the pager; no other mutex is locked while it is held */
     struct sl_pager pager;
-    struct look_tree *trees; /* the one that was used last; the same gate's */
+    struct look_tree *trees; /* most recently used first; protected by `names` */
 
-    struct sl_gate *gate; /* for all that follows */
+    struct sl_gate *gate; /* protects all following members */
     struct look_part parts[LOOK_PARTS];
-    uint64_t clock; /* what was used last */
+    uint64_t clock; /* counter for least-recently-used eviction */
     struct look_pack packs[LOOK_PACKS];
     size_t pack_count;
     struct look_leaf *leaves;
     size_t leaf_count;
-    uint8_t *memory; /* of the leaves */
+    uint8_t *memory; /* the leaves' data */
     struct sl_hands *hands;
     struct look_lane lanes[SL_KEEPERS_MAX];
-    uint8_t *spare[LOOK_SPARE]; /* for a head and LOOK_RUN leaves each */
+    uint8_t *spare[LOOK_SPARE]; /* free buffers, each for a header and LOOK_RUN leaves */
     size_t spare_count;
     struct sl_crew *crew;
     unsigned at_work;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The cache: leaves of slices as keepers gave them, so it holds nothing in the clear. Each has
- * LOOK_WAYS places where it may stand, and takes that of whichever was used longest ago.
+ * The random-access reader's cache. It holds leaves as the keepers returned them, so it contains no
+ * plaintext. Each leaf has LOOK_WAYS possible slots, and replaces the least recently used.
  */
 #include <stdlib.h>
 #include <string.h>

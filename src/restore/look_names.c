@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lockers, rolls and what lies in them, by numbers: 1 is the top, then come the lockers; beneath a
- * roll the upper half says which, from 1, and the lower one which of its names. A roll's manifests
- * are read when somebody looks into it.
+ * The random-access reader's namespace and entry points. Lockers, rolls and files have numeric ids:
+ * 1 is the root, followed by the lockers. Within a roll, the upper 32 bits are the roll's index
+ * plus 1, and the lower 32 bits select the file or folder. A roll's manifests are read when its
+ * content is first accessed.
  */
 #include <assert.h>
 #include <stdio.h>

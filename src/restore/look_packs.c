@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packs that somebody reads from. Each has its nonce and header in the part that names it, and its
- * names, tags and k in that part's session. What a pack gives is opened chunk by chunk; where its
- * tags are right and it does not open, whoever gave a shard that is no part of it is found by
- * leaving keepers out, one at a time, then two.
+ * Opens packs for the random-access reader, and decrypts them chunk by chunk. A pack's nonce and
+ * header are in the part that names it; its name key, tag key and k are in that part's session. If
+ * the tags are valid but decryption fails, keepers are left out one at a time, then in pairs, to
+ * find those whose shards do not belong to the pack.
  */
 #include <stdlib.h>
 #include <string.h>

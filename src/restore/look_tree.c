@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The manifests of a roll as folders. Lines come in the order of the card, a file that was cut once
- * for each part; sorted as folders are walked, each name stands behind the folder that it lies in.
+ * Builds a roll's folder tree from its manifests. Lines arrive in the card's order, with one line
+ * per part for a split file. They are sorted depth first, so that each name follows its folder.
  */
 #include <stdio.h>
 #include <stdlib.h>

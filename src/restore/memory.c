@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who gets the memory of a restore: packs that are open, shards on their way, and the journal. With
- * --low-memory there is room for one pack. Where even that does not fit beside its shards, the
- * restore is lean: one pack is fetched, opened and written, and only then the next.
+ * Divides a restore's memory among decrypted packs, shards in transit and the journal. With
+ * --low-memory there is space for one pack. If even that does not fit beside its shards, the
+ * restore is "lean": it fetches, decrypts and writes one pack before starting the next.
  */
 #include <stdlib.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whole files wait under their temporary names until they are on the disk, many for one sync, and
- * only then get the names that they have on the card: a power cut leaves no short file under a
- * right name. A sync for each of them would take most of the time of a restore.
+ * Gives restored files their final names. Complete files keep their temporary names until one sync
+ * has made a batch of them durable, so a power cut never leaves a truncated file under its real
+ * name. Syncing each file separately would take most of a restore's time.
  */
 #include <errno.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One file of a roll to whoever takes it. See sl_restore_one().
+ * Streams one file of a roll to a callback (sl_restore_one()).
  */
 #include "base/say.h"
 #include "restore/inside.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Destinations that do not tell 'a.mov' from 'A.mov' (exFAT, and what Windows and macOS format): a
- * name that is there in another case only is not the name that was asked for, and what lies there
- * is kept. See dest.c.
+ * Handles case-insensitive destinations (exFAT, and disks formatted by Windows and macOS), where
+ * 'a.mov' equals 'A.mov'. An existing name that differs only in case is not the requested name, and
+ * its file is left untouched.
  */
 #include <fcntl.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a part holds: its entry's body is fetched and opened, its manifest unpacked and judged, and
- * kept in small for as long as the part is being restored. See inside.h.
+ * Builds the restore plan for a part: fetches and decrypts its entry, decompresses and validates
+ * its manifest, and keeps that in compact form while the part is restored.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The journey from keepers back to files. Some parts at a time: their manifests say what is wanted
- * and what is there already (plan.c, join.c, dest.c); then their packs go through one table of
- * stages:
+ * Restores a roll, a few parts at a time. Their manifests determine what is wanted and what already
+ * exists (plan.c, join.c, dest.c). Their packs then pass through a pipeline:
  *
- *   want     the next pack that something wanted lies in                         route.c
- *   fetch    any k right shards, decoded and opened                              fetch.c swap.c
- *   write    pieces of large files to temporary files, in order                  write.c
- *   finish   hash compared; only then mode and time, and once synced the name    finish.c names.c
+ *   want     selects the next pack that holds wanted data (route.c)
+ *   fetch    decodes and decrypts any k valid shards (fetch.c, swap.c)
+ *   write    writes large files to temporary files, in order (write.c)
+ *   finish   checks the hash, sets mode and time, syncs, renames (finish.c, names.c)
  */
 #include "restore/restore.h"
 

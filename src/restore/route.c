@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The way through the packs that a part's files lie in: its own, and those of earlier parts that it
- * refers to (MANIFEST-21), of whichever session. Each has its nonce and header in the part that
- * names it, and its names, tags and k in that part's session; so an earlier part is a plan without
- * lines. Lines are put in the order of their packs, so that a pack is fetched once for all of them.
+ * Plans the sequence of packs for a part's files: its own packs, and those of the earlier parts,
+ * from any session, that it refers to (MANIFEST-21). A pack's nonce and header are in the part that
+ * names it, and its name key, tag key and k are in that part's session, so an earlier part is
+ * loaded as a plan without lines. Lines are sorted by pack, so that each pack is fetched only once.
  */
 #include <stdlib.h>
 #include <string.h>

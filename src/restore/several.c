@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Several files of a roll to whoever takes them, one after the other. See sl_restore_several().
+ * Streams several files of a roll to a callback, one after another (sl_restore_several()).
  */
 #include "base/say.h"
 #include "restore/inside.h"

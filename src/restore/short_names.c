@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Cards have room for 255 letters in a name, and ext4, XFS and btrfs for 255 bytes, which are 127
- * Persian letters. Where the destination refuses a name for its length, its beginning stays, and
- * letters drawn from all of it stand before the ending: the same name is shortened alike every
- * time, and no two become one. Called by beneath.c.
+ * Shortens names that are too long for the destination. Cards allow 255 characters in a name, but
+ * ext4, XFS and btrfs allow 255 bytes, which is 127 Persian letters. A shortened name keeps its
+ * beginning, and gets a hash of the whole name before its extension. The result is the same every
+ * time, and different names stay different. Called by beneath.c.
  */
 #include <errno.h>
 #include <stdio.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * When every tag is right and the pack does not open, somebody who can make tags (whoever holds the
- * care key) has put other shards in place. Other choices of k are tried: suspects swapped one at a
- * time, then two; whoever never fits is the liar.
+ * Finds forged shards. If every tag is valid but the pack does not decrypt, someone who can compute
+ * tags (a holder of the journal key) has replaced shards. Other combinations of k are tried,
+ * swapping one shard at a time and then two. The keeper whose shard never fits has lied.
  */
 #include <string.h>
 

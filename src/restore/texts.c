@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What was made of a card, read without a destination: a few files at the end of a roll, pack by
- * pack. See sl_restore_read().
+ * Streams a roll's generated files, such as its report, pack by pack and without a destination
+ * (sl_restore_read()). They are the last few files of the roll.
  */
 #include <string.h>
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Third stage, in the order of the packs: bytes of files that do not fit one pack go to their
- * temporary file. Small files are left to the next stage, which writes them only after their hash
- * was right. The disk begins on each piece at once: left alone it would rest until the sync, and
- * then everybody would wait for it.
+ * Third stage of a restore, in pack order: writes files that do not fit in one pack to their
+ * temporary files. Small files are left to the next stage, which writes them only after verifying
+ * their hash. Write-back starts immediately for each piece; otherwise the disk would stay idle
+ * until the sync, and everything would then wait for it.
  */
 #include <stdlib.h>
 #include <string.h>

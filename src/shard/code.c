@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Shards from shards, by ISA-L: further slices from the data slices on the way in, a lost slice
- * from any `need` others in repair. Works in windows so that inputs and outputs stay in a core's
- * second-level cache however many there are.
+ * Reed-Solomon coding using ISA-L: computes parity slices from the data slices during an offload,
+ * and a lost slice from any `need` others during repair. It works in blocks, so that any number of
+ * inputs and outputs stay in a core's L2 cache.
  */
 #include <assert.h>
 #include <isa-l/erasure_code.h>

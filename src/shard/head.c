@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The head of a full object: 4096 bytes of tags before the slice (docs/format/shard.md). A tag is
- * ChaCha20-Poly1305 over associated data alone, under a key that belongs to one shard of one pack
- * of one session; so a shard that was altered, swapped or renamed is named before it is decoded.
+ * Creates and verifies a shard's header: 4096 bytes of authentication tags before the slice
+ * (docs/format/shard.md). Each tag is ChaCha20-Poly1305 over associated data only, under a key
+ * specific to one shard of one pack of one session. A shard that was altered, swapped or renamed is
+ * therefore identified before it is decoded.
  */
 #include <assert.h>
 #include <stdlib.h>

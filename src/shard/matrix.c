@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * zfec's code as matrices. Shard j is row j of V, a table of powers over GF(256)/0x11d, times the
- * inverse of V's top `need` rows (SHARD-2, SHARD-3). Between any two choices of shards that top
- * cancels out: want = V[want] x inverse(V[have]) x have. So encoding, decoding and rebuilding are
- * one computation, with one inversion.
+ * The matrices of zfec's Reed-Solomon code. Shard j is row j of the Vandermonde matrix V over
+ * GF(256)/0x11d, times the inverse of V's top `need` rows (SHARD-2, SHARD-3). That inverse cancels
+ * between any two sets of shards: want = V[want] x inverse(V[have]) x have. Encoding, decoding and
+ * rebuilding are therefore the same computation, with one inversion.
  */
 #include "shard/inside.h"
 

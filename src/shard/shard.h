@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A pack's payload -> shards; any `need` shards -> the payload (docs/format/shard.md). The code is
- * zfec's, so that its bytes are readable without us. In front of every shard stands a head of
- * tags, which name a liar before anything is decoded. No I/O; nothing here reads a film.
+ * Splits a pack's payload into shards, and rebuilds it from any `need` of them
+ * (docs/format/shard.md). The Reed-Solomon erasure code is zfec's, so the data can be restored
+ * without Safelight. Each shard begins with a header of authentication tags, which identify altered
+ * shards before decoding. This module does no I/O and never sees plaintext.
  *
- * Flow: pack/ fills a payload of need x SL_SLICE_BYTES -> sl_code_* makes further slices ->
- * sl_shard_head_make() puts a head before each -> keepers. Back: sl_shard_check() every object,
- * then sl_slices_* over any `need` that are right gives the payload to pack/.
+ * Writing: pack/ fills a payload of need x SL_SLICE_BYTES, sl_code_* computes the parity slices,
+ * sl_shard_head_make() adds a header to each slice, and the shards go to the keepers. Reading:
+ * sl_shard_check() verifies each shard, and sl_slices_* gives pack/ the payload from any `need`
+ * valid ones.
  */
 #pragma once
 
@@ -17,96 +19,98 @@
 struct sl_aead;    /* crypto/aead.h */
 struct sl_tag_key; /* crypto/secret.h */
 
-/* ---- the code: slices to slices ---- */
+/* ---- the erasure code: slices to slices ---- */
 
-/* Tables that turn `need` shards of given numbers into others. Never changes once made: several
- * threads may run one. */
+/* Coding tables that compute other shards from `need` given ones. They are immutable, so threads
+ * may share them. */
 struct sl_code;
 
-/* Prepare making the shards want[0..count) (0..SL_SHARDS_MAX of them, any order) from the `need`
- * (1..SL_NEED_MAX) shards have[0..need), all different. `have` NULL: from the data slices
- * 0..need-1. A wanted shard that is had is copied. The caller owns *ret; on failure it is
- * untouched. SL_E_USAGE: numbers out of range or twice; SL_E_SYSTEM: no memory. */
+/* Prepares to compute the shards want[0..count) (0..SL_SHARDS_MAX of them, in any order) from the
+ * `need` (1..SL_NEED_MAX) distinct shards have[0..need). A NULL `have` means the data slices
+ * 0..need-1. A wanted shard that is among the inputs is copied. The caller owns *ret, which is
+ * unchanged on failure. Returns SL_E_USAGE for numbers that are out of range or repeated, and
+ * SL_E_SYSTEM if out of memory. */
 sl_rc sl_code_new(unsigned need, const uint8_t *have, const uint8_t *want, size_t count,
                   struct sl_code **ret, struct sl_err *err);
 void sl_code_free(struct sl_code *c);
 SL_OWNED(code)
 
-/* Make them: from[i] is shard have[i], to[i] becomes shard want[i], `len` bytes each (any number;
- * byte x of every output depends on byte x of the inputs only). Goes in windows that stay in the
- * cache. No output may overlap an input or another output. Cannot fail. */
+/* Computes the shards: from[i] is shard have[i], and to[i] receives shard want[i], `len` bytes
+ * each. `len` may be any size, because byte x of each output depends only on byte x of the inputs.
+ * Works in cache-sized blocks. No output may overlap an input or another output. Cannot fail. */
 void sl_code_run(const struct sl_code *c, const uint8_t *const *from, uint8_t *const *to,
                  size_t len);
 
-/* The same for a whole payload, need x SL_SLICE_BYTES end to end, and a code whose `have` was
- * NULL: to[i] gets SL_SLICE_BYTES bytes. */
+/* Like sl_code_run(), for a contiguous payload of need x SL_SLICE_BYTES and a code whose `have` was
+ * NULL. Each to[i] receives SL_SLICE_BYTES bytes. */
 void sl_code_run_payload(const struct sl_code *c, const uint8_t *payload, uint8_t *const *to);
 
-/* Rebuild one whole slice, shard number `want`, from the shards have[0..need) at from[0..need),
- * each SL_SLICE_BYTES long, into `to`. For repair: equal inputs give the bytes that were lost.
- * Fails as sl_code_new() does, `to` untouched. */
+/* Rebuilds the slice of shard `want` into `to`, from the shards have[0..need) at from[0..need),
+ * each SL_SLICE_BYTES long. Used for repair: the result is identical to the lost bytes. Fails like
+ * sl_code_new(), and then leaves `to` unchanged. */
 sl_rc sl_code_rebuild(unsigned need, const uint8_t *have, const uint8_t *const *from, uint8_t want,
                       uint8_t *to, struct sl_err *err);
 
-/* ---- the payload, read through any `need` shards ---- */
+/* ---- reading the payload from any `need` shards ---- */
 
-#define SL_CODE_TABLE_BYTES 32u /* ISA-L's, for one coefficient */
+#define SL_CODE_TABLE_BYTES 32u /* size of ISA-L's table for one coefficient */
 
-/* A payload as seen through `need` slices that the caller holds and keeps as they are for as long
- * as this is used. Owns nothing, about 8 KiB; never changes once made: threads may share it. */
+/* A view of a payload through `need` slices, which the caller must keep unchanged while the view is
+ * in use. It owns nothing and takes about 8 KiB. It is immutable, so threads may share it. */
 struct sl_slices {
     unsigned need;
     const uint8_t *from[SL_NEED_MAX]; /* the slices given, in the order given */
-    uint8_t place[SL_NEED_MAX]; /* where data slice i stands in `from`; SL_NEED_MAX: missing */
-    uint8_t tables[SL_NEED_MAX][SL_CODE_TABLE_BYTES * SL_NEED_MAX]; /* for those that are missing */
+    uint8_t place[SL_NEED_MAX];       /* index of data slice i in `from`; SL_NEED_MAX: missing */
+    /* decoding tables for the missing slices */
+    uint8_t tables[SL_NEED_MAX][SL_CODE_TABLE_BYTES * SL_NEED_MAX];
 };
 
-/* Look through the shards have[0..need), their slices (SL_SLICE_BYTES each, heads left out) at
- * from[0..need). SL_E_USAGE: numbers out of range or twice, *ret untouched. Cheap: worth doing
- * again for every pack and every choice of shards. */
+/* Creates a view over the shards have[0..need), whose slices (SL_SLICE_BYTES each, without headers)
+ * are at from[0..need). Returns SL_E_USAGE and leaves *ret unchanged for numbers that are out of
+ * range or repeated. It is cheap enough to call for every pack and every choice of shards. */
 sl_rc sl_slices_over(unsigned need, const uint8_t *have, const uint8_t *const *from,
                      struct sl_slices *ret, struct sl_err *err);
 
-/* `len` bytes of the payload from offset `at`, without a copy where that can be: *ret points into a
- * slice given, or at `scratch` (of at least `len` bytes) where the range has to be decoded, at a
- * cost that depends on `len` only, or lies in two slices. SL_E_USAGE past the payload's end (need x
- * SL_SLICE_BYTES), `scratch` untouched. */
+/* Gets `len` bytes of the payload from offset `at`. *ret points into a given slice if possible. If
+ * the range must be decoded (at a cost that depends only on `len`) or spans two slices, *ret points
+ * at `scratch`, which must hold `len` bytes. Returns SL_E_USAGE and leaves `scratch` unchanged if
+ * the range passes the payload's end (need x SL_SLICE_BYTES). */
 sl_rc sl_slices_view(const struct sl_slices *s, uint64_t at, size_t len, uint8_t *scratch,
                      struct sl_view *ret, struct sl_err *err);
 
-/* ---- the head: who lied, and where ---- */
+/* ---- the header: which shard was altered, and where ---- */
 
 #define SL_SHARD_VERSION   1u
 #define SL_SHARD_TAG_BYTES 16u
-#define SL_LEAF_BYTES      65536u /* of the slice; the last leaf is shorter */
-#define SL_LEAVES          64u    /* in a slice */
+#define SL_LEAF_BYTES      65536u /* bytes of the slice per tag; the last leaf is shorter */
+#define SL_LEAVES          64u    /* per slice */
 
-/* Which shard a full object is meant to be. Its place (keeper, name) says so; the object itself
- * does not. */
+/* The expected identity of a shard. It follows from the shard's location (keeper and name), and is
+ * not stored in the shard. */
 struct sl_shard_id {
-    const struct sl_tag_key *key; /* the session's; 32 bytes */
+    const struct sl_tag_key *key; /* the session's tag key; 32 bytes */
     uint64_t pack;                /* number within the session */
     uint8_t number;               /* shard number, 0..255 */
 };
 
-/* The tags of a head that sl_shard_head_read() believed. */
+/* The leaf tags of a header that sl_shard_head_read() verified. */
 struct sl_shard_head {
     uint8_t tags[SL_LEAVES][SL_SHARD_TAG_BYTES];
 };
 
-/* Bytes of leaf `leaf` (< SL_LEAVES), and where it begins in the full object. */
+/* Return the size of leaf `leaf` (< SL_LEAVES), and its offset in the shard. */
 uint32_t sl_shard_leaf_bytes(unsigned leaf);
 uint32_t sl_shard_leaf_at(unsigned leaf);
 
-/* All that follow take the worker's own AEAD context and key it anew. */
+/* The following functions take the worker's own AEAD context, and replace its key. */
 
-/* Write the head that belongs before `slice` (SL_SLICE_BYTES bytes). One id must never see two
- * different slices: whoever gives up a pack gives up its number. Cannot fail. */
+/* Writes the header for `slice` (SL_SLICE_BYTES bytes). An id must never be used for two different
+ * slices, so the number of an abandoned pack must not be reused. Cannot fail. */
 void sl_shard_head_make(struct sl_aead *a, const struct sl_shard_id *id, const uint8_t *slice,
                         uint8_t ret[SL_SHARD_HEAD_BYTES]);
 
-/* sl_code_run_payload() into `more`, and sl_shard_head_make() for each of `shards`, leaf by leaf:
- * each is tagged while it is in the core's cache. */
+/* sl_shards_make() combines sl_code_run_payload() into `more` with sl_shard_head_make() for each of
+ * `shards`. It works leaf by leaf, so that each leaf is tagged while it is in the core's cache. */
 struct sl_shard_new {
     struct sl_shard_id id;
     const uint8_t *slice; /* in the payload, or one of `more` */
@@ -115,29 +119,31 @@ struct sl_shard_new {
 void sl_shards_make(struct sl_aead *a, const struct sl_code *c, const uint8_t *payload,
                     uint8_t *const *more, const struct sl_shard_new *shards, size_t count);
 
-/* The heads alone, where there is no room for further slices; `slice` is not looked at. What gets
- * its tag is decoded first: from `need` of the shards, number `first` and those that follow it
- * round. SL_E_BROKEN: that is not the payload. */
+/* Computes only the headers, for when there is no memory for the parity slices; `slice` is ignored.
+ * Before tagging, it decodes the data from `need` of the shards, starting at index `first` and
+ * wrapping around. Returns SL_E_BROKEN if the result differs from the payload. */
 sl_rc sl_shards_tag(struct sl_aead *a, unsigned need, const uint8_t *payload,
                     const struct sl_shard_new *shards, size_t count, size_t first,
                     struct sl_err *err);
-/* Then one of them, whole: SL_FULL_BYTES at `to`. SL_E_BROKEN: it is not what got those tags. */
+/* After sl_shards_tag(), recomputes one complete shard (SL_FULL_BYTES) into `to`. Returns
+ * SL_E_BROKEN if it does not match the earlier tags. */
 sl_rc sl_shard_again(unsigned need, const uint8_t *payload, const struct sl_shard_new *shard,
                      uint8_t *to, struct sl_err *err);
 
-/* Check a head alone (the first SL_SHARD_HEAD_BYTES bytes of an object). SL_E_BROKEN says what is
- * wrong; an unknown version is named. *ret is untouched then. */
+/* Verifies only a header (the first SL_SHARD_HEAD_BYTES bytes of a shard). SL_E_BROKEN describes
+ * the defect, and names an unknown version. *ret is unchanged on failure. */
 sl_rc sl_shard_head_read(struct sl_aead *a, const struct sl_shard_id *id, struct sl_view in,
                          struct sl_shard_head *ret, struct sl_err *err);
 
-/* Check one leaf against a head that was read: `in` is its bytes, and no others. SL_E_BROKEN if
- * they are not what was written; SL_E_USAGE if there is no such leaf. For audits. */
+/* Verifies one leaf against a verified header, for audits. `in` must be exactly the leaf's bytes.
+ * Returns SL_E_BROKEN if they differ from what was written, and SL_E_USAGE if there is no such
+ * leaf. */
 sl_rc sl_shard_leaf_check(struct sl_aead *a, const struct sl_shard_id *id,
                           const struct sl_shard_head *head, unsigned leaf, struct sl_view in,
                           struct sl_err *err);
 
-/* Check a whole full object: exactly SL_FULL_BYTES, head and every leaf. SL_E_BROKEN tells the
- * first thing that is wrong. *bad (may be NULL) then has bit i set for every leaf i that is not
- * what was written, and all bits where the length or the head is wrong; 0 on success. */
+/* Verifies a complete shard: its length (exactly SL_FULL_BYTES), its header and every leaf.
+ * SL_E_BROKEN describes the first defect. In *bad (may be NULL), bit i is set for each altered leaf
+ * i, and all bits are set if the length or header is wrong. It is 0 on success. */
 sl_rc sl_shard_check(struct sl_aead *a, const struct sl_shard_id *id, struct sl_view object,
                      uint64_t *bad, struct sl_err *err);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The payload of a pack, read through any `need` of its shards. Byte x of a missing slice depends
- * on byte x of the slices given and on nothing else; so whatever range is asked for is decoded
- * straight to where it is wanted, and no slice is ever built in memory to be read from.
+ * Reads a pack's payload from any `need` of its shards. Byte x of a missing slice depends only on
+ * byte x of the given slices, so each requested range is decoded directly into its destination, and
+ * no slice is ever rebuilt in memory first.
  */
 #include <isa-l/erasure_code.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the files of the shelf share: the handle, where a path ends (place.c), and temporary files
- * (temp.c).
+ * Internals of the durable file store: the handle, resolving a path to its parent folder (place.c),
+ * and temporary files (temp.c).
  */
 #pragma once
 
@@ -16,40 +16,41 @@ struct sl_shelf {
     const struct sl_os *os;
     int dir;
     int temp;                 /* t/, -1 until something is written */
-    char *lies_at;            /* NULL: nobody said */
-    bool buffered;            /* this file system takes no direct writes */
-    char *known[SHELF_KNOWN]; /* atomic: paths, each at its hash or a little behind */
+    char *lies_at;            /* the folder's path, for messages; NULL: not set */
+    bool buffered;            /* this file system does not support direct writes */
+    char *known[SHELF_KNOWN]; /* atomic: hash table of paths, with linear probing */
 };
 
-/* What sl_fail_errno() has just put into *err, said better where errno is EACCES. Keeps errno. */
+/* If errno is EACCES, replaces the message that sl_fail_errno() just put in *err with a more
+ * helpful one. Preserves errno. */
 sl_rc sl_shelf_shut(const struct sl_shelf *s, sl_rc rc, struct sl_err *err);
 
-/* Where a path ends: an open folder and the last name. */
+/* A resolved path: its open parent folder and its last component. */
 struct sl_place {
     const struct sl_shelf *shelf;
-    int opened; /* -1 where the folder is the shelf's own */
+    int opened; /* -1 if the parent is the store's root folder */
     const char *leaf;
 };
 
-/* Find the folder of `path`; with `make`, missing folders are made and durable. */
+/* Opens the parent folder of `path`. With `make`, missing folders are created durably. */
 sl_rc sl_place_find(struct sl_shelf *s, const char *path, bool make, struct sl_place *ret,
                     struct sl_err *err);
 int sl_place_dir(const struct sl_place *p);
-/* Make `name`, which it holds, durable. */
+/* Syncs the folder, to make its entry `name` durable. */
 sl_rc sl_place_sync(const struct sl_place *p, const char *name, struct sl_err *err);
 void sl_place_clear(struct sl_place *p);
-void sl_place_forget(struct sl_shelf *s); /* which folders are durable */
+void sl_place_forget(struct sl_shelf *s); /* frees the cache of durable folders */
 
 #define SHELF_TEMP_TEXT 33u /* 16 random bytes in hex, with NUL */
 
-/* A file in t/ while it is written. Locked, so that another writer's emptying leaves it. */
+/* A file in t/ that is being written. It is locked, so that another writer's cleanup skips it. */
 struct sl_temp {
     const struct sl_shelf *shelf;
     int fd;
-    char name[SHELF_TEMP_TEXT]; /* "" once it has another name, or none */
+    char name[SHELF_TEMP_TEXT]; /* "" once it has been renamed or removed */
 };
 
-/* Make one; the shelf's t/ is opened, and emptied of what dead writers left, at first use. `flags`
- * is 0 or O_DIRECT, which some file systems refuse. */
+/* Creates a temporary file. On first use, opens t/ and removes what dead writers left there.
+ * `flags` is 0 or O_DIRECT, which some file systems reject. */
 sl_rc sl_temp_new(struct sl_shelf *s, int flags, struct sl_temp *ret, struct sl_err *err);
-void sl_temp_clear(struct sl_temp *t); /* removes it where it still has its name */
+void sl_temp_clear(struct sl_temp *t); /* removes the file unless it was renamed */

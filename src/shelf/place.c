@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * From a path to the open folder that holds its last name. Folders are walked one by one where
- * they may have to be made, because mkdirat(2) follows links in the middle of a path and we never
- * do.
+ * Resolves a path to its open parent folder. Folders that may need creating are walked one at a
+ * time, because mkdirat(2) follows symlinks in the middle of a path, which we must never do.
  */
 #include <assert.h>
 #include <dirent.h>

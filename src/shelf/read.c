@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reading what stands on a shelf. Whoever holds the disk may have put links, pipes or devices
- * there: only regular files are opened, and never through a link.
+ * Reads files and lists folders in a durable file store. Anyone with access to the disk may have
+ * planted symlinks, pipes or devices, so only regular files are opened, and never through a
+ * symlink.
  */
 #include <errno.h>
 #include <fcntl.h>

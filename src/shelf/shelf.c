@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Putting files on a shelf so that they stay: temporary name, write, fsync, final name, fsync of
- * the folder. See shelf.h for what each function promises.
+ * Creates, replaces and removes files durably. A write goes to a temporary name, followed by fsync,
+ * a rename to the final name, and fsync of the folder.
  */
 #include "shelf/shelf.h"
 

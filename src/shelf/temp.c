@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Temporary files in t/, and its emptying. A writer holds a lock on its file from birth on; a file
- * in t/ whose lock is free belongs to a writer that is dead, or one that sees after taking the
- * lock that its file is gone and starts again. So emptying needs no agreement between writers.
+ * Creates temporary files in t/ and removes abandoned ones. A writer locks its file as soon as it
+ * creates it. An unlocked file in t/ therefore belongs either to a dead writer, or to one that will
+ * notice after locking that the file is gone, and retry. Cleanup needs no coordination between
+ * writers.
  */
 #include <errno.h>
 #include <fcntl.h>

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One file at a time: look, write, sync, rename, read, remove. The protocol promises that requests
- * about one file are served in the order they came, so a file's bytes, its sync, its length and its
- * closing go out together, and are answered together.
+ * SFTP operations on single files: stat, write, sync, rename, read and remove. The protocol
+ * guarantees that requests for one file are processed in order, so a file's writes, sync, size
+ * check and close are pipelined.
  */
 #include <assert.h>
 #include <string.h>

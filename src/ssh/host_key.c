@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whose server it is. A pinned key is the only one that is taken; else a known_hosts file has to
- * know it. Nobody is asked to say yes: an unknown key is shown, ready to be compared and
- * pinned, and nothing is sent.
+ * Verifies the server's host key. If a key is pinned, only that key is accepted; otherwise the key
+ * must be in a known_hosts file. There is no prompt: an unknown key is shown so that the user can
+ * compare and pin it, and nothing is sent.
  */
 #include <assert.h>
 #include <stdio.h>

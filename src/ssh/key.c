@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Private keys from memory, and long ones in few bytes. What is kept with a keeper has little room:
- * an RSA key is kept by its primes (crypto/rsa.h), and where it is sealed with a passphrase in
- * OpenSSH's form (PROTOCOL.key), without the copy of its public half.
+ * Loads SSH private keys from memory, and compacts long ones, because a keeper's credentials have a
+ * small size limit. An RSA key is stored as its primes (crypto/rsa.h). A passphrase-protected key
+ * in OpenSSH format (PROTOCOL.key) is stored without its copy of the public key.
  */
 #include <stdlib.h>
 #include <string.h>

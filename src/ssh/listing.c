@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Many folders listed side by side: all are opened at once, then each is asked for more names
- * until it has no more. The names are kept until no answer is due, and shown only then: the caller
- * may stop at any of them.
+ * Lists many SFTP folders concurrently: opens them all, then reads each to its end. Names are
+ * buffered until no response is outstanding, so that the caller can stop at any name.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who we are: a private key from memory, a password, or the person's ssh agent. The agent is
- * asked over a socket of this machine, and may take as long as its person takes to confirm.
+ * SSH client authentication with a private key from memory, a password, or the user's ssh agent.
+ * The agent is reached over a local socket, and may block until the user confirms.
  */
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * From an address to a session that serves, and every wait in it. libssh says that it would have to
- * wait, or waits for a tick; all else of waiting is done here, within bounds.
+ * Opens an SSH session, from the TCP connection to a working SFTP channel. libssh never blocks for
+ * longer than one tick; all longer waits happen here, with timeouts.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Files on somebody's SSH server: SFTP version 3 over a stream that net/ dialled. libssh does SSH
- * (keys, ciphers, the channel); the file protocol on top is ours, because requests have to go
- * out without waiting for each other: a line of 300 ms there and back would cost five minutes to
- * list 256 folders one by one.
+ * SFTP version 3 client, over a connection that net/ opens. libssh provides SSH (keys, ciphers, the
+ * channel). The file protocol is implemented here so that requests can be pipelined: with a 300 ms
+ * round trip, listing 256 folders one by one would take five minutes.
  *
- * A handle serves one thread and one connection. Once that is lost (sl_ssh_is_lost) every call says
- * SL_E_RETRY: the caller frees the handle and opens another. No call waits longer than the silence
- * of the rules, and `stopped` is asked at least each second. Messages show no secret and do not
- * name the keeper: the caller does.
+ * A handle is for one thread and one connection. Once the connection is lost (sl_ssh_is_lost),
+ * every call returns SL_E_RETRY, and the caller must free the handle and open another. No call
+ * waits longer than the stall timeout in the rules, and `stopped` is polled at least once a second.
+ * Messages contain no secrets, and the caller adds the keeper's name.
  *
- * What functions on paths say: SL_E_MISSING: not there; SL_E_REFUSED: something stands there
- * already, or is of the wrong sort; SL_E_SYSTEM: not permitted, disk full, the server says no;
- * SL_E_RETRY: silence, cut off; SL_E_BROKEN: answers that nobody can read; SL_E_CANCELLED.
+ * Functions that take a path return:
+ *   - SL_E_MISSING: it does not exist
+ *   - SL_E_REFUSED: it already exists, or has the wrong type
+ *   - SL_E_SYSTEM: permission denied, disk full, or another server error
+ *   - SL_E_RETRY: the connection stalled or was lost
+ *   - SL_E_BROKEN: the response is malformed
+ *   - SL_E_CANCELLED: stopped
  */
 #pragma once
 
@@ -22,108 +25,115 @@
 #include "net/net.h"
 
 #define SL_SSH_PATH_MAX    2048u  /* bytes of a path */
-#define SL_SSH_OPEN_MS     90000u /* from the server's first byte to a session that serves */
-#define SL_SSH_FOLDERS_MAX 64u    /* folders listed side by side */
+#define SL_SSH_OPEN_MS     90000u /* from the server's first byte to a working session */
+#define SL_SSH_FOLDERS_MAX 64u    /* folders listed concurrently */
 #define SL_SSH_SYNC_MAX    4u
-#define SL_SSH_NAMES_MAX   1000000u   /* names in one listing; more is no keeper of ours */
+#define SL_SSH_NAMES_MAX   1000000u   /* names in one listing; no keeper has more */
 #define SL_SSH_KNOWN_MAX   (1u << 20) /* bytes of a known-hosts file */
 #define SL_SSH_PIN_TEXT    96u        /* "SHA256:... ssh-ed25519", with NUL */
 
-/* Whom to reach, and as whom. All borrowed for the call, except `os` and `net`, which outlive the
- * handle. */
+/* The server and the credentials. All fields are borrowed for the call, except `os` and `net`,
+ * which must outlive the handle. */
 struct sl_ssh_at {
     const struct sl_os *os;
     const struct sl_net_rules *net; /* NULL: none */
     const char *host, *user;
     unsigned port;
-    /* Whose server: one of these has to know it. */
+    /* Host key verification: one of these two must identify the server's key. */
     const char *host_key;       /* "ssh-ed25519 AAAA...", "SHA256:..."; "": not pinned */
     struct sl_view known_hosts; /* the text of a known_hosts file; empty: none */
-    /* Who we are: a private key as in its file or as sl_ssh_shorten() gives it, or a password;
-     * neither: the person's ssh agent (libssh finds it by SSH_AUTH_SOCK). */
+    /* Client credentials: a private key (as in its file, or from sl_ssh_shorten()) or a password.
+     * With neither, the user's ssh agent is used, which libssh finds through SSH_AUTH_SOCK. */
     struct sl_view key, key_words, password;
 };
 
 struct sl_ssh;
 
-/* Connect, hold the server's key against what is known, and log in. SL_E_REFUSED: the server's key
- * is not the one that is known, or nobody knows it (the message shows it, ready to be compared and
- * pinned), or the server does not take who we are; SL_E_USAGE: a key that cannot be read;
- * SL_E_BROKEN: what answers speaks no SSH; SL_E_RETRY: nobody there, silence, cut off. The caller
- * owns *ret. */
+/* Connects, verifies the host key, and logs in. The caller owns *ret. Returns:
+ *   - SL_E_REFUSED: the host key has changed or is unknown (the message shows it, for comparing and
+ *     pinning), or the server rejected the credentials
+ *   - SL_E_USAGE: the private key cannot be read
+ *   - SL_E_BROKEN: the peer is not an SSH server
+ *   - SL_E_RETRY: unreachable, stalled or disconnected */
 sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err);
 void sl_ssh_free(struct sl_ssh *s);
 SL_OWNED(ssh)
 
-/* A long RSA key in few bytes, without its passphrase: `words` are that, or empty. SL_E_USAGE: it
- * cannot be read, or is of another sort. The caller owns *ret. */
+/* Converts a long RSA key to a compact form that does not include its passphrase. `words` is the
+ * passphrase, or empty. Returns SL_E_USAGE if the key cannot be read or has another type. The
+ * caller owns *ret. */
 sl_rc sl_ssh_shorten(struct sl_view key, struct sl_view words, struct sl_secret **ret,
                      struct sl_err *err);
 
-/* Which key a known_hosts text (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT"; hashed names too) has for
- * host:port, ready to be pinned: its fingerprint and its sort, of several the one that a server is
- * asked for first. Keys marked as revoked are none, nor are authorities of certificates and names
- * with * or ?. SL_E_MISSING: nothing is known. Nothing is connected to. */
+/* Looks up host:port in a known_hosts text (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT"; hashed names
+ * are supported), without connecting. Writes the key's fingerprint and type, ready for pinning. If
+ * there are several keys, chooses the type that is requested first from a server. Ignores revoked
+ * keys, certificate authorities, and names with * or ?. Returns SL_E_MISSING if no key is found. */
 sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned port,
                        char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
 
-void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret); /* whom it reached */
-bool sl_ssh_is_lost(const struct sl_ssh *s); /* no further use: open another */
-/* The computer slept since this session began: its connection may be dead without any sign. */
+/* describes the connected server */
+void sl_ssh_peer_of(const struct sl_ssh *s, struct sl_net_peer *ret);
+bool sl_ssh_is_lost(const struct sl_ssh *s); /* the handle is unusable; open another */
+/* Returns whether the computer slept since this session began, so that the connection may be
+ * silently dead. */
 bool sl_ssh_is_stale(const struct sl_ssh *s);
 bool sl_ssh_forbade(
-    const struct sl_ssh *s);               /* the last call failed: this account may not do that */
+    const struct sl_ssh *s);               /* the last call failed because permission was denied */
 bool sl_ssh_syncs(const struct sl_ssh *s); /* the server can sync (fsync@openssh.com) */
 
 enum sl_ssh_sort { SL_SSH_FILE, SL_SSH_FOLDER, SL_SSH_OTHER };
 struct sl_ssh_stat {
-    enum sl_ssh_sort sort; /* of the name itself: links are not followed and count as OTHER */
+    enum sl_ssh_sort sort; /* links are not followed, and count as OTHER */
     uint64_t bytes;
     uint32_t mtime; /* by the server's clock */
 };
 sl_rc sl_ssh_stat(struct sl_ssh *s, const char *path, struct sl_ssh_stat *ret, struct sl_err *err);
-/* The same, but of what a link leads to. */
+/* Like sl_ssh_stat(), but follows links. */
 sl_rc sl_ssh_stat_through(struct sl_ssh *s, const char *path, struct sl_ssh_stat *ret,
                           struct sl_err *err);
 
-/* Write a new file of these pieces, end to end, sync it where the server can, and hold its length
- * against what was sent. SL_E_REFUSED: the name is taken. What a failure leaves is removed as far
- * as the connection allows. *mtime (may be NULL) is the server's time of it. */
+/* Creates a file from the concatenated pieces, syncs it if the server can, and checks its size
+ * against the bytes sent. Returns SL_E_REFUSED if the name exists. After a failure, the partial
+ * file is removed if the connection allows it. *mtime (may be NULL) receives the file's time by the
+ * server's clock. */
 sl_rc sl_ssh_write_new(struct sl_ssh *s, const char *path, const struct sl_view *pieces,
                        size_t count, uint32_t *mtime, struct sl_err *err);
-/* Give a file its name. SL_E_REFUSED: `to` is taken (asked before; OpenSSH also looks in the same
- * step); SL_E_MISSING: the folder of `to`, or `from`, is not there. */
+/* Renames a file. Returns SL_E_REFUSED if `to` exists (checked beforehand; OpenSSH also checks
+ * atomically), and SL_E_MISSING if `from` or the folder of `to` does not exist. */
 sl_rc sl_ssh_rename(struct sl_ssh *s, const char *from, const char *to, struct sl_err *err);
-/* Make the names in these folders (SL_SSH_SYNC_MAX at most) durable, where the server can sync
- * folders; *synced says whether all were. */
+/* Syncs up to SL_SSH_SYNC_MAX folders to make their entries durable, if the server supports it.
+ * *synced reports whether all were synced. */
 sl_rc sl_ssh_sync_folders(struct sl_ssh *s, const char *const *paths, size_t count, bool *synced,
                           struct sl_err *err);
 
-/* Whoever takes what is read: each byte once, in any order. `at` counts from the first. */
+/* Receives the data that is read: each byte once, in any order. `at` is relative to the first byte
+ * requested. */
 struct sl_ssh_taker {
     void (*take)(void *who, size_t at, struct sl_view bytes);
     void *who;
 };
-/* Read exactly `count` bytes at `from`; *bytes gets the length of the whole file. With another
- * length than `length` nothing is read, and the caller says so. SL_E_REFUSED: no plain file;
- * SL_E_BROKEN: became shorter meanwhile. */
+/* Reads exactly `count` bytes at offset `from`, and sets *bytes to the size of the file. If the
+ * size differs from `length`, nothing is read and the caller must report it. Returns SL_E_REFUSED
+ * if it is not a regular file, and SL_E_BROKEN if it shrank during the read. */
 sl_rc sl_ssh_read(struct sl_ssh *s, const char *path, uint64_t length, uint64_t from, size_t count,
                   struct sl_ssh_taker to, uint64_t *bytes, struct sl_err *err);
 
-struct sl_ssh_name { /* what a listing shows; "." and ".." are left out */
-    size_t folder;   /* which of the paths */
+struct sl_ssh_name { /* one entry of a listing; "." and ".." are omitted */
+    size_t folder;   /* index into `paths` */
     const char *name;
     struct sl_ssh_stat stat;
 };
 typedef sl_rc (*sl_ssh_each)(void *who, const struct sl_ssh_name *name, struct sl_err *err);
 
-/* Show what lies in up to SL_SSH_FOLDERS_MAX folders, asked side by side. A folder that is not
- * there holds nothing. `each` runs between requests and must not use this handle; its failure ends
- * the listing. */
+/* Lists up to SL_SSH_FOLDERS_MAX folders concurrently. A missing folder counts as empty. `each`
+ * runs between requests and must not use this handle; its failure ends the listing. */
 sl_rc sl_ssh_list(struct sl_ssh *s, const char *const *paths, size_t count, sl_ssh_each each,
                   void *who, struct sl_err *err);
 
-sl_rc sl_ssh_mkdir(struct sl_ssh *s, const char *path, struct sl_err *err); /* REFUSED: taken */
+/* SL_E_REFUSED: it exists */
+sl_rc sl_ssh_mkdir(struct sl_ssh *s, const char *path, struct sl_err *err);
 sl_rc sl_ssh_remove(struct sl_ssh *s, const char *path, struct sl_err *err);
-/* Bytes that still fit where `path` is; UINT64_MAX where the server cannot tell. */
+/* Gets the free bytes on the file system of `path`, or UINT64_MAX if the server cannot report
+ * them. */
 sl_rc sl_ssh_space(struct sl_ssh *s, const char *path, uint64_t *free_bytes, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Requests out, answers in, over the session's channel; and what a status means. Requests may be
- * sent without waiting: `unanswered` says how many answers are still to come.
+ * Sends SFTP requests and receives responses over the session's channel, and converts status codes
+ * to errors. Requests can be pipelined; `unanswered` counts the outstanding responses.
  */
 #include <assert.h>
 #include <string.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packets of SFTP, written and read. Answers come from whoever runs the server: every length is
- * held against what there is.
+ * Encodes and decodes SFTP packets. Responses are untrusted, so every length is checked against the
+ * available bytes.
  */
 #include "ssh/wire.h"
 

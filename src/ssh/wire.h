@@ -1,18 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packets of SFTP version 3 (draft-ietf-secsh-filexfer-02) and the extensions of OpenSSH that are
- * used here: requests are written, answers read. No I/O; numbers are big-endian.
+ * Encodes requests and decodes responses of SFTP version 3 (draft-ietf-secsh-filexfer-02),
+ * including the OpenSSH extensions that are used here. Does no I/O. Integers are big-endian.
  */
 #pragma once
 
 #include "base/bytes.h"
 
 #define SFTP_VERSION     3u
-#define SFTP_ANSWER_MAX  (256u << 10) /* of one answer, as OpenSSH's own client takes */
-#define SFTP_BLOCK       32768u       /* of one READ or WRITE: what every server takes */
+/* bytes of one response, the same limit as OpenSSH's client */
+#define SFTP_ANSWER_MAX  (256u << 10)
+#define SFTP_BLOCK       32768u /* bytes per READ or WRITE that every server accepts */
 #define SFTP_REQUEST_MAX (SFTP_BLOCK + 4096u)
 #define SFTP_HANDLE_MAX  256u /* the protocol's own limit */
-#define SFTP_WORDS       128u /* of a server's own message, with NUL */
+#define SFTP_WORDS       128u /* bytes of a server's message, with NUL */
 
 enum sftp_type {
     SFTP_INIT = 1,
@@ -57,18 +58,18 @@ struct sftp_request {
     uint8_t at[SFTP_REQUEST_MAX];
 };
 
-/* A request is started, filled field by field, and ended. Callers keep it within its room (our own
- * paths and blocks do). */
+/* Build a request by starting it, appending its fields, and ending it. The caller must stay within
+ * SFTP_REQUEST_MAX, as our own paths and blocks do. */
 void sftp_start(struct sftp_request *q, enum sftp_type type, uint32_t id);
 void sftp_put_u32(struct sftp_request *q, uint32_t n);
 void sftp_put_u64(struct sftp_request *q, uint64_t n);
-void sftp_put_bytes(struct sftp_request *q, struct sl_view in); /* with their length before them */
+void sftp_put_bytes(struct sftp_request *q, struct sl_view in); /* with a length prefix */
 void sftp_put_text(struct sftp_request *q, const char *text);
 void sftp_end(struct sftp_request *q);
 
 struct sftp_answer { /* views into the packet */
     enum sftp_type type;
-    uint32_t id; /* of VERSION: the version */
+    uint32_t id; /* for VERSION: the version number */
     struct sl_cur body;
 };
 
@@ -80,7 +81,7 @@ struct sftp_attrs {
 
 struct sftp_status {
     uint32_t code;
-    char words[SFTP_WORDS]; /* the server's, made plain */
+    char words[SFTP_WORDS]; /* the server's message, escaped for display */
 };
 
 struct sftp_name {
@@ -93,18 +94,19 @@ struct sftp_handle {
     uint8_t at[SFTP_HANDLE_MAX];
 };
 
-/* What has its length before it; empty, and the cursor spoilt, where that is not so. */
+/* Reads a length-prefixed string. If it is malformed, returns an empty view and marks the cursor as
+ * failed. */
 struct sl_view sftp_bytes(struct sl_cur *c);
 
-/* Each returns false for what is not one, and then leaves *ret alone. */
+/* Each parser returns false for malformed input, and then leaves *ret unchanged. */
 bool sftp_answer_read(struct sl_view packet, struct sftp_answer *ret);
 bool sftp_status_read(struct sl_cur body, struct sftp_status *ret);
 bool sftp_handle_read(struct sl_cur body, struct sftp_handle *ret);
 bool sftp_data_read(struct sl_cur body, struct sl_view *ret);
 bool sftp_attrs_read(struct sl_cur body, struct sftp_attrs *ret);
 bool sftp_space_read(struct sl_cur body, uint64_t *free_bytes); /* of statvfs@openssh.com */
-/* The names of an answer: how many, then one after the other. */
+/* Parse a NAME response: first the count, then each name in turn. */
 bool sftp_names_read(struct sl_cur *body, uint32_t *count);
 bool sftp_name_read(struct sl_cur *body, struct sftp_name *ret);
-/* Whether VERSION names this extension. */
+/* Returns whether the VERSION response lists this extension. */
 bool sftp_offers(struct sl_cur body, const char *extension);

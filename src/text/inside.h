@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the files of this room know of single characters.
+ * Character-level helpers shared by the files of the text module.
  */
 #pragma once
 
 #include "base/bytes.h"
 
-/* A file's characters, one after the other, whichever way it was saved. */
+/* Iterates over the code points of a file in UTF-8 or UTF-16. */
 enum text_how { TEXT_UTF8, TEXT_UTF16_LITTLE, TEXT_UTF16_BIG };
 struct text_points {
     enum text_how how;
@@ -14,15 +14,16 @@ struct text_points {
 };
 
 struct text_points text_points_over(struct sl_view file);
-/* The next one (not asked at the end). False where the bytes are no character that could be meant:
- * they are passed over, at least one. */
+/* Reads the next code point; must not be called at the end. Returns false for invalid bytes, and
+ * skips at least one of them. */
 bool text_points_next(struct text_points *p, uint32_t *ret);
 
-/* Append one character in UTF-8. */
+/* Appends one code point in UTF-8. */
 sl_rc text_put(uint32_t point, struct sl_buf *ret, struct sl_err *err);
 
-/* Marks that nobody sees or types: of byte order, of direction, between words. Those that shape a
- * letter (zero-width joiner and non-joiner) are part of a text. */
+/* Returns whether this is an invisible mark that nobody types: a byte order mark, a bidi control or
+ * a zero-width word separator. The zero-width joiner and non-joiner shape letters, so they count as
+ * text. */
 static inline bool text_is_mark(uint32_t point)
 {
     return point == 0xfeff || point == 0x061c || point == 0x200b || point == 0x2060 ||
@@ -30,7 +31,7 @@ static inline bool text_is_mark(uint32_t point)
            (point >= 0x2066 && point <= 0x2069);
 }
 
-/* Blanks of any width, those that do not break among them. */
+/* Returns whether this is a space of any width, including non-breaking spaces. */
 static inline bool text_is_blank(uint32_t point)
 {
     return point == ' ' || point == 0xa0 || point == 0x1680 ||

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A text that people wrote, pasted or saved, as it is kept for others to read. See text.h.
+ * Normalises prose that a person wrote, pasted or saved, before it is stored for others to read.
+ * Unifies line ends and spaces, and removes invisible characters.
  */
 #include <utf8proc.h>
 

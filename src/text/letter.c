@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is left of a letter without all that mail programs and messengers add. See text.h.
+ * Removes what email programs and messengers add to a message, and extracts the armored age files
+ * in it.
  */
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One spelling for the name of a file, whichever system wrote it down. See text.h.
+ * Normalises a file name to Unicode NFC, so that it is the same whichever system wrote it.
  */
 #include <stdlib.h>
 #include <utf8proc.h>

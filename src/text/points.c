@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Bytes to characters: UTF-8 and UTF-16. See inside.h.
+ * Detects whether a file is UTF-8 or UTF-16, and decodes it into code points.
  */
 #include <utf8proc.h>
 

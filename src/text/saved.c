@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A saved file to the text that was meant: a character in, at most one out. See text.h.
+ * Normalises a text file that a user saved: converts it to UTF-8, and unifies line ends and spaces.
+ * Each input character produces at most one output character.
  */
 #include "base/say.h"
 #include "text/inside.h"

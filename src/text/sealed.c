@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Every age file in a saved mail, a mailbox or the export of a chat. See text.h. No format of these
- * is understood: their codes are undone, all that is no letter of base 64 is dropped, and the
- * caller judges what is left between the two lines.
+ * Finds every age file in a saved email, a mailbox or a chat export. It does not parse these
+ * formats: it decodes their escapes and drops all non-Base64 characters, and the caller validates
+ * what remains between the BEGIN and END lines.
  */
 #include <ctype.h>
 #include <string.h>

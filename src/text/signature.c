@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Signatures in a file that somebody saved: alone, or in a mail, quoted, in UTF-16. What programs
- * put between its letters is taken out first (letter.c). See text.h.
+ * Finds SSH signatures in a saved file, whether on their own, in an email, quoted, or in UTF-16.
+ * Characters that email programs insert are removed first (letter.c).
  */
 #include <string.h>
 

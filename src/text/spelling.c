@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * One spelling for a passphrase, however it was typed. See text.h. Characters lie in guarded
- * memory, too: utf8proc works in the room that it is given.
+ * Normalises a passphrase, so that it is the same however it was typed. The decoded characters also
+ * stay in guarded memory, because utf8proc works in the buffer that it is given.
  */
 #include <assert.h>
 #include <string.h>

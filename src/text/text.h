@@ -1,111 +1,114 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Texts as people save, send and type them, turned into the text that was meant. Every small file
- * of a person (keys, access, invitations, letters) is read through sl_text_saved(); a passphrase is
- * a text, too, and has one spelling whatever keyboard it was typed on. Both work in place in
- * guarded memory: nothing of the text is put elsewhere.
+ * Normalises text that people save, send and type. Every small file from a user (keys, credentials,
+ * invitations, letters) is read through sl_text_saved(). Passphrases are normalised too, so that
+ * the keyboard does not matter. Both operations work entirely in guarded memory and copy the text
+ * nowhere else.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "crypto/secret.h"
 
-/* So many bytes may come of a file of so many: UTF-16 grows by half. */
+/* Maximum output for a file of `bytes` bytes: UTF-16 can grow by half. */
 #define SL_TEXT_ROOM(bytes) ((size_t)(bytes) + (size_t)(bytes) / 2u)
 
-/* Append to *ret what a saved file says, in UTF-8: without a byte order mark and without invisible
- * marks of direction, wide and no-break blanks as plain ones, each line's end a LF with no blank
- * before it. UTF-16 is known by its mark, or by its zeroes. Bytes of another encoding stay as they
- * are: they may stand in a comment. What is no text at all (a zero in it, half a character of
- * UTF-16) is SL_E_USAGE with the number of its line. A buffer that may not move (guarded memory)
- * needs SL_TEXT_ROOM() of the file. */
+/* Appends the text of a saved file to *ret in UTF-8. Removes byte order marks, bidi marks and
+ * trailing spaces, converts wide and non-breaking spaces to plain ones, and ends lines with LF.
+ * UTF-16 is detected by its byte order mark or its zero bytes. Bytes in another encoding are copied
+ * unchanged, because they may be in a comment. Input that is not text (a NUL, half a UTF-16
+ * character) gives SL_E_USAGE with the line number. A buffer that must not be reallocated (guarded
+ * memory) needs SL_TEXT_ROOM() of the file's size. */
 sl_rc sl_text_saved(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
-/* Append a text that is to be kept as it was written: in UTF-8, lines end with LF and without
- * blanks, none is empty at its beginning or end, tabs and wide blanks are plain ones. Characters
- * that nobody sees, or that turn a line around, are taken out and told; those that Persian words
- * need stay. Bytes that are no characters are SL_E_USAGE with the number of the line. */
+/* sl_text_kept() appends prose that is to be stored as written, in UTF-8. Lines end with LF and no
+ * trailing spaces, empty lines at the start and end are dropped, and tabs and wide spaces become
+ * plain spaces. Invisible characters and those that reverse the text direction are removed and
+ * reported in this struct, except those that Persian needs. Invalid bytes give SL_E_USAGE with the
+ * line number. */
 struct sl_text_taken {
-    unsigned long count, line; /* how many; the line of the first */
+    unsigned long count, line; /* how many were removed; the line of the first */
     uint32_t first;
 };
 sl_rc sl_text_kept(struct sl_view file, struct sl_buf *ret, struct sl_text_taken *taken,
                    struct sl_err *err);
 
-/* Append the file in UTF-8, and else as it is, to the last blank: for texts that are signed. What
- * is not whole UTF-16 is left as it came. */
+/* Appends the file in UTF-8 with no other change, not even to white space, as signed texts require.
+ * Input that is not entirely valid UTF-16 is copied unchanged. */
 sl_rc sl_text_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
-/* Append what is left of a letter without all that programs add on the way: blanks, line ends,
- * marks of quotes and direction, dashes, soft line breaks; UTF-16 becomes UTF-8. Bytes in another
- * encoding are passed over: only what stands around the text that is looked for has them. */
+/* Appends a message without anything that email programs and messengers add: spaces, line ends,
+ * quoting marks, bidi marks, dashes and soft line breaks. UTF-16 becomes UTF-8. Bytes in another
+ * encoding are skipped, because they can occur only around the wanted text. */
 sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *err);
 
-/* Append the armored age file that stands in a letter, without its armor; the letter as it is where
- * none does, since not every file is armored. SL_E_USAGE where it is cut short or altered. */
+/* Appends the armored age file in a message, without its armor. If there is none, appends the
+ * message unchanged, because not every file is armored. Returns SL_E_USAGE if the file is truncated
+ * or altered. */
 sl_rc sl_text_armored(struct sl_view letter, struct sl_buf *ret, struct sl_err *err);
-/* The same of number `index` (from 0) of several. SL_E_MISSING: there are no so many. */
+/* Like sl_text_armored(), for file number `index` (from 0) of several. Returns SL_E_MISSING if
+ * there is no such file. */
 sl_rc sl_text_armored_at(struct sl_view letter, size_t index, struct sl_buf *ret,
                          struct sl_err *err);
 
-/* Show every age file that a file holds: itself, or many in a saved mail, a mailbox, the export of
- * a chat; quoted, in HTML or JSON, attached. One that was cut or altered is shown as what is left,
- * which may be nothing: who asks compares its length with the `bytes` that are expected. Fails as
- * `each` does, and for want of memory. */
+/* sl_text_sealed_files() calls `each` for every age file in `file`. That may be a single age file,
+ * or a saved email, mailbox or chat export with many: quoted, in HTML or JSON, or attached. For a
+ * truncated or altered one, `each` receives what remains, possibly nothing, and should compare its
+ * length with the expected `bytes`. Fails if `each` fails or if out of memory. */
 typedef sl_rc sl_text_sealed_file(void *who, struct sl_view bytes, struct sl_err *err);
 sl_rc sl_text_sealed_files(struct sl_view file, size_t bytes, sl_text_sealed_file *each, void *who,
                            struct sl_err *err);
 
-/* The signatures (crypto/ssh_sign.h) that stand in a file, alone or in a mail: at most `room` of
- * them, in their order. One that was cut short or altered is none. */
+/* sl_text_signatures() extracts up to `room` signatures (crypto/ssh_sign.h), in order, from a file
+ * or an email. Truncated or altered ones are skipped. */
 struct sl_ssh_signature;
 sl_rc sl_text_signatures(struct sl_view file, struct sl_ssh_signature *ret, size_t room,
                          size_t *count, struct sl_err *err);
 
-/* Append the name or path of a file with its accents composed (NFC): a Mac may write them apart,
- * and to most systems that is another file. A name that is no UTF-8 stays as it is. It grows to at
- * most three times the bytes. */
+/* Appends a file name or path in Unicode NFC. A Mac may write accents decomposed, which most
+ * systems treat as a different name. A name that is not UTF-8 is copied unchanged. The result has
+ * at most three times as many bytes. */
 sl_rc sl_text_name(struct sl_view name, struct sl_buf *ret, struct sl_err *err);
 
-/* What stands between two words of a text, all that does: bits. */
-#define SL_GAP_SPACE 1u   /* a blank, or a sign; names of files may hold it */
-#define SL_GAP_COLON 2u   /* ... this one, behind what says what comes: "CLIP NAME: ..." */
-#define SL_GAP_PATH  4u   /* a slash of either kind */
-#define SL_GAP_END   8u   /* the end of a value: a quote mark, a tab, '<' or '>' */
+/* Bit flags for all the separators between two words of a text. */
+#define SL_GAP_SPACE 1u   /* a space or punctuation; may occur in file names */
+#define SL_GAP_COLON 2u   /* a colon, as after a label: "CLIP NAME: ..." */
+#define SL_GAP_PATH  4u   /* a slash or backslash */
+#define SL_GAP_END   8u   /* the end of a value: a quotation mark, a tab, '<' or '>' */
 #define SL_GAP_LINE  16u  /* the end of a line, or of the text */
-#define SL_GAP_TAG   32u  /* the word behind it is the markup's own: <clip name= */
-#define SL_WORD_MAX  255u /* bytes; what is longer is passed over, as a SL_GAP_END */
+#define SL_GAP_TAG   32u  /* the next word is part of the markup: <clip name= */
+#define SL_WORD_MAX  255u /* bytes; a longer word is skipped and counts as SL_GAP_END */
 
-/* Show every word of a text of any kind (an edit list, XML, a letter), as the names of files are
- * compared: in small letters, accents composed, without the codes of URLs (%20) and of XML
- * (&amp;), whichever way it was saved; `written` has its own letters. `gap` stands before it. The
- * last one shown is empty: behind it nothing comes. Fails as `each` does, and for want of memory.
- */
+/* sl_text_words() calls `each` for every word of any text (an edit list, XML, a letter) in UTF-8 or
+ * UTF-16. `word` is normalised for comparison with file names: lower case, NFC, and with URL (%20)
+ * and XML (&amp;) escapes decoded. `written` keeps the original letters. `gap` describes the
+ * separators before the word. A final call with an empty word marks the end. Fails if `each` fails
+ * or if out of memory. */
 typedef sl_rc sl_text_word(void *who, const char *word, const char *written, unsigned gap,
                            struct sl_err *err);
 sl_rc sl_text_words(struct sl_view file, sl_text_word *each, void *who, struct sl_err *err);
-/* The same of a name: no way of saving is looked for. */
+/* Like sl_text_words() for a name, without detecting the encoding. */
 sl_rc sl_text_name_words(struct sl_view name, sl_text_word *each, void *who, struct sl_err *err);
 
-/* Show every way in which programs write a word into files: as it is, small, in capitals, with a
- * capital at each beginning; accents composed or apart; ye and kaf as Persian or Arabic keyboards
- * have them; in UTF-8, and in UTF-16 of either order. Some come twice. What is no UTF-8 comes as it
- * is. Fails as `each` does, and for want of memory. */
+/* sl_text_written() calls `each` for every form in which programs may write a word into files:
+ * unchanged, or in lower, upper or title case; with composed or decomposed accents; with Persian or
+ * Arabic ye and kaf; in UTF-8, and in UTF-16 of either byte order. Some forms are repeated. Input
+ * that is not UTF-8 is passed unchanged. Fails if `each` fails or if out of memory. */
 typedef sl_rc sl_text_way(void *who, struct sl_view bytes, struct sl_err *err);
 sl_rc sl_text_written(struct sl_view word, sl_text_way *each, void *who, struct sl_err *err);
 
-/* How a passphrase may have been written down when something was sealed with it. */
+/* The forms that a passphrase may have had when something was encrypted with it. */
 enum sl_spelling {
-    SL_SPELLING_ONE,        /* the one that new seals use: see sl_text_passphrase() */
-    SL_SPELLING_TYPED,      /* the bytes as they came: all that release 0.1 knew */
+    SL_SPELLING_ONE,        /* the canonical form, used for encryption: see sl_text_passphrase() */
+    SL_SPELLING_TYPED,      /* the bytes as typed, for files from release 0.1 */
     SL_SPELLING_DECOMPOSED, /* as a Mac sends accents: a letter, then its mark */
     SL_SPELLINGS,
 };
-#define SL_PASSPHRASE_GROWS 3u /* no spelling has more than so many times the bytes typed */
+#define SL_PASSPHRASE_GROWS 3u /* no form is longer than this multiple of the typed bytes */
 
-/* `typed` in that spelling. The one: composed (NFC), blanks plain and none at either end, no mark
- * of direction, and the Persian letter or digit for the Arabic one that looks like it (ye, kaf, 0
- * to 9). Bytes that are no UTF-8 have one spelling: themselves. The caller owns *ret. SL_E_USAGE
- * where nothing is left. */
+/* Converts `typed` to the given form. The canonical form is NFC, with plain spaces and none at
+ * either end, no bidi marks, and Persian characters in place of their Arabic look-alikes (ye, kaf,
+ * 0 to 9). Input that is not UTF-8 is unchanged in every form. The caller owns *ret. Returns
+ * SL_E_USAGE if nothing remains. */
 sl_rc sl_text_passphrase(const struct sl_secret *typed, enum sl_spelling spelling,
                          struct sl_secret **ret, struct sl_err *err);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Words of a key as people type them. See typed.h.
+ * Parses the typed words of a recovery phrase, and suggests corrections for mistyped ones.
  */
 #include "text/typed.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The words that stand for a key (crypto/paper.h), as people type them: whole, by four letters or
- * more, or by their numbers in the digits of any script; small or large, with accents or without.
- * Blanks, line ends, commas and other signs stand between two of them, and nobody has to see a
- * mark. Nothing of it is put outside of guarded memory but what is handed back.
+ * Parses a recovery phrase (crypto/paper.h) as people type it. A word may be given in full, by its
+ * first four or more letters, or by its number in the digits of any script. Case, accents and
+ * invisible marks are ignored. Spaces, line ends, commas and other punctuation separate words. Only
+ * the results leave guarded memory.
  */
 #pragma once
 
@@ -12,18 +12,18 @@
 #include "crypto/words.h"
 
 #define SL_TYPED_NEAR_MAX 6u
-#define SL_TYPED_SHOWN    24u /* bytes of a word that is nearly one, with NUL */
+#define SL_TYPED_SHOWN    24u /* bytes of a mistyped word, with NUL */
 
 struct sl_typed_word {
-    unsigned number; /* from 1; 0: it is none of them */
-    bool unknown;    /* "?": they cannot read it themselves */
-    /* Where it is none: the numbers of those that are one slip of the finger away. What was typed
-     * is repeated only where there are such: else it may be a passphrase. */
+    unsigned number; /* from 1; 0: not in the word list */
+    bool unknown;    /* "?": the user cannot read this word */
+    /* For an unrecognised word: the numbers of the words that differ by one typing mistake. `typed`
+     * is filled only if there are any, because other input might be a passphrase. */
     unsigned near[SL_TYPED_NEAR_MAX], near_count;
     char typed[SL_TYPED_SHOWN];
 };
 
-/* Read all words of `text`: up to `most` of them into `ret`, which the caller wipes. *count is how
- * many there are. SL_E_USAGE: it is no text. */
+/* Parses the words of `text` and stores up to `most` of them in `ret`, which the caller wipes.
+ * *count is the total number of words. Returns SL_E_USAGE if `text` is not UTF-8. */
 sl_rc sl_typed_words(struct sl_view text, size_t most, struct sl_typed_word *ret, size_t *count,
                      struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A text as words, so that names of files are found in it whatever wrote it: nothing is known of
- * any format but where its values end. See text.h.
+ * Splits any text into words, so that file names can be found in it whichever program wrote it. It
+ * knows nothing about any format except which characters end a value.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Every way in which programs write a word into the files that they make. See text.h.
+ * Generates every form (case, accents, encoding) in which programs may write a word into their
+ * files.
  */
 #include <stdlib.h>
 #include <utf8proc.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Every condition for clearing a card. See clearing.h.
+ * The conditions for clearing a card (overwriting it with zeros), with the reason code and message
+ * for each refusal.
  */
 #include "verdict/clearing.h"
 

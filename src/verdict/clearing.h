@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * May this card be cleared: may every byte of it be written over? That takes more than "safe to
- * format", for no word of a person's counts here, and whatever is in doubt stays. Whoever asks
- * fills one struct with what it knows, and one function says yes. No I/O. The conditions have
- * numbers: docs/crew/clearing.md.
+ * Decides whether a card may be cleared (overwritten with zeros). This is stricter than "safe to
+ * format": declarations by the user do not count, and any doubt means no. The caller fills one
+ * struct with facts, and one function decides. No I/O. The numbered conditions are in
+ * docs/crew/clearing.md.
  */
 #pragma once
 
 #include <safelight.h>
 
-/* Why not; in the order in which it is asked. */
+/* Reasons for refusing to clear a card, in the order in which they are checked. */
 enum sl_clear_no {
     SL_CLEAR_MAY,
     SL_CLEAR_COMPUTER,
@@ -28,30 +28,32 @@ enum sl_clear_no {
     SL_CLEAR_NOS,
 };
 
-/* All zero: nothing is known, and nothing may be cleared. */
+/* A zeroed struct means that nothing is known, so clearing is refused. */
 struct sl_clear_facts {
-    /* What the card and its disk say. */
-    bool comes_out; /* it was made to be taken out, and is mounted where such things are, once */
-    bool fits;      /* FAT or exFAT, by the kernel's own driver */
-    bool writable;  /* mounted so */
-    bool whole;     /* its top folder, the only partition; all in it are files and folders */
-    bool accounted; /* what is in use belongs to these, as far as a clip would need room */
-    bool nobodys;   /* no key, nothing sealed, no keeper's folder lies there */
-    bool of_camera; /* a camera or recorder wrote it, and nobody else put anything large there */
-    uint64_t files; /* but for what an earlier clearing left: */
-    bool marked;    /* that was begun and not ended */
-    /* What this run knows of the film. Of a card without files there is nothing to know. */
-    const struct sl_verdict *said;  /* with the card in the reader; NULL: nothing */
-    const struct sl_verdict *again; /* after keepers were asked once more; NULL: they were not */
-    bool deleted;                   /* --deleted: that a clip is gone is no damage, by that word */
-    bool same;                      /* the card, as it was when it was read */
-    bool yes;                       /* a person's, to this card */
+    /* Facts about the card and its device. */
+    bool comes_out; /* removable, and mounted once, where removable media are mounted */
+    bool fits;      /* FAT or exFAT, mounted by the kernel's driver */
+    bool writable;  /* mounted read-write */
+    bool whole;     /* the root of the only partition, with only files and folders in it */
+    bool accounted; /* files account for the used space, except for less than a clip would need */
+    bool nobodys;   /* it holds no key, no encrypted file and no keeper's folder */
+    bool of_camera; /* written by a camera or recorder, with no large foreign files */
+    uint64_t files; /* not counting files left by an earlier clearing */
+    bool marked;    /* an earlier clearing was started and not finished */
+    /* What this run knows about the footage. Not used for a card without files. */
+    const struct sl_verdict *said; /* the verdict given with the card in the reader; NULL if none */
+    /* the verdict after asking the keepers again; NULL if not asked */
+    const struct sl_verdict *again;
+    bool deleted; /* the user declared missing clips with --deleted */
+    bool same;    /* it is the card that was read, and is unchanged */
+    bool yes;     /* the user confirmed clearing this card */
 };
 
-/* What the card says by itself: SL_CLEAR_MAY, or what no offload would change. */
+/* Checks only the facts about the card. Returns SL_CLEAR_MAY, or a reason that no offload would
+ * change. */
 enum sl_clear_no sl_clear_judge_card(const struct sl_clear_facts *f);
-/* The only place that says yes (SL_CLEAR_MAY). */
+/* Checks all conditions. This is the only function that permits clearing (SL_CLEAR_MAY). */
 enum sl_clear_no sl_clear_judge(const struct sl_clear_facts *f);
 
-const char *sl_clear_word(enum sl_clear_no no);  /* stable, for machines */
-const char *sl_clear_words(enum sl_clear_no no); /* what is wrong, and what to do; translated */
+const char *sl_clear_word(enum sl_clear_no no);  /* stable reason code */
+const char *sl_clear_words(enum sl_clear_no no); /* translated explanation and advice */

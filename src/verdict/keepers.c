@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The keepers' side of a verdict: who counts, on how many disks, and what is in the way of each of
- * the others (SAFE-9 to SAFE-14).
+ * The keeper conditions of the verdict: which keepers count, on how many different disks they are,
+ * and why each other keeper does not count (SAFE-9 to SAFE-14).
  */
 #include <inttypes.h>
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The verdict: every condition in the order in which it is said, and the order to whoever holds the
- * card. See verdict.h; keepers.c has the keepers' side.
+ * Decides "safe to format" or "do not format": checks every condition on the card and roll, in the
+ * order in which reasons are reported, and composes the verdict sentence. The conditions on keepers
+ * are in keepers.c.
  */
 #include "verdict/verdict.h"
 

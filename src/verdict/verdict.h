@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * May the card be formatted? Whoever is asked fills one struct with what it knows, and one function
- * judges: no I/O, no clock, no memory of its own. Nothing else in the program sets `safe`
- * (tools/check_verdict.py). The conditions have numbers: docs/crew/safe-to-format.md.
+ * Decides whether a card is safe to format. The caller fills one struct with facts, and one
+ * function decides, without I/O, clock or state of its own. Nothing else in the program sets `safe`
+ * (enforced by tools/check_verdict.py). The numbered conditions are in docs/crew/safe-to-format.md.
  */
 #pragma once
 
@@ -14,60 +14,61 @@
 
 enum sl_speaker {
     SL_SPEAKER_HAD_CARD, /* has just read the card, and can read it again */
-    SL_SPEAKER_ASKED,    /* asked keepers for proof just now; the card is elsewhere */
-    SL_SPEAKER_RECALLS,  /* repeats what keepers proved before */
-    SL_SPEAKER_WRITES,   /* may only write, and has no card: never says "safe" */
-    SL_SPEAKER_LOOKED,   /* has sent nothing (a dry run): never says "safe" */
+    SL_SPEAKER_ASKED,    /* has just verified the keepers' copies, without the card */
+    SL_SPEAKER_RECALLS,  /* repeats the results of earlier verification */
+    SL_SPEAKER_WRITES,   /* write-only machine without the card: never "safe" */
+    SL_SPEAKER_LOOKED,   /* dry run, nothing was sent: never "safe" */
 };
 
-/* What a roll was read from. */
+/* The kind of source that a roll was read from. */
 enum sl_source {
     SL_SOURCE_CARD,
     SL_SOURCE_FOLDER,  /* the user's own files: "kept" replaces "safe to format" */
-    SL_SOURCE_PROXIES, /* "kept" too, and never safe: the card's clips are another roll */
+    SL_SOURCE_PROXIES, /* also "kept", but never safe: the original clips are another roll */
 };
 
-/* What withholds the verdict whatever keepers prove, in the order in which it is said. verdict.c
- * has the words; some are told by who knows them: which file, which list. */
+/* Reasons that prevent "safe to format" even if all copies are verified, in the order in which they
+ * are reported. verdict.c has the default messages. For those marked "caller's text", the caller
+ * supplies the message, because only it knows the file or checksum manifest concerned. */
 enum sl_why {
     SL_WHY_REVOKED,
     SL_WHY_UNSAID,
     SL_WHY_UNREAD,
-    SL_WHY_CACHED, /* told */
-    SL_WHY_LISTS,  /* told */
+    SL_WHY_CACHED, /* caller's text */
+    SL_WHY_LISTS,  /* caller's text */
     SL_WHY_UNCHECKED,
-    SL_WHY_BESIDE,   /* told */
-    SL_WHY_HIDDEN,   /* told */
-    SL_WHY_VOLUMES,  /* told */
-    SL_WHY_LEFT_OUT, /* by another machine's word; else told */
+    SL_WHY_BESIDE,   /* caller's text */
+    SL_WHY_HIDDEN,   /* caller's text */
+    SL_WHY_VOLUMES,  /* caller's text */
+    SL_WHY_LEFT_OUT, /* caller's text, unless another machine reported it */
     SL_WHY_UNFINISHED,
     SL_WHY_EMPTY,
-    SL_WHY_LOCKER, /* told */
+    SL_WHY_LOCKER, /* caller's text */
     SL_WHY_KEY_IN_MEMORY,
     SL_WHY_BEGUN,
-    SL_WHY_AGAIN, /* told */
+    SL_WHY_AGAIN, /* caller's text */
     SL_WHY_ENTRIES,
     SL_WHY_QUALIFICATION,
     SL_WHY_HOMELESS,
-    SL_WHY_GOES_ON, /* of a machine that may only write; or: */
+    SL_WHY_GOES_ON, /* this and the next: on a write-only machine */
     SL_WHY_FORGOTTEN,
     SL_WHYS,
-    SL_REMARK = SL_WHYS, /* told: true, and no hindrance; ... */
-    SL_REMARK_UNSAFE,    /* ... of use only where the verdict is withheld; ... */
-    SL_REMARK_ON_CARD,   /* ... on what the card holds: said last */
+    SL_REMARK = SL_WHYS, /* caller's text that does not affect the verdict */
+    SL_REMARK_UNSAFE,    /* a remark shown only if the card is not safe */
+    SL_REMARK_ON_CARD,   /* a remark about the card's content, shown last */
 };
 
-struct sl_standing {          /* one keeper, as far as this roll is concerned */
-    struct sl_disk_seat seat; /* who it is and where it lies; both borrowed */
-    enum sl_disk_tie tie;     /* to the card */
-    bool left_out;            /* by the person's own word: nothing else is said of it */
-    enum sl_held sent;        /* the worst of what this roll sent it, but for what waits here */
-    enum sl_held earlier;     /* the worst of what the roll needs of earlier ones */
-    uint64_t waits;           /* objects that wait here until it has proved them */
-    uint64_t shards, slips;   /* that it lacks, or lies about; 0: nobody counted */
-    bool here;                /* all that it has not proved lies sealed on this machine as well */
-    bool away;                /* it could not be reached, or took nothing */
-    bool before; /* that `sent` is no better was found by an earlier run, and not by this one */
+struct sl_standing {          /* one keeper's status for this roll */
+    struct sl_disk_seat seat; /* the keeper and its location; both borrowed */
+    enum sl_disk_tie tie;     /* how its disk relates to the card's */
+    bool left_out;            /* excluded by the user; nothing else is reported about it */
+    enum sl_held sent;        /* worst status of this roll's objects, except spooled ones */
+    enum sl_held earlier;     /* worst status of the objects reused from earlier rolls */
+    uint64_t waits;           /* objects in the spool until its copies are verified */
+    uint64_t shards, slips;   /* missing or altered objects; 0 if not counted */
+    bool here;                /* all of its unverified data is also on this machine, encrypted */
+    bool away;                /* unreachable, or accepted nothing */
+    bool before; /* the status in `sent` was found by an earlier run, not by this one */
 };
 
 #define SL_TOLD_MAX 64u
@@ -75,14 +76,14 @@ struct sl_standing {          /* one keeper, as far as this roll is concerned */
 struct sl_facts {
     enum sl_speaker speaker;
     enum sl_source source;
-    bool kit;      /* its commands are typed with --kit */
-    unsigned need; /* so many shards give a pack back */
+    bool kit;      /* suggested commands need --kit */
+    unsigned need; /* shards needed to rebuild a pack */
     size_t keeper_count;
     struct sl_standing keepers[SL_KEEPERS_MAX];
-    uint64_t unbuilt_packs, lost_entries; /* that nobody who answers gives back */
-    uint64_t bytes_each;                  /* a dry run: each keeper would be given so much */
-    bool at_most;                         /* ... or less */
-    uint32_t known;                       /* bit i: enum sl_why */
+    uint64_t unbuilt_packs, lost_entries; /* not recoverable from the reachable keepers */
+    uint64_t bytes_each;                  /* dry run: bytes that each keeper would receive */
+    bool at_most;                         /* `bytes_each` is an upper bound */
+    uint32_t known;                       /* bit i is set if enum sl_why value i applies */
     unsigned told_count;
     struct {
         enum sl_why why;
@@ -90,22 +91,26 @@ struct sl_facts {
     } told[SL_TOLD_MAX];
 };
 
-/* This is so; and this is so, in these words. What has no room for its words withholds as well. */
+/* sl_facts_know() records that a reason applies; sl_facts_tell() also records its message. If the
+ * table of messages is full, the reason still prevents "safe to format". */
 void sl_facts_know(struct sl_facts *f, enum sl_why why);
 void sl_facts_tell(struct sl_facts *f, enum sl_why why, const char *fmt, ...) SL_PRINTF(3, 4);
 
-/* Fill what a verdict says: all from `safe` to `far`, reason_kinds and `kept`. What the card holds
- * and what became of it are the caller's to fill. */
+/* Decides the verdict. Fills the fields from `safe` to `far`, `reason_kinds` and `kept`. The caller
+ * fills the fields that describe the card's content and what happened to it. */
 void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *ret);
 
-/* It was safe, and what became of the card since takes that back: a reason with its stable word,
- * and the margin in as few words. */
+/* Withdraws a "safe" verdict because of something that happened to the card afterwards. Adds the
+ * reason `says` with the reason code `word`, and replaces the summary with the short text
+ * `margin`. */
 void sl_verdict_take_back(struct sl_verdict *v, const char *word, const char *margin,
                           const char *says);
 
-/* Keepers (by their index) that have proved everything, in a place that outlives the card. */
+/* Returns a bit mask, by index, of the keepers whose copies are fully verified and would survive
+ * formatting the card. */
 uint32_t sl_verdict_proved(const struct sl_facts *f);
-/* What others may take from the word of the machine that had the card (SL_VERDICT_...), and what
- * that word leaves open. */
+/* sl_verdict_word() returns the flags (SL_VERDICT_...) with which the machine that read the card
+ * tells other machines which conditions hold. sl_facts_take_word() records a reason for each flag
+ * that is not set. */
 uint32_t sl_verdict_word(const struct sl_facts *f);
 void sl_facts_take_word(struct sl_facts *f, uint32_t flags);

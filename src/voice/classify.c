@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a text is. See classify.h. Each special kind has one exact spelling, which its own reader
- * checks. Any other text is an ordinary letter, unless one of its lines imitates a special one.
+ * Classifies a text before it is signed. Each special kind has one exact format, which its own
+ * parser checks. Any other text is an ordinary letter, unless one of its lines imitates a special
+ * kind.
  */
 #include "voice/classify.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * VOICE.txt. Its words are part of the format: they are signed, filed and compared by digits, so
- * they are in one language and no _() is around them. Whoever reads one takes numbers and keys out
- * of it, writes it again and compares.
+ * Writes and parses the signers file, VOICE.txt. Its wording is part of the format: the file is
+ * signed, archived and compared by fingerprint, so it is never translated. The parser extracts the
+ * numbers and keys, writes the file again and compares the bytes.
  */
 #include <stdio.h>
 #include <string.h>

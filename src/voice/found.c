@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Signatures by what they are. See found.h.
+ * Assigns signatures to a text by their key and content, regardless of their file names.
  */
 #include "voice/found.h"
 

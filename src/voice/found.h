@@ -1,31 +1,34 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The signatures of one text, whatever their files are called. Browsers, messengers and mail rename
- * what they save, so one that lies where its name says comes first, and any other is known by its
- * key and by what it signs. No I/O: the command and the page find alike because both ask here.
+ * Collects the signatures of one text, whatever their files are called. Browsers, messengers and
+ * mail programs rename files, so a signature with the expected file name is tried first, and any
+ * other is recognised by its key and by the text that it signs. No I/O: the command and the browser
+ * page share this code.
  */
 #pragma once
 
 #include "voice/weigh.h"
 
-struct sl_found { /* stays where it is */
+struct sl_found { /* must not be moved or copied */
     const struct sl_voice_file *voice;
-    struct sl_view text;                  /* as it arrived */
-    struct sl_view view[SL_TRUSTEES_MAX]; /* number i at i - 1, as sl_text_weigh() takes them */
-    struct sl_weighed have;               /* by these */
-    uint32_t unnamed;                     /* bit i: number i was found by what it is */
-    unsigned others;                      /* by keys of this voice, and over other texts */
+    struct sl_view text;                  /* as received */
+    struct sl_view view[SL_TRUSTEES_MAX]; /* signature i at index i - 1, for sl_text_weigh() */
+    struct sl_weighed have;               /* result of verifying `view` */
+    uint32_t unnamed;                     /* bit i: signature i was found by its content */
+    unsigned others;                      /* signatures by these signers over other texts */
     char file[SL_TRUSTEES_MAX][SL_SSH_SIGNATURE_TEXT + 1];
 };
 
-/* Begin with those that lie where their names say. `v`, `text` and `named` are borrowed. */
+/* Starts with the signatures that have the expected file names. `v`, `text` and `named` are
+ * borrowed. */
 sl_rc sl_found_begin(struct sl_found *f, const struct sl_voice_file *v, struct sl_view text,
                      const struct sl_view named[SL_TRUSTEES_MAX], struct sl_err *err);
-/* One from a file of any name. It gets its place where it holds over the text and none there does.
- */
+/* Tries a signature from a file of any name. It is used if it is valid for the text and its signer
+ * has no valid signature yet. */
 sl_rc sl_found_try(struct sl_found *f, const struct sl_ssh_signature *s, struct sl_err *err);
-/* More would change nothing. */
+/* Returns true if more signatures would change nothing. */
 bool sl_found_all(const struct sl_found *f);
 
-/* The number of the key that signed, in this voice; 0: a stranger's. */
+/* Returns the number that the signature's key has in this signers file, or 0 if the key is not in
+ * the file. */
 unsigned sl_voice_number(const struct sl_voice_file *v, const struct sl_ssh_signature *s);

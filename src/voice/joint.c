@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The three texts of a joint letter. See joint.h. A reader takes the values out, writes them again,
- * and compares: so each has one spelling.
+ * Writes and parses the three formats of a joint letter: the promise line, a name, and the list of
+ * names. Each parser extracts the values, writes them again and compares, so each format has
+ * exactly one spelling.
  */
 #include "voice/joint.h"
 

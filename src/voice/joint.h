@@ -1,48 +1,50 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Joint letters (docs/format/joint.md): the line by which a letter promises a number, a name as it
- * is sealed, and the list that is printed. No I/O: the command and the pages read and write alike
- * because all ask here.
+ * Formats of a joint letter (docs/format/joint.md): the last line, which promises a minimum number
+ * of names; the plaintext of one encrypted name; and the published list of names. No I/O: the
+ * command and the browser pages share this code.
  */
 #pragma once
 
 #include "crypto/age.h"
 #include "crypto/derive.h"
 
-#define SL_JOINT_LEAST     2u /* names that a letter can promise */
+#define SL_JOINT_LEAST     2u /* the fewest names that a letter can promise */
 #define SL_JOINT_MOST      1000u
 #define SL_JOINT_NAME_MAX  1000u /* bytes */
 #define SL_JOINT_REACH_MAX 900u
-#define SL_JOINT_PLAIN     2048u /* bytes of a name before it is sealed, and after */
+#define SL_JOINT_PLAIN     2048u /* bytes of a name before and after encryption */
 #define SL_JOINT_SEALED    2248u
 
 /* ---- the letter's last line ---- */
 
 struct sl_promise {
-    unsigned names; /* it is printed with so many or more */
+    unsigned names; /* minimum number of names for publication */
     struct sl_age_recipient to;
 };
-/* Append the line. SL_E_USAGE: no number that a letter can promise. */
+/* Appends the line. Returns SL_E_USAGE if the number of names is out of range. */
 sl_rc sl_promise_write(const struct sl_promise *p, struct sl_buf *letter, struct sl_err *err);
-/* False: the letter does not end with one. */
+/* Returns false if the letter does not end with such a line. */
 bool sl_promise_read(struct sl_view letter, struct sl_promise *ret);
-/* The number of the first line that begins as one does, from 1; 0: none does. */
+/* Returns the number (from 1) of the first line that begins like a promise, or 0 if no line
+ * does. */
 unsigned sl_promise_line(struct sl_view text);
 
 /* ---- a name ---- */
 
 struct sl_joint_name {
-    struct sl_view name, reach;      /* as it is printed; how to reach the person */
-    uint8_t letter[SL_SHA256_BYTES]; /* that it may stand under */
+    struct sl_view name, reach;      /* the name to publish; the contact details */
+    uint8_t letter[SL_SHA256_BYTES]; /* hash of the letter that the name was given for */
 };
 enum sl_joint_fault { SL_JOINT_RIGHT, SL_JOINT_EMPTY, SL_JOINT_LONG, SL_JOINT_SIGN };
-/* What is wrong with a name, and with a way to reach somebody. */
+/* These return what is wrong with a name, and with contact details. */
 enum sl_joint_fault sl_joint_name_fault(struct sl_view name);
 enum sl_joint_fault sl_joint_reach_fault(struct sl_view reach);
 
-/* False, and `ret` is untouched, where one of the two has a fault. */
+/* Returns false, and leaves `ret` unchanged, if the name or the contact details are invalid. */
 bool sl_joint_name_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLAIN]);
-/* *ret borrows from `plain`. False: a byte is otherwise than it would be written. */
+/* *ret borrows from `plain`. Returns false if any byte differs from what sl_joint_name_write()
+ * would write. */
 bool sl_joint_name_read(struct sl_view plain, struct sl_joint_name *ret);
 
 /* ---- the list ---- */
@@ -51,12 +53,12 @@ struct sl_joint_list {
     unsigned names, promised;
     uint8_t letter[SL_SHA256_BYTES];
 };
-/* Append the list of l->names names, sorted, with namesakes numbered. `names` is overwritten.
- * SL_E_REFUSED: they are fewer than were promised. */
+/* Appends the list of l->names names, sorted, with identical names numbered. Overwrites `names`.
+ * Returns SL_E_REFUSED if there are fewer names than were promised. */
 sl_rc sl_joint_list_write(const struct sl_joint_list *l, struct sl_view *names, struct sl_buf *out,
                           struct sl_err *err);
-/* SL_E_MISSING: the text is no list. SL_E_REFUSED: it begins as one, and has other names than it
- * says, too few, a repeated one or a blank one. */
+/* Returns SL_E_MISSING if the text is not a list. Returns SL_E_REFUSED if it begins like a list,
+ * but its names do not match its first line, are too few, or include a repeated or blank name. */
 sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct sl_err *err);
-/* SL_E_REFUSED, and the sentence, where so many are fewer than were promised. */
+/* Returns SL_E_REFUSED, with a message, if `remain` is less than `promised`. */
 sl_rc sl_joint_enough(unsigned remain, unsigned promised, struct sl_err *err);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The key that signs texts. Not the one on a person's card: whoever has the card would know them by
- * it on every poster. It is derived, so that a home put back from its identity speaks as before.
+ * Derives the key that signs texts. It is not the key in a person's contact file, because anyone
+ * with that file could then identify the person from any published signature. The key is derived
+ * from the identity, so a restored home signs with the same key.
  */
 #include <string.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Letters, and what mail does to them. See letter.h.
+ * Normalises and validates the text of a letter, and reads and writes the line by which a
+ * translation names its original.
  */
 #include "voice/letter.h"
 

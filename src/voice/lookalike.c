@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lines that imitate a marker. See lookalike.h. A line is reduced to its letters, digits and '#',
- * and matched against a table of patterns. No table of look-alike letters is complete, so a few
- * unknown characters may stand in for letters of a pattern.
+ * Detects lines that imitate the marker line of a special text. A line is reduced to its letters,
+ * digits and '#', and matched against a table of patterns. No table of look-alike letters is
+ * complete, so a few unknown characters may replace letters of a pattern.
  */
 #include "voice/lookalike.h"
 

@@ -7,5 +7,6 @@
 
 #include "base/bytes.h"
 
-/* The marker that `line` resembles or is, as it may be quoted in a message. NULL: none. */
+/* Returns the marker that `line` resembles or equals, in a form that may be quoted in a message, or
+ * NULL if there is none. */
 const char *sl_lookalike_of(struct sl_view line);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The pages, each with what is filled in. See page.h.
+ * Assembles each embedded browser page from its head, the inserted data and its tail.
  */
 #include "voice/page.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The list of a release. See release.h.
+ * Writes and parses RELEASE.txt, the list of a released film's files and their hashes, and
+ * validates the paths in it.
  */
 #include "voice/release.h"
 

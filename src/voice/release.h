@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * RELEASE.txt (docs/format/release.md): what the makers of a film let go, file by file. It is at
- * once a list as `sha256sum -c` reads it. No I/O.
+ * Format of RELEASE.txt (docs/format/release.md), which lists every file that the film-makers
+ * release. It is also a valid checksum list for `sha256sum -c`. No I/O.
  */
 #pragma once
 
@@ -11,7 +11,7 @@
 
 #define SL_RELEASE_FILES_MAX    400u
 #define SL_RELEASE_PATH_MAX     255u
-#define SL_RELEASE_VALUE_MAX    200u /* bytes of a title and its like */
+#define SL_RELEASE_VALUE_MAX    200u /* bytes of a title or a similar field */
 #define SL_RELEASE_CONTACTS_MAX 3u
 #define SL_RELEASE_DATE_TEXT    11u /* "2027-05-14", and NUL */
 
@@ -22,30 +22,33 @@ struct sl_release_file {
 
 struct sl_release {
     char film[SL_RELEASE_VALUE_MAX + 1], cut[SL_RELEASE_VALUE_MAX + 1];
-    char not_before[SL_RELEASE_DATE_TEXT]; /* a request to people; "": none */
+    char not_before[SL_RELEASE_DATE_TEXT]; /* a request, not enforced; "" if none */
     char contacts[SL_RELEASE_CONTACTS_MAX][SL_RELEASE_VALUE_MAX + 1];
     size_t contact_count, file_count;
-    struct sl_release_file files[SL_RELEASE_FILES_MAX]; /* paths rising */
+    struct sl_release_file files[SL_RELEASE_FILES_MAX]; /* sorted by path */
 };
 
-/* An empty one; it is too large for a stack. The caller owns *ret. */
+/* Allocates an empty release, which is too large for the stack. The caller owns *ret. */
 sl_rc sl_release_new(struct sl_release **ret, struct sl_err *err);
 void sl_release_free(struct sl_release *r);
 SL_OWNED(release)
 
-/* Whether a folder may hold a file of this path; SL_E_USAGE says what is wrong with it. */
+/* Checks whether a release may contain a file with this path. With SL_E_USAGE, `err` says what is
+ * wrong. */
 sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err);
-/* Whether the list names no file of this path, which lies at the top of the folder or below: the
- * list itself, texts about it, signatures of these and of VOICE.txt. */
+/* Returns true if this path, relative to the release folder, is one that the list never names: the
+ * list itself, a withdrawal or an objection, or a signature of one of these or of VOICE.txt. */
 bool sl_release_is_about(const char *path);
-/* Whether it is nobody's business that this lies there: it is about the list, or a system's own. */
+/* Returns true if checks ignore this path: sl_release_is_about() is true for it, or an operating
+ * system created the file for its own use. */
 bool sl_release_passes_over(const char *path);
-/* The file of that path; NULL: it is none of theirs. */
+/* Returns the listed file with this path, or NULL if the release has none. */
 const struct sl_release_file *sl_release_find(const struct sl_release *r, const char *path);
 
-/* Append the text. SL_E_USAGE says what cannot stand in it. */
+/* Appends the text. With SL_E_USAGE, `err` says which value is not allowed. */
 sl_rc sl_release_write(const struct sl_release *r, struct sl_buf *out, struct sl_err *err);
-/* Read one that fills `in`. SL_E_USAGE: a single byte is otherwise than Safelight writes it. */
+/* Parses a release, which must be all of `in`. Returns SL_E_USAGE if any byte differs from what
+ * Safelight writes. */
 sl_rc sl_release_read(struct sl_view in, struct sl_release *ret, struct sl_err *err);
-/* Whether a text says that it is one. */
+/* Returns true if the text begins with the first line of a release. */
 bool sl_release_is(struct sl_view text);

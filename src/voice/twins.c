@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What two names of one person have in common (LETTER-8). See twins.h.
+ * Normalises and hashes names and contact details, to find people who may have signed a joint
+ * letter twice (LETTER-8).
  */
 #include "voice/twins.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What is said of a film that arrived. See verdict.h.
+ * Composes the verdict on a received release: its signatures, altered, missing or extra files, and
+ * any withdrawal.
  */
 #include "voice/verdict.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who speaks (docs/format/voice.md): the keys whose signatures make a text the word of the film's
- * makers, or of one person. The file VOICE.txt says so in plain words, and is at once a file of
- * "allowed signers" for `ssh-keygen -Y verify`. No I/O.
+ * The signers file, VOICE.txt (docs/format/voice.md): the keys whose signatures make a text a
+ * statement of the film-makers, or of one person. The file explains this in plain language, and is
+ * also an "allowed signers" file for `ssh-keygen -Y verify`. No I/O.
  */
 #pragma once
 
@@ -15,24 +15,28 @@
 #define SL_VOICE_DIGITS_TEXT 40u   /* 32 digits in groups of four, and NUL */
 
 struct sl_voice_file {
-    bool own;             /* one person's, who speaks for no film */
-    unsigned need, count; /* so many of so many keys; 1 and 1 where it is a person's */
-    uint32_t has;         /* bit i: key i is there. Who announced none is counted all the same */
-    uint8_t keys[SL_TRUSTEES_MAX][SL_SIGN_PUBLIC_BYTES]; /* of number i at i - 1 */
+    bool own;             /* belongs to one person, not to a film */
+    unsigned need, count; /* `need` of `count` keys must sign; 1 of 1 for a person */
+    uint32_t has;         /* bit i: key i is present. `count` includes absent keys */
+    uint8_t keys[SL_TRUSTEES_MAX][SL_SIGN_PUBLIC_BYTES]; /* key i at index i - 1 */
 };
 
-/* VOICE-2: how many of `count` trustees speak for all, where `quorum` of them open a locker. */
+/* VOICE-2: returns how many of `count` trustees must sign a statement, given that `quorum` of them
+ * can unlock a locker. */
 unsigned sl_voice_need(unsigned quorum, unsigned count);
 
-/* Append the file. SL_E_USAGE: fewer keys than are needed, or one key twice. */
+/* Appends the file. Returns SL_E_USAGE if there are fewer keys than needed, or if a key appears
+ * twice. */
 sl_rc sl_voice_file_write(const struct sl_voice_file *v, struct sl_buf *out, struct sl_err *err);
-/* Read one that fills `in`. SL_E_BROKEN: a single byte is otherwise than Safelight writes it. */
+/* Parses a signers file, which must be all of `in`. Returns SL_E_BROKEN if any byte differs from
+ * what Safelight writes. */
 sl_rc sl_voice_file_read(struct sl_view in, struct sl_voice_file *ret, struct sl_err *err);
 
-/* VOICE-5: what people read to each other, of any file: the beginning of its SHA-256. */
+/* VOICE-5: writes the fingerprint of any file, for people to compare aloud. It is the beginning of
+ * the file's SHA-256. */
 void sl_voice_digits(struct sl_view file, char ret[SL_VOICE_DIGITS_TEXT]);
 
-/* The key that signs texts: of a person for one production (32 bytes), or, where that is empty,
- * for themselves alone. The caller frees ret->bytes. */
+/* Derives a person's key for signing texts, either for one production (32 bytes) or, if
+ * `production` is empty, for personal use. The caller frees ret->bytes. */
 sl_rc sl_voice_key(const struct sl_age_identity *person, struct sl_view production,
                    struct sl_sign_key *ret, struct sl_err *err);

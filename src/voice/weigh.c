@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Whose word a letter is. See weigh.h.
+ * Verifies a text's signatures against a signers file, and describes the result in a sentence.
  */
 #include "voice/weigh.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * How a film is taken back. See withdrawal.h.
+ * Writes and parses withdrawals of a released film and objections to them, and counts their
+ * signatures.
  */
 #include "voice/withdrawal.h"
 

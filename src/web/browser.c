@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The window's browser. See browser.h. Its proxy is our own server, which answers no request for
- * another host: so it calls neither its makers nor anybody else.
+ * Finds, configures and starts the window's private browser. Its network proxy is our own server,
+ * which refuses requests for other hosts, so the browser cannot contact its vendor or anyone else.
  */
 #include "web/browser.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A browser of our own, for one window. A person's own keeps film in its cache and addresses in its
- * history: this one has its profile and its temporary files in memory, and can reach nobody but us.
+ * A private browser instance for one window. The user's own browser would keep footage in its cache
+ * and addresses in its history. This one keeps its profile and temporary files in memory, and can
+ * reach only our server.
  */
 #pragma once
 
@@ -11,19 +12,21 @@ struct web_browser {
     const struct web_place *place;
     const char *program;
     bool firefox;
-    char folder[WEB_NAME_TEXT]; /* "": none was made */
-    struct sl_fd held;          /* that folder, locked */
+    char folder[WEB_NAME_TEXT]; /* profile folder; "": not created */
+    struct sl_fd held;          /* holds the lock on that folder */
     struct sl_child child;
 };
 
-/* SL_E_MISSING: no screen, or none that we know is in `job->path`. */
+/* Finds a browser. Returns SL_E_MISSING if there is no display, or no supported browser in
+ * `job->path`. */
 sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *job, struct web_browser *ret,
                        struct sl_err *err);
-/* Make its folder, with a file that leads on to `address`; and start it with that file. */
+/* Creates the profile folder, with a file that redirects to `address`. web_browser_start() then
+ * starts the browser with that file. */
 sl_rc web_browser_prepare(struct web_browser *b, const struct web_place *place, unsigned port,
                           const char *address, struct sl_err *err);
 sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err);
-/* Whether it still runs. */
+/* Returns whether the browser is still running. */
 bool web_browser_runs(struct web_browser *b);
-/* End it, and remove all that it wrote. */
+/* Stops the browser, and removes everything that it wrote. */
 void sl_web_browser_clear(struct web_browser *b);

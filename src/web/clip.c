@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A clip out of `safelight mount`, or a page that a run has written. A player and a link show no
- * key: they get a ticket, which is drawn, is for one file, and is void when its run or its session
- * ends.
+ * Serves a clip from `safelight mount`, or a page that a run has written. A video player or a link
+ * cannot send the window's key, so it gets a ticket: a random token for one file, which expires
+ * when its run or its session ends.
  */
 #include <fcntl.h>
 #include <inttypes.h>

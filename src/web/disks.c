@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Notices when a card or disk is plugged in, pulled or swapped, without reading any of them. A
- * verdict is about the card as it was: once that was out and something was put in, it may be the
- * same card with new clips on it.
+ * Detects when a card or disk is plugged in, removed or swapped, without reading it. A verdict
+ * applies to the card as it was: once it has been removed and something is plugged in, that may be
+ * the same card with new clips.
  */
 #include <inttypes.h>
 #include <stdio.h>

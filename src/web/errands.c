@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * All that a window can have done: one table, from an errand to the words of the command. A window
- * fills in what stands in braces, and nothing else; no shell sees it, and none of it can become an
- * option. Its paths lead to what is plugged in, or into its home.
+ * The table of all jobs that a window can request, each with its command line. A window supplies
+ * only the values in braces. No shell sees them, and none can become an option. Paths must lead to
+ * a connected disk or into the window's home.
  */
 #include <errno.h>
 #include <fcntl.h>

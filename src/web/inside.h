@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The server of `safelight web`. A window asks for an errand, the errand becomes one run of the
- * command, and what that prints goes back as it is: nothing is judged here, and no key is opened.
- * A passphrase passes through, from a request's body into a pipe, and is wiped. All of struct web
- * that changes does so under its latch, which nobody holds while they wait for a disk.
+ * Internals of the `safelight web` server. A window requests a job, the job becomes one run of
+ * `safelight`, and the output is returned unchanged: the server makes no decisions and unlocks no
+ * key. A passphrase passes from a request's body into a pipe, and is then wiped. All mutable state
+ * in struct web is guarded by its latch, which is never held while waiting for a disk.
  */
 #pragma once
 
@@ -14,57 +14,59 @@
 
 #define WEB_WINDOWS_MAX 16u
 #define WEB_RUNS_MAX    64u
-#define WEB_TICKETS_MAX 16u /* the newest ones */
+#define WEB_TICKETS_MAX 16u /* only the newest are kept */
 #define WEB_BODY_MAX    65536u
-#define WEB_INPUT_MAX   4096u /* of it for the command: a pipe takes so much without a reader */
+/* of the body, for the command's stdin: a pipe holds this much unread */
+#define WEB_INPUT_MAX   4096u
 
-struct web_errand { /* a row of the table in errands.c */
+struct web_errand { /* a job: one row of the table in errands.c */
     const char *name;
     enum {
-        WEB_KEYLESS = 1, /* it is run with no kit and no home that exists */
-        WEB_SHARED = 2,  /* it goes on without its window, and every window sees it */
-        WEB_CARD = 4,    /* it reads a card: no session ends meanwhile */
-        WEB_UNLOCKS = 8, /* who succeeds in it has the passphrase */
-        WEB_MOUNT = 16,  /* it runs as long as session and window */
-        WEB_PAGE = 32,   /* it writes a page for a browser */
+        WEB_KEYLESS = 1, /* runs without a kit or an existing home */
+        WEB_SHARED = 2,  /* outlives its window; every window sees it */
+        WEB_CARD = 4,    /* reads a card: the session cannot end meanwhile */
+        WEB_UNLOCKS = 8, /* success proves knowledge of the passphrase */
+        WEB_MOUNT = 16,  /* runs until its session or window ends */
+        WEB_PAGE = 32,   /* writes a page for a browser */
     } is;
     const char *words[8];
 };
 
-/* The command's warnings, as the lines of JSON in which it prints them. */
+/* A run's warnings, as the lines of JSON that it printed. */
 struct web_warnings {
     struct sl_buf lines;
-    unsigned omitted; /* those that did not fit */
+    unsigned omitted; /* number of warnings that did not fit */
 };
 
 struct web_window {
-    char key[WEB_TOKEN_TEXT]; /* "": this place is free */
+    char key[WEB_TOKEN_TEXT]; /* "": this slot is free */
     uint64_t heard_ns;
     struct web_wish wish;
-    struct web_warnings warnings; /* of its own runs, until it next asks for the state */
+    struct web_warnings warnings; /* from its own runs, until it next polls the state */
 };
 
 struct web_run {
-    unsigned id; /* 0: this place is free */
+    unsigned id; /* 0: this slot is free */
     const struct web_errand *errand;
-    struct web_window *window; /* that waits for it; NULL: none does, or it is shared */
-    unsigned session;          /* in which it may be seen */
+    struct web_window *window; /* waiting for it; NULL: none, or it is shared */
+    unsigned session;          /* the session in which it is visible */
     struct sl_child child;
     bool ended, stopped, shown;
     int status;
     int64_t ended_s;
-    bool pulled;     /* its disk was taken out */
-    bool superseded; /* and another put in, which may be the same with more on it */
+    bool pulled;     /* its disk was removed */
+    bool superseded; /* and a disk was then plugged in, perhaps the same one with more on it */
     char key[SL_PATH_MAX + 1], disk[SL_PATH_MAX + 1];
-    char name[SL_PATH_MAX + 1];           /* its roll, or what it is about */
-    struct sl_buf answer, line, progress; /* standard output; of standard error, and the newest */
-    struct web_warnings warnings;         /* of a shared run */
+    char name[SL_PATH_MAX + 1]; /* its roll, or other subject */
+    /* stdout; the unfinished stderr line; the newest progress line */
+    struct sl_buf answer, line, progress;
+    struct web_warnings warnings; /* only for a shared run */
 };
 
 struct web_ticket {
     char token[WEB_TOKEN_TEXT];
     unsigned run;
-    char path[WEB_NAME_TEXT + SL_PATH_MAX + 1]; /* beneath the place */
+    char path[WEB_NAME_TEXT + SL_PATH_MAX + 1]; /* relative to the runtime folder */
 };
 
 struct web {
@@ -72,16 +74,16 @@ struct web {
     const struct sl_os *os;
     const struct sl_web *job;
     const struct web_place *place;
-    _Atomic unsigned port; /* 0: it is not known yet */
+    _Atomic unsigned port; /* 0: not known yet */
     struct sl_latch latch;
     bool ending;
     unsigned session;      /* counts from 1 */
-    bool touched;          /* in this session */
-    uint64_t touched_ns;   /* by the clock that stands still while the lid is shut */
-    int64_t touched_s;     /* and by the one that does not */
-    struct sl_buf plugged; /* each mount's folder and id, a NUL behind each */
-    unsigned plugs;        /* how often they changed */
-    struct sl_buf volumes; /* the same of removable volumes, mounted or not: device and size */
+    bool touched;          /* there was user activity in this session */
+    uint64_t touched_ns;   /* last activity, on the clock that stops during suspend */
+    int64_t touched_s;     /* and on the wall clock, which does not stop */
+    struct sl_buf plugged; /* each mount's folder and id, NUL-terminated */
+    unsigned plugs;        /* number of changes to `plugged` */
+    struct sl_buf volumes; /* likewise, device and size of removable volumes, mounted or not */
     unsigned volume_changes;
     uint64_t volumes_ns; /* when they were last listed */
     unsigned runs_begun, tickets_drawn;
@@ -90,67 +92,71 @@ struct web {
     struct web_ticket tickets[WEB_TICKETS_MAX];
 };
 
-struct web_asked { /* one request of a window, with the latch taken unless its route says no */
+struct web_asked { /* one request from a window; the latch is held unless its route waits */
     struct web *web;
-    struct web_window *window; /* without the latch only its address counts */
+    struct web_window *window; /* without the latch, only compare this pointer */
     const struct web_wish *wish;
-    const struct sl_json *fields; /* the first line of its body */
-    struct sl_view input;         /* the rest */
-    struct sl_json_pen *pen;      /* within the object that answers */
+    const struct sl_json *fields; /* the first line of the request's body */
+    struct sl_view input;         /* the rest of the body */
+    struct sl_json_pen *pen;      /* writes inside the reply's JSON object */
     struct sl_httpd_reply *reply;
 };
-/* Answers with a status of HTTP. */
+/* Handles a request, and returns an HTTP status. */
 typedef unsigned web_route(const struct web_asked *a);
 
 /* ---- routes.c ---- */
 
 struct sl_httpd_handler web_handler(struct web *w);
-/* A field of any bytes but NUL, which comes in base 64. */
+/* Decodes a base64 field, which may hold any bytes except NUL. */
 bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1]);
 
 /* ---- session.c ---- */
 
 web_route web_state, web_leave;
-/* A window for this start token; NULL where it is none, or was used. */
+/* Creates a window for this start token. Returns NULL if the token is invalid or already used. */
 struct web_window *web_window_admit(struct web *w, struct sl_view token);
 struct web_window *web_window_of(struct web *w, struct sl_view key);
 int64_t web_now_s(const struct web *w);
-/* Hear the runs, look at disks and clock. Takes the latch. False: nobody needs the server. */
+/* Polls the runs, the disks and the clock. Takes the latch. Returns false when the server is not
+ * needed any more. */
 bool web_tick(struct web *w);
 
 /* ---- disks.c ---- */
 
 bool web_is_plugged(const struct web *w, const char *folder);
-/* Whether `path` lies on something that is plugged in. */
+/* Returns whether `path` is on a connected disk. */
 bool web_lies_on_a_disk(const struct web *w, const char *path);
-/* Note what has changed, and mark the runs whose cards were pulled or may have been replaced. */
+/* Records changes to the disks, and marks the runs whose cards were removed or may have been
+ * replaced. */
 void web_look_at_disks(struct web *w);
 
 /* ---- errands.c ---- */
 
-/* Fill in a run, and its words with a NUL behind each. False: no window asks for that. */
+/* Fills in a run from a request, and writes its arguments, each NUL-terminated, to `words`. Returns
+ * false if the request is not one that a window would make. */
 bool web_errand_read(const struct web_asked *a, struct web_run *run, struct sl_buf *words);
-/* No part of it is "..", so that it stays beneath where it begins. */
+/* Returns whether no component of `path` is "..", so that it stays below its starting folder. */
 bool web_path_descends(const char *path);
 
 /* ---- runs.c ---- */
 
 web_route web_run_begin, web_run_answer, web_run_stop, web_run_forget;
-/* The one that a request names, if its window may see it. */
+/* Returns the run that a request names, if its window may see it. */
 struct web_run *web_run_of(const struct web_asked *a);
 bool web_run_is_seen(const struct web *w, const struct web_run *r, const struct web_window *by);
-void web_run_name(const struct web_run *r, char ret[WEB_NAME_TEXT]); /* of its file or mount */
+void web_run_name(const struct web_run *r, char ret[WEB_NAME_TEXT]); /* name of its file or mount */
 void web_run_hear(struct web *w, struct web_run *r);
 void web_run_interrupt(struct web_run *r);
-/* Nobody waits for it any more. */
+/* Detaches a run from its window: nobody is waiting for it any more. */
 void web_run_orphan(struct web_run *r);
 void web_run_clear(struct web *w, struct web_run *r);
 
 /* ---- warnings.c ---- */
 
-/* Keep a line of standard error if it is a warning: with a shared run, or else for its window. */
+/* Stores a line of standard error if it is a warning: with the run if that is shared, otherwise
+ * with its window. */
 void web_warnings_note(struct web_run *r, struct sl_view line);
-/* As members of the object that is open. */
+/* Writes the warnings as members of the open JSON object. */
 void web_warnings_write(struct sl_json_pen *pen, const struct web_warnings *w);
 void web_warnings_clear(struct web_warnings *w);
 
@@ -167,9 +173,10 @@ struct web_clip {
 web_route web_ticket;
 unsigned web_clip_open(struct web *w, struct sl_view ticket, struct sl_view range,
                        struct web_clip *ret, struct sl_httpd_reply *r);
-/* The value of Range, of one piece, within `size` bytes. False for every other text. */
+/* Parses an HTTP Range header with a single range, within `size` bytes. Returns false for any other
+ * text. */
 bool sl_web_range_read(struct sl_view text, uint64_t size, uint64_t *from, uint64_t *count);
 
-/* ---- made by tools/make_window.py ---- */
+/* ---- generated by tools/make_window.py ---- */
 
 extern const char web_page[], web_page_policy[];

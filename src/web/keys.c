@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What a window cannot learn from a verb, because the command asks it at a terminal: which kits and
- * homes are at hand, and what a new passphrase may be. Names are read, and nothing is unlocked.
+ * Supplies what a window cannot get from a command, because the command would ask at a terminal:
+ * the available kits and homes, and suggestions and strength checks for a new passphrase. It reads
+ * only names, and unlocks nothing.
  */
 #include <safelight/plugged.h>
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The folder in memory. See place.h.
+ * Manages the private in-memory runtime folder of `safelight web`: its locks, start tokens and
+ * temporary files.
  */
 #include "web/place.h"
 

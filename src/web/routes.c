@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who gets an answer, and from whom. Every request has to come from this account, to this very
- * address, and from no other site; all but the page itself and a ticket's file show the key of a
- * window, too. There are no cookies: every port of a host would get them.
+ * Authenticates and routes HTTP requests. Every request must come from this account, to this exact
+ * address, and not from another site. All requests except those for the page itself and for a
+ * ticket's file must also carry a window's key. Cookies are not used, because every port on the
+ * host would receive them.
  */
 #include <stdio.h>
 #include <stdlib.h>

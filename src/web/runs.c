@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Runs of the command, one process each: stopping one is its Ctrl-C, and a crash is its own. Of
- * what it prints the answer is kept until a window has it, of its progress the newest line, and
- * its warnings (warnings.c).
+ * Runs `safelight` for the windows, one process per run: stopping a run sends it Ctrl-C, and a
+ * crash affects only that run. The server keeps a run's result until a window has fetched it, its
+ * newest progress line, and its warnings (warnings.c).
  */
 #include <errno.h>
 #include <stdio.h>

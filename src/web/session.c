@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Who is there: windows that come and go, and whether somebody has
- * touched the laptop lately. When nobody has, the session ends: its windows forget passphrase and
- * screen, mounts end, tickets are void, and what was done is seen only with the passphrase again.
+ * Tracks the open windows and the user's activity. After a period without activity, the session
+ * ends: its windows forget their passphrases and screens, mounts end, tickets expire, and earlier
+ * results can be seen only after the passphrase is entered again.
  */
 #include <string.h>
 

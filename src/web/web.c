@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight web` from its beginning to its end. Every run opens one window; the first one serves
- * them all, for as long as a window is open, a card is read, or a verdict waits to be seen.
+ * Startup and shutdown of `safelight web`. Each process opens one window. The first one serves them
+ * all, for as long as a window is open, a card is being read, or a verdict has not been seen.
  */
 #include <safelight/web.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Which encoding a document is in, and its text in UTF-8. See decode.h. libxml2 could decode while
- * it parses; but what may stand in a tag is counted before it parses, in UTF-8 (read.c).
+ * Detects the encoding of an XML document and converts it to UTF-8. libxml2 could decode while
+ * parsing, but read.c must check its limits on tags in UTF-8 before parsing.
  */
 #include "xml/decode.h"
 

@@ -1,24 +1,23 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Documents in other encodings than UTF-8, to UTF-8, by libxml2's own means. Seen by this room
- * only.
+ * Converts XML documents from other encodings to UTF-8 with libxml2. Internal to the xml module.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "base/own.h"
 
-/* For the document that begins with `head`, its XML declaration among it. The caller owns *ret.
- * SL_E_BROKEN where it names no encoding, or one that is not known here. */
+/* A decoder for the document that begins with `head`, which must include its XML declaration. The
+ * caller owns *ret. Creation returns SL_E_BROKEN if the encoding is undeclared or unsupported. */
 struct sl_xml_decoder;
 sl_rc sl_xml_decoder_new(struct sl_view head, struct sl_xml_decoder **ret, struct sl_err *err);
 void sl_xml_decoder_free(struct sl_xml_decoder *d);
 SL_OWNED(xml_decoder)
 
-/* The next bytes, as many as an int can count at most. */
+/* Adds the next input bytes, at most INT_MAX of them. */
 sl_rc sl_xml_decoder_put(struct sl_xml_decoder *d, struct sl_view in, struct sl_err *err);
-/* What can be told of them in UTF-8, nothing at last; it lives until the next call. SL_E_BROKEN for
- * bytes that the encoding does not have. */
+/* Returns the next piece of UTF-8, which is empty once no more can be decoded. It is valid until
+ * the next call. Returns SL_E_BROKEN for bytes that are invalid in the encoding. */
 sl_rc sl_xml_decoder_next(struct sl_xml_decoder *d, struct sl_view *ret, struct sl_err *err);
-/* Whether the last character was whole. */
+/* Returns whether the input ended with a complete character. */
 bool sl_xml_decoder_done(const struct sl_xml_decoder *d);

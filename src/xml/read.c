@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reading XML through libxml2's SAX2, in one pass and without a tree. Nothing is fetched,
- * nothing is expanded: a document type ends the reading before its first declaration counts,
- * encodings other than UTF-8 are looked up only where the caller asks for it, and what hostile text
- * may cost is bounded before libxml2 parses it.
+ * Parses XML with libxml2's SAX2 in one pass, without building a tree. Nothing is fetched or
+ * expanded: a DOCTYPE stops parsing before any declaration takes effect. Encodings other than UTF-8
+ * are used only if the caller asks, and the cost of hostile input is bounded before libxml2 sees
+ * it.
  */
 #include "xml/xml.h"
 

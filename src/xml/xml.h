@@ -1,68 +1,69 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * XML from strangers, read with libxml2 in one bounded pass: no entities, no DTD, no network, no
- * files. What lists of S3 and answers of WebDAV are read with (whole), and MHL histories (in
- * pieces); names are matched by namespace and local name, whatever prefix the writer likes.
+ * Parses untrusted XML with libxml2 in one bounded pass, without entities, DTDs, network or file
+ * access. Used for S3 listings and WebDAV responses (in memory) and for MHL histories (streamed).
+ * Elements are matched by namespace and local name, regardless of prefix.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "base/own.h"
 
-#define SL_XML_BYTES_MAX      (16u << 20) /* of one document */
+#define SL_XML_BYTES_MAX      (16u << 20) /* per document */
 #define SL_XML_DEPTH_MAX      32u
-#define SL_XML_TEXT_MAX       8192u /* of the text in one element */
-#define SL_XML_ATTRIBUTES_MAX 64u   /* of one element */
-#define SL_XML_SPACES_MAX     64u   /* namespaces, of all open elements together */
+#define SL_XML_TEXT_MAX       8192u /* bytes of text per element */
+#define SL_XML_ATTRIBUTES_MAX 64u   /* per element */
+#define SL_XML_SPACES_MAX     64u   /* total namespaces declared by open elements */
 
-/* Told of every element as it ends, with the text directly in it (white space at both ends cut
- * off) and how deep it stands (the root is 1); of its start too, with text.at == NULL. `space` is
- * "" where there is none. What is handed over lives for the call. May fail, which ends the reading
- * with its failure. */
+/* Called at the start of each element with text.at == NULL, and at its end with the element's own
+ * text, trimmed of white space. `depth` is 1 for the root. `space` is the namespace, or "". The
+ * arguments are valid only during the call. A failure stops parsing and is returned. */
 typedef sl_rc sl_xml_each(void *who, const char *space, const char *name, unsigned depth,
                           struct sl_view text, struct sl_err *err);
 
-/* Without the white space at both ends. */
+/* Returns `in` without leading and trailing white space. */
 struct sl_view sl_xml_trimmed(struct sl_view in);
 
-/* Read a whole document, in UTF-8 whatever it says of itself; attributes, comments and instructions
- * are passed over. What `each` was told before a failure means nothing. SL_E_BROKEN: not
- * well-formed, cut off, over a limit, or with a DTD. */
+/* Parses a complete document as UTF-8, whatever encoding it declares. Attributes, comments and
+ * processing instructions are skipped. After a failure, discard everything that `each` received.
+ * Returns SL_E_BROKEN if the document is malformed, truncated, over a limit, or has a DTD. */
 sl_rc sl_xml_read(struct sl_view in, sl_xml_each *each, void *who, struct sl_err *err);
 
-/* ---- documents too large to be held: bytes as they come, and attributes ---- */
+/* ---- streaming large documents, with attributes ---- */
 
 #define SL_XML_TAG_MAX (64u << 10) /* bytes from one '<' to the next */
 
-/* The attributes of an element that begins, for the call. */
+/* The attributes of a start tag, valid only during the callback. */
 struct sl_xml_attributes;
-/* The value of the attribute of that name (of no namespace, or any); false where there is none. */
+/* Gets the value of the attribute with this local name, in any namespace or none. Returns false if
+ * there is none. */
 bool sl_xml_attribute(const struct sl_xml_attributes *a, const char *name, struct sl_view *ret);
 
 struct sl_xml_ears {
     void *who;
     sl_rc (*begins)(void *who, const char *space, const char *name, unsigned depth,
                     const struct sl_xml_attributes *a, struct sl_err *err);
-    /* `text` is never NULL and has the white space that it had, but for what stands alone in front
-     * of an inner element. */
+    /* `text` is never NULL. Its white space is preserved, unless it is only white space before a
+     * child element. */
     sl_rc (*ends)(void *who, const char *space, const char *name, unsigned depth,
                   struct sl_view text, struct sl_err *err);
 };
 
-/* Read in pieces of any size, `bytes_max` of them altogether; memory does not grow with the
- * document. The caller owns *ret; `err` of the call at hand is what the ears are given. */
+/* A streaming parser that accepts pieces of any size, up to `bytes_max` in total. Its memory use
+ * does not grow with the document. The caller owns *ret. The callbacks receive the `err` of the
+ * current call. */
 struct sl_xml_reader;
 sl_rc sl_xml_reader_new(const struct sl_xml_ears *ears, uint64_t bytes_max,
                         struct sl_xml_reader **ret, struct sl_err *err);
 void sl_xml_reader_free(struct sl_xml_reader *r);
 SL_OWNED(xml_reader)
-/* To be said before the first bytes, of a document that is not UTF-8: it is decoded from the
- * encoding that it shows (UTF-16) or names. The first piece has its whole declaration. */
+/* Call this before the first bytes of a document that is not UTF-8, to decode it from its detected
+ * (UTF-16) or declared encoding. The first piece must contain the entire XML declaration. */
 void sl_xml_reader_decode(struct sl_xml_reader *r);
-/* Whether a document that begins so shows or names another encoding than UTF-8. It may be UTF-8 all
- * the same: some tools name an encoding and write another. */
+/* Returns whether a document that begins with `head` has a detected or declared encoding other than
+ * UTF-8. It may still be UTF-8, because some tools declare one encoding and write another. */
 bool sl_xml_is_encoded(struct sl_view head);
-/* The next bytes, and that there are no more. After a failure (as sl_xml_read() fails, or an ear's)
- * the reader is only good for being freed. */
+/* Push the next bytes, and signal the end of input. They fail like sl_xml_read(), or with a
+ * callback's failure. After a failure the reader can only be freed. */
 sl_rc sl_xml_reader_put(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err);
 sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What the rooms know of gettext, in a page: its script has the catalogue (common.js, word()).
+ * Replaces gettext for the C modules in a page. The page's script holds the translations
+ * (common.js, word()).
  */
 #pragma once
 
@@ -8,5 +9,5 @@ __attribute__((import_module("page"), import_name("word"), format_arg(1))) char 
 page_word(const char *sentence);
 
 #define dgettext(domain, sentence)          page_word(sentence)
-/* Sentences in several numbers are none of a page's own: they stay as the source has them. */
+/* Pages have no plural messages of their own, so these are left untranslated. */
 #define dngettext(domain, one, many, count) ((count) == 1 ? (one) : (many))

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Names that crypto/inside.h mentions. A page has no OpenSSL: see page/common/crypto.c.
+ * Declares the OpenSSL type names that crypto/inside.h mentions. A page has no OpenSSL:
+ * page/common/crypto.c replaces it.
  */
 #pragma once
 
