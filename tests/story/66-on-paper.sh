@@ -125,12 +125,12 @@ explains() { # LINE: the sheet has it, and so has the laptop
 mv keepers away
 that "offload__without_a_network" ends 7 "$line" /media/card "$work/card"
 that "  leaves_the_tape_on" orders "do not format: A001"
-that "  and_says_why" explains "copied here, not yet safe"
+that "  and_says_why" explains "copied to this machine, not yet safe"
 spoken=$(sed -n 's/^ *number of the roll.*: //p' .heard)
 mkdir keepers && mv away/1 away/2 keepers
 that "the_same_line__with_two_keepers" ends 7 "$line" /media/card "$work/card"
 that "  still_leaves_it_on" orders "do not format: A001"
-that "  for_another_reason" explains "held by 2 of 5 keepers, not yet safe"
+that "  for_another_reason" explains "verified at 2 of 5 keepers, not yet safe"
 mv away/* keepers
 that "send__brings_the_rest" types "send --kit cam.kit"
 that "the_same_line__once_more" types "$line" /media/card "$work/card"
