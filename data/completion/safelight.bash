@@ -2,7 +2,7 @@
 # Bash completion for safelight. Verbs and options are asked of the program itself, so this file
 # knows nothing that could become wrong.
 _safelight_verbs() {
-    "$1" help 2>/dev/null | sed -n '/^verbs:/,/^$/s/^  \([a-z-]*\) .*/\1/p'
+    "$1" help 2>/dev/null | sed -n '/^commands:/,/^$/s/^  \([a-z-]*\) .*/\1/p'
 }
 
 _safelight_ways() { # PROGRAM VERB: what may stand behind the verb (new, accept, ...), from its usage

@@ -41,7 +41,7 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
     struct sl_sha256 *h = malloc(sizeof *h);
 
     if (h == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a running hash"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
     sl_sha256_restart(h);
     *ret = h;
     return SL_OK;
@@ -135,7 +135,7 @@ sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err)
     struct sl_aead *a = calloc(1, sizeof *a);
 
     if (a == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a cipher"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
     *ret = a;
     return SL_OK;
 }

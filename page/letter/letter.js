@@ -48,15 +48,15 @@ function say() {
     /** @type {Object<string, string>} */
     const complaints = {
         "no-name": _("Write your name first."),
-        "no-reach": _("Write how we can reach you. Who cannot be asked once more is not printed."),
+        "no-reach": _("Write how we can reach you. We publish your name only if we can ask you to confirm."),
         "long": _("This is too long. Make it shorter."),
-        "sign": _("A sign in it cannot be printed. Write it with letters and digits."),
+        "sign": _("This contains a character that cannot be published. Use letters and digits."),
         "failed": _("This page has failed. Close it, open it again, and try once more."),
     };
     const names = digits(letter.get("names") || 0);
-    part("short").textContent = _("It is printed only with %s names or more.").replace("%s", names);
+    part("short").textContent = _("It will be published only with %s names or more.").replace("%s", names);
     part("only").textContent =
-        _("Your name is printed only if at least %s people have signed.").replace("%s", names);
+        _("Your name will be published only if at least %s people have signed.").replace("%s", names);
     part("wrong").textContent = complaints[wrong] || "";
 }
 

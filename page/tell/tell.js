@@ -183,7 +183,7 @@ async function lock() {
     const text = encoded(field("told").value), added = files.length > 0;
     const bytes = files.reduce((sum, one) => sum + one.size, 0), armored = bytes <= ARMORED_MOST;
     if (text.length === 0 && !added)
-        return complain(() => _("There is nothing yet. Write a word, or add a file."));
+        return complain(() => _("There is nothing to send yet. Write something, or add a file."));
     if (files.length > FILES_MOST || bytes > BYTES_MOST)
         return complain(() =>
             _("These files are too large, or too many. Remove some, and send them later."));
@@ -198,7 +198,7 @@ async function lock() {
         show("tell");
         complain(() => reading === ""
             ? _("This page has failed. Close it, open it again, and try once more.")
-            : _("This cannot be read, or is too large. Remove it, and try again:") + " " + reading);
+            : _("This file cannot be read, or is too large. Remove it, and try again:") + " " + reading);
     }
 }
 
@@ -242,7 +242,7 @@ async function begin() {
     part("page").hidden = false;
     if (!isRecipient(recipient())) {
         part("page").textContent =
-            _("Do not use this page. It was altered, or is not whole: ask for it again.");
+            _("Do not use this page. It was altered or is incomplete. Ask for a new copy.");
         return;
     }
     listen();

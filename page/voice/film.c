@@ -35,7 +35,8 @@ static sl_rc weigh(struct sl_err *err)
     struct sl_found found;
 
     if (page_given(LETTER).len > SL_LETTER_FILE_MAX)
-        return sl_fail(err, SL_E_USAGE, _("RELEASE.txt is too large to be the list of a film."));
+        return sl_fail(err, SL_E_USAGE,
+                       _("RELEASE.txt is too large to be the file list of a film."));
     SL_TRY(sl_text_utf8(page_given(LETTER), &file, err));
     SL_TRY(sl_voice_file_read(page_given(VOICE), &film.voice, err));
     SL_TRY(page_signatures(LETTER, &film.voice, sl_buf_view(&file), &found, err));
@@ -216,7 +217,8 @@ static void tell_renamed(void)
     for (size_t i = 0; film.list != NULL && i < film.list->file_count; i++) {
         if (film.there[i] == NULL)
             continue;
-        (void)snprintf(text, sizeof text, _("  %s is missing here: the same bytes lie in %s\n"),
+        (void)snprintf(text, sizeof text,
+                       _("  %s is missing, but its content is here under the name %s\n"),
                        film.list->files[i].path, film.there[i]);
         page_tell_text("note", text);
     }
@@ -254,8 +256,9 @@ PAGE_CALL(page_film_verdict)
     if (f->list.as == SL_WEIGHED_HEIRS)
         page_tell_text("heirs", f->list.heirs);
     if (f->list.undone)
-        page_tell_text("note",
-                       _("Mail had changed the ends of its lines. That was undone to check it."));
+        page_tell_text(
+            "note",
+            _("A mail program had changed the line endings. They were restored for this check."));
     tell_renamed();
     if (film.list != NULL)
         tell_list();

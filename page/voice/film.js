@@ -155,7 +155,7 @@ function play(where, folder) {
     video.controls = true;
     video.addEventListener("error", () => {
         video.remove();
-        add(where, "p", _("This browser cannot play the film. Another program may."), "note");
+        add(where, "p", _("This browser cannot play the film. Try another program."), "note");
     });
     video.src = URL.createObjectURL(film);
     const stem = name.replace(/[^.]*$/, "");
@@ -178,7 +178,7 @@ function showFilm(told, folder) {
         all.has("heirs"));
     /** @type {Object<string, string>} */
     const words = {
-        "film": _("Film:"), "cut": _("Cut:"), "not-before": _("The makers ask: not before"),
+        "film": _("Film:"), "cut": _("Cut:"), "not-before": _("The film-makers ask you not to show it before"),
         "contact": _("Contact:"),
     };
     for (const [what, text] of told)

@@ -25,13 +25,15 @@ PAGE_CALL(page_voice)
     if (sl_voice_file_read(page_given(VOICE), &v, &err) != SL_OK)
         return;
     if (v.own)
-        (void)snprintf(text, sizeof text, "%s",
-                       _("This page knows the word of one person, who speaks for no film."));
+        (void)snprintf(
+            text, sizeof text, "%s",
+            _("This page checks the signature of one person, who does not sign for a film."));
     else
-        (void)snprintf(text, sizeof text,
-                       _("This page knows the makers of a film. What %u of their %u keys have "
-                         "signed is their word; what one of them says alone is not."),
-                       v.need, v.count);
+        (void)snprintf(
+            text, sizeof text,
+            _("This page checks the signatures of the film-makers. A text is their statement only "
+              "if %u of their %u keys have signed it. What one of them says alone does not count."),
+            v.need, v.count);
     page_tell_text("who", text);
     if (!v.own)
         page_tell_text("film", "");
@@ -44,12 +46,12 @@ static void tell_signatures(const struct sl_weighed *w)
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
         char text[SL_WEIGHED_TEXT] = "";
         if (w->by[i - 1] == SL_SIGNED_OTHER)
-            (void)snprintf(text, sizeof text, _("Signature %u is over another text."), i);
+            (void)snprintf(text, sizeof text, _("Signature %u is for a different text."), i);
         else if (w->by[i - 1] == SL_SIGNED_STRANGE)
             (void)snprintf(text, sizeof text,
                            _("Signature %u is by a key that this page does not know."), i);
         else if (w->by[i - 1] == SL_SIGNED_DAMAGED)
-            (void)snprintf(text, sizeof text, _("Signature %u is damaged: fetch it again."), i);
+            (void)snprintf(text, sizeof text, _("Signature %u is damaged. Get a new copy."), i);
         if (text[0] != '\0')
             page_tell_text("note", text);
     }
@@ -70,13 +72,13 @@ static void tell_joint(struct sl_view letter)
         return;
     if (class.kind == SL_KIND_JOINT_LETTER) {
         sl_sha256_of(letter, list.letter);
-        (void)snprintf(
-            text, sizeof text,
-            _("A joint letter, to be printed with %u names or more. Its list has to show "
-              "the same digits:"),
-            class.promise.names);
+        (void)snprintf(text, sizeof text,
+                       _("This is a joint letter, to be published with %u names or more. Its list "
+                         "of names must show the same fingerprint:"),
+                       class.promise.names);
     } else if (class.kind == SL_KIND_NAME_LIST) {
-        (void)snprintf(text, sizeof text, _("%u names, under the letter that shows these digits:"),
+        (void)snprintf(text, sizeof text,
+                       _("This is a list of %u names for the letter with this fingerprint:"),
                        list.names);
     } else {
         return;
@@ -103,10 +105,10 @@ static void tell_letter(struct sl_view letter)
 static sl_rc unsigned_text(const struct sl_found *f, struct sl_err *err)
 {
     return sl_fail(err, SL_E_MISSING, "%s",
-                   f->others > 0 ? _("No signature of this text came with it. Those that came are "
-                                     "of another text, or this one was changed.")
-                                 : _("No signature came with this text: nobody can tell whose it "
-                                     "is. Choose the files that end in .sig, too."));
+                   f->others > 0 ? _("No signature matches this text. The signatures are for "
+                                     "another text, or this text was changed.")
+                                 : _("This text came without a signature, so its author cannot be "
+                                     "checked. Choose the files that end in .sig, too."));
 }
 
 static sl_rc judge(struct sl_err *err)
@@ -133,8 +135,9 @@ static sl_rc judge(struct sl_err *err)
     if (w.as == SL_WEIGHED_HEIRS)
         page_tell_text("heirs", w.heirs);
     if (w.undone)
-        page_tell_text("note",
-                       _("Mail had changed the ends of its lines. That was undone to check it."));
+        page_tell_text(
+            "note",
+            _("A mail program had changed the line endings. They were restored for this check."));
     tell_signatures(&w);
     if (sl_weighed_rc(&w) == SL_OK)
         tell_letter(sl_buf_view(&letter));

@@ -148,13 +148,13 @@ function add(where, kind, text, style) {
 function answer(code, why, later) {
     /** @type {Object<string, string>} */
     const answers = {
-        ok: _("Yes."), refused: _("No."), missing: _("Nobody can tell yet."),
-        broken: _("Not whole."), unsafe: _("They ask for it back."),
+        ok: _("Yes."), refused: _("No."), missing: _("Cannot be checked yet."),
+        broken: _("Damaged or incomplete."), unsafe: _("They ask to withdraw it."),
     };
     const style = code === "ok" ? "yes" : code === "refused" ? "no" : "open";
     const verdict = add(part("found"), "section", "", style);
     verdict.dataset.code = code;
-    add(verdict, "h2", later ? _("Telephone first.") : answers[code] || _("Not judged."));
+    add(verdict, "h2", later ? _("Call them first.") : answers[code] || _("Not checked."));
     add(verdict, "p", spoken(why), "why");
     return verdict;
 }
@@ -197,11 +197,11 @@ function show(name, several, told) {
     if (letter === undefined)
         return;
     if (all.has("original"))
-        addName(verdict, _("It says that it translates the text with this SHA-256:"),
+        addName(verdict, _("This text says that it is a translation of the text with this SHA-256:"),
             all.get("original") || "");
     if (all.has("joint"))
         addName(verdict, spoken(all.get("joint") || ""), all.get("joint-digits") || "");
-    add(verdict, "h3", _("What they signed, word for word:"));
+    add(verdict, "h3", _("The exact text that they signed:"));
     add(verdict, "div", letter, "letter").dir = "auto";
 }
 
@@ -228,7 +228,7 @@ function look() {
     if (texts.length === 0)
         answer("missing", _("These are signatures. Choose the text that came with them, too."));
     if (texts.length > judged.length)
-        add(part("found"), "p", _("Other files without a signature, of which nothing is known:") +
+        add(part("found"), "p", _("Other files that have no signature and were not checked:") +
             " " + digits(texts.length - judged.length), "note");
 }
 
@@ -291,7 +291,7 @@ async function chooseFolder(more) {
         await lookAtFilm(folder);
     else
         tellUsage(() =>
-            _("This folder has no RELEASE.txt, so it is no release. Choose the one that has it."));
+            _("This folder is not a release: it has no RELEASE.txt. Choose the folder that has that file."));
 }
 
 /** @param {File[]} more */
@@ -317,7 +317,7 @@ function tellUsage(sentence, code) {
 
 function tellFolder() {
     tellUsage(() =>
-        _("This belongs to a film: choose the whole folder of the film, by its button."));
+        _("This belongs to a film. Use the other button to choose the film's whole folder."));
 }
 
 /**
@@ -332,7 +332,7 @@ async function take(files, then) {
     } catch (broken) {
         if (mine === taken)
             tellUsage(() =>
-                _("A file could not be read. Open this page anew, and choose the files again."),
+                _("A file could not be read. Reload this page, and choose the files again."),
             "failed");
     }
     if (mine === taken)
@@ -368,7 +368,7 @@ async function begin() {
     if (!introduce()) {
         part("page").textContent = "";
         add(part("page"), "h1",
-            _("Do not use this page. It was altered, or is not whole: ask for it again."));
+            _("Do not use this page. It was altered or is incomplete. Ask for a new copy."));
         return;
     }
     offerLanguages(() => {

@@ -61,7 +61,7 @@ function unmountedDisks() {
  */
 function awayWords(keepers, present) {
     return say(present || world.unmounted.length > 0 ? _("Cannot be opened: %s.")
-        : _("Out of reach: %s."), listed(keepers));
+        : _("Not connected or unreachable: %s."), listed(keepers));
 }
 
 /**
@@ -69,11 +69,11 @@ function awayWords(keepers, present) {
  * @param {string} message the command's, which is in English
  */
 function remedyFor(message) {
-    if (/can neither link a file/.test(message))
+    if (/it has no hard links/.test(message))
         return _("Its file system cannot store footage. If it is exFAT:") + " " + useKernelExfat();
     if (/No space left|quota exceeded/.test(message))
-        return _("It is full. Make room on it, or ask the production for another disk.");
+        return _("It is full. Free some space on it, or ask the production team for another disk.");
     if (/Read-only file system/.test(message))
         return _("Check its write-protect switch, repair it, or use another disk.");
-    return _("Read its message below, and tell the production.");
+    return _("Read the message below, and tell the production team.");
 }

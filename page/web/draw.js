@@ -98,7 +98,7 @@ function alias(text) {
 }
 
 function noAlias() {
-    return _("Type a short name of letters and digits, without signs such as / = , ~");
+    return _("Type a short name of letters and digits, without symbols such as / = , ~");
 }
 
 // ---- parts ----

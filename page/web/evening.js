@@ -40,11 +40,11 @@ function sticks() {
 
 /** @param {Told} disk */
 function diskNote(disk) {
-    return (disk.card && _("a card: left alone")) ||
+    return (disk.card && _("camera card: not used")) ||
         (disk.trouble && say(_("%s cannot be read."), disk.name)) ||
-        (disk.keepers > 0 && _("keeps a film already")) ||
-        (readers().some((key) => key.disk?.path === disk.path) && _("has a key already")) ||
-        (disk.free_bytes < KEEPER_BYTES && _("too small for film")) || warningLabel(disk);
+        (disk.keepers > 0 && _("already stores a film")) ||
+        (readers().some((key) => key.disk?.path === disk.path) && _("already holds a key")) ||
+        (disk.free_bytes < KEEPER_BYTES && _("too small for footage")) || warningLabel(disk);
 }
 
 /**
@@ -60,21 +60,21 @@ function looksLike(disk, others) {
 /** @type {Step} */
 function askDisks() {
     const enough = () => sticks().some((disk) => roomy(disk).length >= 2);
-    return question("disks", (done) => [heading(_("Plug in the disks that shall keep the film")),
-        big(_("Three at least: two or more for the film, and one for its key.")),
-        soft(_("What lies on them already stays as it is.")),
+    return question("disks", (done) => [heading(_("Plug in the disks that will store the film")),
+        big(_("You need at least three: two or more for the film, and one for its key.")),
+        soft(_("Files that are already on them will not be changed.")),
         shelfOf(world.disks.map((disk) => picture(disk, diskNote(disk)))),
         diskWarnings(world.disks), unmountedDisks(),
-        enough() ? button("on", _("These are all"), () => done(1), "main")
-            : warning(_("Plug in one more. For the key a small stick will do.")),
-        soft(_("For trustees, or keepers far away, use the terminal: safelight init"))]);
+        enough() ? button("on", _("All disks are plugged in"), () => done(1), "main")
+            : warning(_("Plug in one more disk. A small USB stick is enough for the key.")),
+        soft(_("For trustees or remote keepers, use the terminal: safelight init"))]);
 }
 
 /** @type {Step} */
 function askStick(plan) {
-    return question("stick", (done) => [heading(_("Which one goes away with the key?")),
-        big(_("Only the key opens the film. It does not stay with this laptop."), " ",
-            _("Click on one.")),
+    return question("stick", (done) => [heading(_("Which disk will hold the key?")),
+        big(_("Only the key can decrypt the film. You will store it away from this laptop."), " ",
+            _("Click on a disk.")),
         shelfOf(sticks().filter((disk) => roomy(disk).length >= 2).map((disk) => picture(disk, "", {
             onclick: () => done(Object.assign(plan, { stick: disk, second: undefined }) && 1),
         }))), back(done)]);
@@ -86,10 +86,10 @@ function askSecond(plan) {
         roomy(plan.stick, disk).length >= 2);
     const choose = (/** @type {Told | undefined} */ second) => Object.assign(plan, { second }) && 1;
     return some().length === 0 ? undefined : question("second", (done) => [
-        heading(_("Where does the second copy of the key go?")),
-        big(_("If the only key is lost, so is the film.")),
+        heading(_("Which disk will hold the second copy of the key?")),
+        big(_("If the only key is lost, the film is lost.")),
         shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(choose(disk)) }))),
-        button("later", _("On none of these"), () => done(choose(undefined))), back(done)]);
+        button("later", _("None of these"), () => done(choose(undefined))), back(done)]);
 }
 
 /** @type {Step} */
@@ -101,13 +101,13 @@ function askKeepers(plan) {
         draw();
     };
     return all.length === 2 && plan.keepers.length === 2 ? undefined
-        : question("keepers", (done) => [heading(_("Which disks keep the film?")),
-            big(_("Two at least. Click on a disk to take it or to leave it out.")),
+        : question("keepers", (done) => [heading(_("Which disks will store the film?")),
+            big(_("Choose at least two. Click on a disk to select or deselect it.")),
             shelfOf(all.map((disk) => picture(disk, plan.keepers.includes(disk)
-                ? _("keeps the film") : diskNote(disk) || _("left out"),
+                ? _("stores the film") : diskNote(disk) || _("not selected"),
             { onclick: () => turn(disk), "aria-pressed": String(plan.keepers.includes(disk)) }))),
             diskWarnings(plan.keepers),
-            plan.keepers.length >= 2 && button("on", _("Go on"), () => done(1), "main"),
+            plan.keepers.length >= 2 && button("on", _("Continue"), () => done(1), "main"),
             back(done)]);
 }
 
@@ -122,15 +122,15 @@ function askNames(plan) {
         plan.names = plan.keepers.map((disk, i) => alias(typed("keeper-" + i)));
         if (!plan.names.includes("") && new Set(plan.names).size === plan.names.length)
             return done(1);
-        problem = plan.names.includes("") ? noAlias : () => _("Give each disk a name of its own.");
+        problem = plan.names.includes("") ? noAlias : () => _("Give each disk a different name.");
         return draw();
     }, heading(_("What is written on each disk?")),
     unsure.includes(true) && warning([_("This laptop cannot tell some of them apart."), " ",
-        _("If they are parts of one disk, go back: they would be lost together.")]),
+        _("If they are partitions of one disk, go back: they would be lost together.")]),
     wrong(problem()),
     shelfOf(plan.keepers.map((disk, i) => make("div", {}, picture(disk), field("keeper-" + i,
         say(_("Name of %s"), disk.name), { value: unsure[i] ? "" : alias(disk.name) })))),
-    submit(_("Go on")), back(done))]);
+    submit(_("Continue")), back(done))]);
 }
 
 /** @type {Step} */
@@ -140,10 +140,10 @@ function askLost(plan) {
         (all - lost) * Math.min(...plan.keepers.map((disk) => disk.free_bytes));
     plan.lost = 1;
     return all === 2 ? undefined : question("lost", (done) => [
-        heading(_("How many of the disks may be lost?")),
-        big(_("The more may be lost, the less film fits on them.")),
+        heading(_("How many of the disks can you afford to lose?")),
+        big(_("The higher the number, the less footage fits on the disks.")),
         Array.from({ length: all - 1 }, (unused, i) => i + 1).map((lost) => make("p", {},
-            button("lost-" + lost, say(_("%s of %s: room for %s of film"), lost, all,
+            button("lost-" + lost, say(_("%s of %s: space for %s of footage"), lost, all,
                 amount(room(lost))), () => done(Object.assign(plan, { lost }) && 1),
             lost === usual ? "main" : ""))), back(done)]);
 }
@@ -158,9 +158,9 @@ function askName(plan) {
             return done(1);
         problem = taken ? () => _("Another production has this name.") : noAlias;
         return draw();
-    }, heading(_("What shall the production be called?")), wrong(problem()),
-    field("name", _("Whoever takes this laptop can read the name. A dull one is best."),
-        { value: plan.name || "film" }), submit(_("Go on")), back(done))]);
+    }, heading(_("Choose a name for the production")), wrong(problem()),
+    field("name", _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
+        { value: plan.name || "film" }), submit(_("Continue")), back(done))]);
 }
 
 /**
@@ -176,26 +176,26 @@ async function newPassphrase(name, what, other) {
         const chosen = typed("first"), twice = typed("twice");
         const { weak } = answerOf((await within(post("/passphrase", {}, chosen))).text);
         if (chosen !== twice)
-            problem = () => _("The two differ. Type them again.");
+            problem = () => _("The two passphrases differ. Type them again.");
         else if (chosen === other)
             problem = () => _("That is the passphrase of the film. Choose another one.");
         else if (weak !== false)
-            problem = () => _("That one would be guessed. Take the six words.");
+            problem = () => _("That passphrase is too easy to guess. Use the suggested words.");
         else
             return done(chosen);
         return draw();
     }, what(), make("p paper", { lang: "en", dir: "ltr" }, drawn), wrong(problem()),
-    field("first", _("Type these six words from your paper, or a passphrase of your own"),
+    field("first", _("Type these words from your paper, or a passphrase of your own"),
         { type: "password", required: true, maxlength: 200 }),
-    field("twice", _("Once more"), { type: "password", required: true, maxlength: 200 }),
-    submit(_("Go on")), back(done))]);
+    field("twice", _("Type it again"), { type: "password", required: true, maxlength: 200 }),
+    submit(_("Continue")), back(done))]);
 }
 
 /** @type {Step} */
 async function askFilm(plan) {
     const chosen = await newPassphrase("film-passphrase", () => [
         heading(_("Write down the passphrase of the film")),
-        big(_("It opens the film. Keep that paper away from laptop and key."))]);
+        big(_("It unlocks the film. Keep the paper away from the laptop and the key."))]);
     return typeof chosen === "number" ? chosen : Object.assign(plan, { film: chosen }) && 1;
 }
 
@@ -203,7 +203,7 @@ async function askFilm(plan) {
 function laptopPassphrase(film) {
     return newPassphrase("laptop-passphrase", () => [
         heading(_("Write down the passphrase of the kit")),
-        big(_("The kit stays on this laptop. It brings cards to safety, and opens no film.")),
+        big(_("The kit stays on this laptop. It can back up cards, but cannot decrypt footage.")),
     ], film);
 }
 
@@ -217,16 +217,16 @@ async function askLaptop(plan) {
 function askLastYes(plan) {
     const keys = plan.second ? [plan.stick, plan.second] : [plan.stick];
     return question("last-yes", (done) => [
-        heading(say(_("Shall the production “%s” be made like this?"), plan.name)),
+        heading(say(_("Create the production “%s” with these disks?"), plan.name)),
         shelfOf(plan.keepers.map((disk, i) =>
-            picture(disk, [named(plan.names[i]), ": ", _("keeps the film")])),
-        keys.map((disk) => picture(disk, _("goes away with the key")))),
+            picture(disk, [named(plan.names[i]), ": ", _("stores the film")])),
+        keys.map((disk) => picture(disk, _("holds the key; store it elsewhere")))),
         big(say(_("Of the %s disks with the film, %s may be lost."), plan.keepers.length,
             plan.lost)),
         keys.some((disk) => looksLike(disk, [...plan.keepers, ...keys])) &&
-            warning(_("A key may lie on a part of another disk here. Make sure that it does not.")),
-        diskWarnings(plan.keepers), soft(_("Nothing is written yet.")),
-        button("yes", _("Yes, make it"), () => done(1), "main"), back(done)]);
+            warning(_("A key may be on a partition of one of the other disks. Make sure that it is not.")),
+        diskWarnings(plan.keepers), soft(_("Nothing has been written yet.")),
+        button("yes", _("Yes, create it"), () => done(1), "main"), back(done)]);
 }
 
 // ---- the deeds ----
@@ -243,17 +243,17 @@ async function wordsOnPaper(home) {
     if (answer.exit !== 0)
         return trouble(() => _("The key has no copy yet"), answer).then(() => false);
     for (let mistaken = false; ; mistaken = true) {
-        if (await question("words", (done) => [heading(_("Write these 24 words on paper")),
+        if (await question("words", (done) => [heading(_("Write this recovery phrase (24 words) on paper")),
             wrong(mistaken && _("Your paper has a mistake. Compare it word by word.")),
-            big(_("With one of the disks they bring the key back. By hand only: no photograph.")),
+            big(_("With one of the disks, it can restore the key. Write it by hand. Do not photograph it.")),
             make("ol paper words", { lang: "en", dir: "ltr" },
                 answer.words.map((/** @type {Told} */ one) => make("li", {}, one.word))),
-            button("on", _("They are on paper"), done, "main"), back(done)]) === -1)
+            button("on", _("I have written it down"), done, "main"), back(done)]) === -1)
             return false;
         const paper = await question("test-words", (done) => [form("test-words",
-            () => done(typed("paper")), heading(_("Now type them from your paper")),
-            field("paper", _("All 24, in their order"), { rows: 5, required: true, dir: "ltr" }),
-            submit(_("Go on")))]);
+            () => done(typed("paper")), heading(_("Now type the recovery phrase from your paper")),
+            field("paper", _("All 24 words, in order"), { rows: 5, required: true, dir: "ltr" }),
+            submit(_("Continue")))]);
         moment();
         if ((await run("test-words", {}, home, [paper.trim().replace(/\s+/g, " ")])).right)
             return true;
@@ -270,14 +270,14 @@ async function secondKey(home, chosen, passphrase = home.passphrase) {
     const some = () => sticks().filter((disk) => isKnown() && disk.path !== home.disk?.path);
     for (let to = chosen; ; to = undefined) {
         to = to || await question("copy", (done) => [
-            heading(some().length > 0 ? _("Where does the second copy of the key go?")
-                : _("Plug in a second stick for a copy of the key")),
-            big(_("If the only key is lost, so is the film."), " ",
-                home.disk && _("Leave the first one in.")),
+            heading(some().length > 0 ? _("Which disk will hold the second copy of the key?")
+                : _("Plug in a second USB stick for a copy of the key")),
+            big(_("If the only key is lost, the film is lost."), " ",
+                home.disk && _("Leave the first one plugged in.")),
             shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(disk) }))),
             unmountedDisks(), some().some((disk) => looksLike(disk, [home.disk])) && warning(
-                _("A key may lie on a part of another disk here. Make sure that it does not.")),
-            button("paper", _("I have no stick: 24 words on paper instead"), () => done())]);
+                _("A key may be on a partition of one of the other disks. Make sure that it is not.")),
+            button("paper", _("I have no USB stick: use a recovery phrase"), () => done())]);
         if (to === undefined && await wordsOnPaper(home))
             return undefined;
         if (to === undefined)
@@ -324,11 +324,11 @@ async function leaveKit(home, passphrase, carried) {
         await trouble(() => _("This laptop has no kit yet"), made);
     }
     await within(lookAround());
-    await question("founded", (done) => [heading(_("Now carry the key away")),
-        big(_("Each copy goes to another place. One of them is enough to open the film.")),
-        shelfOf(carried.map((disk) => disk && picture(disk, _("goes away with the key")))),
-        soft(_("This laptop can now bring cards to safety, and can read none of them.")),
-        button("on", _("On to the first card"), done, "main")]);
+    await question("founded", (done) => [heading(_("Now take the key to another place")),
+        big(_("Store each copy in a different place. One copy is enough to decrypt the film.")),
+        shelfOf(carried.map((disk) => disk && picture(disk, _("holds the key; store it elsewhere")))),
+        soft(_("This laptop can now back up cards, but cannot read the backups.")),
+        button("on", _("Continue to the first card"), done, "main")]);
     go(onSet);
 }
 
@@ -363,7 +363,7 @@ async function testDisks(plan) {
             heading(say(_("Cannot store footage: %s."), disk.name)),
             make("div box", {}, answer.error
                 ? [big(remedyFor(answer.error)), itSaid([answer.error])] : whatFailed(answer)),
-            soft(_("The production was not made")),
+            soft(_("The production was not created")),
             button("again", _("Choose the disks again"), done, "main")]);
         return false;
     }
@@ -402,7 +402,7 @@ async function firstEvening() {
         const answer = await found(plan);
         if (answer.exit === 0)
             break;
-        await trouble(() => _("The production was not made"), answer);
+        await trouble(() => _("The production was not created"), answer);
         way = -1;
     }
     await within(lookAround()); // some disks keep a film now, and get no key

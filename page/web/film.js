@@ -112,13 +112,13 @@ async function noPicture(playing, code) {
 function player(playing) {
     const failed = playing.failed;
     if (failed && /fuse/i.test(failed.error || ""))
-        return make("div box", {}, heading(_("This laptop cannot play clips: it lacks FUSE.")),
+        return make("div box", {}, heading(_("This laptop cannot play clips, because FUSE is not available.")),
             big(_("Save the roll to a disk, and play it from there.")), itSaid([failed.error]));
     if (failed)
         return make("div box", {}, heading(_("The clip cannot be fetched.")), whatFailed(failed),
             button("again", _("Try again"), () => go(theFilm, watching.key)));
     if (playing.unplayed)
-        return make("div box", {}, heading(_("No browser plays this clip.")),
+        return make("div box", {}, heading(_("The browser cannot play this clip.")),
             big(_("Save the roll to a disk, and open it in your editing program.")));
     if (!playing.address)
         return big(_("One moment."));
@@ -128,7 +128,7 @@ function player(playing) {
         onerror: (/** @type {any} */ event) => noPicture(playing, event.target.error.code),
         onloadedmetadata: (/** @type {any} */ event) => event.target.videoWidth === 0 &&
             !SOUND.test(playing.clip.path) && noPicture(playing),
-    }), playing.small && warning(_("No browser plays the original. This is its small copy."))];
+    }), playing.small && warning(_("The browser cannot play the original. This is its proxy clip."))];
 }
 
 // ---- a roll ----
@@ -155,9 +155,9 @@ function rollView(roll) {
             date(new Date(roll.claimed * 1000)))];
     if (roll.revoked)
         return [title, make("div box", {},
-            heading(_("This roll came with a kit that was revoked.")),
+            heading(_("This roll was written with a revoked kit.")),
             big(_("Ask the crew whether it is theirs. They must not format its card.")),
-            soft(_("How to take it all the same, the terminal says: safelight status")))];
+            soft(_("To see how to trust it anyway, run in a terminal: safelight status")))];
     if (watching.files === undefined)
         return [title, big(_("One moment."))];
     const film = watching.files.filter((/** @type {Told} */ file) =>
@@ -169,7 +169,7 @@ function rollView(roll) {
         make("div", { id: "player" }, playing ? player(playing) : film.length > 0 &&
             big(_("Click on a clip to play it."))),
         button("save", _("Save this roll to a disk"), () => aside(saveRoll(roll, watching.key))),
-        playing && button("seal", _("Seal this clip for somebody"),
+        playing && button("seal", _("Encrypt this clip for someone"),
             () => aside(sealClip(playing.clip, watching.key))),
         make("div clips", { id: "clips" }, (whole.length > 0 ? whole : film).map(
             (/** @type {Told} */ clip) => make("button", {
@@ -208,26 +208,26 @@ async function openLocker(locker, reason) {
 
 /** @param {Told} locker */
 function lockerView(locker) {
-    const asking = watching.asking, title = heading(say(_("The locker %s is shut"), locker.locker));
+    const asking = watching.asking, title = heading(say(_("The locker %s is locked"), locker.locker));
     if (!locker.quorum)
-        return [title, big(_("Ask whoever made the production to open it for you."))];
+        return [title, big(_("Ask the production's administrator to grant it to you."))];
     if (asking === undefined)
         return [title, big(_("One moment."))];
     const may = asking.trustees?.length - asking.no - asking.lied >= asking.quorum;
     if (!asking.request || !may)
-        return [title, asking.request ? warning(_("Too many trustees have said no."))
+        return [title, asking.request ? warning(_("Too many trustees have refused."))
             : !/reason/.test(asking.error || "") && make("div box", {}, whatFailed(asking)),
         form("ask", () => openLocker(locker, typed("reason")),
             field("reason", _("Why do you need it? The trustees read this."),
                 { required: true, maxlength: 250 }), submit(_("Ask the trustees")))];
     /** @type {Object<string, string>} */
-    const said = { yes: _("has said yes"), no: _("has said no"), lied: _("a false answer") };
-    return [title, big(asking.quorum - asking.yes === 1 ? _("One more yes opens it.")
-        : say(_("It opens when %s more have said yes."), asking.quorum - asking.yes)),
+    const said = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
+    return [title, big(asking.quorum - asking.yes === 1 ? _("One more approval will unlock it.")
+        : say(_("%s more approvals will unlock it."), asking.quorum - asking.yes)),
     asking.trustees.map((/** @type {Told} */ one) => make("div raid", {},
         make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet"))),
-    big(_("Call them. They will ask for these six numbers:")), sixNumbers(asking),
-    button("again", _("Look for answers"), () => openLocker(locker), "main")];
+    big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking),
+    button("again", _("Check for answers"), () => openLocker(locker), "main")];
 }
 
 /** @param {Told} answer */
@@ -249,7 +249,7 @@ function lockerShelf(locker) {
         ? make("button", {
             type: "button", "data-does": "locker-" + locker.locker,
             onclick: () => openLocker(locker), "aria-pressed": String(watching.locker === locker),
-        }, _("Shut: ask for it"))
+        }, _("Locked: request access"))
         : all.filter((/** @type {Told} */ roll) => !small.includes(roll)).map(
             (/** @type {Told} */ roll) => make("button", {
                 type: "button", "data-does": "roll-" + roll.name, onclick: () => openRoll(roll),
@@ -266,8 +266,8 @@ function filmView() {
 }
 
 function noReader() {
-    return [heading(_("Plug in the stick with the key of the film")),
-        big(_("Without it this laptop can show nothing, to you or to anybody.")), unmountedDisks()];
+    return [heading(_("Plug in the USB stick with the film's key")),
+        big(_("Without it, this laptop cannot show the film to you or to anyone else.")), unmountedDisks()];
 }
 
 /** @param {Told} [again] the key that it was shown with a moment ago */

@@ -31,11 +31,11 @@ async function handOff(begun) {
  */
 async function saveRoll(roll, key) {
     const disk = await question("save", (done) => [heading(plainDisks().length > 0
-        ? say(_("On which disk shall %s be saved?"), roll.name) : _("Plug in a disk for it")),
+        ? say(_("Choose a disk for %s"), roll.name) : _("Plug in a disk to save the roll on")),
     big(say(_("It needs %s."), amount(roll.bytes))),
-    warning(_("There the film lies open: whoever takes that disk can watch it.")),
+    warning(_("The saved footage is not encrypted: anyone who takes that disk can watch it.")),
     shelfOf(plainDisks().map((one) => one.free_bytes < roll.bytes
-        ? picture(one, _("too small for film")) : picture(one, "", { onclick: () => done(one) }))),
+        ? picture(one, _("too small for footage")) : picture(one, "", { onclick: () => done(one) }))),
     unmountedDisks(), back(done)]);
     if (disk !== -1)
         await handOff(begin("restore",
@@ -48,11 +48,11 @@ async function saveRoll(roll, key) {
  */
 function askCard(refused) {
     return question("whose-card", (done) => [form("whose-card", () => done(typed("card")),
-        heading(_("For whom is it?")),
-        big(_("You need the card that this person made in safelight.html, and sent you.")),
-        refused && [wrong(_("That is no card of a person. Ask them to send it again.")),
+        heading(_("Who is the clip for?")),
+        big(_("You need the contact file that this person made in safelight.html and sent to you.")),
+        refused && [wrong(_("That is not a valid contact file. Ask them to send it again.")),
             itSaid([refused.error?.split("\n")[0]])],
-        field("card-file", _("Choose its file"), {
+        field("card-file", _("Choose the contact file"), {
             type: "file", onchange: async (/** @type {any} */ event) => {
                 const bytes = new Uint8Array(await event.target.files[0].slice(0, CARD_BYTES)
                     .arrayBuffer());
@@ -60,7 +60,7 @@ function askCard(refused) {
                 done(new TextDecoder(wide || "utf-8").decode(bytes).replace(/\0/g, ""));
             },
         }), field("card", _("Or paste its text"), { rows: 4, required: true, dir: "ltr" }),
-        submit(_("Go on")), back(done))]);
+        submit(_("Continue")), back(done))]);
 }
 
 /**
@@ -83,15 +83,15 @@ async function sealClip(clip, key) {
     if (whose.exit !== 0)
         return trouble(() => _("It was not saved"), whose);
     if (await question("compare", (done) => [heading(say(_("Call %s"), whose.name)),
-        big(_("Have them read out the six numbers of their card. Are they these?")),
-        sixNumbers(whose), button("yes", _("Yes, the same"), done, "main"),
-        button("no", _("No: seal nothing"), () => done(-1))]) === -1)
+        big(_("Ask them to read out the verification code of their contact file. Does it match?")),
+        sixNumbers(whose), button("yes", _("Yes, it matches"), done, "main"),
+        button("no", _("No: cancel"), () => done(-1))]) === -1)
         return;
-    const place = await question("seal", (done) => [heading(_("Where shall the sealed clip go?")),
-        big(say(_("Only %s can open it. Send it by any way."), whose.name)),
+    const place = await question("seal", (done) => [heading(_("Where do you want to save the encrypted clip?")),
+        big(say(_("Only %s can decrypt it. You can send it in any way."), whose.name)),
         !whose.page_opens &&
             warning(_("It is too large for a browser: they need the program age.")),
-        world.person && button("here", _("Into my home folder"), () => done(world.person), "main"),
+        world.person && button("here", _("In my home folder"), () => done(world.person), "main"),
         shelfOf(plainDisks().map((one) => picture(one, "", { onclick: () => done(one.path) }))),
         back(done)]);
     if (place !== -1)
@@ -110,11 +110,11 @@ function givingAbove() {
                 stopButton(one));
         const where = answer.dest ?? answer.out ?? "";
         return make("section box", { id }, answer.exit !== 0
-            ? [heading(say(_("%s is not saved"), name)),
+            ? [heading(say(_("%s was not saved"), name)),
                 one.stopped ? big(_("You have stopped it.")) : whatFailed(answer)]
-            : [heading(say(one.errand === "seal" ? _("%s is sealed") : _("%s is saved"), name)),
-                big(_("Every byte is as it was on the card. It lies here:")),
+            : [heading(say(one.errand === "seal" ? _("%s is encrypted") : _("%s is saved"), name)),
+                big(_("Every byte matches the original card. It is saved here:")),
                 make("p paper", { dir: "ltr" }, named(where))],
-        button("read", _("Good"), () => post("/forget", { run: one.run }).then(hear)));
+        button("read", _("OK"), () => post("/forget", { run: one.run }).then(hear)));
     });
 }

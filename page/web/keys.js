@@ -63,11 +63,11 @@ function trouble(words, answer) {
 /** @param {Told} answer */
 function whatFailed(answer) {
     if (answer.status === 400)
-        return big(_("A disk was pulled out. Plug it in again."));
+        return big(_("A disk was unplugged. Plug it in again."));
     if (answer.exit === 6)
-        return [big(_("Too few keepers answer. Plug in their disks, or see to the network.")),
+        return [big(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
             itSaid([answer.error])];
-    return answer.error ? itSaid([answer.error]) : big(_("It broke off. Nothing is lost."));
+    return answer.error ? itSaid([answer.error]) : big(_("It stopped unexpectedly. Nothing is lost."));
 }
 
 /**
@@ -86,7 +86,7 @@ async function unlock(key) {
             return open;
         }
         if (!/passphrase/.test(answer.error || "")) {
-            await trouble(() => say(_("%s cannot be opened"), key.name), answer);
+            await trouble(() => say(_("%s cannot be unlocked"), key.name), answer);
             return undefined;
         }
         const again = passphrase !== "";
@@ -94,9 +94,9 @@ async function unlock(key) {
             () => done(typed("passphrase")),
             heading(key.kit ? _("Type the passphrase of the kit")
                 : _("Type the passphrase of the film")),
-            wrong(again && _("That passphrase does not open it. Is Caps Lock on?")),
+            wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
             field("passphrase", keyWords(key), { type: "password", required: true }),
-            submit(_("Go on")), world.keys.length > 1 &&
+            submit(_("Continue")), world.keys.length > 1 &&
                 button("back", _("Back"), () => done(""), "link"))]);
         if (passphrase === "")
             return undefined;

@@ -32,8 +32,8 @@ function raidLine(raid, status) {
     const all = status.keepers.filter((/** @type {Told} */ one) => !one.lost).length;
     return make(raid.suffice ? "div raid" : "div tape", {},
         make("p", {}, make("b", {}, raidName(raid)), ": ",
-            raid.suffice ? _("the film is not lost.") : _("the film would be lost.")),
-        make("p", {}, raid.keepers.length > 0 && [say(_("Gone: %s."), listed(raid.keepers)), " "],
+            raid.suffice ? _("the film would survive.") : _("the film would be lost.")),
+        make("p", {}, raid.keepers.length > 0 && [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
             say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
         !raid.suffice && make("p", {}, raid.what === "machine"
             ? _("Take a disk to another place, or add a keeper elsewhere.")
@@ -45,7 +45,7 @@ async function oneRaid() {
     moment();
     const status = await run("status", {}, key);
     if (status.exit !== 0) {
-        await trouble(() => _("What would one raid cost?"), status);
+        await trouble(() => _("What would one raid take?"), status);
         return go(oneRaid);
     }
     const away = status.keepers.filter((/** @type {Told} */ one) => one.away && !one.lost);
@@ -53,13 +53,13 @@ async function oneRaid() {
     const raids = [...status.raids].sort((a, b) => a.suffice - b.suffice).filter((raid, i, all) =>
         raid.what === "machine" || // the others once, though a disk may be all of its country
         all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
-    return show("raid", () => [heading(_("What would one raid cost?")),
+    return show("raid", () => [heading(_("What would one raid take?")),
         away.length > 0 && [warning([awayWords(away.map((/** @type {Told} */ one) => one.name),
             present), " ", _("These keepers are not counted below.")]), unmountedDisks()],
         status.only_key === "yes" && make("div tape", {}, make("p", {},
-            _("The key has no copy yet"), ". ", _("If the only key is lost, so is the film."))),
+            _("The key has no copy yet"), ". ", _("If the only key is lost, the film is lost."))),
         raids.map((raid) => raidLine(raid, status)),
-        button("again", _("Look again"), () => go(oneRaid))]);
+        button("again", _("Check again"), () => go(oneRaid))]);
 }
 
 // ---- for others ----
@@ -84,8 +84,8 @@ function links(page, file) {
     return !page.address ? whatFailed(page) : [
         make("a button", { href: page.address, target: "_blank", rel: "noopener" },
             say(_("Open %s"), file)),
-        make("a button", { href: page.address, download: file }, _("Save it, to hand it on")),
-        soft(say(_("Its digits, to be read aloud: %s"), page.digits))];
+        make("a button", { href: page.address, download: file }, _("Save it to give to someone")),
+        soft(say(_("Its fingerprint, to read aloud: %s"), page.digits))];
 }
 
 /** @param {Told} [key] */
@@ -97,9 +97,9 @@ function hasNotes(key) {
 function withoutNotes(key) {
     return key ? make("p", {},
         _("This key has no locker called notes. Testimony needs a locker of its own."), " ",
-        _("Otherwise everybody who opens the footage could read it, the editor too."), " ",
+        _("Otherwise everyone who can unlock the footage could read it, including the editor."), " ",
         _("Ask a friend abroad to set up such a locker and to send you the page."))
-        : button("unlock", _("Go on"), () => anyKey().then(forOthers));
+        : button("unlock", _("Continue"), () => anyKey().then(forOthers));
 }
 
 /** @param {Told} [key] testimony is encrypted only to its locker `notes`, never to the footage's */
@@ -109,10 +109,10 @@ async function forOthers(key = [writing.key, ...held.values()].find(hasNotes) ||
     const trustee = await pageFor("trustee-page", {});
     const tell = hasNotes(key) ? await pageFor("tell-page", {}, key) : undefined;
     show("others", () => [heading(_("Pages for other people")),
-        big(_("Each is one file. It opens in any browser, and needs no Safelight.")),
-        make("div box", {}, heading(_("For a trustee, and for who gets a sealed clip")),
+        big(_("Each page is one file. It opens in any browser, without installing Safelight.")),
+        make("div box", {}, heading(_("For a trustee, or the recipient of an encrypted clip")),
             links(trustee, "safelight.html")),
-        make("div box", {}, heading(_("For somebody who tells what happened")),
-            tell ? [links(tell, "tell.html"), soft(_("Sealed for:"), " ", named(tell.locker || "")),
+        make("div box", {}, heading(_("For a witness who wants to give testimony")),
+            tell ? [links(tell, "tell.html"), soft(_("Encrypted for:"), " ", named(tell.locker || "")),
                 tell.doubt && itSaid([tell.doubt])] : withoutNotes(key))]);
 }

@@ -63,11 +63,11 @@ async function offload(path, roll, locker) {
         card.wrong = noAlias;
     else if (offloads().some((one) => one.name === roll && !one.pulled &&
             pathOf(one, "disk") !== path))
-        card.wrong = () => _("The other card has this name. Look at the tape again.");
+        card.wrong = () => _("Another card has this name. Check the tape again.");
     const { status } = card.wrong ? { status: undefined } : await begin("offload",
         { disk: path, roll: bytesOf(roll), locker: bytesOf(locker) }, writing.key);
     if (status !== undefined && status !== 409) // that one: the other window was faster
-        card.wrong = () => _("It could not begin. Is the card still in?");
+        card.wrong = () => _("The backup could not start. Is the card still plugged in?");
     if (card.wrong)
         revealForm(path);
     return hear();
@@ -88,15 +88,15 @@ function ready(card, key) {
         offload(card.path, alias(typed("roll-" + id)),
             lockers.length > 1 ? typed("locker-" + id) : lockers[0]);
     },
-    big(cardWords(card)), heading(_("What is written on its tape?")),
-    card.half_cleared && warning(_("Clearing this card broke off. Film can still be found on it.")),
+    big(cardWords(card)), heading(_("What is written on the card's tape?")),
+    card.half_cleared && warning(_("Overwriting this card was interrupted. Footage can still be recovered from it.")),
     wrong(was.wrong && was.wrong()),
     lockers.length > 1 && make("label", {}, _("Locker"), make("select", { id: "locker-" + id },
         lockers.map((/** @type {string} */ name) =>
             make("option", { value: name, selected: name === "camera" }, plain(name))))),
     make("div roll", {}, field("roll-" + id, _("Roll"),
         { value: proposed || writing.names.get(alike) || card.roll, dir: "ltr" }),
-    submit(_("Bring it to safety"))));
+    submit(_("Back up this card"))));
 }
 
 /** @param {Told} key */
@@ -115,15 +115,15 @@ function owed(key) {
     }
     const send = world.runs.find((one) => one.errand === "send" && !one.ended);
     if (send)
-        return [big(_("What waits here is being sent. That makes no card safe to format.")),
+        return [big(_("The waiting data is being sent. This does not make any card safe to format.")),
             keeperBars(send), stopButton(send)];
     const sent = world.answers.get(world.runs.find((one) => one.errand === "send")?.run);
     return [earlierCards(), !busy && writing.status.unfinished > 0 && warning([
-        say(_("Cards begun here and not yet safe: %s."), writing.status.unfinished), " ",
-        _("Put each in again when its keepers work.")]),
+        say(_("Cards started here and not yet safe: %s."), writing.status.unfinished), " ",
+        _("Plug each one in again when its keepers are working.")]),
     !busy && writing.status.waiting_objects > 0 && [
         sent?.error && [soft(_("Not everything was sent.")), itSaid([sent.error])],
-        button("send", _("Send what waits here"), () => begin("send", {}, key).then(hear))]];
+        button("send", _("Send waiting data"), () => begin("send", {}, key).then(hear))]];
 }
 
 /** @param {Told} key */
@@ -148,10 +148,10 @@ function onSetView(key) {
         say(_("%s cannot be read."), disk.name), " ",
         _("Try another reader, then another cable.")])), unmountedDisks(),
     world.windows > 1 && soft(_("Another window is open. Both show the same cards.")), owed(key)),
-    idle && make("details", {}, make("summary", {}, _("A card is in, and is not shown?")),
+    idle && make("details", {}, make("summary", {}, _("Is a card plugged in but not shown?")),
         make("p", {}, _("Open it once in the file manager, or choose it here.")),
         others.map((disk) => button("card-" + disk.name, named(disk.name), () => take(disk)))),
-    make("p soft foot", {}, _("Sealed for:"), " ", keyWords(key)),
+    make("p soft foot", {}, _("Encrypted for:"), " ", keyWords(key)),
     writers().length > 1 && button("other", _("Another production"), () => {
         writing.key = undefined;
         go(onSet);
@@ -160,10 +160,10 @@ function onSetView(key) {
 
 function noKit() {
     return [heading(_("This laptop has no kit yet")),
-        big(_("Did the production give you a stick with a kit? Plug it in.")), unmountedDisks(),
+        big(_("If the production team gave you a USB stick with a kit, plug it in.")), unmountedDisks(),
         readers().map((key, i) => make("p", {}, button("carry-on-" + i,
             say(_("Make a kit for %s"), key.name), () => go(() => carryOn(key)), "main"))),
-        button("found", _("Begin a new production"), () => go(firstEvening),
+        button("found", _("Create a new production"), () => go(firstEvening),
             readers().length > 0 ? "" : "main")];
 }
 

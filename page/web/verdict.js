@@ -75,12 +75,12 @@ function keeperState(one, keeper) {
     if (keeper.refuses)
         return _("cannot store footage");
     if (keeper.away)
-        return one.ended ? _("not available") : _("away, is tried again");
+        return one.ended ? _("not available") : _("unreachable, retrying");
     if (all && keeper.waiting_bytes === 0 && !keeper.unproved)
-        return _("holds it, proved");
+        return _("stored and verified");
     if (one.ended)
-        return _("has not proved it");
-    return isSlow(one.run + "/" + keeper.name, keeper.done_bytes) ? _("slow") : _("on its way");
+        return _("not verified");
+    return isSlow(one.run + "/" + keeper.name, keeper.done_bytes) ? _("slow") : _("in progress");
 }
 
 /** @param {Told} one */
@@ -112,9 +112,9 @@ function stopButton(one) {
             clicks.last = one.run;
         return post("/stop", { run: one.run }).then(hear);
     };
-    return one.stopped ? big(_("It stops in a few seconds."))
+    return one.stopped ? big(_("Stopping in a few seconds."))
         : [button("stop", _("Stop for now"), stop),
-            make("span soft", {}, _("It goes on later where it stopped."))];
+            make("span soft", {}, _("You can resume later from where it stopped."))];
 }
 
 /** @param {Told} one */
@@ -123,10 +123,10 @@ function working(one) {
     const moved = (at.keepers || []).reduce((/** @type {number} */ sum, /** @type {Told} */ to) =>
         sum + to.done_bytes, done + (at.checked_bytes || 0));
     const sleeps = isSlow(String(one.run), moved);
-    return [redTape(one, _("Leave the card and the laptop alone."), !sleeps && timeLeft(at)),
-        sleeps && warning([_("A keeper or the card does not answer. It may be asleep."), " ",
-            _("Leave everything plugged in: it is tried again.")]),
-        bar(_("From the card"), done, at.all_bytes || 0,
+    return [redTape(one, _("Do not touch the card or the laptop."), !sleeps && timeLeft(at)),
+        sleeps && warning([_("A keeper or the card is not responding. It may be in sleep mode."), " ",
+            _("Leave everything plugged in. Safelight keeps trying.")]),
+        bar(_("Read from the card"), done, at.all_bytes || 0,
             at.all_bytes > 0 && say(_("%s of %s"), amount(done), amount(at.all_bytes))),
         keeperBars(one), stopButton(one)];
 }
@@ -166,7 +166,7 @@ function keeperAdvice(one) {
         return [say(_("Cannot store footage: %s."), listed(refusing)), ...refusing.map(remedy),
             ...absent ? [[absent, " ", plug]] : []];
     return [absent || _("A keeper cannot be reached."), plug,
-        _("Otherwise take the card out, keep it on you, and go on with the next one.")];
+        _("Otherwise take the card out, keep it with you, and continue with the next one.")];
 }
 
 /**
@@ -178,36 +178,36 @@ function keeperAdvice(one) {
 function advice(one, answer) {
     const has = (/** @type {string[]} */ ...kinds) =>
         kinds.some((kind) => (answer.reason_kinds || []).includes(kind));
-    const tell = _("Keep the card on you, and tell the production.");
+    const tell = _("Keep the card with you, and tell the production team.");
     if (one.stopped)
-        return [_("You have stopped it."), _("It goes on later where it stopped.")];
+        return [_("You have stopped it."), _("You can resume later from where it stopped.")];
     if (one.pulled && answer.safe === undefined)
         return [_("The card was pulled out too early."), _("Put it in again.")];
     if (has("card-read"))
         return [_("The card cannot be read."), _("Try another reader, then another cable."),
             _("Do not let the camera repair it.")];
     if (has("card-changed"))
-        return [_("Something wrote on the card, or it was pulled."), _("Put it in again.")];
+        return [_("The card was changed or removed during the backup."), _("Put it in again.")];
     if (has("disk-full"))
-        return [_("This laptop is full."), _("Make room on it, then try again.")];
-    if (has("revoked") || /took back the key/.test(String(answer.reasons)))
-        return [_("The production has revoked the key of this laptop."),
-            _("Ask them for a new kit. Until then, format no card.")];
+        return [_("This laptop's disk is full."), _("Free some space on it, then try again.")];
+    if (has("revoked") || /key folder is revoked/.test(String(answer.reasons)))
+        return [_("The production team has revoked this laptop's key."),
+            _("Ask them for a new kit. Until then, do not format any card.")];
     if (has("key-memory"))
         return [_("The only key is in memory, and is lost when this laptop is switched off."),
-            _("Leave the laptop on, and copy the key to a stick.")];
+            _("Leave the laptop on, and copy the key to a USB stick.")];
     if (has("keepers-away", "waits"))
         return keeperAdvice(one);
     if (has("cannot-prove", "unproved"))
-        return [_("This laptop cannot see the proof."),
-            say(_("Read this number to the production, and wait for their word: %s"),
+        return [_("This laptop cannot verify the keepers' copies."),
+            say(_("Read this number to the production team, and wait for their confirmation: %s"),
                 answer.number)];
     if (has("memory"))
-        return [_("The second reading may have come from memory."), tell];
+        return [_("The second read may have come from memory, not from the card."), tell];
     if (has("keeper-memory"))
         return [_("A disk has the footage, but its copy cannot be verified."), tell];
-    return answer.exit === -1 ? [_("It broke off. Nothing is lost."),
-        _("It goes on later where it stopped.")] : [];
+    return answer.exit === -1 ? [_("It stopped unexpectedly. Nothing is lost."),
+        _("You can resume later from where it stopped.")] : [];
 }
 
 /** @param {Told} answer */
@@ -241,10 +241,10 @@ function notYet(one, answer) {
     const [what, ...steps] = advice(one, answer);
     const words = itSaid(answer.reasons?.length > 0 ? answer.reasons : [answer.error]);
     const few = (answer.reason_kinds || []).includes("too-few") && answer.proved <= answer.need;
-    return [redTape(one, few ? say(_("Not yet safe: %s of %s keepers have it, and %s must."),
+    return [redTape(one, few ? say(_("Not yet safe: %s of %s keepers have it, and %s are needed."),
         answer.proved, answer.keepers, answer.need + 1) : _("Do not format this card.")),
     make("div box", {}, what ? [heading(what), steps.map((step) => big(step))]
-        : [heading(_("Keep the card on you, and tell the production.")), words],
+        : [heading(_("Keep the card with you, and tell the production team.")), words],
     itSaid(keepersOf(one, (to) => to.refuses).flatMap((name) => warningsAbout(one, name))),
     keepersOf(one, (to) => to.away).length > 0 && unmountedDisks()),
     retryButton(one, answer),
@@ -277,11 +277,11 @@ function settle(one, answer) {
     if (clicks.confirmed.has(one.run))
         return button("unconfirm", _("Withdraw the confirmation"), toggle, "link");
     return make("div box", {},
-        heading(say(_("Ask the production: are these keepers on %s different disks?"),
+        heading(say(_("Ask the production team: are these keepers on %s different disks?"),
             answer.said_disks)),
         big(named(listed(keepersOf(one, (to) => !to.away && !to.refuses && !to.unproved)))),
-        button("confirm", _("The production says yes"), toggle),
-        soft(_("If not, keep the card. The production must add a keeper on another disk.")),
+        button("confirm", _("The production team confirms it"), toggle),
+        soft(_("If not, keep the card. The production team must add a keeper on another disk.")),
         itSaid(answer.remarks));
 }
 
@@ -294,15 +294,15 @@ function safe(one, answer, allGreen) {
     const amber = colourOf(one) === "amber", confirmed = amber && clicks.confirmed.has(one.run);
     const look = amber ? "amber" : allGreen ? "green" : "outline";
     return [make("div safe banner " + look, {}, heading(safeLine(one), true),
-        confirmed && make("p", {}, _("The production has confirmed it. The laptop cannot check.")),
+        confirmed && make("p", {}, _("The production team has confirmed it. The laptop cannot check.")),
         make("p", {}, amber && !confirmed
-            ? _("The laptop cannot see that. Leave the tape on until the production confirms it.")
+            ? _("The laptop cannot check that. Leave the tape on until the production team confirms it.")
             : [say(_("Does the tape say %s?"), one.name), " ",
-                _("Then take it off, and format the card in the camera.")])),
+                _("Then take the tape off, and format the card in the camera.")])),
     amber && settle(one, answer), big(_("Write this on the card report:")),
     make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one)),
-        confirmed && [APART, _("confirmed by the production")]),
-    answer.far === 0 && soft(_("All copies are on this table. Take one disk elsewhere today.")),
+        confirmed && [APART, _("confirmed by the production team")]),
+    answer.far === 0 && soft(_("All copies are in one place. Take one disk elsewhere today.")),
     (!amber || confirmed) && remarks(answer)];
 }
 
@@ -325,11 +325,11 @@ function earlierCards() {
         const number = world.answers.get(one.run)?.number;
         if (colourOf(one) === "red")
             return countedCards().includes(one) && soft(say(_("%s: red tape stays on"), one.name));
-        return soft(say(_("Earlier: %s, number %s, was safe at %s. What was shot since is not."),
+        return soft(say(_("Earlier: %s, number %s, was safe at %s. Anything shot since then is not."),
             one.name, number, timeOf(one)), colourOf(one) === "amber" && [" ", make("b amber", {},
             clicks.confirmed.has(one.run)
-                ? _("The production has confirmed it. The laptop cannot check.")
-                : say(_("Only if the production confirms that these are %s different disks."),
+                ? _("The production team has confirmed it. The laptop cannot check.")
+                : say(_("Only if the production team confirms that these are %s different disks."),
                     world.answers.get(one.run)?.said_disks))]);
     };
     return offloads().filter((one) => !isCurrent(one) && world.answers.has(one.run)).reverse()

@@ -72,7 +72,7 @@ function warningRow(same) {
     omitted > 0 ? make("p", {},
         say(_("Warnings not shown: %s. Run the command in a terminal to see all."), omitted))
         : make("div", {}, text.startsWith("the spool is in memory") && make("b", {},
-            _("Before you switch off, click “Send what waits here” under Cards.")),
+            _("Before you switch off, click “Send waiting data” under Cards.")),
         itSaid([text])));
 }
 

@@ -16,8 +16,8 @@ let way = onSet;
 
 function drawWays() {
     /** @type {[() => any, string][]} */
-    const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [oneRaid, _("One raid")],
-        [forOthers, _("For others")], [firstEvening, _("New production")]];
+    const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [oneRaid, _("Raid risk")],
+        [forOthers, _("Pages for others")], [firstEvening, _("New production")]];
     follow(part("ways"), make("nav", {}, !world.ended && ways.map(([to, words]) => make("button", {
         type: "button", "data-does": to.name, "aria-current": to === way && "page",
         onclick: () => go(to),
@@ -52,9 +52,9 @@ function forgetAll() {
 /** The server says that the session has ended. */
 function leftAlone() {
     forgetAll();
-    go(() => show("alone", () => [heading(_("Nobody was here, so it is locked")),
-        big(_("Nothing is lost. The passphrase opens it again.")),
-        button("on", _("Go on"), () => go(onSet), "main")]));
+    go(() => show("alone", () => [heading(_("Locked after a period without activity")),
+        big(_("Nothing is lost. Enter the passphrase to unlock it.")),
+        button("on", _("Continue"), () => go(onSet), "main")]));
 }
 
 /** @param {"used" | "ended"} why */
@@ -65,8 +65,8 @@ function theEnd(why) {
     forgetAll();
     go(() => show(why, () => [heading(_("Close this window, and start Safelight again")),
         big(why === "used" ? _("A window can be opened only once.")
-            : _("The program behind this window has ended.")),
-        big(_("Format no card until the new window says so."))]));
+            : _("Safelight has stopped running.")),
+        big(_("Do not format any card until the new window says that it is safe."))]));
 }
 
 async function main() {

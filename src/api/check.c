@@ -105,13 +105,13 @@ static sl_rc understand(const struct sl_care_in *in, const char *word, struct sl
     if (is_called(j, word))
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is the name of one roll and the number of another\n"
-                         "  say LOCKER/ROLL of the one that is meant"),
+                         "  give the roll that you mean as LOCKER/ROLL"),
                        sl_show(word).text);
     if (found == 1)
         return sl_vault_one_card(in, roll, ret, err);
     return sl_fail(err, SL_E_USAGE,
                    _("two rolls have the number %s: '%s' by %s, and '%s' by %s\n"
-                     "  ask which of them is meant, and say its name"),
+                     "  find out which roll is meant, and give its name"),
                    roll->number, path_of(j, roll).text, sl_show(roll->author).text,
                    path_of(j, other).text, sl_show(other->author).text);
 }
@@ -222,16 +222,17 @@ static sl_rc check_all(struct checking *k, struct sl_err *err)
     if (k->found == 0 && k->word != NULL)
         return sl_fail_kind(err,
                             sl_fail(err, SL_E_MISSING,
-                                    _("there is no roll '%s' that this home knows of\n"
-                                      "  see: safelight status"),
+                                    _("this key folder knows of no roll '%s'\n"
+                                      "  to list the rolls: safelight status"),
                                     sl_show(k->word).text),
                             "no-roll");
     if (k->found == 0) /* "safe to format" is what a good end of a check means */
-        return sl_fail(err, SL_E_MISSING, _("there is no roll yet that could be checked"));
+        return sl_fail(err, SL_E_MISSING, _("there are no rolls to check yet"));
     if (k->worst != SL_OK && k->found > 1) /* "this card" is one of several */
         return sl_fail(
             err, k->worst,
-            _("%s\n  that is the card of roll '%s'; rolls that are not safe: %zu of %zu"),
+            _("%s\n"
+              "  this is about the card of roll '%s'; rolls that are not safe: %zu of %zu"),
             k->why.text, sl_show(k->which).text, k->bad, k->found);
     if (k->worst != SL_OK)
         return sl_fail(err, k->worst, "%s", k->why.text);

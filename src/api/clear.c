@@ -33,17 +33,17 @@ static sl_rc wish(struct sl *sl, const struct sl_offload *job, const struct sl_q
         return sl_go_on(sl, err);
     ret->no = sl_clear_judge_card(&ret->seen.facts);
     if (ret->no != SL_CLEAR_MAY)
-        sl_tell(sl, SL_SAY_WARNING, _("card '%s' will not be cleared: %s"),
+        sl_tell(sl, SL_SAY_WARNING, _("card '%s' will not be overwritten with zeros: %s"),
                 sl_show(card->card).text, sl_clear_words(ret->no));
     else if (job->dry_run)
-        sl_tell(sl, SL_SAY_INFO, _("card '%s' can be cleared, once it is safe to format"),
+        sl_tell(sl, SL_SAY_INFO,
+                _("card '%s' can be overwritten with zeros once it is safe to format"),
                 sl_show(card->card).text);
     else
         SL_TRY(sl_clear_put(&in, &ret->seen, false, job->clear_ask, job->clear_who, &yes, err));
     return yes ? SL_OK
                : sl_fail(err, SL_E_CANCELLED,
-                         _("nothing was done: yes was not said to clearing "
-                           "the card"));
+                         _("nothing was done: you did not type yes to overwrite the card"));
 }
 
 sl_rc sl_clear_wishes(struct sl *sl, const struct sl_offload *job, const struct sl_queued *cards,
@@ -80,8 +80,8 @@ static sl_rc clear_rest(const struct sl_clear_in *in, struct rest *r, sl_clear_a
     SL_TRY(sl_clear_look(in, &r->seen, err));
     if (r->seen.facts.files > 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("there are files on '%s': they are offloaded before it is cleared\n"
-                         "  say --to LOCKER and --roll NAME as well"),
+                       _("'%s' contains files, which must be offloaded before it is overwritten\n"
+                         "  add --to LOCKER and --roll NAME"),
                        sl_show(in->card).text);
     struct sl_clear_facts f = r->seen.facts;
     f.same = f.yes = true;
@@ -94,7 +94,8 @@ static sl_rc clear_rest(const struct sl_clear_in *in, struct rest *r, sl_clear_a
     if (no != SL_CLEAR_MAY) {
         sl_clear_refuse(ret, no);
         return sl_fail(err, no == SL_CLEAR_UNASKED ? SL_E_CANCELLED : SL_E_REFUSED,
-                       _("'%s' was not cleared: %s"), sl_show(in->card).text, ret->text);
+                       _("'%s' was not overwritten with zeros: %s"), sl_show(in->card).text,
+                       ret->text);
     }
     struct sl_err why = { 0 };
     sl_rc rc = sl_clear_run(in, &r->now, &begun, &why);

@@ -30,10 +30,10 @@ static void give_reason(struct sl_unmounted *u)
 
     if (strcmp(u->file_system, "ntfs") == 0) {
         u->reason_kind = "ntfs";
-        u->reason = _("it is NTFS, which Linux may refuse when it is dirty: unplugged during a "
-                      "write, or left hibernated by Windows\n"
-                      "  open it in the file manager; if that fails, repair it on Windows "
-                      "(chkdsk /f)");
+        u->reason =
+            _("it is NTFS, which Linux may refuse if the disk was unplugged during a write or left "
+              "hibernated by Windows\n"
+              "  open it in the file manager; if that fails, repair it on Windows (chkdsk /f)");
     } else if (is_one_of(u->file_system, encrypted)) {
         u->reason_kind = "encrypted";
         u->reason = _("it is encrypted and locked\n  unlock it in the file manager");

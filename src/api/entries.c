@@ -139,11 +139,10 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_jo
     size_t len = strlen(id), found = 0;
 
     if (len < ID_LEAST || strspn(id, "0123456789abcdef") != len)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("an entry is named by the first %u or more digits of its id, as `safelight "
-              "entry list` shows it"),
-            ID_LEAST);
+        return sl_fail(err, SL_E_USAGE,
+                       _("give at least the first %u digits of the entry's id, as `safelight entry "
+                         "list` shows it"),
+                       ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         char text[SL_ENTRY_ID_TEXT];
         const struct sl_journal_entry e = sl_entry_at(j, i);
@@ -155,9 +154,9 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_jo
     }
     if (found == 1)
         return SL_OK;
-    return found == 0 ? sl_fail(err, SL_E_MISSING, _("no entry begins with '%s'"), id)
-                      : sl_fail(err, SL_E_USAGE, _("%zu entries begin with '%s': give more digits"),
-                                found, id);
+    return found == 0 ? sl_fail(err, SL_E_MISSING, _("no entry id begins with '%s'"), id)
+                      : sl_fail(err, SL_E_USAGE,
+                                _("%zu entry ids begin with '%s': give more digits"), found, id);
 }
 
 static void put_base64(struct sl_json_pen *p, const char *key, struct sl_view bytes, char *room)
@@ -232,7 +231,8 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     struct sl_session session;
 
     if (job->id == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say which entry: safelight entry list names them"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("missing entry id; to list the entries: safelight entry list"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
@@ -297,8 +297,10 @@ static sl_rc read_shown(struct sl_view text, struct sl_shown_entry *s, struct sl
     SL_TRY(sl_json_read(text, &o, err));
     SL_TRY(sl_json_get_int(o, SHOWN_WORD, 0, INT64_MAX, &version, err));
     if (version != SHOWN_FIRST)
-        return sl_fail(err, SL_E_BROKEN, _("an entry shown in version %jd; this program knows %d"),
-                       (intmax_t)version, SHOWN_FIRST);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the exported entry has format version %jd, but this program reads version %d"),
+            (intmax_t)version, SHOWN_FIRST);
     SL_TRY(get_bytes(o, "record", s->record, sizeof s->record, err));
     SL_TRY(get_bytes(o, "signature", s->signature, sizeof s->signature, err));
     SL_TRY(get_bytes(o, "certificate", s->certificate, sizeof s->certificate, err));
@@ -319,7 +321,7 @@ static sl_rc check_body(const struct sl_buf *salted, const uint8_t hash[SL_SHA25
     sl_sha256_of(sl_buf_view(salted), is);
     if (sl_same(is, hash, sizeof is))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED, _("the %s that is shown is not the one that was signed"),
+    return sl_fail(err, SL_E_REFUSED, _("the %s in this file is not the one that was signed"),
                    what);
 }
 
@@ -369,7 +371,9 @@ static sl_rc check_card(struct sl *sl, const char *card, const struct sl_shown_e
     ret->author_matches = sl_same(file.card.sign, s->author, sizeof s->author);
     if (ret->author_matches)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED, _("this entry is true, and not by the person of that card"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("this entry is authentic, but its author is not the person in that contact file"));
 }
 
 sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const char *body_out,
@@ -381,8 +385,8 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
 
     *ret = (struct sl_entry_verified){ .kind_word = "unknown" };
     if (path == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say which file holds the entry"));
-    SL_TRY(sl_file_read(sl, path, _("shown entry"), &text, err));
+        return sl_fail(err, SL_E_USAGE, _("missing argument: the file that contains the entry"));
+    SL_TRY(sl_file_read(sl, path, _("exported entry"), &text, err));
     sl_rc rc = read_shown(sl_buf_view(&text), &s, err);
     if (rc == SL_OK)
         rc = check_shown(&s, &r, err);
@@ -393,7 +397,7 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
         return SL_OK;
     const struct sl_buf *salted = s.body.len > 0 ? &s.body : &s.care;
     if (salted->len == 0)
-        return sl_fail(err, SL_E_MISSING, _("this entry is shown without a body"));
+        return sl_fail(err, SL_E_MISSING, _("this entry was exported without a body"));
     return sl_file_write(
         sl, body_out, (struct sl_view){ salted->at + SL_SALT_BYTES, salted->len - SL_SALT_BYTES },
         err);

@@ -289,17 +289,22 @@ sl_rc sl_find_instead(struct sl *sl, const struct sl_vault_open *o, struct sl_jo
     SL_TRY(sl_find_named(sl, o, j, &named, 1, look_how_near, &n, err));
     list_near(&n, list, sizeof list);
     if (n.count > 0)
-        return sl_fail(err, SL_E_MISSING, _("%s\n  by that name there is:%s"), why->text, list);
+        return sl_fail(err, SL_E_MISSING,
+                       _("%s\n"
+                         "  files with that name:%s"),
+                       why->text, list);
     n.name = word;
     if (!sl_find_is_pattern(word))
         SL_TRY(sl_find_named(sl, o, j, &any, 1, look_how_near, &n, err));
     list_near(&n, list, sizeof list);
     if (n.count > 0)
         return sl_fail(err, SL_E_MISSING,
-                       _("%s\n  look for a clip by its name, or a part of it: safelight ls "
-                         "'*0002*'\n  nearly that name has:%s"),
+                       _("%s\n"
+                         "  to search by part of a name: safelight ls '*0002*'\n"
+                         "  files with a similar name:%s"),
                        why->text, list);
     return sl_fail(err, SL_E_MISSING,
-                   _("%s\n  look for a clip by its name, or a part of it: safelight ls '*0002*'"),
+                   _("%s\n"
+                     "  to search by part of a name: safelight ls '*0002*'"),
                    why->text);
 }

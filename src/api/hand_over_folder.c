@@ -105,8 +105,8 @@ static sl_rc too_large(const struct folder *f, const struct item *i, struct sl_e
     char name[300];
 
     return sl_fail(err, SL_E_USAGE,
-                   _("'%s' has %s, and a page in a browser opens %s at most\n"
-                     "  for a computer with age, all as one file: --out - >FILE"),
+                   _("'%s' is %s, but the browser page can decrypt at most %s\n"
+                     "  if the recipient has the program age, write a single file: --out - >FILE"),
                    sl_plain(sl_buf_view(&f->path), name, sizeof name), sl_amount_of(i->bytes).text,
                    sl_amount_of(f->most).text);
 }
@@ -119,10 +119,10 @@ static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
         return too_large(f, i, err);
     if (f->volumes[f->volume_count - 1] > f->most - bytes) {
         if (f->volume_count == SL_HANDED_FILES_MAX)
-            return sl_fail(err, SL_E_USAGE,
-                           _("this makes more than %u files: hand over one folder of it after the "
-                             "other"),
-                           SL_HANDED_FILES_MAX);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("the output would need more than %u files: hand over one folder at a time"),
+                SL_HANDED_FILES_MAX);
         f->volumes[f->volume_count++] = SL_TAR_END_BYTES;
     }
     i->volume = f->volume_count - 1;

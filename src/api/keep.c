@@ -24,21 +24,23 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
 
     if (job->root == NULL || job->listen == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("say where it keeps and where it listens: --root DIR --listen ADDR:PORT"));
+                       _("give the storage folder and the address to listen on: --root DIR "
+                         "--listen ADDR:PORT"));
     SL_TRY(sl_keepd_new(sl->os, job->root, job->listen, job->quota, &k, err));
     sl_keepd_state_of(k, &s);
     sl_warn_unlocked(sl);
     sl_tell(sl, SL_SAY_INFO,
-            N_("keeping for others at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
-               "keeping for others at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
+            N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
+               "keeper server running at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
                s.objects),
             s.where, (unsigned long long)s.objects);
     if (s.as_root)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("this runs as root and does not need to: an ordinary account is safer"));
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("the server is running as root and does not need to: an ordinary account is safer"));
     if (s.in_memory)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the keeper's folder lies in memory: nothing in it outlives a power cut"));
+                _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
 
     /* The words of a service end up in the system's log: there the command is named that shows the
      * page. */
@@ -49,8 +51,9 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
                 page);
         sl_wipe(page, sizeof page);
     } else {
-        sl_tell(sl, SL_SAY_INFO,
-                _("its page has a secret address: safelight keep page --root DIR"));
+        sl_tell(
+            sl, SL_SAY_INFO,
+            _("to see the secret address of the server's page: safelight keep page --root DIR"));
     }
 
     /* Until somebody stops it. */
@@ -61,7 +64,7 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
         sl_keepd_state_of(k, &s);
         if (s.disk_errors > told)
             sl_tell(sl, SL_SAY_WARNING,
-                    _("the keeper's disk has refused to write or read (%llu times so far)"),
+                    _("a read or write failed on the keeper's disk (failures so far: %llu)"),
                     (unsigned long long)s.disk_errors);
         told = s.disk_errors;
     }
@@ -86,9 +89,10 @@ static sl_rc check_address(const char *address, struct sl_err *err)
     int len = snprintf(text, sizeof text, "keep://%s", address);
     if (len < 0 || (size_t)len >= sizeof text || sl_url_read(text, &u, NULL) != SL_OK ||
         u.port == 0 || u.user[0] != '\0' || u.path[0] != '\0')
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is no address: say HOST:PORT, as others reach this machine"),
-                       sl_show(address).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not a valid address: give the HOST:PORT at which others reach this machine"),
+            sl_show(address).text);
     return SL_OK;
 }
 
@@ -117,8 +121,8 @@ sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
 
     if (job->root == NULL || job->address == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("say where it keeps and how others reach it: --root DIR --address "
-                         "HOST:PORT"));
+                       _("give the storage folder and the address that others connect to: --root "
+                         "DIR --address HOST:PORT"));
     SL_TRY(check_address(job->address, err));
     SL_TRY(invite(sl, job, &done, &made, err));
     sl_hex_write((struct sl_view){ made.fingerprint, sizeof made.fingerprint }, fingerprint);
@@ -162,7 +166,9 @@ static sl_rc show(void *who, const struct sl_keepd_line *line, struct sl_err *er
 
 static sl_rc needs_root(const char *root, struct sl_err *err)
 {
-    return root != NULL ? SL_OK : sl_fail(err, SL_E_USAGE, _("say where it keeps: --root DIR"));
+    return root != NULL
+               ? SL_OK
+               : sl_fail(err, SL_E_USAGE, _("give the server's storage folder: --root DIR"));
 }
 
 sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *each, void *who,

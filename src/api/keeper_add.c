@@ -59,7 +59,9 @@ static sl_rc read_words(struct sl *sl, const struct sl_keeper_add *job, struct s
         return job->access == NULL ? SL_OK
                                    : sl_access_take(sl, v, place, job->access, NULL, 0, err);
     if (job->access != NULL)
-        return sl_fail(err, SL_E_USAGE, _("--access does not go with NAME=@FILE: it has them"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--access cannot be used with NAME=@FILE: that file already contains the "
+                         "credentials"));
     (void)snprintf(file, sizeof file, "%s", info->url + 1);
     return sl_access_take(sl, v, place, file, info->url, sizeof info->url, err);
 }
@@ -72,7 +74,8 @@ static sl_rc plan(struct sl *sl, const struct sl_keeper_add *job, struct sl_vaul
     size_t place = v->keeper_count;
 
     if (place == SL_KEEPERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a production has at most %u keepers"), SL_KEEPERS_MAX);
+        return sl_fail(err, SL_E_USAGE, _("a production can have at most %u keepers"),
+                       SL_KEEPERS_MAX);
     v->keepers[place] = *spec;
     SL_TRY(read_words(sl, job, v, place, err));
     SL_TRY(sl_keeper_kind_of(v->keepers[place].url, &kind, err));
@@ -139,9 +142,10 @@ static sl_rc make_and_save(struct sl *sl, struct sl_vault_open *o, size_t place,
     SL_TRY(sl_begun_folders(o->home, o->vault, place, err));
     SL_TRY(sl_begun_make_folders(o->home, o->vault, place, err));
     sl_rc rc = sl_vault_reach(sl_os_of(sl), o->vault, place, true, &k, err);
-    SL_TRY(sl_note(err, rc, _("reaching the new keeper '%s'"), o->vault->keepers[place].alias));
+    SL_TRY(
+        sl_note(err, rc, _("connecting to the new keeper '%s'"), o->vault->keepers[place].alias));
     rc = sl_way_try_out(sl_os_of(sl), o->vault, place, err);
-    SL_TRY(sl_note(err, rc, _("trying the new keeper '%s'"), o->vault->keepers[place].alias));
+    SL_TRY(sl_note(err, rc, _("testing the new keeper '%s'"), o->vault->keepers[place].alias));
     (void)sl_right_ask(o->vault, place, k);
     return sl_home_save(o->home, o->vault, o->words, o->low_memory, err);
 }
@@ -164,10 +168,11 @@ static sl_rc same_place(const struct sl_vault *v, size_t place, const struct sl_
 {
     if (spec->url[0] == '@' || strcmp(v->keepers[place].url, spec->url) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("a keeper '%s' is there already, and lies elsewhere\n"
-                     "  say another NAME, or: safelight keeper fill %s"),
-                   spec->alias, sl_typed(spec->alias).text);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("a keeper named '%s' already exists at another address\n"
+          "  choose another NAME, or fill the existing keeper: safelight keeper fill %s"),
+        spec->alias, sl_typed(spec->alias).text);
 }
 
 static sl_rc say_and_fill(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault_open *o,
@@ -198,9 +203,10 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &open, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     if (open.met_keepers) /* a number is drawn that no other keeper has */
-        return sl_fail(err, SL_E_RETRY,
-                       _("this home has just learnt of keepers that another one added\n"
-                         "  look at them, and run this again"));
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("keepers were added from another key folder, and this one has just learnt of them\n"
+              "  check the list of keepers, then run this command again"));
     bool known = sl_vault_find_keeper(open.vault, spec.alias, &place, NULL) == SL_OK;
     if (known) {
         SL_TRY(same_place(open.vault, place, &spec, err));

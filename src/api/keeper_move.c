@@ -69,7 +69,9 @@ static sl_rc read_words(struct sl *sl, const struct sl_keeper_move *job, struct 
                    ? SL_OK
                    : sl_keeper_words_take(sl, v, place, job->access, NULL, 0, whose, err);
     if (job->access != NULL)
-        return sl_fail(err, SL_E_USAGE, _("--access does not go with @FILE: it has them"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--access cannot be used with @FILE: that file already contains the credentials"));
     (void)snprintf(file, sizeof file, "%s", to->url + 1);
     return sl_keeper_words_take(sl, v, place, file, to->url, sizeof to->url, whose, err);
 }
@@ -108,13 +110,14 @@ static sl_rc say_missing(struct sl *sl, const struct sl_vault *v, size_t place, 
 
     for (size_t i = 0; i < v->keeper_count; i++)
         if (i != place && sl_moved_answers(sl, v, place, &v->keepers[i].id, NULL) == SL_OK)
-            return sl_fail(err, SL_E_MISSING,
-                           _("keeper '%s' lies in '%s', and not keeper '%s'; nothing was changed"),
-                           v->keepers[i].alias, sl_show(k->url).text, k->alias);
+            return sl_fail(
+                err, SL_E_MISSING,
+                _("found keeper '%s' in '%s' instead of keeper '%s'; nothing was changed"),
+                v->keepers[i].alias, sl_show(k->url).text, k->alias);
     sl_id_text(&k->id, name);
     return sl_fail(err, SL_E_MISSING,
-                   _("nothing of keeper '%s' lies in '%s'; nothing was changed\n"
-                     "  bring its folder there, with all that it holds: %s"),
+                   _("found no data of keeper '%s' in '%s'; nothing was changed\n"
+                     "  move its folder there, with all its contents: %s"),
                    k->alias, sl_show(k->url).text, name);
 }
 
@@ -124,9 +127,11 @@ static sl_rc find(struct sl *sl, const struct sl_vault *v, size_t place, struct 
 
     if (rc == SL_E_MISSING)
         return say_missing(sl, v, place, err);
-    return rc == SL_OK ? rc
-                       : sl_note(err, rc, _("looking for keeper '%s' there; nothing was changed"),
-                                 v->keepers[place].alias);
+    return rc == SL_OK
+               ? rc
+               : sl_note(err, rc,
+                         _("looking for keeper '%s' at the new address; nothing was changed"),
+                         v->keepers[place].alias);
 }
 
 /* ---- what the journal says ---- */
@@ -145,9 +150,9 @@ static sl_rc come_after(struct sl *sl, const struct sl_journal_entry *last, cons
     if (now.tv_sec > last->claimed)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("keeper '%s' has moved before, at a later time than the clock of this machine "
-                     "shows: other homes would not believe this\n"
-                     "  set the clock, and run this again"),
+                   _("the last move of keeper '%s' is dated later than this machine's clock, so "
+                     "other key folders would ignore this move\n"
+                     "  set the clock, then run this command again"),
                    alias);
 }
 
@@ -191,8 +196,8 @@ static sl_rc take_words(struct sl *sl, const struct sl_keeper_move *job, struct 
 
     if (o->kit)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a kit keeps the words that it was made with\n"
-                         "  ask the maker for a new one: safelight kit"));
+                       _("the credentials in a kit cannot be changed\n"
+                         "  ask the administrator to make a new kit with: safelight kit"));
     SL_TRY(sl_keeper_words_take(sl, o->vault, place, job->access, NULL, 0, &whose, err));
     SL_TRY(sl_keeper_words_try(sl, o->vault, place, err));
     SL_TRY(sl_keeper_words_keep(sl, o, place, whose, err));
@@ -242,7 +247,7 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
 
     if (job->place == NULL && job->access == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("say where keeper '%s' lies now, or what it wants to be shown: "
+                       _("give the new address of keeper '%s', or give its new credentials with "
                          "--access FILE"),
                        sl_show(job->alias).text);
     if (job->place != NULL)

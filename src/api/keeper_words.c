@@ -52,7 +52,7 @@ static sl_rc find_one(void *who, const struct sl_object *name, uint64_t bytes, s
     (void)name;
     (void)bytes;
     *(bool *)who = true;
-    return sl_fail(err, SL_E_CANCELLED, _("one suffices"));
+    return sl_fail(err, SL_E_CANCELLED, _("one entry is enough"));
 }
 
 /* A machine that only writes may not list, and whoever only reads may not write. */
@@ -82,19 +82,21 @@ sl_rc sl_keeper_words_try(struct sl *sl, const struct sl_vault *v, size_t place,
     if (rc == SL_OK)
         rc = ask(v, k, &why);
     if (rc == SL_E_SYSTEM && k != NULL) { /* it is full, or has a limit: that is about no word */
-        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' lets this home in, and takes no film: %s"),
-                alias, why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("keeper '%s' accepts the credentials, but cannot store footage: %s"), alias,
+                why.text);
         rc = SL_OK;
     }
     if (rc == SL_OK)
         sl_way_heard(&way, place, SL_OK, NULL);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
     sl_way_clear(&way);
-    return rc == SL_OK ? SL_OK
-                       : sl_fail(err, rc,
-                                 _("keeper '%s' with its new words: %s\n"
-                                   "  nothing was changed: this home has the old ones"),
-                                 alias, why.text);
+    return rc == SL_OK
+               ? SL_OK
+               : sl_fail(err, rc,
+                         _("testing keeper '%s' with the new credentials: %s\n"
+                           "  nothing was changed: this key folder still has the old credentials"),
+                         alias, why.text);
 }
 
 /* ---- keeping them ---- */

@@ -398,13 +398,13 @@ static void tell_what_helps(struct sl *sl, const struct sl_keeper_info *k, const
     const char *more = strchr(why, '\n');
 
     if (sl_keeper_is_dialled(k->url))
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("keeper '%s' does not let this home in%s%s\n"
-              "  where its password or key was changed: safelight keeper move %s --access FILE"),
-            k->alias, more != NULL ? ":" : "", more != NULL ? more : "", sl_typed(k->alias).text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("keeper '%s' refuses access%s%s\n"
+                  "  if its password or key was changed: safelight keeper move %s --access FILE"),
+                k->alias, more != NULL ? ":" : "", more != NULL ? more : "",
+                sl_typed(k->alias).text);
     else if (more != NULL)
-        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' does not let this home in:%s"), k->alias, more);
+        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' refuses access:%s"), k->alias, more);
 }
 
 static sl_rc reach_and_test(struct sl *sl, const struct sl_way *way, size_t place,
@@ -456,7 +456,7 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
     }
     sl_way_clear(&way);
     SL_TRY(rc);
-    return away ? sl_fail(err, SL_E_RETRY, _("a keeper is away")) : SL_OK;
+    return away ? sl_fail(err, SL_E_RETRY, _("a keeper is unreachable")) : SL_OK;
 }
 
 /* ---- fill ---- */
@@ -476,10 +476,11 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     if (j->revoked_count > 0) /* whoever took a key could have any amount copied */
         sl_tell(sl, SL_SAY_WARNING,
                 N_("%zu roll was written with a revoked key and is not copied\n"
-                   "  believe it first (see: safelight status), then fill this keeper again",
-                   "%zu rolls were written with a revoked key and are not copied\n"
-                   "  believe those of your people first (see: safelight status), then fill this "
+                   "  to copy it, mark it as trusted (see: safelight status), then fill this "
                    "keeper again",
+                   "%zu rolls were written with a revoked key and are not copied\n"
+                   "  mark your own crew's rolls as trusted (see: safelight status), then fill "
+                   "this keeper again",
                    j->revoked_count),
                 j->revoked_count);
     sl_rc rc = sl_care_fill(&in, place, dry_run, ret, err);
@@ -502,8 +503,8 @@ static void tell_if_there(struct sl *sl, const struct sl_vault *v, size_t place)
     sl_way_begin(&way, sl_os_of(sl), v, SL_PATIENCE_ANSWER);
     if (sl_way_reach(&way, place, &k, NULL) == SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
-                _("keeper '%s' answers at this moment: is it the one that is lost?\n"
-                  "  where it is not, take the word back: safelight keeper fill %s"),
+                _("keeper '%s' is marked as lost, but it still answers: is it the right keeper?\n"
+                  "  if not, undo this with: safelight keeper fill %s"),
                 alias, sl_typed(alias).text);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
     sl_way_clear(&way);
@@ -522,7 +523,7 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
         left += i != place && !sl_vault_lost(open.vault, i);
     if (left == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is the only keeper that is left\n"
+                       _("'%s' is the only remaining keeper\n"
                          "  add another first: safelight keeper add NAME=PLACE"),
                        open.vault->keepers[place].alias);
     SL_TRY(sl_lost_mark(open.home, open.vault, place, true, err));

@@ -88,15 +88,15 @@ static sl_rc add_recipient(struct sl_recipients *r, struct sl_view text, struct 
     if (is_ssh(text))
         return sl_fail(err, SL_E_USAGE,
                        _("SSH keys are not supported as recipients\n"
-                         "  ask for an age key (age1...), as age-keygen makes them"));
+                         "  ask the recipient for an age key (age1...), made with age-keygen"));
     if (plugin_name(text, plugin) > 0 && strcmp(plugin, "pq") == 0)
         return sl_fail(err, SL_E_USAGE,
                        _("hybrid keys (age1pq1...) are not supported\n"
-                         "  ask for one that age-keygen makes without -pq"));
+                         "  ask the recipient for a key made with age-keygen without -pq"));
     if (plugin_name(text, plugin) > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("a recipient needs the plugin '%s', and plugins are not supported\n"
-                         "  ask for an age key (age1...), as age-keygen makes them"),
+                         "  ask the recipient for an age key (age1...), made with age-keygen"),
                        plugin);
     if (r->count == SL_AGE_STANZAS_MAX)
         return sl_fail(err, SL_E_USAGE, _("more than %u recipients"), SL_AGE_STANZAS_MAX);
@@ -117,7 +117,8 @@ static sl_rc read_public(const struct sl *sl, struct sl_in *in, struct sl_buf *t
         if (got == 0)
             return SL_OK;
         if (sl_buf_put(text, (struct sl_view){ piece, got }, err) != SL_OK)
-            return sl_fail(err, SL_E_USAGE, _("'%s' is over %u bytes: no list of recipients"),
+            return sl_fail(err, SL_E_USAGE,
+                           _("'%s' is over %u bytes: too large for a list of recipients"),
                            in->shown.text, SL_KEY_FILE_BYTES_MAX);
     }
 }
@@ -143,7 +144,7 @@ static sl_rc add_recipients_of(const struct sl *sl, const char *path, const stru
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), number, in.shown.text));
     }
     if (r->count == before)
-        return sl_fail(err, SL_E_USAGE, _("no recipient stands in '%s'"), in.shown.text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' contains no recipient"), in.shown.text);
     return SL_OK;
 }
 
@@ -199,7 +200,8 @@ static sl_rc add_identity(struct sl_identities *ids, struct sl_view line, struct
         return sl_fail(err, SL_E_USAGE, _("a hybrid identity (age1pq1...) is not supported"));
     if (starts(line, "age1"))
         return sl_fail(err, SL_E_USAGE,
-                       _("this is a recipient, not an identity: it seals and does not open"));
+                       _("this is a recipient (public key), not an identity (private key): it "
+                         "cannot decrypt"));
     if (starts(line, "-----BEGIN") || is_ssh(line))
         return sl_fail(err, SL_E_USAGE, _("SSH keys are not supported as identities"));
     if (ids->count == SL_AGE_STANZAS_MAX)
@@ -232,7 +234,7 @@ static sl_rc add_lines(struct sl_identities *ids, struct sl_view text, const cha
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), number, whence));
     }
     if (ids->count == before)
-        return sl_fail(err, SL_E_USAGE, _("no identity (AGE-SECRET-KEY-1...) stands in '%s'"),
+        return sl_fail(err, SL_E_USAGE, _("there is no identity (AGE-SECRET-KEY-1...) in '%s'"),
                        whence);
     return SL_OK;
 }
@@ -269,8 +271,8 @@ static sl_rc add_sealed(const struct sl *sl, const struct sl_unseal *job, struct
     SL_TRY(sl_age_header_wants_passphrase((struct sl_view){ file.at, header }, &wants, err));
     if (!wants)
         return sl_fail(err, SL_E_USAGE,
-                       _("this identity file is sealed to keys, not to a passphrase\n"
-                         "  unseal it first"));
+                       _("this identity file is encrypted to public keys, not with a passphrase\n"
+                         "  decrypt it first: safelight unseal"));
     (void)snprintf(prompt, sizeof prompt, _("passphrase of identity file '%s'"), whence);
     struct sealed s = { file, &text };
     SL_TRY(sl_passphrase_open(sl->os, &job->from, prompt, opens, &s, &passphrase, err));
@@ -299,7 +301,7 @@ static sl_rc add_identities_of(const struct sl *sl, const struct sl_unseal *job,
     if (!sealed)
         return add_lines(ids, file, in.shown.text, err);
     sl_rc rc = add_sealed(sl, job, file, in.shown.text, ids, err);
-    return rc == SL_OK ? rc : sl_note(err, rc, _("opening identity file '%s'"), in.shown.text);
+    return rc == SL_OK ? rc : sl_note(err, rc, _("decrypting identity file '%s'"), in.shown.text);
 }
 
 sl_rc sl_identities_read(const struct sl *sl, const struct sl_unseal *job, const struct sl_out *out,

@@ -114,11 +114,12 @@ sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
     if (productions(sl_os_of(sl), home) == 0) {
         SL_TRY(sl_kit_list_near(sl, at, card, note, &f, err));
         if (f.count == 0)
-            return sl_fail(err, SL_E_MISSING,
-                           _("this machine knows no production, and no kit is plugged in\n"
-                             "  found one with: safelight init"));
+            return sl_fail(
+                err, SL_E_MISSING,
+                _("this machine has no production, and no kit was found on a connected disk\n"
+                  "  create a production with: safelight init"));
         if (f.count > 1)
-            return sl_fail(err, SL_E_USAGE, _("there are several kits; say which:%s"), f.list);
+            return sl_fail(err, SL_E_USAGE, _("there are several kits; choose one:%s"), f.list);
     }
     memcpy(ret, f.first, sizeof f.first);
     return SL_OK;

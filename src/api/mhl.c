@@ -207,17 +207,19 @@ static void sum_up(struct verifying *v, bool whole)
 static const char *what_next(const struct sl_mhl_verified *r)
 {
     if (r->altered + r->folders_altered + r->missing > 0)
-        return _("do not format what this was copied from; copy these files again");
+        return _("do not format the source of this copy; copy these files again");
     if (r->agreed + r->existed > 0)
-        return _("what could be compared is as it was; ask who wrote the lists for whole ones");
-    return _("nothing could be compared; ask who wrote the lists for whole ones");
+        return _("all files that could be compared match; ask the author of the manifests for "
+                 "complete ones");
+    return _("nothing could be compared; ask the author of the manifests for complete ones");
 }
 
 static sl_rc disagreement(const struct sl_mhl_verified *r, const char *dir, struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
-                   _("'%s' is not what was written down: altered %llu, missing %llu, not "
-                     "compared %llu, faults in lists of hashes %llu\n  %s"),
+                   _("'%s' does not match its checksum manifests (MHL): altered %llu, missing "
+                     "%llu, not compared %llu, errors in manifests %llu\n"
+                     "  %s"),
                    sl_show(dir).text, (unsigned long long)(r->altered + r->folders_altered),
                    (unsigned long long)r->missing, (unsigned long long)r->uncompared,
                    (unsigned long long)r->faults, what_next(r));
@@ -230,23 +232,23 @@ static sl_rc verdict(const struct verifying *v, const struct sl_mhl_verify *job,
     bool nowhere = job->write && r->histories == 0;
 
     if (r->histories + r->lists + r->faults == 0)
-        return sl_fail(err, SL_E_MISSING, _("there is no list of hashes (ASC MHL or MHL) in '%s'"),
-                       dir.text);
+        return sl_fail(err, SL_E_MISSING,
+                       _("there is no checksum manifest (ASC MHL or MHL) in '%s'"), dir.text);
     if (nowhere)
         sl_tell(v->sl, SL_SAY_WARNING,
-                _("nothing is written down: there is no ASC MHL history in '%s' to make longer"),
+                _("nothing was written: '%s' has no ASC MHL history to add a generation to"),
                 dir.text);
     if (!r->agrees)
         return disagreement(r, job->dir, err);
     if (nowhere)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("all that is listed in '%s' is as it was; but this was not written down"),
+                       _("all listed files in '%s' match, but the result was not recorded"),
                        dir.text);
     if (r->unwritten == 0)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
-                   _("all that is listed in '%s' is as it was written down; but this was not "
-                     "added to %llu of the histories there"),
+                   _("all listed files in '%s' match, but the result could not be added to %llu of "
+                     "its ASC MHL histories"),
                    dir.text, (unsigned long long)r->unwritten);
 }
 
@@ -256,7 +258,7 @@ static void not_written(void *who, struct sl_view root, const char *why)
     char *name = malloc(SL_PLAIN_BYTES(root.len));
 
     v->ret->unwritten++;
-    sl_tell(v->sl, SL_SAY_WARNING, _("the history of '%s' gets no new generation: %s"),
+    sl_tell(v->sl, SL_SAY_WARNING, _("no generation was added to the history of '%s': %s"),
             name != NULL ? sl_plain(root, name, SL_PLAIN_BYTES(root.len)) : "?", why);
     free(name);
 }
@@ -267,7 +269,7 @@ static sl_rc begin_writing(struct verifying *v, const struct sl_mhl_verify *job,
     struct timespec now;
 
     if (os->clock(os->self, &now) != 0)
-        return sl_fail_errno(err, _("this machine has no clock"));
+        return sl_fail_errno(err, _("cannot read the clock"));
     struct sl_mhl_extend_how how = {
         .check = v->check,
         .os = os,
@@ -294,8 +296,8 @@ static sl_rc see_footage(struct verifying *v, const char *dir, struct sl_err *er
     if (file.fd < 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("'%s' holds lists of hashes and no footage\n"
-                     "  give the folder that it lies in"),
+                   _("'%s' contains checksum manifests (MHL) but no footage\n"
+                     "  give its parent folder instead"),
                    sl_show(dir).text);
 }
 

@@ -50,13 +50,12 @@ static const char *doubt_offload(struct sl *sl, struct sl_vault_open *o, int loc
     if (rc == SL_OK)
         sl_onward_carry(sl, j);
     if (rc == SL_OK && sl_vault_is_revoked(v, j))
-        return _("the maker took back the key of this home: what it offloads is not believed until "
-                 "the maker does");
+        return _("the key of this key folder is revoked: its offloads are untrusted until the "
+                 "administrator accepts them");
     if (!trustees)
         return NULL;
     if (rc != SL_OK)
-        return _("whether enough trustees can open the locker cannot be known now: no keeper "
-                 "answers");
+        return _("cannot check that enough trustees can unlock the locker: no keeper answers");
     sl_vault_doubt(v, j, o->doubt);
     return o->doubt;
 }
@@ -90,8 +89,8 @@ static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vaul
     SL_TRY(sl_vault_open(sl, &job->at, open, err));
     if (open->vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee's home brings no footage: nobody would believe it\n"
-                         "  use a kit, or the home of a member"));
+                       _("a trustee's key folder cannot offload: its footage would not be trusted\n"
+                         "  use a kit, or a member's key folder"));
     SL_TRY(find_locker(open->vault, job->locker, &ret->locker, err));
     SL_TRY(without_bits(open->vault, job, &ret->without, err));
     ret->doubt = doubt_offload(sl, open, ret->locker);
@@ -146,7 +145,7 @@ sl_rc sl_offload_forget(struct sl *sl, const struct sl_home_at *at, const char *
     SL_TRY(sl_vault_open(sl, at, &open, err));
     SL_TRY(sl_state_forget(open.home, open.vault, roll, dry_run, dropped, err));
     if (*dropped == 0)
-        return sl_fail(err, SL_E_MISSING, _("no unfinished roll '%s' is remembered here"), roll);
+        return sl_fail(err, SL_E_MISSING, _("this machine has no unfinished roll '%s'"), roll);
     return SL_OK;
 }
 
@@ -210,7 +209,8 @@ static void offload_one(struct sl *sl, struct sl_offload_in *in, const struct sl
     *verdict = (struct sl_verdict){ 0 };
     *outcome = (struct sl_err){ 0 };
     if (sl_go_on(sl, NULL) != SL_OK) {
-        (void)sl_fail(outcome, SL_E_CANCELLED, _("'%s' was not begun"), sl_show(which->card).text);
+        (void)sl_fail(outcome, SL_E_CANCELLED, _("the offload of '%s' was not started"),
+                      sl_show(which->card).text);
         return;
     }
     sl_rc rc = sl_report_offload(sl, in, verdict, outcome);

@@ -105,7 +105,7 @@ static sl_rc take_back(struct scrubbing *s, sl_rc rc, struct sl_err *err)
 
     if (os->unlinkat(os->self, SL_OS_CWD, s->out.part, 0) != 0 && errno == ENOENT)
         (void)os->unlinkat(os->self, SL_OS_CWD, s->out.path, 0);
-    return sl_fail(err, rc, _("its copy cannot be called '%s'"), s->out.shown.text);
+    return sl_fail(err, rc, _("its copy cannot be renamed to '%s'"), s->out.shown.text);
 }
 
 static sl_rc write_copy(struct scrubbing *s, int file, const struct sl_media_scrub *what,
@@ -139,9 +139,9 @@ static sl_rc open_file(struct scrubbing *s, const char *path, struct sl_fd *ret,
     if (ret->fd < 0 || os->fstat(os->self, ret->fd, &st) != 0)
         return sl_fail_errno(err, _("it cannot be read"));
     if (S_ISDIR(st.st_mode))
-        return sl_fail(err, SL_E_USAGE, _("it is a folder: name the files in it"));
+        return sl_fail(err, SL_E_USAGE, _("it is a folder: give the files in it instead"));
     if (!S_ISREG(st.st_mode))
-        return sl_fail(err, SL_E_USAGE, _("it is no ordinary file"));
+        return sl_fail(err, SL_E_USAGE, _("it is not a regular file"));
     s->file_bytes = (uint64_t)st.st_size;
     return SL_OK;
 }
@@ -195,12 +195,14 @@ static sl_rc see_empty(struct scrubbing *s, struct sl_err *err)
         return SL_OK;
     ssize_t count = dir.fd < 0 ? -1 : os->list(os->self, dir.fd, &first, 1);
     if (count < 0)
-        return sl_fail_errno(err, _("'%s' is no folder for copies"), sl_show(s->job->out).text);
+        return sl_fail_errno(err, _("cannot use '%s' as the folder for the copies"),
+                             sl_show(s->job->out).text);
     if (count > 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("there is something in '%s'\n"
-                         "  name a new folder, so that nothing else lies among the copies"),
-                       sl_show(s->job->out).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not empty\n"
+              "  choose a new folder, so that no other files get mixed up with the copies"),
+            sl_show(s->job->out).text);
     return SL_OK;
 }
 
@@ -210,14 +212,14 @@ static sl_rc begin(struct scrubbing *s, struct sl_err *err)
     struct stat st;
 
     if (s->job->out == NULL || s->job->out[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("where to? name a new folder: --out DIR"));
+        return sl_fail(err, SL_E_USAGE, _("give a new folder for the copies: --out DIR"));
     const char *trouble = sl_cage_words(sl_cage_try(os));
     if (trouble != NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("nothing can be copied here: %s"), trouble);
+        return sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), trouble);
     if (!s->job->dry_run && os->mkdirat(os->self, SL_OS_CWD, s->job->out, 0700) == 0)
         s->made_folder = true;
     else if (!s->job->dry_run && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot make the folder '%s'"), sl_show(s->job->out).text);
+        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(s->job->out).text);
     SL_TRY(see_empty(s, err));
     s->progress = (struct sl_progress){ .task = "scrub", .all_files = s->job->file_count };
     for (size_t i = 0; i < s->job->file_count; i++)
@@ -254,7 +256,7 @@ static sl_rc copy_all(struct scrubbing *s, sl_scrub_each *each, void *who, struc
         show_progress(s, 0);
         sl_rc rc = copy_one(s, &one, &why);
         if (rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, _("stopped; whole copies: %zu of %zu"), s->ret->made,
+            return sl_fail(err, rc, _("stopped; finished copies: %zu of %zu"), s->ret->made,
                            s->job->file_count);
         if (rc != SL_OK)
             memcpy(one.why_not, why.text, sizeof one.why_not);
@@ -267,7 +269,7 @@ static sl_rc copy_all(struct scrubbing *s, sl_scrub_each *each, void *who, struc
         SL_TRY(each(who, &one, err));
     }
     return first == SL_OK ? SL_OK
-                          : sl_fail(err, first, _("files without a copy: %zu of %zu"),
+                          : sl_fail(err, first, _("files that could not be copied: %zu of %zu"),
                                     s->ret->left_out, s->job->file_count);
 }
 

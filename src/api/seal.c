@@ -29,7 +29,7 @@ static sl_rc judge_stdin(const char *in, const char *const *files, size_t count,
     uses += from->file == NULL && from->fd == 0;
     if (uses > 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("standard input cannot be two things at once\n"
+                       _("standard input can be used for only one input\n"
                          "  give files for the others"));
     return SL_OK;
 }
@@ -82,7 +82,7 @@ static sl_rc make_header(const struct sl *sl, const struct sl_seal *job, const s
         SL_TRY(sl_recipients_read(sl, job, out, &to, err));
         return sl_age_header_seal(to.list, to.count, header, key, err);
     }
-    SL_TRY(sl_people_passphrase(sl, &job->from, false, _("passphrase to seal with"), &passphrase,
+    SL_TRY(sl_people_passphrase(sl, &job->from, false, _("passphrase to encrypt with"), &passphrase,
                                 err));
     return sl_age_header_seal_passphrase(sl_secret_expose(passphrase), SL_AGE_WORK_DEFAULT, header,
                                          key, err);
@@ -136,11 +136,11 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
         return sl_fail_memory(err);
     if (job->passphrase && to_keys)
         return sl_fail(err, SL_E_USAGE,
-                       _("a passphrase stands alone: an age file has either that or recipients"));
+                       _("an age file can have either a passphrase or recipients, but not both"));
     if (!job->passphrase && !to_keys)
         return sl_fail(err, SL_E_USAGE,
-                       _("nobody could open it: no recipient is given\n"
-                         "  name one with -r or -R, or seal to a passphrase with -p"));
+                       _("no recipient is given, so nobody could decrypt the file\n"
+                         "  give one with -r or -R, or encrypt with a passphrase with -p"));
     SL_TRY(judge_stdin(job->in, job->recipient_files, job->recipient_file_count, &job->from, err));
     SL_TRY(sl_out_plan(sl, job->out, job->force, &out, err));
     SL_TRY(sl_in_open(sl, job->in, &in, err));
@@ -152,7 +152,7 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
     SL_TRY(rc);
     struct flow f = { .sl = sl, .task = "seal", .in = &in, .out = &out, .made = &made };
     rc = seal_flow(&f, writer, piece.at, err);
-    return rc == SL_OK ? rc : sl_note(err, rc, _("sealing '%s'"), in.shown.text);
+    return rc == SL_OK ? rc : sl_note(err, rc, _("encrypting '%s'"), in.shown.text);
 }
 
 /* ---- unseal ---- */
@@ -183,9 +183,10 @@ static sl_rc unlock_passphrase(struct unlocking *u, struct sl_view header, struc
     SL_AUTO_FREE(secret) *passphrase = NULL;
 
     if (u->job->identity_file_count > 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the file is sealed to a passphrase, so no identity opens it\n"
-                         "  leave -i away"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the file is encrypted with a passphrase, so an identity cannot decrypt it\n"
+              "  run the command without -i"));
     struct sealed s = { header, key };
     return sl_passphrase_open(u->sl->os, &u->job->from, _("passphrase of the file"), opens, &s,
                               &passphrase, err);
@@ -198,8 +199,8 @@ static sl_rc unlock_identities(struct unlocking *u, struct sl_view header, struc
 
     if (u->job->identity_file_count == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("the file is sealed to recipients, not to a passphrase\n"
-                         "  name the identity that opens it with -i"));
+                       _("the file is encrypted to recipients, not with a passphrase\n"
+                         "  give a recipient's identity file with -i"));
     SL_TRY(sl_identities_read(u->sl, u->job, u->out, &ids, err));
     return sl_age_header_open(header, ids.list, ids.count, key, err);
 }
@@ -257,7 +258,7 @@ static sl_rc after_damage(struct sl_out *out, sl_rc rc, struct sl_err *err)
     out->keep = true;
     return sl_note(err, rc,
                    _("writing '%s'\n"
-                     "  everything before the damage is good and stays in '%s.part'"),
+                     "  everything before the damage is intact, and is saved in '%s.part'"),
                    out->shown.text, out->shown.text);
 }
 
@@ -280,6 +281,6 @@ sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *
     struct flow f = { .sl = sl, .task = "unseal", .in = &in, .out = &out, .made = &made };
     sl_rc rc = unseal_flow(&f, &u, reader, piece.at, err);
     if (rc != SL_OK)
-        rc = sl_note(err, rc, _("unsealing '%s'"), in.shown.text);
+        rc = sl_note(err, rc, _("decrypting '%s'"), in.shown.text);
     return after_damage(&out, rc, err);
 }

@@ -48,10 +48,12 @@ static sl_rc take_places(struct sl *sl, const struct sl_home_at *at, const char 
     unsigned known = 0;
 
     if (v->care_identity != NULL)
-        return sl_fail(err, SL_E_USAGE, _("this home reads in the journal where keepers are"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--new-kit is not needed: this key folder reads the keepers' addresses "
+                         "from the journal"));
     with.kit = newer;
     with.production = NULL;
-    sl_tell(sl, SL_SAY_INFO, _("taking from '%s' where the keepers are"), sl_show(newer).text);
+    sl_tell(sl, SL_SAY_INFO, _("reading the keepers' addresses from '%s'"), sl_show(newer).text);
     SL_TRY(sl_vault_open(sl, &with, &other, err)); /* it may ask for a passphrase of its own */
     memcpy(v->net.proxy, other.vault->net.proxy, sizeof v->net.proxy);
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -78,14 +80,15 @@ static sl_rc still_waits(const struct sl_vault_open *o, struct sl_err *err)
     SL_TRY(name_waiting(o, names, sizeof names, err));
     if (o->vault->care_identity != NULL)
         return sl_fail(err, SL_E_RETRY,
-                       _("objects still wait for keepers: %s\n"
-                         "  run it again when these can be reached"),
+                       _("objects are still waiting to be sent to these keepers: %s\n"
+                         "  run the command again when they are reachable"),
                        names);
-    return sl_fail(err, SL_E_RETRY,
-                   _("objects still wait for keepers: %s\n"
-                     "  run it again when these can be reached\n"
-                     "  where one has moved, the maker makes a new kit; then add: --new-kit FILE"),
-                   names);
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("objects are still waiting to be sent to these keepers: %s\n"
+          "  run the command again when they are reachable\n"
+          "  if one has moved, get a new kit from the administrator and add: --new-kit FILE"),
+        names);
 }
 
 sl_rc sl_send_spool(struct sl *sl, const struct sl_home_at *at, struct sl_sent *ret,

@@ -91,7 +91,7 @@ static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl
 
 static sl_rc no_such_roll(size_t number, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE, _("there is no roll of number %zu in this status"), number);
+    return sl_fail(err, SL_E_USAGE, _("this status has no roll with index %zu"), number);
 }
 
 sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,

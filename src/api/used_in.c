@@ -418,8 +418,8 @@ static void take_short_reels(struct sl *sl, struct cut *c)
         }
         if (keys > 1)
             sl_tell(sl, SL_SAY_INFO,
-                    _("the edit list has only the beginning of a name, '%s': all clips that begin "
-                      "so come: %zu"),
+                    _("the edit list has only the start of a name, '%s'; restoring all clips that "
+                      "start with it: %zu"),
                     sl_show(reel).text, keys);
     }
 }
@@ -522,8 +522,8 @@ static sl_rc choose(struct sl *sl, struct cut *c, const struct sl_wanted *from, 
     }
     if (x.rolls > 1 && x.tied)
         sl_tell(sl, SL_SAY_INFO,
-                _("rolls that have a clip '%s': %zu; the cut does not say which is meant, and all "
-                  "of them come"),
+                _("rolls with a clip named '%s': %zu; the edit does not say which one it uses, so "
+                  "all are restored"),
                 sl_show(key_at(c, first)).text, x.rolls);
     return SL_OK;
 }
@@ -569,10 +569,12 @@ static void say_absent(struct sl *sl, const struct cut *c)
         all += c->absent.at[i] == '\0' ? 1 : 0;
     size_t more = all - shown;
     if (more > 0)
-        sl_tell(sl, SL_SAY_WARNING, _("the cut names clips that no roll here has: %s and %zu more"),
-                text, more);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the edit uses clips that are in none of these rolls: %s and %zu more"), text,
+                more);
     else if (text[0] != '\0')
-        sl_tell(sl, SL_SAY_WARNING, _("the cut names clips that no roll here has: %s"), text);
+        sl_tell(sl, SL_SAY_WARNING, _("the edit uses clips that are in none of these rolls: %s"),
+                text);
 }
 
 static void say_coming(const struct cut *c, struct sl_wanted *to)
@@ -591,7 +593,7 @@ static sl_rc read_texts(struct sl *sl, const struct sl_restore *job, struct cut 
 {
     for (size_t i = 0; i < job->used_in_count; i++) {
         SL_AUTO_CLEAR(buf) text = sl_buf_upto(TEXT_MAX);
-        SL_TRY(sl_file_read(sl, job->used_in[i], _("cut"), &text, err));
+        SL_TRY(sl_file_read(sl, job->used_in[i], _("edit file"), &text, err));
         SL_TRY(sl_mentions_read(sl_buf_view(&text), c->words, take_mention, c, err));
         SL_TRY(end_event(c, err));
         SL_TRY(sl_go_on(sl, err));
@@ -613,8 +615,8 @@ static sl_rc find_used(struct sl *sl, const struct sl_vault_open *o, const struc
     if (to->rolls.count > 0 || to->coming[0] != '\0')
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,
-                   _("'%s' names no clip that these rolls have\n"
-                     "  save the cut as XML or EDL, and say --used-in with that file"),
+                   _("'%s' does not name any clip in these rolls\n"
+                     "  save the edit as XML or EDL, and give that file to --used-in"),
                    sl_show(job->used_in[0]).text);
 }
 

@@ -139,11 +139,11 @@ static sl_rc want_locker(struct wanting *w, int locker, struct sl_err *err)
         SL_TRY(want_roll(w->ret, &roll, false, err));
     }
     w->ret->in_folders = true;
-    return rolls > 0
-               ? SL_OK
-               : sl_fail(err, SL_E_MISSING,
-                         w->ret->proxies ? _("this locker has no small copies")
-                                         : _("this locker has no roll that this home can read"));
+    return rolls > 0 ? SL_OK
+                     : sl_fail(err, SL_E_MISSING,
+                               w->ret->proxies
+                                   ? _("this locker has no proxy clips")
+                                   : _("this locker has no roll that this key folder can read"));
 }
 
 /* "camera/A00?"; `bare`: or "A00?" */
@@ -206,7 +206,8 @@ static sl_rc read_path(struct wanting *w, const char *word, struct sl_err *err)
     if (rc != SL_OK && rc != SL_E_MISSING)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK && path.locker < 0)
-        return sl_fail(err, SL_E_USAGE, _("say what to restore, and where to"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("missing arguments: what to restore, and the destination folder"));
     if (rc == SL_E_MISSING) {
         SL_TRY(want_rolls(w, word, false, &any, err));
         if (!any && strchr(word, '/') != NULL && !sl_find_is_pattern(word))
@@ -327,7 +328,8 @@ static sl_rc take_hits(struct wanting *w, struct sl_err *err)
         SL_TRY(sl_wanted_add(w->ret, &roll, sl_buf_view(&path), &h.is, err));
         if (taken.roll != 0 && are_two(w, &taken, &h) && h.fit == SL_FIT_NAME && said != h.which) {
             sl_tell(w->sl, SL_SAY_INFO,
-                    _("more than one roll has '%s': each comes, in a folder of its roll's name"),
+                    _("several rolls contain '%s': each copy is restored into a folder named after "
+                      "its roll"),
                     sl_show(w->sought[h.which].word).text);
             said = h.which;
         }
@@ -389,7 +391,7 @@ static sl_rc want_all(struct wanting *w, struct sl_err *err)
     w->ret->in_folders = true;
     return w->j->roll_count > 0
                ? SL_OK
-               : sl_fail(err, SL_E_MISSING, _("there is no roll that this home can read"));
+               : sl_fail(err, SL_E_MISSING, _("there is no roll that this key folder can read"));
 }
 
 static sl_rc read_words(struct sl *sl, struct sl_vault_open *o, const struct sl_restore *job,
@@ -457,7 +459,7 @@ static sl_rc choose_roll(struct sl *sl, const struct sl_vault_open *o, const str
     (void)snprintf(name, sizeof name, "%s/%s", locker, whole.name);
     sl_tell(
         sl, SL_SAY_WARNING,
-        _("roll '%s' lacks what its card did not give then; all of it, and the rest, is in: %s"),
+        _("roll '%s' lacks files that could not be read from its card; the complete roll is: %s"),
         roll.name, sl_typed(name).text);
     return SL_OK;
 }
@@ -473,8 +475,8 @@ static sl_rc read_journal(struct sl *sl, struct sl_vault_open *o, const struct s
     return ret->journal->roll_count + ret->journal->revoked_count > 0
                ? SL_OK
                : sl_fail(err, SL_E_MISSING,
-                         _("there are no small copies that this home can read\n"
-                           "  originals come without --proxies"));
+                         _("there are no proxy clips that this key folder can read\n"
+                           "  to restore the originals, leave out --proxies"));
 }
 
 sl_rc sl_wanted_find(struct sl *sl, struct sl_vault_open *o, const struct sl_restore *job,

@@ -47,8 +47,8 @@ static sl_rc judge(const char *name, const char *value, size_t most, struct sl_e
     if (strcmp(shown, value) == 0 && value[0] != ' ' && value[v.len - 1] != ' ')
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("'%s' is not plain text: no line ends, no '\\', no signs that cannot be seen, "
-                     "no blank at either end"),
+                   _("'%s' must be plain text: no line breaks, no '\\', no invisible characters, "
+                     "and no space at the start or end"),
                    name);
 }
 

@@ -90,7 +90,7 @@ static void say_safe(const struct sl_order *o, struct sl_order_line *ret)
         return;
     used = strlen(ret->text);
     ret->says = SL_ORDER_SAFE_IF;
-    (void)snprintf(ret->text + used, sizeof ret->text - used, _("; not cleared: %s"),
+    (void)snprintf(ret->text + used, sizeof ret->text - used, _("; not overwritten: %s"),
                    list_of(&o->uncleared).text);
 }
 
@@ -100,7 +100,7 @@ struct sl_order_line sl_order_line(const struct sl_order *o, bool ended_well)
     struct sl_order_line line = { .says = SL_ORDER_NOT };
 
     if (o->all.count == 0)
-        (void)snprintf(line.text, sizeof line.text, "%s", _("do not format: no card was judged"));
+        (void)snprintf(line.text, sizeof line.text, "%s", _("do not format: no card was checked"));
     else if (ended_well && o->unsafe.count == 0)
         say_safe(o, &line);
     else if (o->unsafe.count == 0 || o->unsafe.count == o->all.count)

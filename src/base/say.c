@@ -131,7 +131,7 @@ sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err)
     char shown[SL_PLAIN_BYTES(SL_ALIAS_MAX)], whose[96];
 
     if (name.len > SL_ALIAS_MAX) {
-        (void)snprintf(whose, sizeof whose, _("the name of a %s"), what);
+        (void)snprintf(whose, sizeof whose, _("the %s name"), what);
         return sl_utf8_fits(name, SL_ALIAS_MAX, whose, err);
     }
     (void)sl_plain(name, shown, sizeof shown);
@@ -140,8 +140,8 @@ sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err)
     if (!odd)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("'%s' cannot be the name of a %s: plain text without blanks, '/', '~', '=' or "
-                     "',', not starting with '.' or '-'"),
+                   _("'%s' is not a valid %s name: use plain text without spaces, '/', '~', '=' or "
+                     "',', and do not start with '.' or '-'"),
                    shown, what);
 }
 

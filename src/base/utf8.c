@@ -53,7 +53,7 @@ sl_rc sl_utf8_fits(struct sl_view text, size_t most, const char *what, struct sl
     if (over == 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   N_("%s is %zu letter too long: the first %zu fit",
-                      "%s is %zu letters too long: the first %zu fit", over),
+                   N_("%s is %zu character too long: only the first %zu fit",
+                      "%s is %zu characters too long: only the first %zu fit", over),
                    what, over, fit);
 }

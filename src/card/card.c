@@ -40,10 +40,11 @@ sl_rc sl_card_changed(struct sl_view path, const char *how, struct sl_err *err)
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
-    sl_rc rc = sl_fail(err, SL_E_BROKEN,
-                       _("'%s' changed while the card was read: %s\n"
-                         "  leave the card alone and offload it again; do not format it"),
-                       sl_card_shown(path, shown), how);
+    sl_rc rc = sl_fail(
+        err, SL_E_BROKEN,
+        _("'%s' changed while the card was being read: %s\n"
+          "  do not format the card; offload it again, and let nothing change it meanwhile"),
+        sl_card_shown(path, shown), how);
     return sl_fail_kind(err, rc, "card-changed");
 }
 
@@ -58,27 +59,27 @@ sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
     case EPERM:
         return sl_fail(err, SL_E_SYSTEM,
                        _("cannot read '%s' on the card: permission denied\n"
-                         "  mount the card so that you may read all of it, or read it as its "
-                         "owner"),
+                         "  mount the card so that you can read all of it, or run the command as "
+                         "the owner of its files"),
                        shown);
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
-    case ESTALE: return sl_card_changed(path, _("it is not there any more"), err);
+    case ESTALE: return sl_card_changed(path, _("it has disappeared"), err);
     case EXDEV:
         return sl_fail(err, SL_E_SYSTEM,
-                       _("cannot read '%s' on the card: something else is mounted over it\n"
-                         "  unmount that, then offload again"),
+                       _("cannot read '%s' on the card: another file system is mounted over it\n"
+                         "  unmount that file system, then run the offload again"),
                        shown);
     case ENXIO:
     case ENODEV:
     case ENOMEDIUM:
     case ENOTCONN: /* a program that served it ended */
-        (void)sl_fail(err, SL_E_SYSTEM,
-                      _("the card went away while '%s' was read\n"
-                        "  put it in again and run the same offload: it goes on; do not format "
-                        "the card"),
-                      shown);
+        (void)sl_fail(
+            err, SL_E_SYSTEM,
+            _("the card was disconnected while '%s' was being read\n"
+              "  do not format the card; insert it again and run the same offload to continue"),
+            shown);
         return sl_fail_kind(err, SL_E_SYSTEM, "card-changed");
     default: break;
     }
@@ -88,10 +89,9 @@ sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
                        words != NULL ? words : "?");
     (void)sl_fail(err, SL_E_SYSTEM, /* what a pulled card gives, too */
                   _("cannot read '%s' on the card: %s\n"
-                    "  the card was pulled out, or it, its reader or the cable fails: put it "
-                    "in again, or try another reader; do not format it\n"
-                    "  if it stays so, an offload with --leave-out and that name saves the "
-                    "rest"),
+                    "  do not format the card; it was removed, or the card, reader or cable is "
+                    "faulty: insert it again, or try another reader\n"
+                    "  if this persists, offload with --leave-out and this name to save the rest"),
                   shown, words != NULL ? words : "?");
     return sl_fail_kind(err, SL_E_SYSTEM, SL_CARD_BAD_PLACE);
 }
@@ -188,9 +188,9 @@ sl_rc sl_card_still_same(struct sl_card *card, int fd, struct sl_view path,
     if (!S_ISREG(st.st_mode))
         return sl_card_changed(path, _("it is not a file any more"), err);
     if (now.size != stamp->size)
-        return sl_card_changed(path, _("its size is another"), err);
+        return sl_card_changed(path, _("its size is different"), err);
     if (now.mtime_s != stamp->mtime_s || now.mtime_ns != stamp->mtime_ns)
-        return sl_card_changed(path, _("its time is another"), err);
+        return sl_card_changed(path, _("its modification time is different"), err);
     return SL_OK;
 }
 
@@ -224,16 +224,17 @@ static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *er
     (void)sl_card_shown(name, shown);
     card->root.fd = open_quietly(card, SL_OS_CWD, path, O_DIRECTORY, 0);
     if (card->root.fd < 0 && errno == ENOTDIR)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not a folder: give the card's mount folder"),
-                       shown);
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' is not a folder: give the folder where the card is mounted"), shown);
     if (card->root.fd < 0 && errno == ENOENT)
         return sl_fail(err, SL_E_MISSING,
-                       _("there is no card at '%s'\n  see where it is mounted, then try again"),
+                       _("there is no card at '%s'\n"
+                         "  check where the card is mounted, then try again"),
                        shown);
     if (card->root.fd < 0)
         return sl_fail_errno(err, _("cannot open the card '%s'"), shown);
     if (card->os->space(card->os->self, card->root.fd, &space) != 0)
-        return sl_fail_errno(err, _("cannot ask the file system of the card '%s'"), shown);
+        return sl_fail_errno(err, _("cannot query the file system of the card '%s'"), shown);
     if (card->os->disk(card->os->self, card->root.fd, card->disk) != 0)
         card->disk[0] = '\0';
     card->in_memory = space.in_memory;
@@ -299,6 +300,6 @@ const char *sl_card_remark(const struct sl_card *card)
 {
     if (!atomic_load(&card->atime_may_move))
         return NULL;
-    return _("access times on the card may change: its files are not yours\n"
-             "  to keep them, mount the card read-only");
+    return _("access times on the card may change, because its files belong to another user\n"
+             "  to preserve them, mount the card read-only");
 }

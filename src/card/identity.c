@@ -27,7 +27,7 @@ sl_rc sl_largest_new(struct sl_largest **ret, struct sl_err *err)
     struct sl_largest *l = calloc(1, sizeof *l);
 
     if (l == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for walking the card"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
     *ret = l;
     return SL_OK;
 }
@@ -78,7 +78,7 @@ static sl_rc sample(struct sl_card *card, int fd, const struct large *file, uint
     if (got < 0)
         return sl_card_trouble(path, err);
     if ((size_t)got != bytes)
-        return sl_card_changed(path, _("it ends early"), err);
+        return sl_card_changed(path, _("it is shorter than expected"), err);
     sl_card_note_good(card, path, at);
     SL_TRY(put_le(to, path.len, 4, err));
     SL_TRY(sl_buf_put(to, path, err));
@@ -191,8 +191,9 @@ static sl_rc say_closed(const struct closed *c, struct sl_err *err)
         (void)snprintf(more, sizeof more, _(" and %ju more"), (uintmax_t)(c->count - 1));
     return sl_fail(err, SL_E_SYSTEM,
                    _("cannot read '%s'%s on the card: permission denied\n"
-                     "  mount the card so that you may read all of it, or read it as its owner\n"
-                     "  an offload with --leave-out and each of these names saves the rest"),
+                     "  mount the card so that you can read all of it, or run the command as the "
+                     "owner of its files\n"
+                     "  to save the rest, offload with --leave-out for each of these names"),
                    c->first, more);
 }
 

@@ -54,8 +54,8 @@ sl_rc sl_card_leave_out(struct sl_card *card, const char *const *paths, size_t c
              (errno != ENOENT && errno != ENOTDIR))) /* one that cannot be read is there */
             continue;
         return sl_fail(err, SL_E_MISSING,
-                       _("there is no '%s' on the card that could be left out\n"
-                         "  name it as it lies on the card, like DCIM/100CANON/MVI_0001.MP4"),
+                       _("cannot leave out '%s': it is not on the card\n"
+                         "  give its path on the card, for example DCIM/100CANON/MVI_0001.MP4"),
                        sl_card_shown(sl_view_of(paths[i]), shown));
     }
     return SL_OK;
@@ -112,12 +112,13 @@ sl_rc sl_card_left_met(struct sl_card *card, struct sl_err *err)
         (void)sl_card_shown(sl_view_of(path), wrong);
         find_alike(card, path, &item);
         if (item.path[0] == '\0')
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' would not be left out: the card lists nothing of that name\n"
-                             "  write it as the card does, like DCIM/100CANON/MVI_0001.MP4"),
-                           wrong);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("cannot leave out '%s': the card lists nothing with exactly that name\n"
+                  "  spell it as the card does, for example DCIM/100CANON/MVI_0001.MP4"),
+                wrong);
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' would not be left out: write it as the card does\n"
+                       _("cannot leave out '%s': spell it as the card does\n"
                          "  --leave-out '%s'"),
                        wrong, sl_card_shown(sl_view_of(item.path), right));
     }

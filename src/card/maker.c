@@ -265,7 +265,7 @@ sl_rc sl_maker_new(struct sl_maker **ret, struct sl_err *err)
     struct sl_maker *m = calloc(1, sizeof *m);
 
     if (m == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for walking the card"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
     m->letters = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
     *ret = m;
     return SL_OK;

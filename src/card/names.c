@@ -16,8 +16,8 @@ static sl_rc too_many_names(struct sl_card_walk *w, struct sl_err *err)
     char shown[SL_CARD_SHOWN_BYTES];
 
     return sl_fail(err, SL_E_USAGE,
-                   _("too many names in folder '%s': more than %u MiB of them\n"
-                     "  offload its parts as cards of their own"),
+                   _("too many names in folder '%s': they take more than %u MiB\n"
+                     "  offload its parts as separate cards"),
                    sl_card_shown(sl_card_here(w), shown), SL_CARD_NAMES_BYTES_MAX >> 20);
 }
 
@@ -34,7 +34,7 @@ static sl_rc keep_name(struct sl_card_walk *w, struct sl_card_folder *f, const c
     size_t len = strlen(name) + 1;
 
     if (!name_is_sound(name) || len > sizeof f->name)
-        return sl_card_changed(sl_card_here(w), _("its folder lists a name that cannot be"), err);
+        return sl_card_changed(sl_card_here(w), _("the folder lists an invalid name"), err);
     if (w->held_bytes + len + PLACE_BYTES > SL_CARD_NAMES_BYTES_MAX)
         return too_many_names(w, err);
     SL_TRY(sl_sorted_add(&f->names, (struct sl_view){ (const uint8_t *)name, len }, err));
@@ -73,7 +73,7 @@ sl_rc sl_card_names_next(struct sl_card_walk *w, struct sl_card_folder *f, struc
     f->next++;
     if (strcmp(f->name, (const char *)name.at) == 0) {
         w->path_bytes = f->path_bytes;
-        return sl_card_changed(sl_card_here(w), _("its folder lists one name twice"), err);
+        return sl_card_changed(sl_card_here(w), _("the folder lists the same name twice"), err);
     }
     memcpy(f->name, name.at, name.len);
     return SL_OK;

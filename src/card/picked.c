@@ -357,7 +357,7 @@ sl_rc sl_picked_new(const struct sl_os *os, const char *top, const struct sl_pic
     p->when_s = when_s;
     p->top = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, top, O_RDONLY | O_DIRECTORY, 0, 0) };
     if (p->top.fd < 0)
-        return sl_fail_errno(err, _("the card cannot be opened"));
+        return sl_fail_errno(err, _("cannot open the card"));
     for (size_t i = 0; i < count; i++) {
         SL_TRY(add_folders(p, files[i].as, i > 0 ? files[i - 1].as : NULL, err));
         SL_TRY(add(p, sl_view_of(files[i].as), &files[i], err));

@@ -210,7 +210,7 @@ sl_rc sl_second_read(struct sl_second *s, struct sl_view path, const struct sl_c
     char shown[SL_CARD_SHOWN_BYTES];
 
     if (len == 0 || at > stamp->size || len > stamp->size - at)
-        return sl_fail(err, SL_E_USAGE, _("asked for bytes that '%s' does not have"),
+        return sl_fail(err, SL_E_USAGE, _("the requested range is outside the file '%s'"),
                        sl_card_shown(path, shown));
     if (!is_open(s, path, stamp))
         SL_TRY(open_file(s, path, stamp, err));
@@ -218,7 +218,7 @@ sl_rc sl_second_read(struct sl_second *s, struct sl_view path, const struct sl_c
         SL_TRY(fill(s, at, len, err));
     size_t before = (size_t)(at - s->from);
     if (s->filled <= before)
-        return sl_card_changed(path, _("it ends early"), err);
+        return sl_card_changed(path, _("it is shorter than expected"), err);
     size_t ready = s->filled - before < len ? s->filled - before : (size_t)len;
     if (at + ready == stamp->size)
         SL_TRY(sl_card_still_same(s->card, s->file.fd, path, stamp, err));

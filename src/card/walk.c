@@ -29,11 +29,13 @@ const char *sl_card_type_words(enum sl_card_type type)
     case SL_CARD_SOCKET: return _("a socket");
     case SL_CARD_DEVICE: return _("a device");
     case SL_CARD_MOUNT: return _("another file system mounted there");
-    case SL_CARD_CLOSED: return _("a folder that you may not read");
-    case SL_CARD_LEFT: return _("by your own word");
-    case SL_CARD_SYSTEM: return _("kept by a system for itself, and closed to you");
-    case SL_CARD_UNREAD: return _("the card does not give it");
-    case SL_CARD_FILLER: return _("overwritten when this card was being cleared");
+    case SL_CARD_CLOSED: return _("a folder that you have no permission to read");
+    case SL_CARD_LEFT: return _("you excluded it");
+    case SL_CARD_SYSTEM:
+        return _(
+            "kept by an operating system for its own use, and you have no permission to read it");
+    case SL_CARD_UNREAD: return _("it cannot be read from the card");
+    case SL_CARD_FILLER: return _("a file of zeros, left from overwriting this card");
     }
     return "?";
 }
@@ -54,7 +56,7 @@ sl_rc sl_card_walk_new(struct sl_card *card, struct sl_card_walk **ret, struct s
     SL_AUTO_FREE(card_walk) *w = calloc(1, sizeof *w);
 
     if (w == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for walking the card"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
     w->card = card;
     w->here = (struct sl_fd){ .os = card->os, .fd = -1 };
     SL_TRY(sl_sha256_new(&w->hash, err));
@@ -204,8 +206,8 @@ static sl_rc count_item(struct sl_card_walk *w, const struct sl_card_item *item,
 
     if (++w->items > SL_ROLL_FILES_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("more than %ju files and folders on the card\n"
-                         "  offload its folders as cards of their own"),
+                       _("the card has more than %ju files and folders\n"
+                         "  offload its folders as separate cards"),
                        (uintmax_t)SL_ROLL_FILES_MAX);
     if (item->stamp.size > SL_FILE_BYTES_MAX ||
         __builtin_add_overflow(t->bytes, is_passed(w, item) ? 0 : item->stamp.size, &t->bytes))
@@ -297,7 +299,7 @@ static sl_rc path_too_long(const char *name, size_t bytes, struct sl_err *err)
 
     return sl_fail(err, SL_E_USAGE,
                    _("the path of '%s' is %zu bytes long, more than %u\n"
-                     "  offload the folder above it as a card of its own"),
+                     "  offload the folder that contains it as a separate card"),
                    sl_card_shown(sl_view_of(name), shown), bytes, SL_PATH_MAX);
 }
 

@@ -77,8 +77,9 @@ static enum sl_source source_of(const struct sl_roll *roll)
 static void tell_copies(const struct sl_roll *roll, struct sl_facts *f)
 {
     sl_facts_take_word(f, roll->verdict_flags | SL_VERDICT_NOTHING);
-    sl_facts_tell(f, SL_WHY_BESIDE,
-                  _("these are small copies: the clips of the card are another roll"));
+    sl_facts_tell(
+        f, SL_WHY_BESIDE,
+        _("this roll holds only proxy clips: the card's original clips are in another roll"));
 }
 
 static void tell_qualification(const struct sl_roll *roll, struct sl_facts *f)
@@ -87,12 +88,12 @@ static void tell_qualification(const struct sl_roll *roll, struct sl_facts *f)
         sl_facts_know(f, SL_WHY_QUALIFICATION);
     if ((roll->qualified & SL_QUALIFIED_DELETED) != 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("the MHL on the card lists files that were not there: the person who "
+                      _("the card's checksum manifest (MHL) lists missing files: the person who "
                         "offloaded it declared them deleted on purpose (--deleted)"));
     if (roll->locker < 0 && may_be_old_proxies(roll))
         sl_facts_tell(f, SL_REMARK_UNSAFE,
                       _("if an earlier version stored this roll, it may hold only proxy clips: "
-                        "check it in a home that can open its locker"));
+                        "check it with a key folder that can unlock its locker"));
 }
 
 static void tell_roll(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
@@ -134,8 +135,8 @@ void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_c
     sl_care_tell_others(c, roll, &f);
     if (c->by_word)
         sl_facts_tell(&f, SL_REMARK,
-                      _("some keepers have proved it to the machine that offloaded it, by that "
-                        "machine's word"));
+                      _("some keepers' copies count as verified only because the machine that did "
+                        "the offload reported so"));
     sl_verdict_judge(&f, &ret->verdict);
     ret->verdict.packs = sl_care_wanted(c);
     ret->verdict.parts = roll->part_count;

@@ -66,7 +66,7 @@ static sl_rc put(struct care *c, struct hands *h, const struct sl_wrapped_key *n
         *ret = sl_care_prove_one(c, h, c->fill_place, &p.name, whole, err);
         rc = *ret <= SL_HELD_MEMORY ? SL_OK : *ret == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN;
     }
-    return sl_note(err, rc, _("keeper '%s' does not prove what it was just given"), info->alias);
+    return sl_note(err, rc, _("storing and verifying data at keeper '%s'"), info->alias);
 }
 
 static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
@@ -79,7 +79,7 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
     if (!sl_shard_of(&l->pack.session, info, &number, &given))
         return sl_fail(err, SL_E_USAGE,
                        _("keeper '%s' has shard number %u, which another keeper has in an older "
-                         "session"),
+                         "offload session"),
                        info->alias, info->shard);
     SL_TRY(sl_care_reach(c, h, c->fill_place, err));
     l->sent = !has_it(c, h, l, number);
@@ -99,7 +99,8 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
     if (sl_said_right(said))
         return SL_OK;
     return sl_fail(err, said->held == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN,
-                   _("keeper '%s' does not prove what it has: %s"), info->alias, said->trouble);
+                   _("the existing copy at keeper '%s' cannot be verified: %s"), info->alias,
+                   said->trouble);
 }
 
 static void count_pack(struct care *c, const struct look *l)
@@ -138,7 +139,7 @@ static sl_rc fill_entry(struct care *c, const struct sl_journal_entry *e, struct
     SL_TRY(sl_voice_go_on(c->in->voice, err));
     sl_rc had = sl_journal_slip_at(j, c->fill_place, e, &j->room, &name, &bytes, &why);
     if (had == SL_E_RETRY || had == SL_E_SYSTEM) /* given now, it might lie there twice */
-        return sl_fail(err, had, _("keeper '%s' does not say what it has: %s"),
+        return sl_fail(err, had, _("cannot find out what keeper '%s' already has: %s"),
                        c->in->vault->keepers[c->fill_place].alias, why.text);
     if (had == SL_OK) {
         c->filled->had_slips++;
@@ -200,13 +201,13 @@ static sl_rc run(struct care *c, struct sl_err *err)
     SL_TRY(sl_care_packs(c, err));
     if (f->unbuilt + f->lost > 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("%s cannot be rebuilt from the keepers that answer; the rest was given\n"
-                         "  when more keepers are back, run it again"),
+                       _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
+                         "  run the command again when more keepers are reachable"),
                        sl_packs_of(f->unbuilt, f->lost).text);
     if (f->weak > 0)
         return sl_fail(err, SL_E_UNSAFE,
-                       _("everything was given; the keeper lies in memory or cannot be read past "
-                         "the cache: objects not proved: %llu"),
+                       _("everything was sent, but the keeper is on a RAM disk or its cache cannot "
+                         "be bypassed; objects not verified: %llu"),
                        (unsigned long long)f->weak);
     if (!c->dry_run)
         sl_proved_note(c->in->home, c->in->vault, &c->in->vault->keepers[c->fill_place].id);

@@ -67,12 +67,13 @@ static void tell_waiting(const struct care *c, struct sl_facts *f)
     if (c->waits.unknown)
         sl_facts_know(f, SL_WHY_ENTRIES);
     else if (c->waits.any)
-        sl_facts_tell(f, SL_REMARK,
-                      _("something waits here for a keeper that did not take it: safelight send"));
+        sl_facts_tell(
+            f, SL_REMARK,
+            _("some data still waits on this computer for a keeper; run: safelight send"));
     if (c->in->journal->missing > 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("some entries are known to exist that no keeper which answers gives: a "
-                        "later offload of this card may be among them"));
+                      _("some journal entries exist that no reachable keeper returns: a later "
+                        "offload of this card may be among them"));
 }
 
 /* ---- what was begun in this home ---- */
@@ -92,8 +93,8 @@ static void tell_begun(const struct care *c, const struct sl_roll *roll, struct 
     (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(roll->name, "~"), roll->name);
     if (roll->locker < 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("an offload was begun here and not finished; whether it is of this card "
-                        "only the locker's key tells"));
+                      _("an offload was started here and not finished; without the locker's key, "
+                        "Safelight cannot tell whether it is of this card"));
     else if (has_strangers(c, name))
         sl_facts_know(f, SL_WHY_BEGUN);
 }
@@ -122,8 +123,8 @@ static void tell_later(const struct care *c, const struct sl_roll *roll, struct 
         if (!is_later(&r, roll, len))
             continue;
         sl_facts_tell(f, SL_REMARK_UNSAFE,
-                      _("'%s' is a later offload of that name, and whole: where it is of the same "
-                        "card, 'safelight check %s' tells whether that may be formatted"),
+                      _("'%s' is a later, complete offload with the same name: if it is of the "
+                        "same card, 'safelight check %s' shows whether the card may be formatted"),
                       r.name, sl_typed(r.name).text);
         return;
     }

@@ -17,7 +17,8 @@ sl_rc sl_care_reach(struct care *c, struct hands *h, size_t place, struct sl_err
 {
     if (c->down[place])
         return sl_fail(err, SL_E_RETRY, "%s",
-                       c->trouble[place][0] != '\0' ? c->trouble[place] : _("it is away"));
+                       c->trouble[place][0] != '\0' ? c->trouble[place]
+                                                    : _("the keeper is unreachable"));
     if (h->keepers[place] != NULL)
         return SL_OK;
     return sl_hands_take(c->ready, place, &h->keepers[place], err);
@@ -81,7 +82,7 @@ static sl_rc make_hands(const struct care *c, struct hands *h, struct sl_err *er
 {
     h->other = sl_pages_new(c->made * SL_FULL_BYTES + SL_KEEPER_SCRATCH); /* for what is put */
     if (h->other == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards under way"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards in transit"));
     return sl_aead_new(&h->tags, err);
 }
 

@@ -166,10 +166,11 @@ static sl_rc see_bare(struct clearing *c, struct sl_err *err)
     uint64_t astray = sl_clear_astray(&space, &totals);
     if (astray == 0 && space.cluster_bytes > 0)
         return SL_OK;
-    (void)sl_fail(err, SL_E_SYSTEM,
-                  _("%s of it belong to no file and may be film: format the card on this computer, "
-                    "make an empty file FILL0000.BIN on it, and run the same command again"),
-                  sl_amount_of(astray).text);
+    (void)sl_fail(
+        err, SL_E_SYSTEM,
+        _("%s of data on the card belongs to no file and may be footage: format the card on this "
+          "computer, create an empty file FILL0000.BIN on it, and run the same command again"),
+        sl_amount_of(astray).text);
     return sl_fail_kind(err, SL_E_SYSTEM, "astray");
 }
 

@@ -78,7 +78,7 @@ static sl_rc fill_space(struct clearing *c, uint32_t *count, struct sl_err *err)
     for (bool full = false; !full;) {
         SL_AUTO_FD fd = { c->os, -1 };
         if (*count == SL_FILLERS_MAX)
-            return sl_fail(err, SL_E_USAGE, _("the card is too large to be cleared here"));
+            return sl_fail(err, SL_E_USAGE, _("the card is too large for Safelight to overwrite"));
         sl_filler_name(*count, name);
         SL_TRY(open_filler(c, name, &fd.fd, &full, err));
         if (full)
@@ -89,9 +89,10 @@ static sl_rc fill_space(struct clearing *c, uint32_t *count, struct sl_err *err)
     SL_TRY(sl_clear_settle(c, err));
     if (c->os->space(c->os->self, c->top, &space) != 0)
         return sl_clear_broke(err);
-    return space.free_bytes == 0 ? SL_OK
-                                 : sl_fail(err, SL_E_SYSTEM, _("%s of it cannot be written to"),
-                                           sl_amount_of(space.free_bytes).text);
+    return space.free_bytes == 0
+               ? SL_OK
+               : sl_fail(err, SL_E_SYSTEM, _("%s of the card cannot be overwritten"),
+                         sl_amount_of(space.free_bytes).text);
 }
 
 /* ---- names ---- */

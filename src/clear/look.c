@@ -59,7 +59,8 @@ static sl_rc look_at_disk(const struct looking *l, struct sl_clear_seen *ret, st
     struct stat st;
 
     if (os->medium(os->self, fd, &medium) != 0 || os->fstat(os->self, fd, &st) != 0)
-        return sl_fail_errno(err, _("where the card lies cannot be asked: is it still there?"));
+        return sl_fail_errno(err,
+                             _("cannot identify the card's device (is the card still inserted?)"));
     SL_TRY(sl_mounts_read(os, &mounts, err));
     sl_mounts_where(&mounts, st.st_dev, &where);
     l->facts->comes_out = medium.card && medium.number != 0 && where.count == 1 && where.plugged;
@@ -191,7 +192,8 @@ static sl_rc look_at_files(struct looking *l, struct sl_clear_seen *ret, struct 
     l->facts->marked = totals.fillers > 0;
     judge_maker(l, ret);
     if (l->in->os->space(l->in->os->self, sl_card_fd(l->card), &space) != 0)
-        return sl_fail_errno(err, _("where the card lies cannot be asked: is it still there?"));
+        return sl_fail_errno(err,
+                             _("cannot identify the card's device (is the card still inserted?)"));
     /* What an interrupted run left is looked at when it is gone: a file of zeros that was cut off
      * holds more than its size says. */
     l->facts->accounted = l->facts->marked || accounts(&space, &totals);

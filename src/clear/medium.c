@@ -16,9 +16,9 @@ sl_rc sl_clear_broke(struct sl_err *err)
     const char *why = strerrordesc_np(errno);
 
     return sl_fail(err, SL_E_SYSTEM,
-                   _("the card does not take what is written to it: %s\n"
-                     "  run the same command again; if it fails each time, the card is worn and "
-                     "cannot be cleared: break it"),
+                   _("cannot write to the card: %s\n"
+                     "  run the same command again; if it fails every time, the card is worn out "
+                     "and cannot be overwritten: destroy it"),
                    why != NULL ? why : "?");
 }
 
@@ -74,16 +74,17 @@ sl_rc sl_clear_mount_again(struct clearing *c, struct sl_err *err)
     sl_card_free(SL_TAKE(c->card));
     if (!ask_desktop(c, "unmount")) {
         (void)sl_fail(err, SL_E_RETRY,
-                      _("the card cannot be unmounted: a program still has something on it open, "
-                        "or this machine's desktop did not mount it (udisks)\n"
-                        "  close players and file managers, leave its folder in every terminal, "
-                        "and run the same command again"));
+                      _("cannot unmount the card: a program still has a file on it open, or the "
+                        "card was not mounted by the desktop (udisks)\n"
+                        "  close players and file managers, leave the card's folder in every "
+                        "terminal, and run the same command again"));
         return sl_fail_kind(err, SL_E_RETRY, "in-use");
     }
     if (!ask_desktop(c, "mount") || sl_card_open(c->os, c->in->card, &c->card, NULL) != SL_OK)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the card was unmounted, and is not mounted at the same place again\n"
-                         "  take it out, put it in again, and run the same command"));
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the card was unmounted, but could not be mounted at the same place again\n"
+              "  remove the card, insert it again, and run the same command"));
     c->top = sl_card_fd(c->card);
     return sl_clear_still_there(c, err);
 }

@@ -32,11 +32,12 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_answer_job 
     SL_TRY(sl_cli_words(c, 0, 1, "[ID]", &job->id, err));
     if ((job->id == NULL) == (job->in == NULL))
         return sl_fail(err, SL_E_USAGE,
-                       _("%s wants one request: its ID, or --in FILE where it came by hand"),
+                       _("%s needs one request: give its ID, or --in FILE if it came as a file"),
                        w->verb);
     if (job->in != NULL && job->out == NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a request that came by hand is answered by hand: --out FILE is missing"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--out FILE is missing: a request that came as a file is answered with a file"));
     return sl_cli_take_stdout(&c->out, job->out, err);
 }
 
@@ -49,10 +50,9 @@ static sl_rc confirm(void *who, const struct sl_request_line *line,
 
     sl_cli_request_text(line, subject, &text);
     sl_cli_tell(&c->out, "%s", text.text);
-    return sl_cli_want_yes(c,
-                           _("Say yes to it? Type yes, or anything else to leave it (what is "
-                             "typed is not shown): "),
-                           _("nothing was answered"), err);
+    return sl_cli_want_yes(
+        c, _("Approve this request? Type yes, or anything else to cancel (typing is hidden): "),
+        _("no answer was given"), err);
 }
 
 static sl_rc confirm_text(void *who, const struct sl_text_line *line, struct sl_err *err)
@@ -62,10 +62,11 @@ static sl_rc confirm_text(void *who, const struct sl_text_line *line, struct sl_
 
     SL_TRY(sl_cli_text_line(line, &text, err));
     sl_cli_tell(&c->out, "%s", (const char *)text.at);
-    return sl_cli_want_yes(c,
-                           _("Sign it? Whoever reads it will take it for the makers' word. Type "
-                             "yes, or anything else to leave it (what is typed is not shown): "),
-                           _("nothing was signed"), err);
+    return sl_cli_want_yes(
+        c,
+        _("Sign this text? Readers will take it as a statement by the film-makers. Type yes, or "
+          "anything else to cancel (typing is hidden): "),
+        _("nothing was signed"), err);
 }
 
 static sl_rc confirm_order(void *who, const struct sl_order_shown *line, struct sl_err *err)
@@ -74,16 +75,16 @@ static sl_rc confirm_order(void *who, const struct sl_order_shown *line, struct 
 
     sl_cli_order_text(line, &c->out, true);
     return sl_cli_want_yes(c,
-                           _("Have you spoken with them, and are the words the same? Type yes, or "
-                             "anything else to leave it (what is typed is not shown): "),
-                           _("nothing was answered"), err);
+                           _("Have you spoken with them, and do the verification codes match? Type "
+                             "yes, or anything else to cancel (typing is hidden): "),
+                           _("no answer was given"), err);
 }
 
 static void show_where(struct sl_cli *c, bool arrived)
 {
     sl_cli_print(&c->out, "%s",
-                 arrived ? _("  the answer stands in the journal\n")
-                         : _("  the answer has reached nobody yet\n"));
+                 arrived ? _("  the answer is recorded in the journal\n")
+                         : _("  the answer has not been delivered yet\n"));
 }
 
 static void show_order(struct sl_cli *c, const char *verb, const struct sl_answered *got,
@@ -93,11 +94,11 @@ static void show_order(struct sl_cli *c, const char *verb, const struct sl_answe
     bool dealt = strcmp(got->did, "dealt") == 0, handed = strcmp(got->did, "handed-over") == 0;
 
     sl_cli_print(&c->out,
-                 dealt    ? _("order %.*s: your share is dealt on to the new trustees\n")
-                 : handed ? _("order %.*s: you have handed over to the new trustees\n")
+                 dealt    ? _("motion %.*s: your share has been passed on to the new trustees\n")
+                 : handed ? _("motion %.*s: you have handed over to the new trustees\n")
                  : strcmp(got->did, "yes") == 0
-                     ? _("yes to order %.*s\n")
-                     : _("order %.*s: you have done all of it; there is nothing left to do\n"),
+                     ? _("you voted for motion %.*s\n")
+                     : _("motion %.*s: you have completed all of your steps\n"),
                  SL_REQUEST_ID_SHOW, got->line.id);
     show_where(c, arrived);
     sl_json_word(pen, "did", got->did);
@@ -110,10 +111,12 @@ static void show_text(struct sl_cli *c, const char *verb, const struct sl_answer
 {
     struct sl_json_pen *pen = sl_cli_pen(&c->out, verb);
 
-    sl_cli_print(&c->out, job->yes ? _("text %.*s is signed\n") : _("no to text %.*s\n"),
+    sl_cli_print(&c->out,
+                 job->yes ? _("text %.*s is signed\n") : _("you refused to sign text %.*s\n"),
                  SL_REQUEST_ID_SHOW, got->line.id);
     if (job->out != NULL)
-        sl_cli_print(&c->out, _("  the signature is '%s': send it to who collects them\n"),
+        sl_cli_print(&c->out,
+                     _("  the signature is in '%s': send it to the person collecting signatures\n"),
                      sl_cli_show(job->out).text);
     else
         show_where(c, arrived);
@@ -128,13 +131,13 @@ static void show(struct sl_cli *c, const char *verb, const struct sl_answer_job 
     struct sl_cli_shown locker = sl_cli_show(got->locker);
 
     sl_cli_print(&c->out,
-                 job->yes ? _("yes to request %.*s, locker '%s'\n")
-                          : _("no to request %.*s, locker '%s'\n"),
+                 job->yes ? _("you approved request %.*s, locker '%s'\n")
+                          : _("you refused request %.*s, locker '%s'\n"),
                  SL_REQUEST_ID_SHOW, got->line.id, locker.text);
     if (job->out == NULL)
         show_where(c, arrived);
     else if (strcmp(job->out, "-") != 0)
-        sl_cli_print(&c->out, _("  the answer is in '%s': send it to who asked\n"),
+        sl_cli_print(&c->out, _("  the answer is in '%s': send it to the requester\n"),
                      sl_cli_show(job->out).text);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, verb);
     sl_json_bool(pen, "yes", job->yes);

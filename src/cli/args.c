@@ -58,7 +58,7 @@ sl_rc sl_cli_number(const char *text, unsigned most, const char *what, unsigned 
     uint64_t value = sl_view_number(sl_view_of(text));
 
     if (value > most)
-        return sl_fail(err, SL_E_USAGE, _("%s wants a whole number from 0 to %u, not '%s'"), what,
+        return sl_fail(err, SL_E_USAGE, _("%s needs a whole number from 0 to %u, not '%s'"), what,
                        most, sl_cli_show(text).text);
     *ret = (unsigned)value;
     return SL_OK;
@@ -76,9 +76,10 @@ static sl_rc read_rate(const char *text, const char *what, uint64_t *ret, struct
     for (const char *at = letters; letter != NULL && at <= letter; at++)
         value *= 1000;
     if (value == 0 || (text[len] != '\0' && (letter == NULL || text[len + 1] != '\0')))
-        return sl_fail(err, SL_E_USAGE,
-                       _("%s wants bytes a second, like 500K or 2M, more than 0, not '%s'"), what,
-                       sl_cli_show(text).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("%s needs a rate above 0 in bytes per second, such as 500K or 2M, not '%s'"), what,
+            sl_cli_show(text).text);
     *ret = value;
     return SL_OK;
 }
@@ -92,7 +93,7 @@ static sl_rc set_progress(struct sl_cli *c, const char *word, struct sl_err *err
     else if (strcmp(word, "none") == 0)
         c->out.progress = SL_CLI_PROGRESS_NONE;
     else
-        return sl_fail(err, SL_E_USAGE, _("--progress is bar, json or none, not '%s'"),
+        return sl_fail(err, SL_E_USAGE, _("--progress must be bar, json or none, not '%s'"),
                        sl_cli_show(word).text);
     return SL_OK;
 }
@@ -100,7 +101,7 @@ static sl_rc set_progress(struct sl_cli *c, const char *word, struct sl_err *err
 static sl_rc set_home(struct sl_cli *c, const char *path, struct sl_err *err)
 {
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("--home wants a path of 1 to %u bytes"), SL_PATH_MAX);
+        return sl_fail(err, SL_E_USAGE, _("--home needs a path of 1 to %u bytes"), SL_PATH_MAX);
     (void)snprintf(c->home, sizeof c->home, "%s", path);
     c->at.home = c->home;
     c->home_said = true;
@@ -137,7 +138,7 @@ static sl_rc take_common(struct sl_cli *c, int key, struct sl_err *err)
         SL_TRY(sl_cli_number(optarg, SL_CLI_CONNECTIONS_MAX, "--connections", &c->at.connections,
                              err));
         if (c->at.connections == 0)
-            return sl_fail(err, SL_E_USAGE, _("--connections wants at least 1"));
+            return sl_fail(err, SL_E_USAGE, _("--connections must be at least 1"));
         return SL_OK;
     default: return SL_E_MISSING;
     }
@@ -152,7 +153,7 @@ static sl_rc bad_option(const struct sl_cli *c, int key, struct sl_err *err)
     struct sl_cli_shown shown = sl_cli_show(is_word ? word : letter);
 
     if (key == ':')
-        return sl_fail(err, SL_E_USAGE, _("option '%s' wants an argument"), shown.text);
+        return sl_fail(err, SL_E_USAGE, _("option '%s' needs an argument"), shown.text);
     return sl_fail(err, SL_E_USAGE, _("unknown option '%s'"), shown.text);
 }
 
@@ -280,9 +281,9 @@ sl_rc sl_cli_words(const struct sl_cli *c, unsigned least, unsigned most, const 
     int count = c->argc - optind;
 
     if (count < (int)least)
-        return sl_fail(err, SL_E_USAGE, _("too few words: %s"), names);
+        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), names);
     if (count > (int)most)
-        return sl_fail(err, SL_E_USAGE, _("one word too many: '%s'"),
+        return sl_fail(err, SL_E_USAGE, _("unexpected argument '%s'"),
                        sl_cli_show(c->argv[optind + (int)most]).text);
     for (int i = 0; i < count; i++)
         ret[i] = c->argv[optind + i];
@@ -293,7 +294,7 @@ sl_rc sl_cli_all_words(const struct sl_cli *c, const char *names, const char *co
                        size_t *count, struct sl_err *err)
 {
     if (optind >= c->argc)
-        return sl_fail(err, SL_E_USAGE, _("too few words: %s"), names);
+        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), names);
     *ret = (const char *const *)c->argv + optind;
     *count = (size_t)(c->argc - optind);
     return SL_OK;
@@ -315,7 +316,8 @@ sl_rc sl_cli_which(const struct sl_cli *c, const char *const *names, unsigned *r
             (size_t)snprintf(all + used, sizeof all - used, "%s%s", i > 0 ? ", " : "", names[i]);
     }
     if (optind >= c->argc)
-        return sl_fail(err, SL_E_USAGE, _("%s what? one of: %s"), c->argv[0], all);
+        return sl_fail(err, SL_E_USAGE, _("%s needs one of these subcommands: %s"), c->argv[0],
+                       all);
     const char *typed = c->argv[optind], *meant = sl_cli_meant(typed, names);
     if (meant != NULL)
         return sl_fail(err, SL_E_USAGE, _("'%s' is not one of: %s\n  did you mean '%s'?"),
@@ -326,7 +328,7 @@ sl_rc sl_cli_which(const struct sl_cli *c, const char *const *names, unsigned *r
 sl_rc sl_cli_fits(bool given, bool fits, const char *option, const char *with, struct sl_err *err)
 {
     if (given && !fits)
-        return sl_fail(err, SL_E_USAGE, _("%s does not go with '%s'"), option, with);
+        return sl_fail(err, SL_E_USAGE, _("%s cannot be used with '%s'"), option, with);
     return SL_OK;
 }
 
@@ -334,6 +336,6 @@ sl_rc sl_cli_fits_new(const struct sl_passphrase_from *from, bool none, struct s
 {
     if (none && (from->file != NULL || from->fd >= 0 || from->command != NULL))
         return sl_fail(err, SL_E_USAGE,
-                       _("--new-no-passphrase and a new passphrase: choose one of the two"));
+                       _("--new-no-passphrase cannot be used together with a new passphrase"));
     return SL_OK;
 }

@@ -29,7 +29,7 @@ struct sl_cli_time sl_cli_span(uint64_t seconds)
     uint64_t hours = seconds / 3600, minutes = seconds / 60 % 60;
 
     if (hours > 999)
-        (void)snprintf(s.text, sizeof s.text, "%s", _("long"));
+        (void)snprintf(s.text, sizeof s.text, "%s", _("over 999 h"));
     else if (hours > 0)
         (void)snprintf(s.text, sizeof s.text, "%" PRIu64 ":%02" PRIu64 ":%02" PRIu64, hours,
                        minutes, seconds % 60);
@@ -217,7 +217,7 @@ void sl_cli_bar_words(const struct sl_cli_bar *b, const struct sl_progress *p, u
     for (unsigned i = 0; i < p->keeper_count; i++)
         away += p->keepers[i].away ? 1 : 0;
     if (away > 0)
-        (void)sl_cli_line_add(line, _("  keepers away: %u"), away);
+        (void)sl_cli_line_add(line, _("  unreachable keepers: %u"), away);
 }
 
 /* ---- for machines ---- */

@@ -53,16 +53,16 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
     if (holds(one->folder, s->plan->home) &&
         o->os->fstatat(o->os->self, SL_OS_CWD, s->plan->home, &st) == 0) {
         (void)snprintf(s->first, sizeof s->first, "%s", one->disk);
-        sl_cli_explain(o, _("'%s' has the home itself\n"), folder.text);
+        sl_cli_explain(o, _("'%s' holds the original key folder\n"), folder.text);
     } else if (one->card)
-        sl_cli_explain(o, _("'%s' is a card, and is left alone\n"), folder.text);
+        sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
     else if (one->trouble[0] != '\0')
-        sl_cli_explain(o, _("'%s' cannot be read, and is left alone\n"), folder.text);
+        sl_cli_explain(o, _("'%s' cannot be read, and will not be used\n"), folder.text);
     else if (one->keepers > 0)
-        sl_cli_explain(o, _("'%s' keeps a film: who takes it must not have the key, too\n"),
+        sl_cli_explain(o, _("'%s' stores footage, so it must not also hold the key\n"),
                        folder.text);
     else if (one->free_bytes < ROOM_FOR_HOME)
-        sl_cli_explain(o, _("'%s' has no room: free are %s\n"), folder.text,
+        sl_cli_explain(o, _("'%s' has too little space: only %s is free\n"), folder.text,
                        sl_amount_of(one->free_bytes).text);
     else if (sl_cli_may_write(o->os, one->folder, &why) != SL_OK)
         sl_cli_explain(o, "%s\n", why.text);
@@ -70,7 +70,7 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
         struct stick *at = &s->at[s->count++];
         (void)snprintf(at->folder, sizeof at->folder, "%s", one->folder);
         (void)snprintf(at->beneath, sizeof at->beneath, "%s", one->disk);
-        sl_cli_explain(o, _("%u. '%s' can have the copy\n"), s->count, folder.text);
+        sl_cli_explain(o, _("%u. '%s' can hold the copy\n"), s->count, folder.text);
     }
     return SL_OK;
 }
@@ -90,7 +90,7 @@ static sl_rc is_written_on_it(void *who, const char *typed, struct sl_err *err)
     (void)who;
     if (typed[0] != '\0' && sl_cli_yes_of(typed) == SL_CLI_YES_NOT)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type what stands on that disk, not yes"));
+    return sl_fail(err, SL_E_USAGE, _("type the label written on that disk, not yes"));
 }
 
 /* Parts of one disk are lost together, and a part of this machine is seized with it. */
@@ -107,10 +107,11 @@ static sl_rc ask_apart(struct sticks *s, const struct stick *at, struct sl_err *
         (strcmp(at->beneath, s->first) != 0 && strcmp(at->beneath, own) != 0))
         return SL_OK;
     sl_cli_explain(o, "%s",
-                   _("This machine cannot tell that disk from its own, or from the one with the "
-                     "home. Say by what is written on it that it is another one; Ctrl-C where it "
-                     "is none.\n"));
-    (void)snprintf(question, sizeof question, _("the disk of '%s'"), sl_cli_show(at->folder).text);
+                   _("This machine cannot tell whether that disk is separate from its own disk and "
+                     "from the one with the key folder. If it is a separate disk, type the label "
+                     "written on it. If not, press Ctrl-C.\n"));
+    (void)snprintf(question, sizeof question, _("label on the disk of '%s'"),
+                   sl_cli_show(at->folder).text);
     return sl_cli_question(s->cli, question, NULL, is_written_on_it, NULL, typed, err);
 }
 
@@ -137,12 +138,12 @@ static sl_rc ask_stick(struct sticks *s, bool named, const struct stick **ret, s
         if (which > 0)
             break;
         if (s->count == 0) {
-            SL_TRY(sl_cli_question(s->cli, _("put a second stick in, then press Enter"), NULL, NULL,
-                                   NULL, typed, err));
+            SL_TRY(sl_cli_question(s->cli, _("plug in a second USB stick, then press Enter"), NULL,
+                                   NULL, NULL, typed, err));
             continue;
         }
-        SL_TRY(sl_cli_question(s->cli, _("which one gets the copy (0: look again)"), "1", is_stick,
-                               s, typed, err));
+        SL_TRY(sl_cli_question(s->cli, _("number of the disk for the copy (0: search again)"), "1",
+                               is_stick, s, typed, err));
         (void)sl_cli_numbers(typed, 0, s->count, &which, 1);
     }
     *ret = &s->at[which - 1];
@@ -159,11 +160,12 @@ static sl_rc copy(struct sl_cli *c, const struct sl_cli_plan *plan, struct sl_ho
     const struct stick *to = NULL;
     bool named = plan->second[0] != '\0';
 
-    sl_cli_explain(
-        &c->out, _("\nThis home is the only key: if it is lost, so is the film. So it gets a copy "
-                   "on a second stick, under the same passphrase; any old one will do. Where no "
-                   "port is free, pull out the one with the home first. Without a copy this "
-                   "machine gets no kit, and no card is judged.\n"));
+    sl_cli_explain(&c->out,
+                   _("\n"
+                     "This key folder is the only key: if it is lost, the film is lost. It will be "
+                     "copied to a second USB stick, with the same passphrase; any old stick will "
+                     "do. If no port is free, unplug the first stick. Until the copy exists, this "
+                     "machine gets no kit and cannot say that a card is safe to format.\n"));
     for (;;) {
         struct sl_err why = { 0 };
         SL_TRY(ask_stick(&s, named, &to, err));
@@ -176,7 +178,7 @@ static sl_rc copy(struct sl_cli *c, const struct sl_cli_plan *plan, struct sl_ho
         sl_cli_say_error(&c->out, &why);
         named = false;
     }
-    sl_cli_print(&c->out, _("a copy of the home is in '%s', and was read back\n"),
+    sl_cli_print(&c->out, _("the key folder was copied to '%s', and the copy was verified\n"),
                  sl_cli_show(ret).text);
     return sl_cli_flush(&c->out, err);
 }
@@ -188,7 +190,7 @@ static sl_rc is_yes_or_none(void *who, const char *typed, struct sl_err *err)
     (void)who;
     if (typed[0] == '\0' || sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type yes, or only press Enter"));
+    return sl_fail(err, SL_E_USAGE, _("type yes, or just press Enter"));
 }
 
 /* Shown, written by hand, and typed from that paper until they are right. */
@@ -198,7 +200,9 @@ static sl_rc write_words(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_show_key_words(c, NULL, err));
     SL_TRY(sl_cli_flush(&c->out, err));
-    sl_cli_explain(&c->out, "%s", _("\nNow type them as they stand on your paper.\n"));
+    sl_cli_explain(&c->out, "%s",
+                   _("\n"
+                     "Now type the recovery phrase from your paper.\n"));
     for (;;) {
         struct sl_err why = { 0 };
         sl_rc rc = sl_words_test(c->sl, &c->at, &terminal, &why);
@@ -208,7 +212,7 @@ static sl_rc write_words(struct sl_cli *c, struct sl_err *err)
             return sl_fail(err, rc, "%s", why.text);
         sl_cli_say_error(&c->out, &why);
     }
-    sl_cli_print(&c->out, "%s", _("the paper is right\n"));
+    sl_cli_print(&c->out, "%s", _("the recovery phrase on your paper is correct\n"));
     return sl_cli_flush(&c->out, err);
 }
 
@@ -219,11 +223,13 @@ static sl_rc offer_words(struct sl_cli *c, const struct sl_cli_plan *plan, bool 
     const struct sl_home_at was = c->at;
     char typed[SL_CLI_TYPED];
 
-    sl_cli_explain(&c->out,
-                   _("\nThis home is the only key: if it is lost, so is the film. You left a way "
-                     "back, so 24 words on paper can do instead of a copy on a second stick.\n"));
-    SL_TRY(sl_cli_question(c, _("write the words now (yes; Enter: make the copy)"), NULL,
-                           is_yes_or_none, NULL, typed, err));
+    sl_cli_explain(&c->out, _("\n"
+                              "This key folder is the only key: if it is lost, the film is lost. "
+                              "You stored a recovery record, so you can write down a 24-word "
+                              "recovery phrase instead of making a copy on a second USB stick.\n"));
+    SL_TRY(sl_cli_question(
+        c, _("type yes to write down the recovery phrase, or press Enter to make the copy"), NULL,
+        is_yes_or_none, NULL, typed, err));
     if (typed[0] == '\0')
         return SL_OK;
     c->at.home = plan->home;
@@ -246,20 +252,23 @@ static sl_rc leave_kit(struct sl_cli *c, const struct sl_cli_plan *plan, struct 
     job.at.home = plan->home;
     job.at.production = plan->production;
     if (!job.new_no_passphrase)
-        sl_cli_explain(&c->out,
-                       _("\nNow the passphrase of this machine, another one: each offload asks for "
-                         "it, and it opens nothing. Write it down as: %s, to offload.\n"),
-                       sl_cli_show(plan->production).text);
+        sl_cli_explain(
+            &c->out,
+            _("\n"
+              "Now choose a different passphrase for this machine. Every offload asks for it, and "
+              "it cannot decrypt the film. Write it down with the label: %s, to offload.\n"),
+            sl_cli_show(plan->production).text);
     sl_rc rc = sl_kit_make_here(c->sl, &job, &made, err);
     if (rc == SL_OK)
         return SL_OK;
     (void)sl_cli_flush(&c->out, NULL);
     sl_cli_tell(&c->out, "%s",
-                _("\nWhat this machine writes with is not made yet. To make it, say safelight init "
-                  "again, or:"));
+                _("\n"
+                  "This machine has no kit yet, so it cannot offload. To make the kit, run "
+                  "safelight init again, or run:"));
     sl_cli_plan_tell_kit(c, plan);
     sl_cli_tell(&c->out, "\n\n");
-    return sl_note(err, rc, _("making the kit for this machine; the production is founded"));
+    return sl_note(err, rc, _("making the kit for this machine; the production has been created"));
 }
 
 /* Another key of the film, beside the home itself: a copy in `second`, or words on paper. */
@@ -277,9 +286,10 @@ static sl_rc make_second(struct sl_cli *c, const struct sl_cli_plan *plan,
         rc = copy(c, plan, held, second, err);
     if (rc != SL_E_CANCELLED)
         return rc;
-    return sl_fail(err, rc,
-                   _("stopped: the production is founded, and its home has no copy yet\n"
-                     "  with a second stick at hand, say again: safelight init"));
+    return sl_fail(
+        err, rc,
+        _("stopped: the production has been created, but its key folder has no copy yet\n"
+          "  when you have a second USB stick, run again: safelight init"));
 }
 
 static sl_rc carry(struct sl_cli *c, struct sl_cli_plan *plan, struct sl_home_held *held,
@@ -294,20 +304,19 @@ static sl_rc carry(struct sl_cli *c, struct sl_cli_plan *plan, struct sl_home_he
     if (os->fstatat(os->self, SL_OS_CWD, plan->home, &st) != 0) /* pulled out for the second */
         (void)snprintf(plan->home, sizeof plan->home, "%s", second);
     SL_TRY(leave_kit(c, plan, err));
-    sl_cli_print(&c->out, "%s", _("This machine can write now, and read nothing.\n"));
+    sl_cli_print(&c->out, "%s",
+                 _("This machine can now offload cards, but cannot read any footage.\n"));
     if (second[0] != '\0')
-        sl_cli_sentence(
-            &c->out, "%s",
-            _("Carry both sticks away, each to another place: one of them is enough to read "
-              "the film.\n"));
+        sl_cli_sentence(&c->out, "%s",
+                        _("Take the two USB sticks to two different places. Either one can decrypt "
+                          "the film.\n"));
     else
-        sl_cli_print(&c->out, _("Carry away '%s'.\n"), sl_cli_show(plan->home).text);
+        sl_cli_print(&c->out, _("Take '%s' to another place.\n"), sl_cli_show(plan->home).text);
     if (written)
-        sl_cli_sentence(
-            &c->out, "%s",
-            _("Keep the paper in another place: with any one keeper it brings that home "
-              "back.\n"));
-    sl_cli_print(&c->out, "%s", _("Then put a card in, and say: safelight offload\n"));
+        sl_cli_sentence(&c->out, "%s",
+                        _("Keep the paper in a different place. With any one keeper, it can "
+                          "restore the key folder.\n"));
+    sl_cli_print(&c->out, "%s", _("Then plug in a card, and run: safelight offload\n"));
     return SL_OK;
 }
 
@@ -357,7 +366,7 @@ static sl_rc note_home(void *who, const struct sl_plugged_home *one, struct sl_e
     l->count++;
     sl_cli_explain(
         &l->cli->out,
-        _("%u. production '%s' has its home in '%s', and this machine has no kit of it\n"),
+        _("%u. production '%s' has its key folder in '%s', and this machine has no kit for it\n"),
         l->count, sl_cli_show(one->production).text, sl_cli_show(one->path).text);
     return SL_OK;
 }
@@ -384,8 +393,9 @@ sl_rc sl_cli_carry_on(struct sl_cli *c, struct sl_cli_plan *plan, bool *ret, str
     l->cli = c;
     sl_rc rc = sl_plugged_homes(c->sl, note_home, l, err);
     if (rc == SL_OK && l->count > 0)
-        rc = sl_cli_question(c, _("which one gets its kit here (0: found another production)"), "1",
-                             is_left, l, typed, err);
+        rc = sl_cli_question(
+            c, _("number of the production to make a kit for (0: create a new production)"), "1",
+            is_left, l, typed, err);
     if (rc == SL_OK && l->count > 0)
         (void)sl_cli_numbers(typed, 0, l->count, &which, 1);
     if (which > 0) {

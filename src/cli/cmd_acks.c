@@ -10,13 +10,13 @@
 
 const char *sl_cli_acks_page(void)
 {
-    return _("take acknowledgements of trustees that came by hand\n"
+    return _("import trustees' acknowledgements that came as files\n"
              "\n"
              "usage: safelight acks [--in] FILE...\n"
              "\n"
-             "At the maker's. Each FILE is what `safelight trustee accept --out FILE` wrote,\n"
-             "or `trustee voice`. It is checked and put into the journal in its trustee's\n"
-             "name.\n"
+             "For the administrator. Each FILE was written by\n"
+             "`safelight trustee accept --out FILE` or by `trustee voice`. It is checked, and\n"
+             "then added to the journal in that trustee's name.\n"
              "\n"
              "      --in FILE   an acknowledgement (may be repeated)\n");
 }
@@ -31,12 +31,13 @@ static void show(struct sl_cli *c, const char *const *files, size_t count,
         struct sl_cli_shown alias = sl_cli_show(taken[i].alias), file = sl_cli_show(files[i]);
         if (!taken[i].accepted)
             sl_cli_print(&c->out,
-                         taken[i].known ? _("'%s': trustee '%s' can sign texts, as was known\n")
-                                        : _("'%s': trustee '%s' can sign texts\n"),
+                         taken[i].known
+                             ? _("'%s': trustee '%s' can sign texts (already recorded)\n")
+                             : _("'%s': trustee '%s' can sign texts\n"),
                          file.text, alias.text);
         else
             sl_cli_print(&c->out,
-                         taken[i].known ? _("'%s': trustee '%s' has accepted, as was known\n")
+                         taken[i].known ? _("'%s': trustee '%s' has accepted (already recorded)\n")
                                         : _("'%s': trustee '%s' has accepted\n"),
                          file.text, alias.text);
         sl_json_object(pen, NULL);
@@ -63,7 +64,7 @@ sl_rc sl_cli_acks(struct sl_cli *c, struct sl_err *err)
     for (int i = optind; i < c->argc; i++)
         sl_cli_add(c, own, c->argv[i]);
     if (count == 0)
-        return sl_fail(err, SL_E_USAGE, _("acks wants FILE...: what the trustees sent"));
+        return sl_fail(err, SL_E_USAGE, _("acks needs FILE...: the files that the trustees sent"));
     struct sl_ack_taken *taken = calloc(count, sizeof *taken);
     SL_TRY(sl_have(taken, err));
     sl_rc rc = sl_acks_take(c->sl, &c->at, files, count, taken, err);

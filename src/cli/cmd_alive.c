@@ -7,15 +7,17 @@
 
 const char *sl_cli_alive_page(void)
 {
-    return _("let the trustees know that you are there\n"
+    return _("check in, so that the trustees know that you are active\n"
              "\n"
              "usage: safelight alive\n"
              "\n"
-             "Where a film waits for your silence (release make --if-silent), trustees count\n"
-             "the days since your home last wrote anything. Type this now and then. Every\n"
-             "other command that writes counts, too. Kits do not.\n"
+             "If a release waits for your silence (release make --if-silent), the trustees\n"
+             "count the days since your key folder last wrote to the journal. Run this command\n"
+             "regularly. Every other command that writes also counts as a check-in. Using a\n"
+             "kit does not.\n"
              "\n"
-             "Nothing happens by itself when you are silent: people are asked.\n");
+             "Nothing happens automatically if you stop checking in: the trustees are asked to\n"
+             "decide.\n");
 }
 
 sl_rc sl_cli_alive(struct sl_cli *c, struct sl_err *err)
@@ -23,7 +25,7 @@ sl_rc sl_cli_alive(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_read(c, NULL, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     SL_TRY(sl_say_alive(c->sl, &c->at, err));
-    sl_cli_print(&c->out, "%s", _("the others know that you are there\n"));
+    sl_cli_print(&c->out, "%s", _("you have checked in\n"));
     (void)sl_cli_pen(&c->out, "alive");
     return SL_OK;
 }

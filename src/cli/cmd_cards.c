@@ -16,15 +16,17 @@ const char *sl_cli_cards_page(void)
              "\n"
              "usage: safelight cards [--test FOLDER]\n"
              "\n"
-             "Of each card it says where it is, whose it is, how many clips are on it, its\n"
-             "size, and what its roll may be called; of each other disk, how much is free;\n"
-             "and of one that was being cleared, that film can still be found on it.\n"
-             "Looks beneath /media, /run/media and /mnt, reads names only, writes nothing and\n"
+             "For each card, shows its folder, the camera manufacturer, the number of clips,\n"
+             "the size, and a suggested roll name. For each other disk, shows the free space.\n"
+             "Warns if overwriting a card was interrupted, because footage can still be\n"
+             "recovered from it.\n"
+             "\n"
+             "Looks in /media, /run/media and /mnt. Reads only file names, writes nothing and\n"
              "needs no production. Also lists disks that are plugged in but not mounted, with\n"
              "the likely reason. Exit 3: nothing is mounted.\n"
              "\n"
-             "      --test FOLDER  list nothing; test whether a keeper could store footage\n"
-             "                     there, by writing one file and removing it\n");
+             "      --test FOLDER  list nothing; test whether a keeper could store footage in\n"
+             "                     FOLDER, by writing one file and removing it\n");
 }
 
 static void print(struct sl_cli_out *o, const struct sl_plugged *p)
@@ -40,8 +42,10 @@ static void print(struct sl_cli_out *o, const struct sl_plugged *p)
     else if (p->card)
         sl_cli_print(o, _("%s\n  card: %s; no clips on it\n"), folder.text, p->maker);
     else if (p->keepers > 0)
-        sl_cli_print(o, _("%s\n  disk of a keeper; free: %s\n"), folder.text,
-                     sl_amount_of(p->free_bytes).text);
+        sl_cli_print(o,
+                     _("%s\n"
+                       "  keeper's disk; free: %s\n"),
+                     folder.text, sl_amount_of(p->free_bytes).text);
     else
         sl_cli_print(o, _("%s\n  disk without clips; free: %s\n"), folder.text,
                      sl_amount_of(p->free_bytes).text);
@@ -49,8 +53,8 @@ static void print(struct sl_cli_out *o, const struct sl_plugged *p)
         sl_cli_print(o, "  %s\n", p->warning);
     if (p->half_cleared)
         sl_cli_print(o, "  %s\n",
-                     _("film can still be found on it: clearing it was interrupted, and safelight "
-                       "offload --clear goes on"));
+                     _("footage can still be recovered from it: overwriting was interrupted; to "
+                       "resume: safelight offload --clear"));
 }
 
 static void write_json(struct sl_json_pen *pen, const struct sl_plugged *p)
@@ -147,7 +151,6 @@ sl_rc sl_cli_cards(struct sl_cli *c, struct sl_err *err)
     if (unmounted.count > 0)
         return sl_fail(err, SL_E_MISSING, _("no card and no disk is mounted"));
     return sl_fail(err, SL_E_MISSING,
-                   _("no card and no disk is plugged in\n"
-                     "  one that is, but is not listed, may have to be opened in the file manager "
-                     "first"));
+                   _("no card or disk is plugged in\n"
+                     "  if one is plugged in but not listed, open it in the file manager first"));
 }

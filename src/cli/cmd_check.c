@@ -11,22 +11,21 @@
 
 const char *sl_cli_check_page(void)
 {
-    return _("ask keepers to prove a roll; may its card be formatted?\n"
+    return _("verify a roll, and say whether its card is safe to format\n"
              "\n"
              "usage: safelight check [ROLL]\n"
              "\n"
-             "With the care key only: no locker is opened. Of every pack so many shards are\n"
-             "read as suffice, the others are made of them, and each keeper has to prove that\n"
-             "it holds its own; of every entry each keeper's copy is read. Together with what\n"
-             "the machine that offloaded the roll has said of the card, that is the verdict.\n"
-             "Keepers are only read from. Exit 0: safe to format; 7: not yet; 4: something\n"
-             "cannot be rebuilt.\n"
+             "Uses only the journal key: no locker is unlocked. For every pack, reads enough\n"
+             "shards to rebuild the others, and then verifies each keeper's shard. For every\n"
+             "journal entry, reads each keeper's copy. The verdict combines these results with\n"
+             "what the offloading machine recorded about the card. Nothing is written to the\n"
+             "keepers. Exit 0: safe to format; 7: not yet; 4: some data cannot be rebuilt.\n"
              "\n"
-             "ROLL is camera/A001, A001, or the number that offload, ls and status show, such\n"
-             "as 148-149-523. Whoever had the card reads it out on the telephone. Persian and\n"
-             "Arabic digits will do. A name means every card that is called so, a number one\n"
-             "of them. Without ROLL every roll is checked, but none that was written with a\n"
-             "revoked key: status lists these.\n");
+             "ROLL is camera/A001, A001, or the roll number that offload, ls and status show,\n"
+             "such as 148-149-523. The person with the card can read the number to you by\n"
+             "telephone. Persian and Arabic digits are accepted. A name selects every card\n"
+             "with that name; a number selects one card. Without ROLL, all rolls are checked,\n"
+             "except those written with a revoked key, which status lists.\n");
 }
 
 struct showing {
@@ -38,16 +37,16 @@ struct showing {
 
 static const char *word_for(const struct sl_check_keeper *k)
 {
-    return k->lost                            ? _("lost for good")
-           : k->proved                        ? _("proved all of it")
-           : k->on_card                       ? _("lies on the card: does not count")
+    return k->lost                            ? _("permanently lost")
+           : k->proved                        ? _("fully verified")
+           : k->on_card                       ? _("is on the card itself: not counted")
            : k->lied_shards + k->lied_slips   ? _("lied")
-           : k->lacks_shards + k->lacks_slips ? _("lacks something")
-           : k->away                          ? _("away")
-           : k->unasked                       ? _("has not proved it yet")
+           : k->lacks_shards + k->lacks_slips ? _("some data is missing")
+           : k->away                          ? _("unreachable")
+           : k->unasked                       ? _("not verified yet")
            : k->unfilled                      ? _("not filled yet")
-           : k->weak_shards + k->weak_slips   ? _("right, but perhaps only in memory")
-                                              : _("nothing to compare with");
+           : k->weak_shards + k->weak_slips   ? _("correct, but perhaps only in memory")
+                                              : _("no other copy to compare with");
 }
 
 /* Which offload that is: a card may have been shot on since. A machine that may only write does not
@@ -55,7 +54,7 @@ static const char *word_for(const struct sl_check_keeper *k)
 static void print_what(struct sl_cli_out *o, const struct sl_checked *r)
 {
     if (r->verdict.number[0] != '\0')
-        sl_cli_sentence(o, _("  number %s, by %s\n"), r->verdict.number,
+        sl_cli_sentence(o, _("  roll number %s, offloaded by %s\n"), r->verdict.number,
                         sl_cli_show(r->author).text);
     if (r->offloaded == 0)
         return;
@@ -71,10 +70,10 @@ static void print_what(struct sl_cli_out *o, const struct sl_checked *r)
 static void print_kept(struct sl_cli_out *o, const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->remark_count; i++)
-        sl_cli_sentence(o, _("  remark: %s\n"), v->remarks[i]);
+        sl_cli_sentence(o, _("  note: %s\n"), v->remarks[i]);
     for (unsigned i = 0; i < v->reason_count; i++)
-        sl_cli_sentence(o, _("  remark: %s\n"), v->reasons[i]);
-    sl_cli_sentence(o, _("  held by %u of %u keepers\n"), v->proved, v->keepers);
+        sl_cli_sentence(o, _("  note: %s\n"), v->reasons[i]);
+    sl_cli_sentence(o, _("  stored at %u of %u keepers\n"), v->proved, v->keepers);
 }
 
 static void print_roll(struct sl_cli_out *o, const struct sl_checked *r, const char *first)

@@ -8,21 +8,22 @@
 
 const char *sl_cli_entry_page(void)
 {
-    return _("list, show and verify single entries of the journal\n"
+    return _("list, export and verify single journal entries\n"
              "\n"
              "usage: safelight entry list\n"
              "       safelight entry show ID [--out FILE] [--care | --bare]\n"
              "       safelight entry verify FILE [--card CARD] [--body FILE]\n"
              "\n"
-             "show writes one entry as a text that stands alone, with salt and body where this\n"
-             "home opens it; it says nothing about any other. verify checks such a text and\n"
-             "needs neither home nor keeper. The first six digits of an ID suffice.\n"
+             "show writes one entry as a self-contained text. It includes the salt and the\n"
+             "body if this key folder can decrypt them, and reveals nothing about other\n"
+             "entries. verify checks such a text, and needs no key folder and no keeper. The\n"
+             "first six characters of an ID are enough.\n"
              "\n"
-             "      --out FILE   show: write it there (else standard output)\n"
-             "      --care       show: disclose what every member reads, too\n"
-             "      --bare       show: disclose no body at all\n"
-             "      --card CARD  verify: the author must be the holder of this card\n"
-             "      --body FILE  verify: write the body there (- is standard output)\n");
+             "      --out FILE   show: write to FILE (default: standard output)\n"
+             "      --care       show: also disclose the part that all members can read\n"
+             "      --bare       show: do not disclose any body\n"
+             "      --card CARD  verify: the author must match this contact file\n"
+             "      --body FILE  verify: write the body to FILE (- is standard output)\n");
 }
 
 enum { WHAT_LIST, WHAT_SHOW, WHAT_VERIFY };
@@ -32,11 +33,13 @@ static const char *belief_said(enum sl_entry_belief belief)
 {
     switch (belief) {
     case SL_BELIEF_YES: return "";
-    case SL_BELIEF_UNKNOWN_AUTHOR: return _("  not believed: nobody that the maker named");
-    case SL_BELIEF_REVOKED: return _("  not believed: its author's key was taken back");
-    case SL_BELIEF_NOT_ALLOWED: return _("  not believed: its author may not write this");
-    case SL_BELIEF_CONVICTED: return _("  not believed: its session signed one number twice");
-    case SL_BELIEF_MALFORMED: return _("  not believed: it is malformed");
+    case SL_BELIEF_UNKNOWN_AUTHOR:
+        return _("  untrusted: the administrator did not add its author");
+    case SL_BELIEF_REVOKED: return _("  untrusted: its author's key was revoked");
+    case SL_BELIEF_NOT_ALLOWED: return _("  untrusted: its author may not write this");
+    case SL_BELIEF_CONVICTED:
+        return _("  untrusted: its session signed two entries with the same number");
+    case SL_BELIEF_MALFORMED: return _("  untrusted: it is malformed");
     case SL_BELIEF_UNKNOWN_KIND: return _("  of a kind that this version does not know");
     }
     return "";
@@ -136,7 +139,7 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, unsigned *what, struc
     SL_TRY(sl_cli_fits(w->card != NULL, verifies, "--card", WHAT[*what], err));
     SL_TRY(sl_cli_fits(w->body != NULL, verifies, "--body", WHAT[*what], err));
     if (w->show.care && w->show.bare)
-        return sl_fail(err, SL_E_USAGE, _("--care and --bare: choose one of the two"));
+        return sl_fail(err, SL_E_USAGE, _("--care and --bare cannot be used together"));
     return SL_OK;
 }
 

@@ -10,25 +10,27 @@
 
 const char *sl_cli_hand_over_page(void)
 {
-    return _("seal clips for a person, who opens them in a browser\n"
+    return _("encrypt clips for a person to open in a browser\n"
              "\n"
              "usage: safelight hand-over WHAT --to CARD --out FILE [--dry-run] [--revoked]\n"
              "\n"
-             "WHAT is one file of a roll (camera/A001/CLIP), as `safelight ls -r` names it, or\n"
-             "a folder of it, or a roll (camera/A001-proxies). It is sealed while it is\n"
-             "restored, and lies open on no disk. FILE gets its name when every byte was\n"
-             "proved to be the card's. It is an age file: whoever has the keys of CARD opens\n"
-             "it, and nobody else. The page safelight.html shows or saves it;\n"
-             "`age -d -i KEYS FILE` opens one that is too large for a browser.\n"
+             "WHAT is a file in a roll (camera/A001/CLIP), as `safelight ls -r` names it, a\n"
+             "folder in a roll, or a roll (camera/A001-proxies). It is encrypted while it is\n"
+             "restored, so no unencrypted copy is written to disk. FILE appears only after\n"
+             "every byte has been verified against the original from the card. It is an age\n"
+             "file, and only the owner of the contact file CARD can decrypt it. The page\n"
+             "safelight.html shows or saves it. If it is too large for a browser, use\n"
+             "`age -d -i KEYS FILE`.\n"
              "\n"
-             "A folder or a roll becomes a tar, which a double click unpacks. What is more\n"
-             "than a browser can open goes into further files, FILE-2 and so on, each of which\n"
-             "opens alone. To standard output (--out -) all goes as one.\n"
+             "A folder or a roll becomes a tar archive, which a double click unpacks. If it is\n"
+             "too large for a browser, it is split into more files (FILE-2 and so on), each of\n"
+             "which can be decrypted alone. On standard output (--out -) it is not split.\n"
              "\n"
-             "      --to CARD     the person's card; compare its six words by voice\n"
-             "      --out FILE    where the sealed clip is written; it must not exist\n"
-             "      --dry-run     say what would be written; write nothing\n"
-             "      --revoked     also what was written with a key after it was revoked\n");
+             "      --to CARD     the recipient's contact file; compare its verification code\n"
+             "                    with them aloud\n"
+             "      --out FILE    the encrypted file to write; it must not exist\n"
+             "      --dry-run     show what would be written; write nothing\n"
+             "      --revoked     include data written with a key after it was revoked\n");
 }
 
 static void print(struct sl_cli *c, const struct sl_hand_over *job, const struct sl_handed_over *h)
@@ -37,26 +39,28 @@ static void print(struct sl_cli *c, const struct sl_hand_over *job, const struct
 
     if (h->tars > 0)
         sl_cli_print(&c->out,
-                     job->dry_run ? _("would seal '%s' (files %llu, %s) for '%s': '%s'\n")
-                                  : _("'%s' (files %llu, %s) is sealed for '%s': '%s'\n"),
+                     job->dry_run ? _("would encrypt '%s' (files %llu, %s) for '%s': '%s'\n")
+                                  : _("'%s' (files %llu, %s) is encrypted for '%s': '%s'\n"),
                      clip.text, (unsigned long long)h->files, sl_amount_of(h->bytes).text,
                      h->to.name, out.text);
     else
         sl_cli_print(&c->out,
-                     job->dry_run ? _("would seal '%s' (%s) for '%s': '%s'\n")
-                                  : _("'%s' (%s) is sealed for '%s': '%s'\n"),
+                     job->dry_run ? _("would encrypt '%s' (%s) for '%s': '%s'\n")
+                                  : _("'%s' (%s) is encrypted for '%s': '%s'\n"),
                      clip.text, sl_amount_of(h->bytes).text, h->to.name, out.text);
     for (unsigned i = 1; i < h->tars; i++) {
         char name[SL_PATH_MAX + 1];
         sl_handed_name(job->out, i, name, sizeof name);
-        sl_cli_print(&c->out, _("  and the rest: '%s'\n"), sl_cli_show(name).text);
+        sl_cli_print(&c->out, _("  continued in: '%s'\n"), sl_cli_show(name).text);
     }
-    sl_cli_print_words(&c->out, _("six words of the card:"), h->to.words);
-    sl_cli_print_compare(&c->out, _("Before you send it, call them by a voice you know."));
+    sl_cli_print_words(&c->out, _("verification code (contact file):"), h->to.words);
+    sl_cli_print_compare(
+        &c->out,
+        _("Before you send it, call the recipient. Make sure that you recognise their voice."));
     if (!h->page_opens)
         sl_cli_sentence(
             &c->out,
-            _("A page in a browser opens %s at most. This clip takes a computer with age:\n"
+            _("A browser can decrypt at most %s. This clip needs a computer with the program age:\n"
               "  age -d -i KEYS -o CLIP FILE\n"),
             sl_amount_of(SL_PAGE_CLIP_MAX).text);
 }

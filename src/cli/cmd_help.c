@@ -10,37 +10,37 @@
 
 const char *sl_cli_help_page(void)
 {
-    return _("say what there is, or how a verb is used\n"
+    return _("list the commands, or show the help for one command\n"
              "\n"
-             "usage: safelight help [VERB]\n");
+             "usage: safelight help [COMMAND]\n");
 }
 
 const char *sl_cli_version_page(void)
 {
-    return _("say which version this is, and how it was built\n"
+    return _("show the version, and how it was built\n"
              "\n"
              "usage: safelight version\n");
 }
 
 static const char *common_page(void)
 {
-    return _("options of every verb:\n"
-             "      --home DIR                 where productions and keys live\n"
-             "                                 (else $SAFELIGHT_HOME, else XDG data folder)\n"
-             "      --production NAME          which one, when the home knows several\n"
-             "      --passphrase-file FILE     the passphrase is the one line of FILE\n"
-             "      --passphrase-fd N          ... the next line of descriptor N\n"
-             "      --passphrase-command CMD   ... the one line that CMD prints\n"
-             "      --low-memory               stay below 64 MiB (its limits: man safelight)\n"
-             "      --limit-up RATE            to keepers over the network: bytes a second\n"
-             "      --limit-down RATE          from them (like 500K or 2M)\n"
-             "      --connections N            to them at a time (1 to 256)\n"
-             "      --json                     results as one JSON object\n"
-             "      --progress bar|json|none   how progress is told on standard error\n"
-             "  -q, --quiet                    only warnings and errors\n"
-             "  -v, --verbose                  details too\n"
-             "  -h, --help                     this page, or that of the verb\n"
-             "      --version                  program, formats, build\n");
+    return _("options of every command:\n"
+             "      --home DIR                 the key folder (home): productions and keys\n"
+             "                                 (default: $SAFELIGHT_HOME, or XDG data folder)\n"
+             "      --production NAME          which production, if there are several\n"
+             "      --passphrase-file FILE     the passphrase is the single line of FILE\n"
+             "      --passphrase-fd N          ... the next line of file descriptor N\n"
+             "      --passphrase-command CMD   ... the single line that CMD prints\n"
+             "      --low-memory               use under 64 MiB (limits: see man safelight)\n"
+             "      --limit-up RATE            upload limit to keepers, in bytes per second\n"
+             "      --limit-down RATE          download limit (such as 500K or 2M)\n"
+             "      --connections N            simultaneous connections to keepers (1 to 256)\n"
+             "      --json                     print the results as one JSON object\n"
+             "      --progress bar|json|none   how to show progress on standard error\n"
+             "  -q, --quiet                    print only warnings and errors\n"
+             "  -v, --verbose                  also print details\n"
+             "  -h, --help                     show this page, or the help for a command\n"
+             "      --version                  show the version, formats and build\n");
 }
 
 /* The first line of a verb's page. */
@@ -76,19 +76,19 @@ static void list_group(struct sl_cli *c, enum sl_cli_group group)
     }
 }
 
-/* Completion reads the verbs from "verbs:" on, up to the first empty line. */
+/* Completion reads the names from "commands:" on, up to the first empty line. */
 static void list_verbs(struct sl_cli *c)
 {
     sl_cli_print(&c->out, "%s",
-                 _("safelight keeps a film out of reach of a raid\n"
+                 _("safelight: encrypted backup of camera cards that survives a raid\n"
                    "\n"
-                   "usage: safelight [OPTION]... VERB [WORD]...\n"
+                   "usage: safelight [OPTION]... COMMAND [ARGUMENT]...\n"
                    "\n"
-                   "verbs: by who types them\n"));
+                   "commands:\n"));
     for (enum sl_cli_group group = SL_CLI_ON_SET; group < SL_CLI_GROUPS; group++)
         list_group(c, group);
     sl_cli_print(&c->out, "\n%s\n%s", common_page(),
-                 _("`safelight VERB --help` tells a verb's own options, `man safelight-VERB` all.\n"
+                 _("For more, run `safelight COMMAND --help` or `man safelight-COMMAND`.\n"
                    "exit: 0 done, 1 failed, 2 usage, 3 not found, 4 damaged, 5 refused, 6 try\n"
                    "again, 7 done but not yet safe, 130 interrupted\n"));
 }
@@ -106,9 +106,10 @@ sl_rc sl_cli_show_page(struct sl_cli *c, const char *verb, struct sl_err *err)
     SL_TRY(sl_cli_find_verb(verb, &v, err));
     sl_json_word(pen, "about", verb);
     sl_json_word(pen, "page", v->page());
-    sl_cli_print(&c->out, "safelight %s: %s\n%s", verb, v->page(),
-                 _("Options of every verb, such as --home, --passphrase-file and --json, are\n"
-                   "listed by: safelight help\n"));
+    sl_cli_print(
+        &c->out, "safelight %s: %s\n%s", verb, v->page(),
+        _("For the options of every command, such as --home, --passphrase-file and --json,\n"
+          "see: safelight help\n"));
     return SL_OK;
 }
 

@@ -9,26 +9,29 @@
 
 const char *sl_cli_home_page(void)
 {
-    return _("make a home for the set or for abroad; forget what was read\n"
+    return _("make another key folder, or delete the journal cache\n"
              "\n"
              "usage: safelight home on-set --out DIR [--locker NAME]...\n"
              "       safelight home abroad --out DIR [--alias NAME]\n"
              "       safelight home forget\n"
              "\n"
-             "A home on set holds recipients, keepers and a signing key of its own: it can\n"
-             "only write. A home abroad reads what this one reads. DIR must not exist, or be\n"
-             "empty; carry it where it belongs.\n"
+             "A key folder (home) holds your productions and keys. An on-set key folder holds\n"
+             "the lockers' public keys, the keepers and its own signing key: it can only\n"
+             "write. A key folder for abroad can read everything that this one can. DIR must\n"
+             "be new or empty; carry it to where it is needed.\n"
              "\n"
-             "A home keeps what it has read of the journal. Before a border, forget it: the\n"
-             "next command reads it again from keepers. Nobody is asked for a passphrase.\n"
+             "A key folder caches the journal entries that it has read. Before you cross a\n"
+             "border, delete that cache with forget. The next command reads the journal from\n"
+             "the keepers again. forget needs no passphrase.\n"
              "\n"
-             "      --out DIR                   folder of the new home\n"
-             "      --locker NAME               on set: a locker it may write to (else all)\n"
-             "      --alias NAME                what the journal calls its author\n"
-             "      --new-passphrase-file FILE  passphrase of the new home: one line of FILE\n"
-             "      --new-passphrase-fd N       ... the next line of descriptor N\n"
-             "      --new-passphrase-command C  ... the one line that C prints\n"
-             "      --new-no-passphrase         keep the new home's keys without one\n");
+             "      --out DIR                   where to create the new key folder\n"
+             "      --locker NAME               on-set: a locker that it may write to\n"
+             "                                  (default: all)\n"
+             "      --alias NAME                its name as an author in the journal\n"
+             "      --new-passphrase-file FILE  new passphrase: the single line of FILE\n"
+             "      --new-passphrase-fd N       ... the next line of file descriptor N\n"
+             "      --new-passphrase-command C  ... the single line that C prints\n"
+             "      --new-no-passphrase         store the new keys without a passphrase\n");
 }
 
 enum { ON_SET, ABROAD, FORGET };
@@ -37,10 +40,12 @@ static const char *const KINDS[] = { "on-set", "abroad", "forget", NULL };
 static sl_rc judge(const struct sl_home_make *job, struct sl_err *err)
 {
     if (job->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("home wants --out DIR: where the new one is made"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("home needs --out DIR: where to create the new key folder"));
     if (job->kind == SL_HOME_ABROAD && job->locker_count > 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("a home abroad reads what this one reads: --locker is for on-set"));
+                       _("--locker is only for on-set: a key folder for abroad can read everything "
+                         "that this one can"));
     return SL_OK;
 }
 
@@ -49,12 +54,12 @@ static sl_rc forget(struct sl_cli *c, const struct sl_home_make *job, struct sl_
     struct sl_home_forgotten gone;
 
     if (job->out != NULL || job->alias != NULL || job->locker_count > 0)
-        return sl_fail(err, SL_E_USAGE, _("home forget makes no home: it takes no options"));
+        return sl_fail(err, SL_E_USAGE, _("home forget takes no options"));
     SL_TRY(sl_home_forget(c->sl, &c->at, &gone, err));
     if (gone.files == 0)
-        sl_cli_print(&c->out, _("there is nothing to forget: this home has read nothing\n"));
+        sl_cli_print(&c->out, _("nothing to delete: this key folder has no journal cache\n"));
     else
-        sl_cli_print(&c->out, _("forgotten: %s that this home had read of the journal\n"),
+        sl_cli_print(&c->out, _("deleted %s of journal cache from this key folder\n"),
                      sl_amount_of(gone.bytes).text);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "home");
     sl_json_word(pen, "kind", KINDS[FORGET]);
@@ -87,11 +92,12 @@ sl_rc sl_cli_home(struct sl_cli *c, struct sl_err *err)
     SL_TRY(judge(&job, err));
     SL_TRY(sl_home_make_one(c->sl, &job, err));
 
-    sl_cli_print(&c->out,
-                 job.kind == SL_HOME_ON_SET
-                     ? _("a home that can only write is in '%s'\n")
-                     : _("a home that reads what this one reads is in '%s'\n"),
-                 sl_cli_show(job.out).text);
+    sl_cli_print(
+        &c->out,
+        job.kind == SL_HOME_ON_SET
+            ? _("a write-only key folder was created in '%s'\n")
+            : _("a key folder that can read everything that this one can was created in '%s'\n"),
+        sl_cli_show(job.out).text);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "home");
     sl_json_word(pen, "kind", KINDS[kind]);
     sl_cli_pen_name(pen, "out", "out64", job.out);

@@ -11,50 +11,57 @@
 
 const char *sl_cli_init_page(void)
 {
-    return _("found a production: its keepers, its lockers, its trustees\n"
+    return _("create a production, with keepers, lockers and trustees\n"
              "\n"
              "usage: safelight init\n"
              "       safelight init ALIAS --keeper NAME=URL... --need K --locker NAME...\n"
              "                      [--trustee CARD... --quorum T] [--grant LOCKER=CARD]...\n"
              "\n"
-             "Without words, at a terminal, it asks: which of the disks that are plugged in\n"
-             "keep the film, how many may be lost, trustees or none. It shows the words that\n"
-             "would have done the same, and writes nothing before a last yes.\n"
+             "With no arguments, at a terminal, init asks which of the connected disks will\n"
+             "store the film, how many of them may be lost, and whether there are trustees. It\n"
+             "shows the equivalent command, and writes nothing until you confirm.\n"
              "\n"
-             "ALIAS is a name for this machine only. Any K of the keepers give the film back;\n"
-             "at least K+1 are needed before a card is safe to format. Any T of the trustees\n"
-             "open a locker together, fewer open none, and nobody opens it alone: each gets a\n"
-             "sealed invitation with a share of the key,\n"
-             "and this machine wipes what opens the lockers. Without --trustee this home holds\n"
-             "every key: keep it far from the set.\n"
+             "ALIAS is the production's name on this machine only. Any K of the keepers\n"
+             "(storage locations) can restore the film. A card is safe to format only when at\n"
+             "least K+1 keepers hold it.\n"
+             "\n"
+             "Any T of the trustees can unlock a locker together. Fewer cannot, and nobody can\n"
+             "do it alone. Each trustee gets an encrypted invitation with a share of the key,\n"
+             "and this machine erases the keys that unlock the lockers. Without --trustee,\n"
+             "this key folder holds every key: keep it far from the set.\n"
              "\n"
              "      --keeper NAME=URL[,device=D][,operator=O][,country=C]\n"
              "                           a keeper: a folder, or the address of a server\n"
-             "                           (davs://, sftp://, s3://, keep://); labels say what\n"
-             "                           one raid would take\n"
+             "                           (davs://, sftp://, s3://, keep://). The labels show\n"
+             "                           which keepers one raid would take\n"
              "      --keeper NAME=@FILE[,...]\n"
-             "                           the same; FILE (-: stdin) is a keeper's invitation:\n"
-             "                           its address, then what it wants to be shown\n"
-             "      --access NAME=FILE   keys, passwords, tokens that keeper NAME wants to be\n"
-             "                           shown: lines name=value (write.name, read.name and\n"
-             "                           audit.name for one purpose; name=@PATH for a file)\n"
+             "                           the same, from a keeper's invitation in FILE: its\n"
+             "                           address, then its credentials (- is stdin)\n"
+             "      --access NAME=FILE   credentials (keys, passwords, tokens) for keeper\n"
+             "                           NAME, as lines of name=value. write.name, read.name\n"
+             "                           and audit.name apply to one purpose; name=@PATH reads\n"
+             "                           the value from a file\n"
              "      --proxy socks5h://ADDRESS:PORT\n"
-             "                           every keeper is reached through it, always and by\n"
-             "                           every kit; @FILE where it has a password\n"
-             "      --need K             how many keepers suffice (1 to 16)\n"
-             "      --locker NAME        a need-to-know compartment with a key of its own\n"
+             "                           always reach every keeper through this network proxy,\n"
+             "                           also from kits; use @FILE if it has a password\n"
+             "      --need K             keepers needed to restore the film (1 to 16)\n"
+             "      --locker NAME        a named set of footage with its own key\n"
              "      --trustee [ALIAS=]CARD\n"
-             "                           a trustee, by the card that they gave you\n"
-             "      --quorum T           how many trustees open a locker together\n"
-             "      --grant LOCKER=CARD  a person who may read LOCKER from the start\n"
-             "      --name NAME          your name on the card of this home (else maker)\n"
-             "      --invitations DIR    where the invitations go (else beside each card)\n"
-             "      --one-trustee-opens  T is 1, and that is meant\n"
-             "      --one-arrest-blocks  T is all of them, and that is meant\n"
-             "      --no-passphrase      keep the keys of this home without a passphrase\n"
-             "      --way-back           leave a way back at every keeper: your 24 words and\n"
-             "                           any one of them bring you back (safelight person)\n"
-             "      --dry-run            judge everything, make nothing\n");
+             "                           a trustee: the contact file that they gave you\n"
+             "      --quorum T           trustees needed to unlock a locker\n"
+             "      --grant LOCKER=CARD  let the owner of this contact file read LOCKER from\n"
+             "                           the start\n"
+             "      --name NAME          your name in this key folder's contact file (default:\n"
+             "                           `maker`)\n"
+             "      --invitations DIR    where to write the invitations (default: next to each\n"
+             "                           contact file)\n"
+             "      --one-trustee-opens  confirm that T is 1: one trustee can unlock alone\n"
+             "      --one-arrest-blocks  confirm that T is all of the trustees\n"
+             "      --no-passphrase      store this key folder's keys without a passphrase\n"
+             "      --way-back           store a recovery record at every keeper: your\n"
+             "                           recovery phrase and any one keeper then restore your\n"
+             "                           access (see safelight person)\n"
+             "      --dry-run            check everything; create nothing\n");
 }
 
 static sl_rc read_words(struct sl_cli *c, struct sl_init *job, bool *way_back, struct sl_err *err)
@@ -99,19 +106,22 @@ static void print(struct sl_cli_out *o, const struct sl_init *job, const struct 
 {
     struct sl_cli_shown alias = sl_cli_show(job->at.production);
 
-    sl_cli_print(
-        o, job->dry_run ? _("production '%s' can be founded: ") : _("production '%s' is founded: "),
-        alias.text);
-    sl_cli_print(
-        o, N_("any %u of %zu keepers suffices\n", "any %u of %zu keepers suffice\n", job->need),
-        job->need, job->keeper_count);
+    sl_cli_print(o,
+                 job->dry_run ? _("production '%s' can be created: ")
+                              : _("production '%s' was created: "),
+                 alias.text);
+    sl_cli_print(o,
+                 N_("any %u of %zu keepers is enough to restore it\n",
+                    "any %u of %zu keepers are enough to restore it\n", job->need),
+                 job->need, job->keeper_count);
     sl_cli_print_quorum(o, done->quorum, done->trustees);
     for (unsigned i = 0; i < done->invited; i++) {
         struct sl_cli_invitation one = invitation_of(done, i);
         sl_cli_print_invitation(o, &one);
     }
     if (done->invited > 0)
-        sl_cli_print_compare(o, _("Call each of them by a voice you know, or meet."));
+        sl_cli_print_compare(
+            o, _("Meet each of them, or call and make sure that you recognise their voice."));
 }
 
 static void tell_of_copies(struct sl_cli *c, const struct sl_init *job)
@@ -121,8 +131,8 @@ static void tell_of_copies(struct sl_cli *c, const struct sl_init *job)
     else
         sl_cli_sentence(
             &c->out, "%s",
-            _("Only this home can invite people, make kits and take back keys. Make a copy\n"
-              "before you need one, and keep it abroad: safelight home abroad --out DIR\n"));
+            _("Only this key folder can invite people, make kits and revoke keys. Make a copy\n"
+              "now, and keep it abroad: safelight home abroad --out DIR\n"));
 }
 
 static void write_json(struct sl_json_pen *pen, const struct sl_init *job,
@@ -172,16 +182,18 @@ static void tell_passphrase(struct sl_cli *c, const struct sl_cli_plan *plan)
     if (plan->job.at.no_passphrase || plan->job.dry_run || plan->home[0] == '\0')
         return;
     if (os->fstatat(os->self, SL_OS_CWD, plan->home, &st) == 0)
-        sl_cli_explain(&c->out,
-                       _("\nThat stick has a home already: its passphrase opens '%s', too.\n"),
-                       film.text);
-    else
         sl_cli_explain(
             &c->out,
-            _("\nFirst the passphrase of the sticks: it opens the film. Write it down as: "
-              "%s, to see the film. Keep that paper away from this machine and from the "
-              "sticks.\n"),
+            _("\n"
+              "That USB stick already has a key folder. Its passphrase will also unlock '%s'.\n"),
             film.text);
+    else
+        sl_cli_explain(&c->out,
+                       _("\n"
+                         "First choose the passphrase for the USB sticks. It unlocks the film. "
+                         "Write it down with the label: %s, to see the film. Keep that paper away "
+                         "from this machine and from the sticks.\n"),
+                       film.text);
 }
 
 static sl_rc ask_and_found(struct sl_cli *c, const struct sl_init *said, bool way_back,
@@ -224,7 +236,7 @@ sl_rc sl_cli_init(struct sl_cli *c, struct sl_err *err)
         return ask_and_found(c, &job, way_back, err);
     SL_TRY(sl_cli_words(c, 1, 1, "ALIAS", &job.at.production, err));
     if (job.keeper_count == 0 || job.need == 0 || job.locker_count == 0)
-        return sl_fail(err, SL_E_USAGE, _("init wants --keeper, --need and --locker"));
+        return sl_fail(err, SL_E_USAGE, _("init needs --keeper, --need and --locker"));
     sl_keep_passphrase(c->sl); /* the way back comes behind it */
     SL_TRY(found(c, &job, false, err));
     c->at.production = job.at.production;

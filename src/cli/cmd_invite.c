@@ -9,21 +9,27 @@
 
 const char *sl_cli_invite_page(void)
 {
-    return _("invite a person, and grant them lockers that are open here\n"
+    return _("invite a person, and grant them lockers\n"
              "\n"
              "usage: safelight invite [ALIAS=]CARD [--grant LOCKER]... [--out FILE]\n"
              "       safelight invite --me --out FILE\n"
              "\n"
-             "At the maker's; anybody who takes part can invite a person of the film who lost\n"
-             "their home. Writes an invitation that only the holder of the card can open;\n"
-             "they take it with `safelight person accept`. ALIAS is what the journal calls\n"
-             "them, else the card's file name without its ending. The invitation is sealed and\n"
-             "may go by mail; compare the six words aloud all the same.\n"
+             "For the administrator. Any other member can invite an existing member who has\n"
+             "lost their key folder.\n"
              "\n"
-             "      --grant LOCKER  a locker they may read; it must be open on this machine\n"
-             "      --out FILE      where the invitation goes (else beside the card)\n"
-             "      --me            to yourself: all that this home has, also a trustee's\n"
-             "                      share. A friend keeps it; your 24 words alone open it\n");
+             "Writes an invitation that only the owner of the contact file CARD can decrypt.\n"
+             "They accept it with `safelight person accept`. ALIAS is their name in the\n"
+             "journal (default: the contact file's name without its extension). The invitation\n"
+             "is encrypted, so you can send it by email, but you must still compare the\n"
+             "verification codes aloud.\n"
+             "\n"
+             "      --grant LOCKER  a locker that they may read; it must be unlocked on this\n"
+             "                      machine\n"
+             "      --out FILE      where to write the invitation (default: next to the\n"
+             "                      contact file)\n"
+             "      --me            invite yourself: a backup of all that this key folder has,\n"
+             "                      including a trustee's share. Give it to a friend; only\n"
+             "                      your recovery phrase can decrypt it\n");
 }
 
 static void show(struct sl_cli *c, const struct sl_invited *got, bool me)
@@ -39,26 +45,26 @@ static void show(struct sl_cli *c, const struct sl_invited *got, bool me)
     sl_cli_invitation_json(pen, &i);
     sl_json_bool(pen, "handed_on", got->handed_on);
     if (me) {
-        sl_cli_print(&c->out,
-                     _("your way back is in '%s': all that this home has, for your 24 words alone\n"
-                       "Give it to a friend to keep. The words are shown by: safelight person "
-                       "words\n"),
-                     sl_cli_show(got->out).text);
+        sl_cli_print(
+            &c->out,
+            _("your backup is in '%s': it has all that this key folder has, and only your recovery "
+              "phrase can decrypt it\n"
+              "Give it to a friend to keep. To see the recovery phrase: safelight person words\n"),
+            sl_cli_show(got->out).text);
         return;
     }
     sl_cli_print_invitation(&c->out, &i);
     if (got->handed_on)
         sl_cli_sentence(
             &c->out,
-            _("%s is a person of this film. This gives their key what all of you have: the "
-              "keepers, "
-              "and the key that reads the journal. No locker, no share.\n"
-              "Call them on a number that you have, and compare six words. Ask what became of "
-              "their "
-              "old machine and their words. If somebody else may have them, stop: they need a new "
-              "key.\n"),
+            _("%s is a member of this production. This invitation gives their key what all members "
+              "have: the keepers and the journal key. It includes no locker and no share.\n"
+              "Call them on a number that you already have, and compare the verification codes. "
+              "Ask what happened to their old machine and their recovery phrase. If someone else "
+              "may have either, stop: they need a new key.\n"),
             sl_cli_show(got->alias).text);
-    (void)snprintf(call, sizeof call, _("Call '%s' by a voice you know, or meet."),
+    (void)snprintf(call, sizeof call,
+                   _("Meet '%s', or call and make sure that you recognise their voice."),
                    sl_cli_show(got->alias).text);
     sl_cli_print_compare(&c->out, call);
 }

@@ -10,7 +10,7 @@
 
 const char *sl_cli_keep_page(void)
 {
-    return _("be a keeper for others: hold their sealed objects\n"
+    return _("run a keeper server that stores encrypted data for others\n"
              "\n"
              "usage: safelight keep --root DIR --listen ADDR:PORT [--quota SIZE]\n"
              "       safelight keep invite --root DIR --address HOST:PORT [--quota SIZE]\n"
@@ -19,18 +19,23 @@ const char *sl_cli_keep_page(void)
              "       safelight keep page --root DIR\n"
              "       safelight keep revoke --root DIR NAME\n"
              "\n"
-             "Serves until it is stopped. A keeper only ever adds: nobody can overwrite\n"
-             "or remove through it, and its owner can open nothing of what it holds.\n"
-             "invite makes one production's tokens (to write, read, audit, add entries) and\n"
-             "prints them once: one line, to be handed over where nobody listens. page\n"
-             "prints the address at which a browser on this machine shows how much is held\n"
-             "and whether all is well. There is a secret in it: without it nobody sees that.\n"
+             "The server runs until it is stopped. It is append-only: no client can overwrite\n"
+             "or remove anything, and its owner cannot decrypt what it stores.\n"
              "\n"
-             "      --root DIR           the keeper's folder; made where it is missing\n"
-             "      --listen ADDR:PORT   where it listens, in numbers: 0.0.0.0:7443, [::]:7443\n"
-             "      --address HOST:PORT  how others reach it: a name, an address, an onion\n"
-             "      --quota SIZE         at most so much, of all or of the one invited: 2T\n"
-             "      --name NAME          what you call this production (else film, film-2)\n");
+             "invite creates the tokens for one production (to write, read, audit and add\n"
+             "entries) and prints them once, as one line. Pass that line on through a private\n"
+             "channel.\n"
+             "\n"
+             "page prints the address of a status page for a browser on this machine. The page\n"
+             "shows how much is stored and whether there are problems. The address contains a\n"
+             "secret, without which nobody can see the page.\n"
+             "\n"
+             "      --root DIR           the keeper's folder; created if it is missing\n"
+             "      --listen ADDR:PORT   numeric address to listen on: 0.0.0.0:7443, [::]:7443\n"
+             "      --address HOST:PORT  how others reach it: a host name, an IP address or an\n"
+             "                           onion address\n"
+             "      --quota SIZE         size limit, in total or for one invitation: 2T\n"
+             "      --name NAME          your name for this production (default: film, film-2)\n");
 }
 
 enum { WAY_INVITE, WAY_LIST, WAY_PAGE, WAY_REVOKE, WAY_SERVE };
@@ -60,7 +65,7 @@ static sl_rc read_size(const char *text, uint64_t *ret, struct sl_err *err)
     for (const char *u = units; good && unit != NULL && u <= unit; u++)
         good = !__builtin_mul_overflow(value, UINT64_C(1000), &value);
     if (!good || value == 0 || value > INT64_MAX)
-        return sl_fail(err, SL_E_USAGE, _("--quota wants a size like 64M, 500G or 2T, not '%s'"),
+        return sl_fail(err, SL_E_USAGE, _("--quota needs a size such as 64M, 500G or 2T, not '%s'"),
                        sl_cli_show(text).text);
     *ret = value;
     return SL_OK;
@@ -77,9 +82,9 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_err *err)
     SL_TRY(sl_cli_read(c, own, err));
     if (w->size != NULL)
         SL_TRY(read_size(w->size, &w->quota, err));
-    return w->root != NULL
-               ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("keep wants --root DIR: the folder that it keeps in"));
+    return w->root != NULL ? SL_OK
+                           : sl_fail(err, SL_E_USAGE,
+                                     _("keep needs --root DIR: the folder to store the data in"));
 }
 
 static sl_rc fits(const struct words *w, unsigned way, struct sl_err *err)
@@ -101,10 +106,10 @@ static sl_rc serve(struct sl_cli *c, const struct words *w, struct sl_err *err)
     struct sl_kept kept = { 0 };
 
     SL_TRY(sl_keep_serve(c->sl, &job, &kept, err));
-    sl_cli_print(
-        &c->out,
-        N_("stopped: it holds %llu object\n", "stopped: it holds %llu objects\n", kept.objects),
-        (unsigned long long)kept.objects);
+    sl_cli_print(&c->out,
+                 N_("stopped: the keeper holds %llu object\n",
+                    "stopped: the keeper holds %llu objects\n", kept.objects),
+                 (unsigned long long)kept.objects);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "keep", "serve");
     sl_json_word(pen, "listen", kept.where);
     sl_json_u64(pen, "objects", kept.objects);
@@ -125,15 +130,16 @@ static sl_rc invite(struct sl_cli *c, const struct words *w, struct sl_err *err)
     SL_AUTO_CLEAR(keep_invited) made = { 0 };
 
     if (c->out.json)
-        return sl_fail(err, SL_E_USAGE,
-                       _("keep invite prints secrets, once, as one line: there is no --json of "
-                         "it"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("keep invite cannot be used with --json: it prints its secrets once, as one line"));
     SL_TRY(sl_keep_invite_one(c->sl, &job, &made, err));
     sl_keep_invited_line(&made, put_piece, &c->out);
     sl_cli_raw(&c->out, (struct sl_view){ (const uint8_t *)"\n", 1 });
-    sl_cli_say(&c->out, SL_SAY_INFO,
-               _("this line lets its holder write and read: hand it over where nobody listens;\n"
-                 "  it cannot be shown again"));
+    sl_cli_say(
+        &c->out, SL_SAY_INFO,
+        _("anyone with this line can write and read here: pass it on through a private channel;\n"
+          "  it cannot be shown again"));
     return SL_OK;
 }
 
@@ -187,10 +193,11 @@ static sl_rc page(struct sl_cli *c, const struct words *w, struct sl_err *err)
 static sl_rc revoke(struct sl_cli *c, const struct words *w, const char *name, struct sl_err *err)
 {
     SL_TRY(sl_keep_revoke_one(c->sl, w->root, name, err));
-    sl_cli_sentence(&c->out,
-                    _("the tokens of '%s' are void; what it has stored stays: to be rid of that,\n"
-                      "  stop the keeper and remove its folder yourself\n"),
-                    sl_cli_show(name).text);
+    sl_cli_sentence(
+        &c->out,
+        _("the tokens of '%s' are revoked, but its stored data remains; to delete the data,\n"
+          "  stop the keeper and remove that production's folder yourself\n"),
+        sl_cli_show(name).text);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "keep", "revoke");
     sl_cli_pen_name(pen, "name", "name64", name);
     return SL_OK;

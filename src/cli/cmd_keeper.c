@@ -11,7 +11,7 @@
 
 const char *sl_cli_keeper_page(void)
 {
-    return _("one keeper more for a production; what each is and can\n"
+    return _("add, move, refill, list and test a production's keepers\n"
              "\n"
              "usage: safelight keeper add NAME=PLACE[,LABEL=...] [--access FILE] [--dry-run]\n"
              "       safelight keeper move NAME PLACE[,LABEL=...] [--access FILE]\n"
@@ -22,34 +22,36 @@ const char *sl_cli_keeper_page(void)
              "       safelight keeper test [NAME]\n"
              "       safelight keeper choose NAME FOLDER\n"
              "\n"
-             "add is the maker's: the new keeper's folder is made, the journal says so, and it\n"
-             "is given what the others have. Its shards are made of theirs with the care key\n"
-             "alone; nothing is opened. A run that was stopped loses nothing: say the same\n"
-             "again, or fill.\n"
+             "add (administrator only) creates the new keeper's folder, records it in the\n"
+             "journal, and fills it from the other keepers. Its shards are computed from\n"
+             "theirs with the journal key alone; no footage is decrypted. If it is\n"
+             "interrupted, nothing is lost: run the same command again, or use fill.\n"
              "\n"
-             "move is the maker's, too: a keeper has another address. It must answer there.\n"
-             "Other homes learn it from the journal, and try it there once it is silent at\n"
-             "the old address. Kits read no journal: add and move name those that have to\n"
-             "be made anew.\n"
+             "move (administrator only) gives a keeper a new address. The keeper must be\n"
+             "reachable there. Other key folders learn the address from the journal, and try\n"
+             "it when the old one stops answering. Kits cannot read the journal, so add and\n"
+             "move list the kits that must be replaced.\n"
              "\n"
-             "move with --access alone gives a keeper its new password, key or token, in this\n"
-             "home only; every home can do it. The maker is told who else needs them.\n"
+             "move with only --access sets a keeper's new password, key or token, in this key\n"
+             "folder only. Any key folder can do this. The administrator is shown who else\n"
+             "needs the new credentials.\n"
              "\n"
-             "lost writes a keeper off, in this home alone: nothing waits for it any more,\n"
-             "nobody counts it, and new kits leave it out. Nothing is removed. Should it turn\n"
-             "up, it is read like any other, and fill takes it back.\n"
+             "lost marks a keeper as permanently lost, in this key folder only. Nothing is\n"
+             "queued for it, it is not counted, and new kits leave it out. Nothing is deleted.\n"
+             "If it is found again, it is read like any other keeper, and fill puts it back\n"
+             "into use.\n"
              "\n"
-             "list says what each keeper is and holds. test measures how fast it answers,\n"
-             "takes and gives, and says what this machine's credential can do there. It writes\n"
-             "4 MiB and a few bytes of its own, and takes them away again where that can be; a\n"
-             "keeper that only adds keeps them.\n"
+             "list shows each keeper and what it holds. test measures its response time and\n"
+             "its write and read speeds, and shows what this machine's credentials allow\n"
+             "there. It writes 4 MiB and a few bytes of test data, and removes them if it can;\n"
+             "an append-only keeper retains them.\n"
              "\n"
-             "A keeper on a disk is found wherever that disk is plugged in. Where a disk was\n"
-             "copied, nothing is written to either of the two. Take one out, or choose the one\n"
-             "in FOLDER: the other keeps what it has, under another name.\n"
+             "A keeper on a disk is found wherever that disk is mounted. If a disk was cloned\n"
+             "and both copies are connected, nothing is written to either. Unplug one, or use\n"
+             "choose to select the one in FOLDER: the other keeps its data under another name.\n"
              "\n"
-             "      --access FILE  what the keeper wants to be shown: lines of name=value\n"
-             "  -n, --dry-run      only say how much would be copied\n");
+             "      --access FILE  the keeper's credentials, as lines of name=value\n"
+             "  -n, --dry-run      only show how much would be copied\n");
 }
 
 /* ---- add, move, fill ---- */
@@ -62,8 +64,8 @@ static sl_rc show_kit(void *who, const struct sl_person_line *kit, struct sl_err
     if (s->count++ == 0)
         sl_cli_sentence(
             s->out, "%s",
-            _("These kits give nothing to it. Make each anew (safelight kit), and take the\n"
-              "old one back once its crew has the new one (safelight kit revoke):\n"));
+            _("These kits cannot write to this keeper. Replace each one (safelight kit), and\n"
+              "revoke the old kit once its crew has the new one (safelight kit revoke):\n"));
     sl_cli_print(s->out, "  %s\n", sl_cli_show(kit->alias).text);
     sl_json_object(s->pen, NULL);
     sl_cli_pen_name(s->pen, "kit", "kit64", kit->alias);
@@ -81,7 +83,7 @@ static sl_rc show_filled(struct sl_cli *c, struct sl_json_pen *p, bool dry_run,
         sl_cli_print(&c->out, _("would be copied: %s, %s\n"),
                      sl_shards_of(f->shards, f->slips).text, sl_amount_of(f->bytes).text);
     else
-        sl_cli_print(&c->out, _("copied: %s, %s; there already: %s\n"),
+        sl_cli_print(&c->out, _("copied: %s, %s; already there: %s\n"),
                      sl_shards_of(f->shards, f->slips).text, sl_amount_of(f->bytes).text,
                      sl_shards_of(f->had_shards, f->had_slips).text);
     sl_json_bool(p, "dry_run", dry_run);
@@ -105,10 +107,10 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
     if (l->listed)
         (void)snprintf(held, sizeof held, _("holds %s"), sl_shards_of(l->shards, l->slips).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_show(l->alias).text, l->kind,
-                 l->lost     ? _("lost for good")
-                 : l->away   ? _("away")
+                 l->lost     ? _("permanently lost")
+                 : l->away   ? _("unreachable")
                  : l->listed ? held
-                             : _("answers"));
+                             : _("reachable"));
     sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_show(l->place).text,
                  l->device[0] != '\0' ? ", device=" : "", sl_cli_show(l->device).text,
                  l->operator_[0] != '\0' ? ", operator=" : "", sl_cli_show(l->operator_).text,
@@ -165,7 +167,8 @@ static const char *power_word(enum sl_power p)
 
 static void print_tested(struct sl_cli_out *o, const struct sl_keeper_tested *t)
 {
-    sl_cli_print(o, "%s: %s\n", sl_cli_show(t->alias).text, t->away ? _("away") : _("answers"));
+    sl_cli_print(o, "%s: %s\n", sl_cli_show(t->alias).text,
+                 t->away ? _("unreachable") : _("reachable"));
     if (t->trouble[0] != '\0')
         sl_cli_print(o, "  %s\n", t->trouble);
     if (t->away)
@@ -175,21 +178,20 @@ static void print_tested(struct sl_cli_out *o, const struct sl_keeper_tested *t)
                      (unsigned long long)(t->latency_us / 1000),
                      (unsigned long long)(t->latency_us % 1000));
     if (t->write_bytes_s > 0)
-        sl_cli_print(o, _("  it takes %s a second\n"), sl_amount_of(t->write_bytes_s).text);
+        sl_cli_print(o, _("  write speed: %s per second\n"), sl_amount_of(t->write_bytes_s).text);
     if (t->read_bytes_s > 0)
-        sl_cli_print(o, _("  it gives %s a second\n"), sl_amount_of(t->read_bytes_s).text);
+        sl_cli_print(o, _("  read speed: %s per second\n"), sl_amount_of(t->read_bytes_s).text);
     if (t->left)
-        sl_cli_sentence(o, "%s",
-                        _("  it only adds: the 4 MiB that were written for this stay there\n"));
-    sl_cli_print(o, _("  this credential: write %s, read %s, list %s, prove %s\n"),
+        sl_cli_sentence(o, "%s", _("  append-only: the 4 MiB of test data remain there\n"));
+    sl_cli_print(o, _("  these credentials allow: write %s, read %s, list %s, verify %s\n"),
                  power_word(t->write), power_word(t->read), power_word(t->list),
                  power_word(t->prove));
     sl_cli_print(o, _("  overwrite %s, remove %s\n"), power_word(t->overwrite),
                  power_word(t->remove));
     if (t->empties)
-        sl_cli_print(o, "%s", _("  whoever takes this machine can empty this keeper\n"));
+        sl_cli_print(o, "%s", _("  anyone who seizes this machine can erase this keeper\n"));
     else if (t->account_empties)
-        sl_cli_print(o, "%s", _("  whoever has its account can empty this keeper\n"));
+        sl_cli_print(o, "%s", _("  anyone with access to its account can erase this keeper\n"));
     if (t->note[0] != '\0')
         sl_cli_print(o, "  %s\n", t->note);
 }
@@ -285,7 +287,7 @@ static sl_rc note_due(void *who, const struct sl_person_line *line, struct sl_er
 
 static const char *due_word(enum sl_person_role role)
 {
-    return role == SL_PERSON_KIT ? _("kit, or home on set") : _("home");
+    return role == SL_PERSON_KIT ? _("kit, or on-set key folder") : _("key folder");
 }
 
 static void show_due(struct sl_cli_out *o, const struct moving *m, const char *keeper)
@@ -293,18 +295,17 @@ static void show_due(struct sl_cli_out *o, const struct moving *m, const char *k
     struct sl_json_pen *p = m->kits.pen;
 
     if (m->count > 0)
-        sl_cli_sentence(
-            o,
-            _("These still have its old words. Kits are made anew (safelight kit). In a home "
-              "say:\n"
-              "  safelight keeper move %s --access FILE\n"),
-            sl_typed(keeper).text);
+        sl_cli_sentence(o,
+                        _("These still have the old credentials. Replace each kit (safelight kit). "
+                          "In each key folder, run:\n"
+                          "  safelight keeper move %s --access FILE\n"),
+                        sl_typed(keeper).text);
     sl_json_array(p, "due");
     for (size_t i = 0; i < m->count; i++) {
         const struct sl_person_line *l = &m->due[i];
         bool copy = l->role == SL_PERSON_MAKER;
         if (copy)
-            sl_cli_print(o, "  %s\n", _("copies of this home"));
+            sl_cli_print(o, "  %s\n", _("copies of this key folder"));
         else
             sl_cli_print(o, "  %s (%s)\n", sl_cli_show(l->alias).text, due_word(l->role));
         sl_json_object(p, NULL);
@@ -334,14 +335,17 @@ static sl_rc move(struct sl_cli *c, const char *access, struct sl_err *err)
     sl_rc rc = sl_keeper_move_one(c->sl, &job, err);
     sl_json_end(m.kits.pen);
     if (rc == SL_OK && access != NULL)
-        sl_cli_sentence(&c->out,
-                        _("keeper '%s' is shown its new words from now on; no journal has them\n"),
-                        sl_cli_show(words[0]).text);
+        sl_cli_sentence(
+            &c->out,
+            _("the new credentials for keeper '%s' are saved; they are not in the journal\n"),
+            sl_cli_show(words[0]).text);
     show_due(&c->out, &m, words[0]);
     free(m.due);
     if (rc == SL_OK && access == NULL)
-        sl_cli_print(&c->out, _("keeper '%s' has moved: other homes learn it from the journal\n"),
-                     sl_cli_show(words[0]).text);
+        sl_cli_print(
+            &c->out,
+            _("keeper '%s' has moved: other key folders will learn this from the journal\n"),
+            sl_cli_show(words[0]).text);
     return rc;
 }
 
@@ -365,7 +369,7 @@ static sl_rc choose(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_words(c, 2, 2, "NAME FOLDER", words, err));
     SL_TRY(sl_keeper_choose_one(c->sl, &c->at, words[0], words[1], &others, err));
-    sl_cli_print(&c->out, _("keeper '%s' lies in '%s'; copies set aside: %u\n"),
+    sl_cli_print(&c->out, _("keeper '%s' is in '%s'; other copies renamed: %u\n"),
                  sl_cli_show(words[0]).text, sl_cli_show(words[1]).text, others);
     struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[CHOOSE]);
     sl_json_u64(p, "set_aside", others);
@@ -380,11 +384,12 @@ static sl_rc lose(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_words(c, 1, 1, "NAME", &name, err));
     SL_TRY(sl_keeper_lost_one(c->sl, &c->at, name, err));
     sl_cli_command(c, "keeper fill ", sl_typed(name).text, command);
-    sl_cli_sentence(&c->out,
-                    _("keeper '%s' is written off in this home: nothing waits for it any more\n"
-                      "  kits that were made before still do: make each anew (safelight kit)\n"
-                      "  should it turn up: %s\n"),
-                    sl_cli_show(name).text, command);
+    sl_cli_sentence(
+        &c->out,
+        _("keeper '%s' is marked as lost in this key folder: no more data is queued for it\n"
+          "  existing kits still queue data for it: replace each one (safelight kit)\n"
+          "  if it is found again: %s\n"),
+        sl_cli_show(name).text, command);
     struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[LOST]);
     sl_cli_pen_name(p, "name", "name64", name);
     return SL_OK;

@@ -10,32 +10,37 @@
 
 const char *sl_cli_kit_page(void)
 {
-    return _("make what lets a capture machine write, or take it back\n"
+    return _("create or revoke a kit, which can write but not read\n"
              "\n"
              "usage: safelight kit LOCKER... --out FILE [--name NAME]\n"
              "       safelight kit revoke NAME [--again]\n"
              "       safelight kit believe ID\n"
              "       safelight kit list\n"
              "\n"
-             "At the maker's. With the kit a machine offloads to these lockers and can neither\n"
-             "read, list nor confirm what it has sent. A kit is refused until so many trustees\n"
-             "have accepted as open a locker together: before that, footage could be sealed\n"
-             "to a key that nobody holds. What the key of a revoked kit opens from then on is\n"
-             "shown and not believed: whoever still offloads with it reads \"safe to\n"
-             "format\". Give them another kit first. If it happened all the same, status\n"
-             "lists such rolls: ask the crew whether one is theirs, and believe it by the ID\n"
-             "that stands there. list names the kits that were made, and the keepers that each\n"
-             "gives to: a kit knows none that was added later.\n"
+             "For the administrator. A kit is a write-only key file. With it, a machine can\n"
+             "offload to the given lockers, but cannot read, list or confirm what it has sent.\n"
+             "A kit is refused until a quorum of trustees have accepted their invitations.\n"
+             "Before that, footage could be encrypted to a key that nobody holds.\n"
              "\n"
-             "      --out FILE                  where the kit is written; must not exist\n"
-             "      --name NAME                 what the journal calls it (else FILE's name)\n"
-             "      --before-acceptance         make it all the same, at that risk\n"
-             "      --again                     believe all that a revoked kit has written\n"
-             "                                  since, whoever had it\n"
-             "      --new-passphrase-file FILE  passphrase of the kit: one line of FILE\n"
-             "      --new-passphrase-fd N       ... the next line of descriptor N\n"
-             "      --new-passphrase-command C  ... the one line that C prints\n"
-             "      --new-no-passphrase         keep the kit without one\n");
+             "Rolls that a kit writes after it is revoked are listed, but marked as untrusted.\n"
+             "Anyone who still offloads with it continues to see \"safe to format\", so give the\n"
+             "crew a new kit first. If such rolls appear anyway, status lists them. Ask the\n"
+             "crew whether a roll is theirs. If it is, trust it with `kit believe` and the ID\n"
+             "that status shows.\n"
+             "\n"
+             "list shows the kits, and the keepers that each one writes to. A kit does not\n"
+             "know keepers that were added after it was made.\n"
+             "\n"
+             "      --out FILE                  where to write the kit; must not exist\n"
+             "      --name NAME                 its name in the journal (default: FILE's name)\n"
+             "      --before-acceptance         make it before a quorum has accepted, at that\n"
+             "                                  risk\n"
+             "      --again                     trust everything that the kit has written\n"
+             "                                  since it was revoked, no matter who used it\n"
+             "      --new-passphrase-file FILE  the kit's passphrase: the single line of FILE\n"
+             "      --new-passphrase-fd N       ... the next line of file descriptor N\n"
+             "      --new-passphrase-command C  ... the single line that C prints\n"
+             "      --new-no-passphrase         store the kit without a passphrase\n");
 }
 
 struct words {
@@ -71,9 +76,10 @@ static sl_rc revoke(struct sl_cli *c, const char *name, bool again, struct sl_er
     SL_TRY(sl_kit_revoke_one(c->sl, &c->at, name, again, &r, err));
     sl_cli_sentence(
         &c->out,
-        _("kit '%s' is revoked: what its key opens from now on is shown and not believed\n"
-          "  what it wrote before stays believed (sessions: %llu, parts of rolls: %llu)\n"
-          "  a card that it calls safe to format from now on is not: give the crew another kit\n"),
+        _("kit '%s' is revoked: anything that it writes from now on is listed, but marked as "
+          "untrusted\n"
+          "  its earlier data remains trusted (sessions: %llu, parts of rolls: %llu)\n"
+          "  it will still call cards safe to format, but they are not: give the crew a new kit\n"),
         sl_cli_show(name).text, (unsigned long long)r.sessions, (unsigned long long)r.parts);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "kit", "revoke");
     sl_cli_pen_name(pen, "alias", "alias64", name);
@@ -87,9 +93,9 @@ static sl_rc believe(struct sl_cli *c, const char *id, struct sl_err *err)
     struct sl_kit_believed b = { 0 };
 
     SL_TRY(sl_kit_believe_roll(c->sl, &c->at, id, &b, err));
-    sl_cli_sentence(&c->out,
-                    _("believed: one roll by '%s', of %s, and nothing else of that revoked key\n"),
-                    sl_cli_show(b.author).text, sl_cli_date(b.claimed).text);
+    sl_cli_sentence(
+        &c->out, _("trusted: one roll by '%s', dated %s, and nothing else from that revoked key\n"),
+        sl_cli_show(b.author).text, sl_cli_date(b.claimed).text);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "kit", "believe");
     sl_cli_pen_name(pen, "alias", "alias64", b.author);
     sl_json_i64(pen, "claimed", b.claimed);
@@ -130,9 +136,10 @@ static sl_rc want_out(const char *first, struct sl_err *err)
 
     if (meant != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("kit wants --out FILE: where it is written\n  did you mean 'kit %s'?"),
+                       _("kit needs --out FILE: where to write the kit\n"
+                         "  did you mean 'kit %s'?"),
                        meant);
-    return sl_fail(err, SL_E_USAGE, _("kit wants --out FILE: where it is written"));
+    return sl_fail(err, SL_E_USAGE, _("kit needs --out FILE: where to write the kit"));
 }
 
 sl_rc sl_cli_kit(struct sl_cli *c, struct sl_err *err)
@@ -146,14 +153,14 @@ sl_rc sl_cli_kit(struct sl_cli *c, struct sl_err *err)
     /* A locker may be called "revoke", "believe" or "list", too: these have no --out. */
     if (strcmp(first, "revoke") == 0 && job->out == NULL) {
         if (job->locker_count != 2)
-            return sl_fail(err, SL_E_USAGE, _("kit revoke wants one NAME: that of the kit"));
+            return sl_fail(err, SL_E_USAGE, _("kit revoke needs one NAME: the name of the kit"));
         return revoke(c, second, w.again, err);
     }
     if (w.again)
-        return sl_fail(err, SL_E_USAGE, _("--again goes with: kit revoke NAME"));
+        return sl_fail(err, SL_E_USAGE, _("--again can only be used with: kit revoke NAME"));
     if (strcmp(first, "believe") == 0 && job->out == NULL) {
         if (job->locker_count != 2)
-            return sl_fail(err, SL_E_USAGE, _("kit believe wants one ID: see safelight status"));
+            return sl_fail(err, SL_E_USAGE, _("kit believe needs one ID: see safelight status"));
         return believe(c, second, err);
     }
     if (strcmp(first, "list") == 0 && job->locker_count == 1 && job->out == NULL)

@@ -8,7 +8,7 @@
 
 const char *sl_cli_letter_page(void)
 {
-    return _("gather names that are printed only if enough sign\n"
+    return _("collect names for a letter, published only if enough sign\n"
              "\n"
              "usage: safelight letter make TEXT.txt --at NUMBER --out DIR [--dry-run]\n"
              "       safelight letter names DIR [--letter FILE] [--voice FILE]\n"
@@ -16,36 +16,43 @@ const char *sl_cli_letter_page(void)
              "                              [--another ID]... [--strike ID]... [--strike-rest]\n"
              "                              [--out NAMES.txt]\n"
              "\n"
-             "A joint letter is a production of its own, with trustees and one locker.\n"
+             "A joint letter is a separate production, with trustees and one locker.\n"
              "\n"
-             "make writes LETTER.txt and asks the trustees to sign it. Run it again when they\n"
-             "have (exit 6 until then): it writes letter.html. People sign there, with a phone\n"
-             "or any computer, and send a sealed text to whoever collects.\n"
+             "make writes LETTER.txt and asks the trustees to sign it. Run it again after they\n"
+             "have signed (exit 6 until then), and it writes letter.html. People sign on that\n"
+             "page, with a phone or any computer, and send their encrypted name to the person\n"
+             "who collects the names.\n"
              "\n"
-             "names counts the sealed names in DIR: files, saved mails, exported chats. It\n"
-             "needs no home, and reads no name. Exit 6 means that too few are there. With\n"
-             "enough, ask the trustees: `safelight open LOCKER`. Each counts a copy of DIR:\n"
+             "names counts the encrypted names in DIR, which may hold files, saved emails and\n"
+             "exported chats. Counting needs no key folder and decrypts no name. Exit 6 means\n"
+             "that there are too few. When there are enough, ask the trustees with\n"
+             "`safelight open LOCKER`. Each trustee counts a copy of DIR with\n"
              "`safelight approve ID --names DIR`.\n"
              "\n"
-             "Once the locker is open, ask each person once more, and keep or strike the name.\n"
-             "Answers are noted in your home, so this may take days. --out writes the list\n"
-             "when nobody waits; with fewer names than were promised it writes nothing (exit\n"
-             "5). Then have the list signed: `safelight say NAMES.txt`.\n"
+             "When the locker is unlocked, ask each person to confirm, and keep or strike\n"
+             "(remove) their name. The answers are saved in your key folder, so you can take\n"
+             "days over this. --out writes the list once every name is decided. With fewer\n"
+             "names than were promised, it writes nothing (exit 5). Then have the list signed:\n"
+             "`safelight say NAMES.txt`.\n"
              "\n"
-             "      --at NUMBER    make: it is printed with so many names or more (2 to 1000)\n"
-             "      --out DIR      make: write letter, voice and page there\n"
-             "      --dry-run      make: judge the text; ask nobody, write nothing\n"
-             "      --letter FILE  names: LETTER.txt, where it does not lie in DIR\n"
-             "      --voice FILE   names: check the letter by the VOICE.txt that you were\n"
-             "                     given before, and not by the one beside it\n"
+             "      --at NUMBER    make: publish only with at least this many names (2 to\n"
+             "                     1000)\n"
+             "      --out DIR      make: write the letter, signers file and page to DIR\n"
+             "      --dry-run      make: check the text; ask nobody, write nothing\n"
+             "      --letter FILE  names: the path of LETTER.txt, if it is not in DIR\n"
+             "      --voice FILE   names: verify the letter with a signers file (VOICE.txt)\n"
+             "                     that you received earlier, not the one next to it\n"
              "      --list         names: show each name, its ID, and how to reach the person\n"
-             "      --keep ID      names: they were asked once more, and said yes\n"
-             "      --another ID   names: the same, and it is not the person whom it is like\n"
-             "      --strike ID    names: false, there twice, unknown, or they said no\n"
-             "      --strike-rest  names: strike all who have not answered\n"
-             "      --out FILE     names: write the list; a terminal asks about each who waits\n"
+             "      --keep ID      names: the person was asked again, and confirmed\n"
+             "      --another ID   names: the same, and this is a different person from the\n"
+             "                     one with a similar name\n"
+             "      --strike ID    names: the name is false, a duplicate or unknown, or the\n"
+             "                     person said no\n"
+             "      --strike-rest  names: strike everyone who has not answered\n"
+             "      --out FILE     names: write the list; at a terminal, ask about each\n"
+             "                     undecided name\n"
              "\n"
-             "Four digits of an ID suffice.\n");
+             "The first four characters of an ID are enough.\n");
 }
 
 enum { WHAT_MAKE, WHAT_NAMES };
@@ -58,7 +65,7 @@ static void print_made(struct sl_cli_out *o, const struct sl_joint_make *job,
         sl_cli_print(o, _("'%s' can be signed; nothing was written\n"),
                      sl_cli_show(job->text).text);
     else
-        sl_cli_print(o, _("'%s' is printed with %u names or more\n"),
+        sl_cli_print(o, _("'%s' will be published only with %u names or more\n"),
                      sl_cli_show(got->letter.text).text, job->names);
 }
 
@@ -66,11 +73,11 @@ static void print_page(struct sl_cli_out *o, const struct sl_joint_made *got)
 {
     sl_cli_sentence(
         o,
-        _("People sign in '%s'.\n"
-          "  its digits, to be read aloud: %s\n"
-          "Give it from hand to hand. Whoever changed it on the way could read the names.\n"
-          "Give a newsroom voice.html or VOICE.txt from the same folder, early.\n"
-          "  digits of VOICE.txt: %s\n"),
+        _("People sign on the page '%s'.\n"
+          "  its fingerprint, to read aloud: %s\n"
+          "Hand it over in person. Anyone who altered it on the way could read the names.\n"
+          "Give a newsroom voice.html or VOICE.txt from the same folder in advance.\n"
+          "  fingerprint of VOICE.txt: %s\n"),
         sl_cli_show(got->page).text, got->page_digits, got->voice_digits);
 }
 
@@ -80,7 +87,9 @@ static sl_rc make(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *er
 
     SL_TRY(sl_cli_words(c, 1, 1, "TEXT", &job->text, err));
     if (job->names == 0)
-        return sl_fail(err, SL_E_USAGE, _("say with how many names it is printed: --at NUMBER"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--at NUMBER is missing: the number of names needed to publish the letter"));
     job->at = c->at;
     sl_rc rc = sl_make_joint_letter(c->sl, job, &got, err);
     if (got.letter.trustees == 0)

@@ -8,19 +8,21 @@
 
 const char *sl_cli_locker_page(void)
 {
-    return _("list lockers, grant one that is open, close one\n"
+    return _("list lockers, grant one to a person, or lock one\n"
              "\n"
              "usage: safelight locker list [--kit FILE]\n"
              "       safelight locker grant LOCKER [ALIAS=]CARD\n"
              "       safelight locker close LOCKER\n"
              "\n"
-             "grant seals the key of a locker that is open on this machine to the card of a\n"
-             "person who was invited before; they read it from then on, and that cannot be\n"
-             "taken back. close forgets the key of a locker on this machine, and what was\n"
-             "asked for it: the locker stays shut here until `safelight open`. It says where\n"
-             "the journal still holds a key for whoever takes this home.\n"
+             "grant encrypts a locker's key to the contact file CARD of a person who has\n"
+             "already been invited. The locker must be unlocked on this machine. The person\n"
+             "can then read it, and a grant cannot be revoked.\n"
              "\n"
-             "      --kit FILE  list: the lockers that this kit writes to\n");
+             "close deletes a locker's key from this machine, together with your requests for\n"
+             "it. The locker stays locked here until you use `safelight open`. close warns you\n"
+             "if someone who seizes this key folder could still get the key from the journal.\n"
+             "\n"
+             "      --kit FILE  list: show the lockers that this kit writes to\n");
 }
 
 enum { WHAT_LIST, WHAT_GRANT, WHAT_CLOSE };
@@ -32,11 +34,11 @@ static void print_line(struct sl_cli_out *o, const struct sl_locker_line *line)
 
     switch (line->state) {
     case SL_LOCKER_SHUT:
-        state = line->quorum ? _("shut: ask with `safelight open`") : _("shut");
+        state = line->quorum ? _("locked: request it with `safelight open`") : _("locked");
         break;
-    case SL_LOCKER_GRANTED: state = _("open: it was granted"); break;
-    case SL_LOCKER_OPENED: state = _("open: the trustees said yes"); break;
-    case SL_LOCKER_HELD: state = _("open: this home holds the key"); break;
+    case SL_LOCKER_GRANTED: state = _("unlocked: granted to you"); break;
+    case SL_LOCKER_OPENED: state = _("unlocked: the trustees approved"); break;
+    case SL_LOCKER_HELD: state = _("unlocked: this key folder holds its key"); break;
     }
     sl_cli_print(o, _("  %-16s epoch %u  %s\n"), sl_cli_show(line->alias).text,
                  (unsigned)line->epoch, state);
@@ -83,7 +85,7 @@ static sl_rc grant(struct sl_cli *c, struct sl_json_pen *pen, const char *locker
     SL_TRY(sl_grant_locker(c->sl, &job, &got, err));
     struct sl_cli_shown name = sl_cli_show(locker), alias = sl_cli_show(got.alias);
     sl_cli_print(&c->out, _("locker '%s' is granted to '%s'\n"), name.text, alias.text);
-    sl_cli_print_words(&c->out, _("six words of the card:"), got.words);
+    sl_cli_print_words(&c->out, _("verification code (contact file):"), got.words);
     sl_cli_pen_name(pen, "locker", "locker64", locker);
     sl_cli_pen_name(pen, "alias", "alias64", got.alias);
     sl_cli_pen_words(pen, "words", got.words);
@@ -94,28 +96,30 @@ static sl_rc grant(struct sl_cli *c, struct sl_json_pen *pen, const char *locker
 static void print_rest(struct sl_cli_out *o, const struct sl_closed_locker *got)
 {
     if (got->requests > 0)
-        sl_cli_sentence(
-            o, "%s", _("  what was asked for it is forgotten too: to open it again, ask again\n"));
+        sl_cli_sentence(o, "%s",
+                        _("  your requests for it were also deleted: to unlock it again, make a "
+                          "new request\n"));
     if (got->unknown)
         sl_cli_sentence(
             o, "%s",
-            _("  no keeper answers: if the locker was granted to you, or opened with an\n"
-              "  earlier version, whoever takes this home and one keeper still opens it\n"));
+            _("  no keeper is reachable: if the locker was granted to you, or unlocked with an\n"
+              "  earlier version, anyone who seizes this key folder and one keeper can unlock "
+              "it\n"));
     if (got->still_granted)
         sl_cli_sentence(
             o, "%s",
-            _("  but it stays granted to you in the journal: whoever takes this home, its\n"
-              "  passphrase and one keeper still opens it\n"));
+            _("  but the journal still holds your grant: anyone who gets this key folder, its\n"
+              "  passphrase and one keeper can still unlock it\n"));
     if (got->still_answered)
         sl_cli_sentence(
             o, "%s",
-            _("  but trustees' answers to an earlier version stay in the journal: whoever\n"
-              "  takes this home, its passphrase and one keeper still opens it\n"));
+            _("  but the journal still holds approvals sent to an earlier version: anyone who\n"
+              "  gets this key folder, its passphrase and one keeper can still unlock it\n"));
     if (got->still_asked)
         sl_cli_sentence(
             o, "%s",
-            _("  but a request of an earlier version still waits: tell the trustees that\n"
-              "  nobody may say yes to it, or whoever takes this home opens the locker\n"));
+            _("  but a request from an earlier version is still pending: tell the trustees not\n"
+              "  to approve it, or anyone who seizes this key folder can unlock the locker\n"));
 }
 
 static sl_rc close_one(struct sl_cli *c, struct sl_json_pen *pen, const char *locker,
@@ -125,8 +129,8 @@ static sl_rc close_one(struct sl_cli *c, struct sl_json_pen *pen, const char *lo
 
     SL_TRY(sl_close_locker(c->sl, &c->at, locker, &got, err));
     sl_cli_print(&c->out,
-                 got.was_open ? _("locker '%s' is closed on this machine\n")
-                              : _("locker '%s' was not open on this machine\n"),
+                 got.was_open ? _("locker '%s' is now locked on this machine\n")
+                              : _("locker '%s' was already locked on this machine\n"),
                  sl_cli_show(locker).text);
     print_rest(&c->out, &got);
     sl_cli_pen_name(pen, "locker", "locker64", locker);

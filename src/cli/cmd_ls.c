@@ -15,18 +15,18 @@ const char *sl_cli_ls_page(void)
              "\n"
              "usage: safelight ls [-r] [-0] [--proxies] [WHAT...]\n"
              "\n"
-             "WHAT is a locker (camera), a roll (camera/A001) or a folder or file in it\n"
-             "(camera/A001/CLIP); without it lockers and rolls are listed. The name of a\n"
-             "clip, or a part of it ('*0002*'), is looked for in every roll. In place of a\n"
-             "roll such signs mean rolls: 'camera/A00?'. Quote them, or the shell takes them.\n"
-             "Characters of names that a terminal would act on are shown as \\xNN or\n"
-             "\\u{NNNN}.\n"
-             "A roll that was written with a revoked key is listed and marked: see restore\n"
-             "--revoked, and status, which says how the maker believes it.\n"
+             "WHAT is a locker (camera), a roll (camera/A001), or a folder or file in a roll\n"
+             "(camera/A001/CLIP). Without WHAT, lockers and rolls are listed. A clip name, or\n"
+             "a pattern such as '*0002*', is searched for in every roll. Wildcards also match\n"
+             "rolls: 'camera/A00?'. Put patterns in quotes, or the shell expands them. Control\n"
+             "characters in names are shown as \\xNN or \\u{NNNN}.\n"
              "\n"
-             "  -r, --recursive  everything beneath WHAT\n"
-             "  -0, --null       names only, byte for byte, each ended by a NUL\n"
-             "      --proxies    only the small copies, which leave before their originals\n");
+             "A roll written with a revoked key is listed, and marked as untrusted. See\n"
+             "restore --revoked, and status, which shows how the administrator can trust it.\n"
+             "\n"
+             "  -r, --recursive  list everything under WHAT\n"
+             "  -0, --null       print only names, unescaped, each followed by a NUL\n"
+             "      --proxies    only proxy clips, which are sent before their originals\n");
 }
 
 struct listing {
@@ -43,8 +43,8 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *line, co
                  line->readable ? sl_amount_of(line->bytes).text : "-",
                  sl_cli_date(line->claimed).text, name, line->number,
                  (unsigned long long)line->files, author.text[0] == '\0' ? "?" : author.text,
-                 line->whole ? "" : _("  not whole"),
-                 line->revoked ? _("  not believed: its key was revoked") : "");
+                 line->whole ? "" : _("  incomplete"),
+                 line->revoked ? _("  untrusted: written with a revoked key") : "");
 }
 
 static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, struct sl_err *err)
@@ -56,7 +56,7 @@ static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, s
     (void)sl_plain(path, name, SL_PLAIN_BYTES(path.len));
     if (line->what == SL_LISTED_LOCKER)
         sl_cli_print(o, "%10s  %-22s  %s/%s\n", "-", "-", name,
-                     line->readable ? "" : _("  (this home holds no key to it)"));
+                     line->readable ? "" : _("  (this key folder has no key for it)"));
     else if (line->what == SL_LISTED_ROLL)
         print_roll(o, line, name);
     else if (line->what == SL_LISTED_FOLDER)
@@ -135,8 +135,7 @@ sl_rc sl_cli_ls(struct sl_cli *c, struct sl_err *err)
     if (optind < c->argc)
         SL_TRY(sl_cli_all_words(c, "WHAT", &what, &count, err));
     if (l.null && c->out.json)
-        return sl_fail(err, SL_E_USAGE,
-                       _("--json and --null are two ways of saying it: choose one"));
+        return sl_fail(err, SL_E_USAGE, _("--json and --null cannot be used together"));
     l.pen = sl_cli_pen(&c->out, "ls");
     sl_json_array(l.pen, "entries");
     sl_rc rc = (proxies ? sl_list_proxies : sl_list_all)(c->sl, &c->at, what, count, recursive,

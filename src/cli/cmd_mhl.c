@@ -11,32 +11,34 @@
 
 const char *sl_cli_mhl_page(void)
 {
-    return _("compare footage with the lists of hashes beside it (MHL)\n"
+    return _("verify footage against its checksum manifests (MHL)\n"
              "\n"
              "usage: safelight mhl verify [--write [--mhl-hash c4] [--accept-folders]]\n"
              "                            [--roll ROLL] DIR\n"
              "\n"
-             "Everything beneath DIR is read once and compared with every ASC MHL history\n"
-             "(folders named ascmhl, nested ones too) and every MHL file there. Files that\n"
-             "were altered, are missing, or that no list names are told, and what is wrong\n"
-             "with a list itself: a broken chain, a manifest that was changed or removed.\n"
-             "One list that disagrees is enough, however many agree. DIR holds the footage; it\n"
-             "is not the folder ascmhl itself. SIGUSR1 asks how far it is.\n"
+             "Reads everything under DIR once, and compares it with every ASC MHL history\n"
+             "(folders named ascmhl, including nested ones) and every MHL file there. Reports\n"
+             "files that are altered, missing or in no manifest. Also reports faults in the\n"
+             "manifests themselves: a broken chain, or a manifest that was changed or removed.\n"
+             "One mismatch fails the check, even if other manifests match. DIR is the folder\n"
+             "with the footage, not the ascmhl folder. Send SIGUSR1 to see the progress.\n"
              "\n"
-             "Nothing is written to DIR unless you say so. With --low-memory, or of very many\n"
-             "files, what does not fit in memory lies sealed in /var/tmp meanwhile.\n"
+             "Nothing is written to DIR unless you give --write. With --low-memory, or with\n"
+             "very many files, data that does not fit in memory is temporarily stored,\n"
+             "encrypted, in /var/tmp.\n"
              "\n"
-             "Exit 0: all that is listed is there and as it was; 4: it is not; 3: there is no\n"
-             "list of hashes; 1: all is as it was, and --write could not write that down.\n"
+             "Exit 0: all listed files are present and unaltered; 4: they are not; 3: there is\n"
+             "no checksum manifest; 1: all is unaltered, but --write could not record that.\n"
              "\n"
-             "      --write         add what was found to every ASC MHL history there, as a\n"
-             "                      new generation; a damaged history stays as it is\n"
-             "      --mhl-hash c4   with these hashes besides xxh128\n"
-             "      --accept-folders  also where folders are missing or hold other things than\n"
-             "                      were written down: the next check knows them as they are\n"
-             "      --roll ROLL     DIR came back from this roll (camera/A001): the vault\n"
-             "                      knows its history, and misses a generation that was\n"
-             "                      taken away\n");
+             "      --write         add the result to every ASC MHL history as a new\n"
+             "                      generation; a damaged history is left unchanged\n"
+             "      --mhl-hash c4   write these hashes in addition to xxh128\n"
+             "      --accept-folders  write even if folders are missing or their contents\n"
+             "                      differ from the manifest; the next check then expects them\n"
+             "                      as they are\n"
+             "      --roll ROLL     DIR was restored from this roll (camera/A001): compare\n"
+             "                      with the history stored in the production, to detect a\n"
+             "                      removed generation\n");
 }
 
 static sl_rc print_line(struct sl_cli_out *o, const struct sl_mhl_finding_line *line,
@@ -97,31 +99,29 @@ static void print_counts(struct sl_cli_out *o, const struct sl_mhl_verified *r)
 {
     const uint64_t agree = r->agreed + r->existed;
 
-    sl_cli_sentence(o, /* what is missing is none of the files that are there */
-                    _("files %llu: agree %llu, altered %llu, new %llu, not compared %llu; missing "
-                      "%llu\n"),
-                    (unsigned long long)r->files, (unsigned long long)agree,
-                    (unsigned long long)r->altered, (unsigned long long)r->fresh,
-                    (unsigned long long)r->uncompared, (unsigned long long)r->missing);
+    sl_cli_sentence(
+        o, /* what is missing is none of the files that are there */
+        _("files %llu: matching %llu, altered %llu, new %llu, not compared %llu; missing %llu\n"),
+        (unsigned long long)r->files, (unsigned long long)agree, (unsigned long long)r->altered,
+        (unsigned long long)r->fresh, (unsigned long long)r->uncompared,
+        (unsigned long long)r->missing);
     if (r->moved > 0)
-        sl_cli_sentence(
-            o, _("not under the name that a list gives, and found as another file: %llu\n"),
-            (unsigned long long)r->moved);
+        sl_cli_sentence(o, _("files found under a different name than in the manifest: %llu\n"),
+                        (unsigned long long)r->moved);
     if (r->existed > 0)
-        sl_cli_print(o, _("of those that agree, lists ask only that they are there: %llu\n"),
+        sl_cli_print(o, _("matching files that the manifests only require to exist: %llu\n"),
                      (unsigned long long)r->existed);
     if (r->later > 0)
-        sl_cli_print(o, _("of those that agree, a later generation named first: %llu\n"),
+        sl_cli_print(o, _("matching files first listed in a later generation: %llu\n"),
                      (unsigned long long)r->later);
     if (r->folders_agreed + r->folders_altered + r->folders_uncompared > 0)
-        sl_cli_print(o, _("hashes of folders: agree %llu, altered %llu, not compared %llu\n"),
+        sl_cli_print(o, _("folder hashes: matching %llu, altered %llu, not compared %llu\n"),
                      (unsigned long long)r->folders_agreed, (unsigned long long)r->folders_altered,
                      (unsigned long long)r->folders_uncompared);
-    sl_cli_sentence(o,
-                    _("lists of hashes: histories %llu, generations %llu, others %llu, faults "
-                      "%llu\n"),
-                    (unsigned long long)r->histories, (unsigned long long)r->generations,
-                    (unsigned long long)r->lists, (unsigned long long)r->faults);
+    sl_cli_sentence(
+        o, _("checksum manifests: histories %llu, generations %llu, others %llu, faults %llu\n"),
+        (unsigned long long)r->histories, (unsigned long long)r->generations,
+        (unsigned long long)r->lists, (unsigned long long)r->faults);
     if (r->written > 0)
         sl_cli_print(o, _("new generations written: %llu\n"), (unsigned long long)r->written);
 }
@@ -144,14 +144,14 @@ sl_rc sl_cli_mhl(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_read(c, own, err));
     if (hash != NULL && strcmp(hash, "c4") != 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("--mhl-hash is c4 (besides xxh128, which is always there), not '%s'"),
+                       _("--mhl-hash must be c4 (xxh128 is always included), not '%s'"),
                        sl_cli_show(hash).text);
     job.write_c4 = hash != NULL;
     job.at = c->at;
     if (job.write_c4 && !job.write)
-        return sl_fail(err, SL_E_USAGE, _("--mhl-hash goes with --write"));
+        return sl_fail(err, SL_E_USAGE, _("--mhl-hash needs --write"));
     if (job.accept_folders && !job.write)
-        return sl_fail(err, SL_E_USAGE, _("--accept-folders goes with --write"));
+        return sl_fail(err, SL_E_USAGE, _("--accept-folders needs --write"));
     SL_TRY(sl_cli_which(c, ways, &way, err));
     SL_TRY(sl_cli_words(c, 1, 1, "DIR", &job.dir, err));
     struct sl_cli_rows s = { &c->out, sl_cli_pen(&c->out, "mhl"), 0 };

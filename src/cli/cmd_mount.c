@@ -8,21 +8,21 @@
 
 const char *sl_cli_mount_page(void)
 {
-    return _("look at the film as files, without fetching it\n"
+    return _("browse the footage as files, without restoring it\n"
              "\n"
              "usage: safelight mount DIR\n"
              "\n"
-             "DIR is an empty folder. In it lie the lockers that this home may read, in these\n"
-             "their rolls, and in these the files of the cards. Any program opens and plays\n"
-             "them. Only what it reads is fetched, and no clip is written to a disk. Nobody\n"
-             "else on this machine sees it, and nobody can change anything in it.\n"
+             "DIR is an empty folder. It will show the lockers that this key folder can read,\n"
+             "their rolls, and the files from the cards. Any program can open and play them.\n"
+             "Only the data that is read is fetched, and no clip is written to disk. Other\n"
+             "users of this machine cannot see the files, and nobody can change them.\n"
              "\n"
-             "Ctrl-C ends it, and so does: fusermount3 -u DIR. Rolls that arrive meanwhile\n"
-             "are there when you mount again. After a crash type the same line again.\n"
+             "To stop, press Ctrl-C or run `fusermount3 -u DIR`. New rolls appear the next\n"
+             "time you mount. After a crash, run the same command again.\n"
              "\n"
-             "What cannot be had is an error, never wrong bytes. Whether a whole file is what\n"
-             "the camera wrote only restore tells. Over a slow line small copies play, and\n"
-             "large clips do not.\n");
+             "Data that cannot be fetched causes a read error, never wrong bytes. Only restore\n"
+             "verifies a complete file against what the camera wrote. Over a slow connection,\n"
+             "proxy clips play but large clips do not.\n");
 }
 
 struct mounting {
@@ -35,7 +35,7 @@ static sl_rc ready(void *who, uint64_t lockers, uint64_t rolls, struct sl_err *e
     const struct mounting *m = who;
     struct sl_cli_out *o = &m->cli->out;
 
-    sl_cli_print(o, _("%s shows rolls: %llu, lockers: %llu; Ctrl-C ends it\n"),
+    sl_cli_print(o, _("%s is mounted (rolls: %llu, lockers: %llu); press Ctrl-C to stop\n"),
                  sl_cli_show(m->dir).text, (unsigned long long)rolls, (unsigned long long)lockers);
     struct sl_json_pen *pen = sl_cli_pen(o, "mount");
     sl_cli_pen_name(pen, "dir", "dir64", m->dir);

@@ -16,7 +16,7 @@
 
 const char *sl_cli_offload_page(void)
 {
-    return _("offload a card, and say whether it is safe to format\n"
+    return _("back up a card, and say whether it is safe to format\n"
              "\n"
              "usage: safelight offload\n"
              "       safelight offload CARD... --to LOCKER --roll NAME... [--proxies]\n"
@@ -25,64 +25,70 @@ const char *sl_cli_offload_page(void)
              "       safelight offload CARD --clear\n"
              "       safelight offload --forget ROLL [--kit FILE] [--dry-run]\n"
              "\n"
-             "Without words, at a terminal, it takes all cards that are plugged in, the only\n"
-             "locker, and where this machine knows no production the kit in its home or on a\n"
-             "stick; of several it asks which. It asks for the name of each roll: Enter takes\n"
-             "the one that it proposes, or goes on with the one that the card has here. Where\n"
-             "a card is in that was left out (-), the last line says where the others are.\n"
+             "With no arguments, at a terminal, offload finds all cards that are plugged in\n"
+             "and uses the only locker. If this machine has no production, it looks for a kit\n"
+             "in the key folder or on a USB stick, and asks which to use if there are several.\n"
+             "It asks for each roll's name: Enter accepts the suggestion, or resumes the roll\n"
+             "that this card already has here. If you skip a card (-) and it stays plugged in,\n"
+             "the last line shows the location of each offloaded card.\n"
              "\n"
-             "Reads the folder CARD twice, seals it to LOCKER, spreads it over the keepers and\n"
-             "has them prove what they hold. The last line is the order: \"safe to format\" or\n"
-             "\"do not format\". Exit 0 means safe to format (but not after --dry-run or\n"
-             "--forget), 7 that all was done that could be and something is still missing; it\n"
-             "is said what. Run it again after an interruption: it goes on. A capture machine\n"
-             "has a kit in the place of a production. --forget drops what this machine\n"
-             "remembers of an unfinished roll.\n"
+             "Reads the folder CARD twice, encrypts it to LOCKER, spreads it over the keepers\n"
+             "and verifies their copies. The last line is the verdict: \"safe to format\" or\n"
+             "\"do not format\". Exit 0 means safe to format (except after --dry-run or\n"
+             "--forget). Exit 7 means that everything possible was done, but something is\n"
+             "still missing; the output says what. After an interruption, run the same command\n"
+             "again to resume. A machine on set uses a kit (a write-only key file) instead of\n"
+             "the production's keys. --forget discards this machine's record of an unfinished\n"
+             "roll.\n"
              "\n"
-             "A folder in your own home that no camera wrote, such as a cut, is no card: the\n"
-             "last line is \"kept\" where it would be \"safe to format\".\n"
+             "A folder in your own home directory that no camera wrote, such as an edit, is\n"
+             "not treated as a card: the last line says \"kept\" instead of \"safe to format\".\n"
              "\n"
-             "Clips of 1 MB and more that earlier rolls of the locker hold, byte for byte, are\n"
-             "not sent again, where this home can read them and enough keepers prove it now.\n"
+             "A clip of 1 MB or more is not sent again if an earlier roll in the locker holds\n"
+             "an identical copy, this key folder can read that copy, and it is verified at\n"
+             "enough keepers during this run.\n"
              "\n"
-             "Several cards queue: say --roll once for each, in their order. Each gets its own\n"
-             "verdict as soon as it is there, and one that fails holds up no other. The last\n"
-             "line is safe only when every one is. The exit code is that of the gravest.\n"
+             "Several cards are offloaded one after another: give --roll once for each, in the\n"
+             "same order. Each card gets its own verdict as soon as it is finished, and one\n"
+             "failure does not stop the others. The last line says safe only if every card is\n"
+             "safe. The exit code is that of the worst result.\n"
              "\n"
-             "Ctrl-C stops within seconds and says what is kept. SIGUSR1 asks how far it is.\n"
+             "Ctrl-C stops within seconds and shows what has been saved. Send SIGUSR1 to see\n"
+             "the progress.\n"
              "\n"
-             "      --to LOCKER       the locker that the roll goes to\n"
-             "      --roll NAME       what the roll is called (A001); once for each card\n"
+             "      --to LOCKER       the locker to store the roll in\n"
+             "      --roll NAME       the name of the roll (A001); once for each card\n"
              "      --kit FILE        write with this kit (see safelight-kit)\n"
-             "      --forget ROLL     a roll that nobody will finish; needs no card\n"
-             "      --without KEEPER  leave this keeper out of this run (may be repeated)\n"
-             "      --leave-out PATH  a file or folder on the card that cannot be read: the\n"
-             "                        rest is saved, and the card is not safe to format\n"
-             "      --deleted PATH    you deleted this yourself, and a list of hashes on the\n"
-             "                        card still names it: that it is gone is no damage\n"
-             "      --clear           once the film is safe, remove it from the card and fill\n"
-             "                        that with zeros: then nothing can be found on it. The\n"
-             "                        same command goes on with what was interrupted; where no\n"
-             "                        clip is left on the card, without --to and --roll\n"
-             "      --proxies         make small copies of clips that have none, once the card\n"
-             "                        is held: the roll NAME-proxies. The camera's own leave\n"
-             "                        first, where a keeper is far away\n"
-             "      --send-all        send also what earlier rolls hold\n"
-             "      --dry-run         look at card, home and keepers; write nothing\n"
+             "      --forget ROLL     discard an unfinished roll; needs no card\n"
+             "      --without KEEPER  skip this keeper in this run (may be repeated)\n"
+             "      --leave-out PATH  skip an unreadable file or folder on the card: the rest\n"
+             "                        is saved, but the card is not safe to format\n"
+             "      --deleted PATH    you deleted this yourself, but a checksum manifest on\n"
+             "                        the card still lists it: do not treat it as damage\n"
+             "      --clear           once the footage is safe, delete it from the card and\n"
+             "                        overwrite the card with zeros, so that it cannot be\n"
+             "                        recovered. The same command resumes after an\n"
+             "                        interruption; if no clip is left on the card, omit --to\n"
+             "                        and --roll\n"
+             "      --proxies         after the card is stored, make proxy clips for clips\n"
+             "                        that have none, as the roll NAME-proxies. The camera's\n"
+             "                        own proxy clips are sent first if a keeper is remote\n"
+             "      --send-all        also send clips that earlier rolls already hold\n"
+             "      --dry-run         check the card, key folder and keepers; write nothing\n"
              "\n"
-             "The roll gets a generation of its ASC MHL history, which names nobody:\n"
-             "      --mhl-hash c4          with these hashes besides xxh128\n"
-             "      --mhl-author TEXT      by your own wish it says who,\n"
-             "      --mhl-location TEXT    where,\n"
-             "      --mhl-hostname TEXT    on which machine,\n"
-             "      --mhl-comment TEXT     or anything else\n"
+             "The roll's ASC MHL history gets a new generation. By default it names nobody:\n"
+             "      --mhl-hash c4          write these hashes in addition to xxh128\n"
+             "      --mhl-author TEXT      record who offloaded the card\n"
+             "      --mhl-location TEXT    record where\n"
+             "      --mhl-hostname TEXT    record on which machine\n"
+             "      --mhl-comment TEXT     record any other comment\n"
              "\n"
-             "A report goes into the vault with it, as silent (see safelight-report):\n"
-             "      --report DIR           a copy with the verdict into this folder as well\n"
-             "      --report-pictures      with the pictures of its clips: they show faces\n"
-             "      --report-all-clips     wait until every clip was looked into\n"
-             "      --report-host TEXT     by your own wish it names the machine,\n"
-             "      --report-from TEXT     and says where the card was\n");
+             "A report is stored with the roll. It also names nobody (see safelight-report):\n"
+             "      --report DIR           also write a copy, with the verdict, to DIR\n"
+             "      --report-pictures      include stills from the clips; they show faces\n"
+             "      --report-all-clips     wait until every clip has been examined\n"
+             "      --report-host TEXT     name the machine in the report\n"
+             "      --report-from TEXT     record where the card was\n");
 }
 
 static void write_counts(struct sl_json_pen *pen, const struct sl_verdict *v)
@@ -155,14 +161,14 @@ static void print(struct sl_cli_out *o, const struct sl_verdict *v)
                     (unsigned long long)v->folders, sl_amount_of(v->bytes).text,
                     sl_cli_span(v->elapsed_ms / 1000).text);
     if (v->resumed_bytes > 0)
-        sl_cli_sentence(o, _("  of these %s were sealed by an earlier run\n"),
+        sl_cli_sentence(o, _("  of this, %s was encrypted by an earlier run\n"),
                         sl_amount_of(v->resumed_bytes).text);
     if (v->referred_files > 0)
-        sl_cli_sentence(o, _("  in earlier rolls already, and not sent again: files %llu, %s\n"),
+        sl_cli_sentence(o, _("  already in earlier rolls, so not sent again: files %llu, %s\n"),
                         (unsigned long long)v->referred_files,
                         sl_amount_of(v->referred_bytes).text);
     if (v->number[0] != '\0')
-        sl_cli_sentence(o, _("  number of the roll, for whoever asks elsewhere: %s\n"), v->number);
+        sl_cli_sentence(o, _("  roll number, for checking from another machine: %s\n"), v->number);
     sl_cli_print_verdict(o, v);
 }
 
@@ -184,8 +190,9 @@ static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *
     sl_order_add(&card, roll, false); /* nobody will say that it is safe */
     sl_cli_order(&c->out, &card);
     sl_cli_print(&c->out,
-                 job->dry_run ? _("roll '%s' would be forgotten here: unfinished runs: %u\n")
-                              : _("roll '%s' is forgotten here: unfinished runs: %u\n"),
+                 job->dry_run
+                     ? _("roll '%s' would be discarded on this machine: unfinished runs: %u\n")
+                     : _("roll '%s' was discarded on this machine: unfinished runs: %u\n"),
                  sl_cli_show(roll).text, dropped);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "offload");
     sl_cli_pen_name(pen, "forgot", "forgot64", roll);
@@ -258,11 +265,11 @@ static void write_one(struct sl_json_pen *pen, const struct sl_queued *card,
 static void print_cleared(struct sl_cli_out *o, const struct sl_cleared *c)
 {
     if (c->end == SL_CLEARED_REFUSED)
-        sl_cli_sentence(o, _("  not cleared: %s\n"), c->text);
+        sl_cli_sentence(o, _("  not overwritten: %s\n"), c->text);
     if (c->end == SL_CLEARED_ALL)
         sl_cli_sentence(o, "%s",
-                        _("  cleared: no program finds anything on this card any more; a "
-                          "laboratory that takes it apart may find remains\n"
+                        _("  overwritten: no software can recover anything from this card, but a "
+                          "laboratory that takes it apart may find traces\n"
                           "  format it in the camera now, and shoot something harmless\n"));
 }
 
@@ -271,19 +278,24 @@ static void explain_clear(struct sl_cli_out *o, const struct sl_clear_about *a)
     const struct sl_cli_shown card = sl_cli_show(a->card);
 
     if (a->roll == NULL)
-        sl_cli_explain(o, _("\nno clip is left on card '%s', and film can still be found on it\n"),
-                       card.text);
+        sl_cli_explain(
+            o,
+            _("\n"
+              "no clip is left on card '%s', but footage can still be recovered from it\n"),
+            card.text);
     else
         sl_cli_explain(o,
                        a->offered
-                           ? _("\nroll %s is safe; its card '%s' can be cleared as well: then "
-                               "nothing can be found on it any more\n")
-                           : _("\nas soon as roll %s is safe its card '%s' is cleared: then "
-                               "nothing can be found on it any more\n"),
+                           ? _("\n"
+                               "roll %s is safe; its card '%s' can now be overwritten with zeros, "
+                               "so that nothing can be recovered from it\n")
+                           : _("\n"
+                               "as soon as roll %s is safe, its card '%s' will be overwritten with "
+                               "zeros, so that nothing can be recovered from it\n"),
                        a->roll, card.text);
     sl_cli_explain(o,
-                   _("  %s; clips %llu; clips that were deleted on it earlier are gone then, too\n"
-                     "  all %s of it are written over: about %u to %u minutes\n"),
+                   _("  %s; clips %llu; clips deleted from it earlier will also be unrecoverable\n"
+                     "  all %s will be overwritten: about %u to %u minutes\n"),
                    a->maker, (unsigned long long)a->clips, sl_amount_of(a->bytes).text,
                    a->least_min, a->most_min);
 }
@@ -299,11 +311,13 @@ static sl_rc ask_clear(void *who, const struct sl_clear_about *a, bool *yes, str
     explain_clear(&c->out, a);
     *yes = true;
     if (a->roll == NULL && !sl_cli_can_ask(&c->out))
-        return sl_fail(err, SL_E_REFUSED, _("somebody at a terminal has to say yes to this"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("overwriting this card must be confirmed at a terminal"));
     if (!a->offered)
-        return sl_cli_want_yes(c, _("clear it? (yes) "), _("nothing was done"), err);
-    SL_TRY(sl_cli_question(c, _("clear it? yes, or Enter to leave it as it is"), "-", NULL, NULL,
-                           typed, err));
+        return sl_cli_want_yes(c, _("overwrite the card? (type yes) "), _("nothing was done"), err);
+    SL_TRY(sl_cli_question(c,
+                           _("overwrite the card? Type yes, or press Enter to leave it unchanged"),
+                           "-", NULL, NULL, typed, err));
     *yes = sl_cli_yes_of(typed) == SL_CLI_YES;
     return SL_OK;
 }
@@ -358,9 +372,9 @@ static void sum_up(const struct queue *q)
         safe += q->fates[i].safe ? 1 : 0;
     }
     if (safe > 0 && safe < q->told)
-        sl_cli_sentence(&q->cli->out, "%s",
-                        _("offload only the others again: what is safe may be sent a second "
-                          "time\n"));
+        sl_cli_sentence(
+            &q->cli->out, "%s",
+            _("offload only the unsafe cards again: a safe card might be sent a second time\n"));
     sl_cli_print(&q->cli->out, "\n"); /* the last line stands alone */
 }
 
@@ -376,15 +390,15 @@ static sl_rc go_on_as(void *who, size_t which, const char *roll, struct sl_err *
     for (size_t i = 0; i < q->count; i++)
         if (i != which && strcmp(q->cards[i].roll, roll) == 0)
             return sl_fail(err, SL_E_USAGE,
-                           _("the cards '%s' and '%s' are both roll '%s' here\n"
-                             "  take one of them out, and offload one after the other"),
+                           _("the cards '%s' and '%s' are both roll '%s' on this machine\n"
+                             "  unplug one of them, and offload them one at a time"),
                            sl_cli_show(q->cards[i].card).text, sl_cli_show(card->folder).text,
                            roll);
     (void)snprintf(card->roll, sizeof card->roll, "%s", roll); /* the queue has it from there */
-    sl_cli_explain(&q->cli->out,
-                   _("card '%s' was begun here as '%s', which is not safe yet: it goes on with "
-                     "that\n"),
-                   sl_cli_show(card->folder).text, roll);
+    sl_cli_explain(
+        &q->cli->out,
+        _("card '%s' was started here as roll '%s', which is not safe yet: resuming that roll\n"),
+        sl_cli_show(card->folder).text, roll);
     order(q);
     return SL_OK;
 }
@@ -406,11 +420,12 @@ static void tell_way_back(const struct queue *q, const struct sl_offload *job)
         sl_cli_command(c, "restore ", roll.text, command);
     else
         (void)snprintf(command, sizeof command, "safelight restore %s", roll.text);
-    sl_cli_explain(&c->out,
-                   job->at.kit == NULL ? _("to see it again: %s DIR\n")
-                                       : _("to see it again, plug in a stick that has the film's "
-                                           "home: %s DIR\n"),
-                   command);
+    sl_cli_explain(
+        &c->out,
+        job->at.kit == NULL
+            ? _("to restore it: %s DIR\n")
+            : _("to restore it, plug in a USB stick with the film's key folder: %s DIR\n"),
+        command);
 }
 
 /* All cards are safe, and one that was to be cleared as well was not: whoever carries it away must
@@ -420,13 +435,12 @@ static sl_rc want_cleared(const struct queue *q, struct sl_err *err)
     for (size_t i = 0; i < q->told; i++)
         if (q->fates[i].uncleared) {
             q->cli->out.stands = true;
-            return sl_fail_kind(
-                err,
-                sl_fail(err, SL_E_REFUSED,
-                        _("film can still be found on the card of roll '%s': it was "
-                          "not cleared"),
-                        q->cards[i].roll),
-                "not-cleared");
+            return sl_fail_kind(err,
+                                sl_fail(err, SL_E_REFUSED,
+                                        _("footage can still be recovered from the card of roll "
+                                          "'%s': it was not overwritten"),
+                                        q->cards[i].roll),
+                                "not-cleared");
         }
     return SL_OK;
 }
@@ -476,20 +490,20 @@ static sl_rc offload(struct sl_cli *c, const struct sl_offload *job, const struc
 static sl_rc fits_cards(const struct sl_offload *job, const struct words *w, struct sl_err *err)
 {
     if (w->card_count > 1 && job->leave_out_count > 0)
-        return sl_fail(err, SL_E_USAGE, _("--leave-out goes with one card: say which"));
+        return sl_fail(err, SL_E_USAGE, _("--leave-out works with only one card: name that card"));
     if (w->card_count > 1 && job->deleted_count > 0)
-        return sl_fail(err, SL_E_USAGE, _("--deleted goes with one card: say which"));
+        return sl_fail(err, SL_E_USAGE, _("--deleted works with only one card: name that card"));
     return SL_OK;
 }
 
 static sl_rc check_words(const struct sl_offload *job, const struct words *w, struct sl_err *err)
 {
     if (job->locker == NULL || w->roll_count == 0)
-        return sl_fail(err, SL_E_USAGE, _("offload wants --to LOCKER and --roll NAME"));
+        return sl_fail(err, SL_E_USAGE, _("offload needs --to LOCKER and --roll NAME"));
     if (w->roll_count != w->card_count)
         return sl_fail(err, SL_E_USAGE,
-                       _("cards: %zu, names of rolls: %zu\n"
-                         "  say --roll once for each card, in the order of the cards"),
+                       _("the number of cards (%zu) and of roll names (%zu) differ\n"
+                         "  give --roll once for each card, in the same order as the cards"),
                        w->card_count, w->roll_count);
     return fits_cards(job, w, err);
 }
@@ -499,9 +513,7 @@ static sl_rc read_hash(const char *word, struct sl_mhl_wish *ret, struct sl_err 
     ret->c4 = strcmp(word, "c4") == 0;
     return ret->c4 || strcmp(word, "xxh128") == 0
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE,
-                         _("--mhl-hash is c4 (besides xxh128, which is always "
-                           "there)"));
+               : sl_fail(err, SL_E_USAGE, _("--mhl-hash must be c4 (xxh128 is always included)"));
 }
 
 static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *w,

@@ -12,23 +12,24 @@
 
 const char *sl_cli_open_page(void)
 {
-    return _("ask the trustees to open a locker; run again to collect\n"
+    return _("ask the trustees to unlock a locker; collect their answers\n"
              "\n"
              "usage: safelight open LOCKER --reason TEXT [--expires DAYS] [--again]\n"
              "                             [--out FILE]\n"
              "       safelight open LOCKER [--in FILE]...\n"
              "\n"
-             "With a reason it asks, without one it collects the answers; the locker is open\n"
-             "once enough trustees said yes. Exit 6 means that answers are missing. A request\n"
-             "can go by hand (--out), and so can the answers (--in): no keeper is needed then.\n"
+             "With a reason, this sends a request. Without one, it collects the answers. The\n"
+             "locker is unlocked when enough trustees have approved. Exit 6 means that answers\n"
+             "are still missing. The request (--out) and the answers (--in) can also be\n"
+             "exchanged as files, and then no keeper is needed.\n"
              "\n"
-             "      --reason TEXT       why, for the trustees to read. A shell keeps a history\n"
-             "                          of what is typed: leave it out, and you are asked\n"
-             "      --reason-file FILE  the same from a file (- is standard input)\n"
-             "      --expires DAYS      when the request ends (else 30; 0 is never)\n"
-             "      --out FILE          write the request there, not to the keepers\n"
-             "      --in FILE           an answer that came by hand (may be repeated)\n"
-             "      --again             ask anew although a request waits\n");
+             "      --reason TEXT       your reason, for the trustees to read. Omit it to be\n"
+             "                          asked, which keeps it out of the shell's history\n"
+             "      --reason-file FILE  read the reason from FILE (- is standard input)\n"
+             "      --expires DAYS      days until the request expires (default: 30; 0: never)\n"
+             "      --out FILE          write the request to FILE, not to the keepers\n"
+             "      --in FILE           an answer that came as a file (may be repeated)\n"
+             "      --again             send a new request although one is pending\n");
 }
 
 #define EXPIRES_MAX 36500u
@@ -48,7 +49,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_open *job, struct sl_err *er
 
     SL_TRY(sl_cli_read(c, own, err));
     if (job->reason != NULL && job->reason_file != NULL)
-        return sl_fail(err, SL_E_USAGE, _("--reason and --reason-file: choose one of the two"));
+        return sl_fail(err, SL_E_USAGE, _("--reason and --reason-file cannot be used together"));
     job->at = c->at;
     return sl_cli_words(c, 1, 1, "LOCKER", &job->locker, err);
 }
@@ -57,7 +58,7 @@ static void print_answers(struct sl_cli_out *o, const struct sl_opening *s)
 {
     for (unsigned i = 0; i < s->trustee_count; i++) {
         const struct sl_trustee_said *t = &s->trustees[i];
-        const char *said = t->lied  ? _("a false answer")
+        const char *said = t->lied  ? _("invalid answer")
                            : t->yes ? _("yes")
                            : t->no  ? _("no")
                                     : _("no answer yet");
@@ -72,28 +73,30 @@ static void print(struct sl_cli_out *o, const struct sl_open *job, const struct 
 
     if (s->open) {
         sl_cli_print(o,
-                     s->was_open ? _("locker '%s' was open here already\n")
-                                 : _("locker '%s' is open here\n"),
+                     s->was_open ? _("locker '%s' was already unlocked here\n")
+                                 : _("locker '%s' is unlocked here\n"),
                      locker.text);
     } else {
-        sl_cli_print(o, _("locker '%s' is shut: %u said yes, needed %u\n"), locker.text, s->yes,
+        sl_cli_print(o, _("locker '%s' is locked: %u approved, %u needed\n"), locker.text, s->yes,
                      s->need);
     }
     if (!s->was_open)
         print_answers(o, s);
     if (s->open || s->request[0] == '\0')
         return;
-    sl_cli_print(o, s->asked ? _("asked: request %.*s\n") : _("waiting: request %.*s\n"),
-                 SL_REQUEST_ID_SHOW, s->request);
-    sl_cli_print_words(o, _("six words of the request:"), s->words);
+    sl_cli_print(
+        o, s->asked ? _("created request %.*s\n") : _("waiting for answers to request %.*s\n"),
+        SL_REQUEST_ID_SHOW, s->request);
+    sl_cli_print_words(o, _("verification code (request):"), s->words);
     if (written)
         sl_cli_sentence(
             o,
-            _("  it is in '%s': send it to the trustees, read its words aloud to them,\n"
-              "  and take what they send back with --in\n"),
+            _("  the request is in '%s': send it to the trustees, read its verification code\n"
+              "  aloud to them, and import their answers with --in\n"),
             sl_cli_show(job->out).text);
     else
-        sl_cli_print(o, "%s", _("  run it again without a reason to collect the answers\n"));
+        sl_cli_print(o, "%s",
+                     _("  run this command again without a reason to collect the answers\n"));
 }
 
 static void write_json(struct sl_json_pen *p, const struct sl_open *job, const struct sl_opening *s,
@@ -136,8 +139,8 @@ static sl_rc ask_or_collect(struct sl_cli *c, const struct sl_open *job, struct 
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0)
         return rc;
     sl_cli_explain(&c->out, "%.*s\n", (int)strcspn(err->text, "\n"), err->text);
-    SL_TRY(sl_cli_ask_text(c, _("why should the trustees open it? they read this"), REASON_MOST,
-                           typed, err));
+    SL_TRY(sl_cli_ask_text(c, _("reason for unlocking it (the trustees will read this)"),
+                           REASON_MOST, typed, err));
     full.reason = typed;
     return sl_open_locker(c->sl, &full, ret, err);
 }

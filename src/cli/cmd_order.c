@@ -12,7 +12,7 @@
 
 const char *sl_cli_appoint_page(void)
 {
-    return _("have the trustees order another maker or new trustees\n"
+    return _("vote to replace the administrator or the trustees\n"
              "\n"
              "usage: safelight order\n"
              "       safelight order show ID [--out FILE]\n"
@@ -20,38 +20,41 @@ const char *sl_cli_appoint_page(void)
              "       safelight order settle [--undo N] [--dry-run]\n"
              "       safelight order trustees CARD... --quorum T [--dealers A,B] [--dry-run]\n"
              "\n"
-             "The trustees order another maker, or others in their own place. More than half\n"
-             "of them have to say yes, each after a call: safelight approve ID. Without a\n"
-             "word it shows what was ordered, and how far each order is. What asks ends with\n"
-             "0 once all is done, and with 6 before.\n"
+             "The trustees can replace the administrator, or themselves, by passing a motion.\n"
+             "More than half of them must vote for it, each after a telephone call, with\n"
+             "`safelight approve ID`. With no arguments, order lists the motions and their\n"
+             "progress. A command that proposes a motion exits with 0 when everything is\n"
+             "complete, and with 6 before that.\n"
              "\n"
-             "show: one of them. FILE is its text, for a trustee who has only the page\n"
-             "safelight.html: that shows it, and cannot say yes to it.\n"
+             "show displays one motion. FILE receives its text, for a trustee who has only the\n"
+             "page safelight.html. That page can show a motion, but cannot vote on it.\n"
              "\n"
-             "maker: when the maker's home is lost, or in strange hands, anybody who belongs\n"
-             "to the film asks for another one, with the card of who is to be it. A maker\n"
-             "names people, kits and keepers, and opens nothing.\n"
+             "`maker` proposes a new administrator, when the administrator's key folder is\n"
+             "lost or seized. Any member can propose one, with that person's contact file\n"
+             "(CARD). An administrator adds people, kits and keepers, but cannot unlock\n"
+             "lockers.\n"
              "\n"
-             "settle is for the new maker, once: it lists what the old one said of people,\n"
-             "kits and keepers, run by run, what nobody else had seen yet first. Say how\n"
-             "many of the first do not stand: what a thief said in the old maker's name ends\n"
-             "there. The old key ends for ever, and all else stays.\n"
+             "settle is run once by the new administrator. It lists the previous\n"
+             "administrator's changes to people, kits and keepers, one run at a time, starting\n"
+             "with those that nobody else had seen. Choose how many to cancel from the top of\n"
+             "the list: this undoes what a thief did in the previous administrator's name. The\n"
+             "old key is permanently revoked, and all other changes remain valid.\n"
              "\n"
-             "trustees puts others in the place of all, when one is lost or taken, say. Each\n"
-             "of the new ones, who stays too, makes a card in a new home for this: safelight\n"
-             "trustee new. Once enough old trustees have said yes, some of them deal their\n"
-             "shares on (approve ID again). Somebody invites the new ones, these accept, and\n"
-             "the old ones hand over (approve ID once more). Lockers and footage stay as\n"
-             "they are, and the old shares are wiped.\n"
+             "trustees replaces all of the trustees, for example when one is lost or arrested.\n"
+             "Every new trustee, including any who stay on, makes a contact file in a new key\n"
+             "folder with `safelight trustee new`. When enough old trustees have voted for the\n"
+             "motion, some of them (the dealers) pass their shares on by running approve ID\n"
+             "again. A member invites the new trustees, they accept, and the old trustees hand\n"
+             "over by running approve ID once more. The lockers and the footage do not change,\n"
+             "and the old shares are erased.\n"
              "\n"
-             "      --out FILE   show: a new file with the text of the order\n"
-             "      --quorum T   trustees: so many of the new ones open a locker\n"
+             "      --out FILE   show: write the motion's text to this new file\n"
+             "      --quorum T   trustees: new trustees needed to unlock a locker\n"
              "      --dealers A,B\n"
-             "                   trustees: old ones who deal, as many as open a locker now.\n"
-             "                   Else it is those who were heard of last\n"
-             "      --undo N     settle: the first N do not stand; 0: all stand. Nothing is\n"
-             "                   asked\n"
-             "      --dry-run    say what would be ordered or ended, and do nothing\n");
+             "                   trustees: the old trustees who pass their shares on, as many\n"
+             "                   as the current quorum (default: the most recently active)\n"
+             "      --undo N     settle: cancel the first N without asking; 0 cancels none\n"
+             "      --dry-run    show what would be proposed or revoked; change nothing\n");
 }
 
 /* ---- shown ---- */
@@ -61,8 +64,7 @@ static void say_newcomers(const struct sl_order_shown *line, struct sl_cli_out *
 {
     char numbers[SL_WORDS_TEXT];
 
-    say(out, _("  THESE %u ARE TO BE THE TRUSTEES, instead of all that there are\n"),
-        line->newcomer_count);
+    say(out, _("  THESE %u PEOPLE WILL REPLACE ALL CURRENT TRUSTEES\n"), line->newcomer_count);
     for (unsigned i = 0; i < line->newcomer_count; i++) {
         const struct sl_order_newcomer *n = &line->newcomers[i];
         sl_words_numbers(n->words, numbers);
@@ -71,14 +73,14 @@ static void say_newcomers(const struct sl_order_shown *line, struct sl_cli_out *
     }
     if (strcmp(line->next, "yes") == 0 || strcmp(line->next, "deal") == 0)
         say(out,
-            _("  A YES GIVES THESE %u EVERY LOCKER, FOR EVER: any %u of them. Have you spoken with "
-              "each?\n"),
+            _("  YOUR VOTE GIVES THESE %u PEOPLE EVERY LOCKER, PERMANENTLY: any %u of them can "
+              "unlock it. Have you spoken with each one?\n"),
             line->newcomer_count, line->quorum);
     if (line->quorum < line->quorum_before)
-        say(out, _("  any %u open a locker then; until now it took %u\n"), line->quorum,
-            line->quorum_before);
+        say(out, _("  any %u will be able to unlock a locker; at present %u are needed\n"),
+            line->quorum, line->quorum_before);
     if (line->newcomer_count < 2 * line->quorum - 1)
-        say(out, _("  once %u of them are lost, nobody opens a locker ever again\n"),
+        say(out, _("  if %u of them are lost, no locker can ever be unlocked again\n"),
             line->newcomer_count - line->quorum + 1);
 }
 
@@ -89,24 +91,26 @@ static void say_next(const struct sl_order_shown *line, struct sl_cli_out *out,
     struct sl_cli_shown who = sl_cli_show(line->waits_for);
 
     if (line->why_not[0] != '\0')
-        say(out, _("  %s\n  order new trustees again, without that dealer\n"),
+        say(out,
+            _("  %s\n"
+              "  propose the new trustees again, without that dealer\n"),
             sl_cli_show(line->why_not).text);
     else if (strcmp(line->next, "deal") == 0)
-        say(out, _("  these are to deal their shares on: %s; with: safelight approve %.*s\n"),
+        say(out,
+            _("  these trustees must pass their shares on: %s; command: safelight approve %.*s\n"),
             who.text, SL_REQUEST_ID_SHOW, line->id);
     else if (strcmp(line->next, "accept") == 0)
         say(out,
-            _("  these are still to accept: %s; with: safelight trustee accept\n"
-              "  who has no invitation yet gets one from anybody in the film: safelight invite "
-              "CARD\n"),
+            _("  these new trustees must still accept: %s; command: safelight trustee accept\n"
+              "  any member can invite those who have no invitation yet: safelight invite CARD\n"),
             who.text);
     else if (strcmp(line->next, "hand-over") == 0)
         say(out,
-            _("  all new ones have accepted. These have not handed over: %s; with: safelight "
-              "approve %.*s\n"),
+            _("  all new trustees have accepted. These old trustees must still hand over: %s; "
+              "command: safelight approve %.*s\n"),
             who.text, SL_REQUEST_ID_SHOW, line->id);
     else
-        say(out, "%s", _("  it is done: they have been in force since\n"));
+        say(out, "%s", _("  complete: the new trustees have taken over\n"));
 }
 
 void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out, bool tell)
@@ -115,34 +119,36 @@ void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out
     char numbers[SL_WORDS_TEXT];
     struct sl_cli_shown alias = sl_cli_show(line->alias);
 
-    say(out, _("order %.*s\n"), SL_REQUEST_ID_SHOW, line->id);
+    say(out, _("motion %.*s\n"), SL_REQUEST_ID_SHOW, line->id);
     if (strcmp(line->what, "maker") == 0) {
         sl_words_numbers(line->words, numbers);
         say(out,
-            _("  '%s' IS TO BE MAKER, instead of every maker that there is\n"
-              "  a maker names people, kits and keepers, and opens nothing\n"),
+            _("  '%s' WILL REPLACE EVERY CURRENT ADMINISTRATOR\n"
+              "  an administrator adds people, kits and keepers, but cannot unlock lockers\n"),
             alias.text);
-        say(out, _("  call '%s', and compare these words aloud: %s\n    in numbers: %s\n"),
+        say(out,
+            _("  call '%s', and compare this verification code aloud: %s\n"
+              "    in numbers: %s\n"),
             alias.text, line->words, numbers);
     }
     if (line->next != NULL)
         say_newcomers(line, out, say);
     if (line->who[0] != '\0' && line->claimed != 0)
-        say(out, _("  '%s' asked for it %s, as they claim\n"), sl_cli_show(line->who).text,
+        say(out, _("  proposed by '%s' on %s (their claim)\n"), sl_cli_show(line->who).text,
             sl_cli_date(line->claimed).text);
     if (line->revoked && !line->holds)
-        say(out, "%s", _("  THE KEY THAT ASKED FOR IT HAS BEEN REVOKED\n"));
+        say(out, "%s", _("  THE KEY THAT PROPOSED IT HAS BEEN REVOKED\n"));
     if (line->holds)
-        say(out, _("  it holds: %u of %u trustees said yes\n"), line->yes, line->trustees);
+        say(out, _("  passed: %u of %u trustees voted for it\n"), line->yes, line->trustees);
     else if (line->why_not[0] != '\0')
-        say(out, _("  nobody can say yes to it any more: %s\n"), line->why_not);
+        say(out, _("  voting is closed: %s\n"), line->why_not);
     else
         say(out,
-            _("  %u of %u trustees said yes; %u have to: safelight approve %.*s\n"
-              "  whoever opens any home of this film sees who said yes\n"),
+            _("  %u of %u trustees voted for it; %u are needed: safelight approve %.*s\n"
+              "  anyone who unlocks any key folder of this production can see who voted for it\n"),
             line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
     if (line->said_yes)
-        say(out, "%s", _("  you have said yes to it\n"));
+        say(out, "%s", _("  you voted for it\n"));
     if (line->holds && line->next != NULL)
         say_next(line, out, say);
 }
@@ -207,7 +213,7 @@ static sl_rc list(struct sl_cli *c, struct sl_err *err)
     sl_json_end(l.pen);
     SL_TRY(rc);
     if (l.count == 0)
-        sl_cli_print(&c->out, "%s", _("the trustees were asked to order nothing\n"));
+        sl_cli_print(&c->out, "%s", _("there are no motions\n"));
     return SL_OK;
 }
 
@@ -219,7 +225,8 @@ static sl_rc show(struct sl_cli *c, const char *id, const char *out, struct sl_e
     SL_TRY(sl_order_write(c->sl, &c->at, id, out, &got, err));
     sl_cli_order_text(&got, &c->out, false);
     if (out != NULL && strcmp(out, "-") != 0)
-        sl_cli_print(&c->out, _("  its text is '%s': send it to who reads it by hand\n"),
+        sl_cli_print(&c->out,
+                     _("  its text is in '%s': send it to the trustee who reads it offline\n"),
                      sl_cli_show(out).text);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "order");
     sl_cli_order_json(pen, &got);
@@ -292,7 +299,7 @@ static sl_rc judge_number(void *who, const char *typed, struct sl_err *err)
 
     return sl_cli_numbers(typed, 0, s->runs, &number, 1) == 1
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("a number from 0 to %u"), s->runs);
+               : sl_fail(err, SL_E_USAGE, _("enter a number from 0 to %u"), s->runs);
 }
 
 static sl_rc choose(void *who, unsigned runs, unsigned *undone, struct sl_err *err)
@@ -303,12 +310,14 @@ static sl_rc choose(void *who, unsigned runs, unsigned *undone, struct sl_err *e
     s->runs = runs;
     if (!sl_cli_can_ask(&s->c->out))
         return sl_fail(err, SL_E_USAGE,
-                       _("say how many of the first do not stand, 0 where all do: --undo N"));
-    sl_cli_explain(&s->c->out, "%s",
-                   _("What does not stand is undone for everybody, with all that the same run said "
-                     "after it. The old maker's key ends for ever.\n"));
-    SL_TRY(sl_cli_question(s->c, _("How many of the first do not stand?"), NULL, judge_number, s,
-                           typed, err));
+                       _("--undo N is missing: how many changes to cancel from the top of the list "
+                         "(0: none)"));
+    sl_cli_explain(
+        &s->c->out, "%s",
+        _("A cancelled change is undone for everyone, together with all later changes from the "
+          "same run. The previous administrator's key will be permanently revoked.\n"));
+    SL_TRY(sl_cli_question(s->c, _("number of changes to cancel, from the top"), NULL, judge_number,
+                           s, typed, err));
     (void)sl_cli_numbers(typed, 0, runs, undone, 1);
     return SL_OK;
 }
@@ -332,17 +341,17 @@ static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_e
     sl_json_u64(s.pen, "ended", got.makers);
     sl_json_u64(s.pen, "undone", got.undone);
     if (dry_run)
-        sl_cli_print(&c->out, "%s", _("nothing was ended: --dry-run\n"));
+        sl_cli_print(&c->out, "%s", _("nothing was revoked: --dry-run\n"));
     else if (got.makers == 0)
-        sl_cli_print(&c->out, "%s", _("the makers before you have ended already\n"));
+        sl_cli_print(&c->out, "%s", _("the previous administrators' keys are already revoked\n"));
     else if (got.undone == 0)
         sl_cli_sentence(&c->out, "%s",
-                        _("you are the maker now: the old maker's key has ended, and what it said "
-                          "of people, kits and keepers stands\n"));
+                        _("you are now the administrator: the previous administrator's key is "
+                          "revoked, and their changes to people, kits and keepers remain valid\n"));
     else
         sl_cli_sentence(&c->out,
-                        _("you are the maker now: the old maker's key has ended, and %u of the %u "
-                          "things above that it said do not stand\n"),
+                        _("you are now the administrator: the previous administrator's key is "
+                          "revoked, and %u of their %u changes above are cancelled\n"),
                         got.undone, got.runs);
     return SL_OK;
 }
@@ -381,8 +390,8 @@ sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
     heirs.dry_run = dry_run;
     if (of_trustees && undone == UINT_MAX)
         return trustees(c, &heirs, err);
-    return sl_fail(err, SL_E_USAGE,
-                   _("order knows: nothing at all, show ID, maker CARD, settle, and trustees "
-                     "CARD...\n"
-                     "  see: safelight help order"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("order takes no arguments, or one of: show ID, maker CARD, settle, trustees CARD...\n"
+          "  see: safelight help order"));
 }

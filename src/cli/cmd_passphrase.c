@@ -7,20 +7,21 @@
 
 const char *sl_cli_passphrase_page(void)
 {
-    return _("change the passphrase of this home, or of a kit\n"
+    return _("change the passphrase of this key folder, or of a kit\n"
              "\n"
              "usage: safelight passphrase change [--kit FILE]\n"
              "\n"
-             "Seals the keys of this home anew: every production, and who you are. The old\n"
-             "passphrase is asked for first. Interrupted, it leaves each file under the old\n"
-             "one or the new one; run it again with the old one. A copy that somebody made\n"
-             "before still opens with the old one.\n"
+             "Encrypts the keys in this key folder with a new passphrase: those of every\n"
+             "production, and your personal keys. It asks for the old passphrase first. If it\n"
+             "is interrupted, each file has either the old or the new passphrase; run it again\n"
+             "with the old one. Any copy made earlier can still be decrypted with the old\n"
+             "passphrase.\n"
              "\n"
-             "      --kit FILE                  this kit, and nothing of the home\n"
-             "      --new-passphrase-file FILE  the new one is the one line of FILE\n"
-             "      --new-passphrase-fd N       ... the next line of descriptor N\n"
-             "      --new-passphrase-command C  ... the one line that C prints\n"
-             "      --new-no-passphrase         keep the keys without one\n");
+             "      --kit FILE                  change only this kit, not the key folder\n"
+             "      --new-passphrase-file FILE  new passphrase: the single line of FILE\n"
+             "      --new-passphrase-fd N       ... the next line of file descriptor N\n"
+             "      --new-passphrase-command C  ... the single line that C prints\n"
+             "      --new-no-passphrase         store the keys without a passphrase\n");
 }
 
 sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
@@ -42,8 +43,8 @@ sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     SL_TRY(sl_passphrase_change(c->sl, &job, &got, err));
     sl_cli_print(&c->out,
-                 job.new_no_passphrase ? _("files that are kept without a passphrase now: %u\n")
-                                       : _("files under the new passphrase: %u\n"),
+                 job.new_no_passphrase ? _("files now stored without a passphrase: %u\n")
+                                       : _("files encrypted with the new passphrase: %u\n"),
                  got.files);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "passphrase");
     sl_json_u64(pen, "files", got.files);

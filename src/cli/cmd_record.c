@@ -10,7 +10,7 @@
 #define gettext_noop(text) text /* xgettext collects it; it is translated where it is used */
 
 static const char HELP[] = gettext_noop(
-    "keep what was done to people: told on set, sorted abroad\n"
+    "record testimony on set, and review it in a safe place\n"
     "\n"
     "usage: safelight record page --out FILE [--locker NAME]\n"
     "       safelight record add [FILE...] [--to LOCKER] [--about ID]\n"
@@ -26,64 +26,69 @@ static const char HELP[] = gettext_noop(
     "       safelight record export [ID...] --for fund --files --out DIR\n"
     "       safelight record verify FOLDER [--roots FILE]\n"
     "\n"
-    "page writes a page for a browser, by which somebody tells what happened, with a\n"
-    "phone or any computer. What they write is sealed for the locker, and they send\n"
-    "it by any messenger. Give the page from hand to hand.\n"
+    "page writes a web page on which a witness can write a testimony, with a phone or\n"
+    "any computer. The testimony is encrypted to the locker, and the witness sends it\n"
+    "with any messenger. Hand the page over in person.\n"
     "\n"
-    "add tells a locker what happened. Without a FILE it takes what you type, to\n"
-    "Ctrl-D. A FILE is a text (.txt), or any picture, sound or film; or what somebody\n"
-    "sent who wrote in the page for it. With --kit nobody can read it again on this\n"
-    "machine. Write no names: neither whom it happened to, nor who else was there.\n"
-    "Files stay where they are: remove them yourself.\n"
+    "add submits a testimony to a locker. Without FILE, it reads what you type, until\n"
+    "Ctrl-D. FILE is a text (.txt), a picture, a sound recording or a video, or a\n"
+    "file that a witness sent from the page. With --kit, nobody can read the\n"
+    "testimony again on this machine. Write no names: not of the person it happened\n"
+    "to, nor of anyone else who was there. The original files are not deleted: remove\n"
+    "them yourself.\n"
     "\n"
-    "list, show and sort are for who may read that locker. Where sort is told nothing\n"
-    "it asks; else it changes what is named, and keeps the rest. The first six digits\n"
-    "of an ID suffice. Nothing may be shown to anybody before its author has allowed\n"
-    "it. --may nobody withdraws consent; that succeeds once more than half of the\n"
-    "keepers have the withdrawal. An export needs answers from at least half.\n"
+    "list, show and sort (review) are for people who can read that locker. With no\n"
+    "options, sort asks questions; otherwise it changes only the given fields. The\n"
+    "first six characters of an ID are enough. Nothing may be shown to anyone until\n"
+    "its author has consented. --may nobody withdraws consent; that succeeds once\n"
+    "more than half of the keepers have the withdrawal. An export needs answers from\n"
+    "at least half.\n"
     "\n"
-    "date has authorities sign, over the network, that what was told exists; they\n"
-    "learn nothing of it. Once a week is enough, and after each event.\n"
+    "date has the testimonies timestamped by timestamp authorities (RFC 3161), over\n"
+    "the network. The authorities learn nothing about the contents. Run it once a\n"
+    "week, and after each event.\n"
     "\n"
-    "export writes a folder with a page to print, a table, a folder for each text.\n"
-    "For a fund these are summaries; for a court the words of its author, and files.\n"
-    "With a CARD it is one sealed file, which its holder opens in safelight.html, or\n"
-    "with age and tar.\n"
+    "export writes a folder with a page to print, a table, and a folder for each\n"
+    "testimony. A fund gets summaries; a court gets the author's own text, and the\n"
+    "files. With a contact file (CARD), the export is one encrypted file, which the\n"
+    "recipient decrypts in safelight.html, or with age and tar.\n"
     "\n"
     "verify checks that each text and file of an export is unaltered, and shows which\n"
-    "timestamp authorities signed it, and when. It needs no home and no network.\n"
+    "timestamp authorities signed it, and when. It needs no key folder and no\n"
+    "network.\n"
     "\n"
-    "      --kit FILE      add: on a machine that may only write\n"
-    "      --to LOCKER     add: to this one, where there are several (else `notes`)\n"
-    "      --to CARD       export: seal it to this person\n"
-    "      --for trustees  add: a statement that your trustees can open, only this\n"
-    "      --for CARD      add: only this person can open it\n"
-    "      --for READER    export: fund (a festival and the press, too) or court\n"
-    "      --files         export: a fund gets copies of pictures, film and sound,\n"
-    "                      without metadata, where their author allows it\n"
-    "      --incomplete    export: go on although a withdrawal of consent may be at\n"
-    "                      a keeper that does not answer; the export says so\n"
+    "      --kit FILE      add: use this kit, on a write-only machine\n"
+    "      --to LOCKER     add: the locker, if there are several (default: `notes`)\n"
+    "      --to CARD       export: encrypt it to this contact file\n"
+    "      --for trustees  add: a statement that your trustees can unlock without\n"
+    "                      unlocking anything else\n"
+    "      --for CARD      add: only the owner of this contact file can decrypt it\n"
+    "      --for READER    export: fund (also for a festival or the press) or court\n"
+    "      --files         export: give a fund copies of pictures, video and sound,\n"
+    "                      without metadata, if their author has consented\n"
+    "      --incomplete    export: continue although a withdrawal of consent may be\n"
+    "                      at an unreachable keeper; the export says so\n"
     "      --roots FILE    verify: also trust these root certificates (PEM; default\n"
     "                      $ROOTS). Get them from the authorities, not the export\n"
-    "      --about ID      add: it belongs to what was told before\n"
-    "      --out DIR       show, export, page: write it there; a page has a dull name\n"
-    "      --locker NAME   page: the one that hears them, where there are several\n"
-    "                      (else `notes`)\n"
+    "      --about ID      add: this belongs to an earlier testimony\n"
+    "      --out DIR       show, export, page: where to write; give a page an\n"
+    "                      ordinary name that reveals nothing\n"
+    "      --locker NAME   page: the locker that receives the testimonies, if there\n"
+    "                      are several (default: `notes`)\n"
     "      --date DAY      sort: when; 2026-05-14, 1405-02-24, or 2026-05\n"
     "      --until DAY     sort: the last day\n"
     "      --act ACT       sort: what was done: summons interrogation arrest\n"
     "                      detention house-arrest raid confiscation passport\n"
-    "                      travel-ban exile threat threat-family\n"
-    "                      threat-colleagues death-threat surveillance torture\n"
-    "                      flogging charge sentence appeal censorship work-banned\n"
-    "                      withdraw defamation work-lost other\n"
-    "      --who ALIAS     sort: to whom; no real name\n"
-    "      --summary FILE  sort: a text that says it without names (- is standard\n"
-    "                      input)\n"
+    "                      travel-ban exile threat threat-family threat-colleagues\n"
+    "                      death-threat surveillance torture flogging charge sentence\n"
+    "                      appeal censorship work-banned withdraw defamation\n"
+    "                      work-lost other\n"
+    "      --who ALIAS     sort: the person affected; never a real name\n"
+    "      --summary FILE  sort: a summary without names (- is standard input)\n"
     "      --heard HOW     sort: whom you have spoken with: self colleague public\n"
     "                      unheard\n"
-    "      --may WHOM      sort: who may see it, by its author's word: court fund\n"
-    "                      court,fund nobody; and with copies of its files:\n"
+    "      --may WHOM      sort: who may see it, as its author has consented: court\n"
+    "                      fund court,fund nobody; and with copies of its files:\n"
     "                      fund,files court,fund,files\n");
 
 const char *sl_cli_record_page(void)
@@ -123,15 +128,14 @@ static sl_rc list(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
     SL_TRY(rc);
     sl_json_u64(pen, "shut", shut);
     if (l.rows.count == 0)
-        sl_cli_print(&c->out, "%s", _("nothing that you can read was told\n"));
+        sl_cli_print(&c->out, "%s", _("there are no testimonies that you can read\n"));
     if (shut > 0)
-        sl_cli_sentence(&c->out,
-                        N_("%ju text more is in a locker that is not open here: safelight locker "
-                           "list\n",
-                           "%ju texts more are in lockers that are not open here: safelight locker "
-                           "list\n",
-                           shut),
-                        (uintmax_t)shut);
+        sl_cli_sentence(
+            &c->out,
+            N_("%ju more testimony is in a locker that is locked here: safelight locker list\n",
+               "%ju more testimonies are in lockers that are locked here: safelight locker list\n",
+               shut),
+            (uintmax_t)shut);
     return SL_OK;
 }
 
@@ -161,24 +165,25 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
     job.memory = sl_cli_record_memory();
     job.court = w->reader != NULL && strcmp(w->reader, "court") == 0;
     if (!job.court && (w->reader == NULL || strcmp(w->reader, "fund") != 0))
-        return sl_fail(err, SL_E_USAGE, _("say for whom it is: --for fund, or --for court"));
+        return sl_fail(err, SL_E_USAGE, _("the export needs a reader: --for fund, or --for court"));
     SL_TRY(sl_record_hand_out(c->sl, &job, &got, err));
-    sl_cli_print(&c->out, _("'%s' is written: texts %u, files %u\n"), sl_cli_show(w->out).text,
-                 got.texts, got.files);
+    sl_cli_print(&c->out, _("exported to '%s': testimonies %u, files %u\n"),
+                 sl_cli_show(w->out).text, got.texts, got.files);
     if (got.left_out > 0)
         sl_cli_sentence(&c->out,
-                        _("%u left out: nobody has said that they may be shown. Ask, then: "
-                          "safelight record sort ID\n"),
+                        _("%u left out, because no consent is recorded. Ask the witnesses, then "
+                          "run: safelight record sort ID\n"),
                         got.left_out);
     if (got.undated > 0)
-        sl_cli_sentence(&c->out,
-                        _("%u in it without a date, which check.sh cannot tell from forged ones. "
-                          "For dates: safelight record date, and export again\n"),
-                        got.undated);
+        sl_cli_sentence(
+            &c->out,
+            _("%u exported without a timestamp, so check.sh cannot distinguish them from "
+              "forgeries. To fix this: safelight record date, then export again\n"),
+            got.undated);
     if (!job.court && got.files > 0)
         sl_cli_sentence(&c->out, "%s",
-                        _("Faces, voices and papers stay in the copies: look and listen before "
-                          "you hand them on.\n"));
+                        _("Faces, voices and documents remain in the copies: watch and listen "
+                          "before you pass them on.\n"));
     sl_cli_pen_name(pen, "out", "out64", w->out);
     sl_json_u64(pen, "undated", got.undated);
     sl_json_u64(pen, "texts", got.texts);
@@ -200,19 +205,24 @@ static sl_rc date(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
     sl_json_i64(pen, "since", got.since);
     SL_TRY(rc);
     if (got.texts == 0)
-        sl_cli_print(&c->out, "%s", _("everything that was told has a date\n"));
+        sl_cli_print(&c->out, "%s", _("all testimonies are already timestamped\n"));
     else
-        sl_cli_print(&c->out, _("dated: %u, since %s\n"), got.texts, sl_cli_date(got.since).text);
+        sl_cli_print(&c->out, _("testimonies timestamped: %u, at %s\n"), got.texts,
+                     sl_cli_date(got.since).text);
     if (got.left > 0)
-        sl_cli_sentence(&c->out, _("%u had no room on this page: run it again\n"), got.left);
+        sl_cli_sentence(&c->out, _("%u did not fit in this batch: run the command again\n"),
+                        got.left);
     return SL_OK;
 }
 
 static const char *advice_for(const char *repeated)
 {
     if (strcmp(repeated, "act") == 0)
-        return _("\n  choose the gravest act, and name the others in the summary");
-    return strcmp(repeated, "may") == 0 ? _("\n  join readers with a comma: --may court,fund") : "";
+        return _("\n"
+                 "  choose the most serious act, and mention the others in the summary");
+    return strcmp(repeated, "may") == 0 ? _("\n"
+                                            "  separate readers with a comma: --may court,fund")
+                                        : "";
 }
 
 /* Like sl_cli_read(), which keeps only the last value of a repeated option. Here that would drop

@@ -7,17 +7,17 @@
 
 const char *sl_cli_refuse_page(void)
 {
-    return _("say no to a request, as a trustee\n"
+    return _("refuse a request, as a trustee\n"
              "\n"
              "usage: safelight refuse ID [--out FILE]\n"
              "       safelight refuse --in FILE --out FILE\n"
              "\n"
-             "A no reveals nothing and stops nobody else from saying yes. The first six digits\n"
-             "of an ID suffice.\n"
+             "A refusal reveals nothing, and does not stop other trustees from approving. The\n"
+             "first six characters of an ID are enough.\n"
              "\n"
-             "      --in FILE    a request that came by hand (- is standard input)\n"
-             "      --out FILE   write the answer there, sealed to who asks, and reach no\n"
-             "                   keeper (- is standard output)\n");
+             "      --in FILE    a request that came as a file (- is standard input)\n"
+             "      --out FILE   write the answer to FILE, encrypted to the requester, and\n"
+             "                   contact no keeper (- is standard output)\n");
 }
 
 sl_rc sl_cli_refuse(struct sl_cli *c, struct sl_err *err)

@@ -9,20 +9,21 @@
 
 const char *sl_cli_rehearse_page(void)
 {
-    return _("rehearse everything on this machine, with two raids\n"
+    return _("simulate a production and two raids on this machine\n"
              "\n"
              "usage: safelight rehearse [--card DIR] [--dir DIR] [--keep]\n"
              "\n"
-             "Makes a production of five folders of which any three suffice, with a maker,\n"
-             "three trustees of whom any two open a locker, an editor and a kit; offloads a\n"
-             "card made with ffmpeg, lets two raids happen and restores every byte. Then the\n"
-             "film is released, and its director is forced to take it back. Touches nothing\n"
-             "but its own folder, which it removes again.\n"
+             "Creates a production with five folders as keepers (any three can restore it), an\n"
+             "administrator, three trustees (any two can unlock a locker), an editor and a\n"
+             "kit. It offloads a sample card made with ffmpeg, simulates two raids, and\n"
+             "restores every byte. Then the film is released, and its director is forced to\n"
+             "ask for its withdrawal. It writes only to its own folder, and removes that\n"
+             "folder at the end.\n"
              "\n"
-             "      --card DIR   rehearse with a copy of this card; it is only read\n"
-             "      --dir DIR    work in this folder (else one in $TMPDIR or /var/tmp)\n"
-             "      --keep       leave everything there\n"
-             "      --clip-mb N  size of the one large clip in MB (else 300)\n");
+             "      --card DIR   use a copy of this card; the card is only read\n"
+             "      --dir DIR    work in DIR (default: a folder in $TMPDIR or /var/tmp)\n"
+             "      --keep       do not remove the folder at the end\n"
+             "      --clip-mb N  size of the one large clip in MB (default: 300)\n");
 }
 
 sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)

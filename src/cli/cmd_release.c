@@ -12,7 +12,7 @@
 
 const char *sl_cli_release_page(void)
 {
-    return _("let a film go, and check whose a film or a text is\n"
+    return _("release a film, or verify a signed film or text\n"
              "\n"
              "usage: safelight release make DIR --film TITLE --cut TEXT [--contact TEXT]...\n"
              "                              [--not-before DAY] [--if-silent DAYS] [--although]\n"
@@ -22,48 +22,52 @@ const char *sl_cli_release_page(void)
              "       safelight release withdraw DIR --reason TEXT [--dry-run]\n"
              "       safelight release object DIR [--dry-run]\n"
              "\n"
-             "A shell keeps a history of what is typed. TITLE, TEXT and the reason are asked\n"
-             "for at a terminal when they are left out.\n"
+             "At a terminal, you are asked for TITLE, TEXT and the reason if you omit them.\n"
+             "This keeps them out of the shell's history.\n"
              "\n"
              "make lists every file of DIR in RELEASE.txt and asks the trustees to sign that\n"
-             "list. Nothing is copied or sent. Run it again, as any member, to collect what\n"
-             "they signed: exit 6 while too few have, 0 when DIR can go out as it is. A file\n"
-             "that changed since is named.\n"
+             "list. No footage is copied or sent. Any member can run it again to collect the\n"
+             "signatures: exit 6 while there are too few, 0 when DIR is ready to send. It\n"
+             "reports any file that has changed since the list was made.\n"
              "\n"
-             "      --film TITLE      as it is shown; up to 200 bytes in any script\n"
-             "      --cut TEXT        which one: \"festival, 168 min\"\n"
-             "      --contact TEXT    whom to ask, for all to read; up to three\n"
-             "      --not-before DAY  a wish, such as 2027-05-14; nothing enforces it\n"
-             "      --if-silent DAYS  ask for it only once you have been silent for so long.\n"
-             "                        People sign then, and people publish\n"
-             "      --although        go on where a file holds the name of a person, a keeper,\n"
-             "                        the production or this machine, or is called by it\n"
-             "      --dry-run         judge and read everything, write nothing, ask nobody\n"
+             "      --film TITLE      the film's title; up to 200 bytes, in any script\n"
+             "      --cut TEXT        the version of the film: \"festival, 168 min\"\n"
+             "      --contact TEXT    a public contact for questions; up to three\n"
+             "      --not-before DAY  earliest date, such as 2027-05-14; not enforced\n"
+             "      --if-silent DAYS  ask for signatures only after you have not checked in\n"
+             "                        for DAYS days. Signing and publishing are still done by\n"
+             "                        people\n"
+             "      --although        continue even if a file's name or contents reveal the\n"
+             "                        name of a person, a keeper, the production or this\n"
+             "                        machine\n"
+             "      --dry-run         read and check everything; write nothing, ask nobody\n"
              "\n"
-             "check needs no home. FILE is the VOICE.txt that you were given before, by\n"
-             "somebody you know. Nothing that a text or a list says is shown, or believed,\n"
-             "before enough signatures hold. They lie beside it: TEXT.1.sig, TEXT.2.sig, and\n"
-             "so on. What mail did to line ends is undone, and said.\n"
+             "check needs no key folder. FILE is the signers file (VOICE.txt) that you\n"
+             "received earlier from someone you know. The contents of a text or a list are not\n"
+             "shown or trusted until it has enough valid signatures. The signatures are next\n"
+             "to it: TEXT.1.sig, TEXT.2.sig, and so on. If email changed the line endings,\n"
+             "check undoes that and tells you.\n"
              "\n"
-             "Exit 0: it is their word, and whole. 4: a file is not what they signed: fetch\n"
-             "it again. 5: it is not their word. 7: a withdrawal holds; or others speak for\n"
-             "the makers by now, and you have to telephone first; or no voice was named, so\n"
-             "the one that came along was asked, and proves nothing about who sent both.\n"
+             "Exit 0: signed by the film-makers, and intact. 4: a file differs from what they\n"
+             "signed; get a new copy. 5: not signed by the film-makers. 7: the film has been\n"
+             "withdrawn; or the trustees have been replaced, and you must telephone first; or\n"
+             "you gave no signers file, so the one that came with it was used, which proves\n"
+             "nothing about the sender.\n"
              "\n"
-             "      --voice FILE      whose word it should be\n"
+             "      --voice FILE      the signers file to verify against\n"
              "\n"
-             "withdraw asks the trustees to take a film back that was let go, and collects\n"
-             "their signatures as make does. It takes as many as the release, and one more\n"
-             "for every trustee who objects. Send WITHDRAWAL.txt and its signatures to who\n"
-             "has the film.\n"
+             "withdraw asks the trustees to withdraw a released film, and collects their\n"
+             "signatures as make does. It needs as many signatures as the release, plus one\n"
+             "for every trustee who objects. Send WITHDRAWAL.txt and its signatures to\n"
+             "everyone who has the film.\n"
              "\n"
-             "object is one trustee's word against every withdrawal of this film, for good:\n"
-             "send OBJECTION.txt and your signature along with the film, or later. Who has\n"
-             "objected cannot be forced to withdraw: that signature would not count. With\n"
-             "fewer than five trustees one objection prevents every withdrawal for good, also\n"
-             "when it is made with a captured key.\n"
+             "object signs one trustee's permanent objection to any withdrawal of this film.\n"
+             "Send OBJECTION.txt and your signature with the film, or later. A trustee who has\n"
+             "objected cannot be forced to withdraw the film, because their signature would\n"
+             "not count. With fewer than five trustees, one objection prevents every\n"
+             "withdrawal permanently, even if it is made with a seized key.\n"
              "\n"
-             "      --reason TEXT     why, for all to read\n");
+             "      --reason TEXT     the reason for the withdrawal; it is public\n");
 }
 
 static void show_signatures(struct sl_cli *c, const struct sl_letter_checked *got,
@@ -75,12 +79,13 @@ static void show_signatures(struct sl_cli *c, const struct sl_letter_checked *go
         if (strcmp(is, "none") == 0)
             continue;
         if (strcmp(is, "other-text") == 0)
-            sl_cli_print(&c->out, _("  signature %u is over another text\n"), i + 1);
+            sl_cli_print(&c->out, _("  signature %u is for a different text\n"), i + 1);
         else if (strcmp(is, "strange-key") == 0)
-            sl_cli_print(&c->out, _("  signature %u is by a key that this voice does not have\n"),
+            sl_cli_print(&c->out,
+                         _("  signature %u was made with a key that is not in this signers file\n"),
                          i + 1);
         else if (strcmp(is, "damaged") == 0)
-            sl_cli_print(&c->out, _("  signature %u is damaged: fetch it again\n"), i + 1);
+            sl_cli_print(&c->out, _("  signature %u is damaged: get a new copy\n"), i + 1);
         sl_json_object(pen, NULL);
         sl_json_u64(pen, "number", i + 1);
         sl_json_word(pen, "is", is);
@@ -98,9 +103,11 @@ static void show(struct sl_cli *c, const struct sl_letter_checked *got)
     if (got->undone)
         sl_cli_sentence(
             &c->out, "%s",
-            _("  Mail had changed the ends of its lines. That was undone to check it.\n"));
+            _("  Email had changed the line endings. They were restored for this check.\n"));
     if (got->original[0] != '\0')
-        sl_cli_print(&c->out, _("  It says that it translates the text with this SHA-256:\n  %s\n"),
+        sl_cli_print(&c->out,
+                     _("  It claims to be a translation of the text with this SHA-256:\n"
+                       "  %s\n"),
                      got->original);
     show_signatures(c, got, pen);
     sl_json_word(pen, "sentence", got->sentence);
@@ -159,7 +166,7 @@ static sl_rc read_days(struct words *w, struct sl_err *err)
     SL_TRY(sl_cli_number(w->if_silent, SILENT_MOST, "--if-silent", &w->make.if_silent, err));
     return w->make.if_silent > 0
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("--if-silent wants at least one day"));
+               : sl_fail(err, SL_E_USAGE, _("--if-silent must be at least one day"));
 }
 
 static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_err *err)

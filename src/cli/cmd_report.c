@@ -8,19 +8,20 @@
 
 const char *sl_cli_report_page(void)
 {
-    return _("the report of a roll, out of the vault\n"
+    return _("fetch the stored report of a roll\n"
              "\n"
              "usage: safelight report ROLL [--out DIR] [--kind KIND] [--report-pictures]\n"
              "\n"
-             "Says what was on the card of ROLL (A001 or camera/A001): clips, files, sizes,\n"
-             "times, hashes, whose card it was, and the keepers it went to. At its top stands\n"
-             "the verdict, as safelight status ROLL has it now. The page goes to standard\n"
-             "output, or all four kinds to DIR, where nothing is overwritten.\n"
+             "Shows what was on the card of ROLL (A001 or camera/A001): clips, files, sizes,\n"
+             "times, hashes, the camera manufacturer, and the keepers that it was sent to. The\n"
+             "report begins with the current verdict, as `safelight status ROLL` gives it. The\n"
+             "HTML page goes to standard output, or all four formats go to DIR, where nothing\n"
+             "is overwritten.\n"
              "\n"
-             "      --out DIR          the folder that gets A001.html, .csv, .json and .xlsx\n"
-             "      --kind KIND        only this one: html (to read and print), xlsx (for a\n"
+             "      --out DIR          the folder for A001.html, .csv, .json and .xlsx\n"
+             "      --kind KIND        only this format: html (to read and print), xlsx (for a\n"
              "                         spreadsheet), csv or json\n"
-             "      --report-pictures  with the pictures of its clips: they show faces\n");
+             "      --report-pictures  include stills from the clips; they show faces\n");
 }
 
 static void show(struct sl_cli *c, const struct sl_report_got *got)

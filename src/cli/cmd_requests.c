@@ -11,23 +11,27 @@
 
 const char *sl_cli_requests_page(void)
 {
-    return _("say who asks to open which locker, and why\n"
+    return _("list the requests that are sent to you as a trustee\n"
              "\n"
              "usage: safelight requests [--all]\n"
              "\n"
-             "For a trustee: every request in every production of this home, and what you\n"
-             "answered to it; every text that is to be signed in the makers' name, whole; and\n"
-             "every order for a new maker or new trustees that waits for you.\n"
+             "For a trustee. Lists, for every production in this key folder: each request to\n"
+             "unlock a locker, with your answer; the full text of everything to be signed in\n"
+             "the film-makers' name; and each motion for a new administrator or new trustees\n"
+             "that is waiting for you.\n"
+             "\n"
              "Answer with `safelight approve ID` or `safelight refuse ID`; the first six\n"
-             "digits of an ID suffice. Where the home knows several productions, say\n"
-             "--production NAME there. Compare the six words of a request aloud with who\n"
-             "asks: they see the same. A request for a statement shows its author and day,\n"
-             "which the person who asks cannot choose; the reason is only their claim.\n"
+             "characters of an ID are enough. If this key folder has several productions, add\n"
+             "--production NAME to those commands. Compare a request's verification code aloud\n"
+             "with the requester, who sees the same code. A request for a statement shows its\n"
+             "author and date, which the requester cannot choose; the reason is only their\n"
+             "claim.\n"
              "\n"
-             "Everybody's newest come first. Of what one person sends, the newest 8 requests\n"
-             "and the newest 8 texts are shown: whoever seized one home can send thousands.\n"
+             "Each person's newest come first. Only the newest 8 requests and the newest 8\n"
+             "texts from one person are shown, because anyone who seizes a key folder can send\n"
+             "thousands.\n"
              "\n"
-             "      --all        show the older ones, too (--json has all of them)\n");
+             "      --all        also show the older ones (--json always includes them)\n");
 }
 
 struct listing {

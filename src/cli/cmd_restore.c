@@ -11,31 +11,32 @@
 
 const char *sl_cli_restore_page(void)
 {
-    return _("restore files from any keepers that suffice\n"
+    return _("restore files from the keepers\n"
              "\n"
              "usage: safelight restore WHAT... DEST [--dry-run] [--revoked]\n"
              "       safelight restore [WHAT...] DEST --used-in FILE... [--dry-run]\n"
              "       safelight restore [WHAT...] DEST --proxies [--used-in FILE...]\n"
              "\n"
-             "WHAT is a locker, a roll or a path in it (camera/A001/CLIP), or the name of a\n"
-             "clip, wherever it lies (A001C003.MXF). * and ? stand for what you do not know:\n"
-             "'camera/A001/*.MP4', 'camera/A00?'. Quote them, or the shell takes them. What\n"
-             "comes of several rolls lies in folders of their names.\n"
+             "WHAT is a locker, a roll, a path in a roll (camera/A001/CLIP), or the name of a\n"
+             "clip in any roll (A001C003.MXF). * and ? are wildcards: 'camera/A001/*.MP4',\n"
+             "'camera/A00?'. Put patterns in quotes, or the shell expands them. Files from\n"
+             "several rolls go into folders named after the rolls.\n"
              "\n"
-             "It says how much that is, and what room DEST has, before it begins. Writes\n"
-             "beneath DEST only and never overwrites; files that are already there and right\n"
-             "stay. Exit 0 means that every byte is right, 4 that something could not be\n"
-             "rebuilt (the rest is there). Run it again after an interruption: it goes on.\n"
+             "Before it starts, restore shows the total size and the free space in DEST. It\n"
+             "writes only under DEST and never overwrites; files that are already there and\n"
+             "correct are left alone. Exit 0 means that every byte is verified. Exit 4 means\n"
+             "that some data could not be rebuilt (the rest is restored). After an\n"
+             "interruption, run the same command again to resume.\n"
              "\n"
              "      --used-in FILE\n"
-             "                    only the clips that a cut names, in any letters, with any\n"
-             "                    ending and path: an EDL, XML, a Kdenlive project, or any\n"
+             "                    only the clips named in an edit, ignoring case, extension\n"
+             "                    and path. FILE is an EDL, XML, a Kdenlive project, or any\n"
              "                    other text (may be repeated)\n"
-             "      --proxies     only the small copies: each in a folder Proxy, beside which\n"
-             "                    its original has its place\n"
-             "      --dry-run     say how much it would be; write nothing\n"
-             "      --revoked     also what was written with a key after it was revoked: by\n"
-             "                    its owner, or by whoever took it\n");
+             "      --proxies     only proxy clips: each goes into a folder called Proxy, next\n"
+             "                    to where its original belongs\n"
+             "      --dry-run     show the total size; write nothing\n"
+             "      --revoked     include data written with a key after it was revoked,\n"
+             "                    whether by its owner or by someone who seized it\n");
 }
 
 static void show(struct sl_cli *c, const struct sl_restore *job, const struct sl_restored *r)
@@ -46,16 +47,17 @@ static void show(struct sl_cli *c, const struct sl_restore *job, const struct sl
                  (unsigned long long)r->files, (unsigned long long)r->folders,
                  sl_amount_of(r->bytes).text, sl_cli_show(job->dest).text);
     if (job->dry_run && r->free_bytes > 0)
-        sl_cli_print(&c->out,
-                     r->bytes <= r->free_bytes ? _("  '%s' has room for %s\n")
-                                               : _("  '%s' has room for %s only: make room, or "
-                                                   "restore to another disk\n"),
-                     sl_cli_show(job->dest).text, sl_amount_of(r->free_bytes).text);
+        sl_cli_print(
+            &c->out,
+            r->bytes <= r->free_bytes
+                ? _("  '%s' has %s free\n")
+                : _("  '%s' has only %s free: free some space, or restore to another disk\n"),
+            sl_cli_show(job->dest).text, sl_amount_of(r->free_bytes).text);
     if (r->kept_files > 0)
-        sl_cli_print(&c->out, _("  of these files were there already, and right: %llu\n"),
+        sl_cli_print(&c->out, _("  files that were already there and correct: %llu\n"),
                      (unsigned long long)r->kept_files);
     if (r->made_files > 0)
-        sl_cli_print(&c->out, _("  besides, files that Safelight made of the card: %llu\n"),
+        sl_cli_print(&c->out, _("  extra files that Safelight generated from the card: %llu\n"),
                      (unsigned long long)r->made_files);
     if (r->failed_files > 0)
         sl_cli_print(&c->out, _("  files that could not be restored: %llu\n"),
@@ -95,12 +97,11 @@ static sl_rc ask_which(void *who, const char *asked, const char *whole, bool *ta
     struct choice c = { who, asked, whole };
     char typed[SL_CLI_TYPED];
 
-    sl_cli_explain(
-        &c.cli->out,
-        _("Roll '%s' lacks what its card did not give then. The card was offloaded again "
-          "as '%s', which has all of it, and the rest.\n"),
-        asked, whole);
-    SL_TRY(sl_cli_question(c.cli, _("which one comes back"), whole, is_either, &c, typed, err));
+    sl_cli_explain(&c.cli->out,
+                   _("Roll '%s' lacks files that could not be read from its card. The card was "
+                     "offloaded again as '%s', which has the same files and the missing ones.\n"),
+                   asked, whole);
+    SL_TRY(sl_cli_question(c.cli, _("roll to restore"), whole, is_either, &c, typed, err));
     *take = strcmp(typed, whole) == 0;
     return SL_OK;
 }
@@ -122,7 +123,7 @@ sl_rc sl_cli_restore(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_all_words(c, "WHAT DEST", &words, &count, err));
     if (count < 2 && job.used_in_count == 0 && !job.proxies)
-        return sl_fail(err, SL_E_USAGE, _("too few words: %s"), "WHAT DEST");
+        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "WHAT DEST");
     job.at = c->at;
     job.words = words;
     job.word_count = count - 1;

@@ -8,35 +8,37 @@
 
 const char *sl_cli_speak_page(void)
 {
-    return _("sign a text, so that anybody can check whose word it is\n"
+    return _("sign a text, so that anyone can verify who it is from\n"
              "\n"
              "usage: safelight say TEXT.txt [--mine] [--out FILE] [--original FILE]\n"
              "                              [--dry-run]\n"
              "\n"
-             "In the makers' name: asks the trustees, who see the whole text (`safelight\n"
-             "requests`) and sign it alone, each with a key of their own. Run it again to\n"
-             "collect what they signed; exit 6 means that too few have. Every member can\n"
-             "collect.\n"
+             "By default, this asks the trustees to sign in the film-makers' name. Each\n"
+             "trustee sees the full text (`safelight requests`) and signs it separately, with\n"
+             "their own key. Run the command again to collect the signatures; exit 6 means\n"
+             "that there are too few. Any member can collect them.\n"
              "\n"
-             "Signatures lie beside the text, as TEXT.1.sig, TEXT.3.sig: what came by hand may\n"
-             "be laid there. Whoever has VOICE.txt (`safelight voice`) checks them with\n"
-             "`safelight release check`, or with `ssh-keygen -Y verify`, which most systems\n"
-             "have. A signature is for good: nobody can take it back.\n"
+             "The signatures are stored next to the text, as TEXT.1.sig, TEXT.3.sig. Put any\n"
+             "signature that came as a file there too. Anyone with the signers file VOICE.txt\n"
+             "(`safelight voice`) can verify them with `safelight release check`, or with\n"
+             "`ssh-keygen -Y verify`, which most systems have. A signature is permanent: it\n"
+             "cannot be revoked.\n"
              "\n"
-             "      --mine           as one person, who speaks for no film: signed at once,\n"
-             "                       with a key that belongs to no production\n"
-             "      --out FILE       write the text there as it is signed, with the line ends\n"
-             "                       that every program reads alike\n"
-             "      --original FILE  the text is a translation of this one, and says so in a\n"
-             "                       line of its own\n"
-             "      --dry-run        judge the text; ask nobody, sign nothing\n");
+             "      --mine           sign at once in your own name, not for a film, with a key\n"
+             "                       that belongs to no production\n"
+             "      --out FILE       write the text to FILE exactly as it is signed, with\n"
+             "                       standard line endings\n"
+             "      --original FILE  the text is a translation of FILE, and states this in a\n"
+             "                       separate line\n"
+             "      --dry-run        check the text; ask nobody, sign nothing\n");
 }
 
 static void show_makers(struct sl_cli *c, const struct sl_say *job,
                         const struct sl_said_letter *got, struct sl_json_pen *pen)
 {
     if (got->signers >= got->need)
-        sl_cli_print(&c->out, _("'%s' is the makers' word: %u of %u signed it\n"),
+        sl_cli_print(&c->out,
+                     _("'%s' is signed in the film-makers' name: %u of %u trustees signed it\n"),
                      sl_cli_show(got->text).text, got->signers, got->trustees);
     else if (got->asked)
         sl_cli_print(&c->out,
@@ -51,7 +53,7 @@ void sl_cli_signers(struct sl_cli *c, const struct sl_said_letter *got, struct s
     for (unsigned i = 0; i < got->trustees; i++) {
         const struct sl_signer *one = &got->by[i];
         sl_cli_print(&c->out, "  %-16s %s\n", sl_cli_show(one->alias).text,
-                     one->yes  ? _("signed it")
+                     one->yes  ? _("signed")
                      : one->no ? _("no")
                                : _("no answer yet"));
     }
@@ -79,7 +81,7 @@ static void show_mine(struct sl_cli *c, const struct sl_say *job, const struct s
         sl_cli_print(&c->out, _("'%s' can be signed; nothing was written\n"), text.text);
     else
         sl_cli_print(&c->out,
-                     got->known ? _("'%s' was signed already: '%s'\n")
+                     got->known ? _("'%s' was already signed: '%s'\n")
                                 : _("'%s' is signed: '%s'\n"),
                      text.text, signature.text);
     sl_cli_print(&c->out, _("  its SHA-256: %s\n"), got->sha256);

@@ -11,30 +11,32 @@
 
 const char *sl_cli_scrub_page(void)
 {
-    return _("copy pictures, film and sound without their metadata\n"
+    return _("copy pictures, video and sound without their metadata\n"
              "\n"
              "usage: safelight scrub FILE... --out DIR [--picture N] [--sound N] [--dry-run]\n"
              "\n"
-             "Place, time, camera, serial numbers, comments and names are not in the copies.\n"
-             "Each file is decoded and encoded again, and nothing else of it is taken over.\n"
-             "Copies are called 1.jpg, 2.mp4, 3.m4a, in the order of the files, and all have\n"
-             "the same date. A copy gets its name when it was read again and found clean.\n"
-             "The originals stay as they are. No production is needed.\n"
+             "The copies contain no location, time, camera, serial numbers, comments or names.\n"
+             "Each file is decoded and encoded again, and nothing else is carried over. The\n"
+             "copies are named 1.jpg, 2.mp4, 3.m4a, in the order of the files, and all have\n"
+             "the same date. A copy appears only after it has been read back and found free of\n"
+             "metadata. The originals are not changed. No production is needed.\n"
              "\n"
-             "What is seen and heard stays: faces, voices, papers, the hum of the mains, the\n"
-             "pattern of the camera's sensor. Look and listen before you show a copy.\n"
+             "Everything that can be seen or heard remains: faces, voices, documents, the hum\n"
+             "of mains electricity, and the noise pattern of the camera's sensor. Watch and\n"
+             "listen to a copy before you show it.\n"
              "\n"
-             "A copy has what a player shows and plays: no track that is switched off, and\n"
-             "nothing that is cropped, cut or transparent. If it is unclear which track\n"
-             "plays, the file is refused and its tracks are listed for you to choose from.\n"
+             "A copy contains only what a player shows and plays: no disabled track, and\n"
+             "nothing that is cropped, cut or transparent. If it is unclear which track plays,\n"
+             "the file is refused and its tracks are listed for you to choose from.\n"
              "\n"
-             "A PDF or an office file has no copy; it says what to do instead. It takes ffmpeg\n"
-             "and bubblewrap, and for HEIC pictures heif-convert (libheif-examples).\n"
+             "PDF and office files are not copied; the message says what to do instead. scrub\n"
+             "needs ffmpeg and bubblewrap, and heif-convert (libheif-examples) for HEIC\n"
+             "pictures.\n"
              "\n"
-             "      --out DIR     where the copies go: a new folder, or an empty one\n"
-             "      --picture N   copy picture track N of each film, counted from 1; or none\n"
+             "      --out DIR     a new or empty folder for the copies\n"
+             "      --picture N   copy video track N of each video, counted from 1; or none\n"
              "      --sound N     copy sound track N, counted from 1; or none\n"
-             "      --dry-run     say what would be copied; write nothing\n");
+             "      --dry-run     show what would be copied; write nothing\n");
 }
 
 struct scrubbed {
@@ -47,7 +49,7 @@ static void print(struct sl_cli_out *o, const struct sl_scrubbed_file *f, bool d
     struct sl_cli_shown file = sl_cli_show(f->file);
 
     if (f->why_not[0] != '\0')
-        sl_cli_warn(o, _("no copy of '%s': %s"), file.text, f->why_not);
+        sl_cli_warn(o, _("'%s' was not copied: %s"), file.text, f->why_not);
     else if (dry_run)
         sl_cli_print(o, _("would copy '%s': %s\n"), file.text, f->name);
     else
@@ -84,9 +86,10 @@ static void say_what_stays(struct sl_cli_out *o, struct sl_json_pen *pen)
 {
     static const char *const stays[] = { "faces", "voices", "papers", "hum", "sensor" };
 
-    sl_cli_sentence(o, _("This stays in the copies: faces, voices, papers that can be read, the "
-                         "hum of the mains (it tells when), the pattern of the sensor (it tells "
-                         "which camera). Look and listen before you show them.\n"));
+    sl_cli_sentence(o,
+                    _("The copies still contain faces, voices, readable documents, the hum of "
+                      "mains electricity (which reveals the time) and the sensor's noise pattern "
+                      "(which identifies the camera). Watch and listen before you show them.\n"));
     sl_json_array(pen, "stays");
     for (size_t i = 0; i < sizeof stays / sizeof *stays; i++)
         sl_json_word(pen, NULL, stays[i]);

@@ -10,19 +10,21 @@
 
 const char *sl_cli_seal_page(void)
 {
-    return _("seal a file so that only the named recipients open it (age)\n"
+    return _("encrypt a file to recipients or with a passphrase (age)\n"
              "\n"
-             "usage: safelight seal -r RECIPIENT... | -R FILE... | -p [-a] [-o OUT] [IN]\n"
+             "usage: safelight encrypt -r RECIPIENT... | -R FILE... | -p [-a] [-o OUT] [IN]\n"
              "\n"
-             "Writes an age v1 file, which `age -d` opens too. IN is standard input where it\n"
-             "is not given or '-'; OUT likewise standard output.\n"
+             "Writes an age v1 file, which `age -d` can also decrypt. If IN is omitted or '-',\n"
+             "standard input is read. If OUT is omitted or '-', standard output is written.\n"
              "\n"
-             "  -r, --recipient AGE1...     seal to this recipient; may be repeated\n"
-             "  -R, --recipients-file FILE  seal to each recipient in FILE, one a line; lines\n"
-             "                              with # are comments; '-': standard input\n"
-             "  -p, --passphrase            seal to a passphrase instead\n"
-             "  -a, --armor                 write text (PEM) that survives mail\n"
-             "  -o, --output OUT            write to OUT, which gets its name when it is whole\n"
+             "`safelight seal` is another name for this command.\n"
+             "\n"
+             "  -r, --recipient AGE1...     encrypt to this recipient; may be repeated\n"
+             "  -R, --recipients-file FILE  encrypt to each recipient in FILE, one per line;\n"
+             "                              lines with # are comments; '-': standard input\n"
+             "  -p, --passphrase            encrypt with a passphrase instead\n"
+             "  -a, --armor                 write text (PEM) that is safe to send by email\n"
+             "  -o, --output OUT            write to OUT, which appears only when complete\n"
              "      --force                 replace OUT if it exists\n");
 }
 
@@ -31,8 +33,8 @@ static sl_rc judge_terminal(const struct sl_seal *job, struct sl_err *err)
 {
     if (job->out == NULL && !job->armor && isatty(1) == 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("not writing a sealed file to the terminal\n"
-                         "  name a file with -o, write text with -a, or insist with -o -"));
+                       _("refusing to write encrypted binary data to the terminal\n"
+                         "  name a file with -o, write text with -a, or force it with -o -"));
     return SL_OK;
 }
 

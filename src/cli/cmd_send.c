@@ -13,23 +13,24 @@
 
 const char *sl_cli_send_page(void)
 {
-    return _("push what waits in the spool to its keepers\n"
+    return _("send the data waiting in the spool to its keepers\n"
              "\n"
              "usage: safelight send [--kit FILE] [--new-kit FILE] [--stay]\n"
              "       safelight send --disk NAME=DIR [--kit FILE]\n"
              "\n"
-             "Sends the sealed objects that a keeper could not take when they were made. Exit\n"
-             "6 means that some still wait: run it again when the keeper can be reached.\n"
-             "Exit 0 means that nothing waits, NOT that a card is safe to format: that says\n"
-             "the same offload, run again with the card in.\n"
+             "Sends the encrypted objects that are waiting in the spool on this machine\n"
+             "because a keeper could not accept them earlier. Exit 6 means that some are still\n"
+             "waiting: run it again when the keeper is reachable. Exit 0 means that nothing is\n"
+             "waiting, NOT that a card is safe to format. For that verdict, run the same\n"
+             "offload again with the card plugged in.\n"
              "\n"
-             "      --kit FILE      what waits of this kit (see safelight-kit)\n"
-             "      --stay          go on until nothing waits, however often the line dies;\n"
-             "                      Ctrl-C ends it, and loses nothing\n"
-             "      --disk NAME=DIR put what waits for the keeper NAME on a disk, DIR, that\n"
-             "                      somebody carries to its owner\n"
-             "      --new-kit FILE  to where the keepers are by another kit, which the maker\n"
-             "                      made after one had moved\n");
+             "      --kit FILE      send the data waiting for this kit (see safelight-kit)\n"
+             "      --stay          keep trying until everything is sent, however often the\n"
+             "                      connection fails; Ctrl-C stops it and loses nothing\n"
+             "      --disk NAME=DIR copy the data waiting for keeper NAME to the disk DIR, for\n"
+             "                      someone to carry to the keeper's owner\n"
+             "      --new-kit FILE  use the keepers' addresses in this newer kit, which the\n"
+             "                      administrator made after a keeper moved\n");
 }
 
 /* The owner types one line, and needs no password. */
@@ -37,13 +38,15 @@ static void tell_disk(struct sl_cli *c, const struct sl_disk_loaded *done, const
 {
     bool path = done->keepers[0] == '/'; /* else the shell is to read it */
 
-    sl_cli_print(&c->out, _("on the disk: %llu of %llu objects that wait for '%s', %s%s\n"),
+    sl_cli_print(&c->out, _("copied to the disk: %llu of %llu objects waiting for '%s', %s%s\n"),
                  (unsigned long long)done->objects, (unsigned long long)done->waiting, name,
                  sl_amount_of(done->bytes).text,
-                 done->full ? _("; it is full: the rest goes by another one, or by the line") : "");
+                 done->full
+                     ? _("; the disk is full: send the rest on another disk, or over the network")
+                     : "");
     sl_cli_sentence(&c->out, "%s",
-                    _("Nobody can read them, and whoever carries this disk carries no home. The "
-                      "keeper's owner copies them into the folder of the same name:\n"));
+                    _("The objects are encrypted, and this disk holds no key folder. The keeper's "
+                      "owner must copy them into the folder with the same name:\n"));
     sl_cli_print(&c->out, "  cp -r %s/. %s\n", sl_typed(done->folder).text,
                  path ? sl_typed(done->keepers).text : done->keepers);
 }
@@ -56,14 +59,14 @@ static sl_rc load_disk(struct sl_cli *c, const char *said, struct sl_err *err)
 
     if (dir == NULL || dir == said || dir[1] == '\0')
         return sl_fail(err, SL_E_USAGE,
-                       _("--disk wants the keeper's name and a folder of the disk: "
-                         "--disk lab=/media/ana/STICK"));
+                       _("--disk needs a keeper's name and a folder on the disk: --disk "
+                         "lab=/media/ana/STICK"));
     (void)snprintf(name, sizeof name, "%.*s", (int)(dir - said), said);
     const struct sl_send_disk job = { .at = c->at, .keeper = name, .disk = dir + 1 };
     SL_TRY(sl_send_to_disk(c->sl, &job, &done, err));
     sl_cli_bar_off(&c->out);
     if (done.waiting == 0)
-        sl_cli_print(&c->out, _("nothing waits for '%s'\n"), name);
+        sl_cli_print(&c->out, _("nothing is waiting for '%s'\n"), name);
     else
         tell_disk(c, &done, name);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "send");
@@ -92,7 +95,9 @@ sl_rc sl_cli_send(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (disk != NULL && (job.stay || job.newer != NULL))
-        return sl_fail(err, SL_E_USAGE, _("--disk writes to a disk, and sends nothing"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--disk only writes to a disk: it cannot be used with --stay or --new-kit"));
     if (disk != NULL)
         return load_disk(c, disk, err);
     job.at = c->at;
@@ -107,7 +112,8 @@ sl_rc sl_cli_send(struct sl_cli *c, struct sl_err *err)
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
         (unsigned long long)sent.waiting);
     sl_cli_sentence(&c->out, "%s",
-                    _("no card is judged by this: run the same offload again, with the card in\n"));
+                    _("this gives no verdict on any card: run the same offload again, with the "
+                      "card plugged in\n"));
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "send");
     sl_json_u64(pen, "objects", sent.objects);
     sl_json_u64(pen, "bytes", sent.bytes);

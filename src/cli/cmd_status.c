@@ -12,30 +12,30 @@
 
 const char *sl_cli_status_page(void)
 {
-    return _("say what is safe, what is not, and what it would survive\n"
+    return _("show what is safe, and which losses it would survive\n"
              "\n"
              "usage: safelight status [--all] [--kit FILE] [ROLL]\n"
              "\n"
-             "Asks every keeper and reads the journal where this home can: who has accepted,\n"
-             "how many arrests open the film and how many block it, and whose entries are\n"
-             "missing or not believed. A capture machine sees only what waits in its own\n"
-             "spool.\n"
+             "Contacts every keeper, and reads the journal if this key folder can. Shows which\n"
+             "trustees have accepted, how many arrests would unlock the film or block it, and\n"
+             "whose entries are missing or untrusted. A write-only machine sees only what is\n"
+             "waiting in its own spool.\n"
              "\n"
-             "A keeper that has once listed every shard is asked for one of them, drawn by\n"
-             "lot, and its line says of which day its list is. --all asks for every list and\n"
-             "every entry anew.\n"
+             "A keeper that has once listed every shard is asked for only one random shard,\n"
+             "and its line shows the date of its last list. --all fetches every list and every\n"
+             "entry again.\n"
              "\n"
-             "Each roll stands there with its number, its day, its size, who offloaded it, and\n"
-             "whether it is safe, also where this home cannot open its locker. That is told\n"
-             "by what keepers list: it is no order to format a card.\n"
+             "Each roll is shown with its number, date and size, who offloaded it, and whether\n"
+             "it is safe, even if this key folder cannot unlock its locker. This is based only\n"
+             "on the keepers' lists: it is not permission to format a card.\n"
              "\n"
-             "With ROLL (camera/A001, or the number) it repeats the verdict on that roll's\n"
-             "card, as offload or check spoke it last, or as it is due by what keepers have\n"
-             "proved since. Every entry is proved anew, no shard is read. Exit 0: safe to\n"
-             "format; 7: not yet, or only safelight check could know.\n"
+             "With ROLL (camera/A001, or the roll number), status repeats the latest verdict\n"
+             "of offload or check on that roll's card, updated with any copies verified since.\n"
+             "Every entry is verified again, but no shard is read. Exit 0: safe to format; 7:\n"
+             "not yet, or only safelight check can tell.\n"
              "\n"
-             "      --all        list everything, read everything\n"
-             "      --kit FILE   of this kit (see safelight-kit)\n");
+             "      --all        fetch every list and read every entry\n"
+             "      --kit FILE   show the status of this kit (see safelight-kit)\n");
 }
 
 static void print_line(struct sl_cli_out *o, const struct sl_keeper_line *l)
@@ -43,28 +43,26 @@ static void print_line(struct sl_cli_out *o, const struct sl_keeper_line *l)
     if (l->listed)
         sl_cli_print(o, _("    holds %s\n"), sl_shards_of(l->shards, l->slips).text);
     if (l->listed && l->counted != 0)
-        sl_cli_print(o, _("    listed its shards: %s\n"), sl_cli_date(l->counted).text);
+        sl_cli_print(o, _("    last listed its shards: %s\n"), sl_cli_date(l->counted).text);
     if (l->proved != 0)
-        sl_cli_print(o, _("    last proved everything that was asked: %s\n"),
-                     sl_cli_date(l->proved).text);
+        sl_cli_print(o, _("    last passed verification: %s\n"), sl_cli_date(l->proved).text);
     if (l->answered > 0)
-        sl_cli_sentence(
-            o,
-            N_("    answered, not proved: %llu object; kept here too until enough others "
-               "have proved theirs\n",
-               "    answered, not proved: %llu objects; kept here too until enough others "
-               "have proved theirs\n",
-               l->answered),
-            (unsigned long long)l->answered);
+        sl_cli_sentence(o,
+                        N_("    received but not verified: %llu object; also kept here until "
+                           "enough other copies are verified\n",
+                           "    received but not verified: %llu objects; also kept here until "
+                           "enough other copies are verified\n",
+                           l->answered),
+                        (unsigned long long)l->answered);
     if (l->waiting > 0)
         sl_cli_print(o,
-                     N_("    waiting here for it: %llu object\n",
-                        "    waiting here for it: %llu objects\n", l->waiting),
+                     N_("    waiting to be sent to it: %llu object\n",
+                        "    waiting to be sent to it: %llu objects\n", l->waiting),
                      (unsigned long long)l->waiting);
     if (l->behind > 0 && !l->lost)
         sl_cli_print(o,
-                     N_("    not yet carried on to it: %llu entry\n",
-                        "    not yet carried on to it: %llu entries\n", l->behind),
+                     N_("    not yet copied to it: %llu entry\n",
+                        "    not yet copied to it: %llu entries\n", l->behind),
                      (unsigned long long)l->behind);
     if (l->note[0] != '\0')
         sl_cli_print(o, "    %s\n", l->note);
@@ -76,11 +74,11 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_status *s)
     for (unsigned i = 0; i < s->keeper_count; i++) {
         const struct sl_keeper_report *k = &s->keepers[i];
         sl_cli_print(o, "  %-16s %s\n", sl_cli_show(k->alias).text,
-                     k->lost                          ? _("lost for good")
-                     : k->away                        ? _("away")
+                     k->lost                          ? _("permanently lost")
+                     : k->away                        ? _("unreachable")
                      : k->lied_shards + k->lied_slips ? _("lied")
-                     : sl_cli_keeper_troubled(k)      ? _("lacks something")
-                                                      : _("answers"));
+                     : sl_cli_keeper_troubled(k)      ? _("some data is missing")
+                                                      : _("reachable"));
         print_line(o, &s->lines[i]);
     }
 }
@@ -88,25 +86,26 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_status *s)
 static void print_people(struct sl_cli_out *o, const struct sl_status *s)
 {
     if (s->quorum > 0) {
-        sl_cli_print(o, _("trustees: %u of %u have accepted%s\n"), s->accepted, s->trustee_count,
-                     s->test_opened && !s->heirs ? _("; together they have opened the test locker")
-                                                 : "");
+        sl_cli_print(
+            o, _("trustees: %u of %u have accepted%s\n"), s->accepted, s->trustee_count,
+            s->test_opened && !s->heirs ? _("; together they have unlocked the test locker") : "");
         sl_cli_print_quorum(o, s->quorum, s->trustee_count);
     }
     for (unsigned i = 0; i < s->trustee_count; i++) {
         const struct sl_status_trustee *t = &s->trustees[i];
         sl_cli_print(o, "  %-16s %s\n", sl_cli_show(t->alias).text,
-                     t->lied       ? _("gave a false answer")
+                     t->lied       ? _("gave an invalid answer")
                      : t->accepted ? _("has accepted")
                                    : _("has not accepted yet"));
     }
     for (unsigned i = 0; i < s->torn_count; i++)
-        sl_cli_print(o,
-                     _("  '%s' HANDED OVER TO TWO SETS OF NEW TRUSTEES, who may both open lockers\n"
-                       "  call all of them, and order new ones: safelight order trustees\n"),
-                     sl_cli_show(s->torn[i]).text);
+        sl_cli_print(
+            o,
+            _("  '%s' HANDED OVER TO TWO SETS OF NEW TRUSTEES; both may be able to unlock lockers\n"
+              "  call all of them, and propose new trustees: safelight order trustees\n"),
+            sl_cli_show(s->torn[i]).text);
     if (s->requests > 0)
-        sl_cli_print(o, _("requests that wait: %u\n"), s->requests);
+        sl_cli_print(o, _("pending requests: %u\n"), s->requests);
 }
 
 /* What is wrong in the journal, one line each. */
@@ -115,20 +114,20 @@ static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
     if (s->missing_entries > 0)
         sl_cli_sentence(
             o,
-            N_("  %llu entry is missing: somebody saw it, and no keeper gives it\n",
-               "  %llu entries are missing: somebody saw them, and no keeper gives them\n",
+            N_("  %llu entry is missing: a member saw it, but no keeper returns it\n",
+               "  %llu entries are missing: a member saw them, but no keeper returns them\n",
                s->missing_entries),
             (unsigned long long)s->missing_entries);
     if (s->unbelieved > 0)
         sl_cli_print(o,
-                     N_("  %llu entry is not believed (see: safelight entry list)\n",
-                        "  %llu entries are not believed (see: safelight entry list)\n",
+                     N_("  %llu entry is untrusted (see: safelight entry list)\n",
+                        "  %llu entries are untrusted (see: safelight entry list)\n",
                         s->unbelieved),
                      (unsigned long long)s->unbelieved);
     if (s->convicted > 0)
         sl_cli_print(o,
-                     N_("  %llu session signed two entries with one number\n",
-                        "  %llu sessions signed two entries with one number\n", s->convicted),
+                     N_("  %llu session signed two entries with the same number\n",
+                        "  %llu sessions signed two entries with the same number\n", s->convicted),
                      (unsigned long long)s->convicted);
     if (s->over_sessions > 0)
         sl_cli_sentence(
@@ -147,8 +146,8 @@ static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
                      (unsigned long long)s->unknown_entries);
     if (s->foreign_slips > 0)
         sl_cli_print(o,
-                     N_("  %llu entry that does not open\n", "  %llu entries that do not open\n",
-                        s->foreign_slips),
+                     N_("  %llu entry cannot be decrypted\n",
+                        "  %llu entries cannot be decrypted\n", s->foreign_slips),
                      (unsigned long long)s->foreign_slips);
 }
 
@@ -159,7 +158,7 @@ static struct sl_cli_shown margin_of(const struct sl_status_roll *r, unsigned ne
 
     if ((unsigned)__builtin_popcount(r->full) < need) /* each may lack something else */
         (void)snprintf(s.text, sizeof s.text, "%s",
-                       _("too few: safelight check says what is left"));
+                       _("too few; to see what is left: safelight check"));
     else if (r->may_be_lost == 0)
         (void)snprintf(s.text, sizeof s.text, "%s", _("none may be lost"));
     else
@@ -219,12 +218,12 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
     (void)snprintf(name, sizeof name, "%s/%s", sl_cli_show(r->locker).text,
                    sl_cli_show(r->roll).text);
     sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of it; %s\n"),
-                    r->readable ? name : _("this home cannot read it"),
-                    r->whole ? _("whole") : _("not whole"), r->keepers_full, sl_cli_counted(s),
+                    r->readable ? name : _("this key folder cannot read it"),
+                    r->whole ? _("complete") : _("incomplete"), r->keepers_full, sl_cli_counted(s),
                     margin_of(r, s->need).text);
     if (r->keepers_full < s->need && roll->small_copies)
         sl_cli_print(o, "%s",
-                     _("    its small copies are all there; the originals are on their way\n"));
+                     _("    all its proxy clips have arrived; the originals have not yet\n"));
 }
 
 static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *err)
@@ -232,13 +231,14 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *
     const struct sl_status *s = all.s;
 
     if (s->shut_parts > 0)
-        sl_cli_print(o, _("parts of rolls in lockers that are not open here: %llu\n"),
+        sl_cli_print(o, _("parts of rolls in lockers that are locked here: %llu\n"),
                      (unsigned long long)s->shut_parts);
-    sl_cli_print(o, "%s",
-                 s->roll_count > 0
-                     ? _("rolls (may a card be formatted? safelight status NUMBER):\n")
-                 : s->shut_parts == 0 ? _("no rolls\n")
-                                      : "");
+    sl_cli_print(
+        o, "%s",
+        s->roll_count > 0
+            ? _("rolls (to see whether a card is safe to format: safelight status NUMBER):\n")
+        : s->shut_parts == 0 ? _("no rolls\n")
+                             : "");
     for (size_t i = 0; i < s->roll_count; i++) {
         struct roll r;
         SL_TRY(roll_at(all, i, &r, err));
@@ -259,20 +259,20 @@ static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *er
     if (s->revoked_count > 0)
         sl_cli_sentence(
             o, "%s",
-            _("rolls written with a revoked key: by its owner, or by whoever took it\n"
+            _("rolls written with a revoked key, by its owner or by someone who seized it\n"
               "  the owner may have been told that the card is safe to format: ask them\n"
-              "  the maker believes one roll, and no other, by:\n"));
+              "  the administrator can trust a single roll with the command below it:\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
         struct sl_revoked_roll r;
         SL_TRY(sl_status_revoked_at(all.rolls, i, &r, err));
         struct sl_cli_shown locker = sl_cli_show(r.is.locker), roll = sl_cli_show(r.is.roll);
         sl_cli_print(o, _("  %s%s%s: %s, by '%s', %s\n"), locker.text, r.is.readable ? "/" : "",
-                     roll.text, r.is.whole ? _("whole") : _("not whole"),
+                     roll.text, r.is.whole ? _("complete") : _("incomplete"),
                      sl_cli_show(r.is.author).text, sl_cli_date(r.claimed).text);
         if (r.entry[0] != '\0')
             sl_cli_print(o, "    %s%.32s\n", command, r.entry);
         else
-            sl_cli_print(o, "%s", _("    no keeper that answers gives its beginning\n"));
+            sl_cli_print(o, "%s", _("    no reachable keeper has the beginning of this roll\n"));
     }
     return SL_OK;
 }
@@ -283,8 +283,9 @@ static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
     struct sl_cli_out *o = &c->out;
 
     sl_cli_print(o,
-                 N_("production '%s': any %u of %u keepers suffices; lockers: %u\n",
-                    "production '%s': any %u of %u keepers suffice; lockers: %u\n", s->need),
+                 N_("production '%s': any %u of %u keepers is enough to restore it; lockers: %u\n",
+                    "production '%s': any %u of %u keepers are enough to restore it; lockers: %u\n",
+                    s->need),
                  sl_cli_show(s->production).text, s->need, sl_cli_counted(s), s->locker_count);
     print_keepers(o, s);
     sl_cli_print_raids(c, s);
@@ -296,14 +297,15 @@ static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
         sl_cli_print(o, _("journal: entries %llu, sessions %llu\n"), (unsigned long long)s->entries,
                      (unsigned long long)s->sessions);
     } else {
-        sl_cli_print(o, "%s", _("this home cannot read the journal: it can only write\n"));
+        sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
     }
     print_doubts(o, s);
-    sl_cli_sentence(o,
-                    N_("waiting here: %llu object; rolls begun here and not yet safe: %u\n",
-                       "waiting here: %llu objects; rolls begun here and not yet safe: %u\n",
-                       s->waiting_objects),
-                    (unsigned long long)s->waiting_objects, s->unfinished);
+    sl_cli_sentence(
+        o,
+        N_("waiting to be sent: %llu object; rolls started here and not yet safe: %u\n",
+           "waiting to be sent: %llu objects; rolls started here and not yet safe: %u\n",
+           s->waiting_objects),
+        (unsigned long long)s->waiting_objects, s->unfinished);
     return SL_OK;
 }
 
@@ -452,8 +454,8 @@ sl_rc sl_cli_status(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_words(c, 0, 1, "[ROLL]", &job.roll, err));
     if (job.roll != NULL && all)
         return sl_fail(err, SL_E_USAGE,
-                       _("--all is for all rolls\n"
-                         "  to have one proved anew: safelight check %s"),
+                       _("--all cannot be used with a single roll\n"
+                         "  to verify one roll again: safelight check %s"),
                        sl_typed(job.roll).text);
     if (job.roll != NULL)
         return sl_cli_judge_rolls(c, &job, "status", err);

@@ -7,19 +7,22 @@
 
 const char *sl_cli_unseal_page(void)
 {
-    return _("open a sealed file (age)\n"
+    return _("decrypt a file (age)\n"
              "\n"
-             "usage: safelight unseal [-i IDENTITY]... [-o OUT] [IN]\n"
+             "usage: safelight decrypt [-i IDENTITY]... [-o OUT] [IN]\n"
              "\n"
-             "Opens an age v1 file, armored or not. A file that is sealed to a passphrase asks\n"
-             "for it, or takes it from --passphrase-file and its kin. IN is standard input\n"
-             "where it is not given or '-'; OUT likewise standard output.\n"
+             "Decrypts an age v1 file, armored or not. If the file was encrypted with a\n"
+             "passphrase, decrypt asks for it, or reads it from --passphrase-file or a related\n"
+             "option. If IN is omitted or '-', standard input is read. If OUT is omitted or\n"
+             "'-', standard output is written.\n"
              "\n"
-             "  -i, --identity FILE  identities (AGE-SECRET-KEY-1...), one a line, as\n"
-             "                       age-keygen writes them, or such a file sealed to a\n"
+             "`safelight unseal` is another name for this command.\n"
+             "\n"
+             "  -i, --identity FILE  private keys (AGE-SECRET-KEY-1...), one per line, as\n"
+             "                       age-keygen writes them, or such a file encrypted with a\n"
              "                       passphrase; may be repeated; '-': standard input\n"
-             "  -o, --output OUT     write to OUT, which gets its name when it is whole; of a\n"
-             "                       damaged file the good beginning stays as OUT.part\n"
+             "  -o, --output OUT     write to OUT, which appears only when complete; if IN is\n"
+             "                       damaged, its intact beginning is left as OUT.part\n"
              "      --force          replace OUT if it exists\n");
 }
 

@@ -8,33 +8,37 @@
 
 const char *sl_cli_voice_page(void)
 {
-    return _("write the file by which others know your word\n"
+    return _("export the public keys that verify your signatures\n"
              "\n"
              "usage: safelight voice --out DIR [--without NAME]... [--dry-run]\n"
              "       safelight voice --mine --out DIR [--dry-run]\n"
              "       safelight voice --in VOICE.txt [--yes]\n"
              "\n"
-             "VOICE.txt names the trustees' keys, and says in plain words what their\n"
-             "signatures mean. The maker makes it, once; then every member gets the same. It\n"
-             "names no film and no person. voice.html, beside it, judges texts by it in a\n"
-             "browser, without the internet.\n"
+             "The signers file, VOICE.txt, lists the trustees' public keys and explains what\n"
+             "their signatures mean. The administrator creates it once; after that, every\n"
+             "member gets the same file. It names no film and no person. The page voice.html,\n"
+             "written next to it, verifies texts against it in a browser, offline.\n"
              "\n"
-             "Trustees in the place of others have a voice of their own. Enough of them sign\n"
-             "it first, then those before them. Give it away with its .sig files: these tell\n"
-             "whoever has the voice before whose it is. Exit 6 while signatures are missing.\n"
+             "Replacement trustees have a new signers file. Enough of them sign it first, and\n"
+             "then the previous trustees do. Give it out with its .sig files, so that anyone\n"
+             "who has the previous signers file can verify the new one. Exit 6 while\n"
+             "signatures are missing.\n"
              "\n"
-             "Give it to those who may one day doubt a text: a newsroom, a festival, a friend\n"
-             "abroad. Do it early. They telephone you, by a number that they found themselves,\n"
-             "and compare the digits that this prints: the beginning of the file's SHA-256, as\n"
-             "every system shows it.\n"
+             "Give the file early to anyone who may one day need to verify a text: a newsroom,\n"
+             "a festival, a friend abroad. They should telephone you, on a number that they\n"
+             "found themselves, and compare the fingerprint that this command prints. The\n"
+             "fingerprint is the beginning of the file's SHA-256, as any system shows it.\n"
              "\n"
-             "      --out DIR       the folder where it is written\n"
-             "      --mine          your own voice, which speaks for no film\n"
-             "      --without NAME  a trustee who announced no key is left out, for good\n"
-             "      --in VOICE.txt  for who reaches no keeper: take the one that came by hand.\n"
-             "                      The first that a home has seen stays\n"
-             "      --yes           with --in: its digits were compared already: do not ask\n"
-             "      --dry-run       print the digits, write nothing\n");
+             "      --out DIR       the folder to write to\n"
+             "      --mine          your personal signers file, which belongs to no film\n"
+             "      --without NAME  permanently leave out a trustee who has published no\n"
+             "                      signing key\n"
+             "      --in VOICE.txt  import a signers file that came as a file, if you cannot\n"
+             "                      reach a keeper. A key folder keeps the first one that it\n"
+             "                      sees\n"
+             "      --yes           with --in: the fingerprint was already compared: do not\n"
+             "                      ask\n"
+             "      --dry-run       print the fingerprint; write nothing\n");
 }
 
 static sl_rc confirm(void *who, const char *digits, struct sl_err *err)
@@ -42,14 +46,13 @@ static sl_rc confirm(void *who, const char *digits, struct sl_err *err)
     struct sl_cli *c = who;
 
     sl_cli_tell(&c->out,
-                _("  digits of this VOICE.txt: %s\n"
-                  "Read them aloud to the maker, face to face or by a voice you know. The first\n"
-                  "voice that a home has seen stays.\n"),
+                _("  fingerprint of this VOICE.txt: %s\n"
+                  "Read it aloud to the administrator, in person or on a call where you recognise\n"
+                  "their voice. A key folder keeps the first signers file that it sees.\n"),
                 digits);
-    return sl_cli_want_yes(c,
-                           _("Are they the same? Type yes, or anything else to leave it (what is "
-                             "typed is not shown): "),
-                           _("nothing was kept"), err);
+    return sl_cli_want_yes(
+        c, _("Do they match? Type yes, or anything else to cancel (typing is hidden): "),
+        _("nothing was stored"), err);
 }
 
 static void show_file(struct sl_cli *c, const struct sl_voice_get *job,
@@ -59,11 +62,12 @@ static void show_file(struct sl_cli *c, const struct sl_voice_get *job,
 
     if (job->in != NULL)
         sl_cli_print(&c->out, "%s",
-                     got->known ? _("this home had it already\n") : _("this home keeps it\n"));
+                     got->known ? _("this key folder already had this signers file\n")
+                                : _("the signers file is stored in this key folder\n"));
     else if (job->dry_run)
-        sl_cli_print(&c->out, _("nothing was written; it would be '%s'\n"), path.text);
+        sl_cli_print(&c->out, _("nothing was written; the file would be '%s'\n"), path.text);
     else
-        sl_cli_print(&c->out, got->known ? _("'%s' lay there already\n") : _("'%s' is written\n"),
+        sl_cli_print(&c->out, got->known ? _("'%s' already exists\n") : _("'%s' was written\n"),
                      path.text);
 }
 
@@ -73,23 +77,25 @@ static void show(struct sl_cli *c, const struct sl_voice_get *job, const struct 
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "voice");
 
     if (got->trustees > 0)
-        sl_cli_print(&c->out, _("%u of %u trustees speak for the makers; %u have a key in it\n"),
+        sl_cli_print(&c->out,
+                     _("%u of %u trustees must sign for the film-makers; %u have a key in the "
+                       "signers file\n"),
                      got->need, got->trustees, got->keys);
     if (whole)
         show_file(c, job, got);
     if (got->before_need > 0)
-        sl_cli_print(&c->out, _("  past trustees who have signed it: %u; %u are needed\n"),
+        sl_cli_print(&c->out, _("  previous trustees who have signed it: %u; %u are needed\n"),
                      got->before_signers, got->before_need);
     if (got->digits[0] != '\0')
-        sl_cli_print(&c->out, _("  digits of VOICE.txt, to be read aloud: %s\n"), got->digits);
+        sl_cli_print(&c->out, _("  fingerprint of VOICE.txt, to read aloud: %s\n"), got->digits);
     if (got->page)
-        sl_cli_print(&c->out, _("  digits of voice.html, to be read aloud: %s\n"),
+        sl_cli_print(&c->out, _("  fingerprint of voice.html, to read aloud: %s\n"),
                      got->page_digits);
     if (whole && !got->page && job->in == NULL)
         sl_cli_sentence(
             &c->out, "%s",
-            _("  This build has no page that judges texts in a browser (voice.html). Until\n"
-              "  it has, `safelight release check` and `ssh-keygen -Y verify` do.\n"));
+            _("  This build lacks the page that verifies texts in a browser (voice.html).\n"
+              "  Use `safelight release check` or `ssh-keygen -Y verify` instead.\n"));
     sl_json_bool(pen, "mine", job->mine);
     sl_json_bool(pen, "dry_run", job->dry_run);
     sl_cli_pen_name(pen, "path", "path64", got->path);

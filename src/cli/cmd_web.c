@@ -14,23 +14,23 @@
 
 const char *sl_cli_web_page(void)
 {
-    return _("open the window: a card is brought to safety with one click\n"
+    return _("open the window, to back up a card with one click\n"
              "\n"
              "usage: safelight web [KIT | CARD] [--print] [--port N] [--alone SECONDS]\n"
              "\n"
-             "This is what the icon on the desktop starts. The window offloads cards, founds\n"
-             "a production, plays the film and says what one raid would cost. For all of it\n"
-             "it runs this command, and shows what that says. KIT is the kit to write with.\n"
+             "The desktop icon runs this command. In the window you can offload cards, create\n"
+             "a production, play the footage, and see what one raid would take. For each task,\n"
+             "the window runs safelight and shows the result. KIT is the kit to write with.\n"
              "\n"
-             "The window is a Chromium or Firefox of its own, which keeps everything in\n"
-             "memory. Closing it stops no card: say safelight web again, and it shows where\n"
-             "that is. Nobody on another machine or with another account gets an answer.\n"
+             "The window is a separate Chromium or Firefox instance that keeps everything in\n"
+             "memory. Closing it does not stop an offload: run safelight web again to see the\n"
+             "progress. Other machines and other user accounts cannot connect to it.\n"
              "\n"
-             "      --print          open no window; print an address that works once, for a\n"
-             "                       browser of your own, which may keep film on the disk\n"
-             "      --port N         listen there, and not at a port that is free\n"
-             "      --alone SECONDS  after so long without a click the passphrase is asked\n"
-             "                       for again (else 600); never while a card is read\n");
+             "      --print          open no window; print a single-use address for your own\n"
+             "                       browser, which may store footage on the disk\n"
+             "      --port N         listen on port N (default: any free port)\n"
+             "      --alone SECONDS  ask for the passphrase again after this long without a\n"
+             "                       click (default: 600); never while a card is being read\n");
 }
 
 static const char *environment(const char *name)
@@ -45,8 +45,8 @@ static sl_rc print_address(void *who, const char *address, struct sl_err *err)
     struct sl_cli_out *o = who;
 
     sl_cli_warn(o, "%s",
-                _("this address works once; your own browser keeps it in its history, and may "
-                  "keep film that it plays on the disk"));
+                _("this address works only once; your browser keeps it in its history, and may "
+                  "store played footage on the disk"));
     sl_cli_print(o, "%s\n", address);
     return sl_cli_flush(o, err);
 }

@@ -21,12 +21,13 @@ static bool says_yes(struct sl_cli *c)
     char typed[TYPED_ROOM];
     const char *yes = _("yes");
 
-    ssize_t len = os->ask(
-        os->self,
-        _("Leave a way back at every keeper? Your words and any one keeper then bring you back.\n"
-          "They do so for whoever has both, and nobody can take it away again.\n"
-          "Type yes, or anything else for no (what is typed is not shown): "),
-        typed, sizeof typed);
+    ssize_t len =
+        os->ask(os->self,
+                _("Store a recovery record at every keeper? Your recovery phrase and any one "
+                  "keeper can then restore your access.\n"
+                  "Anyone who gets both can do the same, and the record cannot be removed.\n"
+                  "Type yes, or anything else for no (typing is hidden): "),
+                typed, sizeof typed);
     return len == (ssize_t)strlen(yes) && memcmp(typed, yes, strlen(yes)) == 0;
 }
 
@@ -40,12 +41,12 @@ sl_rc sl_cli_way_back(struct sl_cli *c, bool wanted, bool asks, struct sl_json_p
     sl_rc rc = sl_way_back_leave(c->sl, &c->at, &left, err);
     if (rc != SL_OK)
         return sl_note(err, rc,
-                       _("leaving a way back; the rest is done. Later: safelight person words "
-                         "--way-back"));
-    sl_cli_print(
-        &c->out, "%s",
-        _("A way back lies at the keepers: your 24 words and any one of them bring you back.\n"
-          "Write the words by hand: safelight person words\n"));
+                       _("storing the recovery record; everything else is done. To retry: "
+                         "safelight person words --way-back"));
+    sl_cli_print(&c->out, "%s",
+                 _("A recovery record is stored at the keepers: your recovery phrase and any one "
+                   "keeper can restore your access.\n"
+                   "Write the phrase down by hand: safelight person words\n"));
     sl_json_bool(pen, "way_back", true);
     return SL_OK;
 }
@@ -57,26 +58,30 @@ void sl_cli_come_back_film(struct sl_cli *c, struct sl_json_pen *pen, const stru
     struct sl_cli_shown trustees = sl_cli_show(a->trustee_names);
 
     if (a->trustees > 0)
-        sl_cli_print(
-            &c->out,
-            _("This is your film; its trustees are %s. What you were granted comes next.\n"),
-            trustees.text);
+        sl_cli_print(&c->out,
+                     _("This is your production; its trustees are %s. The lockers granted to you "
+                       "will follow.\n"),
+                     trustees.text);
     else
-        sl_cli_print(&c->out, "%s", _("This is your film; it has no trustees.\n"));
-    sl_cli_print(&c->out, _("  keepers of its founding that answered: %u of %u\n"), a->answered,
+        sl_cli_print(&c->out, "%s", _("This is your production; it has no trustees.\n"));
+    sl_cli_print(&c->out, _("  original keepers that answered: %u of %u\n"), a->answered,
                  a->keepers);
     if (a->trustee && a->number == 0 && !a->ordered && a->replaced)
         sl_cli_print(&c->out, "%s",
-                     _("You were a trustee; others are now, and your share counts no more.\n"));
+                     _("You were a trustee, but the trustees were replaced, so your share is no "
+                       "longer valid.\n"));
     else if (a->trustee && a->number == 0 && !a->ordered)
         sl_cli_print(&c->out, "%s",
-                     _("Your voice is back, your share is not. An old invitation has it (safelight "
-                       "trustee\naccept), or the others deal anew.\n"));
+                     _("Your signing key is restored, but your share is not. Get it from your old\n"
+                       "invitation (safelight trustee accept), or the other trustees must issue "
+                       "new shares.\n"));
     if (a->revoked)
-        sl_cli_print(&c->out, "%s",
-                     _("THE MAKER TOOK BACK THIS KEY. You can read what was granted to it; nobody "
-                       "believes\nwhat it writes. Make a new one (safelight person new), and ask "
-                       "for an invitation.\n"));
+        sl_cli_print(
+            &c->out, "%s",
+            _("THE ADMINISTRATOR HAS REVOKED THIS KEY. It can still read the lockers granted to\n"
+              "it, but anything that it writes is untrusted. Make a new key (safelight person "
+              "new),\n"
+              "and ask for an invitation.\n"));
     sl_json_bool(pen, "trustee", a->trustee);
     sl_json_bool(pen, "share", a->number > 0);
     sl_json_bool(pen, "revoked", a->revoked);
@@ -93,7 +98,8 @@ static sl_rc show_film(void *who, const struct sl_accepted *a, struct sl_err *er
 {
     struct showing *s = who;
 
-    sl_cli_print(&s->c->out, _("production '%s' is in this home (lockers: %u, granted: %u)\n"),
+    sl_cli_print(&s->c->out,
+                 _("production '%s' is in this key folder (lockers: %u, granted: %u)\n"),
                  sl_cli_show(a->production).text, a->lockers, a->granted);
     sl_json_object(s->pen, NULL);
     sl_cli_pen_name(s->pen, "production", "production64", a->production);
@@ -110,11 +116,12 @@ static void show_card(struct sl_cli *c, const struct sl_back *job, struct sl_jso
 {
     struct sl_cli_shown name = sl_cli_show(card->name), out = sl_cli_show(job->out);
 
-    sl_cli_print(&c->out, _("card of '%s': '%s'\n"), name.text, out.text);
-    sl_cli_print_words(&c->out, _("six words:"), card->words);
-    sl_cli_print(&c->out, "%s",
-                 _("Send it to anybody who takes part in the film, and call them: they answer with "
-                   "an\ninvitation (safelight invite).\n"));
+    sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, out.text);
+    sl_cli_print_words(&c->out, _("verification code:"), card->words);
+    sl_cli_print(
+        &c->out, "%s",
+        _("Send it to any member of the production, and call them. They will reply with an\n"
+          "invitation (safelight invite).\n"));
     sl_cli_pen_name(pen, "name", "name64", card->name);
     sl_cli_pen_words(pen, "words", card->words);
     sl_json_word(pen, "recipient", card->recipient);

@@ -63,8 +63,8 @@ static sl_rc note_home(void *who, const struct sl_plugged_home *one, struct sl_e
     if (only != NULL && strcmp(only, one->production) != 0)
         return SL_OK;
     if (add(l, one->path, one->production) && sl_cli_can_ask(&l->cli->out) && !l->cli->home_said)
-        sl_cli_explain(&l->cli->out, _("%u. the home of production '%s', in '%s'\n"), l->count,
-                       sl_cli_show(one->production).text, sl_cli_show(one->path).text);
+        sl_cli_explain(&l->cli->out, _("%u. the key folder of production '%s', in '%s'\n"),
+                       l->count, sl_cli_show(one->production).text, sl_cli_show(one->path).text);
     return SL_OK;
 }
 
@@ -117,8 +117,9 @@ static sl_rc say_commands(const struct listed *l, struct sl_err *err)
             used += (size_t)snprintf(all + used, sizeof all - used, "\n  %s", one);
     if (used == 0)
         return err->rc;
-    return sl_fail(err, SL_E_MISSING,
-                   _("this home can read nothing, and one that is plugged in can:%s"), all);
+    return sl_fail(
+        err, SL_E_MISSING,
+        _("this key folder cannot read any production, but one on a connected disk can:%s"), all);
 }
 
 /* These are typed on set, where no home that reads belongs: they want a kit. */
@@ -138,8 +139,8 @@ sl_rc sl_cli_elsewhere(struct sl_cli *c, const struct sl_cli_verb *verb, struct 
     if (c->home_said || !sl_cli_can_ask(&c->out))
         return say_commands(&homes, err);
     SL_TRY(choose(&homes,
-                  _("this machine can read nothing; Enter reads with that home, Ctrl-C "
-                    "leaves it"),
+                  _("this machine cannot read any production; number of the key folder to use "
+                    "(Ctrl-C cancels)"),
                   &which, err));
     (void)snprintf(c->home, sizeof c->home, "%s", homes.at[which].path);
     (void)snprintf(c->production, sizeof c->production, "%s", homes.at[which].production);
@@ -172,8 +173,7 @@ sl_rc sl_cli_find_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_B
     if (rc != SL_E_USAGE || !sl_cli_can_ask(&c->out))
         return rc;
     SL_TRY(sl_kit_list_near(c->sl, &c->at, card, note_kit, &kits, err));
-    SL_TRY(
-        choose(&kits, _("which production is this card for; the number of its kit"), &which, err));
+    SL_TRY(choose(&kits, _("number of the kit to use for this card"), &which, err));
     (void)snprintf(ret, SL_KIT_PATH_BYTES, "%s", kits.at[which].path);
     return SL_OK;
 }

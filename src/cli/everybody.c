@@ -20,11 +20,11 @@ static const char *const ROLE[] = { "maker", "trustee", "member", "kit" }; /* fo
 static const char *what_they_are(const struct sl_person_line *l)
 {
     if (l->revoked)
-        return _("REVOKED: what the key opens is not believed");
+        return _("REVOKED: anything that this key writes now is untrusted");
     switch (l->role) {
     case SL_PERSON_MAKER:
-        return strcmp(l->alias, _("maker")) == 0 ? _("founded the production")
-                                                 : _("maker, whom the trustees ordered");
+        return strcmp(l->alias, _("maker")) == 0 ? _("created the production")
+                                                 : _("administrator, appointed by the trustees");
     case SL_PERSON_TRUSTEE:
         return l->accepted ? _("trustee, has accepted") : _("trustee, has not accepted yet");
     case SL_PERSON_KIT: return _("kit");
@@ -66,23 +66,24 @@ static void print(struct sl_cli_out *o, const struct sl_person_line *l)
 {
     sl_cli_print(o, "%s: %s\n", sl_cli_show(l->alias).text, what_they_are(l));
     if (l->role == SL_PERSON_MAKER) /* whom everybody compares when they accept */
-        sl_cli_print_words(o, _("six words of the maker:"), l->words);
+        sl_cli_print_words(o, _("verification code (administrator):"), l->words);
     if (l->invitation_words[0] != '\0')
-        sl_cli_print_words(o, _("six words of their invitation:"), l->invitation_words);
+        sl_cli_print_words(o, _("verification code (their invitation):"), l->invitation_words);
     if (l->named != 0)
-        sl_cli_print(o, _("  named %s\n"), sl_cli_date(l->named).text);
+        sl_cli_print(o, _("  added %s\n"), sl_cli_date(l->named).text);
     if (l->wrote != 0)
-        sl_cli_print(o, _("  last heard of %s\n"), sl_cli_date(l->wrote).text);
+        sl_cli_print(o, _("  last active %s\n"), sl_cli_date(l->wrote).text);
     if (l->rolls > 0)
         sl_cli_print(o, _("  rolls: %llu\n"), (unsigned long long)l->rolls);
     print_lockers(o, l, true, _("  granted:"));
-    print_lockers(o, l, false, _("  asked for:"));
+    print_lockers(o, l, false, _("  requested:"));
     for (unsigned i = 0; i < l->offloaded_count; i++)
         sl_cli_print(o, "%s %s%s", i == 0 ? _("  offloaded to:") : "",
                      sl_cli_show(l->offloaded[i]).text, i + 1 == l->offloaded_count ? "\n" : "");
-    print_keepers(o, l, KNOWS_IT, _("  gives to the keepers:"));
-    print_keepers(o, l, KNOWS_ITS_OLD_PLACE, _("  looks where they were, for they moved later:"));
-    print_keepers(o, l, KNOWS_NOTHING, _("  does not know, for they were added later:"));
+    print_keepers(o, l, KNOWS_IT, _("  writes to the keepers:"));
+    print_keepers(o, l, KNOWS_ITS_OLD_PLACE,
+                  _("  has old addresses for keepers that moved later:"));
+    print_keepers(o, l, KNOWS_NOTHING, _("  does not know the keepers added later:"));
 }
 
 static void write_keepers(struct sl_json_pen *p, const struct sl_person_line *l)

@@ -39,19 +39,18 @@ static sl_rc note(void *who, const struct sl_plugged *p, struct sl_err *err)
 
     (void)err;
     if (p->half_cleared && p->clips == 0)
-        sl_cli_explain(
-            l->out,
-            _("film can still be found on '%s': clearing it was interrupted, and goes on "
-              "with: safelight offload %s --clear\n"),
-            shown.text, sl_typed(p->folder).text);
+        sl_cli_explain(l->out,
+                       _("footage can still be recovered from '%s': overwriting was interrupted; "
+                         "to resume: safelight offload %s --clear\n"),
+                       shown.text, sl_typed(p->folder).text);
     if (p->trouble[0] != '\0') {
-        sl_cli_explain(l->out, _("'%s' is left out, for it cannot be read: %s\n"), shown.text,
+        sl_cli_explain(l->out, _("'%s' is skipped because it cannot be read: %s\n"), shown.text,
                        p->trouble);
         f->others = true;
     } else if (p->card && p->clips == 0 && l->bare_count < SL_CLI_CARDS_MAX) {
         (void)snprintf(l->bare[l->bare_count++], sizeof l->bare[0], "%s", shown.text);
     } else if (p->clips > 0 && (f->count == SL_CLI_CARDS_MAX || strlen(p->folder) > SL_PATH_MAX)) {
-        sl_cli_explain(l->out, _("card '%s' is left out: offload it after these\n"), shown.text);
+        sl_cli_explain(l->out, _("card '%s' is skipped: offload it after these\n"), shown.text);
         f->others = true;
     } else if (p->clips > 0) {
         struct sl_cli_found_card *c = &f->cards[f->count++];
@@ -73,17 +72,17 @@ static sl_rc look(struct sl_cli *c, struct sl_cli_found *ret, struct sl_err *err
     if (ret->count == 0 && l.bare_count > 0)
         return sl_fail(err, SL_E_MISSING,
                        _("the card '%s' has no clips\n"
-                         "  to save what is on it, name it: safelight offload --help"),
+                         "  to save its files, give its path; see: safelight offload --help"),
                        l.bare[0]);
     if (ret->count == 0)
         return sl_fail(err, SL_E_MISSING,
                        _("no card is plugged in\n"
-                         "  what is plugged in says: safelight cards"));
+                         "  to see what is plugged in: safelight cards"));
     for (unsigned i = 0; i < l.bare_count; i++)
-        sl_cli_explain(&c->out,
-                       _("card '%s' is left out, for it has no clips: to save what is on it, name "
-                         "it\n"),
-                       l.bare[i]);
+        sl_cli_explain(
+            &c->out,
+            _("card '%s' is skipped because it has no clips: to save its files, give its path\n"),
+            l.bare[i]);
     ret->others |= l.bare_count > 0;
     return SL_OK;
 }
@@ -109,7 +108,7 @@ static sl_rc is_name(void *who, const char *typed, struct sl_err *err)
         return SL_OK;
     for (unsigned i = 0; i < n->named; i++)
         if (strcmp(n->found->cards[i].roll, typed) == 0)
-            return sl_fail(err, SL_E_USAGE, _("'%s' is the name of another card's roll already"),
+            return sl_fail(err, SL_E_USAGE, _("'%s' is already the name of another card's roll"),
                            sl_cli_show(typed).text);
     return sl_alias_check(sl_view_of(typed), _("roll"), err);
 }
@@ -120,7 +119,7 @@ static sl_rc ask_name(struct sl_cli *c, const char *roll, struct naming *n, unsi
     struct sl_cli_found *f = n->found;
     struct sl_cli_found_card *card = &f->cards[which];
     const char *proposed = roll != NULL ? roll : card->roll;
-    const char *question = _("Enter begins, Ctrl-C leaves it; name of the roll");
+    const char *question = _("name of the roll (Enter starts, Ctrl-C cancels)");
     char typed[SL_CLI_TYPED];
 
     if (f->count > 1) {
@@ -154,20 +153,22 @@ sl_rc sl_cli_find_cards(struct sl_cli *c, const char *roll, struct sl_cli_found 
         SL_TRY(sl_cli_find_kit(c, ret->cards[0].folder, ret->kit, err));
     if (ret->kit[0] != '\0')
         sl_cli_explain(&c->out,
-                       N_("it is sealed with the kit '%s'\n", "they are sealed with the kit '%s'\n",
-                          ret->count),
+                       N_("the card will be encrypted with the kit '%s'\n",
+                          "the cards will be encrypted with the kit '%s'\n", ret->count),
                        sl_cli_show(ret->kit).text);
     if (ret->count > 1)
         sl_cli_explain(&c->out,
-                       _("\n%u cards are in. They are offloaded one after the other, once each has "
-                         "a name.\nEnter takes the name that stands there, - leaves that card out, "
-                         "Ctrl-C leaves them all.\n"),
+                       _("\n"
+                         "%u cards are plugged in. They will be offloaded one after another, once "
+                         "each has a name.\n"
+                         "Press Enter to accept the suggested name, type - to skip a card, or "
+                         "press Ctrl-C to cancel all.\n"),
                        ret->count);
     for (unsigned i = 0; i < ret->count; i++)
         SL_TRY(ask_name(c, i == 0 ? roll : NULL, &n, i, err));
     ret->count = n.named;
     if (ret->count == 0)
-        return sl_fail(err, SL_E_CANCELLED, _("every card was left out: nothing was done"));
+        return sl_fail(err, SL_E_CANCELLED, _("every card was skipped: nothing was done"));
     return SL_OK;
 }
 

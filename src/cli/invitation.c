@@ -12,14 +12,13 @@ void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustee
 {
     if (quorum == 0 || quorum > trustees)
         return;
-    sl_cli_sentence(
-        o,
-        N_("any %u of the %u trustees opens it alone (%u arrest); refusals or losses that "
-           "block it: %u\n",
-           "any %u of the %u trustees open it together (%u arrests); refusals or losses "
-           "that block it: %u\n",
-           quorum),
-        quorum, trustees, quorum, trustees - quorum + 1);
+    sl_cli_sentence(o,
+                    N_("any %u of the %u trustees can unlock a locker alone (%u arrest is enough); "
+                       "refusals or lost shares that would block it: %u\n",
+                       "any %u of the %u trustees can unlock a locker together (%u arrests are "
+                       "enough); refusals or lost shares that would block it: %u\n",
+                       quorum),
+                    quorum, trustees, quorum, trustees - quorum + 1);
 }
 
 void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitation *i)
@@ -27,11 +26,11 @@ void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitatio
     struct sl_cli_shown alias = sl_cli_show(i->alias), out = sl_cli_show(i->out);
 
     sl_cli_print(
-        o, i->trustee ? _("invitation of trustee '%s': '%s'\n") : _("invitation of '%s': '%s'\n"),
+        o, i->trustee ? _("invitation for trustee '%s': '%s'\n") : _("invitation for '%s': '%s'\n"),
         alias.text, out.text);
-    sl_cli_print_words(o, _("six words of the card:       "), i->card_words);
-    sl_cli_print_words(o, _("six words of the invitation: "), i->words);
-    sl_cli_print_words(o, _("six words of its maker:      "), i->maker_words);
+    sl_cli_print_words(o, _("verification code (contact file): "), i->card_words);
+    sl_cli_print_words(o, _("verification code (invitation):   "), i->words);
+    sl_cli_print_words(o, _("verification code (inviter):      "), i->maker_words);
 }
 
 void sl_cli_print_words(struct sl_cli_out *o, const char *what, const char *words)
@@ -56,9 +55,9 @@ void sl_cli_print_compare(struct sl_cli_out *o, const char *call)
 {
     sl_cli_sentence(
         o, "%s\n%s", call,
-        _("Read the words, or the numbers, aloud to each other, before anything depends\n"
-          "on them: both ends see the same. Where one differs, somebody stands between\n"
-          "you: stop there.\n"));
+        _("Before you rely on this, read the codes (words or numbers) aloud to each other.\n"
+          "You should both see the same. If anything differs, someone is intercepting your\n"
+          "messages: stop.\n"));
 }
 
 void sl_cli_invitation_json(struct sl_json_pen *p, const struct sl_cli_invitation *i)

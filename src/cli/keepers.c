@@ -21,12 +21,12 @@ void sl_cli_keeper_warn(struct sl_cli_out *o, const struct sl_keeper_report *k)
     if (k->lost) /* whoever said so knows it */
         return;
     if (k->away)
-        sl_cli_warn(o, _("keeper '%s' is away%s%s"), name.text, turn, first);
+        sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, turn, first);
     if (k->lied_shards + k->lied_slips > 0)
-        sl_cli_warn(o, _("keeper '%s' lied: wrong bytes for %s%s%s"), name.text,
+        sl_cli_warn(o, _("keeper '%s' lied: it returned altered data for %s%s%s"), name.text,
                     sl_shards_of(k->lied_shards, k->lied_slips).text, turn, first);
     if (k->lacks_shards + k->lacks_slips > 0)
-        sl_cli_warn(o, _("keeper '%s' lacks %s%s%s"), name.text,
+        sl_cli_warn(o, _("keeper '%s' is missing %s%s%s"), name.text,
                     sl_shards_of(k->lacks_shards, k->lacks_slips).text,
                     k->lied_shards + k->lied_slips > 0 ? "" : turn,
                     k->lied_shards + k->lied_slips > 0 ? "" : first);

@@ -50,16 +50,16 @@ sl_rc sl_cli_show_key_words(struct sl_cli *c, struct sl_json_pen *pen, struct sl
 
     SL_TRY(sl_words_show(c->sl, &c->at, &words, err));
     sl_cli_sentence(&c->out, "%s",
-                    _("These 24 words are you, on every machine and for ever. Whoever has them is "
-                      "you, too. Nobody ever asks you for them: not a friend, not \"support\", not "
-                      "us.\n"));
+                    _("These 24 words are your recovery phrase. They recreate your keys on any "
+                      "machine, for ever. Anyone who has them can act as you. Never give them to "
+                      "anyone who asks: not a friend, not \"support\", not us.\n"));
     sl_rc rc = c->out.json ? write_json(c, pen, &words, err) : print_table(c, &words, err);
     explicit_bzero(&words, sizeof words);
     SL_TRY(rc);
     sl_cli_sentence(&c->out, "%s",
-                    _("Write them by hand, or learn four a day. No photograph, no printer, no "
-                      "mail. The number behind each says the same, and numbers tell a finder less "
-                      "than words.\n"));
+                    _("Write them down by hand, or memorise four a day. Do not photograph, print "
+                      "or email them. You can write the number after each word instead: numbers "
+                      "reveal less to someone who finds the paper.\n"));
     return SL_OK;
 }
 
@@ -74,12 +74,11 @@ sl_rc sl_cli_key_words(struct sl_cli *c, const struct sl_cli_typed_words *t,
     if (!t->test) {
         SL_TRY(sl_cli_show_key_words(c, pen, err));
         sl_cli_print(&c->out, "%s",
-                     _("Then see whether the paper is right: safelight person words "
-                       "--test\n"));
+                     _("Then check what you wrote: safelight person words --test\n"));
         return SL_OK;
     }
     SL_TRY(sl_words_test(c->sl, &c->at, &from, err));
-    sl_cli_print(&c->out, "%s", _("They are right: these 24 words are you.\n"));
+    sl_cli_print(&c->out, "%s", _("Correct: this is your recovery phrase.\n"));
     sl_json_bool(pen, "right", true);
     return SL_OK;
 }

@@ -34,21 +34,25 @@ static void print_counted(struct sl_cli_out *o, const struct sl_joint_counted *g
 {
     sl_cli_print(o,
                  got->sealed >= got->promised
-                     ? N_("%u name; the letter may be opened\n",
-                          "%u names; the letter may be opened\n", got->sealed)
-                     : N_("%u name; the letter stays shut\n", "%u names; the letter stays shut\n",
-                          got->sealed),
+                     ? N_("%u name; the letter may be unlocked\n",
+                          "%u names; the letter may be unlocked\n", got->sealed)
+                     : N_("%u name; the letter stays locked\n",
+                          "%u names; the letter stays locked\n", got->sealed),
                  got->sealed);
-    sl_cli_print(o, _("  promised: %u; copies, which count once: %u; damaged: %u\n"), got->promised,
-                 got->copies, got->damaged);
+    sl_cli_print(o, _("  promised: %u; duplicates (counted once): %u; damaged: %u\n"),
+                 got->promised, got->copies, got->damaged);
     if (got->voice_digits[0] != '\0')
-        sl_cli_sentence(o, _("  the letter is signed by the voice with these digits: %s\n"),
-                        got->voice_digits);
+        sl_cli_sentence(
+            o, _("  the letter is verified by the signers file with this fingerprint: %s\n"),
+            got->voice_digits);
     else
-        sl_cli_sentence(o, "%s",
-                        _("  whose letter it is was not checked: no VOICE.txt lies beside it\n"));
+        sl_cli_sentence(
+            o, "%s",
+            _("  the letter's signatures were not checked: there is no VOICE.txt next to it\n"));
     if (got->sealed >= got->promised)
-        sl_cli_sentence(o, "%s", _("  whether the names are true shows only once they are open\n"));
+        sl_cli_sentence(
+            o, "%s",
+            _("  whether the names are genuine can be checked only after they are decrypted\n"));
 }
 
 static sl_rc count(struct sl_cli *c, const struct sl_cli_names *w, struct sl_err *err)
@@ -70,13 +74,13 @@ static sl_rc count(struct sl_cli *c, const struct sl_cli_names *w, struct sl_err
 
 static const char *how_to_ask(void)
 {
-    return _("Ask each person once more, and make sure that it is that person who answers:\n"
-             "anybody can send a known name with a number of their own. You might say:\n");
+    return _("Ask each person to confirm, and make sure that it is really that person:\n"
+             "anyone can send a known name with their own phone number. You might say:\n");
 }
 
 static const char *question(void)
 {
-    return _("Enough have come together. Is it still a yes? Later nobody is taken off.");
+    return _("Enough people have signed. Do you still agree? Names cannot be removed later.");
 }
 
 static const char *word_of(const struct sl_joint_line *line)
@@ -95,9 +99,9 @@ static sl_rc each(void *who, const struct sl_joint_line *line, struct sl_err *er
     struct sl_cli_out *o = &s->cli->out;
 
     sl_cli_print(o, "%s  %-6s  %s\n", line->id, word_of(line), line->name);
-    sl_cli_print(o, _("                      reach: %s\n"), line->reach);
+    sl_cli_print(o, _("                      contact: %s\n"), line->reach);
     if (line->like != NULL)
-        sl_cli_print(o, _("                      like %s (%s): %s\n"), line->like->id,
+        sl_cli_print(o, _("                      similar to %s (%s): %s\n"), line->like->id,
                      word_of(line->like), line->like->name);
     sl_json_object(s->pen, NULL);
     sl_json_word(s->pen, "id", line->id);
@@ -141,17 +145,18 @@ static sl_rc ask(void *who, const struct sl_joint_line *line, enum sl_joint_answ
 
     if (!s->explained)
         sl_cli_explain(o, "%s  %s\n%s", how_to_ask(), question(),
-                       _("Each answer is noted at once: Ctrl-C loses none.\n"));
+                       _("Each answer is saved at once, so Ctrl-C loses nothing.\n"));
     s->explained = true;
     sl_cli_tell(o, "\n%s\n  %s\n", line->name, line->reach);
     if (line->like != NULL)
         sl_cli_tell(o, _("  may be the same person as (%s): %s, %s\n"), word_of(line->like),
                     line->like->name, line->like->reach);
-    SL_TRY(sl_cli_question(s->cli,
-                           line->twice ? _("both are kept: strike this one, another (they are two "
-                                           "people), or later")
-                                       : _("keep (they said yes once more), strike, or later"),
-                           ANSWERS[SL_JOINT_WAITS], read_answer, &answer, typed, err));
+    SL_TRY(sl_cli_question(
+        s->cli,
+        line->twice ? _("both names are kept: type strike (remove this one), another (they are two "
+                        "people), or later")
+                    : _("type keep (they confirmed), strike (remove the name), or later"),
+        ANSWERS[SL_JOINT_WAITS], read_answer, &answer, typed, err));
     if (answer != SL_JOINT_WAITS)
         *ret = answer;
     return SL_OK;
@@ -167,7 +172,8 @@ static void show_named(struct showing *s, const struct sl_cli_names *w,
     sl_cli_print(o, _("kept %u, kept twice %u, struck %u, still to be asked %u; promised %u\n"),
                  got->kept, got->twice, got->struck, got->waiting, got->counted.promised);
     if (got->repeated + got->strange > 0)
-        sl_cli_sentence(o, _("  left out: the same words once more %u, no name for it %u\n"),
+        sl_cli_sentence(o,
+                        _("  left out: exact duplicates %u, unreadable or for another letter %u\n"),
                         got->repeated, got->strange);
     if (w->list && got->waiting > 0 &&
         got->kept + got->twice + got->waiting >= got->counted.promised)
@@ -195,9 +201,9 @@ sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_names *w, struct sl_er
     if (!said && !w->list && job->out == NULL)
         return count(c, w, err);
     if (w->voice != NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("--voice is for who only counts: once they are open, the names say which "
-                         "letter is theirs"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--voice is only for counting: once decrypted, the names identify their own letter"));
     SL_TRY(sl_cli_take_stdout(&c->out, job->out, err));
     struct showing s = { .cli = c, .pen = sl_cli_pen_what(&c->out, "letter", "names") };
     job->at = c->at;

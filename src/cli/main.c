@@ -123,7 +123,9 @@ static sl_rc run(struct sl_cli *c, struct sl_err *err)
     if (version)
         return sl_cli_show_version(c);
     if (optind >= c->argc)
-        return sl_fail(err, SL_E_USAGE, _("no verb is given\n  see: safelight help"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("no command was given\n"
+                         "  see: safelight help"));
     c->before = optind - 1;
     c->argc -= optind;
     c->argv += optind;

@@ -15,11 +15,11 @@ void sl_cli_only_key(struct sl_cli *c, enum sl_only_key key)
     sl_cli_command(c, "home abroad --out DIR", "", command);
     sl_cli_sentence(&c->out,
                     key == SL_KEY_HERE
-                        ? _("This home is the only key: if it is lost, so is the film. Copy it to "
-                            "a disk that lies elsewhere (DIR): %s\n")
-                        : _("A copy of this home was begun, and it does not know whether that was "
-                            "finished. Where there is none, this home is the only key, and the "
-                            "film is lost with it. To copy it (DIR): %s\n"),
+                        ? _("This key folder is the only key: if it is lost, the film is lost. "
+                            "Copy it to a disk (DIR) that you keep elsewhere: %s\n")
+                        : _("A copy of this key folder was started, but may not have finished. "
+                            "Without a copy, this key folder is the only key: if it is lost, the "
+                            "film is lost. To copy it to DIR: %s\n"),
                     command);
 }
 

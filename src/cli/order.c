@@ -79,9 +79,9 @@ void sl_cli_print_margin(struct sl_cli_out *o, const struct sl_verdict *v)
 void sl_cli_print_verdict(struct sl_cli_out *o, const struct sl_verdict *v)
 {
     for (unsigned i = 0; i < v->remark_count; i++)
-        sl_cli_sentence(o, _("  remark: %s\n"), v->remarks[i]);
+        sl_cli_sentence(o, _("  note: %s\n"), v->remarks[i]);
     for (unsigned i = 0; i < v->reason_count; i++)
-        sl_cli_sentence(o, _("  missing: %s\n"), v->reasons[i]);
+        sl_cli_sentence(o, _("  reason: %s\n"), v->reasons[i]);
     sl_cli_print_margin(o, v);
 }
 

@@ -145,7 +145,7 @@ sl_rc sl_cli_take_stdout(struct sl_cli_out *o, const char *out, struct sl_err *e
         return SL_OK;
     if (o->json)
         return sl_fail(err, SL_E_USAGE,
-                       _("--json and the file itself cannot both go to standard output\n"
+                       _("the JSON output and the file cannot both go to standard output\n"
                          "  name a file to write"));
     o->taken = true;
     return SL_OK;

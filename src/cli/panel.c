@@ -62,7 +62,7 @@ static unsigned put_stages(struct panel *d, const struct sl_cli_bar *b, const st
     put_line(d, &l);
     put_stage(d, _("read"), p->read_bytes, &b->read);
     put_stage(d, _("checked"), p->checked_bytes, &b->checked);
-    put_stage(d, _("held"), p->held_bytes, &b->held);
+    put_stage(d, _("stored"), p->held_bytes, &b->held);
     return 4;
 }
 
@@ -91,11 +91,11 @@ static void put_keeper(struct panel *d, const struct sl_progress *p,
     (void)sl_cli_line_add(
         &l, " %3u%%", k->all_bytes > 0 ? (unsigned)((double)k->done_bytes / all * 100.0) : 100u);
     if (k->away)
-        (void)sl_cli_line_add(&l, "%s", _("  away"));
+        (void)sl_cli_line_add(&l, "%s", _("  unreachable"));
     else if (k->unproved)
-        (void)sl_cli_line_add(&l, "%s", _("  unproved"));
+        (void)sl_cli_line_add(&l, "%s", _("  unverified"));
     if (k->waiting_bytes > 0)
-        (void)sl_cli_line_add(&l, _("  %s waits"), sl_amount_of(k->waiting_bytes).text);
+        (void)sl_cli_line_add(&l, _("  %s waiting"), sl_amount_of(k->waiting_bytes).text);
     put_line(d, &l);
 }
 
@@ -126,7 +126,7 @@ static void put_keepers(struct panel *d, const struct sl_progress *p, unsigned r
     if (shown == p->keeper_count)
         return;
     unsigned more = p->keeper_count - shown; /* two at least: one would have had this line */
-    (void)sl_cli_line_add(&l, _("  and %u keepers that are further on"), more);
+    (void)sl_cli_line_add(&l, _("  and %u keepers that are further ahead"), more);
     put_line(d, &l);
 }
 

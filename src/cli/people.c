@@ -44,8 +44,8 @@ static void show_card(struct sl_cli *c, const struct people *p, const char *file
 {
     struct sl_cli_shown name = sl_cli_show(card->name), shown = sl_cli_show(file);
 
-    sl_cli_print(&c->out, _("card of '%s': '%s'\n"), name.text, shown.text);
-    sl_cli_print_words(&c->out, _("six words:"), card->words);
+    sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, shown.text);
+    sl_cli_print_words(&c->out, _("verification code:"), card->words);
     sl_cli_print(&c->out, _("  recipient: %s\n"), card->recipient);
     sl_cli_pen_name(p->pen, "name", "name64", card->name);
     sl_cli_pen_words(p->pen, "words", card->words);
@@ -59,16 +59,17 @@ static sl_rc run_new(struct sl_cli *c, const struct people *p, struct sl_err *er
 
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (p->name == NULL || p->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("%s new wants --name NAME and --out FILE"), p->verb);
+        return sl_fail(err, SL_E_USAGE, _("%s new needs --name NAME and --out FILE"), p->verb);
     SL_TRY(sl_cli_take_stdout(&c->out, p->out, err));
     SL_TRY(sl_person_make(c->sl, &job, &card, err));
     show_card(c, p, p->out, &card);
     if (card.found)
-        sl_cli_print(&c->out, "%s", _("This home had its keys already: the card is of those.\n"));
+        sl_cli_print(&c->out, "%s",
+                     _("This key folder already had keys, so the contact file uses those.\n"));
     sl_cli_sentence(
         &c->out, "%s",
-        _("The card is public. Give it to whoever founds the production, and read its six\n"
-          "words aloud to each other. The keys stay in this home.\n"));
+        _("The contact file is public. Give it to the person who sets up the production, and\n"
+          "compare its verification code aloud. Your private keys stay in this key folder.\n"));
     sl_json_bool(p->pen, "found", card.found);
     sl_cli_pen_name(p->pen, "out", "out64", p->out);
     return SL_OK;
@@ -89,7 +90,7 @@ static void show_share(struct sl_cli *c, const struct people *p, const struct sl
 {
     struct sl_cli_shown production = sl_cli_show(a->production);
 
-    sl_cli_print(&c->out, _("production '%s': share %u of %u is right\n"), production.text,
+    sl_cli_print(&c->out, _("production '%s': share %u of %u is valid\n"), production.text,
                  a->number, a->trustees);
     sl_cli_print_quorum(&c->out, a->need, a->trustees);
     sl_cli_pen_name(p->pen, "production", "production64", a->production);
@@ -102,7 +103,7 @@ static void show_member(struct sl_cli *c, const struct people *p, const struct s
 {
     struct sl_cli_shown production = sl_cli_show(a->production);
 
-    sl_cli_print(&c->out, _("production '%s' is in this home (lockers: %u, granted: %u)\n"),
+    sl_cli_print(&c->out, _("production '%s' is in this key folder (lockers: %u, granted: %u)\n"),
                  production.text, a->lockers, a->granted);
     sl_cli_pen_name(p->pen, "production", "production64", a->production);
     sl_json_u64(p->pen, "lockers", a->lockers);
@@ -114,14 +115,14 @@ static void show_acknowledgement(struct sl_cli *c, const struct people *p, bool 
     if (!p->trustee)
         return;
     if (p->out == NULL)
-        sl_cli_sentence(&c->out, "%s",
-                        arrived ? _("The acknowledgement stands in the journal.\n")
-                                : _("The acknowledgement has reached nobody yet: keep the "
-                                    "invitation.\n"));
+        sl_cli_sentence(
+            &c->out, "%s",
+            arrived ? _("The acknowledgement is recorded in the journal.\n")
+                    : _("The acknowledgement has not been delivered yet: keep the invitation.\n"));
     else
         sl_cli_sentence(
             &c->out,
-            _("The acknowledgement is in '%s': send it to the maker, who takes it with\n"
+            _("The acknowledgement is in '%s': send it to the administrator, who imports it with\n"
               "`safelight acks`.\n"),
             sl_cli_show(p->out).text);
 }
@@ -137,20 +138,24 @@ static sl_rc confirm(void *who, const struct sl_accepted *a, struct sl_err *err)
     sl_cli_tell(
         &c->out,
         a->handed_on
-            ? _("  six words of the invitation:  %s\n    in numbers: %s\n"
-                "  six words of who wrote it:    %s\n    in numbers: %s\n"
-                "Call them by a voice you know, or meet: their machine shows the same. Nothing is\n"
-                "kept here, and no keeper is called, before you say that they are the same.\n")
-            : _("  six words of the invitation:  %s\n    in numbers: %s\n"
-                "  six words of its maker:       %s\n    in numbers: %s\n"
-                "Call the maker by a voice you know, or meet: their machine shows the same. "
-                "Nothing\n"
-                "is kept here, and no keeper is called, before you say that they are the same.\n"),
+            ? _("  verification code (invitation):  %s\n"
+                "    in numbers: %s\n"
+                "  verification code (inviter):     %s\n"
+                "    in numbers: %s\n"
+                "Meet the inviter, or call and make sure that you recognise their voice. Their\n"
+                "machine should show the same codes. Nothing is stored, and no keeper is\n"
+                "contacted, until you confirm that they match.\n")
+            : _("  verification code (invitation):  %s\n"
+                "    in numbers: %s\n"
+                "  verification code (inviter):     %s\n"
+                "    in numbers: %s\n"
+                "Meet the administrator, or call and make sure that you recognise their voice.\n"
+                "Their machine should show the same codes. Nothing is stored, and no keeper is\n"
+                "contacted, until you confirm that they match.\n"),
         a->words, numbers, a->maker_words, maker_numbers);
-    return sl_cli_want_yes(c,
-                           _("Are they the same? Type yes, or anything else to leave it (what is "
-                             "typed is not shown): "),
-                           _("nothing was accepted"), err);
+    return sl_cli_want_yes(
+        c, _("Do they match? Type yes, or anything else to cancel (typing is hidden): "),
+        _("nothing was accepted"), err);
 }
 
 /* A share that old trustees dealt, or the rest of it: there is no invitation to speak of. */
@@ -185,21 +190,24 @@ static sl_rc run_accept(struct sl_cli *c, const struct people *p, struct sl_err 
         sl_cli_come_back_film(c, p->pen, &got);
     if (job.invitation == NULL)
         return show_inherited(c, p, &got, rc);
-    sl_cli_print_words(&c->out, _("six words of the invitation: "), got.words);
-    sl_cli_print_words(&c->out, _("six words of its maker:      "), got.maker_words);
+    sl_cli_print_words(&c->out, _("verification code (invitation):   "), got.words);
+    sl_cli_print_words(&c->out, _("verification code (inviter):      "), got.maker_words);
     if (got.again)
-        sl_cli_print(&c->out, "%s", _("It was accepted in this home before.\n"));
+        sl_cli_print(&c->out, "%s", _("This key folder has already accepted this invitation.\n"));
     if (got.number > 0)
         show_acknowledgement(c, p, arrived);
-    sl_cli_print_compare(&c->out, _("Call the maker by a voice you know, or meet."));
+    sl_cli_print_compare(
+        &c->out,
+        _("Meet the administrator, or call and make sure that you recognise their voice."));
     if (arrived && !got.ordered && (got.number > 0 || got.granted > 0))
         sl_cli_sentence(&c->out, "%s",
-                        got.number > 0
-                            ? _("Then delete the invitation wherever it lies, in mailboxes too: "
-                                "for whoever has your\nkey it is your share.\n")
-                            : _("Then delete the invitation wherever it lies, in mailboxes too: "
-                                "for whoever has your\nkey it opens the lockers that were "
-                                "granted, closed or not.\n"));
+                        got.number > 0 ? _("Then delete every copy of the invitation, including "
+                                           "those in email. Anyone who\n"
+                                           "gets it and your key has your share.\n")
+                                       : _("Then delete every copy of the invitation, including "
+                                           "those in email. Anyone who\n"
+                                           "gets it and your key can unlock the granted lockers, "
+                                           "even after you lock them.\n"));
     sl_cli_pen_words(p->pen, "words", got.words);
     sl_cli_pen_words(p->pen, "maker_words", got.maker_words);
     sl_json_bool(p->pen, "again", got.again);
@@ -225,10 +233,11 @@ static sl_rc run_voice(struct sl_cli *c, const struct people *p, struct sl_err *
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_take_stdout(&c->out, p->out, err));
     SL_TRY(sl_voice_announce(c->sl, &c->at, p->out, err));
-    sl_cli_sentence(&c->out,
-                    _("Your key for signing texts is in '%s': send it to the maker, who takes it\n"
-                      "with `safelight acks`.\n"),
-                    sl_cli_show(p->out).text);
+    sl_cli_sentence(
+        &c->out,
+        _("Your public signing key is in '%s': send it to the administrator, who imports it\n"
+          "with `safelight acks`.\n"),
+        sl_cli_show(p->out).text);
     sl_cli_pen_name(p->pen, "out", "out64", p->out);
     return SL_OK;
 }
@@ -240,12 +249,12 @@ static sl_rc run_page(struct sl_cli *c, const struct people *p, struct sl_err *e
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     SL_TRY(sl_cli_take_stdout(&c->out, p->out, err));
     SL_TRY(sl_trustee_page_write(c->sl, p->out, &page, err));
-    sl_cli_sentence(
-        &c->out,
-        _("The page for trustees is in '%s': it opens in a browser, without the internet.\n"
-          "  its digits, to be read aloud: %s\n"
-          "Give it from hand to hand. Whoever changed it on the way could read their key.\n"),
-        sl_cli_show(p->out).text, page.digits);
+    sl_cli_sentence(&c->out,
+                    _("The page for trustees is in '%s'. It works in a browser, offline.\n"
+                      "  its fingerprint, to read aloud: %s\n"
+                      "Hand it over in person. Anyone who altered it on the way could read the "
+                      "trustee's key.\n"),
+                    sl_cli_show(p->out).text, page.digits);
     sl_cli_pen_name(p->pen, "out", "out64", p->out);
     sl_json_word(p->pen, "digits", page.digits);
     sl_json_word(p->pen, "sha256", page.sha256);
@@ -262,23 +271,25 @@ static void show_revoked(struct sl_cli *c, const char *name, const struct sl_mem
 {
     sl_cli_sentence(
         &c->out,
-        _("'%s' is revoked: what their key opens from now on is shown and not believed\n"
-          "  what they wrote before stays believed (sessions: %llu, parts of rolls: %llu)\n"),
+        _("'%s' is revoked: anything that their key writes from now on is listed, but marked as "
+          "untrusted\n"
+          "  their earlier data remains trusted (sessions: %llu, parts of rolls: %llu)\n"),
         sl_cli_show(name).text, (unsigned long long)r->sessions, (unsigned long long)r->parts);
     sl_cli_sentence(
         &c->out, "%s",
-        _("It takes no locker from them. What they could read stays open to them, with every\n"
-          "card still to come, until kits seal to a new locker.\n"));
+        _("Revoking removes no access. They can still read the same lockers, including all\n"
+          "future cards, until the kits encrypt to a new locker.\n"));
     if (r->locker_count > 0)
-        sl_cli_print(&c->out, "%s", _("Granted to them, or asked for by them:\n"));
+        sl_cli_print(&c->out, "%s", _("Lockers granted to them, or requested by them:\n"));
     for (unsigned i = 0; i < r->locker_count; i++)
         sl_cli_print(&c->out, "  %s\n", sl_cli_show(r->lockers[i]).text);
-    sl_cli_sentence(&c->out, "%s",
-                    _("A production gets its lockers when it is founded. What helps next:\n"
-                      "  safelight init ...        found another, for the cards still to come\n"
-                      "  safelight kit ...         there: kits for the crews\n"
-                      "  safelight kit revoke KIT  here: each kit, once its crew has the new one\n"
-                      "Whatever keepers want to be shown they know, too: change it there.\n"));
+    sl_cli_sentence(
+        &c->out, "%s",
+        _("Lockers are set up when a production is created. What to do next:\n"
+          "  safelight init ...        create a new production for future cards\n"
+          "  safelight kit ...         in the new one: make kits for the crews\n"
+          "  safelight kit revoke KIT  in this one: revoke each kit once it is replaced\n"
+          "They also know the keepers' credentials: change those at each keeper.\n"));
 }
 
 static sl_rc run_revoke(struct sl_cli *c, const struct people *p, struct sl_err *err)

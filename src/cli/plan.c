@@ -68,7 +68,7 @@ sl_rc sl_cli_may_write(const struct sl_os *os, const char *folder, struct sl_err
 
     if (file.fd >= 0 || (errno != EACCES && errno != EPERM && errno != EROFS))
         return SL_OK;
-    return sl_fail_errno(err, _("'%s' is left alone: nothing can be written there"),
+    return sl_fail_errno(err, _("'%s' will not be used: it is not writable"),
                          sl_cli_show(folder).text);
 }
 
@@ -81,11 +81,11 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
 
     (void)err;
     if (one->card)
-        sl_cli_explain(o, _("'%s' is a card, and is left alone\n"), folder.text);
+        sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
     else if (one->trouble[0] != '\0')
-        sl_cli_explain(o, _("'%s' cannot be read, and is left alone\n"), folder.text);
+        sl_cli_explain(o, _("'%s' cannot be read, and will not be used\n"), folder.text);
     else if (one->free_bytes < ROOM_LEAST)
-        sl_cli_explain(o, _("'%s' has no room: free are %s\n"), folder.text,
+        sl_cli_explain(o, _("'%s' has too little space: only %s is free\n"), folder.text,
                        sl_amount_of(one->free_bytes).text);
     else if (sl_cli_may_write(o->os, one->folder, &why) != SL_OK)
         sl_cli_explain(o, "%s\n", why.text);
@@ -97,11 +97,10 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
         d->used = one->keepers > 0;
         name_disk(p, d);
         p->count++;
-        sl_cli_explain(o, _("%u. '%s': free %s%s\n"), p->count, folder.text,
-                       sl_amount_of(d->free_bytes).text,
-                       d->used ? _("; a production has a folder there, perhaps of a founding "
-                                   "that failed")
-                               : "");
+        sl_cli_explain(
+            o, _("%u. '%s': free %s%s\n"), p->count, folder.text, sl_amount_of(d->free_bytes).text,
+            d->used ? _("; it already has a production's folder, perhaps from a failed setup")
+                    : "");
         if (one->warning[0] != '\0')
             sl_cli_explain(o, _("  warning: %s\n"), one->warning);
     }
@@ -125,14 +124,16 @@ static sl_rc look_around(struct planning *p, struct sl_err *err)
     SL_TRY(sl_plugged_list(p->cli->sl, note, p, err));
     SL_TRY(sl_cli_explain_unmounted(p->cli, err));
     if (p->count == 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("no disk is plugged in that could keep the film\n"
-                         "  plug in three, or name other places: safelight init --help"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("no connected disk can store the film\n"
+              "  plug in three disks, or give other locations; see: safelight init --help"));
     if (p->count == 1)
-        return sl_fail(err, SL_E_MISSING,
-                       _("one disk is plugged in: whoever takes it has taken the film, so no card "
-                         "would ever be safe to format\n"
-                         "  plug in two more, or name other places: safelight init --help"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("only one disk is plugged in: losing it would lose the film, so no card would ever "
+              "be safe to format\n"
+              "  plug in two more, or give other locations; see: safelight init --help"));
     return SL_OK;
 }
 
@@ -167,7 +168,8 @@ static sl_rc is_card(void *who, const char *typed, struct sl_err *err)
 
     unquote(typed, path);
     SL_TRY(sl_card_look(p->cli->sl, path, &shown, err));
-    sl_cli_explain(&p->cli->out, _("  the card of %s: %s\n"), shown.name, shown.words);
+    sl_cli_explain(&p->cli->out, _("  contact file of %s, verification code: %s\n"), shown.name,
+                   shown.words);
     return SL_OK;
 }
 
@@ -203,15 +205,16 @@ static sl_rc ask_trustees(struct planning *p, struct sl_err *err)
     unsigned count = 0;
 
     sl_cli_explain(&p->cli->out,
-                   _("\nWith trustees nobody reads the film alone, and no card is safe to format "
-                     "before they have accepted. Without, the home that reads everything goes on a "
-                     "stick to be carried away, a copy of it on a second one, and a kit that can "
-                     "only write stays here.\n"));
-    SL_TRY(sl_cli_question(p->cli, _("how many trustees gave you their card"), "0", is_trustees,
-                           NULL, typed, err));
+                   _("\n"
+                     "With trustees, nobody can unlock the film alone, and no card is safe to "
+                     "format until they have accepted. Without trustees, the key folder that can "
+                     "read everything goes on a USB stick to be carried away, with a copy on a "
+                     "second stick. Only a write-only kit stays on this machine.\n"));
+    SL_TRY(sl_cli_question(p->cli, _("number of trustees who gave you a contact file"), "0",
+                           is_trustees, NULL, typed, err));
     (void)sl_cli_numbers(typed, 0, SL_TRUSTEES_MAX, &count, 1);
     for (unsigned i = 0; i < count; i++) {
-        (void)snprintf(question, sizeof question, _("file with the card of trustee %u"), i + 1);
+        (void)snprintf(question, sizeof question, _("contact file of trustee %u"), i + 1);
         SL_TRY(sl_cli_question(p->cli, question, NULL, is_card, p, typed, err));
         unquote(typed, plan->trustees[i]);
         plan->trustee_at[i] = plan->trustees[i];
@@ -220,10 +223,12 @@ static sl_rc ask_trustees(struct planning *p, struct sl_err *err)
     plan->job.trustee_count = count;
     if (count == 0)
         return SL_OK;
-    sl_cli_explain(&p->cli->out,
-                   _("\nSo many of them open the film together. The fewer, the fewer arrests open "
-                     "it; the more, the fewer arrests block it for ever.\n"));
-    return ask_number(p, _("how many open it together"), count / 2 + 1,
+    sl_cli_explain(
+        &p->cli->out,
+        _("\n"
+          "Choose how many trustees are needed to unlock the film. With a low number, a few "
+          "arrests can unlock it. With a high number, a few arrests can block it for ever.\n"));
+    return ask_number(p, _("trustees needed to unlock the film"), count / 2 + 1,
                       (struct span){ 2, count - 1 }, &plan->job.quorum, err);
 }
 
@@ -251,10 +256,10 @@ static sl_rc ask_stick(struct planning *p, struct sl_err *err)
         return SL_OK;
     if (p->count == 2)
         return sl_fail(err, SL_E_MISSING,
-                       _("two disks are plugged in: they keep the film, and without trustees a "
-                         "third carries away the home that reads it\n"
-                         "  plug in one more; a small stick will do"));
-    return ask_number(p, _("which one is carried away with that home"), smallest(p),
+                       _("only two disks are plugged in: they will store the film, and without "
+                         "trustees you need a third for the key folder\n"
+                         "  plug in one more; a small USB stick is enough"));
+    return ask_number(p, _("number of the disk to carry away with the key folder"), smallest(p),
                       (struct span){ 1, p->count }, &p->stick, err);
 }
 
@@ -264,7 +269,8 @@ static sl_rc ask_second(struct planning *p, struct sl_err *err)
     if (p->stick == 0 || p->count < 4)
         return SL_OK;
     do
-        SL_TRY(ask_number(p, _("which other one carries its copy (0: one that you put in later)"),
+        SL_TRY(ask_number(p,
+                          _("number of another disk for its copy (0: one that you plug in later)"),
                           smallest(p), (struct span){ 0, p->count }, &p->second, err));
     while (p->second == p->stick);
     return SL_OK;
@@ -278,13 +284,13 @@ static sl_rc are_keepers(void *who, const char *typed, struct sl_err *err)
 
     if (count < 2)
         return sl_fail(err, SL_E_USAGE,
-                       _("type two numbers or more, from 1 to %u: the film on one disk is lost "
-                         "with it"),
+                       _("type two or more numbers, from 1 to %u: with one disk, losing it would "
+                         "lose the film"),
                        p->count);
     for (size_t i = 0; i < count; i++)
         if (chosen[i] == p->stick || chosen[i] == p->second)
             return sl_fail(err, SL_E_USAGE,
-                           _("%u is carried away: who takes it must not have film and key"),
+                           _("disk %u will hold the key, so it must not also store the film"),
                            chosen[i]);
     return SL_OK;
 }
@@ -301,14 +307,14 @@ static sl_rc ask_keepers(struct planning *p, struct sl_err *err)
         (void)snprintf(proposed + used, sizeof proposed - used, "%s%u", used > 0 ? " " : "", i);
         count++;
     }
-    SL_TRY(sl_cli_question(p->cli, _("which keep the film"), count >= 2 ? proposed : NULL,
-                           are_keepers, p, typed, err));
+    SL_TRY(sl_cli_question(p->cli, _("numbers of the disks that will store the film"),
+                           count >= 2 ? proposed : NULL, are_keepers, p, typed, err));
     p->keeper_count = (unsigned)sl_cli_numbers(typed, 1, p->count, p->keepers, SL_CLI_PLAN_DISKS);
     for (unsigned i = 0; p->stick > 0 && i < p->keeper_count; i++)
         if (strcmp(keeper(p, i)->beneath, p->disks[p->stick - 1].beneath) == 0)
             sl_cli_explain(&p->cli->out,
-                           _("'%s' may be a part of the disk that is carried away: who takes that "
-                             "would have film and key\n"),
+                           _("'%s' may be a partition of the disk that will hold the key: anyone "
+                             "who took that disk would have both the film and the key\n"),
                            sl_cli_show(keeper(p, i)->folder).text);
     return SL_OK;
 }
@@ -330,10 +336,10 @@ static sl_rc is_device(void *who, const char *typed, struct sl_err *err)
 
     SL_TRY(sl_alias_check(sl_view_of(typed), _("disk"), err));
     if (sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
-        return sl_fail(err, SL_E_USAGE, _("type what stands on that disk, not yes"));
+        return sl_fail(err, SL_E_USAGE, _("type the label written on that disk, not yes"));
     for (unsigned i = 0; i < p->keeper_count; i++)
         if (strcmp(keeper(p, i)->device, typed) == 0)
-            return sl_fail(err, SL_E_USAGE, _("'%s' is another one already"), typed);
+            return sl_fail(err, SL_E_USAGE, _("'%s' is already the label of another disk"), typed);
     return SL_OK;
 }
 
@@ -349,11 +355,12 @@ static sl_rc ask_devices(struct planning *p, struct sl_err *err)
         if (!told)
             sl_cli_explain(
                 &p->cli->out,
-                _("\nThis machine cannot tell some of them apart: they may be parts of "
-                  "one disk, and lost together. Say on which disk each one lies, by what "
-                  "is written on it; Ctrl-C where it is one.\n"));
+                _("\n"
+                  "This machine cannot tell some of these disks apart. They may be partitions of "
+                  "one disk, and would then be lost together. For each, type the label written on "
+                  "its disk. If they are the same disk, press Ctrl-C.\n"));
         told = true;
-        (void)snprintf(question, sizeof question, _("the disk of '%s'"),
+        (void)snprintf(question, sizeof question, _("label on the disk of '%s'"),
                        sl_cli_show(d->folder).text);
         SL_TRY(sl_cli_question(p->cli, question, NULL, is_device, p, typed, err));
         (void)snprintf(d->device, sizeof d->device, "%.*s", (int)SL_ALIAS_MAX, typed);
@@ -392,7 +399,7 @@ static sl_rc are_names(void *who, const char *typed, struct sl_err *err)
     }
     if (count == p->keeper_count)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type %u names, with blanks between them"), p->keeper_count);
+    return sl_fail(err, SL_E_USAGE, _("type %u names, separated by spaces"), p->keeper_count);
 }
 
 static sl_rc ask_names(struct planning *p, struct sl_err *err)
@@ -404,7 +411,7 @@ static sl_rc ask_names(struct planning *p, struct sl_err *err)
         (void)snprintf(proposed + used, sizeof proposed - used, "%s%s", i > 0 ? " " : "",
                        keeper(p, i)->name);
     }
-    SL_TRY(sl_cli_question(p->cli, _("their names"), proposed, are_names, p, typed, err));
+    SL_TRY(sl_cli_question(p->cli, _("names for these disks"), proposed, are_names, p, typed, err));
     struct sl_view rest = sl_view_of(typed);
     for (unsigned i = 0; i < p->keeper_count && next_name(&rest, name); i++)
         (void)snprintf(keeper(p, i)->name, SL_ALIAS_MAX + 1u, "%.*s", (int)SL_ALIAS_MAX, name);
@@ -417,11 +424,12 @@ static sl_rc ask_lost(struct planning *p, struct sl_err *err)
 
     sl_cli_explain(
         &p->cli->out, "%s",
-        _("\nThe more disks may be lost, the more room the film takes on all of them:\n"));
+        _("\n"
+          "The more disks you can afford to lose, the more space the film takes in total:\n"));
     for (unsigned i = 1; i < all; i++)
         sl_cli_explain(&p->cli->out, _("  %u lost: %u.%u times its size\n"), i, all / (all - i),
                        all * 10 / (all - i) % 10);
-    SL_TRY(ask_number(p, _("how many may be lost"), all > 2 ? (all - 1) / 2 : 1,
+    SL_TRY(ask_number(p, _("how many disks may be lost"), all > 2 ? (all - 1) / 2 : 1,
                       (struct span){ 1, all - 1 }, &lost, err));
     p->plan->job.need = all - lost;
     return SL_OK;
@@ -473,7 +481,8 @@ static sl_rc write_words(struct planning *p, struct sl_err *err)
         (void)snprintf(plan->second, sizeof plan->second, "%s", p->disks[p->second - 1].folder);
     if (len <= 0 || (size_t)len >= sizeof plan->kit || home < 0 ||
         (size_t)home >= sizeof plan->home)
-        return sl_fail(err, SL_E_USAGE, _("no home: say --home DIR or set SAFELIGHT_HOME"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
     return SL_OK;
 }
 
@@ -503,7 +512,9 @@ static void tell_command(struct planning *p)
     const struct sl_init *job = &plan->job;
     struct sl_cli_out *o = &p->cli->out;
 
-    sl_cli_tell(o, "%s\n  safelight", _("\nThe same by hand:"));
+    sl_cli_tell(o, "%s\n  safelight",
+                _("\n"
+                  "The equivalent commands:"));
     if (plan->home[0] != '\0')
         tell_word(o, "--home ", plan->home);
     tell_word(o, "init ", plan->production);
@@ -521,7 +532,7 @@ static void tell_command(struct planning *p)
         sl_cli_tell(o, "/safelight");
     } else if (plan->home[0] != '\0') { /* a place that is not known yet is no command */
         sl_cli_tell(o, "\n  # %s",
-                    _("then copy that home to a second stick: safelight home --help"));
+                    _("then copy that key folder to a second USB stick: safelight home --help"));
     }
     if (plan->home[0] != '\0')
         sl_cli_plan_tell_kit(p->cli, plan);
@@ -544,7 +555,8 @@ sl_rc sl_cli_plan(struct sl_cli *c, struct sl_cli_plan *ret, struct sl_err *err)
                            &p, ret->production, err));
     SL_TRY(write_words(&p, err));
     tell_command(&p);
-    SL_TRY(sl_cli_last_yes(c, _("Nothing is written yet. Type yes to found it"), err));
+    SL_TRY(sl_cli_last_yes(c, _("Nothing has been written yet. Type yes to create the production"),
+                           err));
     for (unsigned i = 0; i < p.keeper_count && !ret->job.dry_run; i++)
         SL_TRY(sl_plugged_test(c->sl, keeper(&p, i)->folder, err));
     return SL_OK;

@@ -109,7 +109,7 @@ static sl_rc is_text(void *who, const char *typed, struct sl_err *err)
     const size_t *most = who;
 
     if (typed[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("this cannot be left out; Ctrl-C ends it"));
+        return sl_fail(err, SL_E_USAGE, _("an answer is required; press Ctrl-C to cancel"));
     return sl_utf8_fits(sl_view_of(typed), *most, _("the answer"), err);
 }
 
@@ -126,7 +126,7 @@ sl_rc sl_cli_last_yes(struct sl_cli *c, const char *question, struct sl_err *err
     SL_TRY(sl_cli_question(c, question, NULL, NULL, NULL, typed, err));
     if (sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
         return SL_OK;
-    return sl_fail(err, SL_E_CANCELLED, _("nothing was written: yes was not typed"));
+    return sl_fail(err, SL_E_CANCELLED, _("nothing was written: you did not type yes"));
 }
 
 struct numbers {

@@ -30,21 +30,18 @@ static void print_raid(struct sl_cli_out *o, const struct sl_status *s,
                                             : _("too few");
 
     if (strcmp(r->what, "machine") == 0)
-        sl_cli_sentence(o,
-                        _("  whoever takes this machine takes %u of %u keepers: left %u, "
-                          "needed %u: %s\n"),
-                        taken, sl_cli_counted(s), r->left, s->need, then);
+        sl_cli_sentence(
+            o, _("  seizing this machine would take %u of %u keepers: %u left, %u needed: %s\n"),
+            taken, sl_cli_counted(s), r->left, s->need, then);
     else
-        sl_cli_sentence(o,
-                        strcmp(r->what, "country") == 0
-                            ? _("  a raid on country %s takes %u of %u keepers: left %u, "
-                                "needed %u: %s\n")
-                        : strcmp(r->what, "operator") == 0
-                            ? _("  a raid on operator %s takes %u of %u keepers: left %u, "
-                                "needed %u: %s\n")
-                            : _("  a raid on device %s takes %u of %u keepers: left %u, "
-                                "needed %u: %s\n"),
-                        name.text, r->taken, sl_cli_counted(s), r->left, s->need, then);
+        sl_cli_sentence(
+            o,
+            strcmp(r->what, "country") == 0
+                ? _("  a raid in country %s would take %u of %u keepers: %u left, %u needed: %s\n")
+            : strcmp(r->what, "operator") == 0
+                ? _("  a raid on operator %s would take %u of %u keepers: %u left, %u needed: %s\n")
+                : _("  seizing device %s would take %u of %u keepers: %u left, %u needed: %s\n"),
+            name.text, r->taken, sl_cli_counted(s), r->left, s->need, then);
 }
 
 /* ---- what to do ---- */
@@ -106,7 +103,7 @@ static void next_steps(const struct steps *to, const struct sl_status *s)
         if ((s->here >> i & 1) != 0 && s->lines[i].waiting == 0 && (s->have_all >> i & 1) == 0)
             step(to, "keeper fill ", sl_typed(s->keepers[i].alias).text, NULL);
     if (!survives_any(s))
-        step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the maker"));
+        step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the administrator"));
 }
 
 /* ---- for people ---- */
@@ -123,11 +120,11 @@ static const char *meaning(const struct sl_status *s)
 {
     unsigned here = (unsigned)__builtin_popcount(s->here);
 
-    return survives_any(s)      ? _("any one loss named here is survived")
-           : s->left > s->need  ? _("one raid can still take the film")
-           : s->left == s->need ? _("the next loss takes the film")
+    return survives_any(s)      ? _("the film would survive any one loss listed here")
+           : s->left > s->need  ? _("one raid could still destroy the film")
+           : s->left == s->need ? _("one more loss would destroy the film")
            : here < s->need     ? _("nothing can be restored now")
-                                : _("too few have everything; ask them: safelight check");
+                                : _("too few have all the data; to verify them: safelight check");
 }
 
 /* Who is away may be a stick in somebody's pocket. */
@@ -139,15 +136,18 @@ static void print_away(struct sl_cli *c, const struct sl_status *s)
     for (unsigned i = 0; i < s->keeper_count; i++) {
         if (!s->keepers[i].away || s->keepers[i].lost)
             continue;
-        sl_cli_sentence(o, _("  away: '%s'; does somebody have it? when it is back it counts\n"),
-                        sl_cli_show(s->keepers[i].alias).text);
+        sl_cli_sentence(
+            o,
+            _("  unreachable: '%s'; does someone have it? It will count again when it is back\n"),
+            sl_cli_show(s->keepers[i].alias).text);
         sl_cli_command(c, "keeper lost ", sl_typed(s->keepers[i].alias).text, command);
         if (s->can_read) /* a kit cannot say so */
-            sl_cli_sentence(o, _("    where it is lost for good: %s\n"), command);
+            sl_cli_sentence(o, _("    if it is permanently lost: %s\n"), command);
     }
     if (s->left < s->need)
         sl_cli_sentence(o, "%s",
-                        _("  format no card: what is still on one can be offloaded again\n"));
+                        _("  do not format any card: footage that is still on a card can be "
+                          "offloaded again\n"));
 }
 
 void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s)
@@ -158,8 +158,8 @@ void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s)
         if ((s->raids[i].keepers & s->here) != 0) /* nobody can take what is gone */
             print_raid(&c->out, s, &s->raids[i]);
     sl_cli_sentence(&c->out,
-                    s->can_read ? _("left now: %u of %u keepers, needed %u: %s\n")
-                                : _("answer now: %u of %u keepers, needed %u: %s\n"),
+                    s->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
+                                : _("reachable now: %u of %u keepers, %u needed: %s\n"),
                     s->left, sl_cli_counted(s), s->need, meaning(s));
     print_away(c, s);
     next_steps(&to, s);

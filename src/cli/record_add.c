@@ -20,7 +20,9 @@ static sl_rc each(void *who, const struct sl_record_added *one, struct sl_err *e
 {
     struct adding *a = who;
 
-    sl_cli_print(a->out, one->waits ? _("%.12s is sealed, and waits here\n") : _("%.12s is told\n"),
+    sl_cli_print(a->out,
+                 one->waits ? _("%.12s is encrypted, and waiting here to be sent\n")
+                            : _("%.12s was submitted\n"),
                  one->id);
     sl_json_object(a->pen, NULL);
     sl_json_word(a->pen, "id", one->id);
@@ -43,9 +45,9 @@ static bool types(const struct sl_record_add *job)
 static void explain(struct sl_cli *c)
 {
     sl_cli_explain(&c->out,
-                   _("Are you safe now? This can wait. What happened? Write as much as you like; "
-                     "little is enough. Write no names, your own neither, nor where somebody "
-                     "lives or hides. End with Ctrl-D on a line of its own.\n"));
+                   _("Are you safe now? If not, this can wait. What happened? Write as much or as "
+                     "little as you like. Do not write any names, not even your own, or where "
+                     "anyone lives or hides. To finish, press Ctrl-D on an empty line.\n"));
 }
 
 /* Nothing of ours is left; what others keep is named. */
@@ -53,12 +55,12 @@ static void tell_left(struct sl_cli *c, const struct sl_record_add *job, bool ty
 {
     if (typed)
         sl_cli_sentence(&c->out, "%s",
-                        _("What you typed still stands in this window: close it.\n"));
+                        _("What you typed is still visible in this window: close it.\n"));
     for (size_t i = 0; i < job->file_count; i++)
         if (strcmp(job->files[i], "-") != 0)
             sl_cli_sentence(&c->out,
-                            _("'%s' still lies here: remove it yourself. A telephone or an SSD may "
-                              "keep a copy.\n"),
+                            _("'%s' is still on this machine: delete it yourself. A phone or an "
+                              "SSD may keep a copy.\n"),
                             sl_cli_show(job->files[i]).text);
 }
 
@@ -66,8 +68,8 @@ static void tell_left(struct sl_cli *c, const struct sl_record_add *job, bool ty
 static sl_rc warn_of_statement(struct sl_cli *c, const char *reader, struct sl_err *err)
 {
     sl_cli_explain(&c->out,
-                   _("Whoever forces this open holds your word that you knew the film. The "
-                     "safest statement is the one that is not written.\n"));
+                   _("Anyone who forces access to this statement has your own admission that you "
+                     "knew about the film. The safest statement is one that is never written.\n"));
     if (strcmp(reader, "trustees") != 0 || !sl_cli_can_ask(&c->out))
         return SL_OK;
     return sl_cli_last_yes(c, _("if you are silenced, may the trustees show it? Type yes"), err);

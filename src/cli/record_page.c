@@ -16,13 +16,13 @@ static void print(struct sl_cli *c, const char *out, const struct sl_tell_page_m
 
     sl_cli_sentence(
         &c->out,
-        _("The page is in '%s'. What somebody writes there is sealed for the locker '%s'.\n"
-          "  its digits, to be read aloud: %s\n"
-          "Give it from hand to hand. Whoever changed it on the way could read what is told.\n"
-          "What comes of it you take in with `safelight record add FILE`.\n"),
+        _("The page is in '%s'. Testimony written on it is encrypted to the locker '%s'.\n"
+          "  its fingerprint, to read aloud: %s\n"
+          "Hand it over in person. Anyone who altered it on the way could read the testimony.\n"
+          "Import the files that witnesses send with `safelight record add FILE`.\n"),
         sl_cli_show(out).text, locker.text, got->digits);
     if (got->doubt[0] != '\0')
-        sl_cli_warn(&c->out, _("perhaps nobody can ever open this locker: %s\n"), got->doubt);
+        sl_cli_warn(&c->out, _("it may never be possible to unlock this locker: %s\n"), got->doubt);
 }
 
 sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
@@ -37,8 +37,8 @@ sl_rc sl_cli_record_for_page(struct sl_cli *c, struct sl_json_pen *pen,
     print(c, w->out, &got);
     if (w->locker == NULL && strcmp(got.locker, "notes") != 0)
         sl_cli_warn(&c->out,
-                    _("'%s' is the only locker: everybody who opens it, an editor too, can read "
-                      "the testimony\n"),
+                    _("'%s' is the only locker: everyone who can unlock it, including an editor, "
+                      "can read the testimony\n"),
                     sl_cli_show(got.locker).text);
     sl_cli_pen_name(pen, "out", "out64", w->out);
     sl_cli_pen_name(pen, "locker", "locker64", got.locker);

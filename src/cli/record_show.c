@@ -61,9 +61,9 @@ static const char *may_says(const struct sl_record_line *line)
     const char *may = line->as.may;
 
     if (line->twice)
-        return _("nobody may see it: another text has the same id");
+        return _("nobody may see it: another testimony has the same ID");
     if (!line->believed)
-        return _("nobody may see it: its author's key was taken back, or may not write");
+        return _("nobody may see it: its author's key was revoked, or is not allowed to write");
     if (strcmp(may, "fund,files") == 0)
         return _("a fund may see the summary, and copies of its files");
     if (strcmp(may, "court,fund,files") == 0)
@@ -92,7 +92,7 @@ static void print_sorted(struct sl_cli_out *o, const struct sl_record_line *line
     const struct sl_record_sorted *as = &line->as;
 
     if (!line->sorted) {
-        sl_cli_print(o, _("  not sorted yet: safelight record sort %.*s\n"), SHOWN_ID, line->id);
+        sl_cli_print(o, _("  not reviewed yet: safelight record sort %.*s\n"), SHOWN_ID, line->id);
         return;
     }
     print_days(o, as);
@@ -110,7 +110,8 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
     char begins[4 * SHOWN_LETTERS + 4];
 
     begin_of(line->text, begins);
-    sl_cli_print(o, _("%.*s  told %s by %s%s%.*s\n"), SHOWN_ID, line->id, day_of(line->day).text,
+    sl_cli_print(o, _("%.*s  submitted %s by %s%s%.*s\n"), SHOWN_ID, line->id,
+                 day_of(line->day).text,
                  line->author[0] != '\0' ? sl_cli_show(line->author).text : "?",
                  line->about[0] != '\0' ? _(", about ") : "", SHOWN_ID, line->about);
     if (!whole && line->as.summary[0] == '\0' && begins[0] != '\0')
@@ -120,13 +121,14 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
                      sl_amount_of(line->files[i].bytes).text,
                      line->files[i].there ? ""
                      : line->files[i].shut
-                         ? _(": its locker is not open here, or it did not get through")
-                         : _(": it did not get through"));
+                         ? _(": its locker is locked here, or the file did not arrive")
+                         : _(": the file did not arrive"));
     if (line->dated_unchecked > 0)
-        sl_cli_print(o, _("  dated    %s, not checked: a root certificate is not trusted here\n"),
-                     day_of(line->dated_unchecked).text);
+        sl_cli_print(
+            o, _("  stamped  %s, timestamp not verified: a root certificate is not trusted here\n"),
+            day_of(line->dated_unchecked).text);
     if (line->dated > 0)
-        sl_cli_print(o, _("  dated    it exists since %s: two authorities say so\n"),
+        sl_cli_print(o, _("  stamped  it existed by %s, according to two timestamp authorities\n"),
                      day_of(line->dated).text);
     print_sorted(o, line);
     if (whole && line->text[0] != '\0')

@@ -196,17 +196,18 @@ static sl_rc ask_author(struct sorting *s, struct sl_record_sorted *as, struct s
     static const char *const may[] = { "", "court", "fund", "court,fund" };
 
     SL_TRY(ask_word(s,
-                    _("have you spoken about it: 0 with nobody yet, 1 with who told it, 2 with a "
-                      "colleague of theirs, 3 everybody knows of it"),
+                    _("whom have you spoken with about it: 0 nobody yet, 1 the witness, 2 a "
+                      "colleague of the witness, 3 it is public knowledge"),
                     heard, 4, &as->heard, err));
     if (strcmp(as->heard, "unheard") == 0) {
         as->may = "";
-        sl_cli_explain(&s->cli->out, _("Nobody may see it until somebody has asked its author.\n"));
+        sl_cli_explain(&s->cli->out,
+                       _("Nobody may see it until the witness has been asked for consent.\n"));
         return SL_OK;
     }
     return ask_word(s,
-                    _("who may see it, by their word: 0 nobody, 1 a lawyer or a court, 2 a fund, a "
-                      "festival or the press (the summary alone), 3 all of these"),
+                    _("who may see it, according to the witness: 0 nobody, 1 a lawyer or a court, "
+                      "2 a fund, a festival or the press (only the summary), 3 all of these"),
                     may, 4, &as->may, err);
 }
 
@@ -218,10 +219,10 @@ static sl_rc ask_files(struct sorting *s, const char *before, struct sl_record_s
                                 strcmp(as->may, "fund") == 0 ? "fund,files" : "court,fund,files" };
 
     as->may = may[strstr(before, "files") != NULL];
-    return ask_word(s,
-                    _("may a fund have copies of its files, too? Faces and voices stay in them: 0 "
-                      "no, 1 yes"),
-                    may, 2, &as->may, err);
+    return ask_word(
+        s,
+        _("may a fund also have copies of its files? Faces and voices remain in them: 0 no, 1 yes"),
+        may, 2, &as->may, err);
 }
 
 static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
@@ -230,9 +231,10 @@ static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
     sl_cli_tell(&s->cli->out, "%s\n\n", line->text);
     SL_TRY(ask_days(s, as, err));
     SL_TRY(ask_act(s, as, err));
-    SL_TRY(ask(s, _("to whom (an alias, never the name)"), as->who, is_short, NULL, s->who, err));
+    SL_TRY(ask(s, _("the person affected (an alias, never the real name)"), as->who, is_short, NULL,
+               s->who, err));
     as->who = s->who;
-    SL_TRY(ask(s, _("in one or two sentences, without names, what may others read of it"),
+    SL_TRY(ask(s, _("a summary that others may read, in one or two sentences, without names"),
                as->summary, is_short, NULL, s->summary, err));
     as->summary = s->summary;
     const char *before = as->may;
@@ -283,8 +285,8 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
     s.asks = !said;
     if (!said && !sl_cli_can_ask(&c->out))
         return sl_fail(err, SL_E_USAGE,
-                       _("there is no terminal to ask at: say what is known, with --date, --act "
-                         "and the others"));
+                       _("cannot ask questions without a terminal: give the details with --date, "
+                         "--act and the other options"));
     SL_TRY(check_day_option(&s, w->date, err));
     SL_TRY(check_day_option(&s, w->until, err));
     s.text = malloc(SL_RECORD_TEXT);
@@ -294,7 +296,7 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
         rc = sl_record_sort_as(c->sl, &job, err);
     free(s.text);
     if (rc == SL_OK)
-        sl_cli_print(&c->out, _("%s is sorted\n"), id);
+        sl_cli_print(&c->out, _("%s has been reviewed\n"), id);
     sl_json_word(sl_cli_pen(&c->out, "record"), "id", id);
     return rc;
 }

@@ -30,10 +30,10 @@ static void show_file(void *who, const char *path, const char *is)
     if (strcmp(is, "other") != 0)
         sl_cli_print(out,
                      strcmp(is, "missing") == 0 ? _("  %s is missing\n")
-                                                : _("  %s is not what they signed\n"),
+                                                : _("  %s differs from the signed file\n"),
                      sl_cli_show(path).text);
     else if (f->others++ < OTHERS_SHOWN)
-        sl_cli_print(out, _("  %s is not theirs\n"), sl_cli_show(path).text);
+        sl_cli_print(out, _("  %s is not part of the release\n"), sl_cli_show(path).text);
     sl_json_object(f->pen, NULL);
     sl_cli_pen_name(f->pen, "path", "path64", path);
     sl_json_word(f->pen, "is", is);
@@ -44,7 +44,7 @@ static void show_renamed(void *who, const char *path, const char *there)
 {
     struct finding *f = who;
 
-    sl_cli_print(&f->c->out, _("  %s is missing here: the same bytes lie in %s\n"),
+    sl_cli_print(&f->c->out, _("  %s is missing, but its content is here under the name %s\n"),
                  sl_cli_show(path).text, sl_cli_show(there).text);
     sl_json_object(f->pen, NULL);
     sl_cli_pen_name(f->pen, "path", "path64", path);
@@ -59,13 +59,14 @@ static void show_words(struct sl_cli *c, const struct sl_release_checked *got)
     sl_cli_printed(&c->out, got->sentence);
     if (got->undone)
         sl_cli_sentence(&c->out, "%s",
-                        _("  Mail had changed the ends of lines in RELEASE.txt. That was undone to "
-                          "check it.\n"));
+                        _("  Email had changed the line endings in RELEASE.txt. They were restored "
+                          "for this check.\n"));
     if (got->film[0] == '\0')
         return;
     sl_cli_print(&c->out, _("  film: %s\n  cut: %s\n"), got->film, got->cut);
     if (got->not_before[0] != '\0')
-        sl_cli_print(&c->out, _("  the makers ask: not before %s\n"), got->not_before);
+        sl_cli_print(&c->out, _("  the film-makers ask you not to show it before %s\n"),
+                     got->not_before);
     for (size_t i = 0; i < sizeof got->contacts / sizeof *got->contacts; i++)
         if (got->contacts[i][0] != '\0')
             sl_cli_print(&c->out, _("  contact: %s\n"), got->contacts[i]);
@@ -131,13 +132,13 @@ static void show_made(struct sl_cli *c, const struct sl_release_make *job,
     if (job->dry_run)
         sl_cli_print(&c->out, _("'%s' can be released; nothing was written\n"), folder.text);
     else if (whole)
-        sl_cli_sentence(&c->out,
-                        _("'%s' can go out as it is: %u of %u signed, all %zu files are "
-                          "whole\n"),
-                        folder.text, got->list.signers, got->list.trustees, got->files);
+        sl_cli_sentence(
+            &c->out,
+            _("'%s' is ready to send: %u of %u trustees signed, and all %zu files are intact\n"),
+            folder.text, got->list.signers, got->list.trustees, got->files);
     else if (got->written)
-        sl_cli_print(&c->out, _("'%s' is written: %zu files\n"), sl_cli_show(got->list.text).text,
-                     got->files);
+        sl_cli_print(&c->out, _("'%s' was written: it lists %zu files\n"),
+                     sl_cli_show(got->list.text).text, got->files);
     sl_cli_signers(c, &got->list, pen);
     sl_json_bool(pen, "dry_run", job->dry_run);
     sl_cli_pen_name(pen, "text", "text64", got->list.text);
@@ -191,10 +192,10 @@ static void show_objection(struct sl_cli *c, const struct sl_release_against *jo
         sl_cli_print(&c->out, "%s", _("you can object; nothing was written\n"));
     else
         sl_cli_print(&c->out,
-                     got->known ? _("you had objected already: '%s'\n")
+                     got->known ? _("you have already objected: '%s'\n")
                                 : _("you object to every withdrawal of this film: '%s'\n"),
                      sl_cli_show(got->signature).text);
-    sl_cli_print(&c->out, _("  send it to who has the film, with '%s'\n"),
+    sl_cli_print(&c->out, _("  send it, with '%s', to everyone who has the film\n"),
                  sl_cli_show(got->text).text);
 }
 
@@ -202,13 +203,15 @@ static void show_withdrawal(struct sl_cli *c, const struct sl_release_against *j
                             const struct sl_said_letter *got, struct sl_json_pen *pen)
 {
     if (job->dry_run)
-        sl_cli_print(&c->out, _("it can be asked for; %u signatures would be needed\n"), got->need);
+        sl_cli_print(&c->out, _("a withdrawal can be requested; it would need %u signatures\n"),
+                     got->need);
     else if (got->signers >= got->need)
-        sl_cli_sentence(&c->out,
-                        _("%u of %u ask to withdraw the film\n"
-                          "  send '%s' and its signatures to who has it: it holds after 14 days,\n"
-                          "  unless somebody objects\n"),
-                        got->signers, got->trustees, sl_cli_show(got->text).text);
+        sl_cli_sentence(
+            &c->out,
+            _("%u of %u trustees ask to withdraw the film\n"
+              "  send '%s' and its signatures to everyone who has the film: the withdrawal takes\n"
+              "  effect after 14 days, unless a trustee objects\n"),
+            got->signers, got->trustees, sl_cli_show(got->text).text);
     sl_cli_signers(c, got, pen);
 }
 
@@ -223,8 +226,8 @@ static sl_rc withdraw_or_collect(struct sl_cli *c, const struct sl_release_again
     sl_rc rc = sl_withdraw_release(c->sl, job, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
-    SL_TRY(sl_cli_ask_text(c, _("why the film is to be taken back, for all to read"), VALUE_MOST,
-                           reason, err));
+    SL_TRY(
+        sl_cli_ask_text(c, _("public reason for withdrawing the film"), VALUE_MOST, reason, err));
     full.reason = reason;
     return sl_withdraw_release(c->sl, &full, ret, err);
 }

@@ -31,8 +31,8 @@ static void add_reason(struct sl_cli_request_text *t, const char *reason, bool s
 
     (void)sl_plain(sl_view_of(reason), plain, sizeof plain);
     add(t,
-        statement ? _("  why, as the asker claims (nobody has checked it): %s\n")
-                  : _("  why: %s\n"),
+        statement ? _("  reason (the requester's claim; nobody has checked it): %s\n")
+                  : _("  reason: %s\n"),
         plain);
 }
 
@@ -54,37 +54,42 @@ static void add_author(struct sl_cli_request_text *t, const struct sl_request_su
     char numbers[SL_WORDS_TEXT];
 
     if (s->author[0] == '\0')
-        add(t, "%s", _("  this is a statement, and THIS HOME CANNOT CHECK ITS AUTHOR'S NAME\n"));
+        add(t, "%s",
+            _("  this is a statement, and THIS KEY FOLDER CANNOT VERIFY ITS AUTHOR'S NAME\n"));
     else if (s->name_signed)
         add(t, _("  this is a statement by '%s', who signed it with that name\n"), author.text);
     else
-        add(t, _("  this is a statement by '%s', according to the journal; it signs no name\n"),
+        add(t,
+            _("  this is a statement by '%s', according to the journal; it is not signed with a "
+              "name\n"),
             author.text);
     add_day(t, s->written);
     if (s->author_words[0] != '\0') {
         sl_words_numbers(s->author_words, numbers);
-        add(t, _("    six words of the author's key: %s\n      in numbers: %s\n"), s->author_words,
-            numbers);
+        add(t,
+            _("    verification code (author's key): %s\n"
+              "      in numbers: %s\n"),
+            s->author_words, numbers);
     }
     if (s->disputed)
         add(t, "%s", _("    SEVERAL KEYS CLAIM THIS STATEMENT, OR ITS AUTHOR WAS RENAMED\n"));
     if (s->namesakes > 0)
-        add(t, _("    ANOTHER KEY HAS THE AUTHOR'S NAME, TOO: THE AUTHOR WAS NAMED ON %s\n"),
+        add(t, _("    ANOTHER KEY HAS THE SAME NAME AS THE AUTHOR: THE AUTHOR WAS ADDED ON %s\n"),
             sl_cli_date(s->named).text);
     if (s->revoked)
         add(t, "%s", _("    THE AUTHOR'S KEY IS REVOKED: SOMEBODY ELSE MAY HAVE USED IT\n"));
     if (s->from_request)
         add(t, "%s",
-            _("    without its entry in the journal, this home cannot check whether the author\n"
-              "    is a member, has a namesake, or was revoked\n"));
+            _("    without its journal entry, this key folder cannot check whether the author\n"
+              "    is a member, has the same name as someone else, or was revoked\n"));
 }
 
 static void add_times(struct sl_cli_request_text *t, const struct sl_request_line *line)
 {
     if (line->claimed == 0) /* it came by hand: when it was made stands in no entry */
-        add(t, "%s", _("  when it was asked is not said"));
+        add(t, "%s", _("  the request has no date"));
     else
-        add(t, _("  asked %s, as they claim"), sl_cli_date(line->claimed).text);
+        add(t, _("  requested on %s (their claim)"), sl_cli_date(line->claimed).text);
     if (line->expires == 0)
         add(t, "%s", _("; it does not expire\n"));
     else
@@ -101,46 +106,49 @@ void sl_cli_request_text(const struct sl_request_line *line,
 
     ret->text[0] = '\0';
     if (line->namesakes > 0)
-        add(ret, _("ANOTHER KEY IS CALLED '%s', TOO: WHO ASKS HERE WAS NAMED ON %s\n"), who.text,
+        add(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"), who.text,
             sl_cli_date(line->named).text);
     add(ret, _("request %.*s\n"), SL_REQUEST_ID_SHOW, line->id);
     if (who.text[0] == '\0')
-        add(ret, _("  somebody whose key this home does not know asks to open locker '%s'\n"),
+        add(ret, _("  someone whose key is unknown here asks to unlock locker '%s'\n"),
             locker.text);
     else if (line->revoked)
         add(ret,
-            _("  '%s' asked to open locker '%s'\n"
-              "  THE MAKER HAS TAKEN BACK THEIR KEY SINCE: IT MAY BE IN STRANGE HANDS\n"),
+            _("  '%s' asked to unlock locker '%s'\n"
+              "  THE ADMINISTRATOR HAS SINCE REVOKED THEIR KEY: SOMEONE ELSE MAY HAVE IT\n"),
             who.text, locker.text);
     else
-        add(ret, _("  '%s' asks to open locker '%s'\n"), who.text, locker.text);
+        add(ret, _("  '%s' asks to unlock locker '%s'\n"), who.text, locker.text);
     if (subject->statement)
         add_author(ret, subject);
     if (subject->later)
-        add(ret, "%s", _("  this locker was created after the founding\n"));
+        add(ret, "%s", _("  this locker was added after the production was set up\n"));
     if (line->sent > SL_ASKED_NEWEST)
-        add(ret, _("  they have asked %u times; all of it: safelight requests --all\n"),
+        add(ret, _("  they have made %u requests; to see all: safelight requests --all\n"),
             line->sent);
     add_reason(ret, line->reason, subject->statement);
     add_times(ret, line);
     sl_words_numbers(line->words, numbers);
     if (who.text[0] != '\0')
-        add(ret, _("  call '%s', and compare these words aloud:\n"), who.text);
-    add(ret, _("  six words of the request: %s\n    in numbers: %s\n"), line->words, numbers);
+        add(ret, _("  call '%s', and compare this code aloud:\n"), who.text);
     add(ret,
-        _("  a yes adds up with other yeses to the same locker and epoch, whoever asked\n"
-          "  and when: once %u of %u said yes to any of them, this epoch (%u) of this\n"
-          "  locker opens\n"),
+        _("  verification code (request): %s\n"
+          "    in numbers: %s\n"),
+        line->words, numbers);
+    add(ret,
+        _("  all approvals for the same locker and epoch (key version) add up, no matter\n"
+          "  who asked or when: once %u of %u trustees have approved any such request,\n"
+          "  epoch %u of this locker is unlocked\n"),
         line->need, line->trustees, (unsigned)line->epoch);
     if (line->others > 0)
         add(ret,
-            N_("  there is %u other request to it\n", "  there are %u other requests to it\n",
-               line->others),
+            N_("  there is %u other request for this locker\n",
+               "  there are %u other requests for this locker\n", line->others),
             line->others);
     if (line->said_yes)
-        add(ret, "%s", _("  you have said yes to this one\n"));
+        add(ret, "%s", _("  you have approved this one\n"));
     if (line->said_no)
-        add(ret, "%s", _("  you have said no to this one\n"));
+        add(ret, "%s", _("  you have refused this one\n"));
     if (line->answered && !line->said_yes && !line->said_no)
         add(ret, "%s", _("  you have answered this one, from another machine\n"));
 }

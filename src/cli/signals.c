@@ -117,7 +117,7 @@ static void on_pause(int number)
 
 void sl_cli_signals(struct sl *sl, const struct sl_os *os)
 {
-    const char *nothing = _("safelight: there is nothing to count yet\n");
+    const char *nothing = _("safelight: there is no progress to report yet\n");
 
     atomic_store(&running, sl);
     atomic_store(&machine, os);

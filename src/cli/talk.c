@@ -202,7 +202,9 @@ void sl_cli_ready_to_stop(struct sl_cli_out *o, const char *off)
     if (o->ordering && !o->json)
         order = sl_cli_order_shown(o, false, true);
     const char *end = order.text[0] != '\0' ? "\n" : "";
-    (void)snprintf(text, sizeof text, _("%ssafelight: stopping; a second time ends at once\n%s%s"),
+    (void)snprintf(text, sizeof text,
+                   _("%ssafelight: stopping; interrupt again to quit at once\n"
+                     "%s%s"),
                    off, order.text, end);
     sl_cli_ready(SL_CLI_READY_STOPPING, sl_view_of(o->quiet ? "" : text));
     (void)snprintf(text, sizeof text, "%s%s", order.text, end);

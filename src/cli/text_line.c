@@ -36,66 +36,74 @@ static void write_vigil(const struct sl_text_line *l, char head[HEAD_ROOM])
     if (l->wait_days == 0)
         return;
     if (l->early)
-        add(head, _("  it waits for %u days of silence, and this home has counted %u\n"),
+        add(head,
+            _("  it may be signed after %u days without a check-in; this key folder has counted "
+              "%u\n"),
             l->wait_days, l->silent_days);
     else
         add(head,
-            _("  SILENT FOR %u DAYS (you looked %u times); it waited for %u\n"
-              "  is the network cut there? were they arrested? ask two people who "
-              "would know\n"),
+            _("  NO CHECK-IN FOR %u DAYS (you checked %u times); the text required %u days\n"
+              "  is their network down? Were they arrested? Ask two people who would know\n"),
             l->silent_days, l->looks, l->wait_days);
-    add(head, _("  this home first saw it %s, and has heard who asks %u times since\n"),
+    add(head,
+        _("  this key folder first saw it on %s; the requester has checked in %u times since\n"),
         sl_cli_date(l->first_seen).text, l->heard);
     if (l->heard == 0)
         add(head, "%s",
-            _("  whoever took that home could have written it: somebody has to watch "
-              "the film first\n"));
+            _("  someone who seized the requester's key folder could have written it: somebody "
+              "must watch the film first\n"));
 }
 
 /* Who wants it signed, and what that would make of it. */
 static void write_head(const struct sl_text_line *l, char ret[HEAD_ROOM])
 {
     const char *said = l->said_yes   ? _("  you have signed this one\n")
-                       : l->said_no  ? _("  you have said no to this one\n")
+                       : l->said_no  ? _("  you have refused this one\n")
                        : l->answered ? _("  you have answered this one, from another machine\n")
                                      : "";
 
     ret[0] = '\0';
     if (l->namesakes > 0)
-        add(ret, _("ANOTHER KEY IS CALLED '%s', TOO: WHO ASKS HERE WAS NAMED ON %s\n"),
+        add(ret, _("ANOTHER KEY IS ALSO CALLED '%s': THIS REQUESTER WAS ADDED ON %s\n"),
             sl_cli_show(l->who).text, sl_cli_date(l->named).text);
     add(ret, _("text %s\n"), l->id);
     if (l->who[0] == '\0')
-        add(ret, "%s", _("  it came by hand\n"));
+        add(ret, "%s", _("  it came as a file\n"));
     else
-        add(ret, _("  '%s' wants it signed in the makers' name; asked %s, as they claim\n"),
+        add(ret,
+            _("  '%s' wants it signed in the film-makers' name; requested on %s (their claim)\n"),
             sl_cli_show(l->who).text, sl_cli_date(l->claimed).text);
     if (l->revoked)
         add(ret, "%s",
-            _("  THE MAKER HAS TAKEN BACK THEIR KEY SINCE: IT MAY BE IN STRANGE HANDS\n"
-              "  or they were arrested, and this waited for it: sign only what you know is "
-              "theirs\n"));
+            _("  THE ADMINISTRATOR HAS SINCE REVOKED THEIR KEY: SOMEONE ELSE MAY HAVE IT\n"
+              "  or they were arrested, and this text was prepared for that: sign only if you know "
+              "that it is theirs\n"));
     if (l->sent > SL_ASKED_NEWEST)
-        add(ret, _("  they have asked for %u texts; all of them: safelight requests --all\n"),
+        add(ret,
+            _("  they have asked you to sign %u texts; to see all: safelight requests --all\n"),
             l->sent);
     if (l->hands_on)
         add(ret, "%s",
-            _("  IT HANDS YOUR WORD ON: whoever believed you and the others believes these keys "
-              "instead\n"));
+            _("  IT TRANSFERS YOUR SIGNING AUTHORITY: everyone who trusted the current trustees "
+              "will trust these keys instead\n"));
     else if (strcmp(l->purpose, "voice") == 0)
-        add(ret, "%s", _("  it is to become the makers' voice: these trustees have none yet\n"));
+        add(ret, "%s",
+            _("  it will become the film-makers' signers file: these trustees have none yet\n"));
     if (strcmp(l->purpose, "release") == 0)
         add(ret, "%s",
-            _("  it lets a film go, as these files are: sign only what you have seen, or what\n"
-              "  somebody has seen whom you trust. Let this compare the folder with that copy:\n"
+            _("  it releases a film with exactly these files: sign only if you, or someone you\n"
+              "  trust, have watched it. To compare the list with the copy that was watched:\n"
               "  safelight approve ID --watched FOLDER\n"
-              "  Or there `sha256sum -c RELEASE.txt` finds each file whole, and `sha256sum\n"
-              "  RELEASE.txt` prints all 64 digits above\n"));
+              "  Or, in that folder, check that `sha256sum -c RELEASE.txt` finds every file\n"
+              "  intact, and that `sha256sum RELEASE.txt` prints all 64 characters above\n"));
     write_vigil(l, ret);
     if (l->why_not[0] != '\0')
-        add(ret, _("  THIS HOME DOES NOT SIGN IT: %s\n"), l->why_not);
+        add(ret, _("  THIS KEY FOLDER WILL NOT SIGN IT: %s\n"), l->why_not);
     else
-        add(ret, _("  signed by %u of the %u trustees it is the makers' word, for good\n%s"),
+        add(ret,
+            _("  once %u of the %u trustees sign it, it is a permanent statement by the "
+              "film-makers\n"
+              "%s"),
             l->need, l->trustees, said);
 }
 

@@ -58,9 +58,9 @@ const char *sl_cli_group_title(enum sl_cli_group group)
 {
     switch (group) {
     case SL_CLI_ON_SET: return _("on set");
-    case SL_CLI_FILM: return _("the film");
-    case SL_CLI_PEOPLE: return _("people");
-    case SL_CLI_WORDS: return _("words in public");
+    case SL_CLI_FILM: return _("footage");
+    case SL_CLI_PEOPLE: return _("people and keys");
+    case SL_CLI_WORDS: return _("publishing and testimony");
     case SL_CLI_KEEPERS: return _("keepers");
     case SL_CLI_TOOLS: return _("tools");
     default: return NULL;
@@ -86,8 +86,11 @@ sl_rc sl_cli_find_verb(const char *name, const struct sl_cli_verb **ret, struct 
     const char *meant = sl_cli_meant(name, names);
     if (meant != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("no verb '%s'; did you mean '%s'?\n  see: safelight help"),
+                       _("unknown command '%s'; did you mean '%s'?\n"
+                         "  see: safelight help"),
                        sl_cli_show(name).text, meant);
-    return sl_fail(err, SL_E_USAGE, _("no verb '%s'\n  see: safelight help"),
+    return sl_fail(err, SL_E_USAGE,
+                   _("unknown command '%s'\n"
+                     "  see: safelight help"),
                    sl_cli_show(name).text);
 }

@@ -7,7 +7,9 @@
 
 static const char *body_said(bool has, bool shows)
 {
-    return !has ? _("none") : shows ? _("shown, and it is what was signed") : _("not shown");
+    return !has    ? _("none")
+           : shows ? _("disclosed, and matches the signature")
+                   : _("not disclosed");
 }
 
 void sl_cli_print_verified(struct sl_cli_out *o, const struct sl_entry_verified *v,
@@ -18,12 +20,13 @@ void sl_cli_print_verified(struct sl_cli_out *o, const struct sl_entry_verified 
                  (unsigned)v->kind, (unsigned long long)v->number, v->session);
     sl_cli_print(o, _("  production %s\n"), v->production);
     sl_cli_print(o, _("  author %s\n"), v->author);
-    sl_cli_print_words(o, _("  six words:"), v->author_words);
+    sl_cli_print_words(o, _("  verification code:"), v->author_words);
     if (card != NULL && v->author_matches)
-        sl_cli_print(o, _("    this is the card '%s'\n"), sl_cli_show(card).text);
-    sl_cli_print(o, _("  claimed %s (the author's word)\n"), sl_cli_date(v->claimed).text);
+        sl_cli_print(o, _("    this matches the contact file '%s'\n"), sl_cli_show(card).text);
+    sl_cli_print(o, _("  written %s (the author's claim)\n"), sl_cli_date(v->claimed).text);
     sl_cli_print(o, _("  body: %s\n"), body_said(v->has_body, v->shows_body));
-    sl_cli_print(o, _("  what every member reads: %s\n"), body_said(v->has_care, v->shows_care));
+    sl_cli_print(o, _("  the part that all members can read: %s\n"),
+                 body_said(v->has_care, v->shows_care));
 }
 
 void sl_cli_verified_json(struct sl_json_pen *p, const struct sl_entry_verified *v,

@@ -57,9 +57,9 @@ sl_rc sl_cli_want_yes(struct sl_cli *c, const char *question, const char *left, 
             return SL_OK;
         said = len < 0 ? SL_CLI_YES_NOT : sl_cli_yes_of(typed);
         if (said == SL_CLI_YES_SHORT) /* a habit of the fingers decides nothing here */
-            sl_cli_explain(&c->out, _("Only the whole word counts here: %s\n"), _("yes"));
+            sl_cli_explain(&c->out, _("Type the full word to confirm: %s\n"), _("yes"));
     }
     if (said != SL_CLI_YES)
-        return sl_fail(err, SL_E_CANCELLED, _("%s: yes was not typed"), left);
+        return sl_fail(err, SL_E_CANCELLED, _("%s: you did not type yes"), left);
     return SL_OK;
 }

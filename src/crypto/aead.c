@@ -27,7 +27,7 @@ sl_rc sl_aead_new_by(const struct sl_aead_library *library, struct sl_aead **ret
     if (a != NULL)
         *a = (struct sl_aead){ library, library->begin() };
     if (a == NULL || a->context == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a cipher"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
     *ret = SL_TAKE(a);
     return SL_OK;
 }

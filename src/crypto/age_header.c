@@ -71,8 +71,8 @@ sl_rc sl_age_header_seal_with(const struct sl_age_recipient *to, size_t count,
     size_t start = header->len;
 
     if (count == 0 || count > SL_AGE_STANZAS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("%zu recipients: one file takes 1 to %u"), count,
-                       SL_AGE_STANZAS_MAX);
+        return sl_fail(err, SL_E_USAGE, _("cannot encrypt to %zu recipients: a file needs 1 to %u"),
+                       count, SL_AGE_STANZAS_MAX);
     SL_TRY(sl_aead_new(&a, err));
     SL_TRY(sl_buf_put(header, sl_view_of(SL_AGE_VERSION_LINE "\n"), err));
     for (size_t i = 0; i < count; i++)
@@ -100,7 +100,8 @@ sl_rc sl_age_header_seal_passphrase(struct sl_view passphrase, unsigned work, st
 
     assert(work >= 1 && work <= SL_AGE_WORK_MAX);
     if (passphrase.len == 0 || passphrase.len > SL_AGE_PASSPHRASE_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a passphrase has 1 to %u bytes"), SL_AGE_PASSPHRASE_MAX);
+        return sl_fail(err, SL_E_USAGE, _("a passphrase must be 1 to %u bytes long"),
+                       SL_AGE_PASSPHRASE_MAX);
     SL_TRY(sl_aead_new(&a, err));
     SL_TRY(sl_secret_new(SL_AGE_FILE_KEY_BYTES, &file_key, err));
     SL_TRY(sl_buf_put(header, sl_view_of(SL_AGE_VERSION_LINE "\n"), err));
@@ -130,7 +131,7 @@ static sl_rc read_whole(struct sl_view header, struct sl_age_head *ret, struct s
     if (rc != SL_OK)
         return rc;
     if (head.bytes != header.len)
-        return sl_fail(err, SL_E_BROKEN, _("age header: something follows its last line"));
+        return sl_fail(err, SL_E_BROKEN, _("age header: unexpected data after its last line"));
     *ret = head;
     return SL_OK;
 }
@@ -190,7 +191,8 @@ sl_rc sl_age_header_open(struct sl_view header, struct sl_age_identity *const *w
 
     SL_TRY(read_whole(header, &head, err));
     if (head.scrypt)
-        return sl_fail(err, SL_E_REFUSED, _("sealed with a passphrase, not to a key"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the file is encrypted with a passphrase, not to a key"));
     SL_TRY(sl_aead_new(&a, err));
     struct sl_cur c = sl_cur_over(head.stanzas);
     while (c.left > 0 && !fits) {
@@ -200,7 +202,9 @@ sl_rc sl_age_header_open(struct sl_view header, struct sl_age_identity *const *w
             SL_TRY(try_identities(a, &s, with, count, bytes, &fits, err));
     }
     if (!fits)
-        return sl_fail(err, SL_E_REFUSED, _("sealed to somebody else: no key at hand fits"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the file is encrypted to somebody else: none of the available keys can decrypt it"));
     return accept_key(&head, bytes, key, err);
 }
 
@@ -212,7 +216,7 @@ sl_rc sl_age_header_is_of(struct sl_view header, const struct sl_age_key *key, s
     SL_TRY(read_whole(header, &head, err));
     header_mac(sl_secret_expose(key->bytes), head.covered, mac);
     if (!sl_same(mac, head.mac, sizeof mac))
-        return sl_fail(err, SL_E_REFUSED, _("sealed with another file key"));
+        return sl_fail(err, SL_E_REFUSED, _("the file is encrypted with a different file key"));
     return SL_OK;
 }
 
@@ -228,7 +232,8 @@ sl_rc sl_age_header_open_passphrase(struct sl_view header, struct sl_view passph
     assert(work_max <= SL_AGE_WORK_MAX);
     SL_TRY(read_whole(header, &head, err));
     if (!head.scrypt)
-        return sl_fail(err, SL_E_REFUSED, _("sealed to a key, not with a passphrase"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the file is encrypted to a key, not with a passphrase"));
     SL_TRY(sl_aead_new(&a, err));
     struct sl_cur c = sl_cur_over(head.stanzas);
     SL_TRY(sl_age_stanza_read(&c, &s, err));

@@ -21,7 +21,7 @@ static sl_rc identity_of(struct sl_secret **scalar, struct sl_age_identity **ret
     SL_AUTO_FREE(age_identity) *i = calloc(1, sizeof *i);
 
     if (i == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a key"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a key"));
     i->scalar = SL_TAKE(*scalar);
     (void)crypto_scalarmult_base(i->recipient.point, sl_secret_expose(i->scalar).at);
     *ret = SL_TAKE(i);
@@ -52,11 +52,11 @@ static const char *complaint(enum sl_bech32 what)
     case SL_BECH32_CASE: return _("it mixes upper and lower case");
     case SL_BECH32_LENGTH: return _("it is too long or too short");
     case SL_BECH32_FOREIGN: return _("it has a character that keys do not use");
-    case SL_BECH32_CHECKSUM: return _("its checksum does not fit: it was mistyped or cut");
+    case SL_BECH32_CHECKSUM: return _("its checksum is wrong: it was mistyped or is incomplete");
     case SL_BECH32_PREFIX:
     case SL_BECH32_GOOD: break;
     }
-    return _("it begins otherwise");
+    return _("it does not begin with that prefix");
 }
 
 sl_rc sl_age_identity_read(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err)
@@ -112,12 +112,14 @@ sl_rc sl_age_recipient_read(struct sl_view text, struct sl_age_recipient *ret, s
     if (text.len >= strlen(IDENTITY_PREFIX) &&
         strncasecmp((const char *)text.at, IDENTITY_PREFIX, strlen(IDENTITY_PREFIX)) == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("this is a secret key, not a recipient: keep it to yourself"));
+                       _("this is a secret key, not a recipient (public key): do not share it"));
     enum sl_bech32 what = sl_bech32_read(text, RECIPIENT_PREFIX, r.point);
     if (what != SL_BECH32_GOOD)
         return sl_fail(err, SL_E_USAGE, _("not an age recipient ('age1...'): %s"), complaint(what));
     if (!sl_x25519(product, any_scalar, r.point)) /* of low order: the product is public */
-        return sl_fail(err, SL_E_USAGE, _("a recipient that everybody could open for"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("this recipient is unsafe: anyone could decrypt files that are encrypted to it"));
     *ret = r;
     return SL_OK;
 }

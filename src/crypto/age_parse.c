@@ -50,7 +50,7 @@ static sl_rc take_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err
     struct sl_view line = { .at = c->at, .len = count };
 
     if (!all_between(line, ' ', '~'))
-        return sl_fail(err, SL_E_BROKEN, _("age header: a line has a character it must not have"));
+        return sl_fail(err, SL_E_BROKEN, _("age header: a line contains an invalid character"));
     if (end == NULL)
         return sl_fail(err, SL_E_RETRY, _("age header: ends too early"));
     (void)sl_cur_take(c, count + 1);
@@ -75,7 +75,7 @@ static sl_rc read_version(struct sl_cur *c, struct sl_err *err)
     if (line.len == 0 || !all_between(line, '!', '~'))
         return sl_fail(err, SL_E_BROKEN, _("age header: the version line is malformed"));
     line.len = line.len < SHOWN_BYTES ? line.len : SHOWN_BYTES;
-    return sl_fail(err, SL_E_BROKEN, _("age file of version '%s', only 'v1' is known here"),
+    return sl_fail(err, SL_E_BROKEN, _("the age file has version '%s', but only 'v1' is supported"),
                    sl_plain(line, shown, sizeof shown));
 }
 
@@ -114,7 +114,7 @@ static sl_rc read_body(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_er
 
         SL_TRY(take_line(c, &line, err));
         if (line.len > SL_AGE_LINE_COLUMNS)
-            return sl_fail(err, SL_E_BROKEN, _("age header: a line of over %u columns"),
+            return sl_fail(err, SL_E_BROKEN, _("age header: a line is longer than %u columns"),
                            SL_AGE_LINE_COLUMNS);
         if (!sl_base64_read(line, bytes, &made))
             return sl_fail(err, SL_E_BROKEN, _("age header: a recipient's body is not base64"));
@@ -143,7 +143,8 @@ static sl_rc read_stanza(struct sl_cur *c, struct sl_age_head *head, struct sl_e
 
     SL_TRY(sl_age_stanza_read(c, &s, err));
     if (++head->stanza_count > SL_AGE_STANZAS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("age header: over %u recipients"), SL_AGE_STANZAS_MAX);
+        return sl_fail(err, SL_E_BROKEN, _("age header: more than %u recipients"),
+                       SL_AGE_STANZAS_MAX);
     if (sl_view_is(s.args[0], "X25519"))
         SL_TRY(sl_age_x25519_check(&s, err));
     if (sl_view_is(s.args[0], "scrypt")) {
@@ -186,7 +187,7 @@ sl_rc sl_age_head_read(struct sl_view in, struct sl_age_head *ret, struct sl_err
         head.covered = (struct sl_view){ in.at, (size_t)(end - in.at) + strlen("---") };
     }
     if (rc == SL_E_RETRY && cut)
-        return sl_fail(err, SL_E_BROKEN, _("age header: over %u bytes"), SL_AGE_HEADER_MAX);
+        return sl_fail(err, SL_E_BROKEN, _("age header: longer than %u bytes"), SL_AGE_HEADER_MAX);
     if (rc != SL_OK)
         return rc;
     head.bytes = (size_t)(c.at - in.at);

@@ -38,7 +38,7 @@ sl_rc sl_age_reader_new(const struct sl_age_unlock *unlock, struct sl_age_reader
     struct sl_age_reader *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a chunk"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a chunk"));
     r->unlock = *unlock;
     r->held = sl_buf_upto(HELD_MAX);
     *ret = r;
@@ -77,7 +77,7 @@ static sl_rc release_chunk(struct sl_age_reader *r, bool last, struct sl_buf *ou
     if (other)
         return sl_fail(err, SL_E_BROKEN,
                        last ? _("age file: was cut off after chunk %llu")
-                            : _("age file: something follows its last chunk, %llu"),
+                            : _("age file: unexpected data after the last chunk (chunk %llu)"),
                        (unsigned long long)r->next);
     r->next++;
     r->sealed_bytes = 0;
@@ -223,7 +223,7 @@ sl_rc sl_age_reader_put(struct sl_age_reader *r, struct sl_view in, struct sl_bu
 {
     assert(!r->ended);
     if (r->failed != SL_OK)
-        return sl_fail(err, r->failed, _("age file: was refused before"));
+        return sl_fail(err, r->failed, _("age file: cannot continue after an earlier error"));
     if (in.len == 0)
         return SL_OK;
     r->failed = push(r, in, out, err);
@@ -260,7 +260,7 @@ static sl_rc finish(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *
 sl_rc sl_age_reader_finish(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
 {
     if (r->failed != SL_OK)
-        return sl_fail(err, r->failed, _("age file: was refused before"));
+        return sl_fail(err, r->failed, _("age file: cannot continue after an earlier error"));
     if (r->ended)
         return SL_OK;
     r->failed = finish(r, out, err);

@@ -26,7 +26,8 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
     if (crypto_pwhash_scryptsalsa208sha256_ll(words, passphrase.len, grain, salt.len, cost.n,
                                               cost.r, cost.p, ret, count) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_SYSTEM, _("a passphrase needs %llu MiB of memory for a moment"),
+    return sl_fail(err, SL_E_SYSTEM,
+                   _("out of memory: processing the passphrase briefly needs %llu MiB"),
                    (unsigned long long)(cost.n * cost.r * 128u >> 20));
 }
 
@@ -86,7 +87,8 @@ sl_rc sl_age_scrypt_check(const struct sl_age_stanza *s, struct sl_err *err)
     if (read_work(s->args[2]) == 0)
         return sl_fail(err, SL_E_BROKEN, _("age header: the work factor is not a plain number"));
     if (s->body_bytes != SL_AGE_WRAPPED_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("age header: a sealed file key of a wrong length"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("age header: the encrypted file key has the wrong length"));
     return SL_OK;
 }
 
@@ -101,7 +103,7 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *a, struct sl_view passphrase, unsigne
         return sl_fail(err, SL_E_BROKEN, _("age header: the passphrase stanza is malformed"));
     if (work > work_max)
         return sl_fail(err, SL_E_BROKEN,
-                       _("age header: a work factor above %u asks for too much memory"), work_max);
+                       _("age header: a work factor above %u needs too much memory"), work_max);
     SL_TRY(derive_wrap_key(passphrase, salt, work, a, err));
     *fits = sl_age_stanza_open(a, s, file_key);
     return SL_OK;

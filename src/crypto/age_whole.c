@@ -18,7 +18,7 @@ static sl_rc seal_chunks(struct sl_age_payload *p, struct sl_view plain, struct 
     sl_rc rc = SL_OK;
 
     if (chunk == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a chunk"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a chunk"));
     while (rc == SL_OK && !last) {
         size_t len = c.left < SL_AGE_CHUNK_BYTES ? c.left : SL_AGE_CHUNK_BYTES;
         struct sl_view some = sl_cur_take(&c, len);
@@ -89,7 +89,7 @@ static sl_rc split(struct sl_view file, struct parts *ret, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN, _("age file: ends within its nonce"));
     p.payload = sl_cur_take(&c, c.left);
     if (!sl_age_plain_bytes(p.payload.len, &p.plain_bytes))
-        return sl_fail(err, SL_E_BROKEN, _("age file: was cut or made longer"));
+        return sl_fail(err, SL_E_BROKEN, _("age file: was cut off or extended"));
     *ret = p;
     return SL_OK;
 }
@@ -141,7 +141,7 @@ static sl_rc room_for(struct sl_view file, struct parts *in, struct sl_secret **
 {
     SL_TRY(split(file, in, err));
     if (in->plain_bytes == 0 || in->plain_bytes > SL_SECRET_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("age file: what is secret has 1 to %u bytes"),
+        return sl_fail(err, SL_E_BROKEN, _("age file: a secret must be 1 to %u bytes long"),
                        SL_SECRET_BYTES_MAX);
     return sl_secret_blank((size_t)in->plain_bytes, ret, err);
 }

@@ -50,7 +50,9 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *a, const struct sl_age_recipient *to,
     bool sound = sl_x25519(shared, secret, to->point);
     sl_wipe(secret, sizeof secret);
     if (!sound)
-        return sl_fail(err, SL_E_USAGE, _("a recipient that everybody could open for"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("this recipient is unsafe: anyone could decrypt files that are encrypted to it"));
     derive_wrap_key(shared, share, to, a);
     sl_wipe(shared, sizeof shared);
     return sl_age_stanza_seal(a, "X25519", (struct sl_view){ share, sizeof share }, "", file_key,
@@ -67,7 +69,8 @@ sl_rc sl_age_x25519_check(const struct sl_age_stanza *s, struct sl_err *err)
     if (!sl_age_bytes_read(s->args[1], share, sizeof share))
         return sl_fail(err, SL_E_BROKEN, _("age header: an X25519 share is malformed"));
     if (s->body_bytes != SL_AGE_WRAPPED_BYTES) /* before opening: no partitioning oracle */
-        return sl_fail(err, SL_E_BROKEN, _("age header: a sealed file key of a wrong length"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("age header: the encrypted file key has the wrong length"));
     return SL_OK;
 }
 
@@ -80,7 +83,8 @@ sl_rc sl_age_x25519_unwrap(struct sl_aead *a, const struct sl_age_identity *with
 
     if (!sl_age_bytes_read(s->args[1], share, sizeof share) ||
         !sl_x25519(shared, sl_secret_expose(with->scalar).at, share))
-        return sl_fail(err, SL_E_BROKEN, _("age header: an X25519 share of low order"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("age header: an X25519 share is invalid (low-order point)"));
     derive_wrap_key(shared, share, &with->recipient, a);
     sl_wipe(shared, sizeof shared);
     *fits = sl_age_stanza_open(a, s, file_key);

@@ -112,7 +112,7 @@ sl_rc sl_armor_reader_new(struct sl_armor_reader **ret, struct sl_err *err)
     struct sl_armor_reader *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for armor"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading an age file in text form"));
     r->line = 1;
     *ret = r;
     return SL_OK;
@@ -125,7 +125,8 @@ void sl_armor_reader_free(struct sl_armor_reader *r)
 
 static sl_rc broken(const struct sl_armor_reader *r, const char *what, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("armor, line %llu: %s"), r->line, what);
+    return sl_fail(err, SL_E_BROKEN, _("age file in text form (armor), line %llu: %s"), r->line,
+                   what);
 }
 
 /* White space around the armor is counted, so that it ends. */
@@ -149,13 +150,13 @@ static sl_rc take_body_line(struct sl_armor_reader *r, struct sl_view line, stru
         return SL_OK;
     }
     if (r->where == AT_END_LINE)
-        return broken(r, _("the end line expected"), err);
+        return broken(r, _("expected the END line"), err);
     if (line.len == 0)
-        return broken(r, _("an empty line"), err);
+        return broken(r, _("the line is empty"), err);
     if (line.len > COLUMNS)
-        return broken(r, _("over 64 columns"), err);
+        return broken(r, _("the line is longer than 64 columns"), err);
     if (!sl_base64_read_padded(line, bytes, sizeof bytes, &made))
-        return broken(r, _("not base64 as it must be"), err);
+        return broken(r, _("the line is not valid base64"), err);
     if (made < LINE_BYTES)
         r->where = AT_END_LINE;
     return sl_buf_put(out, (struct sl_view){ bytes, made }, err);
@@ -170,7 +171,7 @@ static sl_rc take_line(struct sl_armor_reader *r, struct sl_view line, struct sl
     if (r->where != BEFORE)
         SL_TRY(take_body_line(r, line, out, err));
     else if (!sl_view_is(line, SL_ARMOR_BEGIN))
-        return broken(r, _("not the begin line of an age file"), err);
+        return broken(r, _("expected the BEGIN line of an age file"), err);
     else
         r->where = IN_BODY;
     r->line++;
@@ -185,7 +186,7 @@ static sl_rc take_some(struct sl_armor_reader *r, struct sl_cur *c, struct sl_bu
     struct sl_view some = sl_cur_take(c, end != NULL ? (size_t)(end - c->at) : c->left);
 
     if (r->count + some.len > LINE_MAX)
-        return broken(r, _("over 64 columns"), err);
+        return broken(r, _("the line is longer than 64 columns"), err);
     if (end != NULL && r->count == 0) { /* the usual way: nothing is copied */
         (void)sl_cur_take(c, 1);
         return take_line(r, some, out, err);
@@ -214,7 +215,7 @@ static sl_rc skip_before(struct sl_armor_reader *r, struct sl_cur *c, struct sl_
         r->line += skipped.at[i] == '\n';
     }
     if (c->left > 0 && r->indented)
-        return broken(r, _("white space before the begin line"), err);
+        return broken(r, _("white space before the BEGIN line"), err);
     return SL_OK;
 }
 
@@ -229,7 +230,7 @@ sl_rc sl_armor_read(struct sl_armor_reader *r, struct sl_view in, struct sl_buf 
         if (r->where == AFTER) {
             struct sl_view rest = sl_cur_take(&c, c.left);
             if (blanks(rest) != rest.len)
-                return broken(r, _("something follows the end line"), err);
+                return broken(r, _("unexpected text after the END line"), err);
             SL_TRY(skip_blank(r, rest.len, err));
         }
         if (c.left > 0)
@@ -246,5 +247,5 @@ sl_rc sl_armor_read_finish(struct sl_armor_reader *r, struct sl_err *err)
         line.len--;
     if ((r->where == IN_BODY || r->where == AT_END_LINE) && sl_view_is(line, SL_ARMOR_END))
         r->where = AFTER; /* it may lack its line feed */
-    return r->where == AFTER ? SL_OK : broken(r, _("the end line is missing"), err);
+    return r->where == AFTER ? SL_OK : broken(r, _("the END line is missing"), err);
 }

@@ -44,7 +44,7 @@ static void free_x509(X509 **c)
 
 static sl_rc refused(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_SYSTEM, _("a certificate cannot be made: OpenSSL refuses"));
+    return sl_fail(err, SL_E_SYSTEM, _("cannot create a certificate: OpenSSL failed"));
 }
 
 static bool set_serial(X509 *c)
@@ -130,7 +130,8 @@ sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES
     unsigned count = 0;
 
     if (pem.len == 0 || pem.len > SL_CERTIFICATE_PEM_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("this is no key with its certificate"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this is not a private key with its matching certificate"));
     in = BIO_new_mem_buf(pem.at, (int)pem.len);
     again = BIO_new_mem_buf(pem.at, (int)pem.len);
     if (in == NULL || again == NULL)
@@ -140,6 +141,7 @@ sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES
     c = PEM_read_bio_X509(again, NULL, NULL, none);
     if (key == NULL || c == NULL || X509_check_private_key(c, key) != 1 ||
         X509_digest(c, sl_crypto_parts()->sha256, ret, &count) != 1 || count != SL_SHA256_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("this is no key with its certificate"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this is not a private key with its matching certificate"));
     return SL_OK;
 }

@@ -34,7 +34,7 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
     }
     if (h == NULL || h->running == NULL || h->copy == NULL ||
         EVP_DigestInit_ex2(h->running, sl_crypto_parts()->sha256, NULL) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a running hash"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
     *ret = SL_TAKE(h);
     return SL_OK;
 }

@@ -29,16 +29,16 @@ sl_rc sl_digest_new(enum sl_digest_name name, struct sl_digest **ret, struct sl_
     SL_AUTO_FREE(digest) *d = calloc(1, sizeof *d);
 
     if (d == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a running hash"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
     d->kind = EVP_MD_fetch(NULL, NAMES[name], NULL);
     if (d->kind == NULL)
         return sl_fail(
             err, SL_E_SYSTEM,
-            _("OpenSSL on this machine lacks %s, and a list of hashes names files by it"),
+            _("a checksum manifest (MHL) uses %s, which OpenSSL on this machine does not support"),
             NAMES[name]);
     d->running = EVP_MD_CTX_new();
     if (d->running == NULL || EVP_DigestInit_ex2(d->running, d->kind, NULL) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a running hash"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
     *ret = SL_TAKE(d);
     return SL_OK;
 }

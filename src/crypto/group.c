@@ -223,7 +223,8 @@ sl_rc sl_scalar_draw(struct sl_secret **ret, struct sl_err *err)
 sl_rc sl_scalar_secret_read(struct sl_view in, struct sl_secret **ret, struct sl_err *err)
 {
     if (in.len != SL_SCALAR_BYTES || !is_reduced(in.at))
-        return sl_fail(err, SL_E_BROKEN, _("a secret number is not one of its group"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a secret key or share is invalid: its value is out of range"));
     return sl_secret_copy(in, ret, err);
 }
 

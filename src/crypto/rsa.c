@@ -60,7 +60,7 @@ sl_rc sl_rsa_keep(const struct sl_view numbers[SL_RSA_KEPT], struct sl_secret **
 
     for (int i = 0; i < SL_RSA_KEPT; i++) {
         if (numbers[i].len == 0 || numbers[i].len > NUMBER_MAX)
-            return sl_fail(err, SL_E_USAGE, _("this is no RSA key of two primes"));
+            return sl_fail(err, SL_E_USAGE, _("this is not an RSA key with two primes"));
         len += 2 + numbers[i].len;
     }
     SL_TRY(sl_secret_blank(len, ret, err));
@@ -98,7 +98,7 @@ sl_rc sl_rsa_shorten(struct sl_view pem, const char *words, struct sl_secret **r
     }
     sl_wipe_stack();
     return good ? sl_rsa_keep(kept, ret, err)
-                : sl_fail(err, SL_E_USAGE, _("this is no RSA key of two primes"));
+                : sl_fail(err, SL_E_USAGE, _("this is not an RSA key with two primes"));
 }
 
 /* ---- and back ---- */
@@ -180,7 +180,7 @@ static sl_rc write_pem(const EVP_PKEY *key, struct sl_secret **ret, struct sl_er
 
     if (out == NULL || PEM_write_bio_PKCS8PrivateKey(out, key, NULL, NULL, 0, NULL, NULL) != 1 ||
         BIO_write(out, "", 1) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("an RSA key cannot be written: OpenSSL refuses"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot export an RSA key: OpenSSL failed"));
     long len = BIO_get_mem_data(out, &at);
     sl_rc rc = sl_secret_copy((struct sl_view){ (const uint8_t *)at, (size_t)len }, ret, err);
     sl_wipe(at, (size_t)len);
@@ -200,5 +200,5 @@ sl_rc sl_rsa_restore(struct sl_view shortened, struct sl_secret **pem, struct sl
     BN_CTX_free(room);
     sl_wipe_stack();
     return key != NULL ? write_pem(key, pem, err)
-                       : sl_fail(err, SL_E_BROKEN, _("a kept RSA key is damaged"));
+                       : sl_fail(err, SL_E_BROKEN, _("a stored RSA key is damaged"));
 }

@@ -180,21 +180,22 @@ sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
     time_t when = 0;
 
     if (reply.len > SL_STAMP_REPLY_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the reply of an authority is too long"));
+        return sl_fail(err, SL_E_BROKEN, _("the reply from the timestamp authority is too long"));
     AUTO(resp) TS_RESP *resp = parse_reply(reply, &when);
     if (resp == NULL) {
         ERR_clear_error();
-        return sl_fail(err, SL_E_BROKEN, _("this is no reply of an authority that signs times"));
+        return sl_fail(err, SL_E_BROKEN, _("this is not a valid reply from a timestamp authority"));
     }
     X509_STORE *store = make_store(roots, when);
     if (store == NULL)
-        return sl_fail(err, SL_E_USAGE, _("the root of an authority is no certificate (PEM)"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the timestamp authority's root is not a certificate in PEM format"));
     bool good = verify(resp, hash, nonce, store) && name_signer(resp, s.signer);
     ERR_clear_error();
     if (!good)
         return sl_fail(err, SL_E_REFUSED,
-                       _("nobody whom this machine knows has signed that: a root is missing, or "
-                         "the authority lies"));
+                       _("the timestamp has no valid signature from a trusted authority: a root "
+                         "certificate is missing, or the reply is false"));
     s.time = when;
     *ret = s;
     return SL_OK;
@@ -292,7 +293,7 @@ sl_rc sl_stamp_claim(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
         name_signer(resp, s.signer);
     ERR_clear_error();
     if (!good)
-        return sl_fail(err, SL_E_BROKEN, _("this is no reply of an authority that signs times"));
+        return sl_fail(err, SL_E_BROKEN, _("this is not a valid reply from a timestamp authority"));
     s.time = when;
     *ret = s;
     return SL_OK;
@@ -341,7 +342,8 @@ sl_rc sl_stamp_root(struct sl_view reply, struct sl_view roots, bool system, str
         root = find_root(resp, when, store, ctx);
     ERR_clear_error();
     if (root == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("its certificate chain ends in no known root"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("its certificate chain does not end in a trusted root"));
     return put_pem(root, out, err);
 }
 
@@ -358,6 +360,7 @@ sl_rc sl_stamp_roots_copy(struct sl_view pem, struct sl_buf *out, struct sl_err 
     }
     ERR_clear_error();
     if (out->len == before)
-        return sl_fail(err, SL_E_USAGE, _("the root of an authority is no certificate (PEM)"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the timestamp authority's root is not a certificate in PEM format"));
     return SL_OK;
 }

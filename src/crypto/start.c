@@ -60,7 +60,7 @@ static sl_rc start_gcrypt(struct sl_err *err)
         sl_keying_for_gcrypt();
     }
     if (gcry_check_version("1.10.0") == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("libgcrypt refuses to start"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot initialise libgcrypt"));
     (void)gcry_control(GCRYCTL_INITIALIZATION_FINISHED);
     return SL_OK;
 }
@@ -73,7 +73,7 @@ static sl_rc fetch_parts(struct sl_err *err)
      * loaded with its first error, and would fill the memory that is locked for keys. */
     if (OPENSSL_init_crypto(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_LOAD_CRYPTO_STRINGS, NULL) !=
         1)
-        return sl_fail(err, SL_E_SYSTEM, _("OpenSSL refuses to start"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot initialise OpenSSL"));
     if (parts.sha256 == NULL)
         parts.sha256 = EVP_MD_fetch(NULL, "SHA2-256", NULL);
     if (parts.chacha20_poly1305 == NULL)
@@ -94,9 +94,9 @@ sl_rc sl_crypto_start(const struct sl_os *os, struct sl_err *err)
 
     source = os;
     if (first && randombytes_set_implementation(&seam) != 0)
-        return sl_fail(err, SL_E_SYSTEM, _("libsodium refuses our source of random bytes"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot set the source of random bytes for libsodium"));
     if (sodium_init() < 0)
-        return sl_fail(err, SL_E_SYSTEM, _("libsodium refuses to start"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot initialise libsodium"));
     if (first)
         SL_TRY(start_gcrypt(err));
     return fetch_parts(err);

@@ -42,14 +42,15 @@ sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, stru
         while (line.len > 0 && (line.at[line.len - 1] == '\n' || line.at[line.len - 1] == '\r'))
             line.len--;
     } else if (has_password(given)) {
-        return sl_fail(err, SL_E_USAGE,
-                       _("a proxy's password does not belong on the command line\n"
-                         "  write the proxy to a file that only you can read: --proxy @FILE"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("do not put a proxy password on the command line\n"
+              "  write the proxy URL to a file that only you can read, and use: --proxy @FILE"));
     } else {
         line = sl_view_of(given);
     }
     if (line.len == 0 || line.len > SL_NET_PROXY_MAX || memchr(line.at, '\0', line.len) != NULL)
-        return sl_fail(err, SL_E_USAGE, _("a proxy is 1 to %u bytes on one line"),
+        return sl_fail(err, SL_E_USAGE, _("the proxy URL must be one line of 1 to %u bytes"),
                        SL_NET_PROXY_MAX);
     memcpy(v->net.proxy, line.at, line.len);
     v->net.proxy[line.len] = '\0';
@@ -68,7 +69,7 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
     const char *alias = v->keepers[place].alias;
 
     if (v->access[place] != NULL)
-        return sl_fail(err, SL_E_USAGE, _("keeper '%s' is given words twice"), alias);
+        return sl_fail(err, SL_E_USAGE, _("credentials for keeper '%s' were given twice"), alias);
     sl_rc rc = sl_file_secret(sl, file, SL_ACCESS_GIVEN_MAX, &given, err);
     if (rc == SL_OK)
         rc = sl_access_read(sl_os_of(sl), sl_secret_expose(given), address, sizeof address, &words,
@@ -79,10 +80,10 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
         rc = sl_fail(err, SL_E_USAGE, _("the first line does not begin with a keeper's address"));
     if (rc == SL_OK && url == NULL && address[0] != '\0')
         rc = sl_fail(err, SL_E_USAGE,
-                     _("an address stands there besides words\n"
-                       "  name the file as the keeper's place: --keeper %s=@FILE"),
+                     _("the file contains an address as well as credentials\n"
+                       "  give the file as the keeper's location: --keeper %s=@FILE"),
                      alias);
-    SL_TRY(sl_note(err, rc, _("reading what keeper '%s' wants to be shown"), alias));
+    SL_TRY(sl_note(err, rc, _("reading the credentials of keeper '%s'"), alias));
     if (url != NULL)
         memcpy(url, address, strlen(address) + 1);
     v->access[place] = SL_TAKE(words);
@@ -118,8 +119,8 @@ sl_rc sl_access_apart(struct sl *sl, const struct sl_home_at *at, const struct s
         !sl_folder_within(sl_os_of(sl), k->url, at->home))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("keeper '%s' lies in the home itself: whoever takes the one has both\n"
-                     "  name a folder elsewhere, best on another disk"),
+                   _("keeper '%s' is inside the key folder: anyone who takes one has both\n"
+                     "  choose another folder, preferably on another disk"),
                    k->alias);
 }
 
@@ -166,11 +167,12 @@ void sl_access_warn(struct sl *sl, const struct sl_vault *v)
             sl_access_narrow(v->access[i], SL_ACCESS_WRITE, &kit, &narrower, NULL) != SL_OK ||
             narrower)
             continue;
-        sl_tell(sl, SL_SAY_WARNING,
-                _("what keeper '%s' is shown is the same for everybody: whoever takes a machine on "
-                  "set can read, and perhaps remove, what lies there\n"
-                  "  give it an account that only writes: words that begin with write. and read."),
-                v->keepers[i].alias);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("everyone uses the same credentials for keeper '%s': anyone who takes a machine on "
+              "set can read, and perhaps delete, the data there\n"
+              "  add a write-only account: use credentials that begin with 'write.' and 'read.'"),
+            v->keepers[i].alias);
     }
 }
 

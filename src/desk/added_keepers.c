@@ -110,10 +110,11 @@ static void drop(struct sl *sl, struct choice *c, uint32_t places)
         if ((places >> i & 1) == 0)
             c->at[count++] = c->at[i];
         else
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("this home drops keeper '%s' to make room for another: %s\n"
-                      "  nothing is deleted there"),
-                    c->at[i]->info.alias, sl_show(c->at[i]->info.url).text);
+            sl_tell(
+                sl, SL_SAY_WARNING,
+                _("this key folder stops using keeper '%s' to make space for another keeper: %s\n"
+                  "  nothing is deleted there"),
+                c->at[i]->info.alias, sl_show(c->at[i]->info.url).text);
     c->count = count;
 }
 
@@ -134,14 +135,14 @@ static void leave_out(struct sl *sl, struct choice *c, const struct sl_keeper_cl
     if (!k->use.proved_footage && c->named >= NAMED_MAX)
         return;
     c->named++;
-    sl_tell(
-        sl, SL_SAY_WARNING,
-        k->use.proved_footage
-            ? _("keeper '%s' holds footage, and is left out: %s\n"
-                "  it has the id, name or shard number of another, or this home has %u already")
-            : _("keeper '%s' is left out: %s\n"
-                "  it has the id, name or shard number of another, or this home has %u already"),
-        k->info.alias, sl_show(k->info.url).text, SL_KEEPERS_MAX);
+    sl_tell(sl, SL_SAY_WARNING,
+            k->use.proved_footage ? _("keeper '%s' holds footage but is not used: %s\n"
+                                      "  another keeper has the same id, name or shard number, or "
+                                      "there are already %u keepers")
+                                  : _("keeper '%s' is not used: %s\n"
+                                      "  another keeper has the same id, name or shard number, or "
+                                      "there are already %u keepers"),
+            k->info.alias, sl_show(k->info.url).text, SL_KEEPERS_MAX);
 }
 
 static void offer(struct sl *sl, struct choice *c, struct sl_keeper_claim *k)
@@ -206,7 +207,7 @@ static sl_rc take_access(struct sl *sl, struct sl_journal *j, const struct sl_ke
     if (deed.access.len > 0 && sl_access_is_readers(deed.access))
         return sl_secret_copy(deed.access, ret, err);
     if (deed.access.len > 0) /* DEED-14 */
-        sl_tell(sl, SL_SAY_WARNING, _("the words that came with keeper '%s' are damaged"),
+        sl_tell(sl, SL_SAY_WARNING, _("the credentials that came with keeper '%s' are damaged"),
                 k->info.alias);
     return SL_OK;
 }
@@ -256,9 +257,9 @@ static void save(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     for (size_t i = 0; i < c->count; i++)
         if (c->at[i]->entry != NULL)
             sl_tell(sl, SL_SAY_WARNING,
-                    _("the maker added keeper '%s': %s\n"
-                      "  this home calls it from the next command on; where that is a surprise, "
-                      "speak with the maker first"),
+                    _("the administrator added keeper '%s': %s\n"
+                      "  the next command will connect to it; if you did not expect this, speak "
+                      "with the administrator first"),
                     c->at[i]->info.alias, sl_show(c->at[i]->info.url).text);
     sl_rc rc = vault_of(sl, j, claims, c, &next, &why);
     if (rc == SL_OK) {
@@ -267,7 +268,7 @@ static void save(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         swap_keepers(o->vault, next);
     }
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("keepers that were added could not be kept here: %s"),
+        sl_tell(sl, SL_SAY_WARNING, _("cannot save the added keepers in this key folder: %s"),
                 why.text);
     o->met_keepers = true;
 }
@@ -290,10 +291,10 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
         offer(sl, &c, &claims->added[i]);
     if (c.left_out > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%zu added keeper is left out in all; if the administrator's key was stolen, "
+                N_("in total, %zu added keeper is not used; if the administrator's key was stolen, "
                    "the trustees can replace it: safelight order maker CARD",
-                   "%zu added keepers are left out in all; if the administrator's key was stolen, "
-                   "the trustees can replace it: safelight order maker CARD",
+                   "in total, %zu added keepers are not used; if the administrator's key was "
+                   "stolen, the trustees can replace it: safelight order maker CARD",
                    c.left_out),
                 c.left_out);
     qsort(c.at, c.count, sizeof(void *), by_place);

@@ -34,7 +34,7 @@ sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_
     while (rc == SL_OK && got > 0) {
         rc = sl_in_read(sl, &in, piece, sizeof piece, &got, err);
         if (rc == SL_OK && got > ret->limit - ret->len)
-            rc = sl_fail(err, SL_E_BROKEN, _("'%s' is over %zu bytes: that is no %s"),
+            rc = sl_fail(err, SL_E_BROKEN, _("'%s' is larger than %zu bytes, the limit for any %s"),
                          in.shown.text, ret->limit, what);
         else if (rc == SL_OK)
             rc = sl_buf_put(ret, (struct sl_view){ piece, got }, err);
@@ -64,7 +64,9 @@ static sl_rc plan_new(struct sl *sl, const char *path, struct sl_out *out, struc
     sl_rc rc = sl_out_plan(sl, path, false, out, err);
 
     if (rc == SL_E_USAGE && out->exists)
-        return sl_fail(err, rc, _("'%s' exists and is not overwritten\n  name another file"),
+        return sl_fail(err, rc,
+                       _("'%s' already exists and will not be overwritten\n"
+                         "  choose another file name"),
                        out->shown.text);
     return rc;
 }
@@ -79,7 +81,7 @@ sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err)
     SL_AUTO_FD folder = { out.os, sl_folder_above(out.os, path) };
     return folder.fd >= 0
                ? SL_OK
-               : sl_fail_errno(err, _("'%s' cannot be written there"), sl_show(path).text);
+               : sl_fail_errno(err, _("cannot write '%s' in that folder"), sl_show(path).text);
 }
 
 static sl_rc write_new(struct sl *sl, const char *path, bool private, struct sl_view bytes,
@@ -159,10 +161,10 @@ static sl_rc split_spec(const char *spec, struct sl_card_file *ret, struct sl_er
         len = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
     }
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a card is named as [ALIAS=]FILE"));
+        return sl_fail(err, SL_E_USAGE, _("give a contact file as [ALIAS=]FILE"));
     sl_rc rc = sl_alias_check((struct sl_view){ (const uint8_t *)name, len }, _("person"), err);
-    SL_TRY(
-        sl_note(err, rc, _("say what to call the person of '%s': ALIAS=FILE"), sl_show(path).text));
+    SL_TRY(sl_note(err, rc, _("choosing a name for the person in '%s' (give one as ALIAS=FILE)"),
+                   sl_show(path).text));
     (void)snprintf(ret->alias, sizeof ret->alias, "%.*s", (int)len, name);
     (void)snprintf(ret->path, sizeof ret->path, "%s", path);
     return SL_OK;
@@ -178,7 +180,7 @@ sl_rc sl_card_file_read(struct sl *sl, const char *spec, struct sl_card_file *re
     SL_TRY(sl_file_post(sl, ret->path, SL_POST_CARD, &bytes, err));
     sl_rc rc = sl_card_read(sl_buf_view(&bytes), &ret->card, err);
     if (rc != SL_OK)
-        return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the card '%s'"),
+        return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
                        sl_show(ret->path).text);
     sl_words_of("card", sl_buf_view(&bytes), ret->words);
     return SL_OK;
@@ -246,7 +248,7 @@ sl_rc sl_file_sealed_read(struct sl *sl, const char *path, struct sl_age_identit
         return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_show(path).text);
     SL_TRY(open_any(sl_buf_view(&file), with, ret, err));
     if (sl_secret_expose(*ret).len > most)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' holds more than it may"), sl_show(path).text);
+        return sl_fail(err, SL_E_BROKEN, _("the content of '%s' is too large"), sl_show(path).text);
     return SL_OK;
 }
 
@@ -303,7 +305,8 @@ sl_rc sl_file_absolute(struct sl *sl, const char *path, char *ret, size_t room, 
     if (path[0] == '/' || os->run(os->self, argv, &out) != 0 || out.len < 2 ||
         out.at[out.len - 1] != '\0')
         return sl_fail(err, SL_E_USAGE,
-                       _("cannot tell where '%s' is\n  give the folder as a path from /"),
+                       _("cannot determine the full path of '%s'\n"
+                         "  give the folder as a path that begins with /"),
                        sl_show(path).text);
     memcpy(ret, out.at, out.len);
     return SL_OK;

@@ -53,7 +53,7 @@ static sl_rc find_one(void *who, const struct sl_object *name, uint64_t bytes, s
     (void)name;
     (void)bytes;
     *(bool *)who = true;
-    return sl_fail(err, SL_E_CANCELLED, _("one suffices"));
+    return sl_fail(err, SL_E_CANCELLED, _("one entry is enough"));
 }
 
 sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
@@ -76,7 +76,7 @@ sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
     if (any)
         rc = SL_OK;
     else if (rc == SL_OK)
-        rc = sl_fail(err, SL_E_MISSING, _("its folder is there, and holds no entry"));
+        rc = sl_fail(err, SL_E_MISSING, _("the keeper's folder exists but contains no entries"));
     if (any) /* whatever was heard of it at the old address */
         sl_way_heard(&way, place, SL_OK, NULL);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
@@ -95,8 +95,8 @@ sl_rc sl_moved_apart(struct sl *sl, const struct sl_vault *v, size_t place, stru
         if (i != place && near &&
             sl_moved_answers(sl, v, same ? i : place, &other->id, NULL) == SL_OK)
             return sl_fail(err, SL_E_USAGE,
-                           _("keeper '%s' lies in '%s' already: one loss would take both\n"
-                             "  name another place, best on another disk"),
+                           _("keeper '%s' is already in '%s': both keepers would be lost together\n"
+                             "  choose another location, preferably on another disk"),
                            other->alias, sl_show(k->url).text);
     }
     return SL_OK;
@@ -149,22 +149,20 @@ static void show(struct sl *sl, struct sl_vault_open *o, const char *name,
     struct sl_view hash = { said->says->hash, sizeof said->says->hash };
 
     if (stays)
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("the maker says that keeper '%s' has other labels, or its server a new key: %s\n"
-              "  this home tries it with these from the next command on, once it does not answer\n"
-              "  as before any more; where that is a surprise, speak with the maker first"),
-            to->alias, sl_show(to->labels).text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the administrator says that keeper '%s' has new labels or a new server key: %s\n"
+                  "  later commands will try the new settings if the old ones stop working\n"
+                  "  if you did not expect this, speak with the administrator first"),
+                to->alias, sl_show(to->labels).text);
     else
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("the maker says that keeper '%s' has moved: %s%s%s\n"
-              "  this home tries it there from the next command on, once it does not answer at\n"
-              "  the old address any more; where that is a surprise, speak with the maker first"),
-            to->alias, sl_show(to->url).text, to->labels[0] != '\0' ? "," : "",
-            sl_show(to->labels).text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the administrator says that keeper '%s' has moved: %s%s%s\n"
+                  "  later commands will try the new address if the old one stops answering\n"
+                  "  if you did not expect this, speak with the administrator first"),
+                to->alias, sl_show(to->url).text, to->labels[0] != '\0' ? "," : "",
+                sl_show(to->labels).text);
     if (sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name, hash, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("where a keeper has moved could not be kept here: %s"),
+        sl_tell(sl, SL_SAY_WARNING, _("cannot record a keeper's move in this key folder: %s"),
                 why.text);
 }
 
@@ -179,12 +177,12 @@ static bool take(struct sl *sl, struct sl_vault_open *o, size_t place,
     if (rc == SL_OK)
         rc = sl_moved_keep(o, place, &why);
     if (rc == SL_OK) {
-        sl_tell(sl, SL_SAY_INFO, _("keeper '%s' answers where it moved to: %s"), k->alias,
+        sl_tell(sl, SL_SAY_INFO, _("keeper '%s' answers at its new address: %s"), k->alias,
                 sl_show(k->url).text);
         return true;
     }
     *k = was;
-    sl_tell(sl, SL_SAY_DETAIL, _("keeper '%s' is not used where it moved to: %s"), k->alias,
+    sl_tell(sl, SL_SAY_DETAIL, _("keeper '%s' is not used at its new address: %s"), k->alias,
             why.text);
     return false;
 }

@@ -27,8 +27,10 @@ static void add_one(const struct sl_namesake *n, char list[LIST_ROOM])
     if (n->named != 0 && sl_utc_of(n->named, &t))
         (void)snprintf(day, sizeof day, "%04u-%02u-%02u", t.year, t.month, t.day);
     (void)snprintf(list + used, LIST_ROOM - used,
-                   n->revoked ? _("\n  '%s', named on %s, key %s: taken back since")
-                              : _("\n  '%s', named on %s, key %s"),
+                   n->revoked ? _("\n"
+                                  "  '%s', added on %s, key %s (revoked)")
+                              : _("\n"
+                                  "  '%s', added on %s, key %s"),
                    sl_show(n->alias).text, day, key);
 }
 
@@ -45,7 +47,7 @@ void sl_namesakes_tell(struct sl *sl, const struct sl_journal *j)
         for (to = from; to < count && strcmp(all[to].looks, all[from].looks) == 0; to++)
             add_one(&all[to], list);
         sl_tell(sl, SL_SAY_WARNING,
-                _("ANOTHER KEY IS CALLED '%s', TOO: ONE OF THEM MAY BE A STRANGER'S%s\n"
+                _("MORE THAN ONE KEY HAS THE NAME '%s': ONE MAY BELONG TO A STRANGER%s\n"
                   "  speak with the person before you decide anything about that name"),
                 sl_show(all[from].alias).text, list);
     }
@@ -73,14 +75,15 @@ sl_rc sl_namesakes_choose(const struct sl_journal *j, const char *name, enum sl_
     if (count == 0)
         return sl_fail(err, SL_E_MISSING,
                        role == SL_ROLE_CAPTURE ? _("no kit is called '%s'")
-                                               : _("nobody who was invited is called '%s'"),
+                                               : _("no invited person is called '%s'"),
                        sl_show(name).text);
     for (size_t i = 0; i < count; i++)
         add_one(&all[i], list);
     if (count > 1)
-        return sl_fail(err, SL_E_USAGE,
-                       _("more than one key is called '%s': say the key that you mean%.300s"),
-                       sl_show(name).text, list);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("more than one key is called '%s': give the key instead of the name%.300s"),
+            sl_show(name).text, list);
     memcpy(key, all[0].key, SL_SIGN_PUBLIC_BYTES);
     return SL_OK;
 }

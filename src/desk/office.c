@@ -24,13 +24,16 @@ static void become_maker(struct sl *sl, struct sl_vault_open *o)
 
     o->vault->role = SL_ROLE_MAKER;
     if (sl_home_save(o->home, o->vault, o->words, o->low_memory, &why) != SL_OK) {
-        sl_tell(sl, SL_SAY_WARNING, _("that you are maker is not kept here yet: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("cannot save your new role as administrator in this key folder yet: %s"),
+                why.text);
         return;
     }
-    sl_tell(sl, SL_SAY_INFO,
-            _("the trustees have made you maker of '%s'\n"
-              "  say what stays of what the maker before you said: safelight order settle"),
-            o->vault->alias);
+    sl_tell(
+        sl, SL_SAY_INFO,
+        _("the trustees have made you the administrator of '%s'\n"
+          "  decide which of the previous administrator's changes to keep: safelight order settle"),
+        o->vault->alias);
 }
 
 /* ---- other trustees ---- */
@@ -50,10 +53,11 @@ static void note_heirs(struct sl *sl, struct sl_vault_open *o, const struct sl_j
         h->trustees[i].recipient = q->by->is.trustees[i].card.recipient;
     }
     if (sl_home_save(o->home, o->vault, o->words, o->low_memory, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("who the new trustees are is not kept here yet: %s"),
+        sl_tell(sl, SL_SAY_WARNING, _("cannot save the new trustees in this key folder yet: %s"),
                 why.text);
     else
-        sl_tell(sl, SL_SAY_INFO, _("'%s' has other trustees from now on: any %u of %u open it"),
+        sl_tell(sl, SL_SAY_INFO,
+                _("'%s' has new trustees: any %u of the %u can unlock its lockers"),
                 o->vault->alias, q->is.need, q->is.count);
 }
 
@@ -167,15 +171,17 @@ static bool wipe_share(struct sl *sl, struct sl_vault_open *o, const struct sl_j
         return false;
     if (copy_decisions(sl, o, j, &share, &why) != SL_OK ||
         sl_home_share_wipe(o->home, o->vault, &why) != SL_OK) {
-        sl_tell(sl, SL_SAY_WARNING, _("others are trustees now, and your share is still here: %s"),
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the trustees were replaced, but your old share could not be erased: %s"),
                 why.text);
         return false;
     }
     sl_tell(sl, SL_SAY_WARNING,
-            _("others are trustees now: your share is wiped here. It lives on in copies of this "
-              "home and of every invitation that had it. Any %u such shares open everything, for "
-              "ever\n"
-              "  delete these copies; and object now to a withdrawal of what is out"),
+            _("the trustees were replaced, and your share was erased here. It still exists in "
+              "copies of this key folder and of every invitation that contained it. Any %u such "
+              "shares can unlock everything, for ever\n"
+              "  delete these copies; and object now to any withdrawal of a film that is already "
+              "released"),
             share.need);
     return true;
 }
@@ -220,12 +226,13 @@ static void wipe_card(struct sl *sl, struct sl_vault_open *o)
     if (rc == SL_OK)
         rc = draw_person(o, &why);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("the key of your card is still here: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the private key of your contact file could not be erased: %s"), why.text);
     else if (films > 1)
         sl_tell(sl, SL_SAY_WARNING,
-                _("other films of this home need the key of your card: whoever takes it can open "
-                  "what was dealt to you\n"
-                  "  make a new home for these films, and delete this one"));
+                _("other productions in this key folder need the private key of your contact file: "
+                  "anyone who takes that key can recover your old share\n"
+                  "  create a new key folder for these productions, and delete this one"));
 }
 
 /* Whether an order that is past drew that key for a card. */
@@ -262,8 +269,8 @@ void sl_office_take(struct sl *sl, struct sl_vault_open *o, const struct sl_jour
     bool maker = sl_journal_role_of(j, mine, alias) == SL_ROLE_MAKER;
     if (maker && sl_journal_revoked(j, mine))
         sl_tell(sl, SL_SAY_WARNING,
-                _("the trustees have ordered another maker, who took back your key: what this home "
-                  "says of people and keepers counts for nobody"));
+                _("the trustees have appointed a new administrator, who revoked your key: changes "
+                  "to people and keepers from this key folder have no effect"));
     else if (maker && o->vault->role == SL_ROLE_MEMBER)
         become_maker(sl, o);
 }

@@ -30,11 +30,11 @@ sl_rc sl_vault_must_read(const struct sl_vault_open *o, int locker, struct sl_er
     if (v->locker_identities[locker] != NULL)
         return SL_OK;
     if (v->quorum_bytes == 0)
-        return sl_fail(err, SL_E_REFUSED, _("this home does not hold the key of locker '%s'"),
+        return sl_fail(err, SL_E_REFUSED, _("this key folder does not have the key of locker '%s'"),
                        alias);
     return sl_fail(err, SL_E_REFUSED,
-                   _("locker '%s' is not open on this machine\n"
-                     "  ask its trustees: safelight open %s --reason TEXT"),
+                   _("locker '%s' is locked on this machine\n"
+                     "  ask the trustees to unlock it: safelight open %s --reason TEXT"),
                    alias, sl_typed(alias).text);
 }
 
@@ -62,7 +62,7 @@ static sl_rc find_roll(const struct sl_journal *j, struct sl_view name, struct s
             continue;
         if (ret->roll != NULL)
             return sl_fail(err, SL_E_USAGE,
-                           _("several lockers have a roll '%s': say which, like %s/%s"),
+                           _("several lockers have a roll '%s': name the locker too, as in %s/%s"),
                            ret->is.name, j->vault->lockers[locker].alias, ret->is.name);
         ret->roll = &ret->is;
         ret->locker = locker;
@@ -73,10 +73,9 @@ static sl_rc find_roll(const struct sl_journal *j, struct sl_view name, struct s
     if (name.len > SL_ALIAS_MAX)
         name.len = SL_ALIAS_MAX;
     (void)sl_plain(name, shown, sizeof shown);
-    return near ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': is it '%s'?"), shown,
+    return near ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': did you mean '%s'?"), shown,
                           meant.name)
-                : sl_fail(err, SL_E_MISSING, _("there is no locker '%s', and no roll of that name"),
-                          shown);
+                : sl_fail(err, SL_E_MISSING, _("there is no locker or roll called '%s'"), shown);
 }
 
 static void take_rest(const char *at, struct sl_vault_path *ret)
@@ -114,7 +113,7 @@ static sl_rc read_path(const struct sl_vault_open *o, const struct sl_journal *j
     if (ret->roll == NULL) {
         struct sl_roll meant;
         return alike(j, ret->locker, roll, &meant)
-                   ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': is it '%s'?"),
+                   ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': did you mean '%s'?"),
                              sl_show(what).text, meant.name)
                    : sl_fail(err, SL_E_MISSING, _("there is no roll '%s'"), sl_show(what).text);
     }

@@ -87,7 +87,7 @@ void sl_vault_quiet(void *who, const char *where, unsigned seconds)
     if (waited == 0)
         return;
     sl_tell(sl, SL_SAY_WARNING,
-            _("keeper '%s': nothing has got through for %u s; this still tries\n"
-              "  a line may let small requests pass and swallow large ones"),
+            _("keeper '%s': no data has been transferred for %u s; still trying\n"
+              "  some networks allow small requests but block large ones"),
             sl_show(place < v->keeper_count ? v->keepers[place].alias : where).text, waited);
 }

@@ -19,8 +19,9 @@
 sl_rc sl_vault_first_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
 {
     if (v->quorum_bytes == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this production has no trustees: whoever holds its keys opens it"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this production has no trustees: anyone who has its keys can decrypt it"));
     return sl_quorum_read((struct sl_view){ v->quorum, v->quorum_bytes }, v->production, ret, err);
 }
 
@@ -83,9 +84,9 @@ static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint
     if (best != NULL)
         return SL_OK;
     SL_TRY(sl_journal_sound(j, err));
-    return sl_fail(
-        err, SL_E_MISSING,
-        _("neither this home nor the journal knows that locker as sealed to the trustees"));
+    return sl_fail(err, SL_E_MISSING,
+                   _("that locker's key, encrypted to the trustees, is neither in this key folder "
+                     "nor in the journal"));
 }
 
 sl_rc sl_vault_sealed(const struct sl_vault *v, struct sl_journal *j, const struct sl_id *locker,
@@ -101,7 +102,7 @@ sl_rc sl_vault_sealed(const struct sl_vault *v, struct sl_journal *j, const stru
         return SL_OK;
     if (j != NULL)
         return from_journal(j, locker, epoch, ret, err);
-    return sl_fail(err, SL_E_MISSING, _("this home does not know that locker"));
+    return sl_fail(err, SL_E_MISSING, _("this key folder does not know that locker"));
 }
 
 /* ---- acceptances ---- */
@@ -127,13 +128,13 @@ sl_rc sl_vault_test(const struct sl_vault *v, struct sl_sealed_locker *locker,
     SL_TRY(sl_locker_read(sl_buf_view(&v->test_locker), locker, err));
     SL_TRY(sl_request_read(sl_buf_view(&v->test_request), request, err));
     if (!sl_same(request->requester, v->maker, sizeof v->maker))
-        return sl_fail(err, SL_E_REFUSED, _("the test request is not the maker's"));
+        return sl_fail(err, SL_E_REFUSED, _("the test request is not from the administrator"));
     for (size_t i = 0; i < v->locker_count; i++) {
         SL_TRY(sl_locker_read(sl_buf_view(&v->sealed[i]), &real, err));
         if (is_one(locker, &real))
             return sl_fail(err, SL_E_REFUSED,
-                           _("the test that trustees are to open is locker '%s' itself: nobody "
-                             "should answer it"),
+                           _("the trustees' test locker is really locker '%s': nobody should "
+                             "answer the test request"),
                            v->lockers[i].alias);
     }
     return SL_OK;
@@ -157,7 +158,7 @@ sl_rc sl_vault_acceptance(const struct sl_vault *v, struct sl_view answer, unsig
     SL_TRY(sl_answer_read(answer, &a, err));
     SL_TRY(sl_answer_fits(&asked, &a, err));
     if (a.says != SL_ANSWER_SAYS_YES)
-        return sl_fail(err, SL_E_REFUSED, _("this answer is a no"));
+        return sl_fail(err, SL_E_REFUSED, _("this answer is a refusal"));
     SL_TRY(sl_answer_true(&asked, &a, err));
     *number = a.number;
     return SL_OK;
@@ -232,13 +233,14 @@ void sl_vault_doubt(const struct sl_vault *v, struct sl_journal *j, char ret[SL_
         return;
     if (rc != SL_OK)
         (void)snprintf(ret, SL_VAULT_DOUBT, "%s",
-                       _("whether enough trustees can open the locker cannot be known now: a "
-                         "keeper does not give what they said"));
+                       _("cannot check whether enough trustees can unlock the locker: a keeper "
+                         "does not return their answers"));
     else
-        (void)snprintf(ret, SL_VAULT_DOUBT,
-                       _("only %u of %u needed trustees have shown that they can open the locker: "
-                         "perhaps nobody ever will; wait for: safelight trustee accept"),
-                       have.count, have.quorum.need);
+        (void)snprintf(
+            ret, SL_VAULT_DOUBT,
+            _("only %u of the %u trustees needed have shown that they can unlock the locker, so it "
+              "may never be readable; wait until they run: safelight trustee accept"),
+            have.count, have.quorum.need);
 }
 
 sl_rc sl_vault_share(const struct sl_vault_open *o, struct sl_share *ret, struct sl_err *err)
@@ -247,7 +249,7 @@ sl_rc sl_vault_share(const struct sl_vault_open *o, struct sl_share *ret, struct
 
     if (o->vault->heirs.quorum_bytes > 0 && sl_vault_trustee(o->vault) == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this film has other trustees now, and you have no share any more"));
+                       _("this production has new trustees, and you no longer have a share"));
     SL_TRY(sl_home_share_load(o->home, o->vault, o->words, &bytes, err));
     return sl_share_read(sl_secret_expose(bytes), ret, err);
 }

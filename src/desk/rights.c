@@ -111,8 +111,8 @@ static void keep(struct sl *sl, struct sl_vault_open *o)
     if (rc == SL_OK)
         rc = sl_home_save(o->home, now, o->words, o->low_memory, &why);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("the right to add entries could not be kept here: %s"),
-                why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("cannot save the right to add entries in this key folder: %s"), why.text);
 }
 
 sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken,

@@ -82,8 +82,8 @@ static sl_rc open_scribe(struct sl *sl, struct sl_home *home, const struct sl_va
     SL_TRY(sl_have(b, err));
     if (j != NULL && v->role == SL_ROLE_MAKER && sl_vault_is_revoked(v, j))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the trustees have ordered another maker, who took back the key of this "
-                         "home: nobody would believe it"));
+                       _("the trustees have appointed a new administrator, who revoked this key "
+                         "folder's key: nobody would trust its entries"));
     b->sl = sl;
     b->home = home;
     b->vault = v;
@@ -244,7 +244,8 @@ static sl_rc send_to(void *who, size_t seat, unsigned hand, struct sl_err *err)
 
     (void)hand;
     if (room == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), sizeof *room);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       sizeof *room);
     sl_rc rc = sl_way_reach(&b->way, seat, &k, err);
     if (rc == SL_OK)
         rc = sl_spool_share(b->spool, &spool, err);
@@ -263,7 +264,8 @@ void sl_scribe_tell_away(const struct sl *sl, const struct sl_vault *v, size_t p
                          const struct sl_err *why)
 {
     sl_tell(sl, SL_SAY_WARNING,
-            _("keeper '%s': %s\n  what it should hold waits in the spool: safelight send"),
+            _("keeper '%s': %s\n"
+              "  its data is waiting in the spool; send it later with: safelight send"),
             v->keepers[place].alias, why->text);
 }
 
@@ -335,10 +337,11 @@ static bool has_arrived(struct sl_scribe *b, const struct said *s)
 
 sl_rc sl_scribe_waits(const char *why, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_RETRY,
-                   _("this has reached nobody yet%s%.*s\n"
-                     "  it waits here, and goes with the next command, or: safelight send"),
-                   why[0] != '\0' ? ": " : "", (int)strcspn(why, "\n"), why);
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("this has not reached any keeper yet%s%.*s\n"
+          "  it is saved here, and the next command will send it; or run: safelight send"),
+        why[0] != '\0' ? ": " : "", (int)strcspn(why, "\n"), why);
 }
 
 sl_rc sl_scribe_arrived(struct sl_scribe *b, struct sl_err *err)

@@ -22,7 +22,7 @@ sl_rc sl_start_on(const struct sl_os *os, const struct sl_talk *talk, struct sl 
 {
     SL_TRY(sl_crypto_start(os, err));
     if (os->no_dumps(os->self) != 0)
-        return sl_fail_errno(err, _("cannot forbid core dumps, which could hold keys"));
+        return sl_fail_errno(err, _("cannot disable core dumps, which could contain keys"));
     struct sl *sl = calloc(1, sizeof *sl);
     SL_TRY(sl_have(sl, err));
     sl->talking = calloc(1, sizeof *sl->talking);
@@ -73,10 +73,9 @@ void sl_warn_unlocked(struct sl *sl)
     if (sl->unlocked_told || sl_secret_is_locked())
         return;
     sl->unlocked_told = true;
-    sl_tell(
-        sl, SL_SAY_WARNING,
-        _("the system locks no more memory for this program: its keys may be swapped to a disk\n"
-          "  raise the limit (ulimit -l), or switch swap off (swapoff -a)"));
+    sl_tell(sl, SL_SAY_WARNING,
+            _("the limit on locked memory was reached: keys may be swapped to disk\n"
+              "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
 }
 
 void sl_stop(struct sl *sl)

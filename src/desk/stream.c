@@ -48,10 +48,11 @@ sl_rc sl_in_open(const struct sl *sl, const char *path, struct sl_in *ret, struc
     if (in.fd < 0)
         return sl_fail_errno(err, _("cannot open '%s'"), in.shown.text);
     if (in.os->fstat(in.os->self, in.fd, &st) != 0)
-        return sl_fail_errno(err, _("cannot look at '%s'"), in.shown.text);
+        return sl_fail_errno(err, _("cannot examine '%s'"), in.shown.text);
     if (S_ISDIR(st.st_mode))
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is a folder, not a file\n  make one file of it first: tar"),
+                       _("'%s' is a folder, not a file\n"
+                         "  pack it into one file first, for example with tar"),
                        in.shown.text);
     in.waits = !S_ISREG(st.st_mode);
     in.bytes = S_ISREG(st.st_mode) ? (uint64_t)st.st_size : 0;
@@ -98,20 +99,20 @@ static sl_rc look(const struct sl_os *os, const struct sl_out *out, bool *found,
     *found = fd.fd >= 0;
     if (fd.fd < 0)
         return errno == ENOENT ? SL_OK
-                               : sl_fail_errno(err, _("cannot look at '%s'"), out->shown.text);
+                               : sl_fail_errno(err, _("cannot examine '%s'"), out->shown.text);
     if (os->fstat(os->self, fd.fd, st) != 0)
-        return sl_fail_errno(err, _("cannot look at '%s'"), out->shown.text);
+        return sl_fail_errno(err, _("cannot examine '%s'"), out->shown.text);
     return SL_OK;
 }
 
 static sl_rc judge_existing(const struct sl_out *out, const struct stat *st, struct sl_err *err)
 {
     if (S_ISDIR(st->st_mode))
-        return sl_fail(err, SL_E_USAGE, _("'%s' is a folder: name a file in it"), out->shown.text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is a folder: give a file name"), out->shown.text);
     if (!out->force)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' exists and is not overwritten\n"
-                         "  name another file with -o, or say --force"),
+                       _("'%s' already exists and will not be overwritten\n"
+                         "  choose another file with -o, or use --force"),
                        out->shown.text);
     return SL_OK;
 }
@@ -120,8 +121,8 @@ sl_rc sl_out_apart(const struct sl_out *out, const struct sl_in *in, struct sl_e
 {
     if (out->exists && out->dev == in->dev && out->ino == in->ino)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is read and cannot be written at the same time\n"
-                         "  name another file with -o"),
+                       _("'%s' cannot be both the input and the output\n"
+                         "  choose another output file with -o"),
                        out->shown.text);
     return SL_OK;
 }
@@ -140,7 +141,8 @@ sl_rc sl_out_plan(const struct sl *sl, const char *path, bool force, struct sl_o
     }
     ret->shown = sl_show(path);
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("an output path has 1 to %u bytes"), SL_PATH_MAX);
+        return sl_fail(err, SL_E_USAGE, _("the output path must be 1 to %u bytes long"),
+                       SL_PATH_MAX);
     (void)snprintf(ret->path, sizeof ret->path, "%s", path);
     (void)snprintf(ret->part, sizeof ret->part, "%s.part", path);
     SL_TRY(look(sl->os, ret, &found, &st, err));
@@ -180,10 +182,10 @@ static sl_rc begin_part(const struct sl *sl, struct sl_out *out, struct sl_err *
     out->ours = true;
     out->keep = true; /* not ours to remove before it is locked */
     if (os->fstat(os->self, out->fd, &st) != 0 || !S_ISREG(st.st_mode))
-        return sl_fail(err, SL_E_USAGE, _("'%s.part' is in the way: it is no ordinary file"),
+        return sl_fail(err, SL_E_USAGE, _("'%s.part' already exists and is not a regular file"),
                        out->shown.text);
     if (os->lock(os->self, out->fd) != 0 || !still_named(out, &st))
-        return sl_fail(err, SL_E_RETRY, _("another run is writing '%s.part' now"), out->shown.text);
+        return sl_fail(err, SL_E_RETRY, _("another command is writing '%s.part'"), out->shown.text);
     if (st.st_size > 0)
         sl_tell(sl, SL_SAY_INFO, _("replacing '%s.part', left by an earlier run"), out->shown.text);
     if (os->ftruncate(os->self, out->fd, 0) != 0)
@@ -234,7 +236,7 @@ static sl_rc sync_folder(const struct sl_out *out, struct sl_err *err)
     if (fd.fd < 0 && errno == EACCES) /* a folder that may be written and not read */
         return SL_OK;
     if (fd.fd < 0 || (out->os->fsync(out->os->self, fd.fd) != 0 && errno != EINVAL))
-        return sl_fail_errno(err, _("cannot make the name '%s' durable"), out->shown.text);
+        return sl_fail_errno(err, _("cannot flush the file name '%s' to disk"), out->shown.text);
     return SL_OK;
 }
 
@@ -262,8 +264,9 @@ sl_rc sl_out_finish(struct sl_out *out, struct sl_err *err)
         return sl_fail_errno(err, _("cannot write '%s'"), out->shown.text);
     if (give_name(out) != 0) {
         out->keep = true; /* it is whole, whatever hinders its name */
-        return sl_fail_errno(err, _("everything is in '%s.part', which cannot be renamed"),
-                             out->shown.text);
+        return sl_fail_errno(
+            err, _("the complete output is in '%s.part', but that file cannot be renamed"),
+            out->shown.text);
     }
     out->keep = true;
     return sync_folder(out, err);

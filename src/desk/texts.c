@@ -24,8 +24,9 @@ sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
 
     SL_TRY(sl_journal_care(j, e, &care, err));
-    return care.len > 0 ? sl_locker_read(sl_buf_view(&care), ret, err)
-                        : sl_fail(err, SL_E_MISSING, _("no trustee can open this text"));
+    return care.len > 0
+               ? sl_locker_read(sl_buf_view(&care), ret, err)
+               : sl_fail(err, SL_E_MISSING, _("the trustees cannot unlock this testimony"));
 }
 
 bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key)
@@ -133,11 +134,11 @@ static sl_rc find_named(const struct sl_text_ids *all, const char *name, struct 
         return SL_OK;
     if (count > 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("%zu statements are called '%s'\n"
-                         "  for their authors and whole names, see: safelight record list"),
+                       _("%zu testimonies are called '%s'\n"
+                         "  for their authors and full names, see: safelight record list"),
                        count, name);
     return sl_fail(err, SL_E_MISSING,
-                   _("no text that trustees can open is called '%s'\n"
+                   _("the trustees have no testimony called '%s' to unlock\n"
                      "  see: safelight record list"),
                    sl_show(name).text);
 }
@@ -169,7 +170,8 @@ static sl_rc add(struct sl_vault_open *o, const struct sl_sealed_locker *key, co
     int at = (int)v->locker_count;
 
     if (v->locker_count == SL_LOCKERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("more than %u lockers and texts are open at once"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("cannot use more than %u lockers and testimonies at once"),
                        SL_LOCKERS_MAX);
     struct sl_locker_info *l = &v->lockers[at];
     *l = (struct sl_locker_info){ .id = key->locker, .epoch = key->epoch };
@@ -211,7 +213,7 @@ sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *n
         return take_opened(o, j, &all, err);
     SL_TRY(find_named(&all, name, &id, err));
     if (!sl_texts_find(j, &id, &key))
-        return sl_fail(err, SL_E_RETRY, _("no keeper gives '%s' now"), name);
+        return sl_fail(err, SL_E_RETRY, _("no reachable keeper returns '%s'"), name);
     SL_TRY(add(o, &key, name, err));
     const int place = (int)o->vault->locker_count - 1;
     return know_requests(j, &o->vault->lockers[place], place, err);

@@ -34,10 +34,11 @@
 sl_rc sl_vault_home_path(const struct sl_home_at *at, char *ret, size_t room, struct sl_err *err)
 {
     if (at->home == NULL)
-        return sl_fail(err, SL_E_USAGE, _("no home: say --home DIR or set SAFELIGHT_HOME"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
     int len = snprintf(ret, room, "%s", at->home);
     if (len < 0 || (size_t)len >= room)
-        return sl_fail(err, SL_E_USAGE, _("the path of the home is too long"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
     return SL_OK;
 }
 
@@ -101,14 +102,17 @@ static void open_drawer(struct sl *sl, struct sl_vault_open *o)
     struct sl_err why = { 0 };
 
     if (sl_opened_tidy(o->home, v, o->words, o->low_memory, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("the file of this home holds keys of lockers: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("cannot remove locker keys from this key folder's production file: %s"),
+                why.text);
     (void)sl_noted_tidy(o->home, v, NULL); /* a home that cannot be written is read as it is */
     for (size_t i = 0; i < v->locker_count && v->person != NULL; i++) {
         if (v->locker_identities[i] != NULL)
             continue;
         sl_rc rc = sl_opened_load(o->home, v, (int)i, &v->locker_identities[i], &why);
         if (rc != SL_OK && rc != SL_E_MISSING)
-            sl_tell(sl, SL_SAY_WARNING, _("what this home kept of locker '%s' is damaged: %s"),
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("the saved key of locker '%s' in this key folder is damaged: %s"),
                     v->lockers[i].alias, why.text);
     }
 }
@@ -127,10 +131,9 @@ static void warn_of_swap(struct sl *sl)
     if (sl->swap_told || !sl_swap_in_the_clear(sl_os_of(sl)))
         return;
     sl->swap_told = true;
-    sl_tell(
-        sl, SL_SAY_WARNING,
-        _("this machine swaps to a disk in the clear: what is worked on here may be left there\n"
-          "  switch it off (swapoff -a) or encrypt it"));
+    sl_tell(sl, SL_SAY_WARNING,
+            _("this machine uses unencrypted swap: data that you work on may be left on its disk\n"
+              "  turn off swap (swapoff -a), or encrypt it"));
 }
 
 /* With words that opened another production of this home, or those that are asked for. */
@@ -158,7 +161,8 @@ sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struc
     warn_of_swap(sl);
     SL_TRY(sl_vault_home_path(at, path, sizeof path, err));
     if (at->kit != NULL && at->production != NULL)
-        return sl_fail(err, SL_E_USAGE, _("a kit is of one production: --kit or --production"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("use either --kit or --production: a kit belongs to one production"));
     ret->kit = at->kit != NULL;
     SL_TRY(sl_home_open(sl_os_of(sl), path, ret->kit, &ret->home, err));
     if (at->low_memory)
@@ -182,17 +186,19 @@ sl_rc sl_vault_is_maker(const struct sl_vault *v, struct sl_err *err)
     if (v->role == SL_ROLE_MAKER)
         return SL_OK;
     if (v->quorum_bytes == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("only the maker of a production can do this\n"
-                         "  use their home, or a copy that they made with: safelight home abroad\n"
-                         "  where both are lost, kits and homes on set still write, and a new\n"
-                         "  production can be founded: safelight init"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("only the administrator of a production can do this\n"
+              "  use their key folder, or a copy that they made with: safelight home abroad\n"
+              "  if both are lost, kits and key folders on set can still write, and you\n"
+              "  can create a new production: safelight init"));
     return sl_fail(
         err, SL_E_REFUSED,
-        _("only the maker of a production can do this\n"
-          "  use their home, or a copy that they made with: safelight home abroad\n"
-          "  where both are lost, kits still write, trustees open lockers to whoever was invited\n"
-          "  (safelight open), and they can order another maker: safelight order maker CARD"));
+        _("only the administrator of a production can do this\n"
+          "  use their key folder, or a copy that they made with: safelight home abroad\n"
+          "  if both are lost, kits can still write, and the trustees can unlock lockers for "
+          "invited\n"
+          "  people (safelight open) or appoint a new administrator: safelight order maker CARD"));
 }
 
 /* A member's home learns from the journal that the trustees have appointed it administrator. */
@@ -222,9 +228,9 @@ sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role 
     if (role == SL_ROLE_TRUSTEE && ret->vault->role != role)
         return sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
     if (ret->vault->person == NULL)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("this home is nobody's: a kit, a home on set, or one of an older version"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this key folder has no personal key: it is a kit, a key folder on set, "
+                         "or from an older version"));
     return SL_OK;
 }
 
@@ -253,7 +259,8 @@ static sl_rc take_grant(struct sl_vault_open *o, struct sl_journal *j,
     SL_TRY(sl_journal_body(j, e, &body, err));
     SL_TRY(sl_grant_body_read(sl_buf_view(&body), &grant, err));
     if (sl_vault_locker_of(o->vault, &grant.locker, grant.epoch) != e->locker)
-        return sl_fail(err, SL_E_BROKEN, _("a grant says one locker and holds another"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a grant names one locker but contains the key of another"));
     SL_TRY(sl_age_identity_read(grant.identity, &identity, err));
     return sl_vault_keep_locker(o, e->locker, identity, err);
 }
@@ -277,7 +284,7 @@ static sl_rc take_grants(struct sl *sl, struct sl_vault_open *o, struct sl_journ
         if (rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
         if (rc != SL_OK)
-            sl_tell(sl, SL_SAY_WARNING, _("a grant of locker '%s' is no good: %s"),
+            sl_tell(sl, SL_SAY_WARNING, _("a grant of locker '%s' cannot be used: %s"),
                     o->vault->lockers[e->locker].alias, why.text);
         *taken |= rc == SL_OK;
     }
@@ -289,38 +296,41 @@ static void tell_oddities(struct sl *sl, const struct sl_journal *j)
 {
     if (j->unbelieved > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju entry is by an author whom the maker did not name, or may not say what it "
-                   "says; it changes nothing",
-                   "%ju entries are by authors whom the maker did not name, or may not say what "
-                   "they say; they change nothing",
+                N_("%ju entry is untrusted and ignored: its author is not authorised to write it",
+                   "%ju entries are untrusted and ignored: their authors are not authorised to "
+                   "write them",
                    j->unbelieved),
                 (uintmax_t)j->unbelieved);
     if (j->convicted > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju session signed two different entries of one number; it is not believed",
-                   "%ju sessions signed two different entries of one number; they are not believed",
-                   j->convicted),
-                (uintmax_t)j->convicted);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            N_("%ju session is untrusted: it signed two different entries with the same number",
+               "%ju sessions are untrusted: each signed two different entries with the same number",
+               j->convicted),
+            (uintmax_t)j->convicted);
     if (j->over_sessions > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju session is over the limit for one author, and left out; most are by %s",
-                   "%ju sessions are over the limit for one author, and left out; most are by %s",
+                N_("%ju session is ignored because it exceeds the limit per author; the main "
+                   "source is %s",
+                   "%ju sessions are ignored because they exceed the limit per author; the main "
+                   "source is %s",
                    j->over_sessions),
                 (uintmax_t)j->over_sessions, j->over_text);
     if (j->heads_over > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("authors have seen too much to compare all of it with keepers: entries that are "
-                  "hidden may go unnoticed"));
+                _("the journal refers to too many entries to check them all at the keepers: hidden "
+                  "entries may go unnoticed"));
     if (j->missing > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju entry is known to exist and no keeper that answers gives it: %s",
-                   "%ju entries are known to exist and no keeper that answers gives them: %s",
+                N_("%ju entry is known to exist, but no reachable keeper returns it: %s",
+                   "%ju entries are known to exist, but no reachable keeper returns them: %s",
                    j->missing),
                 (uintmax_t)j->missing, j->missing_text);
     if (j->disagreements > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju time two authors saw different entries: %s",
-                   "%ju times two authors saw different entries: %s", j->disagreements),
+                N_("in %ju case, two authors saw different versions of an entry: %s",
+                   "in %ju cases, two authors saw different versions of an entry: %s",
+                   j->disagreements),
                 (uintmax_t)j->disagreements, j->disagreement_text);
     if (j->unknown_kinds > 0)
         sl_tell(sl, SL_SAY_INFO,
@@ -398,8 +408,8 @@ sl_rc sl_vault_find_locker(const struct sl_vault *v, const char *name, int *ret,
         (void)snprintf(all + used, sizeof all - used, " %s", v->lockers[i].alias);
     }
     if (name == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no locker is named; there is:%s"), all);
-    return sl_fail(err, SL_E_MISSING, _("there is no locker '%s' here; there is:%s"),
+        return sl_fail(err, SL_E_MISSING, _("no locker was given; the lockers are:%s"), all);
+    return sl_fail(err, SL_E_MISSING, _("there is no locker '%s' here; the lockers are:%s"),
                    sl_show(name).text, all);
 }
 
@@ -416,6 +426,6 @@ sl_rc sl_vault_find_keeper(const struct sl_vault *v, const char *name, size_t *r
         }
         (void)snprintf(all + used, sizeof all - used, " %s", v->keepers[i].alias);
     }
-    return sl_fail(err, SL_E_MISSING, _("this home knows no keeper '%s'; there is:%s"),
+    return sl_fail(err, SL_E_MISSING, _("this key folder has no keeper '%s'; the keepers are:%s"),
                    sl_show(name).text, all);
 }

@@ -116,10 +116,9 @@ static sl_rc say_unknown(const struct finding *f, struct sl_err *why, struct sl_
 
     SL_TRY(sl_voice_go_on(f->in->voice, err));
     if (why->rc == SL_E_CANCELLED)
-        (void)sl_fail(why, SL_E_RETRY, _("to read that takes longer than to send it might"));
+        (void)sl_fail(why, SL_E_RETRY, _("reading them could take longer than sending the card"));
     (void)snprintf(text, sizeof text,
-                   _("what earlier rolls hold cannot be known now, and all of the card is sent: "
-                     "%s"),
+                   _("cannot search the earlier rolls, so the whole card will be sent: %s"),
                    why->text);
     f->in->voice->say(f->in->voice->who, SL_SAY_INFO, text);
     return SL_OK;
@@ -176,7 +175,7 @@ static sl_rc find_files(struct finding *f, struct sl_earlier *ret, struct sl_err
     if (f->size_count == 0)
         return SL_OK;
     f->in->voice->say(f->in->voice->who, SL_SAY_INFO,
-                      _("looking for what earlier rolls hold of this card"));
+                      _("looking for files of this card in earlier rolls"));
     if (know_journal(f, &why) != SL_OK)
         return say_unknown(f, &why, err);
     if (f->known_count > 0)

@@ -43,7 +43,7 @@ static sl_rc hash_stretch(struct matching *m, struct sl_reading *reading, uint64
         SL_TRY(sl_voice_go_on(m->f->in->voice, err));
         SL_TRY(sl_reading_next(reading, &to, 1, &got, err));
         if (got == 0) /* cannot be: the extents have as many bytes as the file */
-            return sl_fail(err, SL_E_BROKEN, _("a file of the card ends before its end"));
+            return sl_fail(err, SL_E_BROKEN, _("a file on the card is shorter than expected"));
         sl_sha256_put(m->whole, (struct sl_view){ m->piece, got });
         sl_sha256_put(m->stretch, (struct sl_view){ m->piece, got });
         show(m->f, got);

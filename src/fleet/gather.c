@@ -59,7 +59,8 @@ static sl_rc read_back(struct sl_keeper *k, const struct sl_object *name, struct
         size_t len = bytes.len - at < scratch.bytes ? bytes.len - at : scratch.bytes;
         SL_TRY(sl_keeper_get(k, name, at, len, scratch.at, err));
         if (memcmp(scratch.at, bytes.at + at, len) != 0)
-            return sl_fail(err, SL_E_BROKEN, _("it stores other bytes than it was given"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the keeper's copy does not match the data that was sent"));
         at += len;
     }
     *ret = sl_keeper_is_far(k) ? SL_PROOF_FAR : SL_PROOF_MEMORY;
@@ -295,7 +296,7 @@ static sl_rc begin(struct sl_gather *g, struct sl_err *err)
     g->memory =
         g->in.lean ? sl_pages_new_small(all * SL_FULL_BYTES) : sl_pages_new(all * SL_FULL_BYTES);
     if (g->rooms == NULL || g->memory == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards under way"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards in transit"));
     for (; g->room_count < all; g->room_count++)
         g->rooms[g->room_count] = g->memory + g->room_count * SL_FULL_BYTES;
     return g->in.one_thread ? SL_OK : sl_gather_start(g, err);

@@ -93,10 +93,9 @@ void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_voice *voice
 {
     char text[300];
 
-    (void)snprintf(
-        text, sizeof text,
-        _("--low-memory may take more than 64 MiB here: one pack has %u MiB, and each of "
-          "%zu keepers takes some more"),
-        v->need * (SL_FULL_BYTES >> 20), (size_t)v->keeper_count);
+    (void)snprintf(text, sizeof text,
+                   _("--low-memory may use more than 64 MiB here: one pack takes %u MiB, and each "
+                     "of the %zu keepers needs some more"),
+                   v->need * (SL_FULL_BYTES >> 20), (size_t)v->keeper_count);
     voice->say(voice->who, SL_SAY_WARNING, text);
 }

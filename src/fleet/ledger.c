@@ -179,7 +179,8 @@ static const uint8_t NEVER[ROW_BYTES]; /* what a power cut leaves where a row wa
 
 static sl_rc trouble(struct sl_err *err)
 {
-    return sl_fail_errno(err, _("what keepers hold cannot be read in the home, or written there"));
+    return sl_fail_errno(
+        err, _("cannot read or write the key folder's record of what the keepers store"));
 }
 
 /* *gone: somebody made one of it and others, and its rows are there. */

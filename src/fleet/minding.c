@@ -83,8 +83,9 @@ static void tell_silence(struct sl_sending *s, uint64_t now)
         return;
     m->told = silent;
     clock_ago(s, now - m->moved_ns, since);
-    (void)snprintf(text, sizeof text, _("no line since %s; it goes on by itself"), since);
-    say(s, silent ? text : _("there is a line again"));
+    (void)snprintf(text, sizeof text,
+                   _("no connection since %s; sending will resume automatically"), since);
+    say(s, silent ? text : _("the connection is working again"));
 }
 
 /* ---- what is abroad ---- */

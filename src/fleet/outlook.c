@@ -65,13 +65,13 @@ bool sl_outlook_copies(const struct sl_outlook *o, bool had_copies, char ret[SL_
     if (o->count < o->need || (!had_copies && l.all == 0))
         return false;
     if (l.have >= o->need)
-        (void)snprintf(ret, SL_OUTLOOK_TEXT,
-                       _("small copies: abroad, %u of %u far keepers have them, and any %u give "
-                         "them back"),
-                       l.have, o->count, o->need);
+        (void)snprintf(
+            ret, SL_OUTLOOK_TEXT,
+            _("proxy clips: uploaded to %u of %u remote keepers; any %u can restore them"), l.have,
+            o->count, o->need);
     else if (o->bytes_s > 0)
         (void)snprintf(ret, SL_OUTLOOK_TEXT,
-                       _("small copies: %s to send; they can be read abroad in %s"),
+                       _("proxy clips: %s to send; they can be restored from remote keepers in %s"),
                        sl_amount_of(l.all).text, sl_span_of(l.first / o->bytes_s).text);
     return l.have >= o->need;
 }
@@ -86,13 +86,15 @@ void sl_outlook_originals(const struct sl_outlook *o, char ret[SL_OUTLOOK_TEXT])
         return;
     uint64_t all_s = (copies.all + l.all) / o->bytes_s;
     if (l.have >= o->need || o->count <= o->need)
-        (void)snprintf(ret, SL_OUTLOOK_TEXT,
-                       _("originals: %s to send; all far keepers have them in %s, at this pace"),
-                       sl_amount_of(l.all).text, sl_span_of(all_s).text);
-    else
         (void)snprintf(
             ret, SL_OUTLOOK_TEXT,
-            _("originals: %s to send; %u far keepers have them in %s, all %u in %s, at this pace"),
-            sl_amount_of(l.all).text, o->need, sl_span_of((copies.all + l.first) / o->bytes_s).text,
-            o->count, sl_span_of(all_s).text);
+            _("originals: %s to send; at this speed, all remote keepers will have them in %s"),
+            sl_amount_of(l.all).text, sl_span_of(all_s).text);
+    else
+        (void)snprintf(ret, SL_OUTLOOK_TEXT,
+                       _("originals: %s to send; at this speed, %u remote keepers will have them "
+                         "in %s, and all %u in %s"),
+                       sl_amount_of(l.all).text, o->need,
+                       sl_span_of((copies.all + l.first) / o->bytes_s).text, o->count,
+                       sl_span_of(all_s).text);
 }

@@ -131,7 +131,7 @@ void sl_way_heard_after(const struct sl_way *w, size_t place, uint64_t ns, sl_rc
         if (why != NULL)
             a->why = *why;
         else
-            (void)sl_fail(&a->why, SL_E_RETRY, _("it is away"));
+            (void)sl_fail(&a->why, SL_E_RETRY, _("the keeper is unreachable"));
     }
     a->silent |= a->is && sl_way_is_silence(w, ns);
     sl_gate_unlock(f->gate);
@@ -201,7 +201,7 @@ static void ask_one(struct round *r, size_t turn)
     if (r->gate != NULL)
         sl_gate_lock(r->gate);
     if (rc == SL_E_CANCELLED && r->late)
-        rc = sl_fail(&why, SL_E_RETRY, _("it did not answer while the others did"));
+        rc = sl_fail(&why, SL_E_RETRY, _("the keeper did not respond, although the others did"));
     r->ret->rc[place] = rc;
     r->ret->why[place] = why;
     r->open--;

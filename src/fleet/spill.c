@@ -110,8 +110,8 @@ static bool see_stuck(struct sl_sending *s, uint64_t now)
             continue;
         if (!l->stuck) {
             (void)sl_fail(&why, SL_E_RETRY,
-                          _("nothing has got through for %u s: a line may let small requests pass "
-                            "and swallow large ones; what it lacks waits here"),
+                          _("no data has reached the keeper for %u s; the network may be dropping "
+                            "large requests; unsent data waits on this computer"),
                           STUCK_MS / 1000);
             sl_lane_trouble(l, &why);
             l->stuck = done = true;

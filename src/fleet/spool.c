@@ -60,7 +60,7 @@ void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v, const str
         voice->say(voice->who, SL_SAY_WARNING,
                    _("the spool is in memory: data that waits for a keeper can fill the memory, "
                      "and is lost when this computer is switched off\n"
-                     "  run 'safelight send' before you switch off, or use a home on a disk: "
+                     "  run 'safelight send' before you switch off, or use a key folder on a disk: "
                      "--home DIR"));
 }
 
@@ -155,7 +155,7 @@ static sl_rc put(struct sl_spool *s, const struct sl_id *group, const struct sl_
     if (rc == SL_OK ||
         (rc == SL_E_REFUSED && stands_already(s, keeper, answered, name, pieces, count)))
         return SL_OK;
-    return sl_note(err, rc, _("keeping it in the spool"));
+    return sl_note(err, rc, _("saving data in the spool"));
 }
 
 sl_rc sl_spool_put(struct sl_spool *s, const struct sl_id *keeper, const struct sl_object *name,
@@ -456,14 +456,12 @@ static sl_rc judge(struct sl_view all, const struct sl_object *name, struct sl_i
     sl_object_text(name, object);
     *group = NO_GROUP;
     if (all.len != len + sizeof hash && all.len != len + TAIL)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' in the spool has an impossible size"), object);
+        return sl_fail(err, SL_E_BROKEN, _("'%s' in the spool has the wrong size"), object);
     const struct sl_view whole[] = { { all.at, len }, { name->name, sizeof name->name } };
     sl_sha256_of_pieces(whole, 2, hash);
     if (memcmp(hash, all.at + len, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("'%s' in the spool is not what was put there: this machine's disk is "
-                         "failing"),
-                       object);
+                       _("'%s' in the spool is damaged: this machine's disk is failing"), object);
     if (all.len == len + TAIL)
         memcpy(group->bytes, all.at + len + sizeof hash, sizeof group->bytes);
     return SL_OK;

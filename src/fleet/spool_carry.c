@@ -53,11 +53,10 @@ static void warn_of_others(const struct loading *l, const struct sl_voice *voice
         if (sl_id_same(&v->keepers[i].id, &l->keeper->id) ||
             l->os->fstatat(l->os->self, disk, folder, &st) != 0)
             continue;
-        (void)snprintf(
-            text, sizeof text,
-            _("this disk has pieces for '%s' too: who takes it has those of two keepers; "
-              "better one disk for each"),
-            v->keepers[i].alias);
+        (void)snprintf(text, sizeof text,
+                       _("this disk also holds shards for '%s': anyone who takes it gets the "
+                         "shards of two keepers; use a separate disk for each"),
+                       v->keepers[i].alias);
         voice->say(voice->who, SL_SAY_WARNING, text);
     }
 }
@@ -113,8 +112,9 @@ static sl_rc read_back(const struct loading *l, const char *path, const struct s
     (void)sl_os_forget_whole(l->os, file.fd, (size_t)len);
     if (len == bytes->len && sl_pieces_stand(l->os, file.fd, bytes, 1, l->read) == 1)
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN,
-                   _("this disk does not give back what was written to it: use another one"));
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("this disk does not return the data that was written to it: use another disk"));
 }
 
 static sl_rc load_one(struct loading *l, const struct sl_object *name, struct sl_disk_loaded *ret,
@@ -141,8 +141,8 @@ static sl_rc load_one(struct loading *l, const struct sl_object *name, struct sl
     if (rc != SL_OK)
         return sl_fail(err, rc,
                        _("%s\n"
-                         "  nothing is lost: all of it still waits here; put the disk in again, or "
-                         "another one, and type the same"),
+                         "  nothing is lost: all data still waits on this computer; plug in this "
+                         "disk or another one, and run the same command again"),
                        why.text);
     (void)sl_spool_date(l->spool, &l->keeper->id, name, l->begun_s, NULL); /* or it goes first */
     ret->objects++;
@@ -185,8 +185,8 @@ static sl_rc must_have_folders(const struct sl_keeper_info *keeper, struct sl_er
     return strncmp(keeper->url, "s3:", 3) != 0
                ? SL_OK
                : sl_fail(err, SL_E_USAGE,
-                         _("'%s' is a bucket, and no folder can be copied into it: what waits for "
-                           "it goes by the line"),
+                         _("'%s' is an S3 bucket, so a folder cannot be copied into it: its data "
+                           "must be sent over the network"),
                          keeper->alias);
 }
 

@@ -65,7 +65,7 @@ sl_rc sl_spool_date(struct sl_spool *s, const struct sl_id *keeper, const struct
         return rc == SL_E_MISSING ? SL_OK : rc;
     return s->os->futimens(s->os->self, file.fd, when) == 0
                ? SL_OK
-               : sl_fail_errno(err, _("a file in the spool did not get its time"));
+               : sl_fail_errno(err, _("cannot set the modification time of a file in the spool"));
 }
 
 struct sl_spool_due {

@@ -48,9 +48,10 @@ static bool is_spoilt(struct sl_sending *s, const struct parcel *p)
         return false;
     (void)sl_fail(&why, SL_E_BROKEN, /* who fills a keeper seals every entry afresh */
                   p->name.kind == SL_OBJECT_SLIP
-                      ? _("an entry there is sealed otherwise, as after a fill; where nobody "
-                          "filled it: safelight keeper fill %s")
-                      : _("it holds other bytes than it was given: safelight keeper fill %s"),
+                      ? _("the keeper's copy of a journal entry is encrypted differently, which is "
+                          "normal after a fill; if nobody filled it, run: safelight keeper fill %s")
+                      : _("the keeper's copy differs from the data that was sent; run: safelight "
+                          "keeper fill %s"),
                   sl_typed(l->info->alias).text);
     sl_lane_gave_up(s, l, SL_E_BROKEN, &why);
     return true;
@@ -240,10 +241,11 @@ void sl_sending_say(struct sl_sending *s)
         sl_gate_unlock(s->in.gate);
         if (say)
             voice->say(voice->who, SL_SAY_WARNING, text);
-        (void)snprintf(text, sizeof text,
-                       _("keeper '%s' lies in memory or cannot be read past the cache: it has what "
-                         "waited for it, and does not count until a check has proved that"),
-                       l->info->alias);
+        (void)snprintf(
+            text, sizeof text,
+            _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it received the "
+              "waiting data, but does not count until a check has verified it"),
+            l->info->alias);
         if (weak)
             voice->say(voice->who, SL_SAY_WARNING, text);
     }

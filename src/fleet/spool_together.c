@@ -114,21 +114,20 @@ sl_rc sl_spool_put_together(struct sl_spool *s, const struct sl_spool_slip *slip
         rc = sl_shelf_put(s->shelf, path, pieces, count * ROW_PIECES, err);
     free(pieces);
     free(edges);
-    return rc == SL_OK ? SL_OK : sl_note(err, rc, _("keeping it in the spool"));
+    return rc == SL_OK ? SL_OK : sl_note(err, rc, _("saving data in the spool"));
 }
 
 /* ---- a row of it ---- */
 
 static sl_rc trouble(struct sl_err *err)
 {
-    return sl_fail_errno(err, _("entries in the spool cannot be read"));
+    return sl_fail_errno(err, _("cannot read journal entries in the spool"));
 }
 
 static sl_rc damaged(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
-                   _("entries in the spool are not what was put there: this machine's disk is "
-                     "failing"));
+                   _("journal entries in the spool are damaged: this machine's disk is failing"));
 }
 
 struct sl_together_row *sl_together_find(struct sl_together *t, const struct sl_id *keeper,
@@ -193,7 +192,8 @@ static sl_rc wait_for(const struct sl_os *os, int fd, unsigned tries, struct sl_
 {
     for (; os->lock(os->self, fd) != 0 && errno == EWOULDBLOCK; tries--) {
         if (tries == 0)
-            return sl_fail(err, SL_E_RETRY, _("another command is at what waits here"));
+            return sl_fail(err, SL_E_RETRY,
+                           _("another command is sending the waiting journal entries"));
         os->sleep_ms(os->self, LOCK_WAIT_MS);
     }
     return SL_OK;

@@ -19,7 +19,7 @@
 static sl_rc judge_role(uint32_t role, struct sl_err *err)
 {
     if (role < 1 || role > SL_ROLE_LAST) /* BODY-6 */
-        return sl_fail(err, SL_E_BROKEN, _("an author's role %u is not known here"), role);
+        return sl_fail(err, SL_E_BROKEN, _("unknown author role %u"), role);
     return SL_OK;
 }
 
@@ -28,8 +28,7 @@ static sl_rc judge_given(uint32_t role, struct sl_err *err)
 {
     SL_TRY(judge_role(role, err));
     if (role != SL_ROLE_CAPTURE && role != SL_ROLE_MEMBER)
-        return sl_fail(err, SL_E_BROKEN, _("an author's role %u is not one that can be given"),
-                       role);
+        return sl_fail(err, SL_E_BROKEN, _("role %u cannot be assigned to an author"), role);
     return SL_OK;
 }
 
@@ -40,7 +39,8 @@ static sl_rc judge_opened(const struct sl_opened *o, struct sl_err *err)
 
     SL_TRY(judge_role(o->role, err));
     if (!o->goes_on && !nothing) /* BODY-7 */
-        return sl_fail(err, SL_E_BROKEN, _("a session goes on with nothing, and names what"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a session names a previous session but does not resume it"));
     return SL_OK;
 }
 
@@ -72,7 +72,7 @@ sl_rc sl_opened_read(struct sl_view in, struct sl_opened *ret, struct sl_err *er
     o.left_packs = sl_cur_u64(&c);
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
     if (goes_on > 1)                   /* BODY-7 */
-        return sl_fail(err, SL_E_BROKEN, _("a session neither goes on nor begins"));
+        return sl_fail(err, SL_E_BROKEN, _("a session has an invalid resume flag"));
     o.goes_on = goes_on == 1;
     SL_TRY(judge_opened(&o, err));
     *ret = o;
@@ -110,7 +110,8 @@ sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_e
 
     SL_TRY(judge_given(a->role, err));
     if (alias_bytes < 1 || alias_bytes > SL_ALIAS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("an author's alias is not 1 to %u bytes"), SL_ALIAS_MAX);
+        return sl_fail(err, SL_E_USAGE, _("an author's name must be 1 to %u bytes long"),
+                       SL_ALIAS_MAX);
     sl_pen_stamp(&p, AUTHOR_MAGIC);
     sl_pen_u32(&p, a->role);
     sl_pen_u16(&p, SL_SUITE_ED25519);
@@ -122,7 +123,7 @@ sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_e
 
 sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *err)
 {
-    const char *what = _("the naming of an author");
+    const char *what = _("an entry that adds an author");
     struct sl_cur c = sl_cur_over(in);
     struct sl_author a = { 0 };
 
@@ -130,11 +131,10 @@ sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *er
     a.role = sl_cur_u32(&c);
     uint16_t suite = sl_cur_u16(&c);
     sl_cur_copy(&c, a.key, sizeof a.key);
-    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias, _("an author's alias"), err));
+    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias, _("an author's name"), err));
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
     if (suite != SL_SUITE_ED25519)     /* BODY-4 */
-        return sl_fail(err, SL_E_BROKEN, _("an author's key is of suite %u: not known here"),
-                       suite);
+        return sl_fail(err, SL_E_BROKEN, _("an author's key uses unknown cipher suite %u"), suite);
     SL_TRY(judge_given(a.role, err));
     *ret = a;
     return SL_OK;
@@ -147,11 +147,13 @@ static sl_rc judge_checkpoint(const struct sl_checkpoint *k, struct sl_err *err)
 
     if (k->entries < 1 || k->entries > SL_CHECKPOINT_ENTRIES_MAX || k->bytes < 1 ||
         k->bytes > SL_CHECKPOINT_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("a checkpoint lists %llu entries in %llu bytes"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a checkpoint has an invalid size: %llu entries in %llu bytes"),
                        (unsigned long long)k->entries, (unsigned long long)k->bytes);
     if (k->pack_count < 1 || k->pack_count > SL_CHECKPOINT_PACKS_MAX ||
         __builtin_add_overflow(k->first_pack, k->pack_count, &end))
-        return sl_fail(err, SL_E_BROKEN, _("a checkpoint lies in %llu packs, not 1 to %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a checkpoint is stored in %llu packs; expected 1 to %u"),
                        (unsigned long long)k->pack_count, SL_CHECKPOINT_PACKS_MAX);
     return SL_OK;
 }
@@ -159,12 +161,12 @@ static sl_rc judge_checkpoint(const struct sl_checkpoint *k, struct sl_err *err)
 static sl_rc judge_verdict(const struct sl_verdict_care *v, struct sl_err *err)
 {
     if ((v->flags & ~SL_VERDICT_ALL) != 0) /* BODY-18 */
-        return sl_fail(err, SL_E_BROKEN, _("a verdict has flags 0x%x: not all known here"),
-                       v->flags);
+        return sl_fail(err, SL_E_BROKEN, _("a verdict has unknown flags: 0x%x"), v->flags);
     if (v->need < 1 || v->need > SL_NEED_MAX) /* BODY-19 */
-        return sl_fail(err, SL_E_BROKEN, _("a verdict says that any %u keepers suffice"), v->need);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a verdict has an invalid number of required keepers: %u"), v->need);
     if (v->parts == 0 || v->packs >= (UINT64_C(1) << 40)) /* BODY-20 */
-        return sl_fail(err, SL_E_BROKEN, _("a verdict speaks of no part, or of too many packs"));
+        return sl_fail(err, SL_E_BROKEN, _("a verdict covers no parts, or too many packs"));
     return SL_OK;
 }
 

@@ -29,8 +29,8 @@
 static sl_rc judge_carried(struct sl_view in, size_t least, const char *what, struct sl_err *err)
 {
     if (in.len < least || in.len > SL_CARRIED_MAX) /* DEED-3 */
-        return sl_fail(err, SL_E_BROKEN, _("%s carries %zu bytes, not %zu to %u"), what, in.len,
-                       least, SL_CARRIED_MAX);
+        return sl_fail(err, SL_E_BROKEN, _("%s has a field of %zu bytes; expected %zu to %u"), what,
+                       in.len, least, SL_CARRIED_MAX);
     return SL_OK;
 }
 
@@ -42,12 +42,12 @@ static sl_rc judge_locker(const struct sl_locker_deed *d, struct sl_err *err)
     bool test = d->purpose == SL_LOCKER_TEST;
 
     if (!test && d->purpose != SL_LOCKER_REAL) /* DEED-4 */
-        return sl_fail(err, SL_E_BROKEN, _("a locker for purpose %u: not known here"), d->purpose);
+        return sl_fail(err, SL_E_BROKEN, _("a locker has unknown purpose %u"), d->purpose);
     SL_TRY(judge_carried(d->sealed, 1, what, err));
     SL_TRY(judge_carried(d->request, 0, what, err));
     if (test != (d->request.len > 0)) /* DEED-5 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a test locker has a request, and no other locker has one"));
+                       _("a test locker has no request, or an ordinary locker has one"));
     return SL_OK;
 }
 
@@ -96,7 +96,7 @@ sl_rc sl_grant_care_write(const struct sl_grant_care *g, struct sl_buf *out, str
 static sl_rc judge_suite(uint16_t suite, const char *what, struct sl_err *err)
 {
     if (suite != SL_SUITE_ED25519) /* DEED-6 */
-        return sl_fail(err, SL_E_BROKEN, _("%s names a key of suite %u: not known here"), what,
+        return sl_fail(err, SL_E_BROKEN, _("%s contains a key of unknown cipher suite %u"), what,
                        suite);
     return SL_OK;
 }
@@ -126,7 +126,8 @@ static sl_rc judge_identity(struct sl_view text, struct sl_err *err)
     for (size_t i = 0; i < text.len; i++)
         odd |= text.at[i] < '!' || text.at[i] > '~';
     if (odd)
-        return sl_fail(err, SL_E_BROKEN, _("a grant's identity is not one word of 1 to %u bytes"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the key in a grant must be 1 to %u printable characters without spaces"),
                        SL_IDENTITY_TEXT_MAX);
     return SL_OK;
 }
@@ -174,7 +175,7 @@ sl_rc sl_request_care_write(const struct sl_request_care *r, struct sl_buf *out,
 
 sl_rc sl_request_care_read(struct sl_view in, struct sl_request_care *ret, struct sl_err *err)
 {
-    const char *what = _("what care may know of a request");
+    const char *what = _("the journal entry of a request");
     struct sl_cur c = sl_cur_over(in);
     struct sl_request_care r = { 0 };
 
@@ -200,7 +201,7 @@ sl_rc sl_answer_care_write(const struct sl_answer_care *a, struct sl_buf *out, s
 
 sl_rc sl_answer_care_read(struct sl_view in, struct sl_answer_care *ret, struct sl_err *err)
 {
-    const char *what = _("what care may know of an answer");
+    const char *what = _("the journal entry of an answer");
     struct sl_cur c = sl_cur_over(in);
     struct sl_answer_care a = { 0 };
 
@@ -218,7 +219,7 @@ sl_rc sl_accepted_deed_write(const struct sl_accepted_deed *a, struct sl_buf *ou
 {
     struct sl_pen p = sl_pen_to(out, err);
 
-    SL_TRY(judge_carried(a->answer, 1, _("an acceptance"), err));
+    SL_TRY(judge_carried(a->answer, 1, _("a trustee's acceptance"), err));
     sl_pen_stamp(&p, ACCEPTED_MAGIC);
     sl_pen_carried(&p, a->answer);
     return sl_pen_done(&p);
@@ -226,7 +227,7 @@ sl_rc sl_accepted_deed_write(const struct sl_accepted_deed *a, struct sl_buf *ou
 
 sl_rc sl_accepted_deed_read(struct sl_view in, struct sl_accepted_deed *ret, struct sl_err *err)
 {
-    const char *what = _("an acceptance");
+    const char *what = _("a trustee's acceptance");
     struct sl_cur c = sl_cur_over(in);
     struct sl_accepted_deed a = { 0 };
 
@@ -243,16 +244,16 @@ sl_rc sl_accepted_deed_read(struct sl_view in, struct sl_accepted_deed *ret, str
 static sl_rc judge_revoked(const struct sl_revoked_deed *r, struct sl_err *err)
 {
     if (r->count > SL_REVOKED_SESSIONS_MAX) /* DEED-9 */
-        return sl_fail(err, SL_E_BROKEN, _("a key taken back lists %zu sessions, over %u"),
+        return sl_fail(err, SL_E_BROKEN, _("a key revocation lists %zu sessions; the limit is %u"),
                        r->count, SL_REVOKED_SESSIONS_MAX);
     for (size_t i = 0; i < r->count; i++) {
         if (r->sessions[i].entries == 0) /* DEED-10 */
             return sl_fail(err, SL_E_BROKEN,
-                           _("a key taken back lists a session of which nothing is believed"));
+                           _("a key revocation lists a session with no trusted entries"));
         if (i > 0 && memcmp(r->sessions[i - 1].session, r->sessions[i].session, SL_SESSION_BYTES) >=
                          0) /* DEED-9 */
             return sl_fail(err, SL_E_BROKEN,
-                           _("a key taken back lists sessions twice, or not in order"));
+                           _("a key revocation lists a session twice, or out of order"));
     }
     return SL_OK;
 }
@@ -260,7 +261,8 @@ static sl_rc judge_revoked(const struct sl_revoked_deed *r, struct sl_err *err)
 static sl_rc judge_believed(const struct sl_revoked_deed *b, struct sl_err *err)
 {
     if (b->count == 0) /* DEED-16 */
-        return sl_fail(err, SL_E_BROKEN, _("the word that a roll is believed names no session"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an entry that marks a roll as trusted lists no session"));
     return SL_OK;
 }
 
@@ -298,7 +300,7 @@ sl_rc sl_believed_deed_write(const struct sl_revoked_deed *b, struct sl_buf *out
 static sl_rc read_revoked(struct sl_view in, const char *magic, struct sl_revoked_deed *r,
                           struct sl_err *err)
 {
-    const char *what = _("a key taken back");
+    const char *what = _("a key revocation");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, magic, what, err)); /* DEED-1 */
@@ -343,7 +345,8 @@ static sl_rc judge_keeper(const struct sl_keeper_deed *k, struct sl_err *err)
 {
     SL_TRY(sl_keeper_info_judge(&k->keeper, err)); /* DEED-13 */
     if (k->access.len > SL_ACCESS_MAX)             /* DEED-14 */
-        return sl_fail(err, SL_E_BROKEN, _("an added keeper's words are %zu bytes, over %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an added keeper's credentials are %zu bytes long; the limit is %u"),
                        k->access.len, SL_ACCESS_MAX);
     return SL_OK;
 }
@@ -382,14 +385,16 @@ sl_rc sl_keeper_deed_write(const struct sl_keeper_deed *k, struct sl_buf *out, s
 
 sl_rc sl_keeper_deed_read(struct sl_view in, struct sl_keeper_deed *ret, struct sl_err *err)
 {
-    return read_keeper(in, KEEPER_MAGIC, _("an added keeper"), ret, err);
+    return read_keeper(in, KEEPER_MAGIC, _("the entry of an added keeper"), ret, err);
 }
 
 /* DEED-20: another address is no other account. */
 static sl_rc judge_moved(const struct sl_keeper_deed *m, struct sl_err *err)
 {
-    return m->access.len == 0 ? SL_OK
-                              : sl_fail(err, SL_E_BROKEN, _("a moved keeper comes with words"));
+    return m->access.len == 0
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the entry of a moved keeper must not contain credentials"));
 }
 
 sl_rc sl_moved_deed_write(const struct sl_keeper_deed *m, struct sl_buf *out, struct sl_err *err)
@@ -402,7 +407,7 @@ sl_rc sl_moved_deed_read(struct sl_view in, struct sl_keeper_deed *ret, struct s
 {
     struct sl_keeper_deed m = { 0 };
 
-    SL_TRY(read_keeper(in, MOVED_MAGIC, _("a moved keeper"), &m, err));
+    SL_TRY(read_keeper(in, MOVED_MAGIC, _("the entry of a moved keeper"), &m, err));
     SL_TRY(judge_moved(&m, err));
     *ret = m;
     return SL_OK;

@@ -41,7 +41,7 @@ sl_rc sl_recipient_read(struct sl_view text, const char *what, struct sl_age_rec
     struct sl_err why = { 0 };
 
     if (sl_age_recipient_read(text, ret, &why) != SL_OK)
-        return sl_fail(err, SL_E_BROKEN, _("%s names a recipient that is not known: %s"), what,
+        return sl_fail(err, SL_E_BROKEN, _("%s contains an unrecognised public key: %s"), what,
                        why.text);
     return SL_OK;
 }
@@ -51,8 +51,8 @@ static sl_rc read_recipient(struct sl_cur *c, struct sl_age_recipient *ret, stru
     struct sl_view text = sl_cur_take(c, sl_cur_u16(c));
 
     if (c->spoilt)
-        return sl_cur_end(c, _("a founding"), err);
-    return sl_recipient_read(text, _("a founding"), ret, err); /* BODY-5 */
+        return sl_cur_end(c, _("the production's setup entry"), err);
+    return sl_recipient_read(text, _("the production's setup entry"), ret, err); /* BODY-5 */
 }
 
 static sl_rc judge_counts(const struct sl_founding *f, struct sl_err *err)
@@ -60,13 +60,15 @@ static sl_rc judge_counts(const struct sl_founding *f, struct sl_err *err)
     if (f->need < 1 || f->need > SL_NEED_MAX || f->keeper_count <= f->need ||
         f->keeper_count > SL_KEEPERS_MAX) /* BODY-10 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a founding has %zu keepers of which %u suffice: not 1 to %u of %u"),
+                       _("the setup entry has %zu keepers, of which %u are needed; 1 to %u may be "
+                         "needed, of at most %u, and one must be spare"),
                        f->keeper_count, f->need, SL_NEED_MAX, SL_KEEPERS_MAX);
     if (f->locker_count < 1 || f->locker_count > SL_LOCKERS_MAX) /* BODY-11 */
-        return sl_fail(err, SL_E_BROKEN, _("a founding has %zu lockers, not 1 to %u"),
+        return sl_fail(err, SL_E_BROKEN, _("the setup entry has %zu lockers; expected 1 to %u"),
                        f->locker_count, SL_LOCKERS_MAX);
     if (f->quorum_suite > QUORUM_SUITE) /* BODY-12 */
-        return sl_fail(err, SL_E_BROKEN, _("a founding has a quorum of suite %u: not known here"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the setup entry has a quorum of unknown cipher suite %u"),
                        f->quorum_suite);
     return SL_OK;
 }
@@ -79,9 +81,10 @@ static sl_rc judge_block(const uint8_t *block, size_t bytes, struct sl_err *err)
 
     if (need < 1 || need > count || count > SL_TRUSTEES_MAX ||
         bytes != BLOCK_FIXED + BLOCK_POINT * (size_t)need + SL_SIGN_PUBLIC_BYTES * (size_t)count)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a founding's quorum of %zu bytes does not fit its %u of %u trustees"),
-                       bytes, need, count);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the setup entry has %zu bytes of quorum data, which is wrong for %u of %u trustees"),
+            bytes, need, count);
     return SL_OK;
 }
 
@@ -90,8 +93,8 @@ sl_rc sl_founding_trustee_key(const uint8_t *block, size_t bytes, unsigned numbe
 {
     SL_TRY(judge_block(block, bytes, err));
     if (number < 1 || number > block[BLOCK_AT_COUNT])
-        return sl_fail(err, SL_E_MISSING, _("there is no trustee of number %u among %u"), number,
-                       block[BLOCK_AT_COUNT]);
+        return sl_fail(err, SL_E_MISSING, _("there is no trustee number %u among the %u trustees"),
+                       number, block[BLOCK_AT_COUNT]);
     size_t at = BLOCK_FIXED + BLOCK_POINT * (size_t)block[BLOCK_AT_NEED];
     memcpy(ret, block + at + SL_SIGN_PUBLIC_BYTES * (size_t)(number - 1), SL_SIGN_PUBLIC_BYTES);
     return SL_OK;
@@ -101,22 +104,24 @@ static sl_rc judge_trustees(const struct sl_founding *f, struct sl_err *err)
 {
     if (f->quorum_suite == 0) { /* BODY-16 */
         if (f->quorum_bytes > 0 || f->trustee_count > 0)
-            return sl_fail(err, SL_E_BROKEN, _("a founding without a quorum has trustees"));
+            return sl_fail(err, SL_E_BROKEN, _("the setup entry has trustees but no quorum"));
         return SL_OK;
     }
     if (f->quorum_bytes > sizeof f->quorum)
-        return sl_fail(err, SL_E_BROKEN, _("a founding's quorum is %zu bytes, over %zu"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the setup entry has %zu bytes of quorum data; the limit is %zu"),
                        f->quorum_bytes, sizeof f->quorum);
     SL_TRY(judge_block(f->quorum, f->quorum_bytes, err));
     if (f->trustee_count != f->quorum[BLOCK_AT_COUNT]) /* BODY-16 */
-        return sl_fail(err, SL_E_BROKEN, _("a founding names %zu trustees, and its quorum has %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the setup entry names %zu trustees, but its quorum has %u"),
                        f->trustee_count, f->quorum[BLOCK_AT_COUNT]);
     for (size_t i = 0; i < f->trustee_count; i++)
         for (size_t j = 0; j < i; j++)
             if (strcmp(f->trustees[i].alias, f->trustees[j].alias) == 0 ||
                 memcmp(f->trustees[i].recipient.point, f->trustees[j].recipient.point,
                        SL_AGE_X25519_BYTES) == 0) /* BODY-17 */
-                return sl_fail(err, SL_E_BROKEN, _("a founding has one trustee twice"));
+                return sl_fail(err, SL_E_BROKEN, _("the setup entry lists the same trustee twice"));
     return SL_OK;
 }
 
@@ -128,12 +133,13 @@ static sl_rc judge(const struct sl_founding *f, struct sl_err *err)
             if (sl_id_same(&f->keepers[i].id, &f->keepers[j].id) ||
                 f->keepers[i].shard == f->keepers[j].shard ||
                 strcmp(f->keepers[i].alias, f->keepers[j].alias) == 0) /* BODY-10 */
-                return sl_fail(err, SL_E_BROKEN, _("a founding has one keeper or shard twice"));
+                return sl_fail(err, SL_E_BROKEN,
+                               _("the setup entry lists the same keeper or shard twice"));
     for (size_t i = 0; i < f->locker_count; i++)
         for (size_t j = 0; j < i; j++)
             if (sl_id_same(&f->lockers[i].id, &f->lockers[j].id) ||
                 strcmp(f->lockers[i].alias, f->lockers[j].alias) == 0) /* BODY-11 */
-                return sl_fail(err, SL_E_BROKEN, _("a founding has one locker twice"));
+                return sl_fail(err, SL_E_BROKEN, _("the setup entry lists the same locker twice"));
     return judge_trustees(f, err);
 }
 
@@ -192,7 +198,7 @@ sl_rc sl_keeper_info_judge(const struct sl_keeper_info *k, struct sl_err *err)
     if (k->url[0] == '\0' || strpbrk(k->url, "\n\r") != NULL ||
         strpbrk(k->labels, "\n\r") != NULL ||
         sl_alias_check(sl_view_of(k->alias), "", NULL) != SL_OK)
-        return sl_fail(err, SL_E_BROKEN, _("a keeper's alias, address or labels are odd"));
+        return sl_fail(err, SL_E_BROKEN, _("a keeper's name, address or labels are invalid"));
     return SL_OK;
 }
 
@@ -200,18 +206,18 @@ sl_rc sl_keeper_info_read(struct sl_cur *c, struct sl_keeper_info *k, struct sl_
 {
     sl_cur_copy(c, k->id.bytes, sizeof k->id.bytes);
     k->shard = sl_cur_u8(c);
-    SL_TRY(sl_text_read(c, sl_cur_u8(c), 1, SL_ALIAS_MAX, k->alias, _("a keeper's alias"), err));
+    SL_TRY(sl_text_read(c, sl_cur_u8(c), 1, SL_ALIAS_MAX, k->alias, _("a keeper's name"), err));
     SL_TRY(
         sl_text_read(c, sl_cur_u16(c), 1, SL_KEEPER_URL_MAX, k->url, _("a keeper's address"), err));
     return sl_text_read(c, sl_cur_u16(c), 0, SL_KEEPER_LABELS_MAX, k->labels,
-                        _("a keeper's labels"), err);
+                        _("a keeper's list of labels"), err);
 }
 
 static sl_rc read_locker(struct sl_cur *c, struct sl_locker_info *l, struct sl_err *err)
 {
     sl_cur_copy(c, l->id.bytes, sizeof l->id.bytes);
     l->epoch = sl_cur_u32(c);
-    SL_TRY(sl_text_read(c, sl_cur_u8(c), 1, SL_ALIAS_MAX, l->alias, _("a locker's alias"), err));
+    SL_TRY(sl_text_read(c, sl_cur_u8(c), 1, SL_ALIAS_MAX, l->alias, _("a locker's name"), err));
     return read_recipient(c, &l->recipient, err);
 }
 
@@ -219,18 +225,19 @@ static sl_rc read_quorum(struct sl_cur *c, struct sl_founding *f, struct sl_err 
 {
     f->quorum_bytes = sl_cur_u16(c);
     if (f->quorum_bytes > sizeof f->quorum) /* BODY-15 */
-        return sl_fail(err, SL_E_BROKEN, _("a founding's quorum is %zu bytes, over %zu"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the setup entry has %zu bytes of quorum data; the limit is %zu"),
                        f->quorum_bytes, sizeof f->quorum);
     sl_cur_copy(c, f->quorum, f->quorum_bytes);
     SL_TRY(judge_block(f->quorum, f->quorum_bytes, err));
     f->trustee_count = sl_cur_u8(c);
     if (f->trustee_count > SL_TRUSTEES_MAX) /* BODY-16, before the loop */
-        return sl_fail(err, SL_E_BROKEN, _("a founding has %zu trustees, over %u"),
+        return sl_fail(err, SL_E_BROKEN, _("the setup entry has %zu trustees; the limit is %u"),
                        f->trustee_count, SL_TRUSTEES_MAX);
     for (size_t i = 0; i < f->trustee_count; i++) {
         struct sl_trustee_info *t = &f->trustees[i];
         SL_TRY(
-            sl_text_read(c, sl_cur_u8(c), 1, SL_ALIAS_MAX, t->alias, _("a trustee's alias"), err));
+            sl_text_read(c, sl_cur_u8(c), 1, SL_ALIAS_MAX, t->alias, _("a trustee's name"), err));
         SL_TRY(read_recipient(c, &t->recipient, err));
     }
     return SL_OK;
@@ -239,7 +246,7 @@ static sl_rc read_quorum(struct sl_cur *c, struct sl_founding *f, struct sl_err 
 /* Into a struct that the caller throws away on failure. */
 static sl_rc read_fields(struct sl_view in, struct sl_founding *f, struct sl_err *err)
 {
-    const char *what = _("a founding");
+    const char *what = _("the production's setup entry");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* BODY-1 */
@@ -252,7 +259,8 @@ static sl_rc read_fields(struct sl_view in, struct sl_founding *f, struct sl_err
     if (c.spoilt)
         return sl_cur_end(&c, what, err);
     if (suite != SL_SUITE_ED25519) /* BODY-4 */
-        return sl_fail(err, SL_E_BROKEN, _("a maker's key is of suite %u: not known here"), suite);
+        return sl_fail(err, SL_E_BROKEN, _("the administrator's key uses unknown cipher suite %u"),
+                       suite);
     SL_TRY(judge_counts(f, err)); /* before the loops */
     SL_TRY(read_recipient(&c, &f->care, err));
     for (size_t i = 0; i < f->keeper_count; i++)

@@ -26,8 +26,9 @@ sl_rc sl_heads_write(const struct sl_head *heads, size_t count, struct sl_buf *o
     struct sl_pen p = sl_pen_to(out, err);
 
     if (count > SL_HEADS_MAX || !sorted(heads, count))
-        return sl_fail(err, SL_E_USAGE, _("%zu heads are over %u, or not sorted by session"), count,
-                       SL_HEADS_MAX);
+        return sl_fail(err, SL_E_USAGE,
+                       _("the list of %zu session heads is longer than %u, or is not sorted"),
+                       count, SL_HEADS_MAX);
     for (size_t i = 0; i < count; i++) {
         sl_pen_bytes(&p, heads[i].session, sizeof heads[i].session);
         sl_pen_u64(&p, heads[i].number);
@@ -44,17 +45,18 @@ sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t 
     size_t found = in.len / HEAD_BYTES;
 
     if (in.len % HEAD_BYTES != 0 || found > SL_HEADS_MAX) /* SLIP-6 */
-        return sl_fail(err, SL_E_BROKEN, _("%zu bytes are no list of at most %u heads"), in.len,
-                       SL_HEADS_MAX);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%zu bytes is not a valid size for a list of at most %u session heads"),
+                       in.len, SL_HEADS_MAX);
     for (size_t i = 0; i < found; i++) {
         sl_cur_copy(&c, heads[i].session, sizeof heads[i].session);
         heads[i].number = sl_cur_u64(&c);
         sl_cur_copy(&c, heads[i].hash, sizeof heads[i].hash);
     }
-    SL_TRY(sl_cur_end(&c, _("the list of heads"), err));
+    SL_TRY(sl_cur_end(&c, _("the list of session heads"), err));
     if (!sorted(heads, found)) /* SLIP-6 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the list of heads is not sorted, or has a session twice"));
+                       _("the list of session heads is not sorted, or contains a session twice"));
     memcpy(ret, heads, found * sizeof heads[0]);
     *count = found;
     return SL_OK;

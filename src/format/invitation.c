@@ -27,11 +27,12 @@ static sl_rc judge_identity(struct sl_view text, const struct sl_age_recipient *
 
     sl_rc rc = sl_age_identity_read(text, &identity, err);
     if (rc == SL_E_USAGE)
-        return sl_fail(err, SL_E_BROKEN, _("%s in an invitation is not one of age's"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s in the invitation is not a valid age key"), what);
     SL_TRY(rc);
     sl_age_identity_recipient(identity, &have);
     if (memcmp(have.point, to->point, sizeof to->point) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("%s in an invitation is not the founding's"), what);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s in the invitation does not match the production's setup entry"), what);
     return SL_OK;
 }
 
@@ -63,21 +64,24 @@ static sl_rc judge_quorum(const struct sl_invitation *i, const struct sl_foundin
 
     /* PEOPLE-12; of later trustees the journal knows (BACK-2) */
     if (trustee && !i->handed_on && !is_trustee(f, i->to))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a trustee is invited whose key is not among the founding's trustees"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the invitation is for a trustee whose key is not in the production's setup entry"));
     if (!no_share && (!trustee || i->share.len != SHARE_CARRIED)) /* PEOPLE-12 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu bytes of a share, not %u"),
+        return sl_fail(err, SL_E_BROKEN, _("the invitation has a share of %zu bytes; expected %u"),
                        i->share.len, trustee ? SHARE_CARRIED : 0);
     if (quorum ? !test : !none) /* PEOPLE-13 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an invitation has no test locker and request where there is a quorum, or "
-                         "one where there is none"));
+                       _("an invitation must have a test locker and a test request if there are "
+                         "trustees, and neither otherwise"));
     if (!no_room && i->sealed_count != (quorum ? f->locker_count : 0)) /* PEOPLE-14 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu sealed lockers, not %zu"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the invitation has %zu encrypted locker keys; expected %zu"),
                        i->sealed_count, quorum ? f->locker_count : 0);
     for (size_t at = 0; at < i->sealed_count; at++)
         if (!carried(i->sealed[at])) /* PEOPLE-14 */
-            return sl_fail(err, SL_E_BROKEN, _("a sealed locker of %zu bytes, not 1 to %u"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("an encrypted locker key is %zu bytes long; expected 1 to %u"),
                            i->sealed[at].len, SL_CARRIED_MAX);
     return SL_OK;
 }
@@ -100,10 +104,11 @@ static sl_rc judge_grants(const struct sl_invitation *i, const struct sl_foundin
         for (size_t before = 0; before < at; before++)
             if (sl_id_same(&i->grants[before].locker, &g->locker) &&
                 i->grants[before].epoch == g->epoch) /* PEOPLE-15 */
-                return sl_fail(err, SL_E_BROKEN, _("an invitation grants one locker twice"));
+                return sl_fail(err, SL_E_BROKEN, _("the invitation grants the same locker twice"));
         if (locker == NULL) /* PEOPLE-16 */
-            return sl_fail(err, SL_E_BROKEN,
-                           _("an invitation grants a locker that the founding does not have"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the invitation grants a locker that is not in the production's setup entry"));
         SL_TRY(judge_identity(g->identity, &locker->recipient, _("a locker's key"), err));
     }
     return SL_OK;
@@ -114,19 +119,22 @@ static sl_rc judge_keepers(const struct sl_invitation *i, const struct sl_foundi
                            struct sl_err *err)
 {
     if (i->keeper_count <= f->need) /* PEOPLE-19 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu keepers where any %u suffice"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the invitation has only %zu keepers; it must have more than %u"),
                        i->keeper_count, f->need);
     for (size_t at = 0; at < i->keeper_count; at++) {
         const struct sl_invited_keeper *k = &i->keepers[at];
         SL_TRY(sl_keeper_info_judge(&k->info, err));
         if (k->access.len > SL_ACCESS_MAX) /* PEOPLE-21 */
-            return sl_fail(err, SL_E_BROKEN, _("a keeper's words are %zu bytes, over %u"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a keeper's credentials are %zu bytes long; the limit is %u"),
                            k->access.len, SL_ACCESS_MAX);
         for (size_t before = 0; before < at; before++) {
             const struct sl_keeper_info *other = &i->keepers[before].info;
             if (sl_id_same(&other->id, &k->info.id) || other->shard == k->info.shard ||
                 strcmp(other->alias, k->info.alias) == 0) /* PEOPLE-20 */
-                return sl_fail(err, SL_E_BROKEN, _("an invitation has one keeper or shard twice"));
+                return sl_fail(err, SL_E_BROKEN,
+                               _("the invitation lists the same keeper or shard twice"));
         }
     }
     return SL_OK;
@@ -137,16 +145,17 @@ static sl_rc judge_counts(const struct sl_invitation *i, struct sl_err *err)
 {
     if (i->as != SL_INVITED_TRUSTEE && i->as != SL_INVITED_MEMBER &&
         !(i->as == SL_INVITED_MAKER && i->handed_on)) /* PEOPLE-9 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation is of kind %u: not known here"),
+        return sl_fail(err, SL_E_BROKEN, _("the invitation is of unknown kind %u"),
                        (unsigned)i->as);
     if (i->sealed_count > SL_LOCKERS_MAX) /* PEOPLE-14 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu sealed lockers, over %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the invitation has %zu encrypted locker keys; the limit is %u"),
                        i->sealed_count, SL_LOCKERS_MAX);
     if (i->grant_count > SL_INVITED_GRANTS_MAX) /* PEOPLE-15 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu grants, over %u"), i->grant_count,
-                       SL_INVITED_GRANTS_MAX);
+        return sl_fail(err, SL_E_BROKEN, _("the invitation has %zu grants; the limit is %u"),
+                       i->grant_count, SL_INVITED_GRANTS_MAX);
     if (i->keeper_count > SL_KEEPERS_MAX) /* PEOPLE-19 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu keepers, over %u"),
+        return sl_fail(err, SL_E_BROKEN, _("the invitation has %zu keepers; the limit is %u"),
                        i->keeper_count, SL_KEEPERS_MAX);
     return SL_OK;
 }
@@ -155,11 +164,12 @@ static sl_rc judge_counts(const struct sl_invitation *i, struct sl_err *err)
 static sl_rc judge(const struct sl_invitation *i, struct sl_founding *founding, struct sl_err *err)
 {
     if (i->founding.len <= SL_SALT_BYTES || i->founding.len > SL_SLIP_BYTES) /* PEOPLE-10 */
-        return sl_fail(err, SL_E_BROKEN, _("an invitation has %zu bytes of a founding"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the setup entry in the invitation has an invalid size: %zu bytes"),
                        i->founding.len);
     struct sl_view unsalted = { i->founding.at + SL_SALT_BYTES, i->founding.len - SL_SALT_BYTES };
     SL_TRY(sl_founding_read(unsalted, founding, err)); /* PEOPLE-10 */
-    SL_TRY(judge_identity(i->care_identity, &founding->care, _("the care key"), err));
+    SL_TRY(judge_identity(i->care_identity, &founding->care, _("the journal key"), err));
     SL_TRY(judge_quorum(i, founding, err));
     SL_TRY(judge_keepers(i, founding, err));
     return judge_grants(i, founding, err);
@@ -199,8 +209,8 @@ static void write_fields(struct sl_pen *p, const struct sl_invitation *i,
 static sl_rc judge_size(size_t bytes, struct sl_err *err)
 {
     if (bytes > SL_INVITATION_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("an invitation is %zu bytes, over %u"), bytes,
-                       SL_INVITATION_MAX);
+        return sl_fail(err, SL_E_BROKEN, _("the invitation is %zu bytes long; the limit is %u"),
+                       bytes, SL_INVITATION_MAX);
     return SL_OK;
 }
 
@@ -215,7 +225,8 @@ sl_rc sl_invitation_write(const struct sl_invitation *i, const struct sl_sign_ke
     SL_TRY(judge(i, &founding, err));
     sl_sign_key_public(writer, public);
     if (!i->handed_on && memcmp(public, founding.maker, sizeof public) != 0) /* PEOPLE-17 */
-        return sl_fail(err, SL_E_REFUSED, _("only the maker of a production invites to it"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("only the administrator of a production can invite people"));
     write_fields(&p, i, public);
     if (p.rc == SL_OK)
         p.rc = judge_size(out->len - p.begin + SL_SIGNATURE_BYTES, err);
@@ -284,9 +295,8 @@ sl_rc sl_invitation_read(struct sl_view in, struct sl_invitation *ret, struct sl
                        signature.at)) /* PEOPLE-17 */
         return sl_fail(err, SL_E_REFUSED,
                        i.handed_on
-                           ? _("an invitation is not signed by who says to have written it")
-                           : _("an invitation is not signed by the maker of the production it is "
-                               "to"));
+                           ? _("the invitation is not signed by the sender that it names")
+                           : _("the invitation is not signed by the production's administrator"));
     *ret = i;
     *founding = f;
     return SL_OK;

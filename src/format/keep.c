@@ -100,7 +100,7 @@ sl_rc sl_keep_target_read(struct sl_view text, struct sl_keep_target *ret, struc
     struct sl_keep_target t = { 0 };
 
     if (!read_target(&c, &t) || !sl_cur_done(&c)) /* KEEP-3 */
-        return sl_fail(err, SL_E_BROKEN, _("nothing is called so here"));
+        return sl_fail(err, SL_E_BROKEN, _("no such path on this server"));
     *ret = t;
     return SL_OK;
 }
@@ -136,7 +136,7 @@ sl_rc sl_keep_range_read(struct sl_view text, uint64_t size, uint64_t *from, uin
 
     if (!take_text(&c, "bytes=") || !take_number(&c, &first) || !take_text(&c, "-") ||
         !take_number(&c, &last) || !sl_cur_done(&c) || first > last || last >= size) /* KEEP-9 */
-        return sl_fail(err, SL_E_BROKEN, _("a range is written bytes=FIRST-LAST"));
+        return sl_fail(err, SL_E_BROKEN, _("invalid range: expected bytes=FIRST-LAST"));
     *from = first;
     *count = last - first + 1;
     return SL_OK;
@@ -236,7 +236,7 @@ sl_rc sl_keep_page_read(struct sl_view page, const struct sl_keep_target *asked,
     bool follows = false;
 
     if (!judge_page(page, asked, &count, &then.object, &follows))
-        return sl_fail(err, SL_E_BROKEN, _("its list is cut off, or no list"));
+        return sl_fail(err, SL_E_BROKEN, _("the keeper's listing is incomplete or malformed"));
     for (uint64_t i = 0; i < count; i++) {
         struct line l = { 0 };
         if (take_line(&c, asked->object.kind, &l))
@@ -288,7 +288,7 @@ sl_rc sl_keep_proof_read(struct sl_view text, uint8_t ret[SL_SHA256_BYTES], bool
     else
         good = good && take_text(&c, " memory\n");
     if (!good || !sl_cur_done(&c))
-        return sl_fail(err, SL_E_BROKEN, _("its proof is no proof"));
+        return sl_fail(err, SL_E_BROKEN, _("the keeper's proof is malformed"));
     memcpy(ret, mac, sizeof mac);
     *medium = past;
     return SL_OK;
@@ -309,7 +309,7 @@ sl_rc sl_keep_space_read(struct sl_view text, uint64_t *ret, struct sl_err *err)
 
     if (!take_text(&c, "free ") || !take_number(&c, &bytes) || !take_text(&c, "\n") ||
         !sl_cur_done(&c))
-        return sl_fail(err, SL_E_BROKEN, _("what it says of its free space is no number"));
+        return sl_fail(err, SL_E_BROKEN, _("the keeper did not report its free space as a number"));
     *ret = bytes;
     return SL_OK;
 }

@@ -45,7 +45,7 @@ static sl_rc judge_path(const struct sl_manifest_line *l, struct sl_err *err)
     bool card = l->type == SL_MANIFEST_FOLDER && l->path_bytes == 1 && l->path[0] == '.';
 
     if (!card && !path_is_plain(l->path, l->path_bytes)) /* MANIFEST-7 */
-        return sl_fail(err, SL_E_BROKEN, _("a path is not a relative one of at most %u bytes"),
+        return sl_fail(err, SL_E_BROKEN, _("a path must be relative and at most %u bytes long"),
                        SL_PATH_MAX);
     return SL_OK;
 }
@@ -55,16 +55,17 @@ static sl_rc judge_file(const struct sl_manifest_line *l, struct sl_err *err)
     uint64_t sum = 0;
 
     if (l->size > SL_FILE_BYTES_MAX || l->from > l->until || l->until > l->size) /* MANIFEST-9 */
-        return sl_fail(err, SL_E_BROKEN, _("a file's size, 'from' and 'until' cannot be"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file has invalid values for 'size', 'from' or 'until'"));
     if (l->extent_count > SL_MANIFEST_EXTENTS_MAX) /* MANIFEST-12 */
         return sl_fail(err, SL_E_BROKEN, _("a file has %zu extents, over the limit of %u"),
                        l->extent_count, SL_MANIFEST_EXTENTS_MAX);
     for (size_t i = 0; i < l->extent_count; i++)
         if (l->extents[i].bytes == 0 ||
             __builtin_add_overflow(sum, l->extents[i].bytes, &sum)) /* MANIFEST-12 */
-            return sl_fail(err, SL_E_BROKEN, _("an extent has no bytes, or too many"));
+            return sl_fail(err, SL_E_BROKEN, _("an extent is empty or too large"));
     if (sum != l->until - l->from) /* MANIFEST-13 */
-        return sl_fail(err, SL_E_BROKEN, _("a file's extents have %llu bytes, not %llu"),
+        return sl_fail(err, SL_E_BROKEN, _("a file's extents add up to %llu bytes; expected %llu"),
                        (unsigned long long)sum, (unsigned long long)(l->until - l->from));
     return SL_OK;
 }
@@ -82,14 +83,14 @@ static sl_rc judge_made(const struct sl_manifest_line *l, struct sl_err *err)
     bool made = l->made[0] != '\0', chain = l->head.generations > 0;
 
     if (!made_is_a_word(l->made)) /* MANIFEST-18 */
-        return sl_fail(err, SL_E_BROKEN, _("'made' is no word of at most %u small letters"),
+        return sl_fail(err, SL_E_BROKEN, _("'made' must consist of at most %u lower-case letters"),
                        SL_MANIFEST_MADE_MAX);
     if (made ? l->replaced : l->replaces || chain) /* MANIFEST-19, MANIFEST-20 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a file is of the card and has what only made ones have, or the other "
-                         "way round"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a line mixes the fields of a card's file with those of a generated file"));
     if (l->type == SL_MANIFEST_FOLDER && (l->replaced || l->replaces || chain)) /* MANIFEST-5 */
-        return sl_fail(err, SL_E_BROKEN, _("a folder has what only files have"));
+        return sl_fail(err, SL_E_BROKEN, _("a folder has fields that only files may have"));
     return SL_OK;
 }
 
@@ -98,7 +99,7 @@ static sl_rc judge_line(const struct sl_manifest_line *l, struct sl_err *err)
     SL_TRY(judge_path(l, err));
     SL_TRY(judge_made(l, err));
     if (l->mode > MODE_MAX || l->mtime_ns > NS_MAX) /* MANIFEST-8 */
-        return sl_fail(err, SL_E_BROKEN, _("a file's mode or time cannot be"));
+        return sl_fail(err, SL_E_BROKEN, _("a file has an invalid mode or time"));
     return l->type == SL_MANIFEST_FILE ? judge_file(l, err) : SL_OK;
 }
 
@@ -185,7 +186,7 @@ static sl_rc read_path(const struct sl_json *j, struct sl_manifest_line *l, stru
     if (sl_json_has(j, "path64")) {
         SL_TRY(sl_json_get_base64(j, "path64", l->path, sizeof l->path, &l->path_bytes, err));
         if (sl_json_has(j, "path") || sl_utf8_valid((struct sl_view){ l->path, l->path_bytes }))
-            return sl_fail(err, SL_E_BROKEN, _("'path64' stands where 'path' should"));
+            return sl_fail(err, SL_E_BROKEN, _("'path64' is used where 'path' is required"));
         return SL_OK;
     }
     SL_TRY(sl_json_get_text(j, "path", &text, err));
@@ -239,7 +240,7 @@ static sl_rc read_extent(const struct sl_json *one, struct sl_extent *ret, struc
         return SL_OK;
     SL_TRY(sl_json_item_hex(one, 3, "extents", ret->entry, sizeof ret->entry, err));
     if (!sl_extent_is_earlier(ret)) /* MANIFEST-21 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent names a part that cannot be"));
+        return sl_fail(err, SL_E_BROKEN, _("an extent refers to an invalid part"));
     return SL_OK;
 }
 
@@ -276,7 +277,8 @@ static sl_rc read_hashes(const struct sl_json *j, struct sl_manifest_line *l, st
     bool cut = l->until < l->size;
 
     if (sl_json_has(j, cut ? "sha256" : "sha256_before") || (cut && sl_json_has(j, "xxh128")))
-        return sl_fail(err, SL_E_BROKEN, _("a file has hashes that its part cannot have"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file has hash fields that are not allowed in this part"));
     SL_TRY(sl_json_get_hex(j, cut ? "sha256_before" : "sha256", l->sha256, sizeof l->sha256, err));
     if (!cut)
         SL_TRY(sl_json_get_hex(j, "xxh128", l->xxh128, sizeof l->xxh128, err));
@@ -304,8 +306,8 @@ static sl_rc read_made(const struct sl_json *j, struct sl_manifest_line *l, stru
     if (sl_json_has(j, "made")) {
         SL_TRY(sl_json_get_text(j, "made", &made, err));
         if (made.len == 0 || made.len > SL_MANIFEST_MADE_MAX)
-            return sl_fail(err, SL_E_BROKEN, _("'made' has %zu letters, not 1 to %u"), made.len,
-                           SL_MANIFEST_MADE_MAX);
+            return sl_fail(err, SL_E_BROKEN, _("'made' has %zu letters; expected 1 to %u"),
+                           made.len, SL_MANIFEST_MADE_MAX);
         memcpy(l->made, made.at, made.len);
     }
     if (sl_json_has(j, "replaced"))
@@ -329,7 +331,7 @@ static sl_rc refuse_file_fields(const struct sl_json *j, struct sl_err *err)
 
     for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
         if (sl_json_has(j, fields[i]))
-            return sl_fail(err, SL_E_BROKEN, _("a folder has the field '%s'"), fields[i]);
+            return sl_fail(err, SL_E_BROKEN, _("a folder must not have the field '%s'"), fields[i]);
     return SL_OK;
 }
 

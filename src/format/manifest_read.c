@@ -80,7 +80,7 @@ static sl_rc note_earlier(struct sl_manifest_walk *w, const struct sl_extent *x,
         if (memcmp(w->earlier[i - 1], x->entry, sizeof x->entry) == 0)
             return SL_OK;
     if (w->earlier_count == SL_PART_EARLIER_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("a manifest refers to over %u earlier parts"),
+        return sl_fail(err, SL_E_BROKEN, _("a manifest refers to more than %u earlier parts"),
                        SL_PART_EARLIER_MAX);
     memcpy(w->earlier[w->earlier_count++], x->entry, sizeof x->entry);
     return SL_OK;
@@ -93,9 +93,10 @@ static sl_rc judge_earlier(struct sl_manifest_walk *w, size_t at, struct sl_err 
     uint64_t room = sl_pack_content_bytes(SL_NEED_MAX);
 
     if (x->offset > room || x->bytes > room - x->offset) /* MANIFEST-15 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent reaches past its pack's content"));
+        return sl_fail(err, SL_E_BROKEN, _("an extent ends beyond its pack's content"));
     if (!goes_on(&w->line, at))
-        return sl_fail(err, SL_E_BROKEN, _("extents in an earlier part do not rise"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("extents in an earlier part are not in ascending order"));
     return note_earlier(w, x, err);
 }
 
@@ -109,13 +110,13 @@ static sl_rc judge_extent(struct sl_manifest_walk *w, const struct sl_extent *x,
     }
     if (w->pack == part->pack_count || part->packs[w->pack].number != x->pack) /* MANIFEST-14 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an extent lies in pack %llu: not the part's, or passed already"),
+                       _("an extent is in pack %llu, which is out of order or not in this part"),
                        (unsigned long long)x->pack);
     if (x->offset < w->end) /* MANIFEST-14 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent overlaps, or stands before, the last one"));
+        return sl_fail(err, SL_E_BROKEN, _("an extent starts before the end of the previous one"));
     uint64_t room = pack_room(w, w->pack);
     if (x->offset > room || x->bytes > room - x->offset) /* MANIFEST-15 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent reaches past its pack's content"));
+        return sl_fail(err, SL_E_BROKEN, _("an extent ends beyond its pack's content"));
     w->end = x->offset + x->bytes;
     return SL_OK;
 }
@@ -126,9 +127,10 @@ static sl_rc judge_cut(struct sl_manifest_walk *w, struct sl_err *err)
     if (w->line.type != SL_MANIFEST_FILE)
         return SL_OK;
     if (w->cut)
-        return sl_fail(err, SL_E_BROKEN, _("a file stands behind one that goes on elsewhere"));
+        return sl_fail(err, SL_E_BROKEN, _("a file follows one that continues in the next part"));
     if (w->files && w->line.from > 0)
-        return sl_fail(err, SL_E_BROKEN, _("a file that comes from elsewhere is not the first"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file that continues from the previous part is not the first"));
     w->files = true;
     w->cut = w->line.until < w->line.size;
     return SL_OK;
@@ -140,7 +142,8 @@ static sl_rc judge_order(struct sl_manifest_walk *w, struct sl_err *err)
     bool made = w->line.made[0] != '\0';
 
     if (w->made && !made)
-        return sl_fail(err, SL_E_BROKEN, _("a line of the card stands behind one that was made"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file from the card is listed after a generated file"));
     w->made = made;
     return SL_OK;
 }
@@ -172,7 +175,7 @@ static sl_rc use_begun(struct sl_manifest_walk *w, struct sl_view rest, struct s
     sl_rc rc = sl_buf_put(&w->begun, rest, err);
 
     if (rc == SL_E_BROKEN) /* MANIFEST-4 */
-        return sl_fail(err, rc, _("line %llu of a manifest is over %u bytes"),
+        return sl_fail(err, rc, _("line %llu of a manifest is longer than %u bytes"),
                        (unsigned long long)w->lines + 1, SL_MANIFEST_LINE_MAX);
     return rc;
 }
@@ -199,7 +202,7 @@ static sl_rc use_piece(struct sl_manifest_walk *w, struct sl_view piece, struct 
 
 static sl_rc fail_zstd(const char *why, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("a manifest is not one zstd frame as was written: %s"), why);
+    return sl_fail(err, SL_E_BROKEN, _("a manifest is not a single valid zstd frame: %s"), why);
 }
 
 /* MANIFEST-1 to 3, before anything is unpacked. */
@@ -211,18 +214,20 @@ static sl_rc judge_frame(struct sl_view packed, const struct sl_part *part, stru
     sl_sha256_of(packed, hash);
     if (packed.len != part->manifest_bytes ||
         memcmp(hash, part->manifest_hash, sizeof hash) != 0) /* MANIFEST-1 */
-        return sl_fail(err, SL_E_BROKEN, _("a manifest is not the one that its part names"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a manifest does not match the size or hash recorded in its part"));
     if (part->manifest_raw > SL_MANIFEST_RAW_MAX) /* PART-9 */
-        return sl_fail(err, SL_E_BROKEN, _("a manifest is over %u bytes unpacked"),
+        return sl_fail(err, SL_E_BROKEN, _("a manifest is larger than %u bytes when uncompressed"),
                        SL_MANIFEST_RAW_MAX);
     if (ZSTD_getFrameHeader(&head, packed.at, packed.len) != 0 ||
         head.frameType != ZSTD_frame) /* MANIFEST-2 */
-        return fail_zstd(_("it does not begin like one"), err);
+        return fail_zstd(_("its header is invalid"), err);
     if (head.frameContentSize != part->manifest_raw) /* MANIFEST-2 */
-        return fail_zstd(_("its length unpacked is not the one that its part names"), err);
+        return fail_zstd(_("its uncompressed size differs from the size recorded in its part"),
+                         err);
     /* MANIFEST-3: zstd itself looks only when it takes memory for one. */
     if (head.windowSize > 1u << SL_MANIFEST_WINDOW_LOG)
-        return fail_zstd(_("its window is over 8 MiB"), err);
+        return fail_zstd(_("its window is larger than 8 MiB"), err);
     return SL_OK;
 }
 
@@ -239,18 +244,18 @@ static sl_rc unpack(struct sl_manifest_walk *w, struct sl_view packed, struct sl
         if (ZSTD_isError(left))
             return fail_zstd(ZSTD_getErrorName(left), err);
         if (left > 0 && to.pos == 0 && in.pos == in.size)
-            return fail_zstd(_("it is cut short"), err);
+            return fail_zstd(_("it is incomplete"), err);
         w->raw += to.pos;
         if (w->raw > w->part->manifest_raw)
-            return fail_zstd(_("it is longer unpacked than it says"), err);
+            return fail_zstd(_("it contains more data than it declares"), err);
         SL_TRY(use_piece(w, (struct sl_view){ piece, to.pos }, err));
     }
     if (in.pos != in.size)
-        return fail_zstd(_("something stands behind it"), err);
+        return fail_zstd(_("extra data follows it"), err);
     if (w->raw != w->part->manifest_raw)
-        return fail_zstd(_("it is shorter unpacked than it says"), err);
+        return fail_zstd(_("it contains less data than it declares"), err);
     if (w->begun.len > 0) /* MANIFEST-4 */
-        return sl_fail(err, SL_E_BROKEN, _("a manifest's last line has no end"));
+        return sl_fail(err, SL_E_BROKEN, _("the last line of a manifest has no newline"));
     return SL_OK;
 }
 

@@ -91,7 +91,7 @@ uint64_t sl_manifest_raw_bytes(const struct sl_manifest_writer *w)
 
 static sl_rc fail_zstd(size_t code, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_SYSTEM, _("cannot pack a manifest: %s"), ZSTD_getErrorName(code));
+    return sl_fail(err, SL_E_SYSTEM, _("cannot compress a manifest: %s"), ZSTD_getErrorName(code));
 }
 
 static sl_rc pack(ZSTD_CCtx *zstd, struct sl_view raw, struct sl_buf *out, struct sl_err *err)

@@ -108,7 +108,7 @@ sl_rc sl_object_read(struct sl_view text, struct sl_object *ret, struct sl_err *
                      SL_NAME_BYTES)) /* NAME-3 */
         return sl_fail(err, SL_E_BROKEN, _("the name of a stored object is not in lower-case hex"));
     if (folder != o.name[0]) /* NAME-2 */
-        return sl_fail(err, SL_E_BROKEN, _("a stored object stands in another's folder"));
+        return sl_fail(err, SL_E_BROKEN, _("a stored object is in the wrong folder"));
     o.kind = (enum sl_object_kind)text.at[0];
     *ret = o;
     return SL_OK;

@@ -32,7 +32,7 @@ void sl_pack_head_write(const struct sl_pack_head *h, uint8_t ret[SL_PACK_HEAD_B
 
 sl_rc sl_pack_head_read(struct sl_view in, struct sl_pack_head *ret, struct sl_err *err)
 {
-    const char *what = _("the head inside a pack");
+    const char *what = _("the header inside a pack");
     struct sl_cur c = sl_cur_over(in);
     struct sl_pack_head h = { 0 };
 

@@ -103,10 +103,10 @@ sl_rc sl_stamp_read_upto(struct sl_cur *c, const char *magic, uint32_t newest, c
     sl_cur_copy(c, found, sizeof found);
     *version = sl_cur_u32(c);
     if (c->spoilt || memcmp(found, magic, sizeof found) != 0) /* FORMAT-2 */
-        return sl_fail(err, SL_E_BROKEN, _("%s does not begin like one"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s does not begin with the expected header"), what);
     if (*version < SL_FORMAT_VERSION || *version > newest) /* FORMAT-3 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("%s says it has format version %u: only version %u is known here"), what,
+                       _("%s has format version %u, but the newest supported version is %u"), what,
                        *version, newest);
     return SL_OK;
 }
@@ -121,16 +121,16 @@ sl_rc sl_stamp_read(struct sl_cur *c, const char *magic, const char *what, struc
 sl_rc sl_zeros_read(struct sl_cur *c, size_t len, const char *what, struct sl_err *err)
 {
     if (!sl_all_zero(sl_cur_take(c, len)))
-        return sl_fail(err, SL_E_BROKEN, _("%s is not zero where it has to be"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s has reserved bytes that are not zero"), what);
     return SL_OK;
 }
 
 sl_rc sl_cur_end(const struct sl_cur *c, const char *what, struct sl_err *err)
 {
     if (c->spoilt)
-        return sl_fail(err, SL_E_BROKEN, _("%s is cut short"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     if (c->left > 0)
-        return sl_fail(err, SL_E_BROKEN, _("%s has %zu bytes left over"), what, c->left);
+        return sl_fail(err, SL_E_BROKEN, _("%s has %zu extra bytes at the end"), what, c->left);
     return SL_OK;
 }
 
@@ -154,12 +154,12 @@ sl_rc sl_text_read(struct sl_cur *c, size_t len, size_t least, size_t max, char 
     struct sl_view in = sl_cur_take(c, len);
 
     if (c->spoilt)
-        return sl_fail(err, SL_E_BROKEN, _("%s is cut short"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     if (len < least || len > max)
-        return sl_fail(err, SL_E_BROKEN, _("%s is %zu bytes, not %zu to %zu"), what, len, least,
-                       max);
+        return sl_fail(err, SL_E_BROKEN, _("%s is %zu bytes long; expected %zu to %zu"), what, len,
+                       least, max);
     if (!sl_utf8_valid(in) || (len > 0 && memchr(in.at, 0, len) != NULL))
-        return sl_fail(err, SL_E_BROKEN, _("%s has a NUL, or is not UTF-8"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s contains a NUL byte, or is not UTF-8"), what);
     if (len > 0)
         memcpy(ret, in.at, len);
     ret[len] = '\0';

@@ -82,12 +82,12 @@ sl_rc sl_card_write(const char *name, const struct sl_age_identity *person, stru
     struct sl_sign_key key = { 0 };
     struct sl_pen p = sl_pen_to(out, err);
 
-    SL_TRY(sl_utf8_fits(sl_view_of(name), SL_PERSON_NAME_MAX, _("the name on a card"), err));
+    SL_TRY(
+        sl_utf8_fits(sl_view_of(name), SL_PERSON_NAME_MAX, _("the name in a contact file"), err));
     if (!shows_as_it_stands(sl_view_of(name)))
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("the name on a card is not plain text: at least one letter, no line ends, no "
-              "'\\', no signs that cannot be seen"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the name in a contact file must be plain text: at least one letter, no "
+                         "line breaks, no '\\' and no invisible characters"));
     SL_TRY(sl_person_sign_key(person, &key, err));
     memcpy(card.name, name, strlen(name));
     sl_sign_key_public(&key, card.sign);
@@ -103,28 +103,30 @@ sl_rc sl_card_write(const char *name, const struct sl_age_identity *person, stru
 
 sl_rc sl_card_read(struct sl_view in, struct sl_person_card *ret, struct sl_err *err)
 {
-    const char *what = _("a card");
+    const char *what = _("a contact file");
     struct sl_cur c = sl_cur_over(in);
     struct sl_person_card card = { 0 };
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* PEOPLE-4 */
     uint16_t suite = sl_cur_u16(&c);
     if (!c.spoilt && suite != SUITE_PERSON) /* PEOPLE-4, before what the suite lays out */
-        return sl_fail(err, SL_E_BROKEN, _("a card has keys of suite %u: not known here"), suite);
+        return sl_fail(err, SL_E_BROKEN, _("a contact file has keys of unknown cipher suite %u"),
+                       suite);
     SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_PERSON_NAME_MAX, card.name,
-                        _("the name on a card"), err)); /* PEOPLE-5 */
+                        _("the name in a contact file"), err)); /* PEOPLE-5 */
     struct sl_view recipient = sl_cur_take(&c, sl_cur_u16(&c));
     sl_cur_copy(&c, card.sign, sizeof card.sign);
     struct sl_view covered = { in.at, in.len - c.left };
     struct sl_view signature = sl_cur_take(&c, SL_SIGNATURE_BYTES);
     SL_TRY(sl_cur_end(&c, what, err)); /* PEOPLE-4 */
     if (!shows_as_it_stands(sl_view_of(card.name)))
-        return sl_fail(err, SL_E_BROKEN, _("the name on a card is not fit to be shown"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the name in a contact file cannot be displayed safely"));
     memcpy(card.signature, signature.at, sizeof card.signature);
     SL_TRY(sl_recipient_read(recipient, what, &card.recipient, err)); /* PEOPLE-6 */
     if (!sl_sign_check(card.sign, PURPOSE, covered, signature.at))    /* PEOPLE-7 */
         return sl_fail(err, SL_E_REFUSED,
-                       _("a card is not signed by the key on it: it was altered"));
+                       _("the contact file was altered: its signature does not match its key"));
     *ret = card;
     return SL_OK;
 }

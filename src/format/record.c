@@ -61,7 +61,7 @@ sl_rc sl_record_read(struct sl_view in, struct sl_record *ret, struct sl_err *er
     bool first = sl_all_zero((struct sl_view){ r.previous, sizeof r.previous });
     if ((r.number == 0) != first) /* ENTRY-4 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("entry %llu of its session names the entry before it wrongly"),
+                       _("entry %llu of a session has an invalid link to the previous entry"),
                        (unsigned long long)r.number);
     *ret = r;
     return SL_OK;

@@ -17,7 +17,8 @@ sl_rc sl_care_body_write(struct sl_view body, struct sl_buf *out, uint8_t hash[S
     uint8_t salt[SL_SALT_BYTES];
 
     if (body.len > SL_SLIP_BYTES)
-        return sl_fail(err, SL_E_USAGE, _("a body of %zu bytes does not fit a slip of %u"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("a body of %zu bytes does not fit into a stored entry of %u bytes"),
                        body.len, SL_SLIP_BYTES);
     sl_random(salt, sizeof salt);
     sl_pen_bytes(&p, salt, sizeof salt);
@@ -92,7 +93,8 @@ static sl_rc judge_heads(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES],
     if (in.len > 0)
         sl_sha256_of(in, made);
     if (memcmp(made, hash, sizeof made) != 0) /* SLIP-8 */
-        return sl_fail(err, SL_E_BROKEN, _("a slip's list of heads is not the one signed"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an entry's list of session heads is not the one that was signed"));
     return sl_heads_read(in, heads, &count, err);
 }
 
@@ -113,10 +115,12 @@ sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
         return sl_fail(err, SL_E_BROKEN, _("an entry is not signed by its session"));
     SL_TRY(judge_heads(s->heads, r.heads, err));
     if (!salted_fits(s->care_body, r.care_body)) /* SLIP-9 */
-        return sl_fail(err, SL_E_BROKEN, _("an entry's body for care is not the one signed"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an entry's journal body is not the one that was signed"));
     bool none = sl_all_zero((struct sl_view){ r.body, sizeof r.body });
     if (none != (s->body.len == 0)) /* SLIP-10 */
-        return sl_fail(err, SL_E_BROKEN, _("an entry's body is there against its record, or not"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an entry has an unexpected body, or its body is missing"));
     SL_TRY(known.session /* SLIP-7 */
                ? sl_session_read_again(s->session, r.production, r.session, &who, err)
                : sl_session_read(s->session, r.production, r.session, &who, err));

@@ -69,7 +69,7 @@ bool sl_voice_deed_signed(const struct sl_voice_deed *d,
 static sl_rc judge_number(uint8_t number, const char *what, struct sl_err *err)
 {
     if (number < 1 || number > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("%s names trustee %u, who cannot be"), what, number);
+        return sl_fail(err, SL_E_BROKEN, _("%s has an invalid trustee number: %u"), what, number);
     return SL_OK;
 }
 
@@ -77,7 +77,7 @@ sl_rc sl_voice_deed_write(const struct sl_voice_deed *d, struct sl_buf *out, str
 {
     struct sl_pen p = sl_pen_to(out, err);
 
-    SL_TRY(judge_number(d->number, _("a voice key"), err));
+    SL_TRY(judge_number(d->number, _("a trustee's signing key"), err));
     write_unsigned(&p, d);
     sl_pen_bytes(&p, d->signature, sizeof d->signature);
     return sl_pen_done(&p);
@@ -85,7 +85,7 @@ sl_rc sl_voice_deed_write(const struct sl_voice_deed *d, struct sl_buf *out, str
 
 sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl_err *err)
 {
-    const char *what = _("a voice key");
+    const char *what = _("a trustee's signing key");
     struct sl_cur c = sl_cur_over(in);
     struct sl_voice_deed d = { 0 };
 
@@ -98,7 +98,7 @@ sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl
     sl_cur_copy(&c, d.signature, sizeof d.signature);
     SL_TRY(sl_cur_end(&c, what, err));
     if (suite != SL_SUITE_ED25519)
-        return sl_fail(err, SL_E_BROKEN, _("%s is of suite %u: not known here"), what, suite);
+        return sl_fail(err, SL_E_BROKEN, _("%s uses unknown cipher suite %u"), what, suite);
     SL_TRY(judge_number(d.number, what, err));
     *ret = d;
     return SL_OK;
@@ -145,7 +145,7 @@ sl_rc sl_text_care_write(const struct sl_text_care *t, struct sl_buf *out, struc
 
 sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_err *err)
 {
-    const char *what = _("what care may know of a text");
+    const char *what = _("the journal entry of a text to be signed");
     struct sl_cur c = sl_cur_over(in);
     struct sl_text_care t = { 0 };
     uint8_t hash[SL_SHA256_BYTES];
@@ -157,7 +157,8 @@ sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_e
     SL_TRY(sl_cur_end(&c, what, err));
     sl_sha256_of(t.voice, hash);
     if (t.voice.len > 0 && memcmp(hash, t.text, sizeof hash) != 0) /* VOICE-10 */
-        return sl_fail(err, SL_E_BROKEN, _("%s holds another text than it names"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s contains a text that does not match its hash"),
+                       what);
     *ret = t;
     return SL_OK;
 }
@@ -168,7 +169,7 @@ sl_rc sl_said_deed_write(const struct sl_said_deed *s, struct sl_buf *out, struc
 {
     struct sl_pen p = sl_pen_to(out, err);
 
-    SL_TRY(judge_number(s->number, _("a trustee's word on a text"), err));
+    SL_TRY(judge_number(s->number, _("a trustee's decision on a text"), err));
     sl_pen_stamp(&p, SAID_MAGIC);
     sl_pen_u8(&p, s->number);
     sl_pen_zeros(&p, 3);
@@ -180,7 +181,7 @@ sl_rc sl_said_deed_write(const struct sl_said_deed *s, struct sl_buf *out, struc
 
 sl_rc sl_said_deed_read(struct sl_view in, struct sl_said_deed *ret, struct sl_err *err)
 {
-    const char *what = _("a trustee's word on a text");
+    const char *what = _("a trustee's decision on a text");
     struct sl_cur c = sl_cur_over(in);
     struct sl_said_deed s = { 0 };
 
@@ -210,7 +211,7 @@ sl_rc sl_alive_deed_write(const struct sl_alive_deed *a, struct sl_buf *out, str
 
 sl_rc sl_alive_deed_read(struct sl_view in, struct sl_alive_deed *ret, struct sl_err *err)
 {
-    const char *what = _("a sign of life");
+    const char *what = _("a check-in");
     struct sl_cur c = sl_cur_over(in);
     struct sl_alive_deed a;
 

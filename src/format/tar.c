@@ -117,7 +117,7 @@ sl_rc sl_tar_head(const struct sl_tar_entry *e, struct sl_buf *to, struct sl_err
     int len = snprintf(path, sizeof path, "%.*s%s", (int)e->path.len, (const char *)e->path.at,
                        e->folder ? "/" : "");
     if (len < 0 || (size_t)len >= sizeof path)
-        return sl_fail(err, SL_E_USAGE, _("a path is too long for a tar"));
+        return sl_fail(err, SL_E_USAGE, _("a path is too long for a tar archive"));
     plain_name(path, plain);
     note_rest(e, path, plain, &r);
     if (r.len > 0) {

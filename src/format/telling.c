@@ -31,16 +31,15 @@ sl_rc sl_telling_judge_text(struct sl_view text, struct sl_err *err)
     size_t len = 0;
 
     if (text.len > SL_TELLING_TEXT_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a text of %zu bytes: %u fit"), text.len,
+        return sl_fail(err, SL_E_USAGE, _("the text is %zu bytes long; the limit is %u"), text.len,
                        SL_TELLING_TEXT_MAX);
     while (c.left > 0) {
         uint32_t point = sl_utf8_point((struct sl_view){ c.at, c.left }, &len);
         if (len == 0)
             return sl_fail(err, SL_E_USAGE, _("line %lu of the text is not in UTF-8"), line);
         if (is_control(point) && point != '\n')
-            return sl_fail(err, SL_E_USAGE,
-                           _("line %lu holds a character that cannot be seen (U+%04X)"), line,
-                           (unsigned)point);
+            return sl_fail(err, SL_E_USAGE, _("line %lu contains an invisible character (U+%04X)"),
+                           line, (unsigned)point);
         line += point == '\n';
         (void)sl_cur_take(&c, len);
     }
@@ -79,19 +78,20 @@ static sl_rc judge_words(const struct sl_telling *t, sl_rc how, struct sl_err *e
     struct sl_view rest = t->words, before = { 0 }, about = sl_telling_word(t, "about");
 
     if (t->words.len > SL_TELLING_WORDS_MAX) /* TELL-1 */
-        return sl_fail(err, how, _("what stands beside a text is too long: %zu bytes, %u fit"),
+        return sl_fail(err, how,
+                       _("the details of the testimony are too long: %zu bytes; the limit is %u"),
                        t->words.len, SL_TELLING_WORDS_MAX);
     while (rest.len > 0) {
         struct sl_view value = sl_view_until(&rest, '\n'), name = sl_view_until(&value, '=');
         if (!is_name(name) || value.len == 0 || (before.len > 0 && compare(before, name) >= 0) ||
             sl_telling_judge_text(value, NULL) != SL_OK)
-            return sl_fail(err, how, _("a word beside a text is none"));
+            return sl_fail(err, how, _("a testimony has an invalid field"));
         before = name;
     }
     if (t->words.len == 0 || t->words.at[t->words.len - 1] != '\n' ||
         !is_id(sl_telling_word(t, "id")) || !is_name(sl_telling_word(t, "what")) ||
         (about.len > 0 && !is_id(about)))
-        return sl_fail(err, how, _("a text does not say what it is"));
+        return sl_fail(err, how, _("a testimony has no valid id or type"));
     return SL_OK;
 }
 
@@ -104,7 +104,7 @@ sl_rc sl_telling_write(const struct sl_telling *t, struct sl_buf *out, struct sl
     SL_TRY(judge_words(t, SL_E_USAGE, err));
     SL_TRY(sl_telling_judge_text(t->text, err));
     if (t->text.len > 0 && t->text.at[t->text.len - 1] == '\n')
-        return sl_fail(err, SL_E_USAGE, _("a text ends with an empty line"));
+        return sl_fail(err, SL_E_USAGE, _("the text must not end with an empty line"));
     sl_pen_stamp(&p, MAGIC);
     sl_pen_view(&p, t->words);
     sl_pen_u8(&p, '\n');
@@ -116,24 +116,24 @@ sl_rc sl_telling_write(const struct sl_telling *t, struct sl_buf *out, struct sl
 
 sl_rc sl_telling_read(struct sl_view in, struct sl_telling *ret, struct sl_err *err)
 {
-    const char *what = _("a text of the record");
+    const char *what = _("a testimony");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
     if ((in.len + SL_SALT_BYTES) % STEP != 0 || in.len + SL_SALT_BYTES > SL_TELLING_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("%s has %zu bytes: it is filled up wrongly"), what,
+        return sl_fail(err, SL_E_BROKEN, _("%s has incorrect padding: it is %zu bytes long"), what,
                        in.len); /* TELL-2 */
     struct sl_view rest = sl_cur_take(&c, c.left);
     const uint8_t *gap = memmem(rest.at, rest.len, "\n\n", 2);
     if (gap == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("%s has no end of its words"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s has no empty line after its fields"), what);
     struct sl_telling t = { .words = { rest.at, (size_t)(gap + 1 - rest.at) } };
     t.text = (struct sl_view){ gap + 2, rest.len - t.words.len - 1 };
     while (t.text.len > 0 && t.text.at[t.text.len - 1] == '\n')
         t.text.len--;
     SL_TRY(judge_words(&t, SL_E_BROKEN, err));
     if (sl_telling_judge_text(t.text, NULL) != SL_OK)
-        return sl_fail(err, SL_E_BROKEN, _("%s holds what no text holds"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s contains text that is not allowed"), what);
     *ret = t;
     return SL_OK;
 }
@@ -177,7 +177,7 @@ sl_rc sl_telling_words(const struct sl_telling_word *words, size_t count, struct
     struct sl_pen p = sl_pen_to(out, err);
 
     if (count > WORDS_MOST)
-        return sl_fail(err, SL_E_USAGE, _("too many words beside a text"));
+        return sl_fail(err, SL_E_USAGE, _("a testimony has too many fields"));
     for (size_t i = 0; i < count; i++)
         order[i] = &words[i];
     qsort(order, count, sizeof(void *), by_name);

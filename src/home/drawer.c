@@ -59,7 +59,7 @@ static sl_rc put(struct sl_home *h, const struct sl_vault *v, enum sl_drawer d, 
     struct sl_view bytes = sl_buf_view(&sealed);
     path_of(v, d, name, path);
     return sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
-                   _("writing to the home '%s'"), h->shown);
+                   _("writing to the key folder '%s'"), h->shown);
 }
 
 sl_rc sl_drawer_put(struct sl_home *h, const struct sl_vault *v, enum sl_drawer d, const char *name,
@@ -67,8 +67,7 @@ sl_rc sl_drawer_put(struct sl_home *h, const struct sl_vault *v, enum sl_drawer 
 {
     if (v->person == NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this home is nobody's: it has no identity to keep "
-                         "something for"));
+                       _("this key folder has no personal key, so it cannot store private data"));
     return put(h, v, d, name, plain, NULL, err);
 }
 
@@ -80,11 +79,11 @@ sl_rc sl_drawer_get(struct sl_home *h, const struct sl_vault *v, enum sl_drawer 
     char path[SL_HOME_INSIDE];
 
     if (v->person == NULL)
-        return sl_fail(err, SL_E_MISSING, _("nothing is kept there"));
+        return sl_fail(err, SL_E_MISSING, _("nothing is stored under this name"));
     path_of(v, d, name, path);
     SL_TRY(sl_shelf_read(h->shelf, path, &sealed, err));
     return sl_note(err, sl_age_open_secret(sl_buf_view(&sealed), with, 1, ret, err),
-                   _("reading '%s' in the home"), path);
+                   _("reading '%s' in the key folder"), path);
 }
 
 sl_rc sl_drawer_share(struct sl_home *h, const struct sl_vault *v, enum sl_drawer d,

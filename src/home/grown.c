@@ -89,7 +89,7 @@ static sl_rc rename_file(const struct sl_os *os, const struct place *p, const ch
 
     return os->renameat(os->self, dir, from, dir, to, true) == 0 || errno == ENOENT
                ? SL_OK
-               : sl_fail_errno(err, _("cannot write to the home"));
+               : sl_fail_errno(err, _("cannot write to the key folder"));
 }
 
 /* ---- what nobody came back for ---- */

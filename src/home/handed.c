@@ -46,7 +46,7 @@ sl_rc sl_handed_keep(struct sl_home *h, const struct sl_age_identity *person, st
     SL_TRY(sl_age_seal(&to, 1, page, &sealed, err));
     struct sl_view bytes = sl_buf_view(&sealed);
     return sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
-                   _("writing to the home '%s'"), h->shown);
+                   _("writing to the key folder '%s'"), h->shown);
 }
 
 sl_rc sl_handed_find(struct sl_home *h, struct sl_age_identity *person, struct sl_view voice,
@@ -58,5 +58,5 @@ sl_rc sl_handed_find(struct sl_home *h, struct sl_age_identity *person, struct s
     SL_TRY(path_of(person, voice, path, err));
     SL_TRY(sl_shelf_read(h->shelf, path, &sealed, err));
     return sl_note(err, sl_age_open(sl_buf_view(&sealed), &person, 1, ret, err),
-                   _("reading '%s' in the home"), path);
+                   _("reading '%s' in the key folder"), path);
 }

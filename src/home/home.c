@@ -63,7 +63,7 @@ static sl_rc make_folders(const struct sl_os *os, const char *path, const char *
         memcpy(part, path, i);
         part[i] = '\0';
         if (os->mkdirat(os->self, SL_OS_CWD, part, 0700) == 0 && sync_above(os, part) != 0)
-            return sl_fail_errno(err, _("cannot make the home '%s'"), shown);
+            return sl_fail_errno(err, _("cannot create the key folder '%s'"), shown);
     }
     return SL_OK;
 }
@@ -78,21 +78,22 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
     h->journal_held = SL_JOURNAL_HELD;
     (void)sl_plain(sl_view_of(path), h->shown, sizeof h->shown);
     if (strlen(path) >= SL_HOME_PATH)
-        return sl_fail(err, SL_E_USAGE, _("the path of the home is too long"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
     if (create)
         SL_TRY(make_folders(os, path, h->shown, err));
     int dir = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (dir < 0 && errno == ENOENT) {
         (void)sl_fail(err, SL_E_MISSING,
-                      _("there is no home at '%s'\n  make one with: safelight init\n"
-                        "  where there is a kit, say: --kit FILE"),
+                      _("there is no key folder at '%s'\n"
+                        "  to create one, run: safelight init\n"
+                        "  if you have a kit, add: --kit FILE"),
                       h->shown);
         return sl_fail_kind(err, SL_E_MISSING, "no-home");
     }
     if (dir < 0 && errno == EACCES)
         return sl_shelf_is_shut(err, h->shown);
     if (dir < 0)
-        return sl_fail_errno(err, _("cannot open the home '%s'"), h->shown);
+        return sl_fail_errno(err, _("cannot open the key folder '%s'"), h->shown);
     sl_rc rc = sl_shelf_new(os, dir, &h->shelf, err);
     if (rc != SL_OK) {
         (void)os->close(os->self, dir);
@@ -193,13 +194,15 @@ static sl_rc knows_none(struct sl_home *h, struct sl_err *err)
     bool kit = false;
 
     (void)sl_shelf_list(h->shelf, "", note_kit, &kit, NULL);
-    (void)sl_fail(err, SL_E_MISSING,
-                  kit ? _("the home '%s' has a kit, and can read nothing\n"
-                          "  to write with it, say: --kit FILE\n"
-                          "  to read, plug in the disk with the home that does, or say: --home DIR")
-                      : _("the home '%s' knows no production\n  make one with: safelight init\n"
-                          "  where there is a kit, say: --kit FILE"),
-                  h->shown);
+    (void)sl_fail(
+        err, SL_E_MISSING,
+        kit ? _("the key folder '%s' has only a kit, which cannot decrypt anything\n"
+                "  to write with the kit, add: --kit FILE\n"
+                "  to read, plug in the disk that holds the decryption key, or add: --home DIR")
+            : _("the key folder '%s' has no production\n"
+                "  to create one, run: safelight init\n"
+                "  if you have a kit, add: --kit FILE"),
+        h->shown);
     return sl_fail_kind(err, SL_E_MISSING, "no-home");
 }
 
@@ -215,7 +218,8 @@ static sl_rc only_one(struct sl_home *h, char alias[SL_ALIAS_MAX + 1], struct sl
         return SL_OK;
     }
     return sl_fail(err, SL_E_USAGE,
-                   _("the home knows several productions:%s\n  choose one with --production NAME"),
+                   _("the key folder has several productions:%s\n"
+                     "  choose one with --production NAME"),
                    a.list);
 }
 
@@ -237,12 +241,14 @@ sl_rc sl_home_must_be_new(struct sl_home *h, struct sl_err *err)
     SL_TRY(sl_home_productions(h, note_alias, &a, err));
     if (a.count > 0) /* also where a command was killed when it had just made it */
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is already a home of production '%s'\n"
-                         "  a new home needs a folder of its own"),
+                       _("'%s' is already a key folder of production '%s'\n"
+                         "  choose a new or empty folder"),
                        h->shown, a.first);
     if (strange)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not empty\n  a new home needs a folder of its own"), h->shown);
+                       _("'%s' is not empty\n"
+                         "  a new key folder must be a new or empty folder"),
+                       h->shown);
     return SL_OK;
 }
 
@@ -274,7 +280,7 @@ sl_rc sl_home_open_clear(struct sl_home *h, const char *path, struct sl_secret *
 
     SL_TRY(sl_shelf_bytes(h->shelf, path, &bytes, err));
     if (bytes == 0 || bytes > SL_VAULT_TEXT_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the home's file has an impossible size"));
+        return sl_fail(err, SL_E_BROKEN, _("a file in the key folder is empty or too large"));
     SL_TRY(sl_secret_blank((size_t)bytes, &text, err));
     SL_TRY(sl_shelf_read_into(h->shelf, path, sl_secret_fill(text), (size_t)bytes, err));
     *ret = SL_TAKE(text);
@@ -311,8 +317,8 @@ sl_rc sl_home_load(struct sl_home *h, const char *alias, const struct sl_passphr
         inside(path, name, "vault.age");
         sl_rc rc = sl_shelf_bytes(h->shelf, path, &bytes, err);
         if (rc == SL_E_MISSING)
-            return sl_fail(err, SL_E_MISSING, _("the home '%s' knows no production '%s'"), h->shown,
-                           name);
+            return sl_fail(err, SL_E_MISSING, _("the key folder '%s' has no production '%s'"),
+                           h->shown, name);
         SL_TRY(rc);
         rc = sl_home_ask_sealed(h, path, from, &typed, &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking production '%s'"), name));
@@ -346,13 +352,13 @@ sl_rc sl_home_store(struct sl_home *h, const struct sl_vault *v, const struct sl
     char path[SL_HOME_INSIDE];
 
     if (sl_home_knows(h, v->alias))
-        return sl_fail(err, SL_E_REFUSED, _("the home '%s' has a production '%s' already"),
+        return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a production '%s'"),
                        h->shown, v->alias);
     SL_TRY(sl_kit_write(v, passphrase, low_memory, &file, err));
     struct sl_view bytes = sl_secret_expose(file);
     inside(path, v->alias, passphrase != NULL ? "vault.age" : "vault.txt");
-    return sl_note(err, sl_shelf_put(h->shelf, path, &bytes, 1, err), _("writing to the home '%s'"),
-                   h->shown);
+    return sl_note(err, sl_shelf_put(h->shelf, path, &bytes, 1, err),
+                   _("writing to the key folder '%s'"), h->shown);
 }
 
 sl_rc sl_home_read_back(struct sl_home *h, const struct sl_vault *v,
@@ -375,8 +381,8 @@ sl_rc sl_home_read_back(struct sl_home *h, const struct sl_vault *v,
     SL_TRY(sl_vault_write(v, &wanted, err));
     return sl_secret_same(now, wanted)
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("'%s' gives back other bytes than it was given"),
-                         h->shown);
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the data read back from '%s' differs from what was written"), h->shown);
 }
 
 sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *words,
@@ -391,7 +397,7 @@ sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_
     SL_TRY(sl_kit_write(v, words, low_memory, &file, err));
     struct sl_view bytes = sl_secret_expose(file);
     return sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
-                   _("writing to the home '%s'"), h->shown);
+                   _("writing to the key folder '%s'"), h->shown);
 }
 
 sl_rc sl_home_find(struct sl_home *h, const struct sl_vault *v, const char *name, int *ret,
@@ -402,9 +408,9 @@ sl_rc sl_home_find(struct sl_home *h, const struct sl_vault *v, const char *name
     sl_home_inside(v, name, path);
     int fd = h->os->open(h->os->self, sl_shelf_dir(h->shelf), path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (fd < 0 && errno == ENOENT)
-        return sl_fail(err, SL_E_MISSING, _("'%s' is not in the home '%s'"), path, h->shown);
+        return sl_fail(err, SL_E_MISSING, _("'%s' is not in the key folder '%s'"), path, h->shown);
     if (fd < 0)
-        return sl_fail_errno(err, _("cannot open '%s' in the home '%s'"), path, h->shown);
+        return sl_fail_errno(err, _("cannot open '%s' in the key folder '%s'"), path, h->shown);
     *ret = fd;
     return SL_OK;
 }
@@ -437,7 +443,7 @@ sl_rc sl_home_folder(struct sl_home *h, const struct sl_vault *v, const char *na
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK) /* who made it may not have come to sync what holds it */
         rc = sl_shelf_make_folder(h->shelf, path, err);
-    SL_TRY(sl_note(err, rc, _("writing to the home '%s'"), h->shown));
+    SL_TRY(sl_note(err, rc, _("writing to the key folder '%s'"), h->shown));
     return sl_home_find(h, v, name, ret, err);
 }
 

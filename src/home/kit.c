@@ -74,10 +74,11 @@ sl_rc sl_kit_read(const struct sl_os *os, struct sl_view file,
     }
     if (!begins(file, CLEAR))
         return sl_fail(err, SL_E_BROKEN,
-                       _("this is no kit\n  the maker of the production makes one: safelight kit"));
+                       _("this file is not a kit\n"
+                         "  the production's administrator can create one with: safelight kit"));
     SL_TRY(sl_vault_read(file, &v, err));
     if (v->role != SL_ROLE_CAPTURE || v->care_identity != NULL)
-        return sl_fail(err, SL_E_BROKEN, _("this is no kit: it holds keys that read"));
+        return sl_fail(err, SL_E_BROKEN, _("this file is not a kit: it contains decryption keys"));
     name_folder(v);
     if (words != NULL)
         *words = SL_TAKE(typed);

@@ -37,7 +37,7 @@ static sl_rc judge(const struct sl_vault *v, int locker, const struct sl_age_ide
     sl_age_identity_recipient(identity, &r);
     if (sl_same(r.point, l->recipient.point, sizeof r.point))
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("this key is not the one of locker '%s'"), l->alias);
+    return sl_fail(err, SL_E_BROKEN, _("this key does not belong to locker '%s'"), l->alias);
 }
 
 sl_rc sl_opened_keep(struct sl_home *h, const struct sl_vault *v, int locker,

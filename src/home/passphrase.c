@@ -58,8 +58,8 @@ static sl_rc take_line(const struct sl_secret *raw, size_t len, const char *when
     drop_end(&line);
     if (line.len > 0 && memchr(line.at, '\n', line.len) != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("%s holds more than one line\n"
-                         "  a passphrase is one line; leave only that one"),
+                       _("%s has more than one line\n"
+                         "  a passphrase is a single line: remove the others"),
                        whence);
     if (line.len == 0)
         return sl_fail(err, SL_E_USAGE, _("the passphrase is empty: %s"), whence);
@@ -120,13 +120,14 @@ static sl_rc from_command(const struct sl_os *os, const char *command, struct sl
     if (status < 0 && out.len == 0)
         return sl_fail_errno(err, _("cannot run the passphrase command"));
     if (status < 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the passphrase command printed more than one line of %u bytes"),
-                       SL_AGE_PASSPHRASE_MAX);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the passphrase command printed too much: the limit is one line of %u bytes"),
+            SL_AGE_PASSPHRASE_MAX);
     if (status > 0)
         return sl_fail(err, SL_E_SYSTEM, _("the passphrase command failed: exit status %d"),
                        status);
-    return take_line(raw, out.len, _("what the passphrase command printed"), ret, err);
+    return take_line(raw, out.len, _("the output of the passphrase command"), ret, err);
 }
 
 static sl_rc ask_once(const struct sl_os *os, const char *prompt, struct sl_secret **ret,
@@ -150,9 +151,8 @@ static sl_rc ask_once(const struct sl_os *os, const char *prompt, struct sl_secr
                        SL_AGE_PASSPHRASE_MAX);
     if (len < 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("a passphrase is needed, and there is no terminal to ask at\n"
-                         "  name one of: --passphrase-file, --passphrase-fd, "
-                         "--passphrase-command"));
+                       _("a passphrase is needed, but there is no terminal to type it at\n"
+                         "  use one of: --passphrase-file, --passphrase-fd, --passphrase-command"));
     return take_line(raw, (size_t)len, _("nothing was typed"), ret, err);
 }
 
@@ -169,7 +169,7 @@ static sl_rc ask_twice(const struct sl_os *os, const char *prompt, struct sl_sec
         SL_AUTO_FREE(secret) *second = NULL;
         char retry[300];
 
-        (void)snprintf(retry, sizeof retry, _("the two differ; %s"), last);
+        (void)snprintf(retry, sizeof retry, _("the passphrases do not match; %s"), last);
         SL_TRY(ask_once(os, i == 0 ? prompt : retry, &first, err));
         SL_TRY(ask_once(os, again, &second, err));
         if (sl_secret_same(first, second)) {
@@ -177,7 +177,7 @@ static sl_rc ask_twice(const struct sl_os *os, const char *prompt, struct sl_sec
             return SL_OK;
         }
     }
-    return sl_fail(err, SL_E_USAGE, _("the passphrases typed differ, %u times"),
+    return sl_fail(err, SL_E_USAGE, _("the passphrases did not match in %u attempts"),
                    SL_PASSPHRASE_TRIES);
 }
 
@@ -189,7 +189,7 @@ sl_rc sl_passphrase_read(const struct sl_os *os, const struct sl_passphrase_from
     if (from->file != NULL)
         return from_file(os, from->file, ret, err);
     if (from->fd >= 0) {
-        (void)snprintf(whence, sizeof whence, _("descriptor %d"), from->fd);
+        (void)snprintf(whence, sizeof whence, _("file descriptor %d"), from->fd);
         return from_fd(os, from->fd, true, whence, ret, err);
     }
     if (from->command != NULL)
@@ -210,7 +210,7 @@ sl_rc sl_passphrase_open(const struct sl_os *os, const struct sl_passphrase_from
     char again[SL_PASSPHRASE_PROMPT];
     sl_rc rc = SL_E_REFUSED;
 
-    (void)snprintf(again, sizeof again, _("that does not open it; %s"), prompt);
+    (void)snprintf(again, sizeof again, _("wrong passphrase; %s"), prompt);
     for (unsigned i = 0; i < tries && rc == SL_E_REFUSED; i++) {
         SL_AUTO_FREE(secret) *typed = NULL;
         SL_TRY(sl_passphrase_read(os, from, i == 0 ? prompt : again, false, &typed, err));

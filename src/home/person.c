@@ -27,7 +27,7 @@ sl_rc sl_person_text_read(struct sl_view text, struct sl_age_identity **ret, str
             return SL_OK;
         break;
     }
-    return sl_fail(err, SL_E_BROKEN, _("the identity of this home is damaged"));
+    return sl_fail(err, SL_E_BROKEN, _("the personal key in this key folder is damaged"));
 }
 
 sl_rc sl_home_person(struct sl_home *h, const struct sl_passphrase_from *from,
@@ -42,11 +42,11 @@ sl_rc sl_home_person(struct sl_home *h, const struct sl_passphrase_from *from,
     }
     if (!sl_home_has(h, SL_PERSON_SEALED))
         return sl_fail(err, SL_E_MISSING,
-                       _("the home '%s' has no identity\n"
-                         "  make one with: safelight person new, or: safelight trustee new"),
+                       _("the key folder '%s' has no personal key\n"
+                         "  create one with: safelight person new, or: safelight trustee new"),
                        h->shown);
     sl_rc rc = sl_home_ask_sealed(h, SL_PERSON_SEALED, from, &typed, &text, err);
-    SL_TRY(sl_note(err, rc, _("unlocking the identity of this home")));
+    SL_TRY(sl_note(err, rc, _("unlocking the personal key in this key folder")));
     SL_TRY(sl_person_text_read(sl_secret_expose(text), ret, err));
     if (words != NULL)
         *words = SL_TAKE(typed);
@@ -75,9 +75,10 @@ sl_rc sl_home_person_sealed(const struct sl_os *os, struct sl_view sealed,
 static sl_rc put(struct sl_home *h, const char *name, struct sl_view bytes, struct sl_err *err)
 {
     if (sl_home_has_person(h))
-        return sl_fail(err, SL_E_REFUSED, _("the home '%s' has an identity already"), h->shown);
-    return sl_note(err, sl_shelf_put(h->shelf, name, &bytes, 1, err), _("writing to the home '%s'"),
-                   h->shown);
+        return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a personal key"),
+                       h->shown);
+    return sl_note(err, sl_shelf_put(h->shelf, name, &bytes, 1, err),
+                   _("writing to the key folder '%s'"), h->shown);
 }
 
 sl_rc sl_home_person_keep(struct sl_home *h, struct sl_view sealed, struct sl_err *err)
@@ -126,7 +127,8 @@ sl_rc sl_home_person_wipe(struct sl_home *h, struct sl_err *err)
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         sl_rc rc = sl_shelf_remove(h->shelf, names[i], err);
         if (rc != SL_OK && rc != SL_E_MISSING)
-            return sl_note(err, rc, _("wiping the identity in the home '%s'"), h->shown);
+            return sl_note(err, rc, _("deleting the personal key in the key folder '%s'"),
+                           h->shown);
     }
     return SL_OK;
 }

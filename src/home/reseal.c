@@ -99,7 +99,7 @@ static sl_rc reseal_share(const struct run *r, const struct sl_vault *v, struct 
     sl_rc rc = find_share(r, v, &share, &done, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
-    SL_TRY(sl_note(err, rc, _("unlocking the share of '%s'"), v->alias));
+    SL_TRY(sl_note(err, rc, _("unlocking your share for production '%s'"), v->alias));
     if (!r->write)
         return SL_OK;
     *r->files += done ? 0 : 1;

@@ -75,7 +75,8 @@ void sl_scratch_free(struct sl_scratch *s)
 
 static sl_rc no_room(struct sl_err *err)
 {
-    return sl_fail_errno(err, _("cannot put a part of the roll's list aside in the home"));
+    return sl_fail_errno(
+        err, _("cannot write temporary data (part of the roll's file list) to the key folder"));
 }
 
 /* What a killed run left between two calls is in the way, and empty; another run may be between
@@ -158,13 +159,13 @@ static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint64_t cou
 
     ssize_t got = sl_os_pread_all(s->os, s->file.fd, ret, len, (off_t)(chunk * len));
     if (got < 0)
-        return sl_fail_errno(err, _("what was put aside in the home cannot be read back"));
+        return sl_fail_errno(err, _("cannot read back temporary data from the key folder"));
     nonce_of(count, nonce);
     if (got != (ssize_t)len || !sl_aead_open_one(sl_secret_expose(s->key).at, nonce,
                                                  (struct sl_view){ ret, bytes }, ret + bytes, ret))
         return sl_fail(err, SL_E_SYSTEM,
-                       _("what was put aside in the home is not what was written: its disk or this "
-                         "computer's memory is failing"));
+                       _("temporary data in the key folder is damaged: its disk or this computer's "
+                         "memory is failing"));
     return SL_OK;
 }
 

@@ -35,10 +35,11 @@ sl_rc sl_home_share_put(struct sl_home *h, const struct sl_vault *v, const struc
     const struct sl_view bytes = sl_buf_view(&sealed);
     sl_home_inside(v, NAMES[0], path);
     SL_TRY(sl_note(err, sl_shelf_replace(h->shelf, path, &bytes, 1, err),
-                   _("writing to the home '%s'"), h->shown));
+                   _("writing to the key folder '%s'"), h->shown));
     sl_home_inside(v, NAMES[1], path); /* until here it may be the one that opens */
     sl_rc rc = sl_shelf_remove(h->shelf, path, err);
-    return rc == SL_E_MISSING ? SL_OK : sl_note(err, rc, _("writing to the home '%s'"), h->shown);
+    return rc == SL_E_MISSING ? SL_OK
+                              : sl_note(err, rc, _("writing to the key folder '%s'"), h->shown);
 }
 
 sl_rc sl_home_share_store(struct sl_home *h, const struct sl_vault *v,
@@ -58,7 +59,7 @@ static sl_rc open_one(struct sl_home *h, const struct sl_vault *v, const char *p
     if (words != NULL)
         return sl_home_open_sealed(h, path, words, ret, err);
     if (v->person == NULL)
-        return sl_fail(err, SL_E_MISSING, _("this home is nobody's"));
+        return sl_fail(err, SL_E_MISSING, _("this key folder has no personal key"));
     SL_TRY(sl_shelf_read(h->shelf, path, &file, err));
     return sl_age_open_secret(sl_buf_view(&file), with, 1, ret, err);
 }
@@ -77,10 +78,12 @@ sl_rc sl_home_share_load(struct sl_home *h, const struct sl_vault *v, const stru
         missing += rc == SL_E_MISSING ? 1 : 0;
     }
     if (missing == SHARE_FILES)
-        return sl_fail(err, SL_E_MISSING, _("this home holds no share: it is no trustee's"));
-    return sl_fail(err, SL_E_BROKEN,
-                   _("the share of this home does not open\n"
-                     "  a copy of the home, or the invitation accepted anew elsewhere, has it"));
+        return sl_fail(err, SL_E_MISSING,
+                       _("this key folder holds no share: it does not belong to a trustee"));
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("the share in this key folder cannot be decrypted\n"
+          "  use a copy of the key folder, or accept the invitation again in another key folder"));
 }
 
 sl_rc sl_home_share_wipe(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
@@ -92,7 +95,7 @@ sl_rc sl_home_share_wipe(struct sl_home *h, const struct sl_vault *v, struct sl_
         sl_home_inside(v, NAMES[i], path);
         sl_rc rc = sl_shelf_remove(h->shelf, path, err);
         if (rc != SL_OK && rc != SL_E_MISSING)
-            return sl_note(err, rc, _("wiping the share in the home '%s'"), h->shown);
+            return sl_note(err, rc, _("deleting the share in the key folder '%s'"), h->shown);
         missing += rc == SL_E_MISSING ? 1 : 0;
     }
     return missing < SHARE_FILES ? SL_OK : SL_E_MISSING;

@@ -127,7 +127,7 @@ static sl_rc read_mark(const struct sl_state_place *p, uint8_t ret[MARK_BYTES], 
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", why.text);
     ssize_t got = sl_os_pread_all(p->os, file.fd, ret, MARK_BYTES, 0);
-    rc = got < 0 ? sl_fail_errno(err, _("cannot read the home")) : SL_OK;
+    rc = got < 0 ? sl_fail_errno(err, _("cannot read the key folder")) : SL_OK;
     sl_fd_clear(&file);
     return rc;
 }
@@ -140,9 +140,10 @@ static sl_rc same_home(const struct sl_state_place *p, struct sl_err *err)
 
     SL_TRY(read_mark(p, mark, err));
     if (memcmp(mark, p->mark, sizeof mark) != 0)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("the home is not as this offload left it: was an older copy put back?\n"
-                         "  do not format the card; run the same offload again"));
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            _("the key folder has changed during this offload: was it replaced by an older copy?\n"
+              "  do not format the card; run the same offload again"));
     return SL_OK;
 }
 
@@ -168,7 +169,7 @@ sl_rc sl_state_save(struct sl_state_place *p, const struct sl_roll_state *state,
     for (size_t i = 0; i < slip_count; i++)
         pieces[i + 1] = (struct sl_view){ slips[i].bytes, SL_SLIP_BYTES };
     sl_rc rc = sl_shelf_replace(p->shelf, p->file, pieces, slip_count + 1, err);
-    SL_TRY(sl_note(err, rc, _("writing what is needed to go on")));
+    SL_TRY(sl_note(err, rc, _("saving the state needed to resume")));
     memcpy(p->mark, front, sizeof p->mark);
     return SL_OK;
 }
@@ -182,12 +183,13 @@ static sl_rc load(struct sl_state_place *p, struct sl_roll_state *state, struct 
     SL_TRY(sl_secret_blank(STATE_PLAIN_BYTES, &plain, err));
     SL_TRY(sl_shelf_read(p->shelf, p->file, file, err));
     if (file->len < FRONT_BYTES || memcmp(file->at, MAGIC, MAGIC_BYTES) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("this is no state of an offload"));
+        return sl_fail(err, SL_E_BROKEN, _("this file is not the saved progress of an offload"));
     SL_TRY(keyed(p, file->at, &open, err));
     const uint8_t *sealed = file->at + MARK_BYTES;
     if (!sl_aead_open(open, NONCE, (struct sl_view){ 0 }, sealed, STATE_PLAIN_BYTES,
                       sealed + STATE_PLAIN_BYTES, sl_secret_fill(plain)))
-        return sl_fail(err, SL_E_BROKEN, _("the state of the offload does not open"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the saved progress of the offload cannot be decrypted"));
     struct sl_view rest = { file->at + FRONT_BYTES, file->len - FRONT_BYTES };
     return sl_state_read(sl_secret_expose(plain), rest, state, slips, count, err);
 }
@@ -221,11 +223,13 @@ sl_rc sl_state_load_owed(struct sl_state_place *p, uint64_t count, struct sl_buf
     size_t len =
         in.len > MARK_BYTES + SL_AEAD_KEY_BYTES ? in.len - MARK_BYTES - SL_AEAD_TAG_BYTES : 0;
     if (len / SL_OWED_BYTES < count || len % SL_OWED_BYTES != 0)
-        return sl_fail(err, SL_E_BROKEN, _("the list of what waited in the spool is not whole"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the list of data that waited in the spool is incomplete"));
     SL_TRY(keyed(p, in.at, &open, err));
     uint8_t *sealed = in.at + MARK_BYTES;
     if (!sl_aead_open(open, NONCE, OWED, sealed, len, sealed + len, sealed))
-        return sl_fail(err, SL_E_BROKEN, _("the list of what waited in the spool does not open"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the list of data that waited in the spool cannot be decrypted"));
     return sl_buf_put(ret, (struct sl_view){ sealed, len }, err);
 }
 
@@ -247,7 +251,7 @@ sl_rc sl_state_place_lock(struct sl_state_place *p, bool *ret, struct sl_err *er
         int fd = p->os->open(p->os->self, sl_shelf_dir(p->shelf), p->lock_file,
                              O_RDWR | O_CREAT | O_NOFOLLOW, 0600, 0);
         if (fd < 0)
-            return sl_fail_errno(err, _("cannot write to the home"));
+            return sl_fail_errno(err, _("cannot write to the key folder"));
         p->lock = (struct sl_fd){ p->os, fd };
         bool busy = p->os->lock(p->os->self, fd) != 0;
         int why = errno;
@@ -257,7 +261,7 @@ sl_rc sl_state_place_lock(struct sl_state_place *p, bool *ret, struct sl_err *er
         sl_fd_clear(&p->lock);
         errno = why;
         if (busy && why != EWOULDBLOCK)
-            return sl_fail_errno(err, _("cannot lock a file in the home"));
+            return sl_fail_errno(err, _("cannot lock a file in the key folder"));
         if (busy)
             return SL_OK;
     }
@@ -336,7 +340,7 @@ sl_rc sl_state_open(struct sl_home *h, const struct sl_vault *v,
     if (!at_it)
         SL_TRY(choose_place(p, locker, roll, false, &at_it, err));
     if (!at_it)
-        return sl_fail(err, SL_E_RETRY, _("%u offloads of this card as '%s' are under way already"),
+        return sl_fail(err, SL_E_RETRY, _("%u offloads of this card as '%s' are already running"),
                        SL_STATE_SLOTS_MAX, roll);
     *slip_bytes = sl_buf_upto(FILE_ROOM);
     *slip_count = 0;
@@ -426,7 +430,7 @@ static sl_rc forget_one(struct sl_state_place *p, const char *name, bool dry_run
     (void)snprintf(p->lock_file, sizeof p->lock_file, "%s.lock", name);
     SL_TRY(sl_state_place_lock(p, &at_it, err));
     if (!at_it)
-        return sl_fail(err, SL_E_RETRY, _("an offload of this roll is under way"));
+        return sl_fail(err, SL_E_RETRY, _("an offload of this roll is running"));
     sl_rc rc = dry_run ? SL_OK : sl_state_drop(p, err);
     *dropped += rc == SL_OK ? 1 : 0;
     sl_state_place_leave(p);

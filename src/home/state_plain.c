@@ -38,7 +38,8 @@ sl_rc sl_state_add_session(struct sl_roll_state *s, const struct sl_name_key *na
     if (count > 0 && s->part_entries == 0) /* the last one finished no part */
         old.len -= SESSION_BYTES;
     if (old.len / SESSION_BYTES >= SL_STATE_SESSIONS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("too many runs wrote parts of this roll"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("too many offload sessions have written parts of this roll"));
     SL_TRY(sl_secret_blank(old.len + SESSION_BYTES, &now, err));
     uint8_t *to = sl_secret_fill(now);
     if (old.len > 0) {
@@ -100,11 +101,12 @@ static sl_rc read_end(struct sl_cur *c, struct sl_roll_state *s, struct sl_err *
     uint64_t count = sl_cur_u64(c);
 
     if (count > SL_STATE_SESSIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the state names more runs than there can be"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the saved progress of the offload lists too many sessions"));
     struct sl_view all = sl_cur_take(c, (size_t)count * SESSION_BYTES);
     read_card(c, s);
     if (c->spoilt)
-        return sl_fail(err, SL_E_BROKEN, _("the state is cut short"));
+        return sl_fail(err, SL_E_BROKEN, _("the saved progress of the offload is incomplete"));
     return count == 0 ? SL_OK : sl_secret_copy(all, &s->sessions, err);
 }
 
@@ -177,7 +179,8 @@ sl_rc sl_state_read(struct sl_view plain, struct sl_view slip_bytes, struct sl_r
     s->referred_bytes = sl_cur_u64(&c);
     *count = (size_t)sl_cur_u64(&c);
     if (*count > SL_KEEPERS_MAX || slip_bytes.len != *count * SL_SLIP_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("the state's slips are not what was written"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal entries in the saved progress of the offload are damaged"));
     for (size_t i = 0; i < *count; i++) {
         uint8_t want[SL_SHA256_BYTES], is[SL_SHA256_BYTES];
         slips[i].name.kind = SL_OBJECT_SLIP;
@@ -187,7 +190,9 @@ sl_rc sl_state_read(struct sl_view plain, struct sl_view slip_bytes, struct sl_r
         sl_cur_copy(&c, want, sizeof want);
         sl_sha256_of((struct sl_view){ slips[i].bytes, SL_SLIP_BYTES }, is);
         if (memcmp(want, is, sizeof is) != 0)
-            return sl_fail(err, SL_E_BROKEN, _("the state's slips are not what was written"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the journal entries in the saved progress of the offload are damaged"));
     }
     s->owed = sl_cur_u64(&c);
     s->took = (uint32_t)sl_cur_u64(&c);

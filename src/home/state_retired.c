@@ -24,7 +24,7 @@ sl_rc sl_state_revive(const struct sl_state_place *p, struct sl_err *err)
     if (sl_state_has_file(p, p->file) || rename_file(p, p->retired_file, p->file) == 0 ||
         errno == ENOENT)
         return SL_OK;
-    return sl_fail_errno(err, _("cannot write to the home"));
+    return sl_fail_errno(err, _("cannot write to the key folder"));
 }
 
 /* The lock file has the roll's tag in its name too, so it goes before the sync. */
@@ -37,7 +37,7 @@ sl_rc sl_state_retire(struct sl_state_place *p, struct sl_err *err)
     p->retired = true;
     sl_state_place_leave(p);
     if (p->os->fsync(p->os->self, sl_shelf_dir(p->shelf)) != 0)
-        return sl_fail_errno(err, _("cannot write to the home"));
+        return sl_fail_errno(err, _("cannot write to the key folder"));
     return sl_state_drop_owed(p, err);
 }
 

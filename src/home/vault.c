@@ -211,7 +211,8 @@ sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl
 
     put_text(&p, "\nend\n", "");
     if (sl_pen_done(&p) != SL_OK)
-        return sl_fail(err, SL_E_USAGE, _("this production has more than a home can hold"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("this production's settings are too large to store in a key folder"));
     return sl_secret_copy(sl_buf_view(&text), ret, err);
 }
 
@@ -474,19 +475,24 @@ sl_rc sl_vault_read(struct sl_view text, struct sl_vault **ret, struct sl_err *e
 
     bool second = sl_view_is(first, FIRST_OF_HEIRED);
     if (!second && !sl_view_is(first, FIRST_LINE))
-        return sl_fail(err, SL_E_BROKEN, _("this is no home of version 1 or 2"));
+        return sl_fail(err, SL_E_BROKEN, _("this is not a key folder of format version 1 or 2"));
     SL_TRY(sl_vault_new(&v, err));
     while (text.len > 0) {
         number++;
         if (!read_line(sl_view_until(&text, '\n'), v, &seen))
-            return sl_fail(err, SL_E_BROKEN, _("line %u of the home's file is damaged or unknown"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("line %u of the production's file in the key folder is damaged or not "
+                             "recognised"),
                            number);
     }
     if ((seen & ((1u << ONCE) - 1)) != (1u << ONCE) - 1 || v->keeper_count <= v->need ||
         v->locker_count == 0 || !quorum_whole(v, seen) || !heirs_whole(v, second))
-        return sl_fail(err, SL_E_BROKEN, _("the home's file is cut short"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the production's file in the key folder is incomplete"));
     if (!all_differ(v))
-        return sl_fail(err, SL_E_BROKEN, _("the home's file names something twice"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the production's file in the key folder lists a keeper or a locker twice"));
     *ret = SL_TAKE(v);
     return SL_OK;
 }

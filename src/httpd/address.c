@@ -49,8 +49,8 @@ sl_rc httpd_address_read(const char *listen, struct sockaddr_storage *ret, struc
 
     if (!read_address(listen, &at))
         return sl_fail(err, SL_E_USAGE,
-                       _("an address to listen on is written in numbers: 0.0.0.0:7443 for every "
-                         "IPv4 address of this machine, [::]:7443 for every one"));
+                       _("the address to listen on must be an IP address and port: 0.0.0.0:7443 "
+                         "for all IPv4 addresses of this machine, [::]:7443 for all addresses"));
     *ret = at;
     return SL_OK;
 }

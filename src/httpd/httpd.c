@@ -322,9 +322,9 @@ sl_rc sl_httpd_new(const struct sl_os *os, const char *listen, struct sl_view pe
     errno = 0;
     h->daemon = start(h, (const char *)pem.at);
     if (h->daemon == NULL && errno != 0)
-        return sl_fail_errno(err, _("'%s' cannot be listened on"), listen);
+        return sl_fail_errno(err, _("cannot listen on '%s'"), listen);
     if (h->daemon == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("'%s' cannot be listened on"), listen);
+        return sl_fail(err, SL_E_SYSTEM, _("cannot listen on '%s'"), listen);
     *ret = SL_TAKE(h);
     return SL_OK;
 }

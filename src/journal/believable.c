@@ -15,8 +15,8 @@
 static sl_rc not_all(struct sl_err *err)
 {
     return sl_fail(err, SL_E_RETRY,
-                   _("no keeper that answers gives all entries of this roll\n"
-                     "  say it again when the others are back"));
+                   _("some entries of this roll are not at any reachable keeper\n"
+                     "  run the command again when the other keepers are reachable"));
 }
 
 /* Entries below `entries` of that session, by the one that is the last of them. */
@@ -31,7 +31,7 @@ static sl_rc name_session(const struct sl_journal *j, size_t session, uint64_t e
     if (last == j->entry_count)
         return not_all(err);
     if (ret->count == SL_REVOKED_SESSIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("this roll was gone on with over %u times"),
+        return sl_fail(err, SL_E_BROKEN, _("this roll was resumed more than %u times"),
                        SL_REVOKED_SESSIONS_MAX);
     const struct sl_session_brief brief = sl_session_at(j, session).explained;
     const struct sl_journal_entry e = sl_entry_at(j, last);

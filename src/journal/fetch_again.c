@@ -17,7 +17,7 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_journal_hash(j, e, hash, err));
-    sl_rc rc = sl_fail(err, SL_E_MISSING, _("an entry of the journal is not listed there"));
+    sl_rc rc = sl_fail(err, SL_E_MISSING, _("the keeper does not list a journal entry"));
 
     for (bool tried = false;
          sl_journal_where(j, k, e, NULL, &there) && !(tried && there.at.state == LISTED_WRONG);
@@ -26,7 +26,7 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
         memcpy(name->name, there.at.name, SL_NAME_BYTES);
         rc = sl_journal_fetch(j, k, name, slip, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
-            rc = sl_fail(err, SL_E_BROKEN, _("another entry stands under this name"));
+            rc = sl_fail(err, SL_E_BROKEN, _("a different entry is stored under this name"));
         if (rc == SL_OK || (rc != SL_E_BROKEN && rc != SL_E_REFUSED))
             return rc;
         sl_journal_wrong_at(&there);
@@ -65,8 +65,8 @@ static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
         k->lied += lie && j->compared ? 1 : 0; /* else that counts it */
     }
     SL_TRY(sl_journal_sound(j, err));
-    return sl_fail(err, SL_E_BROKEN, _("no keeper gives an entry that was there a moment ago: %s"),
-                   why.text);
+    return sl_fail(err, SL_E_BROKEN,
+                   _("no keeper returns an entry that was available a moment ago: %s"), why.text);
 }
 
 struct openers {
@@ -115,7 +115,7 @@ static sl_rc open_by(const struct sl_slip *slip, const struct sl_record *record,
         if (rc != SL_E_REFUSED)
             return rc;
     }
-    return sl_fail(err, SL_E_REFUSED, _("it is sealed to others"));
+    return sl_fail(err, SL_E_REFUSED, _("the entry is encrypted to other keys"));
 }
 
 sl_rc sl_journal_body_by(struct sl_journal *j, const struct sl_journal_entry *e,

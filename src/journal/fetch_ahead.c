@@ -67,7 +67,7 @@ static void fetch(struct ahead *a, size_t errand, struct sl_keeper *handle, bool
     s->why = (struct sl_err){ 0 };
     memcpy(name.name, a->errands[errand].at.name, SL_NAME_BYTES);
     if (gone)
-        (void)sl_fail(&s->why, SL_E_RETRY, _("it went away"));
+        (void)sl_fail(&s->why, SL_E_RETRY, _("the keeper became unreachable"));
     else
         (void)sl_keeper_get(handle, &name, 0, SL_SLIP_BYTES, s->slip, &s->why);
 }

@@ -203,7 +203,7 @@ void sl_journal_over_by(struct sl_journal *j, const char *alias)
     char plain[SL_PLAIN_BYTES(SL_ALIAS_MAX)];
 
     if (alias == NULL)
-        (void)snprintf(j->over_text, sizeof j->over_text, "%s", _("keys that nobody named"));
+        (void)snprintf(j->over_text, sizeof j->over_text, "%s", _("unauthorised keys"));
     else
         (void)snprintf(j->over_text, sizeof j->over_text, "'%.90s'",
                        sl_plain(sl_view_of(alias), plain, sizeof plain));

@@ -34,7 +34,7 @@ sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
     if (rc == SL_E_SYSTEM) /* once may be chance: who fills it would give it again */
         rc = sl_keeper_get(k->handle, name, 0, SL_SLIP_BYTES, slip, err);
     if (rc == SL_E_SYSTEM) /* a bad sector, say: this slip is gone there, and nobody lied */
-        return sl_fail(err, SL_E_MISSING, _("an entry of the journal cannot be read there"));
+        return sl_fail(err, SL_E_MISSING, _("a journal entry cannot be read at this keeper"));
     SL_TRY(rc);
     return sl_journal_open_slip(j, slip, plain, ret, err);
 }
@@ -71,7 +71,7 @@ sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl
     SL_TRY(known_of(j, ret, &known, err));
     SL_TRY(sl_slip_judge_but(&ret->slip, known, &ret->record, &ret->session, err));
     if (memcmp(ret->record.production, j->vault->production, SL_PRODUCTION_BYTES) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("this entry is of another production"));
+        return sl_fail(err, SL_E_REFUSED, _("this entry belongs to another production"));
     return SL_OK;
 }
 
@@ -180,7 +180,7 @@ static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct 
     }
     const uint32_t attempt = attempt_of(j, session, e->k, s->record.number, e->at.name);
     if (attempt == SL_ATTEMPTS_MAX) {
-        sl_journal_trouble(e->k, _("a slip stands under a name that is not its own"));
+        sl_journal_trouble(e->k, _("an entry is stored under the wrong name"));
         return SL_OK;
     }
     if (attempt > 0)
@@ -510,7 +510,7 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
         away++;
     }
     if (away == j->keeper_count)
-        return sl_fail(err, SL_E_RETRY, _("none of the %zu keepers answers: %s"), away,
+        return sl_fail(err, SL_E_RETRY, _("none of the %zu keepers is reachable: %s"), away,
                        j->keepers[0].trouble);
     return SL_OK;
 }
@@ -557,8 +557,8 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
 
     if (v->care_identity == NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this home can only write: it holds no key that reads the journal\n"
-                         "  use a home that does, abroad"));
+                       _("this key folder is write-only: it has no key for reading the journal\n"
+                         "  use a key folder that has this key, such as the one kept abroad"));
     SL_TRY(sl_have(j, err));
     j->os = os;
     j->vault = v;

@@ -42,7 +42,9 @@ void sl_memory_give_up(struct sl_memory *m, uint32_t number, const struct sl_err
 {
     struct held *h = &m->held[number];
 
-    warn(m, _("a part of what this home had read of the journal is lost, and read again"), why);
+    warn(m,
+         _("part of the journal cache in this key folder is unusable, and will be fetched again"),
+         why);
     if (why->rc == SL_E_BROKEN) /* else it may be right, and the disk is not */
         (void)m->os->unlinkat(m->os->self, m->dir.fd, h->name, 0);
     forget_held(h);
@@ -69,7 +71,7 @@ static sl_rc open_sheet(struct sl_memory *m, const char *name, bool *gone, struc
         return SL_OK;
     m->held_count++;
     if (h->file.fd < 0 || os->fstat(os->self, h->file.fd, &st) != 0)
-        (void)sl_fail_errno(&why, _("a file in the home cannot be read"));
+        (void)sl_fail_errno(&why, _("cannot read a file in the key folder"));
     else if (sl_sheet_open(os, h->file.fd, m->vault, SL_SHEET_OF_HOME, &h->sheet, &why) == SL_OK)
         h->bytes = (uint64_t)st.st_size;
     if (h->sheet == NULL)
@@ -108,7 +110,7 @@ static sl_rc look_once(struct sl_memory *m, bool *gone, struct sl_err *err)
                 remove_left(m, e[i].name);
         }
     if (dir.fd < 0 || count < 0)
-        return sl_fail_errno(err, _("a folder of the home cannot be read"));
+        return sl_fail_errno(err, _("cannot read a subfolder of the key folder"));
     return SL_OK;
 }
 
@@ -181,7 +183,7 @@ sl_rc sl_memory_row(struct sl_memory *m, const struct sl_remembered *r, struct s
     const struct sl_row_place at = { .chunk = r->chunk, .at = r->at };
 
     if (sheet == NULL)
-        return sl_fail(err, SL_E_MISSING, _("this home does not remember it"));
+        return sl_fail(err, SL_E_MISSING, _("the entry is not in the journal cache"));
     return sl_sheet_again(sheet, &at, ret, err);
 }
 
@@ -189,7 +191,7 @@ sl_rc sl_memory_body(struct sl_memory *m, const struct sl_remembered *r,
                      const struct sl_row_place *body, struct sl_view *ret, struct sl_err *err)
 {
     if (body->bytes == 0)
-        return sl_fail(err, SL_E_MISSING, _("this home does not remember it"));
+        return sl_fail(err, SL_E_MISSING, _("the entry is not in the journal cache"));
     return sl_sheet_body(m->held[r->sheet - 1].sheet, body, ret, err);
 }
 
@@ -251,7 +253,7 @@ static sl_rc begin_sheet(struct sl_memory *m, struct sl_err *err)
     m->file.fd =
         os->open(os->self, m->dir.fd, name, O_RDWR | O_CREAT | O_EXCL | O_NOFOLLOW, 0600, 0);
     if (m->file.fd < 0 || os->lock(os->self, m->file.fd) != 0)
-        return sl_fail_errno(err, _("a file in the home cannot be written"));
+        return sl_fail_errno(err, _("cannot write a file in the key folder"));
     return sl_sheet_begin(os, m->file.fd, m->vault, m->locker, &m->out, err);
 }
 
@@ -263,9 +265,9 @@ static sl_rc leaves_room(const struct sl_memory *m, struct sl_err *err)
 
     if (m->os->fstat(m->os->self, m->file.fd, &st) != 0 ||
         m->os->space(m->os->self, m->file.fd, &space) != 0)
-        return sl_fail_errno(err, _("a file in the home cannot be written"));
+        return sl_fail_errno(err, _("cannot write a file in the key folder"));
     if (space.free_bytes < (uint64_t)st.st_size)
-        return sl_fail(err, SL_E_SYSTEM, _("the home's disk is nearly full"));
+        return sl_fail(err, SL_E_SYSTEM, _("the key folder's disk is nearly full"));
     return SL_OK;
 }
 
@@ -282,7 +284,7 @@ sl_rc sl_memory_end_sheet(struct sl_memory *m, struct sl_err *err)
     SL_TRY(sl_sheet_end(m->out, err));
     SL_TRY(leaves_room(m, err));
     if (os->renameat(os->self, m->dir.fd, from, m->dir.fd, to, true) != 0 && errno != ENOENT)
-        return sl_fail_errno(err, _("a file in the home cannot be written"));
+        return sl_fail_errno(err, _("cannot write a file in the key folder"));
     sl_sheet_out_free(SL_TAKE(m->out));
     sl_fd_clear(&m->file);
     return SL_OK;
@@ -371,7 +373,8 @@ bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j)
     if (learned && sl_memory_end_sheet(m, &m->trouble) != SL_OK)
         sl_memory_leave_sheet(m);
     if (m->trouble.rc != SL_OK)
-        warn(m, _("what was read of the journal is not kept, and will be read again"), &m->trouble);
+        warn(m, _("cannot save the journal cache, so the entries will be fetched again"),
+             &m->trouble);
     else if (learned && (m->held_count >= SL_MEMORY_SHEETS || has_left_out(m, j)))
         sl_memory_merge(m, j);
     m->voice = NULL;

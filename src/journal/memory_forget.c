@@ -20,7 +20,7 @@ static sl_rc forget_one(const struct sl_os *os, int dir, const char *name, struc
 
     if (os->unlinkat(os->self, dir, name, 0) != 0)
         return errno == ENOENT ? SL_OK : /* another command was faster */
-                   sl_fail_errno(err, _("'%s' cannot be removed from the home"), name);
+                   sl_fail_errno(err, _("cannot remove '%s' from the key folder"), name);
     ret->files++;
     ret->bytes += known ? (uint64_t)st.st_size : 0;
     return SL_OK;
@@ -43,7 +43,7 @@ static sl_rc look_once(const struct sl_os *os, int dir, struct sl_forgotten *ret
             *more = true;
         }
     if (names.fd < 0 || count < 0)
-        return sl_fail_errno(err, _("a folder of the home cannot be read"));
+        return sl_fail_errno(err, _("cannot read a subfolder of the key folder"));
     return SL_OK;
 }
 
@@ -65,6 +65,6 @@ sl_rc sl_memory_forget(struct sl_home *h, const struct sl_vault *v, struct sl_fo
         SL_TRY(look_once(os, dir.fd, ret, &more, err));
     }
     if (os->fsync(os->self, dir.fd) != 0)
-        return sl_fail_errno(err, _("a folder of the home cannot be synced"));
+        return sl_fail_errno(err, _("cannot flush a subfolder of the key folder to disk"));
     return SL_OK;
 }

@@ -99,7 +99,7 @@ static sl_rc copy_entry(struct merging *g, struct sl_row *row, struct sl_err *er
     bool over = false;
 
     if (row->session >= g->sessions.count || row->heads > g->heads.count)
-        return sl_fail(err, SL_E_BROKEN, _("it has an entry of a session that it does not have"));
+        return sl_fail(err, SL_E_BROKEN, _("the cache file has an entry whose session is missing"));
     SL_TRY(is_over(g, row, copied_at(&g->sessions, row->session).session, &over, err));
     if (over)
         return SL_OK;

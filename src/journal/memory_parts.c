@@ -82,7 +82,7 @@ static sl_rc read_body(struct sl_view bytes, struct sl_part_body *ret, struct sl
     ret->bytes = sl_cur_u64(&c);
     struct sl_view name = sl_cur_take(&c, c.left);
     if (c.spoilt || name.len == 0 || name.len > SL_ALIAS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
+        return sl_fail(err, SL_E_BROKEN, _("the cache file has an invalid row for a part"));
     memcpy(ret->roll_name, name.at, name.len);
     return SL_OK;
 }
@@ -98,7 +98,7 @@ static sl_rc keep_row(struct sl_parts *p, struct sl_places *l, const struct sl_r
     if (row->bytes.len > 0) {
         SL_TRY(read_body(row->bytes, &body, err));
         if (sl_alias_check(sl_view_of(body.roll_name), "", NULL) != SL_OK)
-            return sl_fail(err, SL_E_BROKEN, _("it has a row that is no part's"));
+            return sl_fail(err, SL_E_BROKEN, _("the cache file has an invalid row for a part"));
         memcpy(said->bytes, row->bytes.at, row->bytes.len);
     }
     memcpy(said->entry, row->key, sizeof said->entry);
@@ -118,7 +118,7 @@ static sl_rc read_rows(struct sl_parts *p, struct sl_places *l, struct sl_sheet 
         if (row.kind == SL_ROW_END)
             return SL_OK;
         if (l->count > 0 && memcmp(said.entry, row.key, sizeof row.key) >= 0)
-            return sl_fail(err, SL_E_BROKEN, _("its rows are not in order"));
+            return sl_fail(err, SL_E_BROKEN, _("the rows of the cache file are not sorted"));
         SL_TRY(keep_row(p, l, &row, &said, err));
     }
 }
@@ -297,6 +297,6 @@ sl_rc sl_parts_forget(struct sl_home *h, const struct sl_vault *v, int locker, s
         os->sleep_ms(os->self, LOCK_WAIT_MS);
     name_of(v, locker, name);
     if (os->unlinkat(os->self, dir.fd, name, 0) != 0 && errno != ENOENT)
-        return sl_fail_errno(err, _("'%s' cannot be removed from the home"), name);
+        return sl_fail_errno(err, _("cannot remove '%s' from the key folder"), name);
     return SL_OK;
 }

@@ -21,7 +21,7 @@
 
 static sl_rc cannot_read(struct sl_err *err)
 {
-    return sl_fail_errno(err, _("a file in the home cannot be read"));
+    return sl_fail_errno(err, _("cannot read a file in the key folder"));
 }
 
 /* ---- the seal ---- */
@@ -92,7 +92,7 @@ static sl_rc write_head(struct sl_sheet_out *s, const struct sl_vault *v, int lo
     SL_TRY(sl_pen_done(&p));
     SL_TRY(make_seal(v, locker, random, &s->seal, err));
     if (sl_os_pwrite_all(s->os, s->fd, head, sizeof head, 0) != 0)
-        return sl_fail_errno(err, _("a file in the home cannot be written"));
+        return sl_fail_errno(err, _("cannot write a file in the key folder"));
     return SL_OK;
 }
 
@@ -127,7 +127,7 @@ static sl_rc write_chunk(struct sl_sheet_out *s, uint32_t chunk, bool last, stru
     sl_age_chunk_seal(s->seal, chunk, last, plain.at, plain.len, s->sealed);
     if (sl_os_pwrite_all(s->os, s->fd, s->sealed, plain.len + SL_AGE_TAG_BYTES, place_of(chunk)) !=
         0)
-        return sl_fail_errno(err, _("a file in the home cannot be written"));
+        return sl_fail_errno(err, _("cannot write a file in the key folder"));
     return SL_OK;
 }
 
@@ -178,7 +178,7 @@ sl_rc sl_sheet_add(struct sl_sheet_out *s, struct sl_row *row, struct sl_view bo
                    uint32_t *number, struct sl_err *err)
 {
     if (row->bytes.len + ROW_FIXED_BYTES > SL_AGE_CHUNK_BYTES || body.len > SL_AGE_CHUNK_BYTES)
-        return sl_fail(err, SL_E_USAGE, _("an entry is too long to be kept"));
+        return sl_fail(err, SL_E_USAGE, _("an entry is too long to be cached"));
     if (row->kind == SL_ROW_ENTRY)
         SL_TRY(add_body(s, body, &row->body, err));
     SL_TRY(make_room(s, &s->rows, row->bytes.len + ROW_FIXED_BYTES, err));
@@ -246,7 +246,7 @@ static sl_rc read_into(const struct sl_sheet *s, struct sl_secret **room, uint32
 static sl_rc read_head(struct sl_sheet *s, const struct sl_vault *v, int locker, struct sl_err *err)
 {
     uint8_t head[HEAD_BYTES], random[RANDOM_BYTES];
-    const char *what = _("what this home has read");
+    const char *what = _("the journal cache");
     ssize_t got = sl_os_pread_all(s->os, s->fd, head, sizeof head, 0);
 
     if (got < 0)
@@ -257,7 +257,7 @@ static sl_rc read_head(struct sl_sheet *s, const struct sl_vault *v, int locker,
     sl_cur_copy(&c, random, sizeof random);
     SL_TRY(sl_cur_end(&c, what, err));
     if (reserved != 0)
-        return sl_fail(err, SL_E_BROKEN, _("it is not zero where it has to be"));
+        return sl_fail(err, SL_E_BROKEN, _("the cache file has reserved bytes that are not zero"));
     return make_seal(v, locker, random, &s->seal, err);
 }
 
@@ -273,7 +273,7 @@ static sl_rc read_end(struct sl_sheet *s, struct sl_err *err)
     uint64_t bytes = (uint64_t)st.st_size - HEAD_BYTES; /* the head was read */
     uint64_t chunks = bytes > 0 ? (bytes - 1) / SL_AGE_SEALED_CHUNK : 0;
     if (chunks >= UINT32_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("it is longer than any that was written"));
+        return sl_fail(err, SL_E_BROKEN, _("the cache file is too large"));
     s->chunks = s->asked_rows.chunk = s->asked_body.chunk = (uint32_t)chunks;
     size_t last = (size_t)(bytes - chunks * SL_AGE_SEALED_CHUNK);
     SL_TRY(read_chunk(s, end, s->chunks, true, last, err));
@@ -284,8 +284,9 @@ static sl_rc read_end(struct sl_sheet *s, struct sl_err *err)
         s->table[i] = sl_cur_u32(&c);
         right = right && s->table[i] < s->chunks && (i == 0 || s->table[i] > s->table[i - 1]);
     }
-    return right && sl_cur_done(&c) ? SL_OK
-                                    : sl_fail(err, SL_E_BROKEN, _("its list of rows is not right"));
+    return right && sl_cur_done(&c)
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN, _("the cache file has an invalid index"));
 }
 
 sl_rc sl_sheet_open(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
@@ -331,7 +332,8 @@ sl_rc sl_sheet_next(struct sl_sheet *s, struct sl_row *ret, struct sl_row_place 
         SL_TRY(sl_row_read(&s->left, ret, err));
         if (ret->kind != SL_ROW_END) {
             if ((ret->kind == SL_ROW_PART) != (s->locker != SL_SHEET_OF_HOME))
-                return sl_fail(err, SL_E_BROKEN, _("it has a row that belongs into another"));
+                return sl_fail(err, SL_E_BROKEN,
+                               _("the cache file has a row that belongs in another file"));
             if (at != NULL)
                 *at = (struct sl_row_place){ s->table[s->turn - 1], from, 0 };
             return SL_OK;
@@ -352,7 +354,7 @@ static sl_rc look_at(const struct sl_sheet *s, struct asked *a, const struct sl_
 {
     if (at->chunk >= s->chunks || at->at > SL_AGE_CHUNK_BYTES ||
         at->bytes > SL_AGE_CHUNK_BYTES - at->at)
-        return sl_fail(err, SL_E_BROKEN, _("it names a place that it does not have"));
+        return sl_fail(err, SL_E_BROKEN, _("the cache file refers to a position outside the file"));
     if (a->chunk != at->chunk) {
         a->chunk = s->chunks;
         SL_TRY(read_into(s, &a->room, at->chunk, err));

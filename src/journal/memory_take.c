@@ -125,7 +125,7 @@ static sl_rc take_row(struct reading *r, const struct sl_row *row, const struct 
         return know_heads(r, row, err);
     if (row->session >= r->sessions.count || row->heads > r->heads.count) {
         (void)sl_fail(&r->why, SL_E_BROKEN,
-                      _("it has an entry of a session that it does not have"));
+                      _("the cache file has an entry whose session is missing"));
         return SL_OK;
     }
     SL_TRY(sl_memory_has(r->j->memory, row->key, err));

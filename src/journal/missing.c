@@ -22,7 +22,7 @@ static const char *who_saw(const struct sl_journal *j, size_t by, char ret[WHO_R
     char plain[SL_PLAIN_BYTES(SL_ALIAS_MAX)];
 
     if (by == BY_HOME) {
-        (void)snprintf(ret, WHO_ROOM, "%s", _("this home"));
+        (void)snprintf(ret, WHO_ROOM, "%s", _("this key folder"));
         return ret;
     }
     const char *alias = sl_session_at(j, by).author;
@@ -36,7 +36,7 @@ static const char *whose(const struct sl_journal *j, size_t session, char ret[WH
 {
     if (session < j->session_count && sl_session_at(j, session).author[0] != '\0')
         return who_saw(j, session, ret);
-    (void)snprintf(ret, WHO_ROOM, "%s", _("somebody"));
+    (void)snprintf(ret, WHO_ROOM, "%s", _("an unknown author"));
     return ret;
 }
 
@@ -47,7 +47,8 @@ static void say_disagreement(struct sl_journal *j, size_t session, uint64_t numb
     if (j->disagreements++ > 0)
         return;
     (void)snprintf(j->disagreement_text, sizeof j->disagreement_text,
-                   _("%s saw another entry %llu of a session of %s than keepers give"),
+                   _("%s saw a version of entry %llu in a session of %s that differs from the "
+                     "keepers' version"),
                    who_saw(j, by, who), (unsigned long long)number, whose(j, session, author));
 }
 
@@ -60,7 +61,7 @@ static void say_missing(struct sl_journal *j, size_t session, uint64_t entries, 
         return;
     if (session == j->session_count) {
         (void)snprintf(j->missing_text, sizeof j->missing_text,
-                       _("%s saw a session of which no keeper gives an entry"),
+                       _("%s saw a session, but no keeper returns any of its entries"),
                        who_saw(j, by, who));
         return;
     }
@@ -68,11 +69,11 @@ static void say_missing(struct sl_journal *j, size_t session, uint64_t entries, 
         number++;
     if (by == session) /* the chain itself */
         (void)snprintf(j->missing_text, sizeof j->missing_text,
-                       _("no keeper gives entry %llu of a session of %s that has later ones"),
+                       _("entry %llu in a session of %s is missing, although later entries exist"),
                        (unsigned long long)number, whose(j, session, author));
     else
         (void)snprintf(j->missing_text, sizeof j->missing_text,
-                       _("no keeper gives entry %llu of a session of %s: %s saw it"),
+                       _("entry %llu in a session of %s is missing, although %s saw it"),
                        (unsigned long long)number, whose(j, session, author), who_saw(j, by, who));
 }
 

@@ -125,8 +125,8 @@ sl_rc sl_motion_find(const struct sl_journal *j, const char *id, struct sl_journ
             SL_TRY(sl_motion_get(j, hash, &m, err));
         if (m != NULL && found != NULL)
             return sl_fail(err, SL_E_USAGE,
-                           _("more than one order begins with '%s': type more digits\n"
-                             "  for the whole ids, see: safelight --json order"),
+                           _("more than one motion begins with '%s': type more digits\n"
+                             "  for the full ids, see: safelight --json order"),
                            id);
         if (m != NULL)
             found = SL_TAKE(m);

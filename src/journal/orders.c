@@ -169,13 +169,13 @@ sl_rc sl_journal_hear_orders(struct sl_journal *j, struct sl_err *err)
 /* AUTH-5 */
 static sl_rc too_many(unsigned most, const char *what, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN,
-                   _("cannot tell who is in charge: the trustees have approved more than %u "
-                     "%s, and Safelight keeps track of no more\n"
-                     "  only enough trustees together, or copies of their old shares, can "
-                     "cause this\n"
-                     "  the footage can still be restored with stock tools: see recover.md"),
-                   most, what);
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("cannot determine who is in charge: the trustees have approved more than %u %s, which is "
+          "Safelight's limit\n"
+          "  only enough trustees together, or copies of their old shares, can cause this\n"
+          "  the footage can still be restored with standard tools: see recover.md"),
+        most, what);
 }
 
 sl_rc sl_journal_end_orders(struct sl_journal *j, struct sl_err *err)

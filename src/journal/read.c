@@ -133,7 +133,7 @@ static sl_rc fill_part(struct reading *r, const struct sl_part *part, int locker
     body->bytes = part->bytes;
     memcpy(body->after, part->after, sizeof body->after);
     if (sl_alias_check(part->roll_name, "", NULL) != SL_OK)
-        return sl_fail(err, SL_E_BROKEN, _("a roll has a name that no roll can have"));
+        return sl_fail(err, SL_E_BROKEN, _("a roll has an invalid name"));
     memcpy(body->roll_name, part->roll_name.at, part->roll_name.len);
     return SL_OK;
 }
@@ -194,9 +194,9 @@ static sl_rc read_part_body(struct reading *r, struct sl_err *err)
             return fill_part(r, &part, (int)i, err);
         elsewhere = true;
     }
-    return elsewhere
-               ? sl_fail(err, SL_E_BROKEN, _("a part is sealed to another locker than it names"))
-               : SL_OK;
+    return elsewhere ? sl_fail(err, SL_E_BROKEN,
+                               _("a part is encrypted to a different locker than the one it names"))
+                     : SL_OK;
 }
 
 static sl_rc read_part(struct reading *r, struct sl_err *err)
@@ -357,7 +357,7 @@ static sl_rc read_voice(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_voice_deed_read(r->care, &d, err));
     if (!is_signed(r, &d, &r->says->epoch))
-        return sl_fail(err, SL_E_BROKEN, _("a voice key is not signed by its trustee"));
+        return sl_fail(err, SL_E_BROKEN, _("a signing key is not signed by its trustee"));
     r->says->trustee = d.number;
     memcpy(r->says->to, d.key, sizeof r->says->to);
     return SL_OK;
@@ -435,7 +435,8 @@ static sl_rc read_way_back(struct reading *r, struct sl_err *err)
 {
     return r->care.len == 0
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("a way back says something to other people"));
+               : sl_fail(err, SL_E_BROKEN,
+                         _("a recovery record contains data that other people can read"));
 }
 
 /* TELL-3. What it says is for its recipient alone; where trustees are to open it, that one's key
@@ -454,7 +455,7 @@ static sl_rc read_telling(struct reading *r, struct sl_err *err)
         free(key);
         SL_TRY(rc);
         if (!own)
-            return sl_fail(err, SL_E_BROKEN, _("a text of the record has another one's key"));
+            return sl_fail(err, SL_E_BROKEN, _("a testimony has a key that does not belong to it"));
     }
     if (r->s->slip.body.len == 0 && r->e->has_body)
         return SL_OK; /* remembered, in a home that opens none: it was judged when it came */
@@ -463,7 +464,7 @@ static sl_rc read_telling(struct reading *r, struct sl_err *err)
                                         err));
     return recipients == 1
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("a text of the record is not sealed to one key"));
+               : sl_fail(err, SL_E_BROKEN, _("a testimony is not encrypted to exactly one key"));
 }
 
 /* Only judged: what a page dates is found by whoever holds the keys (record/dates.c). */

@@ -81,13 +81,14 @@ static sl_rc judge_rows(const struct sl_seen *s, struct sl_err *err)
         right = right && rows[i]->number > 0 && (i == 0 || by_session(&rows[i - 1], &rows[i]) != 0);
     free(rows);
     if (!right)
-        return sl_fail(err, SL_E_BROKEN, _("it has a session twice, or one without entries"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the list contains a session twice, or a session without entries"));
     return SL_OK;
 }
 
 static sl_rc read_rows(struct sl_cur *c, struct sl_seen *s, struct sl_err *err)
 {
-    const char *what = _("what this home remembers of the journal");
+    const char *what = _("the list of journal entries seen earlier");
 
     s->rows = calloc(s->count + 1, sizeof *s->rows);
     SL_TRY(sl_have(s->rows, err));
@@ -103,7 +104,7 @@ static sl_rc read_rows(struct sl_cur *c, struct sl_seen *s, struct sl_err *err)
 sl_rc sl_seen_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                    struct sl_seen *ret, struct sl_err *err)
 {
-    const char *what = _("what this home remembers of the journal");
+    const char *what = _("the list of journal entries seen earlier");
     struct sl_cur c = sl_cur_over(in);
     struct sl_seen s = { 0 };
     uint8_t of[SL_PRODUCTION_BYTES];
@@ -112,10 +113,11 @@ sl_rc sl_seen_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYT
     s.count = sl_cur_u32(&c);
     sl_cur_copy(&c, of, sizeof of);
     if (c.spoilt || s.count > SL_SEEN_SESSIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("it has %zu sessions, over %u, or is cut short"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the list is incomplete, or has too many sessions (%zu; the limit is %u)"),
                        s.count, SL_SEEN_SESSIONS_MAX);
     if (memcmp(of, production, sizeof of) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("it is of another production"));
+        return sl_fail(err, SL_E_REFUSED, _("the list belongs to another production"));
     sl_rc rc = read_rows(&c, &s, err);
     if (rc == SL_OK)
         *ret = s;
@@ -147,7 +149,7 @@ static sl_rc lock_place(struct place *p, struct sl_err *err)
     int fd = p->os->open(p->os->self, sl_shelf_dir(p->shelf), LOCK_NAME,
                          O_RDWR | O_CREAT | O_NOFOLLOW, 0600, 0);
     if (fd < 0)
-        return sl_fail_errno(err, _("cannot write to the home"));
+        return sl_fail_errno(err, _("cannot write to the key folder"));
     p->lock = (struct sl_fd){ p->os, fd };
     for (unsigned tries = 0; tries < LOCK_TRIES; tries++) {
         if (p->os->lock(p->os->self, fd) == 0) {
@@ -155,10 +157,10 @@ static sl_rc lock_place(struct place *p, struct sl_err *err)
             return SL_OK;
         }
         if (errno != EWOULDBLOCK)
-            return sl_fail_errno(err, _("cannot lock a file in the home"));
+            return sl_fail_errno(err, _("cannot lock a file in the key folder"));
         p->os->sleep_ms(p->os->self, LOCK_WAIT_MS);
     }
-    return sl_fail(err, SL_E_RETRY, _("another run of Safelight is remembering"));
+    return sl_fail(err, SL_E_RETRY, _("another Safelight command is updating the list"));
 }
 
 static sl_rc enter(struct place *p, struct sl_home *home, const struct sl_vault *v,
@@ -372,7 +374,7 @@ static sl_rc set_aside(const struct place *p, const char *name, struct sl_err *e
     int dir = sl_shelf_dir(p->shelf);
 
     if (p->os->renameat(p->os->self, dir, name, dir, ASIDE_NAME, true) != 0)
-        return sl_fail_errno(err, _("cannot write to the home"));
+        return sl_fail_errno(err, _("cannot write to the key folder"));
     return SL_OK;
 }
 
@@ -386,13 +388,13 @@ static void remember(const struct place *p, const char *name, const struct sl_va
     if (rc == SL_OK || rc == SL_E_MISSING)
         return;
     *keep = true;
-    warn(voice, _("what this home remembers of the journal cannot be read"), &why);
+    warn(voice, _("cannot read this key folder's list of journal entries seen earlier"), &why);
     if (rc != SL_E_BROKEN && rc != SL_E_REFUSED)
         return; /* it may be right, and the disk is not */
     rc = p->locked ? set_aside(p, name, &why) : SL_E_RETRY;
     *keep = rc != SL_OK;
     if (p->locked && rc != SL_OK)
-        warn(voice, _("it cannot be set aside"), &why);
+        warn(voice, _("cannot rename the damaged list"), &why);
 }
 
 static sl_rc compare(struct sl_journal *j, const struct sl_seen *old, struct sl_err *err)
@@ -422,7 +424,7 @@ static sl_rc recall_one(struct sl_journal *j, const struct place *p, const struc
     if (why.rc == SL_OK && !keep)
         (void)store(p, kept->name, j->vault, &now, &why);
     if (why.rc != SL_OK)
-        warn(voice, _("what the journal says now cannot be remembered"), &why);
+        warn(voice, _("cannot save the list of journal entries seen so far"), &why);
     return SL_OK;
 }
 
@@ -433,7 +435,7 @@ sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct
     struct sl_err why = { 0 };
 
     if (enter(&p, home, j->vault, &why) != SL_OK) {
-        warn(voice, _("what the journal says now cannot be remembered"), &why);
+        warn(voice, _("cannot save the list of journal entries seen so far"), &why);
         return SL_OK;
     }
     (void)lock_place(&p, &why);
@@ -502,7 +504,7 @@ void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_jo
     if (j->vault->care_identity == NULL || enter(&p, home, j->vault, NULL) != SL_OK)
         return;
     if (remember_all(&p, j, past) && past->recalls && sl_parts_keep(home, j, &why) != SL_OK)
-        warn(voice, _("what was read of the journal is not kept, and will be read again"), &why);
+        warn(voice, _("cannot save the journal cache, so the entries will be fetched again"), &why);
 }
 
 void sl_past_clear(struct sl_past *past)

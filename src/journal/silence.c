@@ -177,7 +177,7 @@ sl_rc sl_silence_write(const struct sl_silence *s, struct sl_buf *out, struct sl
 
 sl_rc sl_silence_read(struct sl_view in, struct sl_silence *ret, struct sl_err *err)
 {
-    const char *what = _("what this home knows of somebody's silence");
+    const char *what = _("the saved count of days without a check-in");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
@@ -187,7 +187,7 @@ sl_rc sl_silence_read(struct sl_view in, struct sl_silence *ret, struct sl_err *
     uint32_t wait = sl_cur_u32(&c);
     if (count > SL_SILENCE_SESSIONS_MAX ||
         in.len != SL_SILENCE_HEAD_BYTES + (size_t)count * SL_SILENCE_EACH_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("%s has another length than it says"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s has the wrong length"), what);
     *ret =
         (struct sl_silence){ .looks = looks, .heard = heard, .wait = wait, .session_count = count };
     ret->first = (int64_t)sl_cur_u64(&c);

@@ -54,23 +54,25 @@ sl_rc sl_json_read(struct sl_view in, struct sl_json **ret, struct sl_err *err)
     json_error_t why;
 
     if (!within_limits(in))
-        return sl_fail(err, SL_E_BROKEN, _("JSON has over %u fields, or lies over %u levels deep"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the JSON has more than %u fields, or is nested more than %u levels deep"),
                        SL_JSON_FIELDS_MAX, SL_JSON_DEPTH_MAX);
     if (in.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("nothing stands where a JSON object should"));
+        return sl_fail(err, SL_E_BROKEN, _("expected a JSON object, but the input is empty"));
     json_object_seed(TABLE_SEED);
     json_t *whole = json_loadb((const char *)in.at, in.len, JSON_REJECT_DUPLICATES, &why);
     if (whole == NULL && json_error_code(&why) == json_error_out_of_memory)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes of JSON"), in.len);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading %zu bytes of JSON"),
+                       in.len);
     if (whole == NULL) {
         char plain[PLAIN_ROOM];
         struct sl_view text = { (const uint8_t *)why.text, strnlen(why.text, sizeof why.text) };
-        return sl_fail(err, SL_E_BROKEN, _("not the JSON that was written: %s"),
+        return sl_fail(err, SL_E_BROKEN, _("invalid JSON: %s"),
                        sl_plain(text, plain, sizeof plain));
     }
     if (!json_is_object(whole)) {
         json_decref(whole);
-        return sl_fail(err, SL_E_BROKEN, _("JSON is not one object"));
+        return sl_fail(err, SL_E_BROKEN, _("the JSON is not a single object"));
     }
     *ret = (struct sl_json *)whole;
     return SL_OK;
@@ -95,7 +97,7 @@ static sl_rc field(const struct sl_json *object, const char *key, json_type type
     if (value == NULL)
         return sl_fail(err, SL_E_BROKEN, _("field '%s' is missing"), key);
     if (json_typeof(value) != type)
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' has another type than it should"), key);
+        return sl_fail(err, SL_E_BROKEN, _("field '%s' has the wrong type"), key);
     *ret = value;
     return SL_OK;
 }
@@ -116,8 +118,8 @@ static sl_rc whole_number(const json_t *value, int64_t least, int64_t most, cons
     long long number = json_integer_value(value);
 
     if (number < least || number > most)
-        return sl_fail(err, SL_E_BROKEN, _("number %lld of '%s' is outside %lld to %lld"), number,
-                       what, (long long)least, (long long)most);
+        return sl_fail(err, SL_E_BROKEN, _("value %lld of '%s' is outside the range %lld to %lld"),
+                       number, what, (long long)least, (long long)most);
     *ret = number;
     return SL_OK;
 }
@@ -160,7 +162,7 @@ sl_rc sl_json_get_base64(const struct sl_json *object, const char *key, uint8_t 
 
     SL_TRY(sl_json_get_text(object, key, &text, err));
     if (!sl_base64_read_padded(text, ret, room, count))
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' is not at most %zu bytes in base64"), key,
+        return sl_fail(err, SL_E_BROKEN, _("field '%s' must be base64 of at most %zu bytes"), key,
                        room);
     return SL_OK;
 }
@@ -197,8 +199,7 @@ static sl_rc item(const struct sl_json *array, size_t index, json_type type, con
     if (value == NULL)
         return sl_fail(err, SL_E_BROKEN, _("'%s' has too few items"), what);
     if (json_typeof(value) != type)
-        return sl_fail(err, SL_E_BROKEN, _("an item of '%s' has another type than it should"),
-                       what);
+        return sl_fail(err, SL_E_BROKEN, _("an item of '%s' has the wrong type"), what);
     *ret = value;
     return SL_OK;
 }

@@ -118,7 +118,8 @@ void sl_json_text(struct sl_json_pen *p, const char *key, struct sl_view text)
     begin_value(p, key);
     bool nul = text.len > 0 && memchr(text.at, 0, text.len) != NULL; /* readers may refuse it */
     if (p->rc == SL_OK && (nul || !sl_utf8_valid(text)))
-        p->rc = sl_fail(p->err, SL_E_USAGE, _("a text for JSON has a NUL, or is not UTF-8"));
+        p->rc = sl_fail(p->err, SL_E_USAGE,
+                        _("cannot write JSON: a string contains a NUL or is not UTF-8"));
     put_quoted(p, text);
 }
 

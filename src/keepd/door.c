@@ -20,7 +20,8 @@ static sl_rc load(const struct keepd_root *r, struct sl_secret **ret, struct sl_
 
     SL_TRY(sl_shelf_bytes(r->shelf, PAGE, &bytes, err));
     if (bytes < SECRET_TEXT || bytes >= SL_KEEPD_PAGE_TEXT)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is no address of a page"), PAGE);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the file '%s' does not contain the address of a status page"), PAGE);
     SL_TRY(sl_secret_blank((size_t)bytes, &text, err));
     SL_TRY(sl_shelf_read_into(r->shelf, PAGE, sl_secret_fill(text), (size_t)bytes, err));
     *ret = SL_TAKE(text);
@@ -85,8 +86,8 @@ sl_rc sl_keepd_page(const struct sl_os *os, const char *root, char ret[SL_KEEPD_
     sl_rc rc = load(&r, &text, err);
     if (rc == SL_E_MISSING)
         return sl_fail(err, rc,
-                       _("there is no page yet: it is made when the keeper first runs\n"
-                         "  start it: safelight keep --root DIR --listen ADDR:PORT"));
+                       _("there is no status page yet: it is created when the keeper first runs\n"
+                         "  start the keeper: safelight keep --root DIR --listen ADDR:PORT"));
     SL_TRY(rc);
     struct sl_view all = sl_secret_expose(text);
     memcpy(ret, all.at, all.len);

@@ -52,12 +52,12 @@ static sl_rc start(struct sl_keepd *k, const char *root, const char *listen, str
     SL_TRY(keepd_root_lock(&k->root, err));
     SL_TRY(keepd_identity(&k->root, &k->identity, k->fingerprint, &k->since, err));
     if (os->space(os->self, sl_shelf_dir(k->root.shelf), &space) != 0)
-        return sl_fail_errno(err, _("its file system cannot be asked"));
+        return sl_fail_errno(err, _("cannot get information about the keeper's file system"));
     k->in_memory = space.in_memory;
     k->cached_below = space.cached_below;
     test_disk(k);
     if (!atomic_load(&k->writes))
-        return sl_fail(err, SL_E_SYSTEM, _("the keeper's folder cannot be written to"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot write to the keeper's folder"));
     keepd_look(k, true);
     SL_TRY(keepd_page_secret(&k->root, &k->page, err));
     handler.who = k;

@@ -109,7 +109,7 @@ sl_rc sl_keepd_revoke(const struct sl_os *os, const char *root, const char *name
     SL_TRY(list(&r, search_one, &s, err));
     (void)sl_plain(sl_view_of(name), plain, sizeof plain);
     if (s.id[0] == '\0')
-        return sl_fail(err, SL_E_MISSING, _("no invitation is called '%s'"), plain);
+        return sl_fail(err, SL_E_MISSING, _("there is no invitation named '%s'"), plain);
     keepd_path(path, s.id, "revoked");
     return sl_shelf_put(r.shelf, path, &nothing, 1, err);
 }
@@ -149,9 +149,9 @@ static sl_rc name_it(const struct keepd_root *r, const char *name, struct keepd_
     SL_TRY(sl_alias_check(sl_view_of(name), _("invitation"), err));
     SL_TRY(list(r, search_one, &s, err));
     if (s.id[0] != '\0')
-        return sl_fail(err, SL_E_USAGE, _("an invitation is called '%s' already"), name);
+        return sl_fail(err, SL_E_USAGE, _("an invitation named '%s' already exists"), name);
     if (s.count >= SL_KEEPD_INVITED_MAX)
-        return sl_fail(err, SL_E_REFUSED, _("one keeper has at most %u invitations"),
+        return sl_fail(err, SL_E_REFUSED, _("a keeper can have at most %u invitations"),
                        SL_KEEPD_INVITED_MAX);
     (void)snprintf(i->name, sizeof i->name, "%s", name);
     return SL_OK;

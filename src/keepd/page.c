@@ -60,20 +60,21 @@ sl_rc keepd_page(struct sl_keepd *k, struct sl_buf *ret, struct sl_err *err)
                /* TRANSLATORS: the code of the language that this page is in */
                _("en"), _("keeper"), STYLE,
                s.healthy ? _("All is well.") : _("Something is wrong."),
-               s.healthy ? _("The disk takes what is sent, and reads what it holds.")
-                         : _("The disk has refused to write or read. Look at it: is it full, is it "
-                             "still there, does the system's log complain?")));
-    (void)snprintf(text, sizeof text, _("%s in %" PRIu64 " sealed objects"),
+               s.healthy ? _("The disk is writing and reading without errors.")
+                         : _("The disk failed to write or read. Check whether it is full or "
+                             "disconnected, and look for errors in the system log.")));
+    (void)snprintf(text, sizeof text, _("%s in %" PRIu64 " encrypted objects"),
                    sl_amount_of(s.used).text, s.objects);
-    SL_TRY(row(ret, _("holds"), text, err));
+    SL_TRY(row(ret, _("stored"), text, err));
     when(s.since, text, sizeof text);
-    SL_TRY(row(ret, _("keeps since"), text, err));
+    SL_TRY(row(ret, _("keeper created"), text, err));
     SL_TRY(row(ret, _("free on this disk"), sl_amount_of(s.free_bytes).text, err));
     when(s.tested, text, sizeof text);
-    SL_TRY(row(ret, _("last wrote a test"), text[0] != '\0' ? text : _("never"), err));
+    SL_TRY(row(ret, _("last successful write test"), text[0] != '\0' ? text : _("never"), err));
     (void)snprintf(text, sizeof text, "%" PRIu64, s.disk_errors);
-    SL_TRY(row(ret, _("errors of the disk since the start"), text, err));
+    SL_TRY(row(ret, _("disk errors since the keeper started"), text, err));
     if (s.in_memory)
-        SL_TRY(row(ret, _("beware"), _("it lies in memory: nothing outlives a power cut"), err));
+        SL_TRY(row(ret, _("warning"),
+                   _("the data is stored in memory and will be lost in a power cut"), err));
     return put(ret, err, "</dl>\n</body></html>\n");
 }

@@ -31,11 +31,11 @@ sl_rc keepd_root_open(const struct sl_os *os, const char *path, bool make, struc
     int fd = open_path(os, path);
     if (fd < 0 && errno == ENOENT && make) {
         if (os->mkdirat(os->self, SL_OS_CWD, path, 0700) != 0 && errno != EEXIST)
-            return sl_fail_errno(err, _("folder '%s' cannot be made"), plain);
+            return sl_fail_errno(err, _("cannot create folder '%s'"), plain);
         fd = open_path(os, path);
     }
     if (fd < 0)
-        return sl_fail_errno(err, _("folder '%s' cannot be opened"), plain);
+        return sl_fail_errno(err, _("cannot open folder '%s'"), plain);
     struct sl_shelf *shelf = NULL;
     sl_rc rc = sl_shelf_new(os, fd, &shelf, err);
     if (rc != SL_OK) {
@@ -46,7 +46,9 @@ sl_rc keepd_root_open(const struct sl_os *os, const char *path, bool make, struc
     if (!make && sl_shelf_bytes(shelf, IDENTITY, &(uint64_t){ 0 }, err) != SL_OK) {
         sl_keepd_root_clear(ret);
         return sl_fail(err, SL_E_MISSING,
-                       _("folder '%s' is no keeper's\n  make one: safelight keep invite"), plain);
+                       _("folder '%s' does not contain a keeper\n"
+                         "  to create one, run: safelight keep invite"),
+                       plain);
     }
     return SL_OK;
 }
@@ -58,11 +60,11 @@ sl_rc keepd_root_lock(struct keepd_root *r, struct sl_err *err)
                                   O_RDWR | O_CREAT | O_NOFOLLOW, 0600, INSIDE) };
 
     if (f.fd < 0)
-        return sl_fail_errno(err, _("the keeper's folder cannot be written to"));
+        return sl_fail_errno(err, _("cannot write to the keeper's folder"));
     if (os->lock(os->self, f.fd) != 0)
         return errno == EWOULDBLOCK
-                   ? sl_fail(err, SL_E_REFUSED, _("a keeper runs on this folder already"))
-                   : sl_fail_errno(err, _("the keeper's folder cannot be locked"));
+                   ? sl_fail(err, SL_E_REFUSED, _("a keeper is already running in this folder"))
+                   : sl_fail_errno(err, _("cannot lock the keeper's folder"));
     r->lock = f.fd;
     f.fd = -1;
     return SL_OK;
@@ -103,7 +105,8 @@ sl_rc keepd_identity(struct keepd_root *r, struct sl_secret **ret,
     }
     SL_TRY(rc);
     if (bytes == 0 || bytes > SL_CERTIFICATE_PEM_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is no key with its certificate"), IDENTITY);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("'%s' is not a private key with its matching certificate"), IDENTITY);
     SL_TRY(sl_secret_blank((size_t)bytes + 1, &pem, err));
     SL_TRY(sl_shelf_read_into(r->shelf, IDENTITY, sl_secret_fill(pem), (size_t)bytes, err));
     struct sl_view text = sl_secret_expose(pem);
@@ -158,7 +161,7 @@ sl_rc keepd_open_folder(const struct keepd_root *r, const char *id, const struct
     SL_AUTO_FD f = { os, os->open(os->self, sl_shelf_dir(r->shelf), path,
                                   O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, INSIDE) };
     if (f.fd < 0)
-        return sl_fail_errno(err, _("folder '%s' cannot be opened"), path);
+        return sl_fail_errno(err, _("cannot open folder '%s'"), path);
     SL_TRY(sl_shelf_new(os, f.fd, ret, err));
     f.fd = -1; /* the shelf's now */
     return SL_OK;

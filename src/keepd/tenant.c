@@ -161,7 +161,8 @@ static sl_rc bind_now(struct sl_keepd *k, struct keepd_tenant *t, const struct s
     if (atomic_load(&t->bound))
         return sl_id_same(&t->folder, folder)
                    ? SL_OK
-                   : sl_fail(err, SL_E_REFUSED, _("this invitation has its folder already"));
+                   : sl_fail(err, SL_E_REFUSED,
+                             _("this invitation is already bound to another folder"));
     sl_id_text(folder, text);
     /* The folder first: what `folder` names is there. A kill in between leaves one that is empty
      * and that nothing names. */

@@ -158,27 +158,28 @@ static bool put(struct reading *r, struct sl_view in)
 
 static sl_rc too_much(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE,
-                   _("the words for one keeper are more than %u, or together more than %u bytes\n"
-                     "  files named with '@' count a third more than they are long"),
-                   SL_ACCESS_WORDS_MAX, SL_ACCESS_MAX);
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("too many credentials for one keeper: the limit is %u values and %u bytes in total\n"
+          "  a file named with '@' counts as its size plus one third"),
+        SL_ACCESS_WORDS_MAX, SL_ACCESS_MAX);
 }
 
 /* The path is not shown: a password may begin with '@'. */
 static sl_rc no_file(const struct reading *r, struct sl_err *err)
 {
     return sl_fail_errno(err,
-                         _("line %u names a file behind '@' that cannot be read (a value that "
-                           "itself begins with '@' is written with '@@')"),
+                         _("cannot read the file named after '@' in line %u (if the value itself "
+                           "begins with '@', write '@@')"),
                          r->line);
 }
 
 static sl_rc odd_file(const struct reading *r, struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("line %u names a file behind '@' that is no file, is empty, or has over %u "
-                     "bytes\n"
-                     "  a value that itself begins with '@' is written with '@@'"),
+                   _("the file named after '@' in line %u is not a regular file, is empty, or is "
+                     "larger than %u bytes\n"
+                     "  if the value itself begins with '@', write '@@'"),
                    r->line, SL_ACCESS_FILE_MAX);
 }
 
@@ -294,19 +295,20 @@ static sl_rc read_word(struct reading *r, struct sl_view line, struct sl_err *er
     struct sl_view name = { 0 }, value = { 0 };
 
     if (!split_given(line, &name, &value))
-        return sl_fail(err, SL_E_USAGE,
-                       _("line %u is not of the form name=value\n"
-                         "  a name is small letters, digits and '-', like access-key=..."),
-                       r->line);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("line %u is not of the form name=value\n"
+              "  a name has lower-case letters, digits and '-', for example access-key=..."),
+            r->line);
     struct word w = { name, name.len };
     if (!is_value(value))
         return sl_fail(err, SL_E_USAGE,
-                       _("the value in line %u is empty, begins or ends with a blank, or has "
-                         "control characters in it"),
+                       _("the value in line %u is empty, begins or ends with a space, or contains "
+                         "control characters"),
                        r->line);
     for (size_t i = 0; i < r->count; i++)
         if (by_name(&r->words[i], &w) == 0)
-            return sl_fail(err, SL_E_USAGE, _("line %u gives a word that was given before"),
+            return sl_fail(err, SL_E_USAGE, _("line %u repeats a name that was already given"),
                            r->line);
     if (r->count == SL_ACCESS_WORDS_MAX)
         return too_much(err);
@@ -350,7 +352,7 @@ static sl_rc read_address(const struct reading *r, struct sl_view in, char *ret,
 {
     for (size_t i = 0; i < in.len; i++)
         if (in.at[i] <= ' ' || in.at[i] > '~')
-            return sl_fail(err, SL_E_USAGE, _("the address in line %u has odd characters in it"),
+            return sl_fail(err, SL_E_USAGE, _("the address in line %u contains invalid characters"),
                            r->line);
     if (in.len >= room)
         return sl_fail(err, SL_E_USAGE, _("the address in line %u is over %zu bytes long"), r->line,
@@ -402,10 +404,11 @@ static sl_rc read_all(struct reading *r, struct sl_view text, char *url, size_t 
 
 static sl_rc no_room(unsigned line, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE,
-                   _("the private key that line %u names has no room beside the other words\n"
-                     "  make a short one: ssh-keygen -t ed25519 -f keeper-key"),
-                   line);
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("the private key named in line %u is too large to store with the other credentials\n"
+          "  create a shorter key: ssh-keygen -t ed25519 -f keeper-key"),
+        line);
 }
 
 /* Long keys, when all other words are there. */
@@ -423,7 +426,7 @@ static sl_rc put_late(struct reading *r, struct sl_err *err)
         if (rc != SL_OK && sl_secret_expose(r->late[i].key).len <= SL_ACCESS_FILE_MAX)
             return too_much(err); /* a short key, among too many words */
         if (rc != SL_OK)
-            return sl_note(err, rc, _("keeping the key that line %u names"), r->late[i].line);
+            return sl_note(err, rc, _("storing the key named in line %u"), r->late[i].line);
         size_t len = SL_BASE64_PADDED(sl_secret_expose(key).len);
         if (name.len + len + 2 > SL_ACCESS_MAX - from)
             return no_room(r->late[i].line, err);
@@ -497,7 +500,7 @@ sl_rc sl_access_check(struct sl_view words, struct sl_err *err)
                is_value(value_of(&w)) && (count == 1 || by_name(&before, &w) < 0);
         before = w;
     }
-    return good ? SL_OK : sl_fail(err, SL_E_BROKEN, _("a keeper's words are damaged"));
+    return good ? SL_OK : sl_fail(err, SL_E_BROKEN, _("a keeper's credentials are damaged"));
 }
 
 bool sl_access_word(const struct sl_secret *access, enum sl_access_part part, const char *name,
@@ -581,7 +584,7 @@ sl_rc sl_access_with_entry(const struct sl_secret *access, struct sl_view token,
 
     while (rest.len > 0 && count < SL_ACCESS_WORDS_MAX) {
         if (!split(sl_view_until(&rest, '\n'), &words[count]))
-            return sl_fail(err, SL_E_BROKEN, _("a keeper's words are damaged"));
+            return sl_fail(err, SL_E_BROKEN, _("a keeper's credentials are damaged"));
         bool old = words[count].name == sizeof name - 2 &&
                    memcmp(words[count].line.at, name, sizeof name - 1) == 0;
         count += old ? 0 : 1;

@@ -98,8 +98,9 @@ static sl_rc points_elsewhere(const struct sl_net_answer *a, struct sl_err *err)
 
     if (at == NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("it points to another place of its own (answer %u), which is not followed"
-                         "\n  is the address right?"),
+                       _("the server redirects to another of its paths (HTTP %u); Safelight does "
+                         "not follow redirects\n"
+                         "  check the address"),
                        a->status);
     at += 3;
     size_t len = strcspn(at, "/?#");
@@ -110,8 +111,8 @@ static sl_rc points_elsewhere(const struct sl_net_answer *a, struct sl_err *err)
     }
     (void)sl_plain((struct sl_view){ (const uint8_t *)at, len < 64 ? len : 64 }, host, sizeof host);
     return sl_fail(err, SL_E_REFUSED,
-                   _("it points to '%s' (answer %u), which is not followed\n"
-                     "  if you trust that place, write its address"),
+                   _("the server redirects to '%s' (HTTP %u); Safelight does not follow redirects\n"
+                     "  if you trust that host, use its address instead"),
                    host, a->status);
 }
 
@@ -125,34 +126,35 @@ sl_rc sl_dav_no(const struct dav_keeper *d, const struct sl_net_answer *a, struc
         return points_elsewhere(a, err);
     switch (a->status) {
     case 401:
-        return shown
-                   ? sl_fail(err, SL_E_REFUSED,
-                             _("wrong account or password\n"
-                               "  where the account has a second factor, as in Nextcloud, it wants "
-                               "an app password"))
-                   : sl_fail(err, SL_E_REFUSED,
-                             _("it wants an account and a password\n"
-                               "  give both in a file of its own: --access NAME=FILE"));
-    case 403: return sl_fail(err, SL_E_REFUSED, _("it forbids this to this account"));
+        return shown ? sl_fail(err, SL_E_REFUSED,
+                               _("wrong account or password\n"
+                                 "  if the account uses two-factor authentication, as in "
+                                 "Nextcloud, use an app password"))
+                     : sl_fail(err, SL_E_REFUSED,
+                               _("the server requires an account and a password\n"
+                                 "  put both in a separate file: --access NAME=FILE"));
+    case 403: return sl_fail(err, SL_E_REFUSED, _("the server denies permission to this account"));
     case 404:
-    case 410: return sl_fail(err, SL_E_MISSING, _("there is no such thing"));
+    case 410: return sl_fail(err, SL_E_MISSING, _("the server has no such file or folder"));
     case 405:
     case 501:
-        return sl_fail(err, SL_E_REFUSED,
-                       _("it does not know what to do (answer %u): is it a WebDAV server?"),
-                       a->status);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the server does not support this request (HTTP %u): is it a WebDAV server?"),
+            a->status);
     case 413:
         return sl_fail(err, SL_E_SYSTEM,
-                       _("it takes no object of 4 MiB\n"
-                         "  where nginx stands there: client_max_body_size 8m; elsewhere the limit "
-                         "of one upload"));
-    case 507: return sl_fail(err, SL_E_SYSTEM, _("it is full"));
-    case 423: return sl_fail(err, SL_E_RETRY, _("somebody holds a lock there"));
+                       _("the server rejects files of 4 MiB as too large\n"
+                         "  raise its upload size limit; for nginx: client_max_body_size 8m"));
+    case 507: return sl_fail(err, SL_E_SYSTEM, _("the server is full"));
+    case 423: return sl_fail(err, SL_E_RETRY, _("the file or folder is locked on the server"));
     default: break;
     }
     if (sl_net_may_pass(a->status))
-        return sl_fail(err, SL_E_RETRY, _("it has trouble of its own (answer %u)"), a->status);
-    return sl_fail(err, SL_E_BROKEN, _("it answered %u, which makes no sense here"), a->status);
+        return sl_fail(err, SL_E_RETRY, _("the server reports a problem of its own (HTTP %u)"),
+                       a->status);
+    return sl_fail(err, SL_E_BROKEN, _("the server sent an unexpected response (HTTP %u)"),
+                   a->status);
 }
 
 sl_rc sl_dav_find(struct dav_keeper *d, enum sl_access_part as, const char *path, bool deep,
@@ -178,8 +180,8 @@ sl_rc sl_dav_find(struct dav_keeper *d, enum sl_access_part as, const char *path
 
     SL_TRY(sl_dav_ask(d, &q, &a, err));
     if (a.status >= 200 && a.status < 300 && a.status != 207)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this is no answer of a WebDAV server (answer %u, not 207)"), a.status);
+        return sl_fail(err, SL_E_BROKEN, _("the response is not WebDAV (HTTP %u instead of 207)"),
+                       a.status);
     if (a.status != 207)
         return sl_dav_no(d, &a, err);
     if (date_s != NULL)
@@ -218,7 +220,7 @@ static sl_rc ask_length(struct dav_keeper *d, enum sl_access_part as, const char
     if (a.status != 200)
         return sl_dav_no(d, &a, err);
     if (a.length == UINT64_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("it does not say how long a file is"));
+        return sl_fail(err, SL_E_BROKEN, _("the server does not report the size of a file"));
     *ret = a.length;
     return SL_OK;
 }
@@ -233,7 +235,9 @@ sl_rc sl_dav_stat(struct dav_keeper *d, enum sl_access_part as, const char *path
                    len > 0 && path[len - 1] == '/' ? "" : "/");
     SL_TRY(sl_dav_find(d, as, path, false, see_one, &o, NULL, err));
     if (o.seen != 1)
-        return sl_fail(err, SL_E_BROKEN, _("it was asked for one thing and speaks of others"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the server's response does not match the file or folder that was requested"));
     if (!o.thing.is_folder && o.thing.bytes == UINT64_MAX)
         SL_TRY(ask_length(d, as, path, &o.thing.bytes, err));
     *ret = o.thing;
@@ -344,12 +348,12 @@ static sl_rc read_login(struct dav_login *l, const struct sl_secret *access, enu
         name = sl_view_of(user);
     if (name.len == 0 && has_password)
         return sl_fail(err, SL_E_USAGE,
-                       _("there is a password and no account to go with it\n"
+                       _("a password was given without an account\n"
                          "  write davs://ACCOUNT@HOST/FOLDER"));
     if (name.len > 0 && !has_password)
         return sl_fail(err, SL_E_USAGE,
-                       _("there is an account and no password to go with it\n"
-                         "  give it as password=... in a file: --access"));
+                       _("an account was given without a password\n"
+                         "  put password=... in a file, and name the file with --access"));
     if (name.len == 0)
         return SL_OK;
     SL_TRY(sl_secret_copy(name, &l->user, err));
@@ -364,16 +368,17 @@ static sl_rc judge_plain(const struct sl_keeper_at *at, const struct sl_net_trus
 
     SL_TRY(sl_keeper_tls_off(at->labels, &off, err));
     if (tls && off)
-        return sl_fail(err, SL_E_USAGE, _("davs:// is with TLS, and the label says tls=no"));
+        return sl_fail(err, SL_E_USAGE, _("davs:// uses TLS, but the label tls=no turns TLS off"));
     if (!tls && (trust->has_pin || trust->has_key_pin || trust->ca.len > 0))
-        return sl_fail(err, SL_E_USAGE,
-                       _("dav:// is without TLS: no pin and no authority can be asked for\n"
-                         "  write davs://"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("dav:// does not use TLS, so it cannot use a pin or a certificate authority\n"
+              "  use davs://"));
     if (!tls && !off && !here)
         return sl_fail(err, SL_E_USAGE,
-                       _("dav:// is without TLS: whoever listens sees what is stored, and may "
-                         "change it\n"
-                         "  write davs://, or give the label tls=no if the way there is safe"));
+                       _("dav:// does not use TLS: anyone on the network can see and change the "
+                         "data in transit\n"
+                         "  use davs://, or add the label tls=no if the network is safe"));
     return SL_OK;
 }
 
@@ -407,8 +412,7 @@ static sl_rc write_base(struct dav_keeper *d, const struct sl_url *u, bool tls, 
     if (made < 0 || (size_t)made >= sizeof d->base || has_dots(d->path) ||
         strstr(d->path, "//") != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("the path of this address is too long, or has '.', '..' or nothing "
-                         "between two '/'"));
+                       _("the path in this address is too long, or contains '.', '..' or '//'"));
     return SL_OK;
 }
 
@@ -437,14 +441,15 @@ static sl_rc find_root(struct dav_keeper *d, struct sl_err *err)
 
     sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, "/", &root, err);
     if (rc == SL_E_MISSING)
-        return sl_fail(err, SL_E_RETRY,
-                       _("its folder is not there: is the path of the address right?\n"
-                         "  make it there first: it is never made from here"));
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the folder does not exist on the server\n"
+              "  check the path in the address, or create the folder: Safelight never creates it"));
     if (rc == SL_E_BROKEN) /* a page for everything is no keeper that lost something */
-        return sl_note(err, SL_E_REFUSED, _("looking for WebDAV there"));
+        return sl_note(err, SL_E_REFUSED, _("checking that the server supports WebDAV"));
     SL_TRY(rc);
     if (!root.is_folder)
-        return sl_fail(err, SL_E_REFUSED, _("its path leads to a file, not to a folder"));
+        return sl_fail(err, SL_E_REFUSED, _("the path in the address is a file, not a folder"));
     return SL_OK;
 }
 
@@ -457,14 +462,14 @@ static sl_rc find_folder(struct dav_keeper *d, struct sl_err *err)
     sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, path, &folder, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(find_root(d, err));
-        return sl_fail(err, SL_E_MISSING, _("it has no folder %s: is the address the right one?"),
+        return sl_fail(err, SL_E_MISSING, _("the server has no folder %s: is the address correct?"),
                        d->folder);
     }
     if (rc == SL_E_BROKEN)
-        return sl_note(err, SL_E_REFUSED, _("looking for WebDAV there"));
+        return sl_note(err, SL_E_REFUSED, _("checking that the server supports WebDAV"));
     SL_TRY(rc);
     if (!folder.is_folder)
-        return sl_fail(err, SL_E_REFUSED, _("%s is a file there, not a folder"), d->folder);
+        return sl_fail(err, SL_E_REFUSED, _("%s on the server is a file, not a folder"), d->folder);
     return SL_OK;
 }
 

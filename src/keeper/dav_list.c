@@ -97,8 +97,8 @@ static sl_rc look_at(struct dav_keeper *d, struct look *l, const char *rest, sl_
         return rc;
     }
     if (!l->itself)
-        return sl_fail(err, SL_E_BROKEN, _("it was asked what lies in '%s' and speaks of others"),
-                       rest);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the server was asked to list '%s' but listed a different folder"), rest);
     return SL_OK;
 }
 

@@ -21,8 +21,8 @@ static sl_rc other_length(const struct sl_object *o, uint64_t bytes, struct sl_e
     char text[SL_OBJECT_TEXT];
 
     sl_object_text(o, text);
-    return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes there, not %zu"), text,
-                   (unsigned long long)bytes, sl_object_bytes(o->kind));
+    return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes at the keeper instead of %zu"),
+                   text, (unsigned long long)bytes, sl_object_bytes(o->kind));
 }
 
 /* ---- reading ---- */
@@ -46,7 +46,7 @@ static sl_rc missing(const struct sl_object *o, struct sl_err *err)
     char text[SL_OBJECT_TEXT];
 
     sl_object_text(o, text);
-    return sl_fail(err, SL_E_MISSING, _("object %s is not there"), text);
+    return sl_fail(err, SL_E_MISSING, _("object %s is missing"), text);
 }
 
 /* Of the right length, as the server says it? */
@@ -61,7 +61,7 @@ static sl_rc check_length(struct dav_keeper *d, const struct sl_object *o, struc
         return missing(o, err);
     SL_TRY(rc);
     if (thing.is_folder)
-        return sl_fail(err, SL_E_REFUSED, _("a folder stands there where an object should"));
+        return sl_fail(err, SL_E_REFUSED, _("the keeper has a folder where an object should be"));
     return thing.bytes == sl_object_bytes(o->kind) ? SL_OK : other_length(o, thing.bytes, err);
 }
 
@@ -108,7 +108,8 @@ static sl_rc compare_whole(struct dav_keeper *d, const struct sl_object *o, enum
     if (a.bytes != bytes)
         return other_length(o, a.bytes, err);
     return c->same == bytes ? SL_OK
-                            : sl_fail(err, SL_E_BROKEN, _("it does not hold what was sent"));
+                            : sl_fail(err, SL_E_BROKEN,
+                                      _("the keeper's copy differs from the data that was sent"));
 }
 
 struct part { /* of an object, and where it goes */
@@ -153,13 +154,13 @@ static sl_rc fetch_part(struct dav_keeper *d, const struct sl_object *o, uint64_
     if (a.status == 404 || a.status == 410)
         return missing(o, err);
     if (a.status == 416)
-        return sl_fail(err, SL_E_BROKEN, _("the object is shorter there than its kind"));
+        return sl_fail(err, SL_E_BROKEN, _("the keeper's copy of the object is too short"));
     if (a.status == 200)
         return a.bytes == bytes ? SL_OK : other_length(o, a.bytes, err);
     if (a.status != 206)
         return sl_dav_no(d, &a, err);
     if (!is_range(a.range, from, count, &total) || a.bytes != count)
-        return sl_fail(err, SL_E_BROKEN, _("it gave another part of the object than was asked"));
+        return sl_fail(err, SL_E_BROKEN, _("the server returned the wrong part of the object"));
     if (total == UINT64_MAX)
         return check_length(d, o, err);
     return total == bytes ? SL_OK : other_length(o, total, err);
@@ -206,17 +207,18 @@ static sl_rc upload_once(struct dav_keeper *d, const char *draft, const struct s
 
     SL_TRY(sl_dav_write(d, draft, pieces, count, &a, err));
     if (a.status == 404 || a.status == 409)
-        return sl_fail(err, SL_E_RETRY, _("the keeper's folder went away: is it still there?"));
+        return sl_fail(err, SL_E_RETRY, _("the keeper's folder has disappeared from the server"));
     if (a.status == 507 || a.status == 501 || (!sl_net_may_pass(a.status) && a.status / 100 != 2))
         return sl_dav_no(d, &a, err);
     if (sl_net_may_pass(a.status))
-        return sl_fail(err, SL_E_RETRY, _("it has trouble of its own (answer %u)"), a.status);
+        return sl_fail(err, SL_E_RETRY, _("the server reports a problem of its own (HTTP %u)"),
+                       a.status);
     sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, draft, &thing, err);
     if (rc == SL_E_MISSING)
-        return sl_fail(err, SL_E_BROKEN, _("it took an object and does not have it"));
+        return sl_fail(err, SL_E_BROKEN, _("the server accepted an object but does not have it"));
     SL_TRY(rc);
     if (thing.is_folder || thing.bytes != bytes)
-        return sl_fail(err, SL_E_RETRY, _("it kept %llu of %zu bytes"),
+        return sl_fail(err, SL_E_RETRY, _("the server stored only %llu of %zu bytes"),
                        (unsigned long long)thing.bytes, bytes);
     return SL_OK;
 }
@@ -270,10 +272,12 @@ static sl_rc same_stands_there(struct dav_keeper *d, const struct sl_object *o,
     if (rc == SL_E_BROKEN) {
         char text[SL_OBJECT_TEXT];
         sl_object_text(o, text);
-        return sl_fail(err, SL_E_REFUSED, _("object %s stands there already, with other bytes"),
-                       text);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("object %s already exists on the server with different content"), text);
     }
-    return rc == SL_E_MISSING ? sl_fail(err, SL_E_RETRY, _("an upload is gone again there")) : rc;
+    return rc == SL_E_MISSING
+               ? sl_fail(err, SL_E_RETRY, _("an uploaded object has disappeared from the server"))
+               : rc;
 }
 
 /* MOVE while nobody else may: *held says whether it was our turn at all. Asked once, so that a
@@ -302,7 +306,8 @@ static sl_rc not_our_turn(struct dav_keeper *d, const struct sl_object *o,
     *there = rc != SL_E_RETRY;
     return *there ? rc
                   : sl_fail(err, SL_E_RETRY,
-                            _("somebody is putting the same object there, or was stopped at it"));
+                            _("another command is uploading the same object, or was interrupted "
+                              "while doing so"));
 }
 
 /* From the draft to its name, where nothing may stand. *moved: the draft is no more. */

@@ -50,9 +50,8 @@ static sl_rc move_probes(struct dav_keeper *d, const char *first, const char *se
     SL_TRY(holds(d, place, &ONE, &kept, err));
     if (a.status != 412 || !kept)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this server writes over what stands there (answer %u), although it is "
-                         "told not to\n"
-                         "  what it keeps could be lost that way: use another kind of keeper"),
+                       _("this server overwrites existing files even when asked not to (HTTP %u)\n"
+                         "  data stored there could be lost: use another kind of keeper"),
                        a.status);
     return SL_OK;
 }

@@ -30,11 +30,12 @@ static sl_rc open_root(const struct sl_os *os, const char *url, const char *plai
 
     if (fd < 0 && errno == ENOENT)
         return sl_fail(err, SL_E_RETRY,
-                       _("keeper's folder '%s' is not there: is the disk plugged in?"), plain);
+                       _("the keeper's folder '%s' does not exist: is the disk plugged in?"),
+                       plain);
     if (fd < 0 && errno == ENOTDIR)
         return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not a folder"), plain);
     if (fd < 0)
-        return sl_fail_errno(err, _("keeper's folder '%s' cannot be opened"), plain);
+        return sl_fail_errno(err, _("cannot open the keeper's folder '%s'"), plain);
     *ret = fd;
     return SL_OK;
 }
@@ -43,9 +44,9 @@ static sl_rc make_folder(const struct sl_os *os, int root, const char *folder, c
                          struct sl_err *err)
 {
     if (os->mkdirat(os->self, root, folder, 0700) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("keeper '%s': a folder cannot be made there"), plain);
+        return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"), plain);
     if (os->fsync(os->self, root) != 0)
-        return sl_fail_errno(err, _("keeper '%s' cannot be synced"), plain);
+        return sl_fail_errno(err, _("cannot flush keeper '%s' to disk"), plain);
     return SL_OK;
 }
 
@@ -134,7 +135,7 @@ static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_at *at, s
     if (folder.fd < 0)
         SL_TRY(open_there(at, keeper->plain, &folder.fd, err));
     if (at->os->space(at->os->self, folder.fd, &space) != 0)
-        return sl_fail_errno(err, _("keeper '%s': its file system cannot be asked"), keeper->plain);
+        return sl_fail_errno(err, _("keeper '%s': cannot query its file system"), keeper->plain);
     k->os = at->os;
     k->in_memory = space.in_memory;
     k->cached_below = space.cached_below;
@@ -192,7 +193,8 @@ static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
     if (rc == SL_OK)
         rc = sl_shelf_put(mine(k)->shelf, text, pieces, count, err);
     if (rc == SL_E_MISSING) /* our own open folder has gone: pulled out, or wiped under us */
-        rc = sl_fail(err, SL_E_RETRY, _("the keeper's folder went away: is the disk still there?"));
+        rc = sl_fail(err, SL_E_RETRY,
+                     _("the keeper's folder has disappeared: is the disk still plugged in?"));
     return rc;
 }
 
@@ -213,8 +215,8 @@ static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, boo
         SL_TRY(sl_shelf_open(k->shelf, text, 0, &bytes, &f.fd, err));
     }
     if (bytes != sl_object_bytes(name->kind))
-        return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes there, not %zu"), text,
-                       (unsigned long long)bytes, sl_object_bytes(name->kind));
+        return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes at the keeper instead of %zu"),
+                       text, (unsigned long long)bytes, sl_object_bytes(name->kind));
     *ret = f.fd;
     f.fd = -1;
     return SL_OK;
@@ -254,7 +256,8 @@ static sl_rc compare(struct dir_keeper *k, int fd, const struct sl_object *name,
     if (same < 0)
         return sl_fail_errno(err, _("object %s cannot be read"), text);
     return same == 1 ? SL_OK
-                     : sl_fail(err, SL_E_BROKEN, _("object %s does not hold what was sent"), text);
+                     : sl_fail(err, SL_E_BROKEN, _("object %s differs from the data that was sent"),
+                               text);
 }
 
 /* Without direct reads: drop the cached pages, show that they are gone, then read. Clean pages
@@ -269,7 +272,7 @@ static sl_rc prove_by_forgetting(struct dir_keeper *k, const struct sl_object *n
 
     SL_TRY(open_object(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
-        return sl_fail_errno(err, _("an object cannot be synced"));
+        return sl_fail_errno(err, _("cannot flush an object to disk"));
     bool gone = !k->in_memory && (sl_os_forget_whole(k->os, f.fd, bytes) ||
                                   (k->zfs && k->keeper.uncached)); /* ZFS itself forgets nothing */
     SL_TRY(compare(k, f.fd, name, pieces, count, scratch, NULL, err));
@@ -302,7 +305,7 @@ static sl_rc dir_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err 
     struct sl_os_space space = { 0 };
 
     if (os->space(os->self, sl_shelf_dir(mine(k)->shelf), &space) != 0)
-        return sl_fail_errno(err, _("free space cannot be asked"));
+        return sl_fail_errno(err, _("cannot find out how much space is free"));
     *free_bytes = space.free_bytes;
     return SL_OK;
 }
@@ -376,7 +379,7 @@ static sl_rc read_cold(struct dir_keeper *k, const char *path, uint8_t *back, st
     SL_TRY(sl_shelf_open(k->shelf, path, O_RDONLY, &bytes, &f.fd, err));
     (void)k->os->forget(k->os->self, f.fd, 0, SL_FULL_BYTES);
     if (sl_os_pread_all(k->os, f.fd, back, SL_FULL_BYTES, 0) != (ssize_t)SL_FULL_BYTES)
-        return sl_fail_errno(err, _("what was just written cannot be read"));
+        return sl_fail_errno(err, _("cannot read back the data that was just written"));
     return SL_OK;
 }
 
@@ -402,10 +405,11 @@ static sl_rc dir_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_e
     (void)err;
     if (mine(k)->in_memory)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("lies in memory: nothing outlives a power cut"));
+                       _("is on a RAM disk: a power cut erases everything"));
     else if (k->copy[0] != '\0')
-        (void)snprintf(ret, SL_KEEPER_NOTE, _("copied, so nothing is written to it: '%s', '%s'"),
-                       k->plain, k->copy);
+        (void)snprintf(ret, SL_KEEPER_NOTE,
+                       _("exists twice, so nothing is written to it: '%s', '%s'"), k->plain,
+                       k->copy);
     else if (mine(k)->within.number != 0)
         (void)snprintf(ret, SL_KEEPER_NOTE, _("its disk is at '%s'"), k->plain);
     return SL_OK;

@@ -143,7 +143,7 @@ static sl_rc choose_one(void *who, struct dir_copy *copy, struct sl_err *err)
         (void)snprintf(aside + len, sizeof aside - (size_t)len, "%u", n);
     if (os->renameat(os->self, copy->root, c->name, copy->root, aside, true) != 0 ||
         os->fsync(os->self, copy->root) != 0)
-        return sl_fail_errno(err, _("the copy in '%s' cannot be given another name"), copy->plain);
+        return sl_fail_errno(err, _("cannot rename the copy in '%s'"), copy->plain);
     return SL_OK;
 }
 
@@ -156,7 +156,7 @@ sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned
 
     (void)sl_plain(sl_view_of(root), plain, sizeof plain);
     if (fd.fd < 0)
-        return sl_fail_errno(err, _("folder '%s' cannot be opened"), plain);
+        return sl_fail_errno(err, _("cannot open folder '%s'"), plain);
     sl_id_text(at->folder, name);
     struct choice c = { .os = os, .name = name, .root = id_of(os, fd.fd) };
     SL_TRY(sl_keeper_dir_find(at, choose_one, &c, err)); /* before anything changes */

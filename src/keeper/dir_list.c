@@ -37,7 +37,7 @@ static sl_rc see_file(void *who, const struct sl_os_entry *entry, struct sl_err 
     if (os->fstatat(os->self, w->dir, entry->name, &st) != 0)
         return errno == ENOENT
                    ? SL_OK
-                   : sl_fail_errno(err, _("'%s/%s' cannot be looked at"), w->folder, entry->name);
+                   : sl_fail_errno(err, _("cannot examine '%s/%s'"), w->folder, entry->name);
     if (!S_ISREG(st.st_mode)) { /* the right name on a link, a folder, a pipe */
         w->odd++;
         return SL_OK;
@@ -72,7 +72,7 @@ static sl_rc see_folder(void *who, const struct sl_os_entry *entry, struct sl_er
     (void)snprintf(w->folder, sizeof w->folder, "%c/%.2s", (char)w->kind, entry->name);
     if (sl_hex_read(pair, &w->pair, 1) &&
         os->fstatat(os->self, sl_shelf_dir(w->keeper->shelf), w->folder, &st) != 0)
-        return sl_fail_errno(err, _("folder '%s' cannot be looked at"), w->folder);
+        return sl_fail_errno(err, _("cannot examine folder '%s'"), w->folder);
     if (!S_ISDIR(st.st_mode)) {
         w->odd++;
         return SL_OK;

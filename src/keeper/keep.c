@@ -95,27 +95,35 @@ static sl_rc judge(unsigned status, struct sl_err *err)
     switch (status) {
     case 401:
         return sl_fail(err, SL_E_REFUSED,
-                       _("it does not know this token: was the invitation revoked?"));
-    case 403: return sl_fail(err, SL_E_REFUSED, _("it does not let this token do that"));
-    case 404: return sl_fail(err, SL_E_MISSING, _("it has no such object"));
-    case 409: return sl_fail(err, SL_E_REFUSED, _("something else stands there, and stays"));
+                       _("the server does not recognise this token: was the invitation revoked?"));
+    case 403:
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the server does not allow this action with this token"));
+    case 404: return sl_fail(err, SL_E_MISSING, _("the keeper has no such object"));
+    case 409:
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the keeper already has different data under this name and will not replace it"));
     case 410:
         return sl_fail(err, SL_E_BROKEN,
-                       _("what stands there has another length, or is no plain file"));
+                       _("the keeper's copy has the wrong size or is not a regular file"));
     case 413:
-    case 507: return sl_fail(err, SL_E_SYSTEM, _("it is full: its owner has to give it more room"));
+    case 507:
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("the keeper is full: its owner must give it more space"));
     case 429:
-    case 503: return sl_fail(err, SL_E_RETRY, _("it is busy"));
+    case 503: return sl_fail(err, SL_E_RETRY, _("the keeper is busy"));
     default: break;
     }
     if (status >= 500)
-        return sl_fail(err, SL_E_SYSTEM, _("its disk has trouble: tell its owner"));
-    return sl_fail(err, SL_E_BROKEN, _("it answers as no keeper does (HTTP %u)"), status);
+        return sl_fail(err, SL_E_SYSTEM, _("the keeper's disk has a problem: tell its owner"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("the server's response is not that of a Safelight keeper (HTTP %u)"), status);
 }
 
 static sl_rc no_token(const char *what, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_REFUSED, _("no token is at hand that may %s"), what);
+    return sl_fail(err, SL_E_REFUSED, _("this computer has no token with permission to %s"), what);
 }
 
 /* Of the tokens that may do it the least that is held. */
@@ -153,7 +161,7 @@ static void keep_free(struct sl_keeper *keeper)
 static sl_rc bad_url(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("a keeper of our own daemon is written keep://HOST:PORT/FINGERPRINT, as "
+                   _("the address of a Safelight server must be keep://HOST:PORT/FINGERPRINT, as "
                      "'safelight keep invite' prints it"));
 }
 
@@ -191,8 +199,8 @@ static sl_rc take_tokens(struct keep_keeper *k, const struct sl_secret *access, 
         sl_wipe(bytes, sizeof bytes);
         if (!good)
             return sl_fail(err, SL_E_USAGE,
-                           _("the word '%s' for keeper '%s' is no token of 64 digits"), WORDS[i],
-                           k->keeper.plain);
+                           _("the credential '%s' for keeper '%s' is not a token of 64 hex digits"),
+                           WORDS[i], k->keeper.plain);
         SL_TRY(sl_secret_copy(text, &k->token[i], err));
         any = true;
     }
@@ -200,8 +208,8 @@ static sl_rc take_tokens(struct keep_keeper *k, const struct sl_secret *access, 
     k->keeper.reads_only = k->token[TOKEN_WRITE] == NULL;
     return any ? SL_OK
                : sl_fail(err, SL_E_REFUSED,
-                         _("keeper '%s' wants a token, and none is known here\n"
-                           "  name its invitation as the place: @FILE"),
+                         _("keeper '%s' requires a token, but none was given\n"
+                           "  give its invitation file as the location: @FILE"),
                          k->keeper.plain);
 }
 
@@ -212,11 +220,11 @@ static sl_rc ask_space(struct keep_keeper *k, uint64_t *ret, struct sl_err *err)
     struct asking a = { .method = "GET", .grow = &text };
     struct sl_net_answer answer = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("ask anything"), &a.token, err));
+    SL_TRY(pick(k, ANY_MAY, _("query the keeper"), &a.token, err));
     a.target = (struct sl_keep_target){ .what = SL_KEEP_FOLDER, .folder = k->folder };
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 404)
-        return sl_fail(err, SL_E_MISSING, _("it has no folder of this production"));
+        return sl_fail(err, SL_E_MISSING, _("the keeper has no folder for this production"));
     if (answer.status != 200)
         return judge(answer.status, err);
     return sl_keep_space_read(sl_buf_view(&text), ret, err);
@@ -232,8 +240,8 @@ static sl_rc make_folder(struct keep_keeper *k, struct sl_err *err)
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 409)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this invitation belongs to another production already: ask its owner for "
-                         "one more"));
+                       _("another production already uses this invitation: ask the keeper's owner "
+                         "for a new one"));
     return answer.status == 200 ? SL_OK : judge(answer.status, err);
 }
 
@@ -274,7 +282,8 @@ static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
     SL_TRY(pick(k, may, _("write"), &a.token, err));
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 404)
-        return sl_fail(err, SL_E_RETRY, _("its folder of this production went away"));
+        return sl_fail(err, SL_E_RETRY,
+                       _("this production's folder has disappeared from the keeper"));
     return answer.status == 200 || answer.status == 201 ? SL_OK : judge(answer.status, err);
 }
 
@@ -313,7 +322,9 @@ static sl_rc prove_with(struct keep_keeper *k, enum token token, const struct sl
     SL_TRY(sl_keep_proof_read(sl_buf_view(&text), theirs, &medium, err));
     sl_keep_mac(nonce, &target, pieces, count, ours);
     if (!sl_same(theirs, ours, sizeof ours))
-        return sl_fail(err, SL_E_BROKEN, _("its proof is wrong: it does not hold what was sent"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("verification failed: the keeper's copy differs from the data that was sent"));
     k->memory = k->memory || !medium;
     *ret = medium || k->keeper.uncached ? SL_PROOF_FAR : SL_PROOF_MEMORY;
     return SL_OK;
@@ -329,7 +340,7 @@ static sl_rc keep_holds(struct sl_keeper *keeper, const struct sl_object *name, 
     struct asking a = { .method = "POST", .target = object_at(k, name), .grow = &text };
     struct sl_net_answer answer = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("prove"), &a.token, err));
+    SL_TRY(pick(k, ANY_MAY, _("verify"), &a.token, err));
     SL_TRY(ask(k, &a, &answer, err)); /* without a nonce: it reads nothing for that */
     *ret = answer.status == 200;
     return *ret || answer.status == 404 || answer.status == 410 ? SL_OK : judge(answer.status, err);
@@ -343,7 +354,7 @@ static sl_rc keep_says_so(struct sl_keeper *keeper, const struct sl_object *name
 
     SL_TRY(keep_holds(keeper, name, &there, err));
     if (!there)
-        return sl_fail(err, SL_E_MISSING, _("it has no such object"));
+        return sl_fail(err, SL_E_MISSING, _("the keeper has no such object"));
     *ret = SL_PROOF_NONE;
     return SL_OK;
 }
@@ -360,7 +371,7 @@ static sl_rc keep_prove(struct sl_keeper *keeper, const struct sl_object *name,
     unsigned status = 0;
 
     (void)scratch;
-    SL_TRY(pick(k, ANY_MAY, _("prove"), &token, err));
+    SL_TRY(pick(k, ANY_MAY, _("verify"), &token, err));
     sl_rc rc = prove_with(k, token, name, pieces, count, &status, ret, err);
     if (rc != SL_E_REFUSED || status != 403 || token != TOKEN_WRITE)
         return rc;
@@ -389,8 +400,7 @@ static sl_rc get(struct keep_keeper *k, const struct sl_object *name, uint64_t f
     if (answer.status != 206)
         return judge(answer.status, err);
     if (answer.bytes != count || strcmp(answer.range, range) != 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("it sent another part of the object than was asked for"));
+        return sl_fail(err, SL_E_BROKEN, _("the keeper returned the wrong part of the object"));
     return SL_OK;
 }
 
@@ -449,8 +459,9 @@ static sl_rc list(struct keep_keeper *k, struct sl_keep_target *at, struct listi
     if (answer.status != 200)
         return judge(answer.status, err);
     SL_TRY(sl_keep_page_read(sl_buf_view(&page), at, see, l, at, more, err));
-    return l->count <= LIST_MAX ? SL_OK
-                                : sl_fail(err, SL_E_BROKEN, _("its list does not come to an end"));
+    return l->count <= LIST_MAX
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN, _("the keeper's list of objects does not end"));
 }
 
 static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_each each,
@@ -483,7 +494,7 @@ static sl_rc keep_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_
     (void)err;
     if (mine(k)->memory && !k->uncached)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("proves from memory: its disk cannot be read past the cache"));
+                       _("its copies cannot be verified on disk: its cache cannot be bypassed"));
     return SL_OK;
 }
 
@@ -514,7 +525,8 @@ static sl_rc give_entry(struct keep_keeper *k, uint8_t token[SL_KEEP_TOKEN_BYTES
     SL_TRY(rc);
     if (answer.status == 404 || answer.status == 405)
         return sl_fail(err, SL_E_MISSING,
-                       _("it is of an older version, where only who may write adds entries"));
+                       _("the keeper runs an older version, which needs write permission to add "
+                         "journal entries"));
     return answer.status == 200 ? SL_OK : judge(answer.status, err);
 }
 

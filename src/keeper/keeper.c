@@ -25,7 +25,8 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
 {
     if (url[0] == '/') {
         if (strlen(url) >= SL_PATH_MAX)
-            return sl_fail(err, SL_E_USAGE, _("a keeper's folder is over %u bytes long"),
+            return sl_fail(err, SL_E_USAGE,
+                           _("the path of a keeper's folder is over %u bytes long"),
                            SL_PATH_MAX - 1);
         *ret = &sl_keeper_dir;
         return SL_OK;
@@ -40,9 +41,10 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
         return SL_OK;
     }
     /* The text is not repeated: it may hold a password. */
-    return sl_fail(err, SL_E_USAGE,
-                   _("this is not a keeper: a folder is an absolute path like /mnt/attic\n"
-                     "  a server has an address: davs://, sftp://, s3:// or keep://"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("this is not a keeper's location: a folder needs an absolute path, such as /mnt/attic\n"
+          "  a server's address begins with davs://, sftp://, s3:// or keep://"));
 }
 
 sl_rc sl_keeper_open(const struct sl_keeper_at *at, struct sl_keeper **ret, struct sl_err *err)
@@ -52,7 +54,8 @@ sl_rc sl_keeper_open(const struct sl_keeper_at *at, struct sl_keeper **ret, stru
     SL_TRY(sl_keeper_kind_of(at->url, &kind, err));
     SL_AUTO_FREE(keeper) *k = calloc(1, kind->bytes);
     if (k == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), kind->bytes);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       kind->bytes);
     k->kind = kind;
     k->can_prove = true;
     k->uncached = sl_keeper_is_uncached(at->labels);
@@ -84,7 +87,7 @@ void sl_keeper_free(struct sl_keeper *k)
 
 sl_rc sl_keeper_named(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
 {
-    return sl_note(err, rc, _("asking keeper '%s'"), k->plain);
+    return sl_note(err, rc, _("accessing keeper '%s'"), k->plain);
 }
 
 /* Two disks hold the same keeper, and nobody knows which is the right one. */
@@ -92,10 +95,11 @@ static sl_rc must_be_one(const struct sl_keeper *k, struct sl_err *err)
 {
     if (k->copy[0] == '\0')
         return SL_OK;
-    return sl_fail(err, SL_E_RETRY,
-                   _("'%s' and '%s' hold the same keeper: nothing is written to either\n"
-                     "  take one disk out, or say: safelight keeper choose NAME FOLDER"),
-                   k->plain, k->copy);
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("'%s' and '%s' are copies of the same keeper, so nothing is written to either\n"
+          "  unplug one disk, or run: safelight keeper choose NAME FOLDER"),
+        k->plain, k->copy);
 }
 
 sl_rc sl_keeper_expect(struct sl_keeper *k, const struct sl_object *names, size_t count,
@@ -159,9 +163,10 @@ sl_rc sl_keeper_holds(struct sl_keeper *k, const struct sl_object *name, bool *r
 
 sl_rc sl_keeper_entry_right(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err)
 {
-    return k->kind->entry != NULL
-               ? sl_keeper_named(k, k->kind->entry(k, ret, err), err)
-               : sl_fail(err, SL_E_MISSING, _("this kind of keeper gives no right to add entries"));
+    return k->kind->entry != NULL ? sl_keeper_named(k, k->kind->entry(k, ret, err), err)
+                                  : sl_fail(err, SL_E_MISSING,
+                                            _("this kind of keeper has no separate permission for "
+                                              "adding journal entries"));
 }
 
 sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each, void *who,
@@ -267,7 +272,8 @@ static sl_rc pace(struct sl_keeper *k, uint64_t *noise, uint8_t *back, struct sl
     SL_TRY(must_be_one(k, err));
     SL_TRY(sl_keeper_named(k, k->kind->pace(k, bytes, back, ret, err), err));
     if (ret->read_ns > 0 && memcmp(back, bytes.at, bytes.len) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("it gives back other bytes than it was given"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the keeper returned data that differs from what was sent"));
     return SL_OK;
 }
 
@@ -298,8 +304,9 @@ sl_rc sl_keeper_must_take(struct sl_keeper *k, struct sl_err *err)
         return sl_fail(err, SL_E_REFUSED, "%s", pace.no.text);
     if (pace.write_ns == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("it takes no object of %u MiB, and everything that is kept comes in such\n"
-                         "  is it full, or may this account not write there?"),
+                       _("the keeper does not accept objects of %u MiB, the size in which all "
+                         "footage is stored\n"
+                         "  check that it has free space and that this account may write there"),
                        SL_FULL_BYTES >> 20);
     return SL_OK;
 }

@@ -44,13 +44,14 @@ static sl_rc judge_cache(const struct sl_keeper_info *k, struct sl_err *err)
         return SL_OK;
     if (!sl_keeper_is_uncached(k->labels))
         return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s': primarycache=metadata says that ZFS keeps none of its files "
-                         "in memory; other values say nothing here"),
+                       _("keeper '%s': unsupported value for primarycache=; use "
+                         "primarycache=metadata if ZFS caches none of the keeper's files"),
                        k->alias);
     if (strstr(k->url, "://") != NULL && strncmp(k->url, "keep", 4) != 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s': primarycache= is for a folder on ZFS and for keep://"),
-                       k->alias);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("keeper '%s': primarycache= applies only to a folder on ZFS or to keep://"),
+            k->alias);
     return SL_OK;
 }
 
@@ -85,11 +86,12 @@ sl_rc sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct s
     size_t len = labels_at(url);
     size_t labels = strlen(url + len);
     if (len == 0 || len > SL_KEEPER_URL_MAX || labels > SL_KEEPER_LABELS_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s' needs a place of 1 to %u bytes and at most %u of labels"),
-                       shown, SL_KEEPER_URL_MAX, SL_KEEPER_LABELS_MAX);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("keeper '%s' needs a location of 1 to %u bytes, and at most %u bytes of labels"),
+            shown, SL_KEEPER_URL_MAX, SL_KEEPER_LABELS_MAX);
     if (strpbrk(url, "\n\r") != NULL)
-        return sl_fail(err, SL_E_USAGE, _("the place of keeper '%s' has a line break in it"),
+        return sl_fail(err, SL_E_USAGE, _("the location of keeper '%s' contains a line break"),
                        shown);
     (void)snprintf(k.alias, sizeof k.alias, "%.*s", (int)alias.len, text);
     (void)snprintf(k.url, sizeof k.url, "%.*s", (int)len, url);
@@ -145,7 +147,7 @@ sl_rc sl_keeper_labels_keep(struct sl_keeper_info *k, const char *had, struct sl
             continue;
         int len = snprintf(labels + used, room, "%s%s=%s", used > 0 ? "," : "", LABELS[i], value);
         if (len < 0 || (size_t)len >= room)
-            return sl_fail(err, SL_E_USAGE, _("a keeper has at most %u bytes of labels"),
+            return sl_fail(err, SL_E_USAGE, _("a keeper can have at most %u bytes of labels"),
                            SL_KEEPER_LABELS_MAX);
     }
     return SL_OK;

@@ -109,7 +109,7 @@ static sl_rc element(void *who, const char *space, const char *name, unsigned de
     if (text.at == NULL)
         begin(r, space, name, depth);
     if (!r->is_multistatus)
-        return sl_fail(err, SL_E_BROKEN, _("this is no answer of a WebDAV server"));
+        return sl_fail(err, SL_E_BROKEN, _("the response is not from a WebDAV server"));
     if (text.at == NULL || depth == ROOT || !r->in_response)
         return SL_OK;
     if (depth == TYPE && r->in_prop && is(space, name, "collection"))

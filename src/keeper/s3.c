@@ -21,8 +21,8 @@
 static sl_rc no_place(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("an S3 keeper is written s3://HOST[:PORT]/BUCKET[/PREFIX]\n"
-                     "  a bucket has 3 to 63 of a-z, 0-9, '.' and '-'"));
+                   _("an S3 keeper's address must be s3://HOST[:PORT]/BUCKET[/PREFIX]\n"
+                     "  a bucket name has 3 to 63 characters: a-z, 0-9, '.' and '-'"));
 }
 
 static void s3_free(struct sl_keeper *keeper)
@@ -74,13 +74,14 @@ static sl_rc read_labels(struct s3_keeper *k, const char *labels, struct sl_err 
     sl_keeper_label(labels, "lock-days", days, sizeof days);
     sl_keeper_label(labels, "region", region, sizeof region);
     if (style[0] != '\0' && strcmp(style, "virtual") != 0 && strcmp(style, "path") != 0)
-        return sl_fail(err, SL_E_USAGE, _("the label 'style' is either 'path' or 'virtual'"));
+        return sl_fail(err, SL_E_USAGE, _("the label 'style' must be 'path' or 'virtual'"));
     uint64_t count = sl_view_number(sl_view_of(days));
     if (days[0] != '\0' && (count == 0 || count > S3_LOCK_DAYS_MAX))
-        return sl_fail(err, SL_E_USAGE, _("the label 'lock-days' is a number from 1 to %u"),
+        return sl_fail(err, SL_E_USAGE, _("the label 'lock-days' must be a number from 1 to %u"),
                        S3_LOCK_DAYS_MAX);
     if (strlen(region) > SL_S3_REGION_MAX || strpbrk(region, "/ ") != NULL)
-        return sl_fail(err, SL_E_USAGE, _("the label 'region' is one word, like eu-central-1"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the label 'region' must be one word, such as eu-central-1"));
     (void)snprintf(k->region, sizeof k->region, "%s", region[0] != '\0' ? region : "us-east-1");
     k->lock_days = days[0] != '\0' ? (unsigned)count : 0;
     k->bucket_in_host = strcmp(style, "virtual") == 0;
@@ -114,8 +115,9 @@ static sl_rc write_host(struct s3_keeper *k, const struct sl_url *u, bool tls, s
     char port[16] = "";
 
     if (k->bucket_in_host && is_address(u->host))
-        return sl_fail(err, SL_E_USAGE,
-                       _("with style=virtual the keeper's host is a name, not an address"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("with style=virtual, the keeper's host must be a name, not an IP address"));
     if (u->port != 0 && u->port != (tls ? 443u : 80u))
         (void)snprintf(port, sizeof port, ":%u", u->port);
     (void)snprintf(k->scheme, sizeof k->scheme, "%s", tls ? "https" : "http");
@@ -136,8 +138,8 @@ static sl_rc set_up(struct s3_keeper *k, const struct sl_keeper_at *at, struct s
     SL_TRY(read_labels(k, at->labels, err));
     if (!sl_keeper_s3_keys(k, S3_AS_ANY, &keys))
         return sl_fail(err, SL_E_USAGE,
-                       _("an S3 keeper wants to be shown an access-key and a secret-key\n"
-                         "  give it a file with the lines access-key=... and secret-key=..."));
+                       _("an S3 keeper requires an access-key and a secret-key\n"
+                         "  provide a file with the lines access-key=... and secret-key=..."));
     SL_TRY(sl_keeper_trust_read(at->labels, at->access, &k->trust, err));
     bool loopback = sl_url_is_loopback(&u);
     k->proxied = at->net != NULL && at->net->proxy[0] != '\0';

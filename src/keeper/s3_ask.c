@@ -76,25 +76,25 @@ static sl_rc clock_off(const struct s3_keeper *k, const struct s3_said *said, st
 
     if (there < 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("its clock and this machine's are too far apart\n"
+                       _("the clocks of the keeper and this machine differ too much\n"
                          "  set the clock of this machine"));
     int64_t off = here - there, minutes = (off < 0 ? -off : off) / 60;
     if ((off < 0 ? -off : off) < S3_CLOCK_S) /* the clocks agree: the request was on its way long */
-        return sl_fail(err, SL_E_RETRY, _("a request took too long to get there"));
-    return sl_fail(err, SL_E_REFUSED,
-                   off < 0
-                       ? _("the clock of this machine is %lld minutes behind the keeper's\n"
-                           "  set the clock: the keeper refuses what is signed at another time")
-                       : _("the clock of this machine is %lld minutes ahead of the keeper's\n"
-                           "  set the clock: the keeper refuses what is signed at another time"),
-                   (long long)minutes);
+        return sl_fail(err, SL_E_RETRY, _("a request took too long to reach the keeper"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        off < 0 ? _("the clock of this machine is %lld minutes behind the keeper's\n"
+                    "  set the clock: the keeper rejects requests that carry the wrong time")
+                : _("the clock of this machine is %lld minutes ahead of the keeper's\n"
+                    "  set the clock: the keeper rejects requests that carry the wrong time"),
+        (long long)minutes);
 }
 
 static sl_rc elsewhere(const struct s3_keeper *k, const struct s3_said *said, struct sl_err *err)
 {
     if (said->endpoint[0] != '\0')
         return sl_fail(err, SL_E_REFUSED,
-                       _("bucket '%s' is at '%s': it was not followed there\n"
+                       _("bucket '%s' is at '%s'; Safelight does not follow redirects\n"
                          "  use that host in the keeper's address, and its region as a label"),
                        k->bucket, said->endpoint);
     if (said->region[0] != '\0')
@@ -102,15 +102,17 @@ static sl_rc elsewhere(const struct s3_keeper *k, const struct s3_said *said, st
                        _("bucket '%s' is in region '%s', not '%s'\n"
                          "  give the keeper the label region=%s"),
                        k->bucket, said->region, k->region, said->region);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("it sends us to another host (%u): it was not followed there\n"
-                     "  use the right host, and the label region=, for bucket '%s'"),
-                   said->a.status, k->bucket);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("the server redirects to another host (HTTP %u); Safelight does not follow redirects\n"
+          "  use the correct host, and the label region=, for bucket '%s'"),
+        said->a.status, k->bucket);
 }
 
 static sl_rc full(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_SYSTEM, _("the keeper is full: its quota or its disks have no room"));
+    return sl_fail(err, SL_E_SYSTEM,
+                   _("the keeper is full: its quota or its disk space is used up"));
 }
 
 static sl_rc by_status(const struct s3_said *said, const char *doing, struct sl_err *err)
@@ -120,14 +122,17 @@ static sl_rc by_status(const struct s3_said *said, const char *doing, struct sl_
     if (status == 507)
         return full(err);
     if (status == 409 || sl_net_may_pass(status)) /* 409: two at once */
-        return sl_fail(err, SL_E_RETRY, _("it has trouble of its own and did not %s (%u %s)"),
+        return sl_fail(err, SL_E_RETRY,
+                       _("the request to %s failed because of a problem on the server (%u %s)"),
                        doing, status, said->code);
     if (status == 404)
-        return sl_fail(err, SL_E_MISSING, _("it has nothing to %s (%u %s)"), doing, status,
-                       said->code);
+        return sl_fail(err, SL_E_MISSING, _("the request to %s failed: not found (%u %s)"), doing,
+                       status, said->code);
     if (status >= 400)
-        return sl_fail(err, SL_E_REFUSED, _("it refuses to %s (%u %s)"), doing, status, said->code);
-    return sl_fail(err, SL_E_BROKEN, _("it answers %u when asked to %s: is this an S3 store?"),
+        return sl_fail(err, SL_E_REFUSED, _("the server refused the request to %s (%u %s)"), doing,
+                       status, said->code);
+    return sl_fail(err, SL_E_BROKEN,
+                   _("unexpected response (HTTP %u) to the request to %s: is this an S3 server?"),
                    status, doing);
 }
 
@@ -159,26 +164,28 @@ sl_rc sl_keeper_s3_trouble(const struct s3_keeper *k, const struct s3_said *said
 
     if (strcmp(code, "SignatureDoesNotMatch") == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("it does not accept the signature: the secret-key is another one\n"
+                       _("the server rejects the signature: the secret-key is wrong\n"
                          "  give access-key and secret-key again"));
     if (strcmp(code, "InvalidAccessKeyId") == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("it does not know the access-key\n"
-                         "  give access-key and secret-key again; keys that end after hours have a "
-                         "session-token too"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the server does not recognise the access-key\n"
+              "  give access-key and secret-key again; temporary keys also need a session-token"));
     if (is_token_trouble(said))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("it does not take the session-token: keys of that sort end after hours\n"
-                         "  give access-key, secret-key and session-token again, or lasting keys"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the server rejects the session-token: temporary keys expire after some hours\n"
+              "  give a new access-key, secret-key and session-token, or use permanent keys"));
     if (strcmp(code, "RequestTimeTooSkewed") == 0 || strcmp(code, "RequestExpired") == 0)
         return clock_off(k, said, err);
     if (strcmp(code, "NoSuchBucket") == 0)
         return sl_fail(err, SL_E_RETRY,
-                       _("there is no bucket '%s'\n  make it there, or correct the address"),
+                       _("there is no bucket '%s'\n"
+                         "  create it on the server, or correct the address"),
                        k->bucket);
     if (strcmp(code, "SecondLevelDomainForbidden") == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("it wants the bucket's name before the host's\n"
+                       _("the server requires the bucket's name as part of the host name\n"
                          "  give the keeper the label style=virtual"));
     if (strcmp(code, "QuotaExceeded") == 0 || strcmp(code, "XMinioStorageFull") == 0)
         return full(err);
@@ -186,15 +193,18 @@ sl_rc sl_keeper_s3_trouble(const struct s3_keeper *k, const struct s3_said *said
         strcmp(code, "AuthorizationHeaderMalformed") == 0)
         return elsewhere(k, said, err);
     if (is_line_trouble(said))
-        return sl_fail(err, SL_E_RETRY, _("what was sent did not get there whole (%s)"), code);
+        return sl_fail(err, SL_E_RETRY,
+                       _("the data was incomplete or damaged when it reached the server (%s)"),
+                       code);
     if (k->lock_days > 0 && sl_keeper_s3_odd(said))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("it refuses to %s (%s): can bucket '%s' lock objects?\n"
-                         "  make a bucket with object lock, or leave out lock-days"),
-                       doing, code, k->bucket);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the server refused the request to %s (%s): does bucket '%s' support object lock?\n"
+              "  create a bucket with object lock, or leave out lock-days"),
+            doing, code, k->bucket);
     if (sl_keeper_s3_denied(said))
-        return sl_fail(err, SL_E_REFUSED, _("these keys may not %s there (%u %s)"), doing,
-                       said->a.status, code);
+        return sl_fail(err, SL_E_REFUSED, _("these S3 keys do not have permission to %s (%u %s)"),
+                       doing, said->a.status, code);
     return by_status(said, doing, err);
 }
 
@@ -221,7 +231,8 @@ static sl_rc sign(const struct s3_keeper *k, const struct s3_call *call, struct 
                                .seconds = sl_keeper_s3_now(k) };
 
     if (!sl_keeper_s3_keys(k, call->as, &keys))
-        return sl_fail(err, SL_E_REFUSED, _("this home has no access-key and secret-key for that"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this key folder has no access-key and secret-key for this action"));
     sl_sha256_of_pieces(call->body, call->body_count, q.body_sha256);
     const char *key = call->key != NULL ? call->key : "";
     if (k->bucket_in_host)
@@ -299,7 +310,7 @@ static sl_rc sign_and_ask(struct s3_keeper *k, const struct s3_call *call, struc
     sl_rc rc = SL_OK;
 
     if (s == NULL || l == NULL)
-        rc = sl_fail(err, SL_E_SYSTEM, _("out of memory for a request"));
+        rc = sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
     if (rc == SL_OK)
         rc = sign(k, call, s, err);
     if (rc == SL_OK)

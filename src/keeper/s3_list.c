@@ -77,7 +77,7 @@ static sl_rc read_key(struct reading *r, struct sl_view text, struct sl_err *err
         if (read_rest(text, how, r->root, r->rest))
             return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
-                   _("its list names other objects than those with the prefix that was asked for"));
+                   _("the server's list contains objects outside the requested prefix"));
 }
 
 static sl_rc end_entry(struct reading *r, struct sl_err *err)
@@ -86,7 +86,7 @@ static sl_rc end_entry(struct reading *r, struct sl_err *err)
     struct s3_page *p = &r->page;
 
     if (!r->has_key || r->size == UINT64_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("an entry of its list has no name or no size"));
+        return sl_fail(err, SL_E_BROKEN, _("an item in the server's list has no name or no size"));
     struct sl_view key = sl_view_of(r->rest);
     if (sl_object_read(key, &e.name, NULL) != SL_OK || e.name.kind != r->kind) {
         p->odd++;
@@ -104,13 +104,15 @@ static sl_rc end_of_list_field(struct reading *r, const char *name, struct sl_vi
         return end_entry(r, err);
     if (strcmp(name, "IsTruncated") == 0) {
         if (r->has_more || (!sl_view_is(text, "true") && !sl_view_is(text, "false")))
-            return sl_fail(err, SL_E_BROKEN, _("its list does not say whether it goes on"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the server's list does not say whether more pages follow"));
         r->has_more = true;
         r->page.more = sl_view_is(text, "true");
     }
     if (strcmp(name, "NextContinuationToken") == 0) {
         if (text.len > S3_TOKEN_MAX || memchr(text.at, '\0', text.len) != NULL)
-            return sl_fail(err, SL_E_BROKEN, _("its list goes on with a word over %u bytes"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the server's list has a continuation token of over %u bytes"),
                            S3_TOKEN_MAX);
         memcpy(r->page.next, text.at, text.len);
         r->page.next[text.len] = '\0';
@@ -125,7 +127,7 @@ static sl_rc see(void *who, const char *space, const char *name, unsigned depth,
 
     (void)space; /* some stores leave it out, and some say their own */
     if (depth == 1 && text.at == NULL && strcmp(name, "ListBucketResult") != 0)
-        return sl_fail(err, SL_E_BROKEN, _("it gives no list where one was asked for"));
+        return sl_fail(err, SL_E_BROKEN, _("the server did not return the requested list"));
     if (depth == 2 && text.at == NULL && strcmp(name, "Contents") == 0) {
         r->in_list = true;
         r->has_key = false;
@@ -153,9 +155,11 @@ sl_rc sl_keeper_s3_page(struct sl_view in, const char *root, enum sl_object_kind
     sl_rc rc = sl_xml_read(in, see, &r, err);
 
     if (rc == SL_OK && !r.has_more)
-        rc = sl_fail(err, SL_E_BROKEN, _("its list does not say whether it goes on"));
+        rc = sl_fail(err, SL_E_BROKEN,
+                     _("the server's list does not say whether more pages follow"));
     if (rc == SL_OK && r.page.more && r.page.next[0] == '\0')
-        rc = sl_fail(err, SL_E_BROKEN, _("its list goes on and does not say where"));
+        rc = sl_fail(err, SL_E_BROKEN,
+                     _("the server's list has more pages but no continuation token"));
     if (rc != SL_OK)
         sl_keeper_s3_page_clear(&r.page);
     *ret = r.page;
@@ -209,9 +213,10 @@ static sl_rc tell(struct listing *l, const struct s3_page *p, struct sl_err *err
     for (size_t i = 0; i < p->count; i++) {
         const struct s3_entry *e = &p->entries[i];
         if (l->seen > 0 && memcmp(e->name.name, l->last.name, sizeof l->last.name) <= 0)
-            return sl_fail(err, SL_E_BROKEN, _("its list goes round in circles, or is not sorted"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the server's list repeats itself or is not sorted"));
         if (l->seen++ >= S3_NAMES_MAX)
-            return sl_fail(err, SL_E_BROKEN, _("its list does not end"));
+            return sl_fail(err, SL_E_BROKEN, _("the server's list does not end"));
         l->last = e->name;
         SL_TRY(l->each(l->who, &e->name, e->bytes, err));
     }
@@ -223,9 +228,9 @@ static sl_rc judge_next(struct listing *l, const struct s3_page *p, struct sl_er
 {
     l->empty = p->count > 0 ? 0 : l->empty + 1;
     if (strcmp(l->token, p->next) == 0)
-        return sl_fail(err, SL_E_BROKEN, _("its list goes on with the same page for ever"));
+        return sl_fail(err, SL_E_BROKEN, _("the server's list repeats the same page"));
     if (l->empty > S3_EMPTY_PAGES)
-        return sl_fail(err, SL_E_BROKEN, _("its list does not end"));
+        return sl_fail(err, SL_E_BROKEN, _("the server's list does not end"));
     memcpy(l->token, p->next, sizeof l->token);
     return SL_OK;
 }
@@ -253,7 +258,7 @@ sl_rc sl_keeper_s3_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_k
     struct listing *l = calloc(1, sizeof *l);
 
     if (l == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), sizeof *l);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *l);
     l->keeper = k;
     l->kind = kind;
     l->each = each;

@@ -48,7 +48,8 @@ static sl_rc other_length(const struct sl_object *name, struct sl_err *err)
     char text[SL_OBJECT_TEXT];
 
     sl_object_text(name, text);
-    return sl_fail(err, SL_E_BROKEN, _("object %s does not have %zu bytes there"), text,
+    return sl_fail(err, SL_E_BROKEN,
+                   _("object %s at the keeper does not have the expected %zu bytes"), text,
                    sl_object_bytes(name->kind));
 }
 
@@ -60,8 +61,8 @@ static sl_rc hidden(const struct sl_object *name, struct sl_err *err)
 
     sl_object_text(name, text);
     return sl_fail(err, SL_E_MISSING,
-                   _("object %s is not there, or is shut away from these keys alone\n"
-                     "  keys that may list the bucket (s3:ListBucket) are told which"),
+                   _("object %s is missing, or these S3 keys are denied access to it\n"
+                     "  to find out which, use keys that may list the bucket (s3:ListBucket)"),
                    text);
 }
 
@@ -95,11 +96,12 @@ static sl_rc read_range(struct s3_keeper *k, const struct sl_object *name, uint6
     if (said->a.status == 416)
         return other_length(name, err);
     if (!s3_good(said))
-        return sl_keeper_s3_trouble(k, said, _("give an object back"), err);
+        return sl_keeper_s3_trouble(k, said, _("read an object"), err);
     if (!gave_what_was_asked(said, &r, from, count, total))
         return said->a.status == 206
                    ? other_length(name, err)
-                   : sl_fail(err, SL_E_BROKEN, _("it gives other bytes than those asked for"));
+                   : sl_fail(err, SL_E_BROKEN,
+                             _("the server did not return the requested range of bytes"));
     k->sees = true;
     if (count < SMALL)
         memcpy(to, small, count);
@@ -112,13 +114,13 @@ static sl_rc must_stay(const struct s3_said *said, struct sl_err *err)
 {
     if (said->a.expires[0] != '\0')
         return sl_fail(err, SL_E_SYSTEM,
-                       _("a rule of its bucket (lifecycle) deletes what it is given: %.60s\n"
-                         "  take that rule away, or use another bucket"),
+                       _("a lifecycle rule of the bucket will delete the stored data: %.60s\n"
+                         "  remove that rule, or use another bucket"),
                        said->a.expires);
     if (strcmp(said->a.storage, "GLACIER") == 0 || strcmp(said->a.storage, "DEEP_ARCHIVE") == 0)
         return sl_fail(
             err, SL_E_SYSTEM,
-            _("it keeps what it is given in an archive (%s) that cannot be read at once\n"
+            _("the bucket stores data in an archive (%s) that cannot be read immediately\n"
               "  use another storage class"),
             said->a.storage);
     return SL_OK;
@@ -247,7 +249,7 @@ sl_rc sl_keeper_s3_prove(struct sl_keeper *k, const struct sl_object *name,
     SL_TRY(compare(s3_mine(k), name, pieces, count, scratch, &same, err));
     sl_object_text(name, text);
     if (same == OTHER)
-        return sl_fail(err, SL_E_BROKEN, _("object %s does not hold what was sent"), text);
+        return sl_fail(err, SL_E_BROKEN, _("object %s differs from the data that was sent"), text);
     k->can_prove = same == SAME;
     *ret = same == SAME ? SL_PROOF_FAR : SL_PROOF_NONE;
     return SL_OK;
@@ -287,12 +289,14 @@ static sl_rc judge_what_stands(struct s3_keeper *k, const struct sl_object *name
     if (rc == SL_E_BROKEN) /* another length */
         same = OTHER;
     else if (rc == SL_E_MISSING) /* gone again */
-        return sl_fail(err, SL_E_RETRY, _("object %s is there, and is not there"), text);
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the server first reported that object %s exists, then that it is missing"), text);
     else if (rc != SL_OK)
         return rc;
     if (same == OTHER)
-        return sl_fail(err, SL_E_REFUSED, _("it already holds other bytes under the name %s"),
-                       text);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the keeper already has different data under the name %s"), text);
     return SL_OK; /* who may not look has drawn that name: nobody else knows it. No proof is made */
 }
 
@@ -354,9 +358,10 @@ sl_rc sl_keeper_s3_put(struct sl_keeper *keeper, const struct sl_object *name,
         return sl_keeper_s3_trouble(k, &said, _("store an object"), err);
     SL_TRY(must_stay(&said, err));
     if (said.a.etag[0] == '\0')
-        return sl_fail(err, SL_E_BROKEN,
-                       _("it answers %u to an object and names no ETag: is this an S3 store?"),
-                       said.a.status);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the server answered an upload with HTTP %u but no ETag: is this an S3 server?"),
+            said.a.status);
     learn(k, name, pieces, count);
     return SL_OK;
 }

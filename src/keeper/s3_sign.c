@@ -70,7 +70,8 @@ static sl_rc write_query(const struct sl_s3_request *q, struct sl_buf *ret, stru
             }
         }
         if (!found)
-            return sl_fail(err, SL_E_USAGE, _("a request says the same thing twice"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("a request contains the same parameter or header twice"));
         SL_TRY(sl_buf_put(ret, sl_view_of(n > 0 ? "&" : ""), err));
         SL_TRY(sl_buf_put(ret, sl_view_of(next.text), err));
         last = next;
@@ -113,7 +114,8 @@ static sl_rc write_headers(const struct sl_s3_pair *all, size_t count, struct sl
                 (next == NULL || strcmp(all[i].name, next->name) < 0))
                 next = &all[i];
         if (next == NULL)
-            return sl_fail(err, SL_E_USAGE, _("a request says the same thing twice"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("a request contains the same parameter or header twice"));
         if (!trim(next->value, value))
             return too_long(err);
         SL_TRY(sl_buf_put(lines, sl_view_of(next->name), err));

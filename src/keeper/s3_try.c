@@ -93,11 +93,12 @@ static sl_rc try_read(struct probe *p, struct sl_keeper_powers *ret, struct sl_e
     if (ret->write != SL_CAN_YES) /* nothing is there to be read; a refusal is one all the same */
         return SL_OK;
     SL_TRY(sl_keeper_s3_ask(p->keeper, &call, &said, err));
-    SL_TRY(judge_answer(p->keeper, &said, _("give an object back"), &ret->read, err));
+    SL_TRY(judge_answer(p->keeper, &said, _("read an object"), &ret->read, err));
     if (ret->read == SL_CAN_YES &&
         (said.a.bytes != p->holds.len || memcmp(back, p->holds.at, p->holds.len) != 0))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("it does not give back what was put: is this an S3 store?"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the server does not return the data that was stored: is this an S3 server?"));
     return SL_OK;
 }
 
@@ -298,7 +299,7 @@ static sl_rc ask_bucket(struct s3_keeper *k, const char *about, bool *told, stru
     if (!s3_good(&said))
         return *told || sl_keeper_s3_denied(&said) || said.a.status == 501
                    ? SL_OK
-                   : sl_keeper_s3_trouble(k, &said, _("speak of the bucket"), err);
+                   : sl_keeper_s3_trouble(k, &said, _("read the bucket's settings"), err);
     return sl_xml_read(sl_buf_view(&body), see_bucket, ret, err);
 }
 
@@ -312,19 +313,20 @@ sl_rc sl_keeper_s3_says(struct sl_keeper *keeper, char ret[SL_KEEPER_NOTE], stru
     SL_TRY(ask_bucket(k, "versioning", &versions_told, &b, err));
     if (b.locks && k->lock_days > 0)
         (void)snprintf(ret, SL_KEEPER_NOTE,
-                       N_("its bucket locks objects: nobody removes one for %u day",
-                          "its bucket locks objects: nobody removes one for %u days", k->lock_days),
+                       N_("its bucket locks objects: nobody can delete one for %u day",
+                          "its bucket locks objects: nobody can delete one for %u days",
+                          k->lock_days),
                        k->lock_days);
     else if (b.locks)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("its bucket can lock objects, and lock-days is not set"));
+                       _("its bucket can lock objects, but lock-days is not set"));
     else if (b.versions)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("its bucket keeps old versions, and locks nothing"));
+                       _("its bucket keeps old versions but does not lock objects"));
     else if (k->keeps == S3_OVERWRITES)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("it overwrites what is there: we look before we put"));
+                       _("it overwrites existing objects, so Safelight checks before each upload"));
     else if (lock_told)
-        (void)snprintf(ret, SL_KEEPER_NOTE, "%s", _("its bucket locks nothing"));
+        (void)snprintf(ret, SL_KEEPER_NOTE, "%s", _("its bucket does not lock objects"));
     return SL_OK;
 }

@@ -58,18 +58,17 @@ static sl_rc read_url(struct sftp_keeper *k, const struct sl_keeper_at *at, stru
     SL_TRY(sl_url_read(at->url, &k->url, err));
     if (k->url.user[0] == '\0')
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' does not say whose account: write sftp://NAME@HOST/PATH"),
+                       _("'%s' does not name an account: write sftp://NAME@HOST/PATH"),
                        k->keeper.plain);
     size_t len = strlen(k->url.path);
     if (len == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' does not say which folder: write "
-                         "sftp://NAME@HOST/PATH"),
+                       _("'%s' does not name a folder: write sftp://NAME@HOST/PATH"),
                        k->keeper.plain);
     while (len > 0 && k->url.path[len - 1] == '/')
         len--;
     if (len + SL_FOLDER_TEXT + 2 >= sizeof k->root)
-        return sl_fail(err, SL_E_USAGE, _("a keeper's folder is over %zu bytes long"),
+        return sl_fail(err, SL_E_USAGE, _("the path of a keeper's folder is over %zu bytes long"),
                        sizeof k->root - SL_FOLDER_TEXT - 2);
     (void)snprintf(k->root, sizeof k->root, "%.*s", len > 0 ? (int)len : 1, k->url.path);
     sl_id_text(at->folder, hex);
@@ -143,10 +142,11 @@ static sl_rc find_root(struct sftp_keeper *k, struct sl_err *err)
     sl_rc rc = sl_ssh_stat_through(k->ssh, k->root, &st, err);
 
     if (rc == SL_E_MISSING)
-        return sl_fail(err, SL_E_RETRY,
-                       _("keeper's folder '%s' is not there: is its disk plugged in?\n"
-                         "  it is never made from here: who runs the server makes it once"),
-                       k->keeper.plain);
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the keeper's folder '%s' does not exist: is its disk plugged in?\n"
+              "  Safelight never creates this folder: the server's owner must create it once"),
+            k->keeper.plain);
     SL_TRY(rc);
     if (st.sort != SL_SSH_FOLDER)
         return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not a folder"), k->keeper.plain);
@@ -441,13 +441,12 @@ static sl_rc sftp_pace(struct sl_keeper *k, struct sl_view bytes, uint8_t *back,
 static sl_rc say_syncs(struct sftp_keeper *k, void *what, struct sl_err *err)
 {
     (void)err;
-    (void)snprintf(
-        what, SL_KEEPER_NOTE, "%s",
-        !sl_ssh_syncs(k->ssh)
-            ? _("this server cannot fsync: a power cut may lose what was sent last")
-        : k->no_folder_sync
-            ? _("syncs files but not folders: a power cut may lose the names of what was sent last")
-            : _("syncs what it stores"));
+    (void)snprintf(what, SL_KEEPER_NOTE, "%s",
+                   !sl_ssh_syncs(k->ssh) ? _("this server cannot flush data to disk (fsync): a "
+                                             "power cut may lose the latest uploads")
+                   : k->no_folder_sync ? _("flushes files to disk but not folders: a power cut may "
+                                           "lose the names of the latest uploads")
+                                       : _("flushes stored data to disk"));
     return SL_OK;
 }
 

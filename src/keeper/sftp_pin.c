@@ -41,7 +41,8 @@ struct sl_view sl_sftp_word(const struct sl_secret *access, enum sftp_as as, con
 
 sl_rc sl_sftp_not_base64(const char *name, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE, _("the word '%s' is not base64: write %s=@FILE"), name, name);
+    return sl_fail(err, SL_E_USAGE, _("the credential '%s' is not base64: write %s=@FILE"), name,
+                   name);
 }
 
 sl_rc sl_sftp_known(const struct sl_secret *access, struct sl_buf *ret, struct sl_err *err)
@@ -56,7 +57,7 @@ sl_rc sl_sftp_known(const struct sl_secret *access, struct sl_buf *ret, struct s
     size_t room = text.len / 4 * 3 + 1; /* never none */
     uint8_t *bytes = malloc(room);
     if (bytes == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), room);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), room);
     *ret = sl_buf_upto(SL_SSH_KNOWN_MAX);
     sl_rc rc = sl_base64_read_padded(text, bytes, room, &len)
                    ? sl_buf_put(ret, (struct sl_view){ bytes, len }, err)
@@ -78,10 +79,10 @@ static sl_rc unknown(const struct sl_keeper_info *k, const struct sl_url *u, uns
 {
     return sl_fail(
         err, SL_E_REFUSED,
-        _("nobody here knows the key of '%s', the server of keeper '%s'; nothing was sent\n"
-          "  on the server: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\n"
-          "  from here: ssh-keyscan -t ed25519 -p %u %s | ssh-keygen -lf -\n"
-          "  where both say the same: sftp://%s@%s/FOLDER,host-key=SHA256:..."),
+        _("the SSH host key of '%s', the server of keeper '%s', is unknown; nothing was sent\n"
+          "  on the server, run: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\n"
+          "  here, run: ssh-keyscan -t ed25519 -p %u %s | ssh-keygen -lf -\n"
+          "  if both match, use: sftp://%s@%s/FOLDER,host-key=SHA256:..."),
         u->host, k->alias, port, u->host, u->user, u->host);
 }
 
@@ -106,8 +107,8 @@ sl_rc sl_keeper_pin(struct sl_keeper_info *k, const struct sl_secret *access,
                        k->labels[0] != '\0' ? "," : "", pin);
     if (len < 0 || (size_t)len >= sizeof k->labels)
         return sl_fail(err, SL_E_USAGE,
-                       _("the labels of keeper '%s' leave no room for its server's key: at most %u "
-                         "bytes"),
+                       _("the labels of keeper '%s' are too long to add its server's host key: the "
+                         "limit is %u bytes"),
                        k->alias, SL_KEEPER_LABELS_MAX);
     memcpy(k->labels, labels, (size_t)len + 1);
     return SL_OK;

@@ -71,8 +71,9 @@ static sl_rc make_folder(struct sftp_keeper *k, const char *rest, struct sl_err 
     sl_sftp_path(k, rest, path);
     sl_rc rc = sl_ssh_mkdir(k->ssh, path, err);
     if (rc == SL_E_MISSING)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the keeper's folder went away: is its disk still there?"));
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the keeper's folder has disappeared: is the server's disk still plugged in?"));
     return rc == SL_E_REFUSED ? SL_OK : rc;
 }
 
@@ -105,7 +106,8 @@ static sl_rc read_to(struct sftp_keeper *k, const char *rest, uint64_t length, u
     sl_sftp_path(k, rest, path);
     SL_TRY(sl_ssh_read(k->ssh, path, length, from, count, to, &bytes, err));
     if (bytes != length)
-        return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes there, not %llu"), rest,
+        return sl_fail(err, SL_E_BROKEN,
+                       _("object %s has %llu bytes at the keeper instead of %llu"), rest,
                        (unsigned long long)bytes, (unsigned long long)length);
     return SL_OK;
 }
@@ -142,7 +144,7 @@ sl_rc sl_sftp_prove(struct sftp_keeper *k, void *store, struct sl_err *err)
     sl_rc rc =
         read_to(k, o->name, bytes, 0, bytes, (struct sl_ssh_taker){ compare_block, &c }, err);
     if (rc == SL_OK && c.same != bytes)
-        rc = sl_fail(err, SL_E_BROKEN, _("object %s does not hold what was sent"), o->name);
+        rc = sl_fail(err, SL_E_BROKEN, _("object %s differs from the data that was sent"), o->name);
     o->forbidden = rc == SL_E_SYSTEM && sl_ssh_forbade(k->ssh);
     return rc;
 }
@@ -157,7 +159,8 @@ static sl_rc judge_length(struct sftp_keeper *k, const struct sftp_store *o, str
     SL_TRY(sl_ssh_stat(k->ssh, path, &st, err));
     return st.sort == SL_SSH_FILE && st.bytes == sl_object_bytes(o->kind)
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("object %s is no file of its length"), o->name);
+               : sl_fail(err, SL_E_BROKEN,
+                         _("object %s has the wrong size or is not a regular file"), o->name);
 }
 
 /* Something stands under our name: fine if it is the same. */
@@ -168,7 +171,7 @@ static sl_rc judge_standing(struct sftp_keeper *k, struct sftp_store *o, struct 
     if (o->forbidden)
         rc = judge_length(k, o, err);
     if (rc == SL_E_BROKEN && !sl_ssh_is_lost(k->ssh))
-        return sl_fail(err, SL_E_REFUSED, _("object %s is there already, with other bytes"),
+        return sl_fail(err, SL_E_REFUSED, _("object %s already exists with different content"),
                        o->name);
     return rc;
 }
@@ -206,7 +209,8 @@ static sl_rc give_name(struct sftp_keeper *k, const char *temp, const struct sft
         rc = sl_ssh_rename(k->ssh, from, to, err);
     }
     if (rc == SL_E_MISSING)
-        rc = sl_fail(err, SL_E_RETRY, _("what was stored went away before it had its name"));
+        rc = sl_fail(err, SL_E_RETRY,
+                     _("an upload disappeared before it could be given its final name"));
     if (rc != SL_OK && !sl_ssh_is_lost(k->ssh))
         (void)sl_ssh_remove(k->ssh, from, NULL);
     return rc;

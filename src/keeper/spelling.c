@@ -50,9 +50,9 @@ static sl_rc from_web(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const
         return SL_OK;
     (void)sl_plain(sl_view_of(url), shown, sizeof shown);
     return sl_fail(err, SL_E_USAGE,
-                   _("a keeper's address says how its server is spoken to\n"
-                     "  WebDAV, as with Nextcloud: %s\n"
-                     "  S3: s3://%s/BUCKET"),
+                   _("a keeper's address must name the server's protocol\n"
+                     "  for WebDAV, such as Nextcloud: %s\n"
+                     "  for S3: s3://%s/BUCKET"),
                    shown, u.host);
 }
 
@@ -69,7 +69,8 @@ static sl_rc from_scp(char url[SL_KEEPER_URL_MAX + 1], const char *text, struct 
         return respell(url, "sftp://", rest, err);
     (void)sl_plain(sl_view_of(rest), shown, sizeof shown);
     return sl_fail(err, SL_E_USAGE,
-                   _("a folder on a server is written with its account: sftp://ACCOUNT@%s"), shown);
+                   _("the address of a folder on a server needs an account: sftp://ACCOUNT@%s"),
+                   shown);
 }
 
 sl_rc sl_keeper_spell(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err)

@@ -93,7 +93,7 @@ sl_rc sl_cage_start(const struct sl_os *os, const char *program, const char *con
 {
     return start(os, program, NULL, args, clip, ret) == 0
                ? SL_OK
-               : sl_fail_errno(err, _("cannot start the program that looks into clips"));
+               : sl_fail_errno(err, _("cannot start the program that reads clips"));
 }
 
 sl_rc sl_cage_start_script(const struct sl_os *os, const char *script, const char *const *args,
@@ -101,7 +101,7 @@ sl_rc sl_cage_start_script(const struct sl_os *os, const char *script, const cha
 {
     return start(os, "sh", script, args, clip, ret) == 0
                ? SL_OK
-               : sl_fail_errno(err, _("cannot start the program that looks into clips"));
+               : sl_fail_errno(err, _("cannot start the program that reads clips"));
 }
 
 static int status_of(const struct sl_os *os, const char *program, const char *const *args)
@@ -136,5 +136,6 @@ const char *sl_cage_words(enum sl_cage_trouble trouble)
     case SL_CAGE_NO_FFMPEG: return _("ffmpeg is not installed: apt install ffmpeg");
     case SL_CAGE_FORBIDDEN: break;
     }
-    return _("this system does not let bwrap shut programs in, and without that no clip is opened");
+    return _(
+        "this system does not let bwrap create a sandbox, and clips are decoded only in a sandbox");
 }

@@ -176,7 +176,7 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct
         int ready = os->ready(os->self, child->is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > WAIT_MS)
-            return sl_fail(err, SL_E_BROKEN, _("it takes too long to look into it"));
+            return sl_fail(err, SL_E_BROKEN, _("reading it takes too long"));
         if (ready == 0)
             continue;
         got = os->read(os->self, child->is.out, piece, sizeof piece);

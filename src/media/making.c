@@ -64,15 +64,15 @@ static sl_rc move(struct making *c, bool *over, struct sl_err *err)
         ready = os->ready(os->self, c->ffmpeg.is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > QUIET_MS)
-            return sl_fail(err, SL_E_BROKEN, _("ffmpeg does not get on with it"));
+            return sl_fail(err, SL_E_BROKEN, _("ffmpeg has stopped making progress with it"));
     }
     ssize_t got = os->read(os->self, c->ffmpeg.is.out, piece, sizeof piece);
     if (got < 0)
-        return sl_fail_errno(err, _("ffmpeg's copy cannot be read"));
+        return sl_fail_errno(err, _("ffmpeg's output cannot be read"));
     *over = got == 0;
     c->bytes += (uint64_t)got;
     if (c->bytes > c->how->most)
-        return sl_fail(err, SL_E_BROKEN, _("its copy is larger than any can be"));
+        return sl_fail(err, SL_E_BROKEN, _("its copy is larger than the size limit"));
     const struct sl_view here = { piece, (size_t)got };
     sl_rc rc = sl_mp4_put(c->mp4, here, err);
     if (rc == SL_OK && got > 0)
@@ -96,7 +96,7 @@ static sl_rc end(struct making *c, struct sl_err *err)
     if (sl_child_wait(&c->ffmpeg, QUIET_MS) != 0)
         return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read all of it"));
     if (!has_all(look, sl_mp4_frames(c->mp4)))
-        return sl_fail(err, SL_E_BROKEN, _("of its %llu pictures the copy has %llu"),
+        return sl_fail(err, SL_E_BROKEN, _("it has %llu frames, but the copy has %llu"),
                        (unsigned long long)look->frames, (unsigned long long)sl_mp4_frames(c->mp4));
     SL_TRY(sl_mp4_end(c->mp4, patch, &index, err));
     size_t front = (size_t)sl_mp4_front(c->mp4);

@@ -31,7 +31,7 @@ enum { /* what a `tfhd` or a `trun` has */
 
 sl_rc mp4_broken(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("ffmpeg's copy is not what it should be"));
+    return sl_fail(err, SL_E_BROKEN, _("ffmpeg's output is not a valid MP4"));
 }
 
 /* ---- boxes ---- */

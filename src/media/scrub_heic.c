@@ -24,8 +24,9 @@ static sl_rc run_script(const struct sl_os *os, const struct sl_voice *voice, in
 
 static sl_rc unreadable(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE,
-                   _("heif-convert cannot read this HEIC picture. Have the phone send a JPEG"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("heif-convert cannot read this HEIC picture. Send it from the phone as a JPEG instead"));
 }
 
 sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
@@ -61,7 +62,7 @@ sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, i
         return SL_OK;
     }
     (void)snprintf(ret->decoded, sizeof ret->decoded, SL_CAGE_SCRATCH "/image-%u.png", primary);
-    scrub_note(ret, _("only the primary image of its %u is copied"), images);
+    scrub_note(ret, _("it contains %u images, and only the primary one is copied"), images);
     return SL_OK;
 }
 

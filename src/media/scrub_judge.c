@@ -20,7 +20,7 @@
 static sl_rc too_much(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
-                   _("its copy holds more than picture and sound, and was thrown away"));
+                   _("its copy contained more than picture and sound, and was deleted"));
 }
 
 /* ---- its parts ---- */

@@ -76,14 +76,13 @@ static sl_rc refuse_others(struct sl_view head, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE, _("it is empty"));
     if (memmem(head.at, head.len, "%PDF-", 5) != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("a PDF keeps more than can be seen. Make pictures of its pages, and scrub "
-                         "these: pdftoppm -r 150 -png FILE page"));
+                       _("a PDF can contain hidden data. Convert its pages to pictures, and scrub "
+                         "those: pdftoppm -r 150 -png FILE page"));
     if (is_office(head))
         return sl_fail(
             err, SL_E_USAGE,
-            _("an office file or archive keeps more than can be seen. Take out the "
-              "pictures, or save it as a PDF and make pictures of its pages: pdftoppm -r "
-              "150 -png FILE page"));
+            _("an office file or archive can contain hidden data. Extract the pictures, or save it "
+              "as a PDF and convert its pages to pictures: pdftoppm -r 150 -png FILE page"));
     /* ffmpeg would decode one tile of these, or the preview. */
     return has_brand(head, "avifaviscrx ") ? refuse_raw(err) : SL_OK;
 }
@@ -130,8 +129,8 @@ static bool is_still(const char *format, struct sl_media_scrub *plan)
 static sl_rc cannot_hide(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("it hides something by an edit list, a crop or transparency that cannot be "
-                     "applied here. Export it again from an editing program, and scrub that"));
+                   _("it hides content with an edit list, a crop or transparency that Safelight "
+                     "cannot apply. Export it again from an editing program, and scrub that"));
 }
 
 /* FFmpeg applies the edit list of an ordinary MP4 only. */
@@ -259,7 +258,7 @@ static sl_rc plan_film(const struct sl_os *os, const struct sl_voice *voice, int
     (void)snprintf(stream, sizeof stream, "%u", s->index);
     SL_TRY(media_look_at(os, voice, file, stream, &plan->look, err));
     if (!plan->look.film)
-        return sl_fail(err, SL_E_BROKEN, _("ffmpeg finds no film in it that it can decode"));
+        return sl_fail(err, SL_E_BROKEN, _("ffmpeg finds no video in it that it can decode"));
     plan->kind = SL_MEDIA_FILM;
     plan->picture_stream = s->index;
     SL_TRY(plan_crop(s, &plan->crop, err));
@@ -277,7 +276,7 @@ static sl_rc plan_tracks(const struct sl_os *os, const struct sl_voice *voice, i
     SL_TRY(scrub_choose_track(all, false, choice.picture, &picture, plan, err));
     SL_TRY(scrub_choose_track(all, true, choice.sound, &sound, plan, err));
     if (picture == NULL && sound == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("there is nothing in it to be seen or heard"));
+        return sl_fail(err, SL_E_BROKEN, _("it contains no picture or sound"));
     if (all->ordered_chapters || has_ignored_edit(all, picture) || has_ignored_edit(all, sound))
         return cannot_hide(err);
     plan->kind = SL_MEDIA_SOUND;

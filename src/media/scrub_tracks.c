@@ -87,8 +87,8 @@ sl_rc scrub_choose_track(const struct scrub_streams *all, bool sound, unsigned w
     *ret = t.at[number - 1];
     if (t.count > 1 || (*ret)->header.off)
         scrub_note(plan,
-                   sound ? _("only sound track %u is copied, of: %s")
-                         : _("only picture track %u is copied, of: %s"),
+                   sound ? _("only sound track %u is copied; the tracks are: %s")
+                         : _("only picture track %u is copied; the tracks are: %s"),
                    number, list);
     return SL_OK;
 }

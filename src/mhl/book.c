@@ -33,8 +33,8 @@ void sl_mhl_book_clear(struct sl_mhl_book *b)
 sl_rc sl_mhl_book_too_large(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("it names more files than can be compared at once\n"
-                     "  the limit is %zu MiB of names and hashes: compare its folders one by one"),
+                   _("the checksum manifest lists too many files to compare at once\n"
+                     "  the limit is %zu MiB of names and hashes: check its folders one at a time"),
                    SL_MHL_BOOK_BYTES_MAX >> 20);
 }
 

@@ -32,7 +32,8 @@ sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_link *link, s
     void *at = c->links;
 
     if (c->count == SL_MHL_GENERATIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("it has over %u generations"), SL_MHL_GENERATIONS_MAX);
+        return sl_fail(err, SL_E_BROKEN, _("it has more than %u generations"),
+                       SL_MHL_GENERATIONS_MAX);
     SL_TRY(sl_grow(&at, c->count, &c->room, sizeof *c->links, err));
     c->links = at;
     c->links[c->count++] = *link;
@@ -47,7 +48,7 @@ static sl_rc begins(void *who, const char *space, const char *name, unsigned dep
     uint64_t number = 0;
 
     if (depth == 1 && (strcmp(space, DIRECTORY) != 0 || strcmp(name, "ascmhldirectory") != 0))
-        return sl_fail(err, SL_E_BROKEN, _("it is no chain of ASC MHL 2.0"));
+        return sl_fail(err, SL_E_BROKEN, _("it is not an ASC MHL 2.0 chain file"));
     if (depth != 2 || strcmp(name, "hashlist") != 0)
         return SL_OK;
     r->has_path = r->has_hash = false;
@@ -92,7 +93,7 @@ static sl_rc ends(void *who, const char *space, const char *name, unsigned depth
         hash_ends(r, name, text);
     } else if (depth == 2 && strcmp(name, "hashlist") == 0) {
         if (!r->has_number || !r->has_path || !r->has_hash)
-            return sl_fail(err, SL_E_BROKEN, _("generation %zu in it has no number, name or hash"),
+            return sl_fail(err, SL_E_BROKEN, _("generation %zu has no number, name or hash"),
                            r->chain.count + 1);
         return sl_mhl_chain_add(&r->chain, &r->link, err);
     }

@@ -32,7 +32,7 @@ sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check *
                                         .who = how->who };
     c->reads_all = how->reads_all;
     if (how->os->random(how->os->self, c->of.key, sizeof c->of.key) != 0)
-        return sl_fail_errno(err, _("no random bytes"));
+        return sl_fail_errno(err, _("cannot get random bytes"));
     c->moved = sl_mhl_moved_new(&c->of);
     c->closed = sl_mhl_book_new(pager, c->of.key);
     c->path = sl_buf_upto(SL_PATH_MAX);
@@ -328,9 +328,9 @@ static struct word compare(const struct sl_mhl_book *b, const struct sl_mhl_entr
     else if (e->have != 0)
         w.why = _("it cannot be read");
     else if (e->unread)
-        w.why = _("none of its hashes can be read here");
+        w.why = _("none of its checksums is in a supported format");
     else if (e->failed)
-        w.why = _("its hashes were written down as failed");
+        w.why = _("its checksums are recorded as failed");
     else
         w.said = e->exists ? SL_MHL_SAYS_EXISTS : SL_MHL_SAYS_UNHASHED;
     return w;
@@ -355,7 +355,7 @@ static sl_rc tell_altered(struct sl_mhl_check *c, const struct sl_mhl_compared *
 
     (void)sl_plain(sl_view_of(how->list), list, sizeof list);
     if (how->kind == SL_HASH_COUNT)
-        (void)snprintf(text, sizeof text, _("its size is another in '%s'"), list);
+        (void)snprintf(text, sizeof text, _("the size differs from '%s'"), list);
     else
         (void)snprintf(text, sizeof text, _("%s in '%s'"),
                        sl_hash_name((enum sl_trade_hash)how->kind), list);

@@ -74,7 +74,7 @@ static void drop(struct sl_mhl_extend *e, size_t index, const char *why)
             continue;
         clear(o);
         e->how.not_written(e->how.who, root_of(o),
-                           i == index ? why : _("a history in it was not made longer"));
+                           i == index ? why : _("a history inside it could not be extended"));
     }
 }
 
@@ -149,8 +149,8 @@ static void end_deepest(struct sl_mhl_extend *e)
 
     if (o->writer != NULL && o->of->folders_differ && !e->how.accept_folders)
         drop(e, e->count - 1,
-             _("its folders are not what was written down, and a new generation would make that "
-               "vanish\n  --accept-folders writes it all the same"));
+             _("its folders differ from the manifest, and a new generation would hide that\n"
+               "  to write it anyway, use --accept-folders"));
     if (o->writer != NULL) {
         sl_rc rc = sl_mhl_writer_end(o->writer, &roots, &err);
         if (rc == SL_OK)

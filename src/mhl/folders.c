@@ -25,8 +25,8 @@ static sl_rc keep(struct sl_mhl_folders *f, struct sl_sorted *list, struct sl_vi
 {
     if (f->held + digest.len > SL_MHL_CHILDREN_BYTES_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("open folders hold more files than an MHL can be written of: over %zu MiB "
-                         "of hashes"),
+                       _("too many files in these folders to write a checksum manifest (MHL): more "
+                         "than %zu MiB of hashes"),
                        SL_MHL_CHILDREN_BYTES_MAX >> 20);
     SL_TRY(sl_sorted_add(list, digest, err));
     f->held += digest.len;

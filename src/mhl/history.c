@@ -196,7 +196,8 @@ static sl_rc is_encoded(struct loading *l, int fd, bool *ret, struct sl_err *err
             piece.len = whole_characters(piece);
         *ret = !sl_mhl_can_carry(piece);
     }
-    return got < 0 ? sl_fail_errno(err, _("a list of hashes on the card cannot be read")) : SL_OK;
+    return got < 0 ? sl_fail_errno(err, _("cannot read a checksum manifest (MHL) on the card"))
+                   : SL_OK;
 }
 
 /* The whole file through the hashes and, while that likes it, the decoder. A decoder's failure is
@@ -211,7 +212,7 @@ static sl_rc pump(struct loading *l, int fd, bool named, struct sl_mhl_manifest 
     for (;;) {
         ssize_t got = sl_os_pread_all(os, fd, l->piece, PIECE_BYTES, (off_t)at);
         if (got < 0)
-            return sl_fail_errno(err, _("a list of hashes on the card cannot be read"));
+            return sl_fail_errno(err, _("cannot read a checksum manifest (MHL) on the card"));
         if (got == 0)
             return bad->rc == SL_OK ? (void)sl_mhl_manifest_end(m, bad), SL_OK : SL_OK;
         at += (uint64_t)got;
@@ -423,7 +424,7 @@ static sl_rc read_chain(struct loading *l, struct sl_view path, struct sl_err *e
         SL_TRY(sl_buf_put(&text, (struct sl_view){ l->piece, (size_t)got }, err));
     }
     if (got < 0)
-        return sl_fail_errno(err, _("a chain file on the card cannot be read"));
+        return sl_fail_errno(err, _("cannot read an MHL chain file on the card"));
     sl_rc rc = sl_mhl_chain_read(sl_buf_view(&text), &l->h->chain, &bad);
     if (rc == SL_E_BROKEN)
         return fault(l, SL_MHL_CHAIN_BROKEN, path, bad.text, err);

@@ -117,7 +117,7 @@ sl_rc sl_mhl_places_note(struct sl_mhl_places *p, const struct sl_card_item *ite
     one.root = p->bytes.len; /* the root begins the path */
     one.root_bytes = (uint32_t)above.len;
     if (path.len > p->bytes.limit - p->bytes.len)
-        return sl_fail(err, SL_E_USAGE, _("there are too many lists of hashes (MHL) here"));
+        return sl_fail(err, SL_E_USAGE, _("there are too many checksum manifests (MHL) here"));
     SL_TRY(sl_buf_put(&p->bytes, path, err));
     SL_TRY(sl_grow(&at, p->count, &p->room, sizeof *p->at, err));
     p->at = at;
@@ -211,24 +211,24 @@ size_t sl_mhl_places_of(const struct sl_mhl_places *p, struct sl_view root,
 const char *sl_mhl_finding_words(enum sl_mhl_finding what)
 {
     switch (what) {
-    case SL_MHL_ALTERED: return _("it is not what was written down");
-    case SL_MHL_MISSING: return _("it was written down, and is not there");
-    case SL_MHL_MOVED: return _("it is not there under this name");
-    case SL_MHL_NEW: return _("no list of hashes names it");
-    case SL_MHL_UNCOMPARED: return _("it is named, and could not be compared");
-    case SL_MHL_UNHASHED: return _("it is named, and no list has a hash of it to compare with");
-    case SL_MHL_FOLDER_ALTERED:
-        return _("the folder holds other files or folders than were written down");
+    case SL_MHL_ALTERED: return _("it differs from the manifest");
+    case SL_MHL_MISSING: return _("it is listed, but missing");
+    case SL_MHL_MOVED: return _("it was moved or renamed");
+    case SL_MHL_NEW: return _("it is not in any checksum manifest");
+    case SL_MHL_UNCOMPARED: return _("it is listed, but could not be compared");
+    case SL_MHL_UNHASHED: return _("it is listed without a checksum to compare with");
+    case SL_MHL_FOLDER_ALTERED: return _("the folder's content differs from the manifest");
     case SL_MHL_CHAIN_MISSING: return _("the history has no chain file");
     case SL_MHL_CHAIN_BROKEN: return _("the chain file cannot be read");
-    case SL_MHL_CHAIN_GAP: return _("the chain leaves out a generation");
-    case SL_MHL_CHAIN_TWICE: return _("the chain has a generation twice");
-    case SL_MHL_CHAIN_SHORT: return _("the chain lacks a generation that it had, or has another");
-    case SL_MHL_MANIFEST_MISSING: return _("the manifest is not there");
+    case SL_MHL_CHAIN_GAP: return _("the chain skips a generation");
+    case SL_MHL_CHAIN_TWICE: return _("the chain lists a generation twice");
+    case SL_MHL_CHAIN_SHORT:
+        return _("an earlier generation was removed from the chain, or replaced");
+    case SL_MHL_MANIFEST_MISSING: return _("the manifest is missing");
     case SL_MHL_MANIFEST_CHANGED: return _("the manifest was changed after it was written");
-    case SL_MHL_MANIFEST_UNCHAINED: return _("the chain does not name this manifest");
-    case SL_MHL_MANIFEST_BROKEN: return _("the list of hashes cannot be read");
-    case SL_MHL_PATH_UNSAFE: return _("it names something outside its folder");
+    case SL_MHL_MANIFEST_UNCHAINED: return _("this manifest is not listed in the chain");
+    case SL_MHL_MANIFEST_BROKEN: return _("the manifest cannot be read");
+    case SL_MHL_PATH_UNSAFE: return _("it lists a path outside its folder");
     case SL_MHL_FINDINGS: break;
     }
     return "?";

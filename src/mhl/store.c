@@ -76,7 +76,7 @@ sl_rc sl_mhl_store_new(const struct sl_os *os, int root, const char *name,
     (void)snprintf(s->name, sizeof s->name, "%s", name);
     SL_TRY(open_folder(s, root, err));
     if (os->fstatat(os->self, s->folder.fd, s->name, &st) == 0)
-        return sl_fail(err, SL_E_REFUSED, _("a generation of this second is there already"));
+        return sl_fail(err, SL_E_REFUSED, _("a generation with the same timestamp already exists"));
     SL_TRY(make_part(s, PART, &s->file, err));
     s->made = true;
     *ret = SL_TAKE(s);

@@ -186,8 +186,8 @@ static sl_rc words_fit(const struct sl_mhl_write *h, struct sl_err *err)
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         if (words[i] != NULL && !sl_mhl_can_carry(sl_view_of(words[i])))
             return sl_fail(err, SL_E_USAGE,
-                           _("an MHL cannot carry these words: they are no UTF-8, or have control "
-                             "characters"));
+                           _("this text cannot be written to a checksum manifest (MHL): it is not "
+                             "UTF-8, or has control characters"));
     }
     return SL_OK;
 }
@@ -383,8 +383,8 @@ sl_rc sl_mhl_manifest_name(uint32_t number, struct sl_view folder, int64_t now_s
     if (len > (int)SL_NAME_MAX || !sl_mhl_can_carry(folder) || folder.len == 0 ||
         memchr(folder.at, '/', folder.len) != NULL || memchr(folder.at, '\0', folder.len) != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("this folder's name cannot stand in the name of an MHL: it is too long, "
-                         "or no UTF-8"));
+                       _("this folder's name cannot be used in the name of a checksum manifest "
+                         "(MHL): it is too long, or not UTF-8"));
     memcpy(ret, name, (size_t)len + 1);
     return SL_OK;
 }

@@ -33,9 +33,9 @@ static sl_rc is_empty(const struct sl_os *os, int fd, const char *dir, struct sl
     ssize_t got = os->list(os->self, fd, entry, 1);
     free(entry);
     if (got < 0)
-        return sl_fail_errno(err, _("folder %s cannot be read"), sl_typed(dir).text);
+        return sl_fail_errno(err, _("cannot read folder %s"), sl_typed(dir).text);
     return got == 0 ? SL_OK
-                    : sl_fail(err, SL_E_USAGE, _("folder %s is not empty: name one that is"),
+                    : sl_fail(err, SL_E_USAGE, _("folder %s is not empty: choose an empty folder"),
                               sl_typed(dir).text);
 }
 
@@ -50,21 +50,24 @@ sl_rc sl_mount_folder(const struct sl_os *os, const char *dir, struct sl_err *er
     }
     if (f.fd < 0 && errno == ENOTCONN)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a mount that was killed still stands at %s: end it with\n"
+                       _("an interrupted mount is still at %s; unmount it with\n"
                          "  fusermount3 -u %s"),
                        sl_typed(dir).text, sl_typed(dir).text);
     if (f.fd < 0 && errno == ENOENT)
-        return sl_fail(err, SL_E_USAGE, _("there is no folder %s: make it with\n  mkdir %s"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("folder %s does not exist; create it with\n"
+                         "  mkdir %s"),
                        sl_typed(dir).text, sl_typed(dir).text);
     if (f.fd < 0 && errno == ENOTDIR)
-        return sl_fail(err, SL_E_USAGE, _("%s is no folder"), sl_typed(dir).text);
+        return sl_fail(err, SL_E_USAGE, _("%s is not a folder"), sl_typed(dir).text);
     if (f.fd < 0)
-        return sl_fail_errno(err, _("folder %s cannot be opened"), sl_typed(dir).text);
+        return sl_fail_errno(err, _("cannot open folder %s"), sl_typed(dir).text);
     SL_AUTO_FD up = { os, os->open(os->self, f.fd, "..", O_PATH | O_DIRECTORY, 0, 0) };
     if (up.fd >= 0 && os->fstat(os->self, f.fd, &here) == 0 &&
         os->fstat(os->self, up.fd, &above) == 0 && here.st_dev != above.st_dev)
         return sl_fail(err, SL_E_REFUSED,
-                       _("something is mounted at %s already: end it with\n  fusermount3 -u %s"),
+                       _("something is already mounted at %s; unmount it with\n"
+                         "  fusermount3 -u %s"),
                        sl_typed(dir).text, sl_typed(dir).text);
     return is_empty(os, f.fd, dir, err);
 }

@@ -56,8 +56,8 @@ static sl_rc has_fuse(const struct sl_os *os, struct sl_err *err)
     if (os->fstatat(os->self, SL_OS_CWD, "/dev/fuse", &st) == 0 || errno != ENOENT)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
-                   _("this system cannot mount what a program shows: it has no /dev/fuse\n"
-                     "  as root: modprobe fuse; in a container it has to be let in"));
+                   _("this system cannot mount FUSE file systems: /dev/fuse is missing\n"
+                     "  as root, run: modprobe fuse; in a container, allow access to /dev/fuse"));
 }
 
 static sl_rc open_session(struct mounted *m, struct sl_err *err)
@@ -71,7 +71,7 @@ static sl_rc open_session(struct mounted *m, struct sl_err *err)
     m->session = fuse_session_new(&args, &sl_mount_answers, sizeof sl_mount_answers, m->look);
     fuse_opt_free_args(&args);
     if (m->session == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("libfuse does not start: %s"), said);
+        return sl_fail(err, SL_E_SYSTEM, _("cannot start libfuse: %s"), said);
     if (fuse_session_mount(m->session, m->job->dir) == 0) {
         fuse_set_log_func(hush);
         return SL_OK;
@@ -79,7 +79,7 @@ static sl_rc open_session(struct mounted *m, struct sl_err *err)
     fuse_session_destroy(SL_TAKE(m->session));
     return sl_fail(err, SL_E_SYSTEM,
                    _("cannot mount at %s: %s\n"
-                     "  whoever is not root needs the program fusermount3: apt install fuse3"),
+                     "  users other than root need the program fusermount3: apt install fuse3"),
                    sl_typed(m->job->dir).text, said);
 }
 

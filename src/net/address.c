@@ -114,7 +114,7 @@ static bool read_authority(struct sl_view in, struct sl_url *u)
 static sl_rc no_address(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("this is no address: it is written scheme://[name@]host[:port]/path"));
+                   _("invalid address: expected scheme://[name@]host[:port]/path"));
 }
 
 sl_rc sl_url_read(const char *text, struct sl_url *ret, struct sl_err *err)
@@ -137,15 +137,15 @@ sl_rc sl_url_read(const char *text, struct sl_url *ret, struct sl_err *err)
         authority = (struct sl_view){ at + 1, authority.len - user.len - 1 };
         if (memchr(user.at, ':', user.len) != NULL)
             return sl_fail(err, SL_E_USAGE,
-                           _("a password does not belong into an address: others see it there\n"
-                             "  put it into a file of its own: --access NAME=FILE"));
+                           _("an address must not contain a password, because others could see it\n"
+                             "  put the password in a separate file: --access NAME=FILE"));
         if (user.len == 0 || !sl_url_unescape(user, u.user, sizeof u.user))
             return no_address(err);
     }
     if (!read_authority(authority, &u) || !sl_url_unescape(rest, u.path, sizeof u.path))
         return no_address(err);
     if (memchr(rest.at, '?', rest.len) != NULL || memchr(rest.at, '#', rest.len) != NULL)
-        return sl_fail(err, SL_E_USAGE, _("an address of a keeper has no '?' and no '#' in it"));
+        return sl_fail(err, SL_E_USAGE, _("a keeper's address must not contain '?' or '#'"));
     *ret = u;
     return SL_OK;
 }
@@ -238,10 +238,11 @@ sl_rc sl_net_proxy_read(const char *proxy, struct sl_net_proxy *ret, struct sl_e
 
     if (strncmp(proxy, scheme, sizeof scheme - 1) != 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("a proxy is written socks5h://ADDRESS:PORT: other kinds would look up "
-                         "names here, beside the proxy"));
+                       _("a network proxy must be socks5h://ADDRESS:PORT: other kinds look up host "
+                         "names without using the proxy"));
     if (strlen(proxy) > SL_NET_PROXY_MAX || strpbrk(proxy, " \t\r\n") != NULL)
-        return sl_fail(err, SL_E_USAGE, _("a proxy is at most %u bytes, without blanks"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("a network proxy's address must be at most %u bytes, without spaces"),
                        SL_NET_PROXY_MAX);
     const char *authority = proxy + sizeof scheme - 1;
     const char *at = strrchr(authority, '@');
@@ -255,12 +256,12 @@ sl_rc sl_net_proxy_read(const char *proxy, struct sl_net_proxy *ret, struct sl_e
                           ret);
     if (!good)
         return sl_fail(err, SL_E_USAGE,
-                       _("a proxy is written socks5h://[name:password@]ADDRESS:PORT"));
+                       _("invalid network proxy: expected socks5h://[name:password@]ADDRESS:PORT"));
     const char *name = strcmp(u.host, "localhost") == 0 ? "127.0.0.1" : u.host;
     if (!is_address(name) || strlen(name) >= sizeof ret->host)
         return sl_fail(err, SL_E_USAGE,
-                       _("a proxy is named by its address, like 127.0.0.1: a name would have to be "
-                         "looked up beside the proxy"));
+                       _("a network proxy must be given as an IP address, such as 127.0.0.1: "
+                         "looking up a host name would bypass the proxy"));
     memcpy(ret->host, name, strlen(name) + 1);
     ret->port = u.port;
     return SL_OK;

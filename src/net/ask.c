@@ -37,8 +37,8 @@ static bool is_line(const char *text)
 static sl_rc no_url(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("no address that can be asked: it begins http:// or https://, "
-                     "with a host and no password"));
+                   _("invalid address: it must begin with http:// or https://, and have a host and "
+                     "no password"));
 }
 
 /* libcurl forgives "http:///x" and takes x for the host. */
@@ -57,7 +57,7 @@ static sl_rc judge_url(struct sl_net *n, struct asking *a, struct sl_err *err)
 
     a->url = curl_url();
     if (a->url == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for an address"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate an address"));
     bool good = strlen(a->q->url) <= SL_NET_URL_MAX && is_hosted(a->q->url) &&
                 curl_url_set(a->url, CURLUPART_URL, a->q->url,
                              CURLU_DISALLOW_USER | CURLU_PATH_AS_IS) == CURLUE_OK &&
@@ -84,7 +84,7 @@ static sl_rc add_header(struct asking *a, const char *text, struct sl_err *err)
     struct curl_slist *longer = curl_slist_append(a->headers, text);
 
     if (longer == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a request"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
     a->headers = longer;
     return SL_OK;
 }
@@ -95,10 +95,11 @@ static sl_rc judge_request(struct sl_net *n, struct asking *a, struct sl_err *er
 
     SL_TRY(judge_url(n, a, err));
     if (!is_line(q->method) || q->method[0] == '\0' || strchr(q->method, ' ') != NULL)
-        return sl_fail(err, SL_E_USAGE, _("a request without a method"));
+        return sl_fail(err, SL_E_USAGE, _("the HTTP request has no valid method"));
     for (size_t i = 0; i < q->header_count; i++) {
         if (!is_line(q->headers[i]) || strchr(q->headers[i], ':') == NULL)
-            return sl_fail(err, SL_E_USAGE, _("a header of a request is one line, Name: value"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("an HTTP header must be one line of the form Name: value"));
         SL_TRY(add_header(a, q->headers[i], err));
     }
     /* No waiting for a "go on" that some servers never say. */
@@ -106,7 +107,7 @@ static sl_rc judge_request(struct sl_net *n, struct asking *a, struct sl_err *er
     for (size_t i = 0; i < q->body_count; i++)
         if (__builtin_add_overflow(a->body_bytes, q->body[i].len, &a->body_bytes) ||
             a->body_bytes > SL_NET_BODY_MAX)
-            return sl_fail(err, SL_E_USAGE, _("the body of a request is at most 1 TiB"));
+            return sl_fail(err, SL_E_USAGE, _("the body of an HTTP request must be at most 1 TiB"));
     return SL_OK;
 }
 
@@ -122,13 +123,13 @@ static sl_rc set_secret(CURL *curl, CURLoption option, const struct sl_secret *s
     if (in.len > 0 &&
         (memchr(in.at, '\0', in.len) != NULL || (user && memchr(in.at, ':', in.len) != NULL)))
         return sl_fail(err, SL_E_USAGE,
-                       user ? _("an account's name has a ':' in it, or a byte of zero")
-                            : _("a password for a keeper has a byte of zero in it"));
+                       user ? _("a user name must not contain ':' or a zero byte")
+                            : _("a keeper's password must not contain a zero byte"));
     SL_TRY(sl_secret_blank(in.len + 1, &text, err));
     if (in.len > 0)
         memcpy(sl_secret_fill(text), in.at, in.len);
     if (curl_easy_setopt(curl, option, (const char *)sl_secret_expose(text).at) != CURLE_OK)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a login"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot store the credentials"));
     return SL_OK;
 }
 
@@ -144,7 +145,7 @@ static sl_rc set_login(struct sl_net *n, struct asking *a, struct sl_err *err)
     if ((n->auth & can) != 0)
         can = n->auth & can;
     if (!SET(CURLOPT_HTTPAUTH, can))
-        return sl_fail(err, SL_E_SYSTEM, _("libcurl knows no login by Digest"));
+        return sl_fail(err, SL_E_SYSTEM, _("libcurl does not support Digest authentication"));
     SL_TRY(set_secret(curl, CURLOPT_USERNAME, a->q->user, true, err));
     return set_secret(curl, CURLOPT_PASSWORD, a->q->password, false, err);
 }
@@ -163,7 +164,7 @@ static sl_rc after_login(struct sl_net *n, const struct asking *a, struct sl_err
         n->auth = CURLAUTH_BASIC;
     if (n->trip.got.status == 401 && can == CURLAUTH_BASIC && a->plain)
         return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' wants the password in the clear, without TLS: it was not sent\n"
+                       _("'%s' asks for the password without encryption (TLS), so it was not sent\n"
                          "  use an https:// address"),
                        n->where);
     return SL_OK;
@@ -214,7 +215,7 @@ static sl_rc try_once(struct sl_net *n, struct asking *a, struct sl_err *err)
 
     if (!set_request(n, a) || !sl_net_trip_begin(n, curl, a->q)) {
         unset_request(curl);
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a request"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
     }
     sl_rc rc = set_login(n, a, err);
     if (rc == SL_OK) {
@@ -246,7 +247,7 @@ static sl_rc wait_as_told(struct sl_net *n, unsigned tried, struct sl_err *err)
         seconds = RETRY_AFTER_MAX_S;
     for (uint64_t began = n->os->monotonic_ns(n->os->self); seconds > 0; seconds--) {
         if (!sl_net_wait(n->os, n->rules, 1000))
-            return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting for another try"));
+            return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting to try again"));
         sl_net_note_quiet(n, began);
     }
     return SL_OK;

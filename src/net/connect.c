@@ -30,7 +30,7 @@ static sl_rc try_once(struct sl_net *n, const char *url, int *fd, struct sl_err 
     if (!sl_net_trip_begin(n, curl, NULL) || !SET(CURLOPT_URL, url) ||
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) || /* or it is closed */
         !SET(CURLOPT_CLOSESOCKETFUNCTION, close_stream) || !SET(CURLOPT_CLOSESOCKETDATA, n))
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a connection"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
     CURLcode code = curl_easy_perform(curl);
     (void)sl_net_watch(n); /* a sleep can end the attempt before libcurl reports progress */
     if (code == CURLE_OK)
@@ -52,7 +52,7 @@ sl_rc sl_net_connect(struct sl_net *n, const char *host, unsigned port, int *fd,
                        strchr(host, ':') != NULL ? "http://[%s]:%u/" : "http://%s:%u/", host, port);
     if (len < 0 || (size_t)len >= sizeof url || strpbrk(host, "/?#@%") != NULL ||
         sl_url_read(url, &u, NULL) != SL_OK || u.port != port)
-        return sl_fail(err, SL_E_USAGE, _("no host and port that can be connected to"));
+        return sl_fail(err, SL_E_USAGE, _("cannot connect: the host or port is invalid"));
     (void)snprintf(n->where, sizeof n->where, "%s:%u", host, port);
     for (unsigned tried = 1;; tried++) {
         sl_rc rc = try_once(n, url, fd, err);
@@ -68,7 +68,7 @@ sl_rc sl_net_hand_over(struct sl_net *n, int fd, unsigned ms, struct sl_err *err
 
     if (setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &most, sizeof most) != 0 ||
         setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &most, sizeof most) != 0)
-        return sl_fail_errno(err, _("the connection takes no bound on its waits"));
+        return sl_fail_errno(err, _("cannot set a timeout on the connection"));
     n->handed_over = true;
     return SL_OK;
 }

@@ -24,7 +24,7 @@ static sl_rc start(struct sl_err *err)
     sl_tls_start();
     if ((curl_version_info(CURLVERSION_NOW)->features & CURL_VERSION_THREADSAFE) == 0 ||
         curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
-        return sl_fail(err, SL_E_SYSTEM, _("libcurl refuses to start, or knows no threads"));
+        return sl_fail(err, SL_E_SYSTEM, _("cannot initialise libcurl, or it is not thread-safe"));
     __atomic_store_n(&started, true, __ATOMIC_RELEASE);
     return SL_OK;
 }
@@ -137,9 +137,7 @@ sl_rc sl_net_dialler(struct sl_net *n, CURL **ret, struct sl_err *err)
 
     if (curl == NULL || !set_all(n, curl)) {
         curl_easy_cleanup(curl);
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("libcurl cannot do what is needed here, or memory ran "
-                         "out"));
+        return sl_fail(err, SL_E_SYSTEM, _("libcurl lacks a required feature, or memory ran out"));
     }
     *ret = curl;
     return SL_OK;
@@ -151,9 +149,11 @@ static sl_rc judge_rules(struct sl_net *n, struct sl_err *err)
     struct sl_net_proxy p = { 0 };
 
     if ((rules->up_bytes_s != 0 || rules->down_bytes_s != 0) && rules->pace == NULL)
-        return sl_fail(err, SL_E_USAGE, _("a limit of bytes per second has nowhere to keep count"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("internal error: a speed limit was set without a counter"));
     if (n->trust.ca.len > SL_NET_CA_MAX)
-        return sl_fail(err, SL_E_USAGE, _("the certificates of an authority are at most %u bytes"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the certificates of a certificate authority must be at most %u bytes"),
                        SL_NET_CA_MAX);
     if (rules->proxy[0] == '\0')
         return SL_OK;
@@ -169,7 +169,7 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_rules *rules,
     SL_TRY(start(err));
     SL_AUTO_FREE(net) *n = calloc(1, sizeof *n);
     if (n == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a connection"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
     n->os = os;
     n->socket = -1;
     n->rules = rules != NULL ? rules : &n->none;

@@ -123,9 +123,9 @@ sl_rc sl_net_back_off(const struct sl_os *os, const struct sl_net_rules *rules, 
     if (longest > LONGEST_MS)
         longest = LONGEST_MS;
     if (os->random(os->self, &dice, sizeof dice) != 0)
-        return sl_fail_errno(err, _("no random bytes from the kernel"));
+        return sl_fail_errno(err, _("cannot get random bytes from the kernel"));
     /* Half of it certain, half of it drawn: many who failed together do not come back together. */
     if (!sl_net_wait(os, rules, longest / 2 + dice % (longest / 2 + 1)))
-        return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting for another try"));
+        return sl_fail(err, SL_E_CANCELLED, _("stopped while waiting to try again"));
     return SL_OK;
 }

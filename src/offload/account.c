@@ -21,9 +21,11 @@ static sl_rc no_place(const struct offload *o, unsigned seat, struct sl_err *err
 
     return sl_fail(
         err, SL_E_SYSTEM,
-        _("what keeper '%s' should hold can neither be given to it nor wait in the spool\n"
-          "  do not format the card; make room and run the same offload again, or leave the keeper "
-          "out with --without %s\n  the spool: %s\n  the keeper: %s"),
+        _("the data for keeper '%s' can be stored neither at the keeper nor in the spool\n"
+          "  do not format the card; free some space and run the same offload again, or leave the "
+          "keeper out with --without %s\n"
+          "  the spool: %s\n"
+          "  the keeper: %s"),
         alias, alias, sl_sending_spool_trouble(o->sending),
         sl_sending_lane(o->sending, seat)->trouble);
 }
@@ -165,7 +167,8 @@ sl_rc sl_account_recall(struct offload *o, struct sl_err *err)
         return sl_state_load_owed(o->place, o->state.owed, &o->owed, err);
     }
     if (!sl_ledger_has_all(o->ledger, &mark))
-        return sl_fail(err, SL_E_BROKEN, _("what waited in the spool is not known any more"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the record of the data that waited in the spool is lost"));
     if (mark.from != mark.to)
         SL_TRY(recall_all(o, err));
     o->owed_saved = o->owed.len;

@@ -72,27 +72,27 @@ static void write_words(enum sl_bad how, struct sl_view path, char to[SL_REASON_
     (void)sl_plain(path, shown, sizeof shown);
     if (how == SL_BAD_FILE)
         (void)snprintf(to, SL_REASON_TEXT,
-                       _("'%s' cannot be read whole: what there is of it is kept under its name "
-                         "with \".partly\" in it"),
+                       _("'%s' cannot be read completely: the readable data is stored with "
+                         "\".partly\" in its name"),
                        shown);
     else if (how == SL_BAD_LATE)
         (void)snprintf(to, SL_REASON_TEXT,
-                       _("'%s' was read whole only at a later try: it is kept under its name with "
-                         "\".partly\" in it"),
+                       _("'%s' could be read completely only on a retry: it is stored with "
+                         "\".partly\" in its name"),
                        shown);
     else if (how == SL_BAD_NOTHING)
-        (void)snprintf(to, SL_REASON_TEXT, _("'%s' was left out: the card does not give it"),
+        (void)snprintf(to, SL_REASON_TEXT, _("'%s' was left out: it cannot be read from the card"),
                        shown);
     else if (how == SL_BAD_FOLDER)
-        (void)snprintf(to, SL_REASON_TEXT,
-                       _("folder '%s' cannot be listed to its end: what else is in it was left "
-                         "out"),
-                       shown);
+        (void)snprintf(
+            to, SL_REASON_TEXT,
+            _("folder '%s' cannot be listed completely: the rest of its content was left out"),
+            shown);
     else
-        (void)snprintf(to, SL_REASON_TEXT,
-                       _("'%s' could be read only once: it is kept, and no second reading agrees "
-                         "with it"),
-                       shown);
+        (void)snprintf(
+            to, SL_REASON_TEXT,
+            _("'%s' could be read only once: it is stored, but was not confirmed by a second read"),
+            shown);
 }
 
 static sl_rc meet(struct offload *o, struct sl_view path, const struct bad_thing *what,
@@ -203,13 +203,13 @@ void sl_bad_tell(const struct offload *o, struct sl_facts *f)
     }
     if (more > 0)
         sl_facts_tell(f, SL_WHY_LEFT_OUT,
-                      _("%" PRIu64 " more could not be read, or not whole: partly.txt in the roll "
-                        "names them"),
+                      _("%" PRIu64 " more items could not be read completely: they are listed in "
+                                   "partly.txt in the roll"),
                       more);
     if (sl_bad_any(o))
         sl_facts_tell(f, SL_REMARK_UNSAFE,
-                      _("what a card does not give in one reader it may give in another: try that, "
-                        "and run the same offload again"));
+                      _("another card reader may be able to read the card: try one, and run the "
+                        "same offload again"));
 }
 
 void sl_bad_clear(struct offload *o)

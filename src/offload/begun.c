@@ -67,11 +67,10 @@ static sl_rc find_other_name(struct offload *o, struct sl_err *err)
                                o->other_name, err));
     if (o->other_name[0] == '\0')
         return SL_OK;
-    (void)snprintf(
-        text, sizeof text,
-        _("this card was begun here as '%s', which is not safe yet: --roll %s would go on "
-          "with that"),
-        o->other_name, o->other_name);
+    (void)snprintf(text, sizeof text,
+                   _("an offload of this card was already started here as '%s', and is not safe "
+                     "yet: to continue it, use --roll %s"),
+                   o->other_name, o->other_name);
     o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
     return SL_OK;
 }

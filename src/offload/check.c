@@ -74,8 +74,8 @@ static sl_rc say_differs(const struct stretch *s, const struct flight *f, uint64
     struct sl_view path = { f->stretches.paths.at + s->path_at, s->path_bytes };
 
     (void)sl_fail(err, SL_E_BROKEN,
-                  _("two readings of '%s' differ at byte %" PRIu64 ": the card, its reader or this "
-                    "computer's memory is failing\n"
+                  _("two reads of '%s' differ at byte %" PRIu64
+                    ": the card, the card reader or this computer's memory is faulty\n"
                     "  do not format the card; try another reader or computer"),
                   sl_plain(path, shown, sizeof shown), s->file_offset + at - s->offset);
     return sl_fail_kind(err, SL_E_BROKEN, "card-read");
@@ -125,8 +125,8 @@ static sl_rc compare_made(struct sl_pack_opener *opener, struct comparing *c,
     c->want = NULL;
     if (rc == SL_OK && c->differs)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a list of the roll read back is not what was written: this computer's "
-                         "memory is failing"));
+                       _("a checksum manifest or report of the roll differs when it is read back: "
+                         "this computer's memory is faulty"));
     return rc;
 }
 
@@ -137,8 +137,8 @@ static sl_rc compare_manifest(struct sl_pack_opener *opener, struct comparing *c
     c->from = s->offset;
     SL_TRY(sl_pack_read(opener, s->offset, s->bytes, compare, c, err));
     return c->differs ? sl_fail(err, SL_E_BROKEN,
-                                _("a manifest read back is not what was written: this computer's "
-                                  "memory is failing"))
+                                _("the roll's manifest differs when it is read back: this "
+                                  "computer's memory is faulty"))
                       : SL_OK;
 }
 
@@ -177,7 +177,7 @@ sl_rc sl_offload_check(void *job, void *item, struct sl_line *line, struct sl_er
             SL_TRY(sl_second_new(o->card, second, err));
         sl_rc rc = check(o, f, *second, err);
         if (rc != SL_OK)
-            return sl_note(err, rc, _("checking pack %" PRIu64 " before it leaves"),
+            return sl_note(err, rc, _("checking pack %" PRIu64 " before sending it"),
                            f->pack->head.number);
         sl_pack_forget(f->pack);
         sl_second_forget(*second);

@@ -111,7 +111,8 @@ static sl_rc clear(struct offload *o, struct sl_verdict *v, struct deed *d, enum
     if (*no != SL_CLEAR_MAY)
         return SL_OK;
     o->in->voice->say(o->in->voice->who, SL_SAY_INFO,
-                      _("the film is safe, and the card is being cleared: leave it in its reader"));
+                      _("the footage is safe, and the card is being overwritten with zeros: leave "
+                        "it in the reader"));
     /* A cleared card cannot open its state, and a kill must not leave the roll "unfinished". */
     (void)sl_state_retire(o->place, NULL);
     let_go(o);
@@ -122,9 +123,9 @@ static sl_rc clear(struct offload *o, struct sl_verdict *v, struct deed *d, enum
 static void take_back(bool half, bool changed, struct sl_verdict *v)
 {
     if (half)
-        sl_verdict_take_back(v, "half-cleared", _("cleared by half"),
-                             _("film can still be found on this card, for clearing it broke off: "
-                               "run the same offload with --clear again"));
+        sl_verdict_take_back(v, "half-cleared", _("only partly overwritten"),
+                             _("footage can still be recovered from this card, because overwriting "
+                               "it did not finish: run the same offload with --clear again"));
     else if (changed)
         sl_verdict_take_back(v, "card-changed", _("the card changed"),
                              sl_clear_words(SL_CLEAR_CHANGED));

@@ -29,14 +29,16 @@ sl_rc sl_excused_check(const struct offload *o, struct sl_err *err)
         SL_TRY(spell(said, &path, err));
         if (path.len == 0 || said[0] == '/')
             return sl_fail(err, SL_E_USAGE,
-                           _("--deleted '%s' names nothing on the card\n"
-                             "  name it as the list does, like DCIM/100CANON/MVI_0001.MP4"),
+                           _("--deleted '%s' is not a valid path on the card\n"
+                             "  write it as in the checksum manifest (MHL), for example "
+                             "DCIM/100CANON/MVI_0001.MP4"),
                            sl_plain(sl_view_of(said), shown, sizeof shown));
         SL_AUTO_FD there = { .os = o->os, .fd = sl_card_reach(o->card, sl_buf_view(&path), 0) };
         if (there.fd >= 0)
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' is on the card: --deleted is for what is not there any more"),
-                           sl_plain(sl_view_of(said), shown, sizeof shown));
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("'%s' is still on the card: --deleted is only for files that you have deleted"),
+                sl_plain(sl_view_of(said), shown, sizeof shown));
     }
     return SL_OK;
 }

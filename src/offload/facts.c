@@ -69,27 +69,26 @@ static void tell_cache(const struct offload *o, struct sl_facts *f)
     if (!cached)
         return;
     if (o->os->space(o->os->self, sl_card_fd(o->card), &space) != 0 || !space.by_program)
-        sl_facts_tell(f, SL_WHY_CACHED,
-                      _("the second reading of the card may have come from memory: this place "
-                        "cannot be read past the cache. For a container file run, as root: losetup "
-                        "--direct-io=on /dev/loopN"));
+        sl_facts_tell(
+            f, SL_WHY_CACHED,
+            _("the second read of the card may have come from a cache that cannot be bypassed "
+              "here. For a container file, run as root: losetup --direct-io=on /dev/loopN"));
     else
-        sl_facts_tell(f, SL_WHY_CACHED,
-                      disk ? _("the second reading of the card may have come from memory: a "
-                               "program mounts it. Unmount it, mount it with the kernel's driver "
-                               "(exFAT: udisksctl mount -t exfat -b DEVICE), and run the same "
-                               "offload again")
-                           : _("the second reading of the card may have come from memory, which "
-                               "nobody gets past where a program serves the files: put the card "
-                               "itself into a reader, and offload it from there"));
+        sl_facts_tell(
+            f, SL_WHY_CACHED,
+            disk ? _("the second read of the card may have come from a cache, because the card is "
+                     "mounted by a program (FUSE). Unmount it, mount it with the kernel's driver "
+                     "(exFAT: udisksctl mount -t exfat -b DEVICE), and run the same offload again")
+                 : _("the second read of the card may have come from a cache, which cannot be "
+                     "bypassed when a program serves the files: put the card itself into a card "
+                     "reader, and offload it from there"));
 }
 
 static void tell_hidden(const struct sl_card_rest *rest, struct sl_facts *f)
 {
     sl_facts_tell(f, SL_WHY_HIDDEN,
-                  _("the card may hold files with the mark \"hidden\", which were not read: "
-                    "unmount it, mount it with 'udisksctl mount -o %s -b %s', and run the same "
-                    "offload again"),
+                  _("the card may hold files marked \"hidden\", which were not read: unmount it, "
+                    "mount it with 'udisksctl mount -o %s -b %s', and run the same offload again"),
                   rest->unhide, rest->device[0] != '\0' ? rest->device : "DEVICE");
 }
 
@@ -102,36 +101,38 @@ static void tell_beside(const struct offload *o, struct sl_facts *f)
 
     if (rest.kind == SL_CARD_NAMED)
         sl_facts_tell(f, SL_WHY_BESIDE,
-                      _("this folder is a part of the card, and '%s' was not read: offload the "
-                        "folder that holds both"),
+                      _("this folder is only part of the card, and '%s' was not read: offload the "
+                        "folder that contains both"),
                       sl_plain(name, shown, sizeof shown));
     else if (rest.kind == SL_CARD_UNSEEN)
         sl_facts_tell(f, SL_WHY_BESIDE,
-                      _("this folder may be a part of the card: what lies beside it cannot be "
-                        "listed; offload the card's top folder, or try another reader"));
+                      _("this folder may be only part of the card, because a folder above it "
+                        "cannot be listed: offload the card's top folder, or try another reader"));
     else if (rest.kind == SL_CARD_HIDES)
         tell_hidden(&rest, f);
     else if (rest.kind == SL_CARD_BOUND)
         sl_facts_tell(f, SL_WHY_BESIDE,
-                      _("only a folder of %s is mounted here, and what else it holds was not read: "
-                        "mount all of it, and offload its top folder"),
+                      _("only one folder of %s is mounted here, and the rest was not read: mount "
+                        "the whole device, and offload its top folder"),
                       rest.device);
     else if (rest.kind == SL_CARD_OTHERS)
-        sl_facts_tell(f, SL_WHY_BESIDE,
-                      _("%" PRIu64 " more files and folders lie beside this folder, on the same "
-                        "card or disk, and were not read; formatting it would lose them: offload "
-                        "its top folder"),
-                      rest.names);
+        sl_facts_tell(
+            f, SL_WHY_BESIDE,
+            _("%" PRIu64
+              " files and folders outside this folder, on the same card or disk, were not read, "
+              "and formatting would erase them: offload the top folder of the card or disk"),
+            rest.names);
     else if (rest.kind != SL_CARD_ALONE)
-        sl_facts_tell(f, SL_WHY_BESIDE,
-                      rest.kind == SL_CARD_MORE
-                          ? _("%s more lie beside this folder, on the same card or disk, and were "
-                              "not read; formatting it would lose them: offload its top folder")
-                          : _("%s on the card belong to no file that could be read: a folder that "
-                              "this reader cannot list (try another one first), or a clip that was "
-                              "never closed (the camera that shot it may close it); then run the "
-                              "same offload again"),
-                      sl_amount_of(rest.bytes).text);
+        sl_facts_tell(
+            f, SL_WHY_BESIDE,
+            rest.kind == SL_CARD_MORE
+                ? _("%s of data outside this folder, on the same card or disk, was not read, and "
+                    "formatting would erase it: offload the top folder of the card or disk")
+                : _("%s of data on the card belongs to no readable file. It may be a folder that "
+                    "this reader cannot list (try another reader first), or an unfinished clip "
+                    "(the camera that recorded it may be able to finish it); then run the same "
+                    "offload again"),
+            sl_amount_of(rest.bytes).text);
 }
 
 static const struct sl_offload_mate *find_mate(const struct offload *o, const char *name)
@@ -153,23 +154,22 @@ static void tell_volumes(const struct offload *o, bool mates, struct sl_facts *f
     if (count < 0)
         sl_facts_tell(
             f, SL_WHY_VOLUMES,
-            _("whether the card has more partitions cannot be known: is it still there?"));
+            _("cannot check whether the card has more partitions: is it still inserted?"));
     for (ssize_t i = 0; i < count; i++) {
         const struct sl_os_volume *v = &all[i];
         const struct sl_offload_mate *mate = find_mate(o, v->name);
         if (v->mine || v->reserved || v->bytes < SL_CARD_ASTRAY_LEAST)
             continue;
         if (mate == NULL)
-            sl_facts_tell(
-                f, SL_WHY_VOLUMES,
-                _("the card has another partition, %s of %s, and it was not read; "
-                  "formatting the card would lose it: offload both in one run (if it is not "
-                  "mounted: udisksctl mount -b /dev/%s)"),
-                v->name, sl_amount_of(v->bytes).text, v->name);
+            sl_facts_tell(f, SL_WHY_VOLUMES,
+                          _("the card has another partition, %s (%s), which was not read and which "
+                            "formatting would erase: offload both in one run (if it is not "
+                            "mounted: udisksctl mount -b /dev/%s)"),
+                          v->name, sl_amount_of(v->bytes).text, v->name);
         else if (mates && !mate->done)
             sl_facts_tell(f, SL_WHY_VOLUMES,
                           _("the card has another partition, '%s', which is not safe yet: the "
-                            "order at the end is for both"),
+                            "verdict on the last line is for both"),
                           mate->roll);
     }
     free(all);
@@ -178,8 +178,9 @@ static void tell_volumes(const struct offload *o, bool mates, struct sl_facts *f
 static void tell_card(const struct offload *o, struct sl_facts *f)
 {
     if (o->in->copies != NULL) /* whoever asks keepers about this roll must not format for it */
-        sl_facts_tell(f, SL_WHY_BESIDE,
-                      _("these are small copies: the clips of the card are another roll"));
+        sl_facts_tell(
+            f, SL_WHY_BESIDE,
+            _("this roll holds only proxy clips: the card's original clips are in another roll"));
     tell_cache(o, f);
     sl_lists_tell(o, f);
     sl_bad_tell(o, f);
@@ -187,7 +188,7 @@ static void tell_card(const struct offload *o, struct sl_facts *f)
     for (size_t i = 0; i < o->skipped && i < SKIPPED_SHOWN; i++)
         sl_facts_tell(f, SL_WHY_LEFT_OUT, "%s", o->skipped_shown[i]);
     if (o->skipped > SKIPPED_SHOWN)
-        sl_facts_tell(f, SL_WHY_LEFT_OUT, _("%" PRIu64 " more were left out"),
+        sl_facts_tell(f, SL_WHY_LEFT_OUT, _("%" PRIu64 " more items were left out"),
                       o->skipped - SKIPPED_SHOWN);
     if (!o->state.whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
@@ -202,25 +203,24 @@ static void remark_others(const struct offload *o, struct sl_facts *f)
 
     if (o->other_name[0] != '\0')
         sl_facts_tell(f, SL_REMARK,
-                      _("this card was begun here as '%s' too, and that is not safe yet: which "
-                        "name does its tape say?"),
+                      _("an offload of this card was also started here as '%s', and is not safe "
+                        "yet: check the name on the card's label"),
                       o->other_name);
     else if (o->earlier != NULL && o->earlier->other_name[0] != '\0')
         sl_facts_tell(f, SL_REMARK,
-                      _("files of this card were offloaded before as '%s': which name does its "
-                        "tape say?"),
+                      _("files on this card were offloaded before as '%s': check the name on the "
+                        "card's label"),
                       o->earlier->other_name);
     if (o->earlier != NULL && o->earlier->name_is_taken)
         sl_facts_tell(f, SL_REMARK,
-                      _("an earlier roll is called '%s' as well: is this the card that its tape "
-                        "says?"),
+                      _("an earlier roll is also called '%s': check the name on the card's label"),
                       o->in->roll);
     if (sl_state_strangers(o->in->home, o->in->vault, o->in->roll, &o->state.roll, NULL, &others,
                            NULL) == SL_OK &&
         others > 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("another card was offloaded here as '%s' and is not safe yet: is this "
-                        "the one that its tape says?"),
+                      _("another card was offloaded here as '%s', and is not safe yet: check the "
+                        "name on this card's label"),
                       o->in->roll);
 }
 
@@ -233,23 +233,23 @@ static void remark_rest(const struct offload *o, struct sl_facts *f)
         sl_facts_tell(f, SL_REMARK, "%s", read);
     if (o->os->clock(o->os->self, &now) == 0 && now.tv_sec < CLOCK_EARLIEST_S)
         sl_facts_tell(f, SL_REMARK,
-                      _("this machine's clock stands before 2024, and so does the time that the "
-                        "record gives for this offload: set it before the next card"));
+                      _("this machine's clock shows a date before 2024, so the time recorded for "
+                        "this offload is wrong: set the clock before the next card"));
     if (o->identity.totals.fillers > 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("film can still be found on this card, for clearing it was interrupted: "
-                        "the same offload with --clear ends that; formatting it in the camera "
-                        "first only hides it"));
+                      _("footage can still be recovered from this card, because overwriting it was "
+                        "interrupted: to finish, run the same offload with --clear; formatting it "
+                        "in the camera first only hides the footage"));
     if (o->systems_came)
         sl_facts_tell(f, SL_REMARK,
-                      _("what a Mac or Windows keeps on the card for itself came or changed after "
-                        "this roll was begun; as it is now, it is not in the roll"));
+                      _("macOS or Windows added or changed its own system files on the card after "
+                        "this roll was started; these changes are not in the roll"));
     if (o->of_system > 0)
         sl_facts_tell(f, SL_REMARK,
-                      N_("%" PRIu64 " thing that a system keeps on the card for itself is closed "
-                         "to you, and was passed over: %s",
-                         "%" PRIu64 " things that a system keeps on the card for itself are "
-                         "closed to you, and were passed over: %s",
+                      N_("%" PRIu64 " operating system file or folder on the card was skipped, "
+                                    "because you have no permission to read it: %s",
+                         "%" PRIu64 " operating system files or folders on the card were skipped, "
+                                    "because you have no permission to read them: %s",
                          o->of_system),
                       o->of_system, o->of_system_shown);
 }
@@ -389,8 +389,8 @@ void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, stru
         f.keepers[i].sent = SL_HELD_UNHEARD; /* nothing was */
     if (f.at_most)
         sl_facts_tell(&f, SL_REMARK,
-                      _("what earlier rolls hold of it already will not be sent again; how much "
-                        "that is shows when the card is read"));
+                      _("files that are already in earlier rolls will not be sent again; their "
+                        "size is known only after the card has been read"));
     judge(o, &f, v);
 }
 

@@ -269,9 +269,10 @@ static void note_answer(struct offload *o, size_t seat, sl_rc rc, const struct s
     else if (rc == SL_E_CANCELLED)
         o->stopped = true;
     else if (rc != SL_E_RETRY) { /* else it is away, which others say */
-        (void)snprintf(text, sizeof text,
-                       _("keeper '%s' does not say whether it still has what it was given: %s"),
-                       o->seats[seat].info->alias, why->text);
+        (void)snprintf(
+            text, sizeof text,
+            _("cannot check whether keeper '%s' still has the data that was sent to it: %s"),
+            o->seats[seat].info->alias, why->text);
         o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
     }
 }
@@ -295,7 +296,7 @@ sl_rc sl_holds_ask(struct offload *o, struct sl_err *err)
     if (o->parts_before == 0 || !somebody_to_ask(o))
         return SL_OK;
     o->in->voice->say(o->in->voice->who, SL_SAY_INFO,
-                      _("asking keepers whether they still have what an earlier run gave them"));
+                      _("checking that the keepers still have the data from an earlier run"));
     struct asking *a = calloc(1, sizeof *a);
     struct sl_vault *vault = calloc(1, sizeof *vault);
     if (a == NULL || vault == NULL) {

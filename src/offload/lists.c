@@ -77,9 +77,9 @@ static sl_rc found(void *who, enum sl_mhl_finding what, struct sl_view path, con
         return SL_OK;
     }
     if (what == SL_MHL_MISSING)
-        detail = _("if you deleted it yourself: --deleted PATH");
+        detail = _("if you deleted it, use --deleted PATH");
     /* It stands in a list of what is missing: the file is not, its good word is. */
-    (void)snprintf(text, sizeof text, _("agreement with the MHL on the card: '%s': %s%s%s%s"),
+    (void)snprintf(text, sizeof text, _("the card's MHL check failed: '%s': %s%s%s%s"),
                    sl_plain(path, name, sizeof name), sl_mhl_finding_words(what),
                    detail[0] != '\0' ? " (" : "", detail, detail[0] != '\0' ? ")" : "");
     keep_words(l, text);
@@ -388,37 +388,40 @@ void sl_lists_tell(const struct offload *o, struct sl_facts *f)
     for (uint64_t i = 0; i < l->differing && i < SL_LISTS_SHOWN; i++)
         sl_facts_tell(f, SL_WHY_LISTS, "%s", l->shown[i]);
     if (l->differing > SL_LISTS_SHOWN)
-        sl_facts_tell(f, SL_WHY_LISTS,
-                      _("%" PRIu64 " more things are not as the lists of hashes (MHL) on the "
-                        "card say"),
-                      l->differing - SL_LISTS_SHOWN);
+        sl_facts_tell(
+            f, SL_WHY_LISTS,
+            _("%" PRIu64 " more items do not match the checksum manifests (MHL) on the card"),
+            l->differing - SL_LISTS_SHOWN);
     if (l->check != NULL && l->differing == 0 && (agreed > 0 || unhashed == 0))
-        sl_facts_tell(f, SL_REMARK, _("the MHL on the card agrees: files %" PRIu64), agreed);
+        sl_facts_tell(f, SL_REMARK,
+                      _("files that match the checksum manifest (MHL) on the card: %" PRIu64),
+                      agreed);
     if (l->in_the_way)
         sl_facts_tell(f, SL_REMARK,
-                      _("the roll has no MHL of its own: a file on the card is called 'ascmhl', "
-                        "and stands where that would"));
+                      _("no checksum manifest (MHL) was written for the roll: a file on the card "
+                        "is named 'ascmhl', the name that its folder needs"));
     if (moved > 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("files that the MHL on the card names lie elsewhere on it, with the same "
-                        "bytes: %" PRIu64),
+                      _("files in the card's checksum manifest (MHL) that were found unchanged "
+                        "under another path: %" PRIu64),
                       moved);
     if (l->deleted > 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("by your word these were deleted on purpose, and the MHL on the card still "
-                        "names them: %" PRIu64),
+                      _("files in the card's checksum manifest (MHL) that you declared as deleted "
+                        "on purpose: %" PRIu64),
                       l->deleted);
     if (l->rewritten > 0)
-        sl_facts_tell(
-            f, SL_REMARK,
-            _("the camera wrote these files of its own anew after the MHL on the card was "
-              "written, and none is a clip: %" PRIu64),
-            l->rewritten);
+        sl_facts_tell(f, SL_REMARK,
+                      _("index files (not clips) that the camera rewrote after the card's checksum "
+                        "manifest (MHL) was written: %" PRIu64),
+                      l->rewritten);
     if (fresh > 0)
-        sl_facts_tell(f, SL_REMARK, _("no MHL on the card names these files: %" PRIu64), fresh);
+        sl_facts_tell(f, SL_REMARK,
+                      _("files that are not in any checksum manifest (MHL) on the card: %" PRIu64),
+                      fresh);
     if (unhashed > 0)
         sl_facts_tell(f, SL_REMARK,
-                      _("the MHL on the card names these files and has no hash of them, so nothing "
-                        "was compared: %" PRIu64),
+                      _("files that were not compared, because the card's checksum manifest (MHL) "
+                        "lists them without a checksum: %" PRIu64),
                       unhashed);
 }

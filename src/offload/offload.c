@@ -49,8 +49,8 @@ static sl_rc take_seats(struct offload *o, struct sl_err *err)
     }
     if (o->seat_count <= in->vault->need)
         return sl_fail(err, SL_E_USAGE,
-                       _("keepers that are left: %zu; where any %u must suffice, at least %u are "
-                         "needed"),
+                       _("too few keepers remain: %zu; this production needs any %u to restore, so "
+                         "an offload needs at least %u"),
                        o->seat_count, in->vault->need, in->vault->need + 1u);
     return SL_OK;
 }
@@ -90,7 +90,7 @@ static sl_rc make_flight(struct offload *o, struct flight *f, struct sl_err *err
     f->more = sl_pages_new(o->more_count * (size_t)SL_SLICE_BYTES); /* more than k seats: some */
     f->stretches.paths = sl_buf_upto(SIZE_MAX / 2);
     if (f->heads == NULL || f->more == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for packs under way"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
     return SL_OK;
 }
 
@@ -219,10 +219,10 @@ static sl_rc push_on(struct offload *o, bool say, struct sl_err *err)
     if (rc != SL_OK && say)
         o->in->voice->say(o->in->voice->who, SL_SAY_WARNING,
                           o->in->kit
-                              ? _("stopped before every keeper had everything: the rest waits in "
-                                  "the spool, and 'safelight send --kit FILE' goes on with it")
-                              : _("stopped before every keeper had everything: the rest waits in "
-                                  "the spool, and 'safelight send' goes on with it"));
+                              ? _("stopped before all data reached every keeper: the rest waits in "
+                                  "the spool; to send it, run 'safelight send --kit FILE'")
+                              : _("stopped before all data reached every keeper: the rest waits in "
+                                  "the spool; to send it, run 'safelight send'"));
     return SL_OK;
 }
 
@@ -236,8 +236,8 @@ static sl_rc card_unchanged(struct offload *o, struct sl_err *err)
     if (memcmp(hash, o->identity.walk, sizeof hash) == 0)
         return SL_OK;
     (void)sl_fail(err, SL_E_BROKEN,
-                  _("the card changed while it was offloaded\n"
-                    "  do not format it; see that neither a keeper nor the home lies on it, "
+                  _("the card changed during the offload\n"
+                    "  do not format it; check that no keeper and no key folder is on the card, "
                     "and run the same offload again"));
     return sl_fail_kind(err, SL_E_BROKEN, "card-changed");
 }
@@ -316,7 +316,7 @@ static void forget_state(struct offload *o)
         (void)sl_spool_tidy(o->spool, NULL);
         return;
     }
-    (void)snprintf(text, sizeof text, _("the home still says that this roll is not done: %s"),
+    (void)snprintf(text, sizeof text, _("the key folder still lists this roll as unfinished: %s"),
                    why.text);
     o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
 }
@@ -356,7 +356,8 @@ static sl_rc find_place(const struct sl_os *os, const struct sl_card *card,
 
     if (os->disk(os->self, fd, ret->disk) != 0 || os->space(os->self, fd, &space) != 0 ||
         sl_card_top(card, &top) != 0)
-        return sl_fail_errno(err, _("where the card lies cannot be asked: is it still there?"));
+        return sl_fail_errno(err,
+                             _("cannot identify the card's device (is the card still inserted?)"));
     ret->unplugs = space.unplugs;
     ret->top = (struct sl_folder_id){ top.st_dev, top.st_ino };
     return SL_OK;
@@ -384,13 +385,14 @@ static sl_rc know_card(struct offload *o, struct sl_err *err)
     SL_TRY(sl_card_identify(o->card, &(struct sl_card_seer){ see, &seeing }, &o->identity, err));
     if (t->files == 0 && t->fillers > 0)
         return sl_fail(err, SL_E_MISSING,
-                       _("no clip is on it any more, and film can still be found: clearing it was "
-                         "interrupted\n  to go on with that: safelight offload CARD --clear"));
+                       _("the card has no clips left, but footage can still be recovered from it, "
+                         "because overwriting it was interrupted\n"
+                         "  to finish, run: safelight offload CARD --clear"));
     if (t->files == 0 &&
         o->in->copies ==
             NULL) /* a reader that sleeps, a card pulled out: an empty folder stands there */
         return sl_fail(err, SL_E_MISSING,
-                       _("there is no file on it: is the card in its reader, and mounted there?"));
+                       _("the folder has no files: is the card in the reader, and mounted there?"));
     sl_maker_tell(maker, &o->maker);
     sl_reports_know(o, maker);
     (void)snprintf(text, sizeof text, _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"),

@@ -56,7 +56,8 @@ static sl_rc again(struct offload *o, struct sl_err *err)
     if (rc == SL_E_CANCELLED)
         return sl_fail(err, rc, "%s", why.text);
     (void)snprintf(text, sizeof text,
-                   _("what earlier rolls hold of this card cannot be proved now: %s"), why.text);
+                   _("cannot verify the files of this card that are stored in earlier rolls: %s"),
+                   why.text);
     if (rc != SL_OK)
         o->in->voice->say(o->in->voice->who, SL_SAY_WARNING, text);
     return SL_OK;
@@ -206,8 +207,8 @@ sl_rc sl_refer_ends(struct offload *o, const struct sl_content_digest *d, struct
         return SL_OK;
     if (memcmp(d->sha256, r->earlier->sha256, sizeof d->sha256) != 0) {
         (void)sl_fail(err, SL_E_BROKEN,
-                      _("two readings of '%s' differ: the card, its reader or this computer's "
-                        "memory is failing\n"
+                      _("two reads of '%s' differ: the card, the card reader or this computer's "
+                        "memory is faulty\n"
                         "  do not format the card; try another reader or computer"),
                       sl_plain(sl_card_path(r->item), shown, sizeof shown));
         return sl_fail_kind(err, SL_E_BROKEN, "card-read");

@@ -106,7 +106,7 @@ void sl_reports_say_clips(const struct offload *o)
             counts[end]++;
             continue;
         }
-        (void)snprintf(text, sizeof text, _("no picture of '%s' in the report: %s"),
+        (void)snprintf(text, sizeof text, _("the report has no picture of '%s': %s"),
                        sl_plain(sl_view_of(all.at[i].path), shown, sizeof shown),
                        why_of(end, all.cage));
         say(o, SL_SAY_WARNING, text);
@@ -115,12 +115,13 @@ void sl_reports_say_clips(const struct offload *o)
     for (unsigned end = 0; end < SL_GLANCE_ENDS; end++) {
         if (counts[end] == 0)
             continue;
-        (void)snprintf(text, sizeof text,
-                       _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
-                       counts[end], all.count + all.beyond,
-                       end == SL_GLANCE_LATE
-                           ? _("the card was read first; --report-all-clips would wait for them")
-                           : why_of(end, all.cage));
+        (void)snprintf(
+            text, sizeof text,
+            _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"), counts[end],
+            all.count + all.beyond,
+            end == SL_GLANCE_LATE
+                ? _("the offload finished first; use --report-all-clips to wait for them")
+                : why_of(end, all.cage));
         say(o, SL_SAY_INFO, text);
     }
     if (sl_reports_beyond(o, text))

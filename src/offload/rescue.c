@@ -133,10 +133,10 @@ static sl_rc fill_window(struct rescue *r, uint64_t at, struct sl_err *err)
         return SL_OK;
     }
     if (sl_card_is_gone(r->of->card))
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("the card went away while its bad places were tried again\n"
-                         "  put it in again and run the same offload: it goes on; do not format "
-                         "the card"));
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            _("the card was disconnected while its unreadable areas were being retried\n"
+              "  do not format the card; insert it again and run the same offload to continue"));
     r->pass_to = at + ((uint64_t)SL_BAD_WINDOW << r->in_row);
     r->in_row += r->in_row < FARTHEST ? 1 : 0;
     return SL_OK;
@@ -249,8 +249,8 @@ static sl_rc begin_list(struct offload *o, struct sl_err *err)
         SL_TRY(sl_second_new(o->card, &o->seconds[CHECK_WORKERS], err));
     SL_TRY(sl_scratch_new(o->in->home, o->in->vault, &r->list.text, err));
     (void)snprintf(text, sizeof text,
-                   _("trying the card's bad places again: files %zu; that ends after %u minutes of "
-                     "tries in vain, and Ctrl-C stops it"),
+                   _("retrying the unreadable areas of the card (files: %zu); this stops after %u "
+                     "minutes of failed reads, or when you press Ctrl-C"),
                    sl_bad_count(o), (unsigned)(LOST_ALL_NS / MINUTE_NS));
     o->in->voice->say(o->in->voice->who, SL_SAY_INFO, text);
     return put_text(r,
@@ -269,9 +269,9 @@ static sl_rc end_clip(struct offload *o, struct sl_err *err)
     SL_TRY(end_gap(r, err));
     if (r->gaps > GAPS_LISTED)
         SL_TRY(put_text(r, "    and more\n", err));
-    (void)snprintf(text, sizeof text, _("'%s': kept, but for %s in places: %" PRIu64),
-                   sl_plain(sl_view_of(r->kept), shown, sizeof shown),
-                   sl_amount_of(r->missing).text, r->gaps);
+    (void)snprintf(
+        text, sizeof text, _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"),
+        sl_plain(sl_view_of(r->kept), shown, sizeof shown), sl_amount_of(r->missing).text, r->gaps);
     r->kept[0] = '\0';
     if (r->missing == 0) {
         sl_bad_late(o, r->next - 1);

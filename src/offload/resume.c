@@ -174,7 +174,7 @@ static sl_rc begin_roll(struct offload *o, struct sl_err *err)
     struct timespec now;
 
     if (o->os->clock(o->os->self, &now) != 0)
-        return sl_fail_errno(err, _("this machine's clock cannot be read"));
+        return sl_fail_errno(err, _("cannot read this machine's clock"));
     o->asked = o->taken = o->unproved_again = 0;
     o->parts_before = 0;
     sl_secret_free(o->state.sessions);
@@ -191,7 +191,7 @@ static sl_rc begin_roll(struct offload *o, struct sl_err *err)
                                     o->state.roll.bytes };
     sl_rc rc = sl_ledger_note(o->ledger, &begins, 1, err);
     if (rc != SL_OK)
-        return sl_note(err, rc, _("writing what is needed to go on"));
+        return sl_note(err, rc, _("saving the state needed to resume"));
     SL_TRY(sl_ledger_stands(o->ledger, &o->state.noted_from, err));
     o->state.noted_to = o->state.noted_from;
     sl_reader_digest_now(o->reader.digest, 0, none, o->state.digest);
@@ -239,28 +239,28 @@ static sl_rc go_on(struct offload *o, const struct left *left, bool *goes_on, st
 
     if (sl_state_sessions(&o->state) >= SL_STATE_SESSIONS_MAX)
         return start_afresh(o,
-                            _("this offload was interrupted too often to know what keepers were "
-                              "given: the card is offloaded afresh"),
+                            _("this offload was interrupted too often to track what the keepers "
+                              "received: it starts again from the beginning"),
                             err);
     SL_TRY(sl_begun_see(o, left, &fits, err));
     if (!fits)
         return start_afresh(o,
-                            _("a system changed its own files on the card while the roll was half "
-                              "done: the card is offloaded afresh"),
+                            _("an operating system changed its own files on the card while the "
+                              "roll was unfinished: the offload starts again from the beginning"),
                             err);
     SL_TRY(sl_holds_ask(o, err));
     if (worth_afresh(o))
         return start_afresh(o,
-                            _("a keeper of this run lacks something that an earlier one read: the "
-                              "card is offloaded afresh"),
+                            _("a keeper is missing data from an earlier run: the offload starts "
+                              "again from the beginning"),
                             err);
     SL_TRY(sl_second_new(o->card, &o->seconds[CHECK_WORKERS], err));
     SL_TRY(walk_again(o, goes_on, err));
     sl_second_forget(o->seconds[CHECK_WORKERS]);
     if (!*goes_on)
         return start_afresh(o,
-                            _("what an earlier run sent is not what the card holds now: it is "
-                              "offloaded afresh"),
+                            _("the card differs from the data that an earlier run sent: the "
+                              "offload starts again from the beginning"),
                             err);
     if (o->state.next_part == 0) /* an older home put back may have gone on elsewhere already */
         sl_id_draw(&o->state.roll);
@@ -286,8 +286,8 @@ sl_rc sl_offload_resume(struct offload *o, bool *goes_on, struct sl_err *err)
     }
     if (left.found == SL_STATE_DAMAGED)
         SL_TRY(start_afresh(o,
-                            _("what an earlier run left here to go on with is damaged: the card "
-                              "is offloaded afresh"),
+                            _("the state saved by an earlier run is damaged: the offload starts "
+                              "again from the beginning"),
                             err));
     if (left.found == SL_STATE_GOES_ON) {
         o->parts_before = o->state.all_parts;

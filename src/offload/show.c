@@ -149,17 +149,18 @@ sl_rc sl_offload_stopped(const struct offload *o, struct sl_err *err)
     uint64_t seen = least(o->read_bytes, all);
 
     if (o->kept_bytes == 0 && o->parts_before == 0)
-        return sl_fail(err, SL_E_CANCELLED,
-                       _("stopped; nothing of the card is kept yet\n"
-                         "  do not format it; the same offload run again begins anew"));
+        return sl_fail(
+            err, SL_E_CANCELLED,
+            _("stopped; nothing from the card has been saved yet\n"
+              "  do not format the card; run the same offload again to start from the beginning"));
     if (o->kept_bytes == 0)
         return sl_fail(err, SL_E_CANCELLED,
-                       _("stopped; what earlier runs have finished stays kept\n"
-                         "  do not format the card; run the same offload again, and it goes on"));
+                       _("stopped; the data saved by earlier runs is kept\n"
+                         "  do not format the card; run the same offload again to continue"));
     return sl_fail(err, SL_E_CANCELLED,
-                   _("stopped; kept: %s of %s, with the keepers or in the spool; lost, and to be "
-                     "read again: %s of the part under way\n"
-                     "  do not format the card; run the same offload again, and it goes on"),
+                   _("stopped; %s of %s is saved at the keepers or in the spool; %s of the "
+                     "unfinished part must be read again\n"
+                     "  do not format the card; run the same offload again to continue"),
                    sl_amount_of(kept).text, sl_amount_of(all).text,
                    sl_amount_of(seen > kept ? seen - kept : 0).text);
 }

@@ -158,14 +158,15 @@ static void tell(const struct sl_small *s)
 
     if (s->by_camera > 0 && s->chain.next_part == 0) {
         (void)snprintf(text, sizeof text,
-                       _("small copies: the camera wrote %zu, for %zu clips; they leave first"),
+                       _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
                        s->by_camera, s->clips.count);
         say(s, SL_SAY_INFO, text);
     }
     if (s->makes && s->missing > 0) {
-        (void)snprintf(text, sizeof text,
-                       _("small copies that are missing: %zu; they are made once the card is held"),
-                       s->missing);
+        (void)snprintf(
+            text, sizeof text,
+            _("missing proxy clips: %zu; they will be generated after the card has been read"),
+            s->missing);
         say(s, SL_SAY_INFO, text);
     }
 }
@@ -203,8 +204,8 @@ static sl_rc name_roll(struct sl_small *s, const struct sl_offload_in *in, struc
     return len > 0 && (size_t)len < sizeof s->roll
                ? SL_OK
                : sl_fail(err, SL_E_USAGE,
-                         _("the name '%s' is too long for a roll with small copies: theirs has "
-                           "'%s' behind it, and %u bytes at most"),
+                         _("the roll name '%s' is too long for proxy clips: their roll adds '%s' "
+                           "to it, and the limit is %u bytes"),
                          in->roll, SL_PROXIES_END, SL_ALIAS_MAX);
 }
 
@@ -343,8 +344,7 @@ void sl_small_first(struct sl_small *s)
     sl_rc rc = write_first(s, &why);
     if (rc == SL_OK || rc == SL_E_CANCELLED)
         return;
-    (void)snprintf(text, sizeof text, _("the small copies do not leave before the others: %s"),
-                   why.text);
+    (void)snprintf(text, sizeof text, _("the proxy clips could not be sent first: %s"), why.text);
     say(s, SL_SAY_WARNING, text);
 }
 

@@ -69,7 +69,8 @@ static void say(const struct making *m, enum sl_level level, const char *text)
 static void say_taken_out(const struct making *m)
 {
     say(m, SL_SAY_WARNING,
-        _("the card was taken out while small copies were made: those that are finished are kept"));
+        _("the card was removed while proxy clips were being generated: the finished ones are "
+          "kept"));
 }
 
 /* Of many the first; how many it is in all comes at the end. */
@@ -79,7 +80,7 @@ static void name_failed(struct making *m, const struct sl_clip *c, const char *w
 
     if (++m->failed > NAMED)
         return;
-    (void)snprintf(text, sizeof text, _("no small copy of '%s': %s"),
+    (void)snprintf(text, sizeof text, _("no proxy clip for '%s': %s"),
                    sl_plain(sl_view_of(c->path), shown, sizeof shown), why);
     say(m, SL_SAY_WARNING, text);
 }
@@ -157,9 +158,10 @@ static sl_rc copy_clip(struct making *m, size_t which, struct sl_err *err)
     struct sl_media_look look;
 
     if (clip.fd < 0)
-        return sl_fail_errno(err, _("it cannot be opened"));
+        return sl_fail_errno(err, _("the clip cannot be opened"));
     if (c->as == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("another clip beside it is called alike"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("another clip in the same folder would get the same proxy name"));
     SL_TRY(sl_media_look(os, s->voice, clip.fd, &look, err));
     SL_TRY(sl_scratch_new(s->in.home, s->in.vault, &text, err));
     m->frames = look.frames;
@@ -210,10 +212,10 @@ static void sum_up(const struct making *m)
     char text[200];
 
     if (m->made == all)
-        (void)snprintf(text, sizeof text, _("small copies made: %zu"), m->made);
+        (void)snprintf(text, sizeof text, _("proxy clips generated: %zu"), m->made);
     else
         (void)snprintf(text, sizeof text,
-                       _("small copies made: %zu of %zu; clips without one: %zu"), m->made, all,
+                       _("proxy clips generated: %zu of %zu; clips without one: %zu"), m->made, all,
                        all - m->made);
     say(m, m->made == all ? SL_SAY_INFO : SL_SAY_WARNING, text);
 }
@@ -240,10 +242,10 @@ void sl_small_make(struct sl_small *s)
             name_failed(&m, c, trouble);
     }
     if (trouble == NULL) {
-        (void)snprintf(
-            text, sizeof text,
-            _("%s is held. Making small copies: %zu. Leave the card in, or press Ctrl-C"),
-            s->held_as, s->missing);
+        (void)snprintf(text, sizeof text,
+                       _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
+                         "reader, or press Ctrl-C"),
+                       s->held_as, s->missing);
         say(&m, SL_SAY_INFO, text);
     }
     sl_rc rc = trouble != NULL ? SL_OK : make_all(&m, &why);
@@ -252,7 +254,7 @@ void sl_small_make(struct sl_small *s)
     drop_ready(&m);
     sl_card_free(SL_TAKE(s->card));
     if (rc != SL_OK) {
-        (void)snprintf(text, sizeof text, _("small copies could not be kept: %s"), why.text);
+        (void)snprintf(text, sizeof text, _("the proxy clips could not be stored: %s"), why.text);
         say(&m, SL_SAY_WARNING, text);
     }
     sum_up(&m);

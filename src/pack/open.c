@@ -76,7 +76,7 @@ static sl_rc check_head(struct sl_pack_opener *o, const struct sl_pack_head *wan
         !sl_id_same(&is.locker, &want->locker) || is.epoch != want->epoch ||
         is.number != want->number)
         return sl_fail(err, SL_E_BROKEN,
-                       _("pack %ju says of itself that it is another pack (number %ju)"),
+                       _("pack %ju identifies itself as a different pack (number %ju)"),
                        (uintmax_t)want->number, (uintmax_t)is.number);
     return SL_OK;
 }
@@ -114,7 +114,7 @@ static sl_rc check_range(const struct sl_pack_opener *o, uint64_t offset, uint64
     uint64_t content = o->plain_bytes - SL_PACK_HEAD_BYTES;
 
     if (offset > content || bytes > content - offset)
-        return sl_fail(err, SL_E_BROKEN, _("%ju bytes at %ju do not lie within a pack"),
+        return sl_fail(err, SL_E_BROKEN, _("%ju bytes at offset %ju do not fit within a pack"),
                        (uintmax_t)bytes, (uintmax_t)offset);
     return SL_OK;
 }
@@ -193,7 +193,8 @@ static sl_rc must_be_zero(void *who, uint64_t offset, struct sl_view plain, stru
     (void)who;
     /* Each byte like the one before it, and the first one 0: as quick as memory can be read. */
     if (plain.len > 0 && (plain.at[0] != 0 || memcmp(plain.at, plain.at + 1, plain.len - 1) != 0))
-        return sl_fail(err, SL_E_BROKEN, _("bytes after the content of a pack, near %ju"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("unexpected data after the content of a pack, near offset %ju"),
                        (uintmax_t)offset);
     return SL_OK;
 }

@@ -94,18 +94,18 @@ static sl_rc open_file(struct accepting *a, struct sl_err *err)
     if (rc == SL_E_REFUSED && a->job->trustee)
         return sl_fail(
             err, rc,
-            _("'%s' is sealed to somebody else: it does not open with this home's "
-              "identity\n"
-              "  if yours was lost with another machine, your 24 words bring it back: "
+            _("'%s' is encrypted for somebody else: the key in this key folder cannot decrypt it\n"
+              "  if you lost your key with another machine, restore it from your recovery phrase: "
               "safelight person restore\n"
-              "  without them your share is lost: the others can put new trustees in the "
-              "place of all, with: safelight order trustees"),
+              "  without the phrase your share is lost; the others can replace all trustees with: "
+              "safelight order trustees"),
             sl_show(a->job->invitation).text);
     if (rc == SL_E_REFUSED)
-        return sl_fail(err, rc,
-                       _("'%s' is sealed to somebody else: it does not open with this home's "
-                         "identity\n  ask the maker for one to the card of this home"),
-                       sl_show(a->job->invitation).text);
+        return sl_fail(
+            err, rc,
+            _("'%s' is encrypted for somebody else: the key in this key folder cannot decrypt it\n"
+              "  ask the administrator for an invitation made for your contact file"),
+            sl_show(a->job->invitation).text);
     if (rc != SL_OK) /* a file that people copy about: to be had anew, no sign of failing storage */
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the invitation '%s'"),
                        sl_show(a->job->invitation).text);
@@ -122,7 +122,7 @@ static sl_rc open_invitation(struct accepting *a, struct sl_accepted *ret, struc
     SL_TRY(sl_person_sign_public(a->me.person, mine, err));
     if (!sl_same(mine, a->in.to, sizeof mine))
         return sl_fail(err, SL_E_REFUSED,
-                       _("this invitation names another person than this home's"));
+                       _("this invitation is not for the owner of this key folder"));
     sl_words_of("invitation", sl_secret_expose(a->plain), ret->words);
     sl_words_of("key", (struct sl_view){ a->in.by, sizeof a->in.by }, ret->maker_words);
     ret->handed_on = a->in.handed_on;
@@ -130,9 +130,9 @@ static sl_rc open_invitation(struct accepting *a, struct sl_accepted *ret, struc
     if (a->found != NULL || a->job->trustee == (a->in.as == SL_INVITED_TRUSTEE))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   a->job->trustee ? _("this invitation is for reading, not for a trustee\n"
+                   a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
                                        "  accept it with: safelight person accept")
-                                   : _("this invitation is a trustee's\n"
+                                   : _("this invitation is for a trustee\n"
                                        "  accept it with: safelight trustee accept"));
 }
 
@@ -170,7 +170,8 @@ static void note_place(struct accepting *a)
             sl_moved_answers(a->sl, v, i, &k->id, NULL) == SL_OK)
             continue;
         sl_tell(a->sl, SL_SAY_INFO,
-                _("keeper '%s' does not answer where it was, and is read where you found it: %s"),
+                _("keeper '%s' does not answer at its old location, so it will be read from where "
+                  "you found it: %s"),
                 k->alias, sl_show(a->found->root).text);
         (void)snprintf(k->url, sizeof k->url, "%s", a->found->root);
         k->labels[0] = '\0'; /* they said how the other place is reached */
@@ -191,7 +192,7 @@ static sl_rc fill_vault(struct accepting *a, struct sl_err *err)
             continue;
         if (!are_words(a, k->access))
             return sl_fail(err, SL_E_BROKEN,
-                           _("the words for keeper '%s' in this invitation are damaged"),
+                           _("the credentials for keeper '%s' in this invitation are damaged"),
                            k->info.alias);
         SL_TRY(sl_secret_copy(k->access, &v->access[i], err));
     }
@@ -283,8 +284,8 @@ static sl_rc say_accepted(struct sl *sl, struct sl_vault_open *o, const struct s
     if (sl_vault_journal(sl, o, false, &j, &why) != SL_OK) /* no keeper: said without heads */
         sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
     return sl_onward_by_hand(sl_announce_with(sl, o, j, &says, err),
-                             _("or by hand: safelight trustee accept INVITATION --out FILE, and "
-                               "send FILE to the maker"),
+                             _("or offline: safelight trustee accept INVITATION --out FILE, and "
+                               "send FILE to the administrator"),
                              err);
 }
 
@@ -321,10 +322,10 @@ static sl_rc claim_if_ordered(struct accepting *a, struct sl_vault_open *o, stru
     if (sl_quorum_number(&first, a->in.to) > 0)
         return SL_OK;
     if (a->job->out != NULL)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("the invitation is accepted; the share comes from the journal, and the yes "
-              "to it goes there\n  run this next: safelight trustee accept"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the invitation is accepted, but your share must be read from the journal "
+                         "and confirmed there\n"
+                         "  run this next: safelight trustee accept"));
     sl_rc rc = claim(a->sl, o, ret, &why);
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
 }
@@ -360,7 +361,7 @@ static sl_rc choose_alias(struct accepting *a, struct sl_err *err)
         SL_TRY(sl_alias_check(sl_view_of(said), _("production"), err));
         if (sl_home_knows(a->home, said))
             return sl_fail(err, SL_E_REFUSED,
-                           _("this home has another production called '%s'\n"
+                           _("this key folder already has another production called '%s'\n"
                              "  choose a name with --production NAME"),
                            said);
         (void)snprintf(v->alias, sizeof v->alias, "%s", said);
@@ -385,7 +386,7 @@ static sl_rc keep_grants(struct accepting *a, struct sl_vault_open *o, struct sl
         int locker = sl_vault_locker_of(o->vault, &g->locker, g->epoch);
         if (locker < 0)
             return sl_fail(err, SL_E_REFUSED,
-                           _("this invitation grants a locker that is not there"));
+                           _("this invitation grants a locker that does not exist"));
         SL_TRY(sl_age_identity_read(g->identity, &identity, err));
         SL_TRY(sl_vault_keep_locker(o, locker, identity, err));
         ret->granted++;
@@ -472,7 +473,7 @@ static sl_rc is_here(struct accepting *a, struct looking *here, struct sl_err *e
         return SL_OK;
     }
     return sl_fail(err, SL_E_REFUSED,
-                   _("this home takes part in that production already, as something else: '%s'"),
+                   _("this key folder already has that production, with a different role: '%s'"),
                    here->alias);
 }
 
@@ -551,10 +552,10 @@ static sl_rc accept_again(struct sl *sl, const struct sl_accept *job, struct sl_
     SL_AUTO_CLEAR(vault_open) open = { 0 };
 
     if (!job->trustee || job->out != NULL)
-        return sl_fail(err, SL_E_USAGE, _("say which invitation is accepted"));
+        return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     sl_rc rc = sl_vault_open_as(sl, &job->at, SL_ROLE_TRUSTEE, &open, err);
     if (rc == SL_E_MISSING && job->at.production == NULL) /* nothing was accepted here before */
-        return sl_fail(err, SL_E_USAGE, _("say which invitation is accepted"));
+        return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
     SL_TRY(rc);
     rc = claim(sl, &open, ret, err);
     if (rc == SL_OK || rc == SL_E_RETRY)
@@ -594,7 +595,7 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
         SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     if (open.vault->heirs.quorum_bytes == 0 && sl_vault_trustee(open.vault) == 0)
         return sl_fail(err, SL_E_RETRY,
-                       _("the trustees before you have not handed over yet\n"
+                       _("the previous trustees have not handed over yet\n"
                          "  see: safelight order"));
     SL_TRY(sl_vault_quorum(open.vault, &q, err));
     sl_rc rc = sl_vault_share(&open, &share, err);

@@ -22,7 +22,8 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK && sl_vault_is_revoked(o.vault, j))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the maker took back the key of this home: nobody would hear you"));
+                       _("the administrator revoked the key of this key folder, so your check-in "
+                         "would be ignored"));
     sl_random(alive.mark, sizeof alive.mark);
     SL_TRY(sl_alive_deed_write(&alive, &care, err));
     says.care = sl_buf_view(&care);

@@ -78,16 +78,16 @@ sl_rc sl_asker_may_ask(const struct sl_journal *j, const struct sl_vault *v,
         return SL_OK;
     sl_words_of("key", (struct sl_view){ r->requester, sizeof r->requester }, words);
     if (role == SL_ROLE_MEMBER)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the maker took back the key of '%s', who asks here\n"
-                         "  it may be in strange hands, and so may be the maker's home: call "
-                         "them on a number that you know, and compare the six words of their key: "
-                         "%s\n"
-                         "  if it is theirs, and you would say yes without the maker, add --vouch"),
-                       who, words);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the administrator revoked the key of '%s', who sent this request\n"
+              "  that key, or the administrator's, may be stolen: call the requester on a number "
+              "that you know, and compare the verification code of their key: %s\n"
+              "  if it matches, and you would approve without the administrator, add --vouch"),
+            who, words);
     return sl_fail(err, SL_E_REFUSED,
-                   _("the key that signed this request is that of '%s', who may not ask: a kit, a "
-                     "trustee, or somebody whose key was taken back"),
+                   _("this request is signed by '%s', who may not make requests: the key belongs "
+                     "to a kit or a trustee, or was revoked"),
                    who);
 }
 

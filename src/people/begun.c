@@ -176,8 +176,9 @@ bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WO
 void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words)
 {
     sl_tell(b->sl, SL_SAY_INFO,
-            words[0] != '\0' ? _("'%s' was written by the same command before; its six words: %s")
-                             : _("'%s' was written by the same command before%s"),
+            words[0] != '\0'
+                ? _("'%s' was already written by the same command; its verification code: %s")
+                : _("'%s' was already written by the same command%s"),
             sl_show(path).text, words);
 }
 
@@ -213,7 +214,7 @@ sl_rc sl_begun_drop_paper(const struct sl_begun *b, const char *path, struct sl_
     if (find_paper(b, path, name, &text) != SL_OK)
         return SL_OK;
     if (os->unlinkat(os->self, SL_OS_CWD, path, 0) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be removed"), sl_show(path).text);
+        return sl_fail_errno(err, _("cannot remove '%s'"), sl_show(path).text);
     return sl_drawer_forget(b->home, b->vault, SL_DRAWER_BEGUN, name, err);
 }
 

@@ -36,8 +36,8 @@ sl_rc sl_beside_voice(struct sl *sl, const char *text, const char *named, struct
     sl_rc rc = sl_letter_voice(sl, path, file, &why);
     if (rc == SL_E_MISSING && named == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("say whose word it should be: --voice FILE, the VOICE.txt that you were "
-                         "given before"));
+                       _("name the signers file to check against: --voice FILE, the VOICE.txt that "
+                         "you were given earlier"));
     if (rc == SL_OK)
         rc = sl_voice_file_read(sl_buf_view(file), ret, &why);
     if (rc == SL_OK)
@@ -45,7 +45,7 @@ sl_rc sl_beside_voice(struct sl *sl, const char *text, const char *named, struct
     if (rc == SL_E_BROKEN) /* a file that people copy about: to be had anew */
         rc = SL_E_USAGE;
     (void)sl_fail(err, rc, "%s", why.text);
-    return sl_note(err, rc, _("reading the voice '%s'"), sl_show(path).text);
+    return sl_note(err, rc, _("reading the signers file '%s'"), sl_show(path).text);
 }
 
 /* ---- one signature ---- */

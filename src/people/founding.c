@@ -66,7 +66,7 @@ static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_va
         if (strcmp(v->keepers[i].alias, k->alias) == 0)
             return sl_fail(err, SL_E_USAGE, _("two keepers are called '%s'"), k->alias);
         if (strcmp(v->keepers[i].url, k->url) == 0)
-            return sl_fail(err, SL_E_USAGE, _("keepers '%s' and '%s' are the same place"),
+            return sl_fail(err, SL_E_USAGE, _("keepers '%s' and '%s' have the same location"),
                            v->keepers[i].alias, k->alias);
     }
     sl_access_warn_of_disk(sl, k);
@@ -94,8 +94,7 @@ static sl_rc check_stdin(const struct sl_init *job, struct sl_err *err)
         count += names_stdin(job->access[i], "=") ? 1 : 0;
     if (count > 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("standard input ('-') is named %u times; it can be read "
-                         "once"),
+                       _("standard input ('-') is named %u times, but it can be read only once"),
                        count);
     return SL_OK;
 }
@@ -111,7 +110,7 @@ static sl_rc add_access(struct sl *sl, struct sl_vault *v, const char *spec, str
             return sl_access_take(sl, v, i, file + 1, NULL, 0, err);
     /* Not repeated: a mistake here may have put a password there. */
     return sl_fail(err, SL_E_USAGE,
-                   _("--access wants NAME=FILE, NAME that of a keeper which is named too"));
+                   _("--access needs NAME=FILE, where NAME is one of the keepers in this command"));
 }
 
 static sl_rc draw_vault(struct sl *sl, const struct sl_init *job,
@@ -176,7 +175,7 @@ static sl_rc greet_keepers(struct sl *sl, struct sl_vault *v, bool create, struc
         if (rc == SL_E_MISSING && !create)
             continue; /* its place is there; the folder is made when it is meant */
         if (rc != SL_OK)
-            return sl_note(err, rc, _("reaching keeper '%s'"), v->keepers[i].alias);
+            return sl_note(err, rc, _("connecting to keeper '%s'"), v->keepers[i].alias);
         if (!create)
             continue;
         (void)sl_right_ask(v, i, k); /* for those who are about to be invited */
@@ -192,8 +191,8 @@ void sl_founding_try_out(struct sl *sl, struct sl_vault *v)
         struct sl_err why = { 0 };
         if (sl_way_try_out(sl_os_of(sl), v, i, &why) != SL_OK)
             sl_tell(sl, SL_SAY_WARNING,
-                    _("keeper '%s' was tried out, and takes no film: %s\n"
-                      "  mend that before you rely on it, then say: safelight keeper test %s"),
+                    _("keeper '%s' failed a test write and cannot store footage: %s\n"
+                      "  fix this before you rely on it, then run: safelight keeper test %s"),
                     v->keepers[i].alias, why.text, sl_typed(v->keepers[i].alias).text);
     }
 }
@@ -268,7 +267,7 @@ static sl_rc store_founding(struct founding *f, struct sl_home *home, const stru
     f->begun.vault = f->vault;
     SL_TRY(sl_home_folder(home, f->vault, "begun", &alone.fd, err));
     if (os->lock(os->self, alone.fd) != 0 && errno == EWOULDBLOCK)
-        return sl_fail(err, SL_E_RETRY, _("another command is founding '%s' at this moment"),
+        return sl_fail(err, SL_E_RETRY, _("another command is creating '%s' at this moment"),
                        f->job->at.production);
     if (sl_home_knows(home, f->vault->alias)) /* founded while this one waited */
         return sl_founding_is_known(f, err);
@@ -359,7 +358,7 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
                        job->need);
     if (job->keeper_count <= job->need || job->keeper_count > SL_KEEPERS_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("keepers named: %zu; where any %u must suffice, %u to %u are needed"),
+                       _("wrong number of keepers: %zu named, but --need %u requires %u to %u"),
                        job->keeper_count, job->need, job->need + 1, SL_KEEPERS_MAX);
     if (job->locker_count < 1 || job->locker_count > SL_LOCKERS_MAX)
         return sl_fail(err, SL_E_USAGE, _("a production needs 1 to %u lockers"), SL_LOCKERS_MAX);
@@ -382,20 +381,21 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
     /* What is at risk in a production like this. */
     if (job->trustee_count == 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("no trustees: this home holds every key of the production, and whoever takes it "
-                  "reads everything\n  keep it abroad, not on set; or found it with --trustee and "
+                _("no trustees: this key folder holds every key of the production, and anyone who "
+                  "takes it can read everything\n"
+                  "  keep it abroad, not on set; or create the production with --trustee and "
                   "--quorum"));
     unsigned speak = sl_voice_need(job->quorum, done->trustees);
     if (done->trustees > 1 && sl_withdrawing_never(speak, done->trustees, 1))
         sl_tell(sl, SL_SAY_WARNING,
-                _("with %u trustees one of their keys in strange hands can prevent for good that a "
-                  "released film is taken back\n  with five trustees, any three of whom suffice, "
-                  "it takes two"),
+                _("with %u trustees, one stolen trustee key can permanently block the withdrawal "
+                  "of a released film\n"
+                  "  with five trustees and a quorum of three, that takes two keys"),
                 done->trustees);
     sl_access_warn(sl, f.vault);
     if (job->need == 1)
         sl_tell(sl, SL_SAY_WARNING,
-                _("with --need 1 every keeper holds the whole of every pack, and two that compare "
-                  "notes can tell that they keep the same"));
+                _("with --need 1 every keeper holds a full copy of every pack, so two keepers that "
+                  "compare their data can see that it is the same"));
     return SL_OK;
 }

@@ -38,18 +38,19 @@ static sl_rc judge_quorum(const struct sl_init *job, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE,
                        _("--quorum and --grant are for productions with trustees"));
     if (t == 0)
-        return sl_fail(err, SL_E_USAGE, _("say how many of the %u trustees must agree: --quorum T"),
-                       m);
+        return sl_fail(err, SL_E_USAGE,
+                       _("specify how many of the %u trustees must agree: --quorum T"), m);
     SL_TRY(sl_quorum_possible(t, m, err));
     if (t == 1 && !job->one_trustee_opens)
-        return sl_fail(err, SL_E_USAGE,
-                       _("--quorum 1: a single trustee, arrested or bribed, opens every locker\n"
-                         "  if that is meant, say --one-trustee-opens"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--quorum 1: a single trustee who is arrested or bribed can unlock every locker\n"
+              "  if you accept this risk, add --one-trustee-opens"));
     if (t == m && !job->one_arrest_blocks)
         return sl_fail(err, SL_E_USAGE,
-                       _("--quorum %u of %u: a single trustee who is arrested, dies or loses the "
-                         "share blocks every locker for ever\n"
-                         "  if that is meant, say --one-arrest-blocks"),
+                       _("--quorum %u of %u: if a single trustee is arrested, dies or loses their "
+                         "share, every locker stays locked for ever\n"
+                         "  if you accept this risk, add --one-arrest-blocks"),
                        t, m);
     return SL_OK;
 }
@@ -62,13 +63,15 @@ static sl_rc twice(const struct sl_card_file *a, const struct sl_card_file *b, s
     sl_alike(b->alias, like);
     if (strcmp(looks, like) == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("two people are called '%s', or nearly so\n  say ALIAS=FILE"), a->alias);
+                       _("two people are called '%s', or have very similar names\n"
+                         "  give one another name with ALIAS=FILE"),
+                       a->alias);
     if (sl_same(a->card.sign, b->card.sign, sizeof a->card.sign) ||
         sl_same(a->card.recipient.point, b->card.recipient.point, sizeof a->card.recipient.point))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("'%s' and '%s' are one key: two people share a card, or one is named twice"),
-            a->alias, b->alias);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("'%s' and '%s' have the same key: two people share a contact file, or one "
+                         "person is named twice"),
+                       a->alias, b->alias);
     return SL_OK;
 }
 
@@ -92,7 +95,7 @@ static sl_rc locker_of(const struct sl_init *job, const char *name, size_t len, 
             *ret = (int)i;
             return SL_OK;
         }
-    return sl_fail(err, SL_E_USAGE, _("--grant names a locker that --locker does not"));
+    return sl_fail(err, SL_E_USAGE, _("--grant names a locker that is not given with --locker"));
 }
 
 /* Whoever is named a second time, with the same card and another locker, is one person. */
@@ -112,13 +115,14 @@ static sl_rc read_grant(struct founding *f, const char *spec, struct sl_card_fil
     int locker = -1;
 
     if (equals == NULL)
-        return sl_fail(err, SL_E_USAGE, _("--grant wants LOCKER=CARD"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--grant needs LOCKER=CARD, where CARD is a contact file"));
     SL_TRY(locker_of(f->job, spec, (size_t)(equals - spec), &locker, err));
     SL_TRY(sl_card_file_read(f->sl, equals + 1, card, err));
     struct granted *g = person_of(f, card);
     for (size_t i = 0; g != NULL && i < g->count; i++)
         if (g->lockers[i] == locker)
-            return sl_fail(err, SL_E_USAGE, _("one grant is named twice"));
+            return sl_fail(err, SL_E_USAGE, _("the same grant is given twice"));
     if (g == NULL) {
         for (size_t i = 0; i < f->job->trustee_count; i++)
             SL_TRY(twice(&f->trustees[i], card, err));
@@ -177,10 +181,12 @@ static sl_rc not_the_maker(const struct founding *f, const struct sl_card_file *
 {
     if (!sl_same(c->card.sign, f->vault->maker, sizeof c->card.sign))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the card of '%s' is this home's own: one key twice is refused\n"
-                     "  a maker who is a trustee as well keeps that share in another home"),
-                   c->alias);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("the contact file of '%s' has this key folder's own key, and a key cannot have two "
+          "roles\n"
+          "  an administrator who is also a trustee needs a second key folder for the share"),
+        c->alias);
 }
 
 sl_rc sl_founding_deal(struct founding *f, struct sl_err *err)

@@ -147,8 +147,8 @@ bool sl_copies_counts(const struct sl *sl, struct sl_home *copy, const struct sl
     if (!sl_home_in_memory(copy, v, "."))
         return true;
     sl_tell(sl, SL_SAY_WARNING,
-            _("the new home is in memory, and is lost when this computer is switched off: it does "
-              "not count as a copy of the key"));
+            _("the new key folder is in memory, and is lost when this computer is switched off: it "
+              "does not count as a copy of the key"));
     return false;
 }
 
@@ -287,7 +287,9 @@ static sl_rc is_copied(const struct sl_home_held *h, struct sl_home *home, bool 
         return SL_OK;
     *ret = !sl_secret_same(there->state.bytes, h->first->state.bytes);
     return *ret ? SL_OK
-                : sl_fail(err, SL_E_USAGE, _("the home itself lies there: it wants another disk"));
+                : sl_fail(err, SL_E_USAGE,
+                          _("the original key folder is on that disk: choose another disk for the "
+                            "copy"));
 }
 
 /* The copy, or a folder that is free for it. */
@@ -300,7 +302,7 @@ static sl_rc find_folder(const struct sl_home_held *h, const char *disk,
         int len = i == 1 ? snprintf(ret, SL_KIT_PATH_BYTES, "%s/safelight", disk)
                          : snprintf(ret, SL_KIT_PATH_BYTES, "%s/safelight-%u", disk, i);
         if (len < 0 || (size_t)len >= SL_KIT_PATH_BYTES)
-            return sl_fail(err, SL_E_USAGE, _("the path of the home is too long"));
+            return sl_fail(err, SL_E_USAGE, _("the path of the key folder is too long"));
         SL_TRY(sl_home_open(sl_os_of(h->sl), ret, true, &one, err));
         SL_TRY(is_copied(h, one, copied, err));
         if (!*copied && sl_home_must_be_new(one, err) != SL_OK)

@@ -51,17 +51,18 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     const char *alias = job->alias != NULL ? job->alias : on_set ? "on-set" : "abroad";
 
     if (job->out == NULL || job->out[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("say where the new home is to be: --out DIR"));
-    SL_TRY(sl_alias_check(sl_view_of(alias), _("home"), err));
+        return sl_fail(err, SL_E_USAGE, _("specify where to create the new key folder: --out DIR"));
+    SL_TRY(sl_alias_check(sl_view_of(alias), _("key folder"), err));
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
     if (on_set)
         SL_TRY(sl_vault_is_maker(open.vault, err));
     if (on_set && open.vault->quorum_bytes > 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this production has trustees: a capture machine gets a kit\n"
+                       _("this production has trustees, so a capture machine needs a kit instead\n"
                          "  make one with: safelight kit LOCKER... --out FILE"));
     if (open.vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED, _("a trustee's home is not copied: it holds a share"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a trustee's key folder cannot be copied, because it holds a share"));
     if (on_set) {
         SL_TRY(sl_vault_new(&to, err));
         SL_TRY(fill_on_set(job, open.vault, to, err));
@@ -72,7 +73,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_home_open(sl_os_of(sl), job->out, true, &home, err));
     SL_TRY(sl_home_must_be_new(home, err));
     SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
-                                    _("new passphrase of the new home"), &passphrase, err));
+                                    _("passphrase for the new key folder"), &passphrase, err));
     if (on_set) /* first: a home that writes and was never named would be believed by nobody */
         SL_TRY(sl_scribe_announce(sl, &open, NULL, to, alias, err));
     else
@@ -118,12 +119,13 @@ sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_
 
     *ret = (struct sl_home_forgotten){ 0 };
     if (at->kit != NULL)
-        return sl_fail(err, SL_E_USAGE, _("a kit cannot read, and remembers nothing"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a kit cannot read the production, so it has nothing to forget"));
     SL_TRY(sl_people_home(sl, at, false, &home, err));
     struct forgetting f = { home, at->production, ret };
     SL_TRY(sl_home_productions(home, forget_one, &f, err));
     if (at->production != NULL && ret->productions == 0)
-        return sl_fail(err, SL_E_MISSING, _("this home knows no production '%s'"),
+        return sl_fail(err, SL_E_MISSING, _("this key folder has no production '%s'"),
                        sl_show(at->production).text);
     return SL_OK;
 }

@@ -117,7 +117,7 @@ sl_rc sl_invitation_make(struct sl *sl, const struct sl_inviting *in, char words
     sl_rc rc = write_out(sl, in, words, err);
 
     return rc == SL_OK ? SL_OK
-                       : sl_note(err, rc, _("writing the invitation of '%s'"), in->to->alias);
+                       : sl_note(err, rc, _("writing the invitation for '%s'"), in->to->alias);
 }
 
 /* ---- entries ---- */
@@ -181,29 +181,30 @@ static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
 
     for (size_t i = 0; i < count; i++)
         if (strcmp(trustees[i].alias, c->alias) == 0)
-            return sl_fail(err, SL_E_REFUSED, _("'%s' is a trustee's name already"), c->alias);
+            return sl_fail(err, SL_E_REFUSED, _("'%s' is already the name of a trustee"), c->alias);
     if (is_own_key(v, c->card.sign))
-        return sl_fail(err, SL_E_REFUSED, _("this card is the maker's own"));
+        return sl_fail(err, SL_E_REFUSED, _("this is the administrator's own contact file"));
     enum sl_role role = sl_journal_role_of(j, c->card.sign, have);
     *known = role == SL_ROLE_MEMBER;
     if (role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key on this card is trustee '%s': who decides does not read\n"
-                         "  ask for a card of another home"),
+                       _("this contact file has the key of trustee '%s', and a trustee's key "
+                         "cannot read footage\n"
+                         "  ask for a contact file from another key folder"),
                        have);
     if (*known && sl_journal_revoked(j, c->card.sign))
-        return sl_fail(err, SL_E_REFUSED, _("the key on this card was taken back"));
+        return sl_fail(err, SL_E_REFUSED, _("the key in this contact file was revoked"));
     if (*known && strcmp(have, c->alias) != 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key on this card is invited already, as '%s'\n"
-                         "  one key twice is refused; invite again with: %s=%s"),
+                       _("the key in this contact file is already invited, as '%s'\n"
+                         "  a key can have only one name; invite it again with: %s=%s"),
                        have, have, sl_show(c->path).text);
     bool taken = false;
     SL_TRY(is_taken(j, c->alias, &taken, err));
     if (!*known && taken)
         return sl_fail(err, SL_E_REFUSED,
-                       _("somebody else is called '%s', or nearly so\n"
-                         "  choose another: ALIAS=%s"),
+                       _("somebody else is called '%s', or has a very similar name\n"
+                         "  choose another name: ALIAS=%s"),
                        c->alias, sl_show(c->path).text);
     return SL_OK;
 }
@@ -215,7 +216,7 @@ static sl_rc find_grants(const struct sl_vault *v, const struct sl_invite *job, 
         SL_TRY(sl_vault_find_locker(v, job->grants[i], &places[i], err));
         if (v->locker_identities[places[i]] == NULL)
             return sl_fail(err, SL_E_REFUSED,
-                           _("locker '%s' is not open on this machine, so it cannot be granted\n"
+                           _("locker '%s' is locked on this machine, so it cannot be granted\n"
                              "  ask the trustees first: safelight open %s --reason ..."),
                            job->grants[i], sl_typed(job->grants[i]).text);
         for (size_t k = 0; k < i; k++)
@@ -234,7 +235,7 @@ sl_rc sl_invited_founding(struct sl_journal *j, struct sl_buf *plain, struct sl_
     struct sl_session session;
 
     if (e == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no keeper gives the entry of the founding"));
+        return sl_fail(err, SL_E_MISSING, _("no keeper returned the production's setup entry"));
     sl_rc rc = sl_journal_whole(j, e, plain, &slip, &record, &session, err);
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
@@ -342,21 +343,23 @@ static sl_rc find_back(struct inviting *i, struct sl_err *err)
         return SL_OK;
     if (!person) { /* nobody but the maker lets somebody in */
         sl_rc rc = sl_vault_is_maker(v, err);
-        return sl_note(err, rc, _("inviting somebody who is no person of this film yet"));
+        return sl_note(err, rc, _("inviting somebody who is not yet part of this production"));
     }
     if (i->job->grant_count > 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' takes part already, and gets back what all of you have\n"
-                         "  a locker is granted by itself: safelight locker grant"),
+                       _("'%s' is already part of this production, so this invitation only "
+                         "restores what everybody has\n"
+                         "  grant a locker separately: safelight locker grant"),
                        have);
     if (sl_vault_is_revoked(v, i->journal))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("the maker took back the key of this home: nobody believes what it writes"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the administrator revoked the key of this key folder, so nothing that it "
+                         "writes is trusted"));
     if (sl_journal_revoked(i->journal, i->card.card.sign))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the maker took back the key on this card: '%s' needs a new one, from a "
-                         "clean machine (safelight person new), and the maker's invitation"),
+                       _("the administrator revoked the key in this contact file: '%s' needs a new "
+                         "key, made on a clean machine (safelight person new), and an invitation "
+                         "from the administrator"),
                        have);
     i->back = sl_invited_as(role);
     (void)snprintf(i->card.alias, sizeof i->card.alias, "%s", have);
@@ -421,12 +424,12 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
 
     *ret = (struct sl_invited){ 0 };
     if ((job->card == NULL) != job->me || job->grant_count > SL_LOCKERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("say whose card it is, and at most %u lockers"),
+        return sl_fail(err, SL_E_USAGE, _("name one contact file, and at most %u lockers"),
                        SL_LOCKERS_MAX);
     if (job->me && (job->out == NULL || job->grant_count > 0))
         return sl_fail(err, SL_E_USAGE,
-                       _("an invitation to yourself wants --out FILE, and no lockers: it has those "
-                         "of this home"));
+                       _("an invitation to yourself needs --out FILE and takes no lockers: it "
+                         "includes those of this key folder"));
     if (!job->me)
         SL_TRY(sl_card_file_read(sl, job->card, &i.card, err));
     if (job->out != NULL)
@@ -481,18 +484,20 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     SL_TRY(sl_card_file_read(sl, job->card, &card, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, 0, &open, err));
     if (open.vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED, _("a trustee grants nothing: only consents, or refuses"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a trustee cannot grant lockers, only approve or refuse requests"));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     SL_TRY(find_grants(open.vault, &lockers, &locker, err));
     enum sl_role role = sl_journal_role_of(j, card.card.sign, have);
     if (role != SL_ROLE_MEMBER && role != SL_ROLE_MAKER)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key on this card is not invited\n"
-                         "  the maker invites: safelight invite %s --grant %s"),
+                       _("the key in this contact file has not been invited\n"
+                         "  the administrator can invite it: safelight invite %s --grant %s"),
                        sl_typed(sl_show(card.path).text).text, sl_typed(job->locker).text);
     if (sl_journal_revoked(j, card.card.sign))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key on this card was taken back: '%s' is granted nothing"), have);
+                       _("the key in this contact file was revoked, so nothing is granted to '%s'"),
+                       have);
     (void)snprintf(card.alias, sizeof card.alias, "%s", have);
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", have);
     memcpy(ret->words, card.words, sizeof ret->words);

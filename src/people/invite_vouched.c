@@ -188,15 +188,16 @@ sl_rc sl_vouched_look(struct sl *sl, const struct sl_invitation *in,
 static sl_rc judge_reader(const struct sl_vouched *vouched, struct sl_err *err)
 {
     if (vouched->revoked)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the maker of this film took back your key: nothing was kept\n"
-                         "  make a new one on a clean machine (safelight person new), and ask the "
-                         "maker for an invitation"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the administrator of this production revoked your key: nothing was saved\n"
+              "  make a new key on a clean machine (safelight person new), and ask the "
+              "administrator for an invitation"));
     if (vouched->named)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("the journal of this film does not name your key: nothing was kept "
-                     "(keepers of the founding that answered: %u of %u)"),
+                   _("your key is not in the journal of this production: nothing was saved "
+                     "(original keepers that answered: %u of %u)"),
                    vouched->answered, vouched->keepers);
 }
 
@@ -204,9 +205,11 @@ sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err)
 {
     SL_TRY(judge_reader(vouched, err));
     if (!vouched->believed)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("who wrote this invitation is no person of this film, or not any more: "
-                         "nothing was kept\n  tell the others, by a voice you know"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the author of this invitation is not, or is no longer, part of this production: "
+              "nothing was saved\n"
+              "  call the others and tell them; make sure that you recognise who answers"));
     return SL_OK;
 }
 
@@ -215,8 +218,8 @@ sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
 {
     bool hidden = !vouched->named && !vouched->revoked && vouched->answered < vouched->keepers;
 
-    sl_tell(sl, SL_SAY_INFO, _("keepers of the founding that answered: %u of %u"),
-            vouched->answered, vouched->keepers);
+    sl_tell(sl, SL_SAY_INFO, _("original keepers that answered: %u of %u"), vouched->answered,
+            vouched->keepers);
     if (!hidden)
         SL_TRY(judge_reader(vouched, err));
     if (vouched->believed)
@@ -224,10 +227,10 @@ sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
     if (in->share.len == 0)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("who wrote this invitation is maker of this film no more: nothing was "
-              "kept\n  anybody who belongs to the film writes you another one: safelight "
-              "invite CARD"));
+            _("the author of this invitation is no longer the administrator: nothing was saved\n"
+              "  anybody in the production can write you a new one: safelight invite CARD"));
     sl_tell(sl, SL_SAY_WARNING,
-            _("who wrote this invitation is maker of this film no more; the share in it is right"));
+            _("the author of this invitation is no longer the administrator, but the share in it "
+              "is valid"));
     return SL_OK;
 }

@@ -75,9 +75,10 @@ sl_rc sl_invited_lockers(const struct sl_vault *v, const struct sl_quorum *q, st
         sl_age_recipient_text(&v->lockers[i].recipient, recipient);
         if (!sl_id_same(&l.locker, &v->lockers[i].id) || l.epoch != v->lockers[i].epoch ||
             strcmp(l.recipient, recipient) != 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("locker '%s' in this invitation is not the one of the founding"),
-                           v->lockers[i].alias);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("locker '%s' in this invitation does not match the one created at setup"),
+                v->lockers[i].alias);
         SL_TRY(sl_locker_check(q, &l, err));
     }
     return sl_vault_test(v, &test, &request, err);
@@ -91,10 +92,11 @@ sl_rc sl_invited_share(const struct sl_invitation *in, const struct sl_founding 
     struct sl_err why = { 0 };
 
     if (number == 0)
-        return sl_fail(err, SL_E_REFUSED, _("this home is not among the trustees of the founding"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the owner of this key folder is not one of the original trustees"));
     sl_rc rc = sl_share_read(in->share, ret, &why);
     if (rc == SL_OK && ret->number != number)
-        rc = sl_fail(&why, SL_E_REFUSED, _("the share is number %u's, not number %u's"),
+        rc = sl_fail(&why, SL_E_REFUSED, _("the share belongs to trustee number %u, not number %u"),
                      ret->number, number);
     if (rc == SL_OK)
         rc = sl_share_check(q, ret, &why);
@@ -105,9 +107,9 @@ sl_rc sl_invited_share(const struct sl_invitation *in, const struct sl_founding 
     sl_words_of("key", (struct sl_view){ f->maker, sizeof f->maker }, maker);
     return sl_fail(
         err, SL_E_REFUSED,
-        _("the maker of this production dealt you a share that does not fit what the maker "
+        _("the share that the administrator gave you does not match what the administrator "
           "published: %s\n"
-          "  nothing was accepted; tell the other trustees (key of the maker: %s)"),
+          "  nothing was accepted; tell the other trustees (the administrator's key: %s)"),
         why.text, maker);
 }
 

@@ -59,8 +59,8 @@ static sl_rc read_notes(const struct sl_joint_signers *s, unsigned digit,
     for (size_t at = SL_SIGNER_ID_BYTES; right && at < all.len; at += ROW_BYTES)
         right = all.at[at] <= SL_JOINT_STRUCK;
     if (!right)
-        return sl_fail(err, SL_E_BROKEN, _("the answers in this home are damaged: asked/%s.age"),
-                       name);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the answers stored in this key folder are damaged: asked/%s.age"), name);
     return sl_buf_put(rows, all, err);
 }
 
@@ -151,13 +151,13 @@ static const char *why_not(const struct opening *o, sl_rc opened, struct sl_view
                            struct sl_joint_name *ret)
 {
     if (opened == SL_E_REFUSED)
-        return _("it was sealed with another key: for another letter, or in a forged page");
+        return _("it was encrypted with another key, for another letter or by a forged page");
     if (opened != SL_OK)
-        return _("it was changed on its way");
+        return _("it was changed in transit");
     if (!sl_joint_name_read(plain, ret))
-        return _("what is in it is no name");
+        return _("it does not contain a valid name");
     if (!sl_same(ret->letter, o->signers->letter, sizeof ret->letter)) /* LETTER-5 */
-        return _("it was given for another text, or another number");
+        return _("it was given for another text, or for another minimum number of names");
     return NULL;
 }
 
@@ -175,7 +175,7 @@ static sl_rc open_one(const struct opening *o, const struct sl_pile_name *sealed
         return sl_fail_memory(err);
     const char *why = why_not(o, rc, sl_buf_view(&plain), &n);
     if (why != NULL) {
-        sl_tell(o->sl, SL_SAY_WARNING, _("a sealed name in '%s' is left out: %s"),
+        sl_tell(o->sl, SL_SAY_WARNING, _("an encrypted name in '%s' is skipped: %s"),
                 sl_show(sealed->path).text, why);
         o->named->strange++;
         return SL_OK;

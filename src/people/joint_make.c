@@ -59,8 +59,8 @@ static sl_rc read_text(struct sl *sl, struct sl_making *m, struct sl_err *err)
     unsigned line = sl_promise_line(sl_buf_view(&m->letter));
     if (line > 0) /* LETTER-1: whose key it would name, nobody can see */
         rc = sl_fail(err, SL_E_USAGE,
-                     _("line %u promises a number and names a key already\n"
-                       "  take it out: this command writes it, with the key of your locker"),
+                     _("line %u already promises a number of names and gives a key\n"
+                       "  remove it: this command adds that line, with the key of your locker"),
                      line);
     return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
 }
@@ -71,8 +71,8 @@ static sl_rc judge_locker(const struct sl_vault *v, struct sl_err *err)
     if (v->locker_identities[0] == NULL)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("locker '%s' is open here: no name would be sealed from you\n"
-                     "  found a new production for a new letter"),
+                   _("locker '%s' is unlocked on this machine, so you could read every name\n"
+                     "  create a new production for a new letter"),
                    sl_show(v->lockers[0].alias).text);
 }
 
@@ -85,8 +85,8 @@ static sl_rc must_be_first(struct sl *sl, const char *path, struct sl_view lette
     if (os->fstatat(os->self, SL_OS_CWD, path, &st) != 0 || sl_letter_lies(sl, path, letter))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("'%s' has another text or number, and people may have signed it\n"
-                     "  run this as it was run then, or name another folder"),
+                   _("'%s' has a different text or number, and people may already have signed it\n"
+                     "  use the same text and options as before, or choose another folder"),
                    sl_show(path).text);
 }
 
@@ -128,7 +128,7 @@ static sl_rc lay_letter(struct sl *sl, const struct sl_making *m, struct sl_err 
     const char *out = m->job->out;
 
     if (os->mkdirat(os->self, SL_OS_CWD, out, 0777) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot make the folder '%s'"), sl_show(out).text);
+        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(out).text);
     SL_TRY(lay(sl, out, "VOICE.txt", &m->voice, err));
     SL_TRY(lay(sl, out, "voice.html", &m->voice_page, err));
     return lay(sl, out, SL_JOINT_LETTER_FILE, &m->letter, err);
@@ -194,7 +194,7 @@ static void doubt_locker(struct sl *sl, const struct sl_speaker *s)
     if (s->journal != NULL)
         sl_vault_doubt(s->open.vault, s->journal, doubt);
     if (doubt[0] != '\0')
-        sl_tell(sl, SL_SAY_WARNING, _("perhaps nobody can ever open the names: %s"), doubt);
+        sl_tell(sl, SL_SAY_WARNING, _("it may never be possible to decrypt the names: %s"), doubt);
 }
 
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
@@ -210,10 +210,10 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
 
     *ret = (struct sl_joint_made){ 0 };
     if (job->text == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say which text is to be signed"));
+        return sl_fail(err, SL_E_USAGE, _("name the text file to sign"));
     if (job->out == NULL || job->out[0] == '\0' || strcmp(job->out, "-") == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("say where letter and page are to be written: --out DIR"));
+                       _("specify where to write the letter and the page: --out DIR"));
     SL_TRY(compose(sl, &m, ret, err));
 
     /* A production that was founded for this letter has no voice yet. */

@@ -66,19 +66,20 @@ static sl_rc find_one(const struct sl_joint_signers *s, const char *id, size_t *
 
     /* What was typed is not repeated: it may be a name. */
     if (len < ID_LEAST || strspn(id, "0123456789abcdef") != len)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a name is meant by the first %u or more digits of its id, as --list "
-                         "shows it"),
-                       ID_LEAST);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("select a name by the first %u or more characters of its id, as --list shows it"),
+            ID_LEAST);
     for (size_t i = 0; i < s->count; i++)
         if (strncmp(s->at[i].line.id, id, len) == 0 && count++ == 0)
             *ret = i;
     if (count == 1)
         return SL_OK;
     return sl_fail(err, count == 0 ? SL_E_MISSING : SL_E_USAGE,
-                   count == 0 ? _("no id begins with '%.20s': nothing was noted\n  see: --list")
-                              : _("several ids begin with '%.20s': nothing was noted\n"
-                                  "  type more of it"),
+                   count == 0 ? _("no id begins with '%.20s': nothing was recorded\n"
+                                  "  see: --list")
+                              : _("several ids begin with '%.20s': nothing was recorded\n"
+                                  "  type more of the id"),
                    id);
 }
 
@@ -91,7 +92,8 @@ static sl_rc take_ids(const struct sl_joint_signers *s, const struct sl_joint_id
         struct sl_joint_signer *one = &s->at[at];
         if (one->named && (one->line.answer == SL_JOINT_STRUCK) != (answer == SL_JOINT_STRUCK))
             return sl_fail(err, SL_E_USAGE,
-                           _("%s is to be kept and to be struck: nothing was noted"), one->line.id);
+                           _("%s cannot be both kept and removed: nothing was recorded"),
+                           one->line.id);
         one->named = true;
         one->line.answer = answer;
     }
@@ -126,7 +128,7 @@ static sl_rc ask_all(const struct sl_joint_signers *s, const struct sl_joint_nam
             continue;
         SL_TRY(job->ask(job->who, &one->line, &answer, err));
         if ((unsigned)answer > SL_JOINT_STRUCK)
-            return sl_fail(err, SL_E_USAGE, _("that is no answer"));
+            return sl_fail(err, SL_E_USAGE, _("that is not a valid answer"));
         one->line.answer = answer;
         SL_TRY(sl_joint_answers_keep(s, err));
     }
@@ -139,17 +141,17 @@ static sl_rc must_be_settled(const struct sl_joint_named *n, struct sl_err *err)
 {
     if (n->waiting > 0) /* LETTER-3 */
         return sl_fail(err, SL_E_RETRY,
-                       N_("no list yet: %u person is still to be asked once more\n"
-                          "  see who: --list; then --keep ID or --strike ID",
-                          "no list yet: %u people are still to be asked once more\n"
-                          "  see who: --list; then --keep ID or --strike ID, or --strike-rest",
+                       N_("no list yet: %u person must still be asked to confirm\n"
+                          "  see who with --list; then use --keep ID or --strike ID",
+                          "no list yet: %u people must still be asked to confirm\n"
+                          "  see who with --list; then use --keep ID, --strike ID or --strike-rest",
                           n->waiting),
                        n->waiting);
     if (n->twice > 0) /* LETTER-8 */
         return sl_fail(err, SL_E_RETRY,
-                       _("no list yet: of %u names that are kept, some may be one person\n"
-                         "  see which: --list; then --strike ID, or --another ID where they are "
-                         "two"),
+                       _("no list yet: %u of the kept names may be duplicates\n"
+                         "  see which with --list; then use --strike ID, or --another ID if they "
+                         "are different people"),
                        n->twice);
     return SL_OK;
 }
@@ -174,8 +176,8 @@ static sl_rc write_list(struct sl *sl, const struct sl_joint_signers *s, unsigne
                                  : sl_letter_keep(sl, out, sl_buf_view(&text), &known, err));
     if (text.len > SL_LETTER_MAX)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the list has more than the %u bytes that trustees can sign\n"
-                  "  let them sign the line that sha256sum prints of it"),
+                _("the list is longer than the %u bytes that trustees can sign\n"
+                  "  ask them to sign the line that sha256sum prints for it"),
                 SL_LETTER_MAX);
     return SL_OK;
 }
@@ -187,11 +189,11 @@ static sl_rc find_locker(const struct sl_vault_open *o, const struct sl_pile_let
 {
     *ret = sl_joint_locker(o->vault, &letter->promise.to);
     if (*ret < 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key in the last line of '%s' is that of no locker of this "
-                         "production\n"
-                         "  it is somebody else's letter, or another production's: --production"),
-                       sl_show(letter->path).text);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the key in the last line of '%s' does not belong to a locker of this production\n"
+              "  it is somebody else's letter, or you need another production: --production"),
+            sl_show(letter->path).text);
     return sl_vault_must_read(o, *ret, err);
 }
 

@@ -68,8 +68,8 @@ static sl_rc add(struct reading *r, struct sl_view sealed, struct sl_err *err)
 
     if (p->count == SL_JOINT_NAMES_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("more than %u sealed names lie in '%s'\n"
-                         "  take out the files of whoever floods you"),
+                       _("there are more than %u encrypted names in '%s'\n"
+                         "  if somebody is flooding you with names, remove their files"),
                        SL_JOINT_NAMES_MAX, sl_show(r->folder.path).text);
     SL_TRY(sl_grow((void **)&p->names, p->count, &p->room, sizeof *p->names, err));
     struct sl_pile_name *one = &p->names[p->count];
@@ -126,11 +126,10 @@ static sl_rc read_file(const struct reading *r, const struct stat *st, struct sl
                        struct sl_err *err)
 {
     if (!S_ISREG(st->st_mode))
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not searched: it is a link, or something else that is no file"),
+        return sl_fail(err, SL_E_USAGE, _("'%s' is skipped: it is a link, or not a regular file"),
                        sl_show(r->path).text);
     if (st->st_size > (off_t)SL_JOINT_FILE_MAX)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not searched: it has more than %u MiB"),
+        return sl_fail(err, SL_E_USAGE, _("'%s' is skipped: it is larger than %u MiB"),
                        sl_show(r->path).text, SL_JOINT_FILE_MAX >> 20);
     return sl_file_read(r->folder.sl, r->path, _("message"), ret, err);
 }
@@ -155,18 +154,19 @@ static sl_rc take_file(void *who, const char *path, const struct stat *st, struc
     SL_TRY(sl_text_sealed_files(sl_buf_view(&file), SL_JOINT_SEALED, take_name, r, err));
     r->counted->damaged += r->damaged;
     if (r->damaged > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("'%s' holds %u sealed text that is no whole name, and does not count\n"
-                   "  it was cut or changed on its way: ask for it once more, as a file",
-                   "'%s' holds %u sealed texts that are no whole names, and do not count\n"
-                   "  they were cut or changed on their way: ask for them once more, as files",
-                   r->damaged),
-                sl_show(r->path).text, r->damaged);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            N_("'%s' contains %u encrypted text that is not a complete name, and does not count\n"
+               "  it was cut off or changed in transit: ask for it again, as a file",
+               "'%s' contains %u encrypted texts that are not complete names, and do not count\n"
+               "  they were cut off or changed in transit: ask for them again, as files",
+               r->damaged),
+            sl_show(r->path).text, r->damaged);
     if (r->found > 0 || is_our_text(path))
         return SL_OK;
     r->counted->others++;
     sl_tell(sl, SL_SAY_WARNING,
-            _("no sealed name stands in '%s'\n"
+            _("there is no encrypted name in '%s'\n"
               "  if it is an archive, unpack it; if it is a picture, ask for the text"),
             sl_show(r->path).text);
     return SL_OK;
@@ -191,7 +191,7 @@ static sl_rc must_be_folder(struct sl *sl, const char *folder, struct sl_err *er
     SL_AUTO_CLEAR(package) p = { 0 };
 
     if (folder == NULL || folder[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("say in which folder the sealed names lie"));
+        return sl_fail(err, SL_E_USAGE, _("name the folder that contains the encrypted names"));
     return sl_package_open(sl, folder, "letter", &p, err);
 }
 
@@ -209,16 +209,18 @@ sl_rc sl_pile_letter(struct sl *sl, const char *folder, const char *named,
         return sl_fail(err, SL_E_USAGE, _("the path of the text is too long"));
     sl_rc rc = sl_letter_file(sl, l.path, &text, &undone, err);
     if (rc == SL_E_MISSING && named == NULL)
-        return sl_fail(err, rc,
-                       _("no LETTER.txt lies in '%s', and it says how many names are needed\n"
-                         "  copy it there, or say where it is: --letter FILE"),
-                       sl_show(folder).text);
+        return sl_fail(
+            err, rc,
+            _("there is no LETTER.txt in '%s'; that file says how many names are needed\n"
+              "  copy it there, or give its path: --letter FILE"),
+            sl_show(folder).text);
     SL_TRY(rc);
     if (!sl_promise_read(sl_buf_view(&text), &l.promise))
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is no joint letter: its last line promises no number\n"
-                         "  take the LETTER.txt that `safelight letter make` wrote"),
-                       sl_show(l.path).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not a joint letter: its last line does not promise a number of names\n"
+              "  use the LETTER.txt that `safelight letter make` wrote"),
+            sl_show(l.path).text);
     sl_sha256_of(sl_buf_view(&text), l.hash);
     *ret = l;
     return SL_OK;

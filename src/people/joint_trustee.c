@@ -32,8 +32,8 @@ sl_rc sl_joint_production(const struct sl_vault *v, struct sl_err *err)
     if (v->locker_count == 1 && v->quorum_bytes > 0)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("a joint letter is a production of its own, with trustees and one locker\n"
-                     "  found one: safelight init NAME --locker names --trustee CARD ..."));
+                   _("a joint letter needs its own production, with trustees and one locker\n"
+                     "  create one: safelight init NAME --locker names --trustee CARD ..."));
 }
 
 sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_promise *p,
@@ -41,8 +41,8 @@ sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_promise *p
 {
     if (sl_joint_locker(v, &p->to) < 0) /* LETTER-4 */
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key in its last line is not that of your locker: somebody else could "
-                         "read every name\n"
+                       _("the key in the letter's last line is not your locker's key, so somebody "
+                         "else could read every name\n"
                          "  tell the other trustees"));
     return sl_joint_production(v, err);
 }
@@ -188,8 +188,8 @@ sl_rc sl_joint_list_check_here(const struct sl_vault_open *o, struct sl_journal 
         rc = letter_in_journal(j, m, list->letter, &p, &why);
     if (rc == SL_E_MISSING) /* LETTER-11 */
         return sl_fail(err, SL_E_REFUSED,
-                       _("this list belongs to no joint letter that you, or enough of the other "
-                         "trustees, are known to have signed\n"
+                       _("neither you nor enough other trustees are known to have signed the joint "
+                         "letter that this list belongs to\n"
                          "  if the letter is yours, sign it first: safelight approve --in "
                          "LETTER.txt --out LETTER.%u.sig"),
                        m->number);
@@ -207,8 +207,9 @@ sl_rc sl_joint_may_open(unsigned sealed, unsigned promised, sl_rc not_yet, struc
     if (sealed >= promised) /* LETTER-3 */
         return SL_OK;
     return sl_fail(err, not_yet,
-                   _("the letter may not be opened: names %u, promised %u\n"
-                     "  go on collecting. If it never fills, every trustee deletes its home"),
+                   _("too few names to unlock them: %u collected, %u promised\n"
+                     "  keep collecting. If there are never enough, every trustee must delete "
+                     "their key folder"),
                    sealed, promised);
 }
 
@@ -230,19 +231,21 @@ sl_rc sl_joint_before_yes(struct sl *sl, struct sl_vault_open *o, struct sl_jour
     if (folder == NULL && promised == 0)
         return SL_OK;
     if (folder == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this locker holds the names under a letter, and opens once %u are there\n"
-                         "  have a copy of the folder with the sealed names, and add: --names DIR"),
-                       promised);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this locker holds the names under a joint letter, and may be unlocked only when "
+              "there are %u\n"
+              "  get a copy of the folder with the encrypted names, and add: --names DIR"),
+            promised);
     if (promised == 0) { /* others signed it by hand */
         SL_TRY(sl_pile_letter(sl, folder, NULL, &letter, err));
         if (locker < 0 || sl_joint_locker(o->vault, &letter.promise.to) != locker)
-            return sl_fail(err, SL_E_REFUSED, _("'%s' is no letter for this locker"),
+            return sl_fail(err, SL_E_REFUSED, _("'%s' is not a letter for this locker"),
                            sl_show(letter.path).text);
         promised = letter.promise.names;
     }
     SL_TRY(sl_pile_read(sl, folder, &pile, &counted, err));
     SL_TRY(sl_joint_may_open(counted.sealed, promised, SL_E_REFUSED, err));
-    sl_tell(sl, SL_SAY_INFO, _("counted: names %u, promised %u"), counted.sealed, promised);
+    sl_tell(sl, SL_SAY_INFO, _("names counted: %u, promised: %u"), counted.sealed, promised);
     return SL_OK;
 }

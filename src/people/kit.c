@@ -72,8 +72,8 @@ sl_rc sl_people_on_set(const struct sl_vault *from, const char *alias, const cha
     if (to->keeper_count <= to->need)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("keepers that are not lost: %zu; where any %u must suffice, at least %u are "
-              "needed\n  add one first: safelight keeper add NAME=PLACE"),
+            _("too few keepers: %zu are not marked as lost, but --need %u requires at least %u\n"
+              "  add one first: safelight keeper add NAME=PLACE"),
             to->keeper_count, to->need, to->need + 1u);
     for (size_t i = 0; i < count; i++) {
         int at = -1;
@@ -103,27 +103,28 @@ static sl_rc accepted(struct sl *sl, const struct sl_vault_open *o, struct sl_jo
         return job->before_acceptance
                    ? SL_OK
                    : sl_fail(err, SL_E_REFUSED,
-                             _("keepers show the acceptance of only %u new trustees, and %u open a "
-                               "locker: try again when more keepers answer\n"
-                               "  --before-acceptance makes the kit all the same"),
+                             _("the keepers show that only %u new trustees have accepted, but %u "
+                               "are needed to unlock a locker: try again when more keepers answer\n"
+                               "  to make the kit anyway, add --before-acceptance"),
                              have.count, have.quorum.need);
     if (have.count >= have.quorum.need) /* nothing to wait for: with or without the flag */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("%u of the %u trustees that are needed have accepted, and the test locker "
-                         "does not open: the founding was dealt wrongly, and what a kit seals "
-                         "nobody could ever open\n"
-                         "  found the production anew, on another machine: safelight init"),
-                       have.count, have.quorum.need);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("%u trustees have accepted (%u needed), but the test locker does not unlock: the "
+              "shares were made incorrectly, and nobody could ever decrypt what a kit encrypts\n"
+              "  create the production again, on another machine: safelight init"),
+            have.count, have.quorum.need);
     if (!job->before_acceptance)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("%u of the %u trustees that are needed have accepted and opened the test "
-                         "locker: what a kit seals now, perhaps nobody could ever open\n"
-                         "  wait for: safelight trustee accept; status shows who is missing\n"
-                         "  --before-acceptance makes the kit all the same, at that risk"),
-                       have.count, have.quorum.need);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("only %u of the %u trustees needed have accepted and tested their shares: it may "
+              "never be possible to decrypt what this kit encrypts\n"
+              "  wait until they run: safelight trustee accept; status shows who is missing\n"
+              "  to accept this risk and make the kit anyway, add --before-acceptance"),
+            have.count, have.quorum.need);
     sl_tell(sl, SL_SAY_WARNING,
-            _("only %u of %u needed trustees have opened the test locker: if a share is wrong or "
-              "lost, nobody will ever open what this kit seals"),
+            _("only %u of the %u trustees needed have tested their shares: if a share is wrong or "
+              "lost, nobody will ever decrypt what this kit encrypts"),
             have.count, have.quorum.need);
     return SL_OK;
 }
@@ -150,14 +151,13 @@ static void warn_of_waiting(struct sl *sl, const struct sl_vault_open *o, const 
             waits = v->keepers[i].alias;
     }
     if (waits != NULL && (know <= v->need || know + v->need <= all))
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("too few keepers know of the kit '%s' (%u of %u): if they are lost, nobody believes "
-              "what it writes\n"
-              "  keep it until '%s' is back, and say then: safelight send\n"
-              "  where that keeper is lost for good, say this, and make another kit:\n"
-              "  safelight keeper lost %s"),
-            alias, know, all, waits, sl_typed(waits).text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("too few keepers have a record of kit '%s' (%u of %u): if they are lost, its "
+                  "rolls will be untrusted\n"
+                  "  keep the kit here until '%s' is reachable, then run: safelight send\n"
+                  "  if that keeper is permanently lost, run this and make another kit:\n"
+                  "  safelight keeper lost %s"),
+                alias, know, all, waits, sl_typed(waits).text);
 }
 
 struct making {
@@ -266,7 +266,9 @@ static sl_rc check_name(const struct making *m, struct sl_err *err)
                  !sl_journal_revoked(m->journal, key);
     if (named || !sl_journal_alias_taken(m->journal, m->ret->alias, SL_ROLE_CAPTURE))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED, _("somebody is called '%s' already\n  say --name NAME"),
+    return sl_fail(err, SL_E_REFUSED,
+                   _("the name '%s' is already in use\n"
+                     "  choose another with --name NAME"),
                    m->ret->alias);
 }
 
@@ -295,8 +297,9 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
 
     *ret = (struct sl_kit_made){ 0 };
     if (job->out == NULL || (job->locker_count == 0 && !every))
-        return sl_fail(err, SL_E_USAGE,
-                       _("say which lockers the kit may write to, and where it is to be written"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("name the lockers that the kit may write to, and the file to save the kit in"));
     SL_TRY(name_kit(job, ret->alias, err));
     SL_TRY(sl_begun_place(b, job->out, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &m.open, err));
@@ -419,8 +422,9 @@ static void warn_of_away(struct sl *sl, const struct sl_journal *j, const char *
     for (size_t i = 0; i < j->keeper_count; i++)
         if (j->keepers[i].away && !sl_vault_lost(j->vault, i))
             sl_tell(sl, SL_SAY_WARNING,
-                    _("keeper '%s' is away: what only it has of '%s' will not be believed\n"
-                      "  when it is back, see: safelight status; it says how to believe one roll"),
+                    _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
+                      "will be untrusted\n"
+                      "  when it is back, safelight status shows how to trust a single roll"),
                     j->keepers[i].info->alias, name);
 }
 
@@ -452,12 +456,13 @@ sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     bool revoked = sl_journal_revoked(j, key);
     if (revoked && !again)
         return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is revoked already\n"
-                         "  to believe one roll that was written since, see: safelight status\n"
-                         "  to believe all that was written until now, a thief's too: --again"),
+                       _("'%s' is already revoked\n"
+                         "  to trust one roll that was written since then, see: safelight status\n"
+                         "  to trust everything written until now, even by a thief, add --again"),
                        name);
     if (!revoked && again)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not revoked yet: without --again"), name);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not revoked yet: run this without --again"),
+                       name);
     warn_of_away(sl, j, name);
     return sl_take_back_key(sl, o, j, key, NULL, ret, err);
 }

@@ -37,16 +37,16 @@ static sl_rc find_some(struct sl *sl, const char *text, struct sl_view file,
         return SL_OK;
     if (ret->others > 0)
         return sl_fail(err, SL_E_MISSING,
-                       N_("no signature of '%s' lies beside it: the %u of theirs that is there is "
-                          "of another text, or this one was changed",
-                          "no signature of '%s' lies beside it: the %u of theirs that are there "
-                          "are of other texts, or this one was changed",
+                       N_("there is no signature of '%s' in its folder: the %u signature by these "
+                          "signers is for another text, or this text was changed",
+                          "there is no signature of '%s' in its folder: the %u signatures by these "
+                          "signers are for other texts, or this text was changed",
                           ret->others),
                        sl_show(text).text, ret->others);
     SL_TRY(sl_letter_signature_path(text, 1, path, err));
     return sl_fail(err, SL_E_MISSING,
-                   _("no signature lies beside '%s': '%s' and its kin are looked for, by whatever "
-                     "name"),
+                   _("there is no signature in the folder of '%s': looked for files like '%s', and "
+                     "for renamed ones"),
                    sl_show(text).text, sl_show(path).text);
 }
 
@@ -96,8 +96,8 @@ static sl_rc weigh(struct sl *sl, const struct sl_letter_check *job, struct sl_b
     SL_TRY(sl_beside_voice(sl, job->text, job->voice, &voice, &v, err));
     if (!ret->filed && sl_field_same(sl_buf_view(&file), sl_buf_view(&voice)))
         return sl_fail(err, SL_E_USAGE,
-                       _("a voice says nothing of itself: say --voice FILE, the VOICE.txt that you "
-                         "were given before"));
+                       _("a signers file cannot verify itself: use --voice FILE with the VOICE.txt "
+                         "that you were given earlier"));
     SL_TRY(find_some(sl, job->text, sl_buf_view(&file), &v, f, err));
     sl_voice_digits(sl_buf_view(&voice), ret->digits);
     ret->person = v.own;
@@ -121,10 +121,10 @@ sl_rc sl_check_letter(struct sl *sl, const struct sl_letter_check *job,
 
     *ret = (struct sl_letter_checked){ .filed = job->voice != NULL };
     if (job->text == NULL || strlen(job->text) > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("say which text is to be checked"));
+        return sl_fail(err, SL_E_USAGE, _("name the text file to check"));
     if (is_folder(sl_os_of(sl), job->text))
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is a folder: name the text in it that is to be checked"),
+                       _("'%s' is a folder: name the text file in it that you want to check"),
                        sl_show(job->text).text);
     sl_rc rc = weigh(sl, job, &f, ret, err);
     sl_beside_clear(&f);

@@ -38,11 +38,11 @@ sl_rc sl_letter_read(struct sl *sl, const char *path, struct sl_buf *ret, struct
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
 
-    SL_TRY(read_file(sl, path, _("text that is signed"), &file, err));
+    SL_TRY(read_file(sl, path, _("text to be signed"), &file, err));
     if (is_of_an_office(sl_buf_view(&file)))
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is a file of Word or its kin, and no text\n"
-                         "  save it as plain text (.txt, UTF-8), and take that"),
+                       _("'%s' is a word processor document, not plain text\n"
+                         "  save it as plain text (.txt, UTF-8), and use that file"),
                        sl_show(path).text);
     return sl_text_utf8(sl_buf_view(&file), ret, err);
 }
@@ -75,7 +75,7 @@ sl_rc sl_letter_voice(struct sl *sl, const char *path, struct sl_buf *ret, struc
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto((size_t)4 * SL_VOICE_FILE_MAX);
 
-    SL_TRY(read_file(sl, path, _("voice"), &file, err));
+    SL_TRY(read_file(sl, path, _("signers file"), &file, err));
     return sl_letter_voice_of(sl_buf_view(&file), ret, err);
 }
 
@@ -88,8 +88,8 @@ sl_rc sl_text_may_sign(struct sl_view text, struct sl_text_class *class, struct 
     if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* of another kind */
         return SL_OK;
     return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE, /* TEXT-2 */
-                   _("a request to open a locker stands in this text: nobody could sign the one "
-                     "and not the other"));
+                   _("this text contains a request to unlock a locker: signing the text could not "
+                     "be distinguished from approving the request"));
 }
 
 sl_rc sl_letter_may(struct sl_view letter, struct sl_err *err)
@@ -130,12 +130,13 @@ static sl_rc name_original(struct sl *sl, const struct sl_say *job, struct sl_bu
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' does not name its original\n"
-                         "  add this line, or let --out FILE do it:\n  %s"),
+                         "  add this line, or use --out FILE to have it added:\n"
+                         "  %s"),
                        sl_show(job->text).text, line);
     SL_TRY(sl_buf_put(letter, sl_view_of(line), err));
     if (sl_letter_original(sl_buf_view(letter), have))
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("'%s' names another original: take that line out"),
+    return sl_fail(err, SL_E_USAGE, _("'%s' names a different original: remove that line"),
                    sl_show(job->text).text);
 }
 
@@ -152,12 +153,14 @@ bool sl_letter_lies(struct sl *sl, const char *path, struct sl_view bytes)
 static sl_rc judge_words(const struct sl_say *job, struct sl_err *err)
 {
     if (job->text == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say which text is to be signed"));
+        return sl_fail(err, SL_E_USAGE, _("name the text file to sign"));
     if (job->out != NULL && strcmp(job->out, "-") == 0)
-        return sl_fail(err, SL_E_USAGE, _("signatures lie beside the text: --out names a file"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--out must name a file, because the signatures are saved next to the text"));
     if (job->out == NULL && strcmp(job->text, "-") == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("a text from standard input has to be written somewhere: --out FILE"));
+                       _("a text from standard input must be saved to a file: --out FILE"));
     return SL_OK;
 }
 
@@ -178,17 +181,17 @@ sl_rc sl_letter_take(struct sl *sl, const struct sl_say *job, struct sl_buf *let
         return sl_note(err, rc, _("reading '%s'"), sl_show(job->text).text);
     if (undone && job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' has the line ends or the mark of another system, or none at its "
-                         "end: other programs would not find it signed\n"
-                         "  say --out FILE: it is written there as it is signed"),
+                       _("'%s' has another system's line endings, a byte order mark, or no final "
+                         "newline: other programs could not verify its signatures\n"
+                         "  add --out FILE to save the text in the form that is signed"),
                        sl_show(job->text).text);
     /* Another encoding: the signature would be of other bytes than those that lie there. */
     if (job->out == NULL && !sl_letter_lies(sl, lies, sl_buf_view(letter)))
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not in UTF-8: other programs would not find it signed\n"
-                         "  save it as UTF-8, or say --out FILE: it is written there as it is "
-                         "signed"),
-                       sl_show(job->text).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not in UTF-8: other programs could not verify its signatures\n"
+              "  save it as UTF-8, or add --out FILE to save the text in the form that is signed"),
+            sl_show(job->text).text);
     /* The same command is run again when more have signed. */
     if (job->out != NULL && !sl_letter_lies(sl, job->out, sl_buf_view(letter)))
         SL_TRY(sl_file_must_be_new(sl, job->out, err));

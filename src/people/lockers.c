@@ -85,7 +85,8 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     SL_TRY(sl_vault_find_locker(open.vault, locker, &place, err));
     if (sl_vault_holds_lockers(open.vault))
         return sl_fail(err, SL_E_REFUSED,
-                       _("this home holds locker '%s' itself: the production has no trustees"),
+                       _("locker '%s' cannot be locked: the production has no trustees, so this "
+                         "key folder holds its key"),
                        locker);
     ret->was_open = open.vault->locker_identities[place] != NULL;
     sl_rc rc = sl_opened_close(open.home, open.vault, place, err);

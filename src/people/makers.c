@@ -63,7 +63,8 @@ sl_rc sl_makers_own_key(const struct sl_vault *v, struct sl_sign_key *ret, struc
     if (v->voice.bytes != NULL)
         return sl_secret_copy(sl_secret_expose(v->voice.bytes), &ret->bytes, err);
     if (v->person == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this home is nobody's, and has no voice"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this key folder has no personal key, so it cannot sign"));
     return sl_voice_key(v->person, (struct sl_view){ v->production, sizeof v->production }, ret,
                         err); /* VOICE-1 */
 }
@@ -130,18 +131,21 @@ sl_rc sl_makers_judge(const struct sl_makers *m, const struct sl_journal *j,
                       const struct sl_voice_file *voice, struct sl_err *err)
 {
     if (voice->own)
-        return sl_fail(err, SL_E_REFUSED, _("this is the voice of one person, not the makers'"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this signers file belongs to one person, not to the film-makers"));
     if (voice->count != m->quorum.count ||
         voice->need != sl_voice_need(m->quorum.need, m->quorum.count)) /* VOICE-2 */
         return sl_fail(err, SL_E_REFUSED,
-                       _("this voice wants %u of %u keys, and this production has other trustees"),
+                       _("this signers file requires %u of %u keys, which does not match this "
+                         "production's trustees"),
                        voice->need, voice->count);
     for (unsigned i = 1; j != NULL && i <= voice->count; i++)
         if ((voice->has >> i & 1) != 0 &&
             !sl_makers_has_announced(j, &m->quorum, i, voice->keys[i - 1])) /* VOICE-4 */
-            return sl_fail(err, SL_E_REFUSED,
-                           _("line %u of this voice has a key that trustee '%s' never announced"),
-                           i, m->trustees[i - 1].alias);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("line %u of this signers file has a key that trustee '%s' never announced"), i,
+                m->trustees[i - 1].alias);
     return SL_OK;
 }
 
@@ -164,7 +168,7 @@ sl_rc sl_makers_key(const struct sl_makers *m, const struct sl_vault *v,
     uint8_t mine[SL_SIGN_PUBLIC_BYTES];
 
     if (m->number == 0)
-        return sl_fail(err, SL_E_REFUSED, _("only a trustee can sign for the makers"));
+        return sl_fail(err, SL_E_REFUSED, _("only a trustee can sign for the film-makers"));
     SL_TRY(sl_makers_own_key(v, &key, err));
     sl_sign_key_public(&key, mine);
     bool there = (voice->has >> m->number & 1) != 0;
@@ -174,11 +178,11 @@ sl_rc sl_makers_key(const struct sl_makers *m, const struct sl_vault *v,
     }
     sl_secret_free(key.bytes);
     return sl_fail(err, SL_E_REFUSED, /* VOICE-4 */
-                   there
-                       ? _("line %u of the makers' voice is yours, and has another key: nothing is "
-                           "signed\n  tell the other trustees")
-                       : _("the makers' voice has no line %u, which would be yours: your "
-                           "signature would not count"),
+                   there ? _("line %u of the signers file should have your key, but has a "
+                             "different one: nothing was signed\n"
+                             "  tell the other trustees")
+                         : _("your key (line %u) is missing from the signers file, so your "
+                             "signature would not count"),
                    m->number);
 }
 

@@ -120,14 +120,15 @@ static sl_rc look_at(struct sl *sl, struct sl_vault_open *o, struct sl_journal *
     if (rc == SL_OK && sl_makers_is_announced(m, o->vault, j) &&
         sl_makers_leaves_me_out(m, o->vault, &voice)) {
         m->without_me = voice;
-        rc = sl_fail(&why, SL_E_REFUSED,
-                     _("it has no line of yours, and you have announced your key\n"
-                       "  ask the maker, by a voice that you know, who wrote it"));
+        rc = sl_fail(
+            &why, SL_E_REFUSED,
+            _("it does not include your key, although you announced it\n"
+              "  call the administrator, make sure that you recognise them, and ask who wrote it"));
     }
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("a voice in the journal is passed over: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING, _("a signers file in the journal is ignored: %s"), why.text);
     else if (is_meant(j, e, m, &voice, text.voice))
         return sl_buf_put(ret, text.voice, err);
     return SL_OK;
@@ -154,9 +155,9 @@ static sl_rc find_voice(struct sl *sl, struct sl_vault_open *o, struct sl_journa
         return first.len > 0 ? sl_makers_keep(m, o, sl_buf_view(&first), err) : SL_OK;
     sl_tell(
         sl, SL_SAY_WARNING,
-        _("the journal has several voices of the makers, and this home had seen none of them: it "
-          "keeps none\n"
-          "  compare the digits of VOICE.txt with another trustee, aloud, then have it by hand:\n"
+        _("the journal has several signers files, and this key folder had seen none of them "
+          "before, so it trusts none\n"
+          "  get VOICE.txt, compare its fingerprint aloud with another trustee, then import it:\n"
           "  safelight voice --in VOICE.txt"));
     return SL_OK;
 }
@@ -179,10 +180,11 @@ static void tell_others(struct sl *sl, const struct sl_vault *v, struct sl_journ
         if (v->heirs.quorum_bytes > 0 && read_voice(j, e, &care, &text, &voice, NULL) == SL_OK &&
             is_of_others(v, j, m, &voice))
             continue;
-        sl_tell(sl, SL_SAY_WARNING,
-                _("the journal has another voice of the makers than the first that this home "
-                  "saw: it changes nothing\n"
-                  "  ask the maker, by a voice that you know, who wrote it"));
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("the journal has a signers file that differs from the first one that this key folder "
+              "saw: it is ignored\n"
+              "  call the administrator, make sure that you recognise them, and ask who wrote it"));
         return;
     }
 }
@@ -204,7 +206,7 @@ static sl_rc recall(struct sl *sl, const struct sl_vault_open *o, struct sl_make
         return sl_buf_put(&m->file, sl_secret_expose(kept), err);
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);
-    sl_tell(sl, SL_SAY_WARNING, _("the makers' voice that this home kept is damaged: %s"),
+    sl_tell(sl, SL_SAY_WARNING, _("the signers file stored in this key folder is damaged: %s"),
             why.text);
     return SL_OK;
 }
@@ -239,9 +241,9 @@ sl_rc sl_makers_today(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
 {
     *ret = (struct sl_makers){ 0 };
     if (o->vault->quorum_bytes == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this production has no trustees: nobody could vouch for it but this "
-                         "machine"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this production has no trustees, so only this machine could sign for it"));
     return load(sl, o, j, NEWEST, ret, err);
 }
 

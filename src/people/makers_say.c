@@ -44,9 +44,9 @@ sl_rc sl_text_ask(struct sl *sl, struct sl_vault_open *o, const struct sl_journa
     struct sl_saying says = { .kind = SL_ENTRY_TEXT, .to = to };
 
     if (j != NULL && sl_vault_is_revoked(o->vault, j))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("the maker took back the key of this home: no trustee would see the text"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the administrator revoked the key of this key folder, so no trustee "
+                         "would see the text"));
     if (about->purpose == SL_TEXT_VOICE)
         told.voice = about->text;
     sl_sha256_of(about->text, told.text);
@@ -87,8 +87,8 @@ static sl_rc look_beside(struct sl_speaker *s, struct sl_view text, unsigned num
         return SL_OK;
     }
     sl_tell(s->sl, SL_SAY_WARNING,
-            _("'%s' is no signature of this text by trustee '%s': it is left as it is, and does "
-              "not count"),
+            _("'%s' is not a signature of this text by trustee '%s': it is left unchanged, and "
+              "does not count"),
             sl_show(path).text, s->makers.trustees[number - 1].alias);
     signers->yes &= ~(1u << number);
     return SL_OK;
@@ -146,11 +146,12 @@ sl_rc sl_speaker_open(struct sl *sl, const struct sl_home_at *at, struct sl_spea
     if (ret->makers.voice.count > 0)
         return SL_OK;
     if (ret->makers.met.count > 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("there are several voices of the makers: have the right one by hand"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("there are several signers files: get the right one as a file, and import it"));
     return sl_fail(err, SL_E_REFUSED,
-                   _("the makers have no voice yet, so nobody could check this\n"
-                     "  the maker makes it, once: safelight voice --out DIR"));
+                   _("the film-makers have no signers file yet, so nobody could verify this\n"
+                     "  the administrator creates it once: safelight voice --out DIR"));
 }
 
 sl_rc sl_speaker_say(struct sl_speaker *s, const struct sl_speech *what, struct sl_said_letter *ret,
@@ -171,10 +172,11 @@ sl_rc sl_speaker_say(struct sl_speaker *s, const struct sl_speech *what, struct 
         if (ret->asked)
             return SL_OK;
     }
-    return sl_fail(err, SL_E_RETRY,
-                   _("%u of the %u trustees who are needed have signed\n"
-                     "  run this again when more have, or lay their signatures beside the text"),
-                   ret->signers, ret->need);
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("%u of the %u trustees needed have signed\n"
+          "  run this again when more have signed, or put their signature files next to the text"),
+        ret->signers, ret->need);
 }
 
 sl_rc sl_speaker_ask(struct sl_speaker *s, const struct sl_speech *what, struct sl_said_letter *ret,
@@ -186,13 +188,13 @@ sl_rc sl_speaker_ask(struct sl_speaker *s, const struct sl_speech *what, struct 
         return rc;
     if (what->about.wait_days > 0)
         return sl_fail(err, SL_E_RETRY,
-                       _("the trustees have it, and are asked to sign it once you have been silent "
-                         "for %u days\n"
-                         "  put the film where others can open it then: safelight offload"),
+                       _("the trustees have the text, and are asked to sign it after %u days "
+                         "without a check-in from you\n"
+                         "  store the film where others can then restore it: safelight offload"),
                        what->about.wait_days);
     return sl_fail(err, SL_E_RETRY,
-                   _("the trustees are asked to sign it: %u of %u are needed\n"
-                     "  run this again when they have"),
+                   _("the trustees have been asked to sign it: %u of %u are needed\n"
+                     "  run this again when they have signed"),
                    ret->need, ret->trustees);
 }
 

@@ -52,7 +52,8 @@ static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
         unsigned number = 0;
         SL_TRY(find_trustee(m, job->without[i], &number, err));
         if ((certain >> number & 1) != 0)
-            return sl_fail(err, SL_E_USAGE, _("trustee '%s' has a key: nobody is left out who has"),
+            return sl_fail(err, SL_E_USAGE,
+                           _("trustee '%s' has announced a signing key, and so cannot be left out"),
                            m->trustees[number - 1].alias);
         without |= 1u << number;
     }
@@ -61,18 +62,19 @@ static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
     if (names[0] != '\0')
         return sl_fail(err, SL_E_REFUSED,
                        _("these trustees announced several signing keys, or the same one:%s\n"
-                         "  a trustee's home may be stolen; call them\n"
+                         "  a trustee's key folder may have been stolen: call them\n"
                          "  a trustee who runs this command gets their own key into the file\n"
-                         "  to leave one out for good: --without NAME"),
+                         "  to leave one out permanently: --without NAME"),
                        names);
     name_trustees(m, ~(voice->has | without), names, sizeof names);
     if (names[0] == '\0')
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("these trustees have not announced the key that they sign with:%s\n"
-                     "  their next command that writes does it, or: safelight trustee voice\n"
-                     "  to leave one out for good: --without NAME"),
-                   names);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("these trustees have not announced their signing keys:%s\n"
+          "  their next command that writes to the journal does so, or: safelight trustee voice\n"
+          "  to leave one out permanently: --without NAME"),
+        names);
 }
 
 static sl_rc make(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
@@ -103,15 +105,15 @@ static sl_rc make(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     SL_TRY(sl_buf_put(&m->file, sl_buf_view(&file), err));
     if (rc != SL_OK || makers || job->dry_run)
         return rc;
-    return sl_fail(err, SL_E_RETRY,
-                   first
-                       ? _("the maker has made no voice, so this one holds once %u of its own "
-                           "keys have signed it\n"
-                           "  the trustees see it in: safelight requests; then run this again")
-                       : _("this is the voice of the new trustees once %u of its keys have signed "
-                           "it\n"
-                           "  they see it in: safelight requests; then run this again"),
-                   voice.need);
+    return sl_fail(
+        err, SL_E_RETRY,
+        first
+            ? _("the administrator has not created a signers file, so this one becomes valid when "
+                "%u of its own keys have signed it\n"
+                "  the trustees see it in: safelight requests; then run this again")
+            : _("the new trustees' signers file becomes valid when %u of its keys have signed it\n"
+                "  they see it in: safelight requests; then run this again"),
+        voice.need);
 }
 
 /* ---- taking it by hand ---- */
@@ -138,8 +140,9 @@ static sl_rc take(struct sl *sl, struct sl_vault_open *o, const struct sl_journa
     if (ret->known)
         return SL_OK;
     if (m->voice.count > 0 && !sl_makers_leaves_me_out(m, o->vault, &m->voice)) /* VOICE-4 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this home has seen another voice of the makers, and the first stays"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this key folder already has a different signers file, and keeps the first one"));
     sl_voice_digits(sl_buf_view(&file), digits);
     if (job->confirm != NULL)
         SL_TRY(job->confirm(job->who, digits, err));
@@ -159,12 +162,13 @@ static sl_rc run(struct sl_speaker *s, const struct sl_voice_get *job, struct sl
     if (job->in != NULL)
         rc = take(s->sl, &s->open, s->journal, job, m, ret, err);
     else if (m->voice.count == 0 && s->journal == NULL)
-        rc = sl_fail(err, SL_E_RETRY,
-                     _("this home has not seen the makers' voice, and no keeper "
-                       "answers"));
+        rc =
+            sl_fail(err, SL_E_RETRY,
+                    _("this key folder does not have the signers file yet, and no keeper answers"));
     else if (m->met.count > 0)
-        rc = sl_fail(err, SL_E_REFUSED,
-                     _("there are several voices of the makers: have the right one by hand"));
+        rc = sl_fail(
+            err, SL_E_REFUSED,
+            _("there are several signers files: get the right one as a file, and import it"));
     else if (m->voice.count == 0)
         rc = make(s->sl, &s->open, s->journal, job, m, ret, err);
     ret->need = m->voice.need;
@@ -202,7 +206,7 @@ sl_rc sl_voice_announce(struct sl *sl, const struct sl_home_at *at, const char *
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_POST_TEXT_MAX);
 
     if (out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say where it is to be written: --out FILE"));
+        return sl_fail(err, SL_E_USAGE, _("specify the file to write: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_TRUSTEE, &open, err));
     SL_TRY(sl_announce_text(open.vault, &text, err));

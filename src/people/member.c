@@ -16,14 +16,15 @@
 static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, struct sl_err *err)
 {
     if (strcmp(name, _("maker")) == 0)
-        return sl_fail(err, SL_E_REFUSED, _("the maker's key cannot be taken back"));
+        return sl_fail(err, SL_E_REFUSED, _("the administrator's key cannot be revoked"));
     for (size_t i = 0; i < v->trustee_count; i++)
         if (strcmp(v->trustees[i].alias, name) == 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("'%s' is a trustee: their share and their key are the founding's, and "
-                             "cannot be taken back\n"
-                             "  tell the other trustees: one yes less is needed now"),
-                           v->trustees[i].alias);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("'%s' is a trustee: their share and key were fixed at setup, and cannot be "
+                  "revoked\n"
+                  "  tell the other trustees: whoever has that share needs one approval fewer"),
+                v->trustees[i].alias);
     return SL_OK;
 }
 

@@ -59,19 +59,20 @@ sl_rc sl_next_voice_judge(const struct sl_vault_open *o, const struct sl_voices 
 
     if (v->today.voice.count == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the new trustees have no voice yet: enough of them have to sign it "
-                         "first"));
+                       _("the new trustees have no valid signers file yet: enough of them must "
+                         "sign it first"));
     if (!sl_field_same(file, sl_buf_view(&v->today.file)))
-        return sl_fail(err, SL_E_REFUSED, _("this is not the voice of the new trustees"));
+        return sl_fail(err, SL_E_REFUSED, _("this is not the signers file of the new trustees"));
     if (!v->next)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("others have spoken for the makers after you, and sign the next voice"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("other trustees came after you, and they must sign the next signers file"));
     SL_TRY(signed_before(o, &before, err));
     if (before == NULL || sl_field_same(sl_secret_expose(before), file))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("you have signed the voice of others as the one after yours: nobody does that "
-                     "twice"));
+                   _("you have already signed a different signers file as the successor of yours, "
+                     "and cannot sign a second one"));
 }
 
 sl_rc sl_next_voice_note(const struct sl_vault_open *o, struct sl_view file, struct sl_err *err)

@@ -71,11 +71,11 @@ static sl_rc waiting(const struct sl_asking *a, const struct sl_opening *ret, st
         if (!t->yes && !t->no)
             (void)snprintf(names + used, sizeof names - used, " %s", t->alias);
     }
-    return sl_fail(
-        err, SL_E_RETRY,
-        _("locker '%s' waits for its trustees: %u of the %u that are needed said yes, %u "
-          "no; not heard:%s\n  run this again when they have answered"),
-        a->open->vault->lockers[a->locker].alias, ret->yes, ret->need, ret->no, names);
+    return sl_fail(err, SL_E_RETRY,
+                   _("locker '%s' is waiting for its trustees: %u of the %u needed have approved, "
+                     "%u refused; no answer from:%s\n"
+                     "  run this again when they have answered"),
+                   a->open->vault->lockers[a->locker].alias, ret->yes, ret->need, ret->no, names);
 }
 
 static sl_rc nothing_waits(const struct sl_asking *a, const struct sl_open *job, int64_t now,
@@ -83,20 +83,20 @@ static sl_rc nothing_waits(const struct sl_asking *a, const struct sl_open *job,
 {
     if (sl_asking_lost(a, now))
         (void)sl_fail(err, SL_E_USAGE,
-                      _("answers to what was asked for locker '%s' cannot be read here: the "
-                        "locker was closed since, or another machine asked\n"
+                      _("the answers to the request for locker '%s' cannot be read here: the "
+                        "locker has been locked since, or another machine sent the request\n"
                         "  ask again with: safelight open %s --reason TEXT"),
                       job->locker, sl_typed(job->locker).text);
     else if (a->journal != NULL && sl_journal_trustees(a->journal) != NULL &&
              sl_journal_trustees(a->journal)->is.epoch > 0)
         (void)sl_fail(err, SL_E_USAGE,
-                      _("nothing is asked for locker '%s' now; what was asked of earlier trustees "
-                        "ended with them\n"
+                      _("there is no current request for locker '%s'; requests to the previous "
+                        "trustees ended when they were replaced\n"
                         "  ask with: safelight open %s --reason TEXT"),
                       job->locker, sl_typed(job->locker).text);
     else
         (void)sl_fail(err, SL_E_USAGE,
-                      _("nothing was asked for locker '%s' yet (or it has expired, by this "
+                      _("there is no request for locker '%s' yet (or it has expired, by this "
                         "machine's clock)\n"
                         "  ask with: safelight open %s --reason TEXT"),
                       job->locker, sl_typed(job->locker).text);
@@ -110,11 +110,13 @@ static sl_rc ask_or_wait(struct sl_asking *a, const struct sl_open *job, struct 
     const struct asked_request *waits = sl_asking_waits(a, now);
 
     if (a->journal != NULL && job->out == NULL && sl_vault_is_revoked(a->open->vault, a->journal))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the maker took back the key of this home: no trustee says yes to it\n"
-                         "  make another home and a card, and speak with the maker; where the "
-                         "maker's home is in strange hands, call a trustee: they can order "
-                         "another maker (safelight order), and answer you by hand: --out FILE"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the administrator revoked the key of this key folder, so no trustee will approve "
+              "its requests\n"
+              "  make a new key folder and contact file, and speak with the administrator\n"
+              "  if the administrator's key was stolen, call a trustee: they can replace the "
+              "administrator (safelight order), and answer you offline: --out FILE"));
     if (waits == NULL || job->again) {
         if (job->reason == NULL || job->reason[0] == '\0')
             return nothing_waits(a, job, now, err);
@@ -170,7 +172,8 @@ static sl_rc read_reason(struct sl *sl, const char *path, struct sl_buf *ret, st
     while (ret->len > 0 && ret->at[ret->len - 1] == '\n')
         ret->len--;
     if (ret->len == 0)
-        return sl_fail(err, SL_E_USAGE, _("there is no reason in '%s'"), sl_show(path).text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is empty: it must contain the reason"),
+                       sl_show(path).text);
     if (!sl_utf8_valid(sl_buf_view(ret)))
         return sl_fail(err, SL_E_USAGE, _("'%s' is in an old encoding\n  save it again, as UTF-8"),
                        sl_show(path).text);
@@ -210,7 +213,8 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     if (ret->was_open)
         return SL_OK;
     if (open.vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED, _("a trustee opens nothing: only consents, or refuses"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a trustee cannot unlock lockers, only approve or refuse requests"));
     SL_TRY(sl_opened_want(open.home, open.vault, a.locker, err));
     /* What goes by hand needs no keeper; without one, what only the journal knows is not seen. */
     bool by_hand = job->in_count > 0 || job->out != NULL;

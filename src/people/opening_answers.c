@@ -123,9 +123,10 @@ static sl_rc count_answer(struct sl_asking *a, struct sl_view bytes, struct sl_a
     SL_TRY(sl_answer_read(bytes, answer, err));
     const struct asked_request *r = find(a, answer->request);
     if (r == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this answers another request than those of this home for locker '%s'"),
-                       a->open->vault->lockers[a->locker].alias);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this answer does not match any request of this key folder for locker '%s'"),
+            a->open->vault->lockers[a->locker].alias);
     size_t count = 0;
     uint32_t bit = 1u << answer->number, lies = a->gathering.false_by;
     sl_rc rc = sl_gathering_add(&a->gathering, &r->request, answer, err);
@@ -207,9 +208,9 @@ static sl_rc take_one(struct sl_asking *a, struct sl_view sealed, struct sl_err 
     sl_rc rc = open_answer(a, sealed, &bytes, err);
     if (rc == SL_E_REFUSED)
         return sl_fail(err, rc,
-                       _("this answer is sealed to somebody else, or is for another request than "
-                         "those of this home for locker '%s'\n"
-                         "  what was asked before the locker was closed is forgotten: ask again"),
+                       _("this answer is encrypted for somebody else, or does not match any "
+                         "request of this key folder for locker '%s'\n"
+                         "  locking a locker deletes its earlier requests: ask again"),
                        a->open->vault->lockers[a->locker].alias);
     SL_TRY(rc);
     SL_TRY(count_answer(a, sl_buf_view(&bytes), &answer, err));
@@ -276,7 +277,8 @@ static sl_rc append_key(struct sl_asking *a, struct sl_buf *letter, struct sl_er
         if (!found.trusted)
             return sl_fail(
                 err, SL_E_REFUSED,
-                _("the journal has only a copy of '%s', by another key than its author's"), alias);
+                _("the journal has only a copy of '%s', written by a key that is not its author's"),
+                alias);
         if (sl_statement_signs(t) != SL_SIGNS_NAME) /* LTEXT-4 */
             t->name[0] = '\0';
     }
@@ -317,10 +319,9 @@ static sl_rc say_request(struct sl_asking *a, const struct asked_request *r, str
     for (size_t i = 0; i < count; i++)
         to[says.to_count++] = trustees[i].recipient;
     sl_age_identity_recipient(v->person, &to[says.to_count++]);
-    return sl_onward_by_hand(sl_scribe_once(a->sl, a->open, a->journal, &says, 1, err),
-                             _("or by hand: safelight open LOCKER --out FILE, and send FILE to the "
-                               "trustees"),
-                             err);
+    return sl_onward_by_hand(
+        sl_scribe_once(a->sl, a->open, a->journal, &says, 1, err),
+        _("or offline: safelight open LOCKER --out FILE, and send FILE to the trustees"), err);
 }
 
 sl_rc sl_asked_reason_fits(const char *reason, struct sl_err *err)

@@ -64,14 +64,17 @@ static sl_rc check_maker(const struct sl_journal *j, const struct sl_ordered_mak
         return SL_OK;
     if (role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key is that of trustee '%s', who cannot be maker besides"), alias);
+                       _("this key belongs to trustee '%s', and a trustee's key cannot also be the "
+                         "administrator's"),
+                       alias);
     if (role == SL_ROLE_MAKER)
         return sl_fail(err, SL_E_REFUSED,
-                       _("that key was a maker's before: they need a new one, of a new home"));
+                       _("this key has already been an administrator's: the person needs a new "
+                         "key, from a new key folder"));
     if (role != 0 && sl_journal_revoked(j, maker->key))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key of '%s' was taken back\n"
-                         "  if a thief has revoked it, make a new key, and let a trustee run: "
+                       _("the key of '%s' was revoked\n"
+                         "  if a thief revoked it, make a new key, and ask a trustee to run: "
                          "safelight order maker"),
                        alias);
     return SL_OK;
@@ -87,11 +90,12 @@ static sl_rc check_newcomers(const struct sl_journal *j, const struct sl_quorum_
         const uint8_t *key = is->trustees[i].card.sign;
         const enum sl_role role = sl_journal_role_of(j, key, alias);
         if (backed ? has_office(j, key, role) : role != 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("the key on the card of '%s' takes part already, as '%s'\n"
-                             "  each new trustee needs a card of a new home, who stays too: "
-                             "safelight --home NEW trustee new"),
-                           is->trustees[i].alias, alias);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("the key in the contact file of '%s' is already in this production, as '%s'\n"
+                  "  each new trustee, even one who stays, needs a contact file from a new key "
+                  "folder: safelight --home NEW trustee new"),
+                is->trustees[i].alias, alias);
     }
     return SL_OK;
 }
@@ -109,11 +113,12 @@ sl_rc sl_order_check(const struct sl_journal *j, const struct sl_quorum_order *i
     const struct sl_journal_quorum *q = sl_journal_trustees(j);
 
     if (q == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this film has no trustees, who could order it"));
+        return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));
     SL_TRY(sl_quorum_order_check(is, &q->is, err));
     if (!sl_order_names_makers(j, is))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("there are other makers now than when this was asked for: ask again"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the administrators have changed since this motion was proposed: propose it again"));
     return check_keys(j, is, backed, err);
 }
 
@@ -125,8 +130,8 @@ void sl_order_warn(struct sl *sl, const struct sl_journal *j, const struct sl_jo
     if (order->revoked) {
         (void)sl_journal_role_of(j, order->by, alias);
         sl_tell(sl, SL_SAY_WARNING,
-                _("the key of '%s', which asked for this, has been revoked: the request may come "
-                  "from a thief"),
+                _("the key of '%s', which proposed this motion, has been revoked: the motion may "
+                  "come from a thief"),
                 sl_show(alias).text);
     }
     if (check_keys(j, &order->is, false, &why) != SL_OK)
@@ -169,8 +174,8 @@ sl_rc sl_order_check_capacity(const struct sl_vault *v, const struct sl_journal 
     if (!full && o->approved.order_count + p.makers < SL_ORDERS_MAX)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("nothing was approved: a production can have %u administrators and %u sets "
-                     "of trustees in its life, and this could be one too many\n"
-                     "  go on in a new production: safelight init"),
+                   _("nothing was approved: a production can have at most %u administrators and %u "
+                     "sets of trustees in total, and this motion could exceed that\n"
+                     "  continue in a new production: safelight init"),
                    SL_MAKERS_MAX, SL_QUORUMS_MAX);
 }

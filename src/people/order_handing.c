@@ -76,8 +76,8 @@ static sl_rc add(struct sl_handing *h, struct sl_journal *j, const struct sl_jou
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);
     if (h->dealings.false_by != before && h->lie[0] == '\0')
-        (void)snprintf(h->lie, sizeof h->lie, _("'%s' dealt falsely: %s"), h->old->aliases[by - 1],
-                       why.text);
+        (void)snprintf(h->lie, sizeof h->lie, _("'%s' sent invalid share pieces: %s"),
+                       h->old->aliases[by - 1], why.text);
     return SL_OK;
 }
 
@@ -235,8 +235,9 @@ static sl_rc note_block(const struct sl_vault_open *o, const struct sl_quorum *b
     struct sl_view had = sl_secret_expose(noted);
     if (had.len == sizeof hash && sl_same(had.at, hash, sizeof hash))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("you have handed over to other new trustees before: nobody does that twice"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("you have already handed over to different new trustees, and cannot hand over twice"));
 }
 
 static uint32_t handed_elsewhere(const struct sl_journal *j, const struct sl_journal_quorum *by,
@@ -271,8 +272,8 @@ static sl_rc warn_if_left_out(void *who, const struct sl_journal_order *other, s
         named = sl_same(w->is->makers[k].key, other->is.maker.key, sizeof other->is.maker.key);
     if (!named)
         sl_tell(w->sl, SL_SAY_WARNING,
-                _("you said yes to '%s' as maker, whom this order leaves out: go on only if "
-                  "the other trustees tell you that they will not say yes to '%s'"),
+                _("you voted for '%s' as administrator, but this motion leaves them out: continue "
+                  "only if the other trustees tell you that they will not vote for '%s'"),
                 other->is.maker.alias, other->is.maker.alias);
     return SL_OK;
 }
@@ -296,18 +297,18 @@ static sl_rc may_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_jo
     uint32_t others = handed_elsewhere(j, h->old, &h->heirs);
 
     if ((others >> number_in(h->old, v) & 1) != 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("you have handed over to other new trustees before: nobody does that twice"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("you have already handed over to different new trustees, and cannot hand "
+                         "over twice"));
     if (sl_order_lacks_maker(j, &h->order->is))
         return sl_fail(err, SL_E_REFUSED,
-                       _("there is a maker whom this order does not name: ask for new trustees "
-                         "again, with: safelight order trustees"));
+                       _("this motion does not name one of the administrators: propose the new "
+                         "trustees again with: safelight order trustees"));
     SL_TRY(sl_handing_warn(sl, v, j, &h->order->is, err));
     if (others != 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("%u of the trustees have begun to hand over to others than these: speak with all "
-                  "of them before you say yes"),
+                _("%u of the trustees have begun to hand over to different new trustees: speak "
+                  "with all of them before you approve"),
                 count_of(others));
     return SL_OK;
 }
@@ -336,13 +337,16 @@ static sl_rc nothing_to_do(const struct sl_handing *h, const struct sl_order_sho
                            struct sl_err *err)
 {
     if (h->lie[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED,
-                       _("%s\n  order new trustees again, without that dealer: --dealers"), h->lie);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("%s\n"
+              "  propose the new trustees again, and leave that trustee out of --dealers"),
+            h->lie);
     return sl_fail(err, SL_E_RETRY,
                    h->next == SL_HANDING_ACCEPT
-                       ? _("there is nothing for you to do yet: these are still to accept, with "
+                       ? _("there is nothing for you to do yet: these people must still run "
                            "`safelight trustee accept`: %s")
-                       : _("there is nothing for you to do: this waits for %s"),
+                       : _("there is nothing for you to do: the motion is waiting for %s"),
                    line->waits_for);
 }
 

@@ -25,13 +25,14 @@ static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,
     sl_sign_key_public(&v->sign, mine);
     const bool named = sl_journal_named_trustee(j, mine, &t);
     if (named && today->is.epoch >= t.epoch && !sl_journal_in_force(j, mine)) /* DEAL-8 */
-        return sl_fail(err, SL_E_MISSING,
-                       _("others are trustees now: there is no share for this home any more"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("other people are the trustees now: there is no longer a share for this key folder"));
     if (named)
         SL_TRY(sl_motion_get(j, t.motion, ret, err));
     if (*ret == NULL)
         return sl_fail(err, SL_E_MISSING,
-                       _("no order of the trustees names the card of this home\n"
+                       _("no passed motion names this key folder's contact file\n"
                          "  see: safelight order"));
     return SL_OK;
 }
@@ -100,10 +101,11 @@ sl_rc sl_inherit(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     sl_rc rc = find_share(o, &h, &block, &share, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(sl_handing_show(o->vault, j, order, &line, err));
-        return sl_fail(err, SL_E_RETRY,
-                       _("your share is not whole yet: this waits for %s\n"
-                         "  run it again once they have dealt: safelight trustee accept"),
-                       line.waits_for);
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("your share is incomplete: waiting for %s\n"
+              "  when they have sent their pieces, run this again: safelight trustee accept"),
+            line.waits_for);
     }
     SL_TRY(rc);
     rc = keep_and_say(sl, o, j, &h, &block, &share, err);

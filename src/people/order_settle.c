@@ -79,10 +79,11 @@ static sl_rc note_old(void *who, const struct sl_journal_order *order, struct sl
 static sl_rc find_old(struct settling *s, struct sl_err *err)
 {
     SL_TRY(sl_motions_each(s->journal, note_old, s, err));
-    return s->ordered ? SL_OK
-                      : sl_fail(err, SL_E_REFUSED,
-                                _("the trustees have not ordered you as maker instead of anybody\n"
-                                  "  see: safelight order"));
+    return s->ordered
+               ? SL_OK
+               : sl_fail(err, SL_E_REFUSED,
+                         _("the trustees have not appointed you to replace an administrator\n"
+                           "  see: safelight order"));
 }
 
 /* ---- what they said ---- */
@@ -178,8 +179,7 @@ static void tell_key(const struct settling *s, struct sl_view care, struct sl_or
     if (d != NULL && (takes ? sl_revoked_deed_read : sl_believed_deed_read)(care, d, NULL) == SL_OK)
         (void)sl_journal_role_of(s->journal, d->key, alias);
     free(d);
-    add_line(run, takes ? _("takes back the key of '%s'\n") : _("believes a roll of '%s'\n"),
-             alias);
+    add_line(run, takes ? _("revokes the key of '%s'\n") : _("trusts a roll by '%s'\n"), alias);
 }
 
 static void tell_word(const struct settling *s, const struct sl_journal_entry *e,
@@ -193,8 +193,8 @@ static void tell_word(const struct settling *s, const struct sl_journal_entry *e
         return;
     if (e->kind == SL_ENTRY_AUTHOR && sl_author_read(sl_buf_view(&care), &author, NULL) == SL_OK)
         add_line(run,
-                 author.role == SL_ROLE_CAPTURE ? _("lets the kit '%s' write\n")
-                                                : _("lets '%s' in\n"),
+                 author.role == SL_ROLE_CAPTURE ? _("adds the kit '%s'\n")
+                                                : _("adds the member '%s'\n"),
                  sl_show(author.alias).text);
     else if (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_BELIEVED)
         tell_key(s, sl_buf_view(&care), run, e->kind);
@@ -203,10 +203,10 @@ static void tell_word(const struct settling *s, const struct sl_journal_entry *e
         add_line(run, _("adds the keeper '%s'\n"), sl_show(keeper.keeper.alias).text);
     else if (e->kind == SL_ENTRY_MOVED &&
              sl_moved_deed_read(sl_buf_view(&care), &keeper, NULL) == SL_OK)
-        add_line(run, _("says that the keeper '%s' lies elsewhere\n"),
+        add_line(run, _("changes the location of the keeper '%s'\n"),
                  sl_show(keeper.keeper.alias).text);
     else if (e->kind == SL_ENTRY_LOCKER)
-        add_line(run, "%s", _("makes a locker\n"));
+        add_line(run, "%s", _("creates a locker\n"));
 }
 
 /* The word of its session that comes next behind `e`; NULL: none does. */
@@ -275,7 +275,8 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     if (job->choose != NULL && s.run_count > 0)
         SL_TRY(job->choose(job->who, ret->runs, &undone, err));
     if (undone > s.run_count)
-        return sl_fail(err, SL_E_USAGE, _("there are only %zu runs to choose from"), s.run_count);
+        return sl_fail(err, SL_E_USAGE, _("there are only %zu groups of changes to choose from"),
+                       s.run_count);
     SL_TRY(end_keys(&s, undone, err));
     ret->undone = undone;
     ret->makers = (unsigned)s.old_count;

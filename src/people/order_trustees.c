@@ -72,14 +72,15 @@ static sl_rc read_dealers(const char *typed, const struct sl_journal_quorum *q, 
                 found = i + 1;
         if (found == 0 || (*ret >> found & 1) != 0)
             return sl_fail(err, SL_E_USAGE,
-                           _("dealers are trustees of today, each named once: '%s'"),
+                           _("--dealers must list current trustees, each only once: '%s'"),
                            sl_show(typed).text);
         *ret |= 1u << found;
     }
     if ((unsigned)__builtin_popcount(*ret) != q->is.need)
-        return sl_fail(err, SL_E_USAGE,
-                       _("as many trustees deal as open a locker: name %u of them, and no more"),
-                       q->is.need);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--dealers must list exactly %u trustees, as many as are needed to unlock a locker"),
+            q->is.need);
     return SL_OK;
 }
 
@@ -89,11 +90,12 @@ static sl_rc read_cards(struct sl *sl, const struct sl_order_trustees *job,
                         struct sl_quorum_order *is, struct sl_err *err)
 {
     if (job->card_count == 0 || job->card_count > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_USAGE, _("name the cards of 1 to %u new trustees"),
+        return sl_fail(err, SL_E_USAGE, _("name the contact files of 1 to %u new trustees"),
                        SL_TRUSTEES_MAX);
     if (job->quorum < 2 || job->quorum > job->card_count)
         return sl_fail(err, SL_E_USAGE,
-                       _("say how many of these %zu are to open a locker, 2 at least: --quorum T"),
+                       _("specify how many of these %zu trustees (at least 2) are needed to unlock "
+                         "a locker: --quorum T"),
                        job->card_count);
     is->of_trustees = true;
     is->need = (uint8_t)job->quorum;
@@ -158,11 +160,13 @@ static sl_rc how_far(const struct sl_order_shown *line, struct sl_err *err)
     if (strcmp(line->next, "done") == 0)
         return SL_OK;
     if (!line->holds)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the trustees are asked: %u of %u have said yes, %u are needed\n"
-                         "  call them; each says: safelight approve %.*s"),
-                       line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
-    return sl_fail(err, SL_E_RETRY, _("it holds, and waits for %s"), line->waits_for);
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the motion is with the trustees: %u of %u have voted for it, %u are needed\n"
+              "  call them; each runs: safelight approve %.*s"),
+            line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
+    return sl_fail(err, SL_E_RETRY, _("the motion has passed, and is waiting for %s"),
+                   line->waits_for);
 }
 
 static sl_rc ask(struct sl *sl, struct asking *a, struct sl_order_shown *ret, struct sl_err *err)
@@ -171,7 +175,7 @@ static sl_rc ask(struct sl *sl, struct asking *a, struct sl_order_shown *ret, st
     SL_TRY(sl_vault_journal(sl, &a->open, false, &a->journal, err));
     const struct sl_journal_quorum *q = sl_journal_trustees(a->journal);
     if (q == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this film has no trustees, who could order it"));
+        return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));
     memcpy(a->is.production, a->open.vault->production, sizeof a->is.production);
     a->is.epoch = q->is.epoch;
     name_makers(a->journal, &a->is);

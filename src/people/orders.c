@@ -148,7 +148,9 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
     if (strlen(id) >= ID_LEAST)
         SL_TRY(sl_motion_find(j, id, &order, err));
     if (order == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no order begins with '%s'\n  see: safelight order"),
+        return sl_fail(err, SL_E_MISSING,
+                       _("no motion has an id that begins with '%s'\n"
+                         "  see: safelight order"),
                        sl_show(id).text);
     SL_TRY(sl_order_show(&open, j, order, ret, err));
     return out != NULL ? write_text(sl, order, out, err) : SL_OK;
@@ -165,13 +167,14 @@ static sl_rc say_order(struct sl *sl, struct sl_vault_open *o, struct sl_journal
     sl_sign_key_public(&o->vault->sign, mine);
     if (sl_journal_former_trustee(j, mine)) /* AUTH-6 */
         return sl_fail(err, SL_E_REFUSED,
-                       _("other trustees have replaced you: they would not see a request from "
-                         "this home\n"
-                         "  call one of them, or anybody else who belongs to the film"));
+                       _("other trustees have replaced you, and they would not see a motion from "
+                         "this key folder\n"
+                         "  call one of them, or anybody else in the production"));
     if (sl_vault_is_revoked(o->vault, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key of this home was taken back: the trustees would not hear it\n"
-                         "  call one of them, or anybody else who belongs to the film"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the key of this key folder was revoked, so the trustees would not see its motion\n"
+              "  call one of them, or anybody else in the production"));
     return sl_announce_with(sl, o, j, &says, err);
 }
 
@@ -272,8 +275,8 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     if (ret->holds || job->dry_run)
         return SL_OK;
     return sl_fail(err, SL_E_RETRY,
-                   _("the trustees are asked: %u of %u have said yes, %u are needed\n"
-                     "  call them; each says: safelight approve %.*s"),
+                   _("the motion is with the trustees: %u of %u have voted for it, %u are needed\n"
+                     "  call them; each runs: safelight approve %.*s"),
                    ret->yes, ret->trustees, ret->need, SL_REQUEST_ID_SHOW, ret->id);
 }
 
@@ -302,8 +305,9 @@ static sl_rc may_say_yes(struct sl *sl, const struct sl_vault *v, const struct s
                          const struct sl_journal_order *order, struct sl_err *err)
 {
     if (!order->is.of_trustees && sl_handing_is_over(v, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("you have handed over to new trustees: a maker is theirs to order"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("you have handed over to new trustees: only they can appoint an administrator"));
     if (order->holds)
         return SL_OK;
     SL_TRY(sl_order_check_capacity(v, j, &order->is, err));
@@ -322,12 +326,13 @@ sl_rc sl_order_answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     ret->did = "yes";
     (void)snprintf(ret->line.id, sizeof ret->line.id, "%s", line.id);
     if (job->out != NULL || job->in != NULL)
-        return sl_fail(err, SL_E_USAGE, _("an order is answered in the journal only"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a vote on a motion must go through the journal, not through a file"));
     if (!job->yes)
         return sl_fail(err, SL_E_USAGE,
                        line.said_yes
-                           ? _("you said yes to this before, and a yes cannot be taken back")
-                           : _("an order is refused by saying nothing: only a yes counts"));
+                           ? _("you have already approved this, and an approval cannot be revoked")
+                           : _("to oppose a motion, do nothing: only votes in favour are counted"));
     if (line.holds && order->is.of_trustees)
         return sl_handing_answer(sl, o, j, order, job, &line, ret, err);
     if (!line.holds)

@@ -24,9 +24,10 @@ static void offer(const char *why, const char *prompt, char ret[SL_PASSPHRASE_PR
 
     sl_words_draw(words);
     (void)snprintf(ret, SL_PASSPHRASE_PROMPT,
-                   _("%s%s%sthese six words were drawn for you, and nobody guesses them:\n"
-                     "    %s\n%s"),
-                   why != NULL ? _("whoever takes this would guess that passphrase: ") : "",
+                   _("%s%s%syou can use these six random words, which nobody can guess:\n"
+                     "    %s\n"
+                     "%s"),
+                   why != NULL ? _("a thief could guess that passphrase: ") : "",
                    why != NULL ? why : "", why != NULL ? "\n  " : "", words, prompt);
     sl_wipe(words, sizeof words);
 }
@@ -65,11 +66,11 @@ static sl_rc choose(const struct sl *sl, const struct sl_passphrase_from *from, 
     SL_TRY(sl_passphrase_read(sl_os_of(sl), from, prompt, true, ret, err));
     const char *why = sl_passphrase_weakness(sl_secret_expose(*ret));
     if (why != NULL)
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("the new passphrase is weak, and whoever takes what it locks would guess it: %s\n"
-              "  six words that were drawn are better: typed at a terminal you are offered some"),
-            why);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the new passphrase is weak, and a thief could guess it: %s\n"
+                  "  six random words are better; Safelight suggests some if you type the "
+                  "passphrase at a terminal"),
+                why);
     return SL_OK;
 }
 
@@ -82,8 +83,8 @@ sl_rc sl_people_passphrase(const struct sl *sl, const struct sl_passphrase_from 
 sl_rc sl_people_new_passphrase(struct sl *sl, const struct sl_passphrase_from *from, bool none,
                                const char *prompt, struct sl_secret **ret, struct sl_err *err)
 {
-    const char *hint = _("asking for the new passphrase: without a terminal it is named by "
-                         "--new-passphrase-file and its kin, or refused by --new-no-passphrase");
+    const char *hint = _("asking for the new passphrase: without a terminal, use "
+                         "--new-passphrase-file or a similar option, or --new-no-passphrase");
 
     return none ? SL_OK : choose(sl, from, prompt, hint, ret, err);
 }
@@ -143,7 +144,7 @@ sl_rc sl_people_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct 
     SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX);
 
     if (name == NULL)
-        return sl_fail(err, SL_E_USAGE, _("a card wants a name"));
+        return sl_fail(err, SL_E_USAGE, _("a contact file needs a name"));
     SL_TRY(sl_age_identity_new(&nobody, err));
     SL_TRY(sl_card_write(name, nobody, &card, err));
     (void)snprintf(ret, SL_PERSON_NAME_MAX + 1, "%s", name);
@@ -208,7 +209,7 @@ sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_p
 
     *ret = (struct sl_person_shown){ 0 };
     if (job->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say where the card is to be written: --out FILE"));
+        return sl_fail(err, SL_E_USAGE, _("specify where to write the contact file: --out FILE"));
     SL_TRY(sl_people_name(job->name, fits, err));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_people_home(sl, &job->at, true, &home, err));
@@ -226,7 +227,7 @@ sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret,
     SL_TRY(sl_file_post(sl, path, SL_POST_CARD, &bytes, err));
     sl_rc rc = sl_card_read(sl_buf_view(&bytes), &card, err);
     if (rc != SL_OK)
-        return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the card '%s'"),
+        return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
                        sl_show(path).text);
     show_card(&card, sl_buf_view(&bytes), ret);
     return SL_OK;

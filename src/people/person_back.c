@@ -51,7 +51,7 @@ static sl_rc is_own_home(struct coming *c, struct sl_err *err)
     if (sl_same(theirs, mine, sizeof mine)) /* WORDS-4 */
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("this home is another person's: nothing was changed\n"
+                   _("this key folder belongs to another person: nothing was changed\n"
                      "  name a new one: --home FOLDER"));
 }
 
@@ -106,7 +106,8 @@ static sl_rc take_found(void *who, struct sl_found_back *found, struct sl_err *e
     struct coming *c = who;
 
     if (c->found_count == FOUND_MAX)
-        return sl_fail(err, SL_E_REFUSED, _("more than %u ways back lie there"), FOUND_MAX);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("there are more than %u recovery records in that location"), FOUND_MAX);
     c->found[c->found_count] = *found;
     c->found[c->found_count++].plain = SL_TAKE(found->plain);
     return SL_OK;
@@ -157,8 +158,8 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
     *ret = (struct sl_back_come){ 0 };
     if (job->out == NULL && job->keeper == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("say where a keeper's folder is: --keeper PLACE\n"
-                         "  or, without one, where your card goes: --out CARD"));
+                       _("specify where a keeper's folder is: --keeper PLACE\n"
+                         "  or, if you have none, where to write your contact file: --out CARD"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(find_name(&c, err));

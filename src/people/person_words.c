@@ -56,15 +56,18 @@ static void say_wrong(const struct sl_typed_word *w, unsigned place, char ret[SE
 
     list_near(w, near, sizeof near);
     if (w->unknown)
-        (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u is left out: a card of yours finds it: --card CARD"), place);
+        (void)snprintf(
+            ret, SENTENCE_MAX,
+            _("word %u is missing: Safelight can find it with your contact file: --card CARD"),
+            place);
     else if (w->near_count > 0)
-        (void)snprintf(ret, SENTENCE_MAX, _("word %u, '%s', is none. Was it %s?"), place, w->typed,
-                       near);
+        (void)snprintf(ret, SENTENCE_MAX,
+                       _("word %u, '%s', is not in the word list. Did you mean %s?"), place,
+                       w->typed, near);
     else
         (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u is none: they are English words of three to eight letters, or "
-                         "numbers from 1 to 2048"),
+                       _("word %u is not in the word list: use English words of three to eight "
+                         "letters, or numbers from 1 to 2048"),
                        place);
 }
 
@@ -79,7 +82,7 @@ static sl_rc take_line(struct typing *t, size_t len, bool has_card, struct sl_er
     for (size_t i = 0; i < count; i++) {
         const struct sl_typed_word *w = &t->line[i];
         if (t->count == SL_PAPER_NUMBERS)
-            return sl_fail(err, SL_E_USAGE, _("these are more than %u words"), SL_PAPER_NUMBERS);
+            return sl_fail(err, SL_E_USAGE, _("you entered more than %u words"), SL_PAPER_NUMBERS);
         if (w->number == 0 && !(w->unknown && has_card)) {
             say_wrong(w, t->count + 1, sentence);
             return sl_fail(err, SL_E_USAGE, "%s", sentence);
@@ -103,18 +106,19 @@ static sl_rc read_words(const struct sl_os *os, int fd, bool has_card, struct ty
         for (;;) {
             ssize_t got = os->read(os->self, fd, t->raw + len, 1);
             if (got < 0)
-                return sl_fail_errno(err, _("cannot read the words from descriptor %d"), fd);
+                return sl_fail_errno(
+                    err, _("cannot read the recovery phrase from file descriptor %d"), fd);
             more = got > 0;
             if (!more || t->raw[len] == '\n')
                 break;
             if (++len == LINE_MAX)
-                return sl_fail(err, SL_E_USAGE, _("these are more than %u words"),
+                return sl_fail(err, SL_E_USAGE, _("you entered more than %u words"),
                                SL_PAPER_NUMBERS);
         }
         SL_TRY(take_line(t, len, has_card, err));
     }
     if (t->count < SL_PAPER_NUMBERS)
-        return sl_fail(err, SL_E_USAGE, _("these are %u words, not %u"), t->count,
+        return sl_fail(err, SL_E_USAGE, _("you entered %u words, but %u are needed"), t->count,
                        SL_PAPER_NUMBERS);
     return SL_OK;
 }
@@ -126,17 +130,19 @@ static sl_rc ask_words(const struct sl_os *os, bool has_card, struct typing *t, 
     struct sl_err why = { 0 };
 
     (void)snprintf(prompt, sizeof prompt,
-                   _("type your %u words, or their numbers, as many a line as you like; they are "
-                     "not shown\nword 1: "),
+                   _("type the %u words of your recovery phrase, or their numbers, one or more per "
+                     "line; they are not shown\n"
+                     "word 1: "),
                    SL_PAPER_NUMBERS);
     while (t->count < SL_PAPER_NUMBERS) {
         ssize_t len = os->ask(os->self, prompt, t->raw, sizeof t->raw);
         if (len < 0 && errno == EINTR)
             return sl_fail(err, SL_E_CANCELLED, _("interrupted"));
         if (len < 0 && errno != EMSGSIZE)
-            return sl_fail(err, SL_E_USAGE,
-                           _("24 words are needed, and there is no terminal to ask at\n"
-                             "  name a descriptor that has them: --words-fd N"));
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("the recovery phrase is needed, but there is no terminal to type it at\n"
+                  "  pass it through a file descriptor: --words-fd N"));
         sl_rc rc = len < 0 ? SL_OK : take_line(t, (size_t)len, has_card, &why);
         if (rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
@@ -192,7 +198,8 @@ static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_c
         for (unsigned b = a + 1; b < SL_PAPER_NUMBERS; b++) {
             swap(t, a, b);
             if (is_card(t, card)) {
-                sl_tell(sl, SL_SAY_INFO, _("words %u and %u had changed places"), a + 1, b + 1);
+                sl_tell(sl, SL_SAY_INFO, _("words %u and %u were swapped; this has been corrected"),
+                        a + 1, b + 1);
                 return true;
             }
             swap(t, a, b);
@@ -204,7 +211,7 @@ static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_c
             t->numbers[at] = n;
             if (is_card(t, card)) {
                 sl_tell(sl, SL_SAY_INFO,
-                        _("word %u was another one: put it right on your paper, from "
+                        _("word %u was wrong: correct your paper copy with the word shown by "
                           "safelight person words"),
                         at + 1);
                 return true;
@@ -228,13 +235,13 @@ sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, struct sl
     SL_TRY(typed(sl, from, t, err));
     if (from->card != NULL && !is_card(t, &card.card) && !mend(sl, t, &card.card))
         return sl_fail(err, SL_E_REFUSED,
-                       _("these words are not those of the card '%s', nor nearly: more than one is "
-                         "wrong, or they are another person's"),
+                       _("this recovery phrase does not match the contact file '%s': more than one "
+                         "word is wrong, or it is another person's phrase"),
                        sl_show(card.path).text);
     if (!sl_paper_read(t->numbers, t->key))
         return sl_fail(err, SL_E_REFUSED,
-                       _("one of these words is wrong, or two changed places\n"
-                         "  a card of yours finds which: --card CARD"));
+                       _("one of these words is wrong, or two are swapped\n"
+                         "  Safelight can find the mistake with your contact file: --card CARD"));
     return sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, ret, err);
 }
 
@@ -265,8 +272,8 @@ void sl_words_warn_trustee(struct sl *sl)
         return;
     sl->share_told = true;
     sl_tell(sl, SL_SAY_WARNING,
-            _("if a vote makes or made you a trustee (order trustees), your recovery phrase (24 "
-              "words) and any one keeper can yield your share, even after you are replaced\n"
+            _("if a vote makes or made you a trustee (order trustees), your share can be rebuilt "
+              "from your recovery phrase and any one keeper, even after you are replaced\n"
               "  guard the phrase like the share itself, and destroy it when you are replaced"));
 }
 
@@ -318,15 +325,16 @@ static sl_rc compare(const unsigned *mine, const struct typing *t, struct sl_err
     if (count == 0)
         return SL_OK;
     if (count == 1)
-        return sl_fail(err, SL_E_REFUSED, _("word %u is another one"), wrong[0] + 1);
+        return sl_fail(err, SL_E_REFUSED, _("word %u is wrong"), wrong[0] + 1);
     if (count == 2 && mine[wrong[0]] == t->numbers[wrong[1]] &&
         mine[wrong[1]] == t->numbers[wrong[0]])
-        return sl_fail(err, SL_E_REFUSED, _("words %u and %u have changed places"), wrong[0] + 1,
+        return sl_fail(err, SL_E_REFUSED, _("words %u and %u are swapped"), wrong[0] + 1,
                        wrong[1] + 1);
     if (count < SL_PAPER_NUMBERS / 2)
-        return sl_fail(err, SL_E_REFUSED, _("%u words are others; the first is word %u"), count,
+        return sl_fail(err, SL_E_REFUSED, _("%u words are wrong; the first is word %u"), count,
                        wrong[0] + 1);
-    return sl_fail(err, SL_E_REFUSED, _("these are the words of another person, or another home"));
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this recovery phrase belongs to another person or another key folder"));
 }
 
 sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_words_from *from,

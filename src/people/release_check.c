@@ -93,7 +93,7 @@ static sl_rc judge_origin(struct arrival *a, struct sl_err *err)
         return SL_OK;
     SL_AUTO_FD voice = { os, os->open(os->self, SL_OS_CWD, a->job->voice, O_PATH, 0, 0) };
     if (voice.fd < 0 || os->fstat(os->self, voice.fd, &o.voice) != 0)
-        return sl_fail_errno(err, _("'%s' was read a moment ago, and went away"),
+        return sl_fail_errno(err, _("'%s' disappeared just after it was read"),
                              sl_show(a->job->voice).text);
     SL_TRY(sl_package_walk(&a->package, is_this_one, &o, err));
     a->ret->filed = !o.inside;
@@ -111,8 +111,8 @@ static sl_rc weigh(struct arrival *a, struct sl_beside *beside, struct sl_buf *t
     SL_TRY(sl_package_at(&a->package, LIST, path, err));
     if (!sl_package_has(&a->package, LIST))
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' has no RELEASE.txt, so it is no release\n"
-                         "  for a letter, name the text in it that is to be checked"),
+                       _("'%s' is not a release: it has no RELEASE.txt\n"
+                         "  to check a letter, name its text file"),
                        sl_show(a->package.path).text);
     SL_TRY(sl_letter_read(sl, path, &file, err));
     a->package.listed = true;

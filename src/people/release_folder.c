@@ -32,12 +32,12 @@ sl_rc sl_package_open(struct sl *sl, const char *path, const char *task, struct 
     *ret = (struct sl_package){ .sl = sl, .fd = -1, .progress = { .task = task } };
     int len = snprintf(ret->path, sizeof ret->path, "%s", path);
     if (len <= 0 || (size_t)len >= sizeof ret->path)
-        return sl_fail(err, SL_E_USAGE, _("say which folder the film lies in"));
+        return sl_fail(err, SL_E_USAGE, _("name the folder that contains the film"));
     ret->fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (ret->fd < 0 && errno == ENOTDIR)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is no folder"), sl_show(path).text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not a folder"), sl_show(path).text);
     if (ret->fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be opened"), sl_show(path).text);
+        return sl_fail_errno(err, _("cannot open '%s'"), sl_show(path).text);
     ret->room = malloc(CARRY + PIECE);
     SL_TRY(sl_have(ret->room, err));
     return sl_sha256_new(&ret->hash, err);
@@ -89,10 +89,11 @@ static sl_rc unread(const struct sl_package *p, const char *path, struct sl_err 
     int why = errno;
 
     if (!answers(p))
-        return sl_fail(err, SL_E_RETRY, _("'%s' went away while it was read: is its disk there?"),
+        return sl_fail(err, SL_E_RETRY,
+                       _("'%s' disappeared while it was being read: is its disk connected?"),
                        sl_show(p->path).text);
     errno = why;
-    return sl_fail_errno(err, _("'%s' cannot be read"), sl_show(path).text);
+    return sl_fail_errno(err, _("cannot read '%s'"), sl_show(path).text);
 }
 
 /* ---- what lies in it ---- */
@@ -173,7 +174,7 @@ static sl_rc walk_folder(struct walk *w, const struct stat *st, struct sl_err *e
     const char *path = w->path[0] != '\0' ? w->path : ".";
 
     if (w->depth == DEPTH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("'%s' lies beneath more than %u folders"),
+        return sl_fail(err, SL_E_USAGE, _("'%s' is nested more than %u folders deep"),
                        sl_show(path).text, DEPTH_MAX);
     SL_AUTO_FD dir = { os, os->open(os->self, w->p->fd, path, O_RDONLY | O_DIRECTORY, 0, INSIDE) };
     if (dir.fd < 0 && errno == EACCES && st != NULL)
@@ -215,7 +216,7 @@ static sl_rc open_file(const struct sl_package *p, const char *path, int *fd, st
     if (*fd < 0)
         return missing(p, path, err);
     if (os->fstat(os->self, *fd, st) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), sl_show(path).text);
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_show(path).text);
     return S_ISREG(st->st_mode)
                ? SL_OK
                : sl_fail(err, SL_E_MISSING, _("there is no file '%s'"), sl_show(path).text);
@@ -270,12 +271,12 @@ static sl_rc hash_open(struct sl_package *p, int fd, const char *path, const str
     sl_sha256_restart(p->hash);
     SL_TRY(read_all(p, fd, path, search, &bytes, err));
     if (os->fstat(os->self, fd, &after) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), sl_show(path).text);
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_show(path).text);
     if (bytes == (uint64_t)before->st_size && after.st_size == before->st_size &&
         same_time(&after.st_mtim, &before->st_mtim))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("'%s' changed while it was read: wait until whoever writes it has done"),
+                   _("'%s' changed while it was being read: wait until it is completely written"),
                    sl_show(path).text);
 }
 
@@ -320,6 +321,6 @@ sl_rc sl_package_date(struct sl_package *p, const char *path, struct sl_err *err
     int64_t day = st.st_mtim.tv_sec / DAY - (st.st_mtim.tv_sec % DAY < 0 ? 1 : 0);
     const struct timespec midnight = { .tv_sec = day * DAY }, times[] = { midnight, midnight };
     if (os->futimens(os->self, file.fd, times) != 0)
-        return sl_fail_errno(err, _("the time of '%s' cannot be changed"), sl_show(path).text);
+        return sl_fail_errno(err, _("the timestamp of '%s' cannot be changed"), sl_show(path).text);
     return SL_OK;
 }

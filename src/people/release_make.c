@@ -60,9 +60,9 @@ static sl_rc add_private_words(const struct sl_speaker *s, const struct sl_relea
     const struct sl_vault *v = s->open.vault;
 
     for (size_t i = 0; i < job->private_count; i++)
-        SL_TRY(sl_tells_add(ret, _("a name of this machine's"), job->private_words[i], err));
+        SL_TRY(sl_tells_add(ret, _("a name used on this machine"), job->private_words[i], err));
     SL_TRY(add_host(s->sl, ret, err));
-    SL_TRY(sl_tells_add(ret, _("what this home calls the production"), v->alias, err));
+    SL_TRY(sl_tells_add(ret, _("the production's name in this key folder"), v->alias, err));
     for (size_t i = 0; i < v->trustee_count; i++)
         SL_TRY(sl_tells_add(ret, _("the name of a trustee"), v->trustees[i].alias, err));
     for (size_t i = 0; i < v->heirs.count; i++)
@@ -86,7 +86,7 @@ struct making {
     bool undated; /* said once */
 };
 
-#define ANEW _("To ask anew, remove RELEASE.txt.")
+#define ANEW _("To start again, remove RELEASE.txt.")
 
 /* ---- what lies there ---- */
 
@@ -114,13 +114,14 @@ static sl_rc add_file(void *who, const char *path, const struct stat *st, struct
     if (!S_ISREG(st->st_mode))
         return sl_fail(err, SL_E_USAGE,
                        S_ISLNK(st->st_mode)
-                           ? _("'%s' is a link: put the file itself there, or take it away")
-                           : _("'%s' is no file: take it away"),
+                           ? _("'%s' is a link: replace it with the file itself, or remove it")
+                           : _("'%s' is not a regular file: remove it"),
                        sl_show(path).text);
     SL_TRY(sl_release_path_check(sl_view_of(path), err));
     if (r->file_count == SL_RELEASE_FILES_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("a release has at most %u files, and here are more: put many into one"),
+                       _("a release can have at most %u files, and this folder has more: pack many "
+                         "files into one archive"),
                        SL_RELEASE_FILES_MAX);
     (void)snprintf(r->files[r->file_count++].path, sizeof r->files->path, "%s", path);
     m->package.progress.all_bytes += (uint64_t)st->st_size;
@@ -139,23 +140,22 @@ static int by_path(const void *a, const void *b)
 static sl_rc fill(struct sl_release *r, const struct sl_release_make *job, struct sl_err *err)
 {
     if (job->film == NULL || job->cut == NULL) {
-        (void)sl_fail(err, SL_E_USAGE,
-                      _("say which film it is, and which cut: --film TITLE --cut TEXT"));
+        (void)sl_fail(err, SL_E_USAGE, _("specify the film and the cut: --film TITLE --cut TEXT"));
         return sl_fail_kind(err, SL_E_USAGE, "no-title");
     }
     if (job->contact_count > SL_RELEASE_CONTACTS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a release names at most %u contacts"),
+        return sl_fail(err, SL_E_USAGE, _("a release can name at most %u contacts"),
                        SL_RELEASE_CONTACTS_MAX);
     /* One byte too many stays too many: whoever writes the text says so. */
     const char *const words[] = { job->film, job->cut, job->not_before };
     for (size_t i = 0; i < sizeof words / sizeof *words; i++)
         if (words[i] != NULL)
             SL_TRY(sl_utf8_fits(sl_view_of(words[i]), SL_RELEASE_VALUE_MAX,
-                                _("what is said of the film"), err));
+                                _("the title, cut or date of the film"), err));
     (void)snprintf(r->film, sizeof r->film, "%s", job->film);
     (void)snprintf(r->cut, sizeof r->cut, "%s", job->cut);
     if (job->not_before != NULL && strlen(job->not_before) != sizeof r->not_before - 1)
-        return sl_fail(err, SL_E_USAGE, _("a day is written as 2027-05-14"));
+        return sl_fail(err, SL_E_USAGE, _("write the date in this form: 2027-05-14"));
     (void)snprintf(r->not_before, sizeof r->not_before, "%s",
                    job->not_before != NULL ? job->not_before : "");
     for (size_t i = 0; i < job->contact_count; i++) {
@@ -191,15 +191,16 @@ static sl_rc put_page(struct making *m, struct sl_err *err)
                          sl_buf_view(&m->speaker.makers.file), &page, err));
     if (page.len == 0) {
         sl_tell(m->package.sl, SL_SAY_INFO,
-                _("this build has no page that judges a film (voice.html), so none goes out with "
-                  "it"));
+                _("this program was built without the verification page (voice.html), so the "
+                  "release does not include it"));
         return SL_OK;
     }
     sl_rc rc = put_text(m, "voice.html", sl_buf_view(&page), err);
     return rc != SL_E_USAGE
                ? rc
-               : sl_fail(err, rc,
-                         _("'voice.html' is not the page that this home hands out: take it away"));
+               : sl_fail(
+                     err, rc,
+                     _("'voice.html' is not the page that this key folder distributes: remove it"));
 }
 
 static sl_rc is_their_voice(void *who, const struct sl_makers *m, bool *ret, struct sl_err *err)
@@ -221,11 +222,10 @@ static sl_rc put_signatures(struct making *m, struct sl_err *err)
     SL_TRY(sl_package_at(&m->package, "VOICE.txt", path, err));
     SL_TRY(sl_speaker_hand_on(&m->speaker, path, m->job->dry_run, &before, err));
     if (before.signers < before.need)
-        sl_tell(
-            m->package.sl, SL_SAY_WARNING,
-            _("%u of the %u past trustees who are needed have signed the makers' voice: who has "
-              "the voice before cannot tell yet that this film is theirs"),
-            before.signers, before.need);
+        sl_tell(m->package.sl, SL_SAY_WARNING,
+                _("only %u of the %u previous trustees needed have signed the new signers file: "
+                  "people who have the old one cannot verify this film yet"),
+                before.signers, before.need);
     return SL_OK;
 }
 
@@ -247,7 +247,7 @@ static sl_rc put_texts(struct making *m, struct sl_err *err)
 {
     sl_rc rc = put_text(m, "VOICE.txt", sl_buf_view(&m->speaker.makers.file), err);
     if (rc == SL_E_USAGE)
-        return sl_fail(err, rc, _("'VOICE.txt' is not the makers' voice: take it away"));
+        return sl_fail(err, rc, _("'VOICE.txt' is not the film-makers' signers file: remove it"));
     SL_TRY(rc);
     SL_TRY(put_page(m, err));
     rc = put_text(m, "READ-ME.txt", sl_release_read_me(), err);
@@ -263,12 +263,12 @@ static sl_rc judge_found(const struct making *m, const char *path,
     if (s->found == NULL)
         return SL_OK;
     if (!m->job->although)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' holds '%s' at byte %llu: %s\n"
-                         "  write the file anew without it, or go on all the same: --although"),
-                       path, sl_show(s->found->word).text, (unsigned long long)s->at,
-                       s->found->what);
-    sl_tell(m->package.sl, SL_SAY_WARNING, _("'%s' holds '%s' at byte %llu: %s"), path,
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("'%s' contains '%s' at byte %llu: %s\n"
+              "  create the file again without it, or add --although to continue anyway"),
+            path, sl_show(s->found->word).text, (unsigned long long)s->at, s->found->what);
+    sl_tell(m->package.sl, SL_SAY_WARNING, _("'%s' contains '%s' at byte %llu: %s"), path,
             sl_show(s->found->word).text, (unsigned long long)s->at, s->found->what);
     return SL_OK;
 }
@@ -283,10 +283,10 @@ static sl_rc judge_name(const struct making *m, const char *path, struct sl_err 
         return SL_OK;
     if (!m->job->although)
         return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is called by '%s': %s\n"
-                         "  give it another name, or go on all the same: --although"),
+                       _("the file name '%s' contains '%s': %s\n"
+                         "  rename the file, or add --although to continue anyway"),
                        path, sl_show(found->word).text, found->what);
-    sl_tell(m->package.sl, SL_SAY_WARNING, _("'%s' is called by '%s': %s"), path,
+    sl_tell(m->package.sl, SL_SAY_WARNING, _("the file name '%s' contains '%s': %s"), path,
             sl_show(found->word).text, found->what);
     return SL_OK;
 }
@@ -300,7 +300,9 @@ static void date(struct making *m, const char *path)
         return;
     m->undated = true;
     sl_tell(m->package.sl, SL_SAY_WARNING,
-            _("%s\n  whoever gets the folder sees when its files were made"), why.text);
+            _("%s\n"
+              "  anyone who gets the folder can see when its files were made"),
+            why.text);
 }
 
 static bool is_ours(const struct making *m, const char *path)
@@ -324,8 +326,8 @@ static sl_rc read_files(struct making *m, struct sl_err *err)
         date(m, f->path);
     }
     sl_tell(m->package.sl, SL_SAY_INFO,
-            _("the files were searched for the names of people, keepers, this production and this "
-              "machine, and for nothing else: places and serial numbers may stand in them"));
+            _("the files were searched only for the names of people, keepers, this production and "
+              "this machine: they may still contain locations and serial numbers"));
     return SL_OK;
 }
 
@@ -380,7 +382,7 @@ static sl_rc take_up(struct making *m, struct sl_err *err)
     for (size_t i = 0; i < job->contact_count && !other; i++)
         other = says_else(job->contacts[i], r->contacts[i]);
     if (other)
-        return sl_fail(err, SL_E_USAGE, _("RELEASE.txt says something else of this film. %s"),
+        return sl_fail(err, SL_E_USAGE, _("RELEASE.txt has different details for this film. %s"),
                        ANEW);
     m->package.listed = true;
     return SL_OK;
@@ -393,10 +395,10 @@ static sl_rc find_new(void *who, const char *path, const struct stat *st, struct
     (void)st;
     if (sl_release_is_about(path) || is_left(path) || sl_release_find(m->list, path) != NULL)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("'%s' came after RELEASE.txt was written, and nobody signs it: take it away. "
-                     "%s"),
-                   sl_show(path).text, ANEW);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("'%s' was added after RELEASE.txt was written, and would not be signed: remove it. %s"),
+        sl_show(path).text, ANEW);
 }
 
 /* Before enough have signed only what was written to since: its time says so. */
@@ -419,7 +421,7 @@ static sl_rc read_again(struct making *m, bool all, struct sl_err *err)
         if (rc != SL_OK || !sl_same(have, f->sha256, sizeof have))
             return sl_fail(err, SL_E_REFUSED,
                            rc == SL_OK ? _("%s changed after RELEASE.txt was written. %s")
-                                       : _("%s went away after RELEASE.txt was written. %s"),
+                                       : _("%s disappeared after RELEASE.txt was written. %s"),
                            f->path, ANEW);
     }
     return SL_OK;
@@ -438,13 +440,16 @@ static sl_rc judge_wait(const struct making *m, struct sl_err *err)
         return SL_OK;
     if (s->journal != NULL &&
         sl_text_is_asked(s->open.vault, s->journal, sl_buf_view(&m->text), &mine))
-        return sl_fail(err, SL_E_USAGE,
-                       _("the trustees were asked for this before, and how long it waits stays\n"
-                         "  without --if-silent this collects what they signed\n"
-                         "  to ask anew, remove RELEASE.txt and name the cut otherwise: --cut"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the trustees have already been asked to sign this, and its waiting time cannot be "
+              "changed\n"
+              "  to collect their signatures, run this without --if-silent\n"
+              "  to start again, remove RELEASE.txt and give the cut another name: --cut"));
     if (m->package.listed)
         return sl_fail(err, SL_E_USAGE,
-                       _("RELEASE.txt lies there, and whoever goes on with it asks at once. %s"),
+                       _("RELEASE.txt already exists, and anyone who continues with it asks the "
+                         "trustees to sign without waiting. %s"),
                        ANEW);
     return SL_OK;
 }
@@ -463,12 +468,12 @@ static sl_rc ask(struct making *m, struct sl_err *err)
     SL_TRY(judge_wait(m, err));
     sl_rc rc = sl_speaker_ask(&m->speaker, &what, said, err); /* 0 is for what can go out */
     if (rc == SL_E_RETRY && m->past)                          /* VOICE-14 */
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("others speak for the film's makers by now, and %u of %u had signed this "
-              "before\n"
-              "  to ask them, remove RELEASE.txt, VOICE.txt, their .sig files and voice.html"),
-            said->signers, said->need);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("new trustees sign for the film-makers now, and only %u of the %u "
+                         "previous trustees needed had signed this\n"
+                         "  to ask the new ones, remove RELEASE.txt, VOICE.txt, their .sig files "
+                         "and voice.html"),
+                       said->signers, said->need);
     /* Whoever finds a list asks for it at once: one that waits lies there once keepers know. */
     if (m->job->if_silent > 0 && !m->job->dry_run && (said->asked || rc == SL_OK))
         SL_TRY(put_list(m, err));
@@ -494,11 +499,12 @@ static sl_rc run(struct making *m, struct sl_err *err)
     bool again = sl_package_has(&m->package, SL_PACKAGE_LIST);
 
     if (m->job->if_silent > UINT16_MAX)
-        return sl_fail(err, SL_E_USAGE, _("%u days of silence are too many"), m->job->if_silent);
+        return sl_fail(err, SL_E_USAGE, _("%u days without a check-in is too long a wait"),
+                       m->job->if_silent);
     if (m->job->if_silent > 0 && m->speaker.journal == NULL && !m->job->dry_run)
         return sl_fail(err, SL_E_RETRY,
-                       _("no trustee can be told that it waits for your silence: nothing was "
-                         "written"));
+                       _("no keeper answers, so the trustees cannot be told to wait until you stop "
+                         "checking in: nothing was written"));
     SL_TRY(sl_release_new(&m->list, err));
     SL_TRY(again ? take_up(m, err) : begin(m, err));
     m->ret->files = m->list->file_count;

@@ -28,15 +28,14 @@ static sl_rc compare_file(struct watching *w, const struct sl_release_file *f, s
     if (rc == SL_E_MISSING)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("this is not the film in '%s': '%s' is not there, and it would be released"),
+            _("the release is not the film in '%s': it includes '%s', which is not in that folder"),
             sl_show(w->package.path).text, sl_show(f->path).text);
     SL_TRY(rc);
     if (sl_same(have, f->sha256, sizeof have))
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
-        _("this is not the film in '%s': '%s' is another file than the one that would be "
-          "released"),
+        _("the release is not the film in '%s': '%s' differs from the file that would be released"),
         sl_show(w->package.path).text, sl_show(f->path).text);
 }
 
@@ -56,9 +55,10 @@ static sl_rc refuse_others(void *who, const char *path, const struct stat *st, s
     w->package.progress.all_bytes += (uint64_t)st->st_size;
     if (sl_release_passes_over(path) || is_hidden(path) || sl_release_find(w->list, path) != NULL)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this is not the film in '%s': '%s' lies there, and would not be released"),
-                   sl_show(w->package.path).text, sl_show(path).text);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("the release is not the film in '%s': '%s' is in that folder, but would not be released"),
+        sl_show(w->package.path).text, sl_show(path).text);
 }
 
 static sl_rc compare(struct watching *w, struct sl_err *err)
@@ -67,7 +67,8 @@ static sl_rc compare(struct watching *w, struct sl_err *err)
     w->package.progress.all_files = w->list->file_count;
     for (size_t i = 0; i < w->list->file_count; i++)
         SL_TRY(compare_file(w, &w->list->files[i], err));
-    sl_tell(w->package.sl, SL_SAY_INFO, _("this is the film in '%s': every file is the same"),
+    sl_tell(w->package.sl, SL_SAY_INFO,
+            _("the release is the film in '%s': every file is the same"),
             sl_show(w->package.path).text);
     return SL_OK;
 }
@@ -79,7 +80,7 @@ sl_rc sl_watched_judge(struct sl *sl, const char *folder, struct sl_view list, s
 
     if (!sl_release_is(list))
         return sl_fail(err, SL_E_USAGE,
-                       _("this text releases no film: there is nothing to compare with '%s'"),
+                       _("this text is not a release, so there is nothing to compare with '%s'"),
                        sl_show(folder).text);
     SL_TRY(sl_release_new(&release, err));
     SL_TRY(sl_release_read(list, release, err));

@@ -120,7 +120,7 @@ static sl_rc read_release(struct taking *t, struct sl_err *err)
     bool undone = false;
 
     if (!sl_package_has(&t->package, SL_PACKAGE_LIST))
-        return sl_fail(err, SL_E_USAGE, _("'%s' has no RELEASE.txt, so it is no release"),
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not a release: it has no RELEASE.txt"),
                        sl_show(t->job->folder).text);
     SL_TRY(sl_package_at(&t->package, SL_PACKAGE_LIST, path, err));
     SL_TRY(sl_letter_file(t->package.sl, path, &text, &undone, err));
@@ -163,7 +163,7 @@ static sl_rc take_up(struct taking *t, const char *path, struct sl_err *err)
     if (there.objection || !sl_same(there.release, t->says.release, sizeof there.release) ||
         (reason != NULL && strcmp(reason, there.reason) != 0))
         return sl_fail(err, SL_E_USAGE,
-                       _("WITHDRAWAL.txt says something else. To ask anew, remove it."));
+                       _("WITHDRAWAL.txt has different content. To start again, remove it."));
     return SL_OK;
 }
 
@@ -172,7 +172,8 @@ static sl_rc write_text(struct taking *t, const char *path, struct sl_err *err)
     const char *reason = t->job->reason;
 
     if (reason == NULL) {
-        (void)sl_fail(err, SL_E_USAGE, _("say why the film is to be taken back: --reason TEXT"));
+        (void)sl_fail(err, SL_E_USAGE,
+                      _("give the reason for withdrawing the film: --reason TEXT"));
         return sl_fail_kind(err, SL_E_USAGE, "no-reason");
     }
     SL_TRY(sl_utf8_fits(sl_view_of(reason), SL_RELEASE_VALUE_MAX, _("the reason"), err));
@@ -198,8 +199,8 @@ static sl_rc withdraw(struct taking *t, struct sl_said_letter *ret, struct sl_er
     sl_letter_hash(what.about.text, ret->sha256);
     if (!sl_withdrawing(v->need, v->has, against.objection).holds)
         return sl_fail(err, SL_E_REFUSED,
-                       _("%d have objected, so this film can no longer be taken back: too few are "
-                         "left who could sign"),
+                       _("this film can no longer be withdrawn: %d of the trustees objected, and "
+                         "too few are left to sign"),
                        __builtin_popcount(against.objection));
     return sl_speaker_ask(&t->speaker, &what, ret, err);
 }
@@ -242,8 +243,8 @@ static sl_rc object(struct taking *t, struct sl_said_letter *ret, struct sl_err 
     SL_TRY(sl_letter_keep(t->package.sl, ret->text, sl_buf_view(&t->text), &ret->known, err));
     if (sl_withdrawing_never(m->voice.need, m->voice.count, 1))
         sl_tell(t->package.sl, SL_SAY_INFO,
-                _("with %u trustees this prevents every withdrawal of the film for good, whoever "
-                  "signs it"),
+                _("with %u trustees, this objection permanently blocks every withdrawal of the "
+                  "film, whoever signs it"),
                 m->voice.count);
     return sl_letter_sign(t->package.sl, ret->signature, &s, &ret->known, err);
 }

@@ -43,8 +43,8 @@ static sl_rc from_journal(struct sl_subjects *from, const struct sl_statement_fo
 {
     if (!found->trusted)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the journal has no trusted statement with this id: its author's key was "
-                         "revoked before, or another key claims it"));
+                       _("the journal has no trusted statement with this id: its author's key had "
+                         "been revoked, or another key claims it"));
     if (from->statements.count == 0)
         SL_TRY(sl_text_ids_read(from->askers->journal, &from->statements, err));
     ret->key = found->text.key;

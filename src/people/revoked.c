@@ -39,24 +39,22 @@ sl_rc sl_revoked_refuse(const struct sl_journal *j, const struct sl_roll *roll, 
 
     roll_id(roll, id);
     if (id[0] == '\0')
-        return sl_fail(
-            err, SL_E_MISSING,
-            _("roll '%s' was written with a revoked key, and no keeper that answers gives "
-              "its beginning"),
-            roll->name);
-    return sl_fail(
-        err, SL_E_MISSING,
-        _("roll '%s' was written with a revoked key: by its owner, or by whoever took it\n"
-          "  to restore it all the same: safelight restore %s/%s DEST --revoked\n"
-          "  to have it believed, at the maker's: safelight kit believe %.*s"),
-        roll->name, sl_typed(locker).text, sl_typed(roll->name).text, (int)ID_LEAST, id);
+        return sl_fail(err, SL_E_MISSING,
+                       _("roll '%s' was written with a revoked key, and no reachable keeper has "
+                         "its beginning"),
+                       roll->name);
+    return sl_fail(err, SL_E_MISSING,
+                   _("roll '%s' was written with a revoked key, by its owner or by a thief\n"
+                     "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
+                     "  to trust it, the administrator runs: safelight kit believe %.*s"),
+                   roll->name, sl_typed(locker).text, sl_typed(roll->name).text, (int)ID_LEAST, id);
 }
 
 void sl_revoked_warn(struct sl *sl, const struct sl_roll *roll)
 {
     if (roll != NULL && roll->revoked)
         sl_tell(sl, SL_SAY_WARNING,
-                _("roll '%s' was written with a revoked key: by its owner, or by whoever took it"),
+                _("roll '%s' was written with a revoked key, by its owner or by a thief"),
                 roll->name);
 }
 
@@ -93,8 +91,8 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
 
     if (len < ID_LEAST || len >= SL_ENTRY_ID_TEXT || strspn(id, "0123456789abcdef") != len)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is no ID of a roll's end: %u digits or more, as safelight status "
-                         "tells them"),
+                       _("'%s' is not the id of a roll's last entry: give %u or more characters, "
+                         "as safelight status shows them"),
                        sl_show(id).text, ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         uint8_t hash[SL_SHA256_BYTES];
@@ -107,7 +105,7 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
         return SL_OK;
     }
     return sl_fail(err, SL_E_MISSING,
-                   _("no keeper that answers gives a roll that ends with '%s'\n"
+                   _("no reachable keeper has a roll that ends with entry '%s'\n"
                      "  see: safelight status"),
                    id);
 }
@@ -118,8 +116,8 @@ static sl_rc must_wait(const struct sl_journal_entry *e, struct sl_err *err)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    e->belief == SL_BELIEF_YES
-                       ? _("this roll is believed already")
-                       : _("it is not a revoked key that speaks against this roll\n"
+                       ? _("this roll is already trusted")
+                       : _("this roll is untrusted for a reason other than a revoked key\n"
                            "  see: safelight entry list"));
 }
 

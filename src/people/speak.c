@@ -83,11 +83,13 @@ static sl_rc judge_words(const struct sl_voice_get *job, struct sl_voice_got *re
                          struct sl_err *err)
 {
     if (job->mine && (job->in != NULL || job->without_count > 0))
-        return sl_fail(err, SL_E_USAGE, _("your own voice has one key, and it is here"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--mine cannot be used with --in or --without: your own signers file has "
+                         "only your key"));
     if (job->in != NULL && job->out == NULL)
         return SL_OK;
     if (job->in != NULL || job->out == NULL || job->out[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("say where the voice is to be written: --out DIR"));
+        return sl_fail(err, SL_E_USAGE, _("specify where to write the signers file: --out DIR"));
     int len = snprintf(ret->path, sizeof ret->path, "%s/VOICE.txt", job->out);
     if (len < 0 || (size_t)len >= sizeof ret->path)
         return sl_fail(err, SL_E_USAGE, _("the path of the folder is too long"));
@@ -115,8 +117,8 @@ sl_rc sl_voice_page(struct sl *sl, const struct sl_voice_get *job, struct sl_hom
         return sl_fail(err, rc, "%s", why.text);
     if (rc != SL_E_MISSING)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the page that this home handed out is damaged, and a new one goes out; compare "
-                  "its digits anew: %s"),
+                _("the stored copy of the page that you distributed is damaged, so a new page is "
+                  "written; compare its fingerprint again: %s"),
                 why.text);
     rc = sl_voice_page_write(voice, page, &why);
     if (rc == SL_E_MISSING) /* the command says so */
@@ -137,9 +139,9 @@ static sl_rc hand_on(struct sl_speaker *s, struct sl_voice_got *ret, struct sl_e
     if (before.signers >= before.need)
         return SL_OK;
     return sl_fail(err, SL_E_RETRY,
-                   _("%u of the %u past trustees who are needed have signed it: until then nobody "
-                     "can follow who has the voice before\n"
-                     "  each says: safelight approve %.*s; then run this again"),
+                   _("only %u of the %u previous trustees needed have signed it: people who have "
+                     "the old signers file cannot verify the new one yet\n"
+                     "  each runs: safelight approve %.*s; then run this again"),
                    before.signers, before.need, SL_REQUEST_ID_SHOW, ret->sha256);
 }
 
@@ -168,7 +170,7 @@ sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_vo
         return SL_OK;
 
     if (os->mkdirat(os->self, SL_OS_CWD, job->out, 0777) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot make the folder '%s'"), sl_show(job->out).text);
+        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(job->out).text);
     SL_TRY(sl_letter_keep(sl, ret->path, sl_buf_view(&file), &ret->known, err));
     (void)snprintf(path, sizeof path, "%s/voice.html", job->out);
     if (ret->page)

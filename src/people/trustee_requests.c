@@ -102,7 +102,8 @@ static sl_rc from_journal(struct desk *d, const struct sl_journal_entry *e, stru
     SL_TRY(sl_journal_body(d->journal, e, &p->bytes, err));
     SL_TRY(judge(d, p, (struct sl_view){ 0 }, err));
     if (!sl_same(p->request.requester, e->says->by.key, sizeof e->says->by.key))
-        return sl_fail(err, SL_E_REFUSED, _("this request is signed by another than who wrote it"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this request was signed with a different key than its journal entry"));
     return SL_OK;
 }
 
@@ -115,7 +116,7 @@ static void show_said(struct desk *d, const struct paper *p, struct sl_request_l
     struct sl_err why = { 0 };
 
     if (sl_said_show(&d->open, &p->request, &said, &why) != SL_OK)
-        sl_tell(d->sl, SL_SAY_WARNING, _("that this request was shown is not noted here: %s"),
+        sl_tell(d->sl, SL_SAY_WARNING, _("cannot record that this request was shown: %s"),
                 why.text);
     line->said_yes = said == SL_SAID_YES;
     line->said_no = said == SL_SAID_NO;
@@ -321,8 +322,8 @@ static sl_rc list_home(struct round *r, struct sl_home *home, struct sl_err *err
     if (r->text != NULL && r->met)
         sl_tell(
             r->sl, SL_SAY_WARNING,
-            _("this home has just learnt of keepers that another one added: look at them; the next "
-              "command asks them, and shows the makers' texts that wait for you"));
+            _("somebody has added keepers that are new to this key folder: check them; the next "
+              "command contacts them, and shows the texts that are waiting for your signature"));
     else if (r->text != NULL)
         SL_TRY(sl_home_productions(home, list_next, r, err));
     r->text = NULL;
@@ -482,8 +483,8 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
 
     if (strlen(id) < ID_LEAST || strspn(id, "0123456789abcdef") != strlen(id))
         return sl_fail(err, SL_E_USAGE,
-                       _("a request is named by the first %u or more digits of its "
-                         "id, as `safelight requests` shows it"),
+                       _("select a request by the first %u or more characters of its id, as "
+                         "`safelight requests` shows it"),
                        ID_LEAST);
     SL_TRY(sl_said_list(&d->open, add_shown, &s, err));
     for (size_t i = 0; i < d->journal->words.count; i++)
@@ -493,8 +494,8 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
     const struct meant *m = s.by_hash.count > 0 ? &s.by_hash : &s.by_id;
     if (m->count > 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("more than one request begins with '%s', or did\n"
-                         "  name it by the digits that this shows: safelight requests"),
+                       _("more than one current or earlier request begins with '%s'\n"
+                         "  use the id shown by: safelight requests"),
                        id);
     if (m->entry == NULL)
         return sl_fail(
@@ -525,9 +526,9 @@ static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct p
         return SL_OK; /* a no reveals nothing, whoever asked */
     sl_words_of("request", sl_buf_view(&p->bytes), words);
     return sl_fail(err, SL_E_REFUSED,
-                   _("this home does not know the key that signed this request\n"
-                     "  compare its six words with who asks, aloud: %s\n"
-                     "  if they are the same, say --vouch"),
+                   _("this key folder does not know the key that signed this request\n"
+                     "  compare this verification code aloud with the requester: %s\n"
+                     "  if it matches, add --vouch"),
                    words);
 }
 
@@ -573,7 +574,7 @@ static sl_rc by_hand(sl_rc rc, const struct sl_answer_job *job, const char *id, 
     char how[160];
 
     (void)snprintf(how, sizeof how,
-                   _("or by hand: safelight %s %.*s --out FILE, and send FILE to who asks"),
+                   _("or offline: safelight %s %.*s --out FILE, and send FILE to the requester"),
                    job->yes ? "approve" : "refuse", SL_REQUEST_ID_SHOW, id);
     return sl_onward_by_hand(rc, how, err);
 }
@@ -603,13 +604,13 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
     ret->line.reason = ret->reason;
     if (ret->line.expired && job->yes)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this request has expired, by this machine's clock\n  whoever asks can "
-                         "ask again: safelight open "
-                         "%s --again --reason TEXT"),
+                       _("this request has expired, by this machine's clock\n"
+                         "  the requester can ask again: safelight open %s --again --reason TEXT"),
                        ret->locker);
     if (ret->line.revoked && job->yes && !(job->vouch && job->in != NULL))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the maker took back the key that signed this request: it gets no yes"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this request cannot be approved: the administrator revoked the key that signed it"));
     if (job->yes)
         SL_TRY(
             sl_joint_before_yes(d->sl, &d->open, d->journal, p->subject.locker, job->names, err));
@@ -619,8 +620,7 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
         SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)
         sl_tell(d->sl, SL_SAY_WARNING,
-                _("you said yes to this before, and a yes cannot be taken "
-                  "back"));
+                _("you have already approved this, and an approval cannot be revoked"));
     SL_TRY(make_answer(d, p, job->yes, &a, err));
     sl_rc rc = give(d, p, &a, job->out, err);
     if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was said */
@@ -644,7 +644,7 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
     if ((job->id == NULL) == (job->in == NULL))
         return sl_fail(err, SL_E_USAGE, _("name a request by its id, or give one with --in FILE"));
     if (job->in != NULL && job->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say where the answer is to be written: --out FILE"));
+        return sl_fail(err, SL_E_USAGE, _("specify where to write the answer: --out FILE"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     sl_rc rc = desk_open(sl, &job->at, job->in != NULL, &d, err);

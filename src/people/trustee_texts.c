@@ -106,10 +106,10 @@ static sl_rc from_entry(struct sl_journal *j, const struct sl_journal_entry *e, 
     SL_TRY(rc);
     SL_TRY(read_body(a, err));
     if (!sl_same(a->note.hash, e->says->request, sizeof e->says->request)) /* VOICE-10 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this is another text than the one it is asked for as"));
+        return sl_fail(err, SL_E_REFUSED, _("the text does not match the hash in its request"));
     if (a->text.purpose <= SL_TEXT_LETTER && a->text.purpose != purpose_of(&a->class))
-        return sl_fail(err, SL_E_REFUSED, _("it is asked for as something that it is not"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the request describes it as a different kind of text"));
     return SL_OK;
 }
 
@@ -208,7 +208,8 @@ static sl_rc from_file(struct sl *sl, const char *path, struct asked *a, struct 
     a->body = sl_buf_upto(SL_LETTER_ROOM + 32u);
     SL_TRY(sl_letter_file(sl, path, &letter, &undone, err));
     if (undone)
-        sl_tell(sl, SL_SAY_INFO, _("mail had changed the ends of its lines: that is undone"));
+        sl_tell(sl, SL_SAY_INFO,
+                _("a mail program had changed the text's line endings; they have been restored"));
     t.text = sl_buf_view(&letter);
     SL_TRY(sl_text_body_write(&t, &a->body, err));
     SL_TRY(read_body(a, err));
@@ -243,7 +244,7 @@ static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, con
 
     if (a->text.purpose != purpose_of(&a->class))
         return sl_fail(err, SL_E_REFUSED,
-                       _("a text for a purpose that this version does not know"));
+                       _("this version of Safelight does not support this kind of text"));
     if (a->refusal.rc != SL_OK)
         return sl_fail(err, a->refusal.rc, "%s", a->refusal.text);
     switch (a->class.kind) {
@@ -271,20 +272,24 @@ static sl_rc judge_voice(const struct sl_vault_open *o, struct asked *a, struct 
         SL_TRY(sl_next_voice_judge(o, a->voices, a->text.text, err));
     if (others && today->voice.count > 0 && /* VOICE-14; WITHDRAW-2 */
         (a->text.purpose == SL_TEXT_LETTER || a->text.purpose == SL_TEXT_RELEASE))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("others speak for the film's makers now: your signature would not count"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("new trustees sign for the film-makers now, so your signature would not count"));
     if (is_voice && !others) {
         SL_TRY(sl_voice_file_read(a->text.text, &a->voice, err));
         return m->voice.count == 0 || sl_field_same(a->text.text, sl_buf_view(&m->file))
                    ? SL_OK
-                   : sl_fail(err, SL_E_REFUSED, _("the makers have a voice, and it stays"));
+                   : sl_fail(err, SL_E_REFUSED,
+                             _("the film-makers already have a signers file, and it cannot be "
+                               "replaced"));
     }
     a->voice = m->voice.count > 0 ? m->voice : m->met.count > 0 ? m->met : m->without_me;
     if (a->voice.count > 0)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("this home has not seen the makers' voice, in which it would sign\n"
-                     "  have it by hand: safelight voice --in VOICE.txt"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("this key folder does not have the signers file, which it needs in order to sign\n"
+          "  import it: safelight voice --in VOICE.txt"));
 }
 
 /* Whether this home can sign it, and in which voice. SL_E_REFUSED or SL_E_USAGE say why not. */
@@ -311,7 +316,7 @@ static void note_shown(struct sl *sl, const struct sl_vault_open *o, const struc
     struct sl_err why = { 0 };
 
     if (sl_said_show(o, &a->note, &said, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("that this text was shown is not noted here: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING, _("cannot record that this text was shown: %s"), why.text);
     line->said_yes = said == SL_SAID_YES;
     line->said_no = said == SL_SAID_NO;
     line->answered = said != SL_SAID_NOTHING;
@@ -472,8 +477,8 @@ static sl_rc judge_name(const char *out, unsigned number, struct sl_err *err)
     if (has > (size_t)len && strcmp(out + has - (size_t)len, want) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("your signature has number %u: name it as the text, with '%s' in place of "
-                     "'.txt'"),
+                   _("your signature has number %u: give it the text's file name, with '%s' "
+                     "instead of '.txt'"),
                    number, want);
 }
 
@@ -513,8 +518,8 @@ static sl_rc by_hand(sl_rc rc, const struct asked *a, struct sl_err *err)
 
     sl_request_text(&a->note, id);
     (void)snprintf(how, sizeof how,
-                   _("or by hand: safelight approve %.*s --out TEXT.%u.sig, and send that file to "
-                     "who asks"),
+                   _("or offline: safelight approve %.*s --out TEXT.%u.sig, and send that file to "
+                     "the requester"),
                    SL_REQUEST_ID_SHOW, id, a->voices->mine.number);
     return sl_onward_by_hand(rc, how, err);
 }
@@ -526,7 +531,7 @@ static sl_rc answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j
     bool known = false;
 
     if (!job->yes && job->out != NULL)
-        return sl_fail(err, SL_E_USAGE, _("a text that came by hand is refused by not signing it"));
+        return sl_fail(err, SL_E_USAGE, _("to refuse a text that came as a file, do not sign it"));
     if (job->out != NULL)
         SL_TRY(judge_name(job->out, a->voices->mine.number, err));
     SL_TRY(sign(o->vault, a, job->yes, &s, err));
@@ -553,10 +558,11 @@ static sl_rc judge_asker(const struct sl_text_line *line, bool vouch, struct sl_
 {
     if (!line->revoked || vouch)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the maker has taken back the key of '%s', who asked for this before\n"
-                     "  if you know that it is theirs, and that they want it now, add --vouch"),
-                   line->who);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("'%s' asked for this, but the administrator has since revoked their key\n"
+          "  if you know that the request is theirs, and that they still want it, add --vouch"),
+        line->who);
 }
 
 static sl_rc confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_askers *askers,
@@ -576,7 +582,7 @@ static sl_rc confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_ask
                                 err));
     if (line.said_yes && !job->yes)
         sl_tell(sl, SL_SAY_WARNING,
-                _("you signed this before, and a signature cannot be taken back"));
+                _("you have already signed this, and a signature cannot be revoked"));
     return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
 }
 

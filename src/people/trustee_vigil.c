@@ -28,7 +28,8 @@ static sl_rc load(struct sl *sl, const struct sl_vault_open *o, const uint8_t ha
     if (rc == SL_OK)
         rc = sl_silence_read(sl_secret_expose(text), ret, &why);
     if (rc != SL_OK) {
-        sl_tell(sl, SL_SAY_WARNING, _("silence is counted from today again: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the days without a check-in are counted again from today: %s"), why.text);
         ret->wait = 1;
     }
     return SL_OK;
@@ -44,7 +45,9 @@ static void keep(struct sl *sl, const struct sl_vault_open *o, const uint8_t has
     if (rc == SL_OK)
         rc = sl_noted_put(o->home, o->vault, SL_NOTED_SILENCE, hash, sl_buf_view(&out), &why);
     if (rc != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("this look does not count towards their silence: %s"),
+        sl_tell(sl, SL_SAY_WARNING,
+                _("today's check could not be saved, and does not count towards the days without a "
+                  "check-in: %s"),
                 why.text);
 }
 
@@ -112,11 +115,12 @@ sl_rc sl_vigil_judge(const struct sl_text_line *line, bool now, struct sl_err *e
         return SL_OK;
     if (line->silent_days >= line->wait_days)
         return sl_fail(err, SL_E_REFUSED,
-                       _("an entry that asks for this cannot be read now, and may say that it "
-                         "waits\n"
+                       _("an entry that requests this signature cannot be read now, and it may ask "
+                         "you to wait\n"
                          "  try again later, or add --now if you know that it does not"));
     return sl_fail(err, SL_E_REFUSED,
-                   _("this waits for %u days of silence, and this home has counted %u\n"
-                     "  if you know more than the journal, of an arrest for example, add --now"),
+                   _("this text should be signed only after %u days without a check-in, and this "
+                     "key folder has counted %u\n"
+                     "  if you know more than the journal, for example about an arrest, add --now"),
                    line->wait_days, line->silent_days);
 }

@@ -36,8 +36,8 @@ static sl_rc make_deed(const struct sl_vault *v, struct sl_voice_deed *ret, stru
         (struct sl_voice_deed){ .epoch = q.epoch, .number = (uint8_t)sl_quorum_number(&q, mine) };
     if (ret->number == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key of a later trustee goes into the journal, with the first thing "
-                         "that they say there"));
+                       _("a trustee appointed by a vote announces their signing key with their "
+                         "first journal entry, not through a file"));
     return fill_deed(v, ret, err);
 }
 
@@ -134,11 +134,12 @@ sl_rc sl_announced(const struct sl_vault *v, const struct sl_journal *j, struct 
     struct sl_voice_deed d;
 
     if (sl_voice_deed_read(body, &d, NULL) != SL_OK)
-        return sl_fail(err, SL_E_MISSING, _("this announces no voice key"));
+        return sl_fail(err, SL_E_MISSING, _("this does not announce a signing key"));
     if (sl_founding_trustee_key(v->quorum, v->quorum_bytes, d.number, key, NULL) != SL_OK ||
         !sl_voice_deed_signed(&d, v->production, key)) /* VOICE-9 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a voice key is not signed by its trustee, or is for another production"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("a signing key is not signed by its trustee, or is for another production"));
     *number = d.number;
     *known = is_known(v, j, &d);
     return SL_OK;

@@ -61,9 +61,10 @@ static sl_rc write_body(struct sl_own_invitation *own, struct sl_buf *plain, str
     SL_TRY(sl_invitation_plain(&own->in, plain, err));
     if (plain->len <= BODY_MAX)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this production has too many keepers and lockers for a way back\n"
-                     "  keep a copy of this home instead: copy its folder"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("this production has too many keepers and lockers to fit in a recovery record\n"
+          "  keep a copy of this key folder instead"));
 }
 
 /* ---- which of the person's it is ---- */
@@ -94,8 +95,8 @@ static sl_rc next_keys(const struct sl_journal *j, const struct sl_vault *v,
             continue;
         if (n == SL_WAYS_BACK_MAX)
             return sl_fail(err, SL_E_REFUSED,
-                           _("you have left %u ways back at these keepers: there is no room for "
-                             "another, and the last one holds"),
+                           _("you have stored the maximum of %u recovery records at these keepers; "
+                             "the last one remains valid"),
                            SL_WAYS_BACK_MAX);
         *number = n;
         return sl_way_back_keys(v->person, (uint8_t)n, ret, err);

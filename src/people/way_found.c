@@ -59,7 +59,7 @@ static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
     if (!mine)
-        return sl_fail(err, SL_E_REFUSED, _("a way back lies there that somebody else has made"));
+        return sl_fail(err, SL_E_REFUSED, _("the recovery record there was made by somebody else"));
     SL_TRY(sl_slip_body(slip, &record, me, 1, body, err));
     founding = malloc(sizeof *founding); /* some 60 KiB */
     SL_TRY(sl_have(founding, err));
@@ -70,7 +70,7 @@ static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
     if (!in.handed_on || memcmp(in.by, l->sign, sizeof l->sign) != 0 ||
         memcmp(in.to, l->sign, sizeof l->sign) != 0 ||
         memcmp(production, record.production, sizeof production) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("a way back lies there that somebody else has made"));
+        return sl_fail(err, SL_E_REFUSED, _("the recovery record there was made by somebody else"));
     return SL_OK;
 }
 
@@ -157,7 +157,7 @@ static sl_rc look_beneath(struct looking *l, const char *root, struct sl_err *er
     ssize_t count = 0;
 
     if (dir.fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), sl_show(root).text);
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_show(root).text);
     struct sl_os_entry *names = calloc(NAMES_AT_ONCE, sizeof *names);
     SL_TRY(sl_have(names, err));
     sl_rc rc = SL_OK;
@@ -176,7 +176,7 @@ static sl_rc look_at_place(struct looking *l, const char *place, struct sl_err *
 
     if (strstr(place, "://") != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("a way back is looked for in a folder here, not at '%s'\n"
+                       _("recovery records can be read only from a local folder, not from '%s'\n"
                          "  copy the keeper's folder from that server, and name the copy"),
                        sl_show(place).text);
     SL_TRY(sl_file_absolute(l->sl, place, root, sizeof root, err));
@@ -206,11 +206,13 @@ sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity 
         return SL_OK;
     if (l.folders == 0)
         return sl_fail(err, SL_E_MISSING,
-                       _("no keeper's folder lies in '%s': it has a name of 32 letters and digits"),
+                       _("there is no keeper's folder in '%s': such a folder has a name of 32 "
+                         "letters and digits"),
                        sl_show(place).text);
-    return sl_fail(err, SL_E_MISSING,
-                   _("no way back of yours lies in '%s'%s%s\n"
-                     "  these may be another person's words, or you never left one there\n"
-                     "  your card brings you back, too: safelight person restore --out CARD"),
-                   sl_show(place).text, l.trouble.text[0] != '\0' ? ": " : "", l.trouble.text);
+    return sl_fail(
+        err, SL_E_MISSING,
+        _("no recovery record of yours was found in '%s'%s%s\n"
+          "  this may be another person's recovery phrase, or you never stored a record there\n"
+          "  you can also recover through your contact file: safelight person restore --out CARD"),
+        sl_show(place).text, l.trouble.text[0] != '\0' ? ": " : "", l.trouble.text);
 }

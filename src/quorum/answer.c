@@ -111,7 +111,7 @@ static sl_rc begin(const struct sl_quorum *q, const struct sl_about *about, unsi
     SL_TRY(sl_number_judge(number, q->count, err));
     sl_sign_key_public(key, public);
     if (!sl_same(public, q->keys[number - 1], sizeof public))
-        return sl_fail(err, SL_E_REFUSED, _("this key is not the one of trustee %u"), number);
+        return sl_fail(err, SL_E_REFUSED, _("this key does not belong to trustee %u"), number);
     *ret = (struct sl_answer){ .quorum_epoch = q->epoch,
                                .number = (uint8_t)number,
                                .locker = about->locker,
@@ -178,13 +178,14 @@ static sl_rc read_yes(struct sl_cur *c, struct sl_answer *a, struct sl_err *err)
 
     if (a->says == SL_ANSWER_SAYS_NO) {
         if (!sl_all_zero(sl_cur_take(&yes, YES_ONLY_BYTES))) /* QUORUM-23 */
-            return sl_fail(err, SL_E_BROKEN, _("an answer says no, and yes"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("an answer is a refusal but contains approval data"));
         return SL_OK;
     }
     bool point = sl_point_take(&yes, &a->part);
     bool proof = sl_proof_take(&yes, &a->proof);
     if (!point || !proof) /* QUORUM-10 */
-        return sl_fail(err, SL_E_BROKEN, _("an answer has a point or number that is none"));
+        return sl_fail(err, SL_E_BROKEN, _("an answer contains an invalid curve point or scalar"));
     return SL_OK;
 }
 
@@ -194,12 +195,13 @@ static sl_rc judge_head(uint16_t suite, uint16_t signing, const struct sl_answer
 {
     SL_TRY(sl_suites_judge(suite, signing, _("an answer"), err)); /* QUORUM-21 */
     if (a->number < 1 || a->number > SL_TRUSTEES_MAX)             /* QUORUM-22 */
-        return sl_fail(err, SL_E_BROKEN, _("an answer is of trustee %u: they are 1 to %u"),
+        return sl_fail(err, SL_E_BROKEN, _("an answer names trustee %u; expected 1 to %u"),
                        a->number, SL_TRUSTEES_MAX);
     if (a->says != SL_ANSWER_SAYS_YES && a->says != SL_ANSWER_SAYS_NO) /* QUORUM-22 */
-        return sl_fail(err, SL_E_BROKEN, _("an answer says neither yes nor no"));
+        return sl_fail(err, SL_E_BROKEN, _("an answer is neither an approval nor a refusal"));
     if (!zero) /* QUORUM-21 */
-        return sl_fail(err, SL_E_BROKEN, _("%s is not zero where it has to be"), _("an answer"));
+        return sl_fail(err, SL_E_BROKEN, _("%s has reserved bytes that are not zero"),
+                       _("an answer"));
     return SL_OK;
 }
 
@@ -211,7 +213,7 @@ sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *er
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* QUORUM-21 */
     if (in.len < SL_ANSWER_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("%s is cut short"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     uint16_t suite = sl_cur_u16(&c);
     uint16_t signing = sl_cur_u16(&c);
     a.number = sl_cur_u8(&c);
@@ -238,12 +240,15 @@ sl_rc sl_answer_signed(const struct sl_quorum *q, const struct sl_answer *a, str
     if (!sl_same(a->production, q->production, sizeof a->production)) /* QUORUM-24 */
         return sl_fail(err, SL_E_REFUSED, _("an answer belongs to another production"));
     if (a->quorum_epoch != q->epoch)
-        return sl_fail(err, SL_E_REFUSED, _("an answer is of quorum epoch %u, not %u"),
+        return sl_fail(err, SL_E_REFUSED,
+                       _("an answer is from another set of trustees (epoch %u, not %u)"),
                        a->quorum_epoch, q->epoch);
     if (!sl_sign_check(q->keys[a->number - 1], PURPOSE, (struct sl_view){ a->bytes, SIGNED_BYTES },
                        a->bytes + SIGNED_BYTES)) /* QUORUM-24 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("an answer in the name of trustee %u is not signed by them"), a->number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("an answer claims to be from trustee %u, but is not signed by that trustee"),
+            a->number);
     return SL_OK;
 }
 
@@ -253,7 +258,8 @@ sl_rc sl_answer_fits(const struct sl_asked *asked, const struct sl_answer *a, st
     SL_TRY(sl_request_check(asked->quorum, asked->locker, asked->request, err));
     if (!sl_id_same(&a->locker, &asked->locker->locker) || a->locker_epoch != asked->locker->epoch)
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u answered about another locker or epoch of it"), a->number);
+                       _("trustee %u answered for another locker, or another version of its key"),
+                       a->number);
     if (!sl_same(a->request, asked->request->hash, sizeof a->request))
         return sl_fail(err, SL_E_REFUSED, _("trustee %u answered another request"), a->number);
     return SL_OK;
@@ -280,8 +286,8 @@ sl_rc sl_answer_true(const struct sl_asked *asked, const struct sl_answer *a, st
     SL_TRY(sl_about_proved(asked->quorum, &about, a, &proved, err));
     if (!proved)
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u gave a false answer, and signed it\n"
-                         "  it is not counted; others open the locker without it"),
+                       _("trustee %u signed an answer with a false proof\n"
+                         "  it is not counted; other trustees can unlock the locker without it"),
                        a->number);
     return SL_OK;
 }

@@ -18,7 +18,9 @@
 static sl_rc judge_numbers(unsigned need, unsigned count, const char *what, struct sl_err *err)
 {
     if (count < 1 || count > SL_TRUSTEES_MAX || need < 1 || need > count)
-        return sl_fail(err, SL_E_BROKEN, _("%s says %u of %u trustees open: not 1 to m of 1 to %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s requires %u of %u trustees, which is invalid (at most %u trustees are "
+                         "supported)"),
                        what, need, count, SL_TRUSTEES_MAX);
     return SL_OK;
 }
@@ -27,8 +29,8 @@ sl_rc sl_suites_judge(unsigned suite, unsigned signing, const char *what, struct
 {
     if (suite != SL_QUORUM_SUITE || signing != SL_SUITE_ED25519)
         return sl_fail(err, SL_E_BROKEN,
-                       _("%s is of suites %u and %u: only 1 and 1 are known here"), what, suite,
-                       signing);
+                       _("%s uses cipher suites %u and %u; only 1 and 1 are supported"), what,
+                       suite, signing);
     return SL_OK;
 }
 
@@ -37,8 +39,8 @@ static sl_rc judge_keys(const struct sl_quorum *q, struct sl_err *err)
     for (unsigned i = 0; i < q->count; i++)
         for (unsigned j = 0; j < i; j++)
             if (sl_same(q->keys[i], q->keys[j], SL_SIGN_PUBLIC_BYTES)) /* QUORUM-4 */
-                return sl_fail(err, SL_E_BROKEN, _("trustees %u and %u have one and the same key"),
-                               j + 1, i + 1);
+                return sl_fail(err, SL_E_BROKEN, _("trustees %u and %u have the same key"), j + 1,
+                               i + 1);
     return SL_OK;
 }
 
@@ -70,8 +72,8 @@ static sl_rc read_lists(struct sl_cur *c, struct sl_quorum *q, struct sl_err *er
     SL_TRY(sl_cur_end(c, _("a quorum"), err)); /* QUORUM-2 */
     for (unsigned i = 0; i < q->need; i++)
         if (!sl_point_take(&points, &q->commitments[i])) /* QUORUM-3 */
-            return sl_fail(err, SL_E_BROKEN, _("commitment %u of a quorum is no point to count on"),
-                           i + 1);
+            return sl_fail(err, SL_E_BROKEN,
+                           _("commitment %u of a quorum is not a valid curve point"), i + 1);
     return judge_keys(q, err);
 }
 
@@ -104,7 +106,8 @@ static sl_rc write_share(const char *magic, const struct sl_share *s, struct sl_
 
     SL_TRY(judge_numbers(s->need, s->count, _("a share"), err));
     if (s->number < 1 || s->number > s->count) /* QUORUM-6 */
-        return sl_fail(err, SL_E_USAGE, _("a share has number %u of %u"), s->number, s->count);
+        return sl_fail(err, SL_E_USAGE, _("a share has an invalid number: %u of %u"), s->number,
+                       s->count);
     SL_TRY(sl_secret_blank(SL_SHARE_BYTES, &whole, err));
     struct sl_buf out = sl_buf_fixed(sl_secret_fill(whole), SL_SHARE_BYTES);
     struct sl_pen p = sl_pen_to(&out, err);
@@ -140,13 +143,14 @@ static sl_rc read_share(const char *magic, const char *what, struct sl_view in,
     struct sl_view key = sl_cur_take(&c, SL_SCALAR_BYTES);
     SL_TRY(sl_cur_end(&c, what, err)); /* QUORUM-5 */
     if (!sl_all_zero(zeros))           /* QUORUM-5 */
-        return sl_fail(err, SL_E_BROKEN, _("%s is not zero where it has to be"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s has reserved bytes that are not zero"), what);
     SL_TRY(sl_suites_judge(suite, SL_SUITE_ED25519, what, err));
     SL_TRY(judge_numbers(s.need, s.count, what, err));
     if (s.number < 1 || s.number > s.count) /* QUORUM-6 */
-        return sl_fail(err, SL_E_BROKEN, _("%s has number %u of %u"), what, s.number, s.count);
+        return sl_fail(err, SL_E_BROKEN, _("%s has an invalid number: %u of %u"), what, s.number,
+                       s.count);
     if (sl_all_zero(key)) /* QUORUM-7 */
-        return sl_fail(err, SL_E_BROKEN, _("%s holds no secret"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s contains no secret"), what);
     SL_TRY(sl_scalar_secret_read(key, &s.key.bytes, err)); /* QUORUM-7 */
     *ret = s;
     return SL_OK;
@@ -169,5 +173,5 @@ sl_rc sl_value_write(const struct sl_share *v, struct sl_secret **ret, struct sl
 
 sl_rc sl_value_read(struct sl_view in, struct sl_share *ret, struct sl_err *err)
 {
-    return read_share(VALUE_MAGIC, _("a value that was dealt"), in, ret, err);
+    return read_share(VALUE_MAGIC, _("a piece of a new share"), in, ret, err);
 }

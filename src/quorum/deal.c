@@ -25,11 +25,12 @@ void sl_poly_clear(struct sl_poly *p)
 sl_rc sl_quorum_possible(unsigned need, unsigned count, struct sl_err *err)
 {
     if (count < 1 || count > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a quorum has 1 to %u trustees, not %u"), SL_TRUSTEES_MAX,
-                       count);
+        return sl_fail(err, SL_E_USAGE, _("a quorum must have 1 to %u trustees, not %u"),
+                       SL_TRUSTEES_MAX, count);
     if (need < 1 || need > count)
-        return sl_fail(err, SL_E_USAGE, _("%u of %u trustees cannot open anything: choose 1 to %u"),
-                       need, count, count);
+        return sl_fail(err, SL_E_USAGE,
+                       _("a quorum of %u of %u trustees is not possible: choose 1 to %u"), need,
+                       count, count);
     return SL_OK;
 }
 
@@ -75,7 +76,7 @@ static sl_rc deal_one(const struct sl_poly *p, const struct sl_quorum *q, uint8_
     memcpy(ret->production, q->production, sizeof ret->production);
     SL_TRY(sl_poly_at(p, number, &ret->key.bytes, err));
     sl_rc rc = sl_share_check(q, ret, err);
-    return sl_note(err, rc, _("while dealing share %u"), number);
+    return sl_note(err, rc, _("generating share %u"), number);
 }
 
 sl_rc sl_poly_deal(const struct sl_poly *p, struct sl_quorum *q,
@@ -86,7 +87,8 @@ sl_rc sl_poly_deal(const struct sl_poly *p, struct sl_quorum *q,
 
     SL_TRY(sl_quorum_possible(q->need, q->count, err));
     if (p->count != q->need)
-        return sl_fail(err, SL_E_USAGE, _("%zu coefficients do not make a quorum of %u"), p->count,
+        return sl_fail(err, SL_E_USAGE,
+                       _("%zu coefficients is the wrong number for a quorum of %u"), p->count,
                        q->need);
     SL_TRY(commit(p, whole.commitments, err));
     for (unsigned number = 1; number <= q->count; number++) {
@@ -115,8 +117,8 @@ sl_rc sl_quorum_deal(struct sl_quorum *q, struct sl_share shares[SL_TRUSTEES_MAX
 sl_rc sl_number_judge(unsigned number, unsigned count, struct sl_err *err)
 {
     if (number < 1 || number > count) /* QUORUM-9 */
-        return sl_fail(err, SL_E_REFUSED, _("there is no trustee %u: they are 1 to %u"), number,
-                       count);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("there is no trustee %u: trustees are numbered 1 to %u"), number, count);
     return SL_OK;
 }
 
@@ -149,9 +151,10 @@ sl_rc sl_quorum_share_point(const struct sl_quorum *q, unsigned number, struct s
         sl_sum_add(&sum, &q->commitments[i]);
     }
     if (!sl_sum_point(&sum, ret))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the quorum was dealt wrongly: the share of trustee %u is no secret"),
-                       number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the shares were generated incorrectly: the share of trustee %u is not secret"),
+            number);
     return SL_OK;
 }
 
@@ -162,16 +165,17 @@ sl_rc sl_share_check(const struct sl_quorum *q, const struct sl_share *s, struct
     if (!sl_same(s->production, q->production, sizeof s->production)) /* QUORUM-8 */
         return sl_fail(err, SL_E_REFUSED, _("share %u belongs to another production"), s->number);
     if (s->epoch != q->epoch)
-        return sl_fail(err, SL_E_REFUSED, _("share %u is of quorum epoch %u, not %u"), s->number,
+        return sl_fail(err, SL_E_REFUSED,
+                       _("share %u is for another set of trustees (epoch %u, not %u)"), s->number,
                        s->epoch, q->epoch);
     if (s->need != q->need || s->count != q->count)
-        return sl_fail(err, SL_E_REFUSED, _("share %u is of a quorum of %u of %u, not %u of %u"),
+        return sl_fail(err, SL_E_REFUSED, _("share %u is for a quorum of %u of %u, not %u of %u"),
                        s->number, s->need, s->count, q->need, q->count);
     SL_TRY(sl_quorum_share_point(q, s->number, &want, err));
     if (!sl_point_base_times_secret(s->key.bytes, &have) || !sl_point_same(&want, &have))
         return sl_fail(err, SL_E_REFUSED,
-                       _("share %u is not the one that was promised to everybody\n"
-                         "  whoever dealt it gave this trustee a false one: do not accept it"),
+                       _("share %u does not match the quorum's published commitments\n"
+                         "  this trustee was given a false share: do not accept it"),
                        s->number);
     return SL_OK;
 }

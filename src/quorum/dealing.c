@@ -31,7 +31,7 @@ static sl_rc judge_order(const struct sl_quorum_order *o, const struct sl_quorum
                          struct sl_err *err)
 {
     if (!o->of_trustees)
-        return sl_fail(err, SL_E_REFUSED, _("this order names no new trustees"));
+        return sl_fail(err, SL_E_REFUSED, _("this motion names no new trustees"));
     return sl_quorum_order_check(o, q, err);
 }
 
@@ -100,7 +100,7 @@ sl_rc sl_dealing_write(const struct sl_quorum_order *o, const struct sl_quorum *
     SL_TRY(judge_order(o, q, err));
     SL_TRY(sl_share_check(q, share, err));
     if ((o->dealers >> share->number & 1) == 0)
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u is no dealer of this order"),
+        return sl_fail(err, SL_E_REFUSED, _("trustee %u is not one of this motion's dealers"),
                        share->number);
     struct sl_quorum dealt = new_quorum(o);
     SL_TRY(draw(o, share, &p, err));
@@ -119,15 +119,17 @@ static sl_rc read_lists(struct sl_cur *c, struct sl_dealing *d, struct sl_err *e
     for (size_t i = 0; i < d->count; i++) {
         d->values[i] = sl_cur_take(c, sl_cur_u16(c));
         if (!c->spoilt && (d->values[i].len == 0 || d->values[i].len > SL_VALUE_SEALED_MAX))
-            return sl_fail(err, SL_E_BROKEN, _("a sealed value of %zu bytes, not 1 to %u"),
-                           d->values[i].len, SL_VALUE_SEALED_MAX);
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("an encrypted piece of a new share is %zu bytes long; expected 1 to %u"),
+                d->values[i].len, SL_VALUE_SEALED_MAX);
     }
-    return sl_cur_end(c, _("a dealing"), err);
+    return sl_cur_end(c, _("an entry with new shares"), err);
 }
 
 sl_rc sl_dealing_read(struct sl_view in, struct sl_dealing *ret, struct sl_err *err)
 {
-    const char *what = _("a dealing");
+    const char *what = _("an entry with new shares");
     struct sl_cur c = sl_cur_over(in);
     struct sl_dealing d = { 0 };
 
@@ -144,8 +146,9 @@ sl_rc sl_dealing_read(struct sl_view in, struct sl_dealing *ret, struct sl_err *
     SL_TRY(sl_suites_judge(suite, SL_SUITE_ED25519, what, err));
     if (d.number < 1 || d.number > SL_TRUSTEES_MAX || d.need < 2 || d.need > d.count ||
         d.count > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("%s is by trustee %u for %u of %u: that cannot be"),
-                       what, d.number, d.need, d.count);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s has invalid numbers: from trustee %u, for a quorum of %u of %u"), what,
+                       d.number, d.need, d.count);
     SL_TRY(read_lists(&c, &d, err));
     *ret = d;
     return SL_OK;
@@ -180,7 +183,7 @@ sl_rc sl_dealings_begin(const struct sl_quorum_order *o, const struct sl_quorum 
     if (person != NULL) {
         d.mine = number_of(o, person);
         if (d.mine == 0)
-            return sl_fail(err, SL_E_REFUSED, _("this order names no card of yours"));
+            return sl_fail(err, SL_E_REFUSED, _("this motion does not include your contact file"));
         SL_TRY(sl_secret_blank(SL_SCALAR_BYTES, &d.share.bytes, err));
     }
     *ret = d;
@@ -211,18 +214,22 @@ static sl_rc judge_public(const struct sl_dealings *d, const struct sl_dealing *
     struct sl_point share;
 
     if (one->need != dealt.need || one->count != dealt.count || one->epoch != dealt.epoch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u dealt for %u of %u in epoch %u, which nobody ordered"),
-                       one->number, one->need, one->count, one->epoch);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("trustee %u made shares for %u of %u in epoch %u, which does not match the motion"),
+            one->number, one->need, one->count, one->epoch);
     for (unsigned i = 0; i < dealt.need; i++)
         if (!sl_point_take(&c, &dealt.commitments[i]))
-            return sl_fail(err, SL_E_REFUSED,
-                           _("trustee %u published commitment %u, which is no point to count on"),
-                           one->number, i + 1);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("trustee %u published commitment %u, which is not a valid curve point"),
+                one->number, i + 1);
     SL_TRY(sl_quorum_share_point(d->quorum, one->number, &share, err));
     if (!sl_point_same(&share, &dealt.commitments[0]))
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u dealt something else than the own share"),
-                       one->number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("trustee %u made the new shares from something other than their own share"),
+            one->number);
     *ret = dealt;
     return SL_OK;
 }
@@ -243,7 +250,8 @@ static sl_rc open_value(const struct sl_dealings *d, const struct sl_dealing *on
         return rc; /* nobody's fault */
     if (rc != SL_OK || value.number != d->mine)
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u dealt you a value that does not fit what they published"),
+                       _("trustee %u sent you a piece of your share that does not match their "
+                         "published commitments"),
                        one->number);
     *ret = SL_TAKE(value.key.bytes);
     return SL_OK;
@@ -262,7 +270,7 @@ static sl_rc add(struct sl_dealings *d, const struct sl_dealing *one, struct sl_
     SL_TRY(judge_public(d, one, &dealt, err));
     sl_sha256_of(one->commitments, hash);
     if (!first && memcmp(public, hash, sizeof hash) != 0) /* DEAL-3 */
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u dealt twice, and differently"),
+        return sl_fail(err, SL_E_REFUSED, _("trustee %u made two different sets of new shares"),
                        one->number);
     if (d->mine > 0)
         SL_TRY(open_value(d, one, &dealt, &value, err));
@@ -284,12 +292,12 @@ sl_rc sl_dealings_add(struct sl_dealings *d, unsigned by, struct sl_view body, s
 
     SL_TRY(sl_dealing_read(body, &one, err));
     if (memcmp(one.order, d->order->hash, sizeof one.order) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u dealt for another order"), by);
+        return sl_fail(err, SL_E_REFUSED, _("trustee %u made shares for another motion"), by);
     if (one.number != by)
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u dealt in the name of trustee %u"), by,
+        return sl_fail(err, SL_E_REFUSED, _("trustee %u made shares in the name of trustee %u"), by,
                        one.number);
     if ((d->order->dealers >> by & 1) == 0) /* DEAL-3 */
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u is no dealer of this order"), by);
+        return sl_fail(err, SL_E_REFUSED, _("trustee %u is not one of this motion's dealers"), by);
     sl_rc rc = add(d, &one, err);
     if (rc == SL_E_REFUSED)
         d->false_by |= 1u << by;
@@ -307,19 +315,20 @@ sl_rc sl_dealings_block(const struct sl_dealings *d, struct sl_quorum *ret, stru
     uint32_t missing = sl_dealings_missing(d);
 
     if (d->false_by != 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %d dealt falsely: it takes another order, without them"),
-                       __builtin_ctz(d->false_by));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("trustee %d made false shares: a new motion without this dealer is needed"),
+            __builtin_ctz(d->false_by));
     if (missing != 0)
-        return sl_fail(err, SL_E_MISSING, _("trustee %d has not dealt yet"),
+        return sl_fail(err, SL_E_MISSING, _("trustee %d has not made the new shares yet"),
                        __builtin_ctz(missing));
     for (size_t i = 0; i < q.need; i++)
         if (!sl_sum_point(&d->sums[i], &q.commitments[i])) /* DEAL-5 */
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("the dealers' commitments cancel each other: one of them arranged it"));
+            return sl_fail(err, SL_E_REFUSED,
+                           _("the dealers' commitments cancel each other: one of the dealers did "
+                             "this on purpose"));
     if (!sl_point_same(&q.commitments[0], &d->quorum->commitments[0])) /* DEAL-5 */
-        return sl_fail(err, SL_E_BROKEN, _("this machine computes wrongly: do not use it"));
+        return sl_fail(err, SL_E_BROKEN, _("this machine made a calculation error: do not use it"));
     *ret = q;
     return SL_OK;
 }

@@ -36,12 +36,12 @@ static sl_rc judge_numbers(const uint8_t *numbers, size_t count, unsigned most, 
     uint32_t seen = 0;
 
     if (count < 1 || count > most || most > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_REFUSED, _("%zu answers of %u trustees cannot be put together"),
+        return sl_fail(err, SL_E_REFUSED, _("cannot combine %zu answers from a set of %u trustees"),
                        count, most);
     for (size_t k = 0; k < count; k++) {
         SL_TRY(sl_number_judge(numbers[k], most, err));
         if ((seen & 1u << numbers[k]) != 0)
-            return sl_fail(err, SL_E_REFUSED, _("trustee %u counts once"), numbers[k]);
+            return sl_fail(err, SL_E_REFUSED, _("trustee %u can be counted only once"), numbers[k]);
         seen |= 1u << numbers[k];
     }
     return SL_OK;
@@ -87,8 +87,8 @@ sl_rc sl_gathering_add(struct sl_gathering *g, const struct sl_request *request,
         return rc;
     }
     if ((g->yes & bit) != 0) /* QUORUM-26 */
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u said yes already, and counts once"),
-                       a->number);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %u has already approved, and is counted only once"), a->number);
     if (a->says == SL_ANSWER_SAYS_NO) {
         g->no |= bit;
         return SL_OK;
@@ -116,8 +116,9 @@ sl_rc sl_gathering_open(const struct sl_gathering *g, struct sl_age_identity **r
 
     if (missing > 0)
         return sl_fail(err, SL_E_REFUSED,
-                       N_("%u more trustee has to say yes before this locker opens",
-                          "%u more trustees have to say yes before this locker opens", missing),
+                       N_("%u more trustee must approve before this locker can be unlocked",
+                          "%u more trustees must approve before this locker can be unlocked",
+                          missing),
                        missing);
     for (uint8_t number = 1; number <= g->quorum->count && count < g->quorum->need; number++) {
         if ((g->yes & 1u << number) == 0)

@@ -10,7 +10,7 @@
 #include "quorum/locker.h"
 #include "quorum/quorum.h"
 
-#define SL_NO_RANDOM _("the system's random bytes cannot be random: do not use this machine")
+#define SL_NO_RANDOM _("the system's random number generator is broken: do not use this machine")
 
 /* ---- secret sharing (deal.c) ---- */
 

@@ -159,12 +159,14 @@ sl_rc sl_locker_check(const struct sl_quorum *q, const struct sl_sealed_locker *
     struct sl_point base2;
 
     if (!sl_same(l->production, q->production, sizeof l->production)) /* QUORUM-12 */
-        return sl_fail(err, SL_E_REFUSED, _("a sealed locker belongs to another production"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("an encrypted locker key belongs to another production"));
     struct sl_statement s = sl_locker_statement(q, l, context, &base2);
     if (!sl_proof_right(&s, &l->proof)) /* QUORUM-13 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a sealed locker was not made for this quorum, or altered\n"
-                         "  an answer to it could open another locker: nobody should give one"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("an encrypted locker key was altered, or was not made for these trustees\n"
+              "  approving it could unlock a different locker: nobody should approve it"));
     return SL_OK;
 }
 
@@ -180,7 +182,7 @@ static sl_rc read_identity(const struct sl_sealed_locker *l, struct sl_view plai
     sl_age_identity_recipient(identity, &to);
     sl_age_recipient_text(&to, text);
     if (strcmp(text, l->recipient) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("it is the key of another locker"));
+        return sl_fail(err, SL_E_BROKEN, _("the key belongs to another locker"));
     *ret = SL_TAKE(identity);
     return SL_OK;
 }
@@ -204,22 +206,25 @@ sl_rc sl_locker_open_with(const struct sl_quorum *q, const struct sl_sealed_lock
     if (!sl_aead_open(a, nonce, (struct sl_view){ 0 }, l->sealed, plain_bytes,
                       l->sealed + plain_bytes, sl_secret_fill(plain))) /* QUORUM-14 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the locker does not open with the key it was sealed to"));
+                       _("the locker's key cannot be decrypted with the trustees' approvals"));
     if (read_identity(l, sl_secret_expose(plain), ret, err) != SL_OK) /* QUORUM-15 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("what was sealed for this locker is not the key of this locker\n"
-                         "  whoever made the locker made it wrongly: its content needs that key"));
+                       _("the decrypted key is not the key of this locker\n"
+                         "  the locker was created incorrectly: its content cannot be read without "
+                         "the right key"));
     return SL_OK;
 }
 
 static sl_rc judge_lengths(size_t recipient, size_t sealed, struct sl_err *err)
 {
     if (recipient < 1 || recipient > SL_RECIPIENT_MAX) /* QUORUM-11 */
-        return sl_fail(err, SL_E_BROKEN, _("a locker's recipient is %zu bytes, not 1 to %u"),
-                       recipient, SL_RECIPIENT_MAX);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a locker's public key is %zu bytes long; expected 1 to %u"), recipient,
+                       SL_RECIPIENT_MAX);
     if (sealed <= SL_AEAD_TAG_BYTES || sealed > SL_LOCKER_SEALED_MAX) /* QUORUM-11 */
-        return sl_fail(err, SL_E_BROKEN, _("a locker's sealed key is %zu bytes, not %u to %u"),
-                       sealed, SL_AEAD_TAG_BYTES + 1, SL_LOCKER_SEALED_MAX);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a locker's encrypted key is %zu bytes long; expected %u to %u"), sealed,
+                       SL_AEAD_TAG_BYTES + 1, SL_LOCKER_SEALED_MAX);
     return SL_OK;
 }
 
@@ -254,15 +259,16 @@ static sl_rc read_points(struct sl_cur *c, struct sl_sealed_locker *l, struct sl
     points = sl_point_take(c, &l->c2) && points; /* both are read, in any case */
     bool proof = sl_proof_take(c, &l->proof);
     if (c->spoilt)
-        return sl_cur_end(c, _("a sealed locker"), err);
+        return sl_cur_end(c, _("an encrypted locker key"), err);
     if (!points || !proof) /* QUORUM-10 */
-        return sl_fail(err, SL_E_BROKEN, _("a sealed locker has a point or number that is none"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an encrypted locker key contains an invalid curve point or scalar"));
     return SL_OK;
 }
 
 sl_rc sl_locker_read(struct sl_view in, struct sl_sealed_locker *ret, struct sl_err *err)
 {
-    const char *what = _("a sealed locker");
+    const char *what = _("an encrypted locker key");
     struct sl_cur c = sl_cur_over(in);
     struct sl_sealed_locker l = { 0 };
 
@@ -277,12 +283,12 @@ sl_rc sl_locker_read(struct sl_view in, struct sl_sealed_locker *ret, struct sl_
     if (c.spoilt)
         return sl_cur_end(&c, what, err);
     if (suite != SL_QUORUM_SUITE || reserved != 0) /* QUORUM-11 */
-        return sl_fail(err, SL_E_BROKEN, _("%s is of suite %u: only %u is known here"), what, suite,
-                       SL_QUORUM_SUITE);
+        return sl_fail(err, SL_E_BROKEN, _("%s uses cipher suite %u; only %u is supported"), what,
+                       suite, SL_QUORUM_SUITE);
     SL_TRY(judge_lengths(recipient_bytes, l.sealed_bytes, err));
     SL_TRY(read_points(&c, &l, err));
     SL_TRY(sl_text_read(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, l.recipient,
-                        _("a locker's recipient"), err));
+                        _("a locker's public key"), err));
     sl_cur_copy(&c, l.sealed, l.sealed_bytes);
     SL_TRY(sl_cur_end(&c, what, err)); /* QUORUM-11 */
     *ret = l;

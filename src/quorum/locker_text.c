@@ -218,7 +218,7 @@ sl_rc sl_locker_text_find(struct sl_view letter, const struct sl_quorum *q,
         }
     }
     return sl_fail(err, damaged ? SL_E_BROKEN : SL_E_MISSING,
-                   _("this home does not know that locker or statement, and the second part of the "
-                     "request, BEGIN SAFELIGHT LOCKER, is missing or damaged\n"
+                   _("this key folder does not know that locker or testimony, and the second part "
+                     "of the request, BEGIN SAFELIGHT LOCKER, is missing or damaged\n"
                      "  ask for the whole file again"));
 }

@@ -50,21 +50,21 @@ static bool is_alias(const char *alias)
 static sl_rc judge_makers(const struct sl_quorum_order *o, sl_rc bad, struct sl_err *err)
 {
     if (o->maker_count < 1 || o->maker_count > SL_ORDER_MAKERS_MAX)
-        return sl_fail(err, bad, _("an order names %zu makers that there are: not 1 to %u"),
+        return sl_fail(err, bad, _("a motion lists %zu current administrators; expected 1 to %u"),
                        o->maker_count, SL_ORDER_MAKERS_MAX);
     for (size_t i = 0; i < o->maker_count; i++) {
         if (o->of_trustees && !is_alias(o->makers[i].alias))
-            return sl_fail(err, bad, _("an order calls a maker by what is no name"));
+            return sl_fail(err, bad, _("a motion has an invalid name for an administrator"));
         for (size_t k = 0; k < i; k++)
             if (same_key(o->makers[i].key, o->makers[k].key))
-                return sl_fail(err, bad, _("an order names one maker twice"));
+                return sl_fail(err, bad, _("a motion lists the same administrator twice"));
     }
     if (o->of_trustees)
         return SL_OK;
     if (!is_alias(o->maker.alias))
-        return sl_fail(err, bad, _("an order calls a maker by what is no name"));
+        return sl_fail(err, bad, _("a motion has an invalid name for an administrator"));
     if (is_maker(o, o->maker.key))
-        return sl_fail(err, bad, _("'%s' is a maker already"), o->maker.alias);
+        return sl_fail(err, bad, _("'%s' is already an administrator"), o->maker.alias);
     return SL_OK;
 }
 
@@ -76,8 +76,10 @@ static sl_rc judge_card(const struct sl_ordered_trustee *t, sl_rc bad, struct sl
 
     SL_TRY(sl_person_card_write(&t->card, &bytes, err));
     if (sl_card_read(sl_buf_view(&bytes), &card, err) != SL_OK)
-        return sl_fail(err, bad, _("the card of '%s' was altered: it is not signed by its key"),
-                       t->alias);
+        return sl_fail(
+            err, bad,
+            _("the contact file of '%s' was altered: its signature does not match its key"),
+            t->alias);
     return SL_OK;
 }
 
@@ -87,17 +89,17 @@ static sl_rc judge_trustee(const struct sl_quorum_order *o, size_t which, sl_rc 
     const struct sl_ordered_trustee *t = &o->trustees[which];
 
     if (!is_alias(t->alias))
-        return sl_fail(err, bad, _("an order calls trustee %zu by what is no name"), which + 1);
+        return sl_fail(err, bad, _("a motion has an invalid name for trustee %zu"), which + 1);
     if (is_maker(o, t->card.sign))
-        return sl_fail(err, bad, _("'%s' is a maker, and cannot be a trustee besides"), t->alias);
+        return sl_fail(err, bad, _("'%s' is an administrator, and cannot also be a trustee"),
+                       t->alias);
     for (size_t i = 0; i < which; i++) {
         const struct sl_ordered_trustee *other = &o->trustees[i];
         if (strcmp(other->alias, t->alias) == 0)
             return sl_fail(err, bad, _("two trustees are called '%s'"), t->alias);
         if (same_key(other->card.sign, t->card.sign) ||
             memcmp(&other->card.recipient, &t->card.recipient, sizeof t->card.recipient) == 0)
-            return sl_fail(err, bad, _("'%s' and '%s' have one and the same key"), other->alias,
-                           t->alias);
+            return sl_fail(err, bad, _("'%s' and '%s' have the same key"), other->alias, t->alias);
     }
     return judge_card(t, bad, err);
 }
@@ -108,10 +110,11 @@ static sl_rc judge_trustees(const struct sl_quorum_order *o, sl_rc bad, struct s
 
     if (o->need < 2 || o->need > o->count || o->count > SL_TRUSTEES_MAX)
         return sl_fail(err, bad,
-                       _("an order has %u of %u new trustees open: 2 or more of up to %u can"),
+                       _("a quorum of %u of %u new trustees is not possible: it must be 2 or more, "
+                         "of at most %u"),
                        o->need, o->count, SL_TRUSTEES_MAX);
     if (o->dealers == 0 || (o->dealers & ~numbers) != 0)
-        return sl_fail(err, bad, _("an order names no dealers, or some who cannot be"));
+        return sl_fail(err, bad, _("a motion names no dealers, or invalid ones"));
     for (size_t i = 0; i < o->count; i++)
         SL_TRY(judge_trustee(o, i, bad, err));
     return SL_OK;
@@ -121,7 +124,8 @@ static sl_rc judge_trustees(const struct sl_quorum_order *o, sl_rc bad, struct s
 static sl_rc judge(const struct sl_quorum_order *o, sl_rc bad, struct sl_err *err)
 {
     if (o->epoch == UINT32_MAX)
-        return sl_fail(err, bad, _("an order is of a quorum after which none can come"));
+        return sl_fail(
+            err, bad, _("a motion has the highest possible quorum epoch, so no quorum can follow"));
     SL_TRY(judge_makers(o, bad, err));
     return o->of_trustees ? judge_trustees(o, bad, err) : SL_OK;
 }
@@ -368,8 +372,7 @@ sl_rc sl_quorum_order_read(struct sl_view in, struct sl_quorum_order *ret, struc
         SL_TRY(put_all(&o, &again, err));
     }
     if (!taken || !sl_field_same(sl_buf_view(&again), in)) /* ORDER-1 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this is no order word for word as Safelight writes it"));
+        return sl_fail(err, SL_E_BROKEN, _("this is not a motion exactly as Safelight writes it"));
     sl_sha256_of(in, o.hash);
     *ret = o;
     return SL_OK;
@@ -381,25 +384,27 @@ sl_rc sl_quorum_order_check(const struct sl_quorum_order *o, const struct sl_quo
                             struct sl_err *err)
 {
     if (!sl_same(o->production, q->production, sizeof q->production))
-        return sl_fail(err, SL_E_REFUSED, _("an order belongs to another production"));
+        return sl_fail(err, SL_E_REFUSED, _("the motion belongs to another production"));
     if (o->epoch != q->epoch)
-        return sl_fail(err, SL_E_REFUSED, _("an order is of quorum epoch %u, not %u"), o->epoch,
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the motion is for another set of trustees (epoch %u, not %u)"), o->epoch,
                        q->epoch);
     if (!o->of_trustees) {
         if (sl_quorum_number(q, o->maker.key) > 0)
-            return sl_fail(err, SL_E_REFUSED, _("'%s' is a trustee, and cannot be a maker besides"),
+            return sl_fail(err, SL_E_REFUSED,
+                           _("'%s' is a trustee, and cannot also be an administrator"),
                            o->maker.alias);
         return SL_OK;
     }
     if (o->dealers >> q->count > 1 || (unsigned)__builtin_popcount(o->dealers) != q->need)
-        return sl_fail(err, SL_E_REFUSED, _("an order has not %u of the %u trustees deal"), q->need,
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a motion must name exactly %u of the %u trustees as dealers"), q->need,
                        q->count);
     for (size_t i = 0; i < o->count; i++)
         if (sl_quorum_number(q, o->trustees[i].card.sign) > 0)
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("the card of '%s' has the key of a trustee there is: each trustee makes "
-                  "a new card for new trustees"),
-                o->trustees[i].alias);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("the contact file of '%s' has the key of a current trustee: everyone "
+                             "in the new set of trustees must create a new contact file"),
+                           o->trustees[i].alias);
     return SL_OK;
 }

@@ -78,8 +78,8 @@ sl_rc sl_post_write(enum sl_post_kind kind, struct sl_view what, struct sl_buf *
     assert(what.len > 0);
     if (what.len > WHAT_MAX || text_bytes(w, what.len) > SL_POST_TEXT_MAX) /* QUORUM-27 */
         return sl_fail(err, SL_E_USAGE,
-                       _("this is too long for a text of %u characters\n"
-                         "  shorten the reason, or send it by a keeper"),
+                       _("this does not fit into a text of %u characters\n"
+                         "  shorten the reason, or send it through a keeper"),
                        SL_POST_TEXT_MAX);
     memcpy(all, what.at, what.len);
     sum_of(kind, what, all + what.len);
@@ -116,8 +116,8 @@ static sl_rc unpack(enum sl_post_kind kind, struct sl_view body, struct sl_buf *
     }
     if (!good) /* QUORUM-28 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the text was changed on its way: letters are missing or altered\n"
-                         "  ask for it once more, as an attached file"));
+                       _("the text was changed in transit: characters are missing or altered\n"
+                         "  ask the sender to send it again as an attached file"));
     return sl_buf_put(ret, (struct sl_view){ all, bytes - SUM_BYTES }, err);
 }
 
@@ -131,21 +131,21 @@ static const char *name_of(enum sl_post_kind kind)
     case SL_POST_CARD:
     case SL_POST_KINDS: break;
     }
-    return _("a card");
+    return _("a contact file");
 }
 
 static sl_rc say_missing(enum sl_post_kind kind, struct sl_view bare, size_t index,
                          struct sl_err *err)
 {
     if (index > 0)
-        return sl_fail(err, SL_E_MISSING, _("there are no further texts in this letter"));
+        return sl_fail(err, SL_E_MISSING, _("there is no further Safelight text in this message"));
     for (enum sl_post_kind other = 0; other < SL_POST_KINDS; other++) {
         struct sl_cur c = sl_cur_over(bare);
         struct sl_view before;
         if (other != kind && seek(&c, WORDS[other].bare_begin, &before))
             return sl_fail(err, SL_E_USAGE, _("this is %s, not %s"), name_of(other), name_of(kind));
     }
-    return sl_fail(err, SL_E_MISSING, _("there is no text of Safelight's in this letter"));
+    return sl_fail(err, SL_E_MISSING, _("there is no Safelight text in this message"));
 }
 
 sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, struct sl_buf *ret,
@@ -155,10 +155,11 @@ sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, 
     struct sl_view body = { 0 };
 
     if (index >= SL_POST_TEXTS_MAX)
-        return sl_fail(err, SL_E_MISSING, _("at most %u texts of a letter are read"),
+        return sl_fail(err, SL_E_MISSING, _("at most %u Safelight texts are read from one message"),
                        SL_POST_TEXTS_MAX);
     if (letter.len > SL_POST_INPUT_MAX) /* QUORUM-29 */
-        return sl_fail(err, SL_E_USAGE, _("a letter of %zu bytes is not searched: %u at most"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the message is too large to search: %zu bytes; the limit is %u"),
                        letter.len, SL_POST_INPUT_MAX);
     SL_TRY(sl_text_letter(letter, &bare, err));
     struct sl_cur c = sl_cur_over(sl_buf_view(&bare));
@@ -167,8 +168,8 @@ sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, 
             return say_missing(kind, sl_buf_view(&bare), index, err);
         if (!seek(&c, WORDS[kind].bare_end, &body))
             return sl_fail(err, SL_E_BROKEN,
-                           _("the text is cut short: its last line is missing\n"
-                             "  copy it whole, from BEGIN to END"));
+                           _("the text is incomplete: its last line is missing\n"
+                             "  copy all of it, from BEGIN to END"));
     }
     return unpack(kind, body, ret, err);
 }

@@ -51,7 +51,7 @@ static sl_rc judge_text(const char *text, size_t max, const char *what, struct s
     size_t length = strnlen(text, max + 1);
 
     if (length < 1 || length > max)
-        return sl_fail(err, SL_E_USAGE, _("%s is not 1 to %zu bytes"), what, max);
+        return sl_fail(err, SL_E_USAGE, _("%s must be 1 to %zu bytes long"), what, max);
     if (!sl_utf8_valid((struct sl_view){ (const uint8_t *)text, length }))
         return sl_fail(err, SL_E_USAGE, _("%s is not UTF-8"), what);
     return SL_OK;
@@ -63,8 +63,8 @@ sl_rc sl_request_write(struct sl_request *r, const struct sl_sign_key *key, stru
     struct sl_pen p = sl_pen_to(out, err);
     uint8_t signature[SL_SIGNATURE_BYTES];
 
-    SL_TRY(judge_text(r->recipient, SL_RECIPIENT_MAX, _("a request's recipient"), err));
-    SL_TRY(judge_text(r->reason, SL_REQUEST_REASON_MAX, _("a request's reason"), err));
+    SL_TRY(judge_text(r->recipient, SL_RECIPIENT_MAX, _("the public key in a request"), err));
+    SL_TRY(judge_text(r->reason, SL_REQUEST_REASON_MAX, _("the reason for a request"), err));
     if (r->expires < 0)
         return sl_fail(err, SL_E_USAGE, _("a request cannot expire before 1970"));
     sl_sign_key_public(key, r->requester);
@@ -84,9 +84,9 @@ static sl_rc read_texts(struct sl_cur *c, struct sl_request *r, struct sl_err *e
     uint16_t reason_bytes = sl_cur_u16(c);
 
     SL_TRY(sl_text_read(c, recipient_bytes, 1, SL_RECIPIENT_MAX, r->recipient,
-                        _("a request's recipient"), err)); /* QUORUM-17 */
+                        _("the public key in a request"), err)); /* QUORUM-17 */
     return sl_text_read(c, reason_bytes, 1, SL_REQUEST_REASON_MAX, r->reason,
-                        _("a request's reason"), err);
+                        _("the reason for a request"), err);
 }
 
 static sl_rc read_fields(struct sl_cur *c, struct sl_request *r, struct sl_err *err)
@@ -107,7 +107,7 @@ static sl_rc read_fields(struct sl_cur *c, struct sl_request *r, struct sl_err *
         return sl_cur_end(c, what, err);
     SL_TRY(sl_suites_judge(suite, signing, what, err)); /* QUORUM-16 */
     if (r->expires < 0)                                 /* QUORUM-18 */
-        return sl_fail(err, SL_E_BROKEN, _("a request expires at no time that there is"));
+        return sl_fail(err, SL_E_BROKEN, _("a request has an invalid expiry time"));
     return read_texts(c, r, err);
 }
 
@@ -122,7 +122,7 @@ sl_rc sl_request_read(struct sl_view in, struct sl_request *ret, struct sl_err *
     sl_cur_copy(&c, signature, sizeof signature);
     SL_TRY(sl_cur_end(&c, _("a request"), err));                  /* QUORUM-16 */
     if (!sl_sign_check(r.requester, PURPOSE, message, signature)) /* QUORUM-19 */
-        return sl_fail(err, SL_E_REFUSED, _("a request is not signed by the one it names"));
+        return sl_fail(err, SL_E_REFUSED, _("a request is not signed by the person that it names"));
     sl_sha256_of(in, r.hash);
     *ret = r;
     return SL_OK;
@@ -134,12 +134,14 @@ sl_rc sl_request_check(const struct sl_quorum *q, const struct sl_sealed_locker 
     if (!sl_same(r->production, q->production, sizeof r->production)) /* QUORUM-20 */
         return sl_fail(err, SL_E_REFUSED, _("the request belongs to another production"));
     if (r->quorum_epoch != q->epoch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the request asks the trustees of quorum epoch %u; now it is %u\n"
-                         "  ask again: safelight open"),
-                       r->quorum_epoch, q->epoch);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the request is for another set of trustees (epoch %u; the current epoch is %u)\n"
+              "  make a new request: safelight open"),
+            r->quorum_epoch, q->epoch);
     if (!sl_id_same(&r->locker, &l->locker) || r->locker_epoch != l->epoch)
-        return sl_fail(err, SL_E_REFUSED, _("the request asks for another locker or epoch of it"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the request is for another locker, or another version of its key"));
     return SL_OK;
 }
 
@@ -154,7 +156,7 @@ sl_rc sl_request_fresh(const struct sl_request *r, int64_t now, struct sl_err *e
     if (gmtime_r(&when, &tm) != NULL)
         (void)strftime(date, sizeof date, "%Y-%m-%d %H:%M UTC", &tm);
     return sl_fail(err, SL_E_REFUSED,
-                   _("the request expired on %s, by this machine's clock\n"
-                     "  ask again: safelight open"),
+                   _("the request expired on %s, according to this machine's clock\n"
+                     "  make a new request: safelight open"),
                    date);
 }

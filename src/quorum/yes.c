@@ -75,14 +75,15 @@ static sl_rc read_block(struct sl_view in, const uint8_t production[SL_PRODUCTIO
     SL_TRY(sl_quorum_read(block, production, &y->block, err));
     sl_sha256_of(in, cites); /* YES-1 */
     if (memcmp(cites, y->answer.request, sizeof cites) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("a trustee's yes is to something else than it names"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a trustee's vote does not match the subject that it names"));
     return SL_OK;
 }
 
 sl_rc sl_yes_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                   struct sl_yes *ret, struct sl_err *err)
 {
-    const char *what = _("a trustee's yes");
+    const char *what = _("a trustee's vote");
     struct sl_cur c = sl_cur_over(in);
     struct sl_yes y = { 0 };
 
@@ -93,7 +94,8 @@ sl_rc sl_yes_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTE
     SL_TRY(sl_answer_read(answer, &y.answer, err));
     if (y.answer.says != SL_ANSWER_SAYS_YES || y.answer.locker_epoch != 0 ||
         !sl_all_zero((struct sl_view){ y.answer.locker.bytes, SL_ID_BYTES })) /* YES-1 */
-        return sl_fail(err, SL_E_BROKEN, _("%s is an answer about a locker, or a no"), what);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s is invalid: it is a refusal, or an answer about a locker"), what);
     if (block.len > 0)
         SL_TRY(read_block(block, production, &y, err));
     else
@@ -111,7 +113,7 @@ sl_rc sl_yes_check(const struct sl_quorum *q, const struct sl_yes *y, struct sl_
     SL_TRY(sl_about_proved(q, &about, &y->answer, &proved, err));
     if (!proved) /* YES-1 */
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u said yes without the share, and it does not count"),
+                       _("trustee %u voted without a valid share, so the vote does not count"),
                        y->answer.number);
     return SL_OK;
 }

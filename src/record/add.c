@@ -22,7 +22,7 @@ sl_rc sl_record_locker(const struct sl_vault *v, const char *name, int *ret, str
     if (name == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("there are several lockers, and none is called '%s'\n"
-                         "  say which one is meant"),
+                         "  specify which locker to use"),
                        USUAL);
     return sl_vault_find_locker(v, name, ret, err);
 }
@@ -67,10 +67,10 @@ static sl_rc find_about(struct adding *a, struct sl_err *err)
         return SL_OK;
     }
     if (a->journal == NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not a whole id, which has 32 digits: nothing can be looked up "
-                         "here"),
-                       sl_show(about).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not a full id: give all 32 digits, because ids cannot be looked up here"),
+            sl_show(about).text);
     SL_TRY(sl_told_read(a->sl, &a->open, a->journal, &all, err));
     SL_TRY(sl_accounts_of(&all, &accounts, err));
     size_t with_that_id = 0;
@@ -89,9 +89,10 @@ static sl_rc choose_whom(struct adding *a, struct sl_err *err)
     if (reader == NULL)
         return SL_OK;
     if (a->open.kit || a->open.vault->person == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a machine that may only write tells a locker\n"
-                         "  a statement for trustees or for one person needs a home of your own"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("a write-only machine can submit testimony only to a locker\n"
+              "  a statement for the trustees or for one person needs your own key folder"));
     a->whom = strcmp(reader, "trustees") == 0 ? SL_STORY_TRUSTEES : SL_STORY_PERSON;
     if (a->whom == SL_STORY_TRUSTEES)
         return SL_OK;
@@ -149,7 +150,9 @@ static sl_rc tell(struct adding *a, struct sl_story *s, struct sl_err *err)
         if (rc == SL_E_MISSING)
             break;
         if (rc != SL_OK)
-            return sl_fail(err, rc, _("the first %zu in it are told, and the next is not: %s"),
+            return sl_fail(err, rc,
+                           _("the first %zu testimonies in the input were submitted, but the next "
+                             "one failed: %s"),
                            index, why.text);
         SL_TRY(tell_one(a, &next, err));
     }
@@ -191,7 +194,8 @@ sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_e
 
     if (job->file_count > SL_STORY_FILES)
         return sl_fail(err, SL_E_USAGE,
-                       _("more than %u files at once\n  add the others with --about and the id"),
+                       _("cannot add more than %u files at once\n"
+                         "  add the others afterwards with --about and the testimony's id"),
                        SL_STORY_FILES);
     for (size_t i = 0; i < job->file_count; i++)
         sealed[i] = sl_story_is_sealed(sl, job->files[i]);
@@ -202,10 +206,11 @@ sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_e
             SL_TRY(tell_sealed(&a, job->files[i], err));
     if (!a.waits)
         return SL_OK;
-    return sl_fail(err, SL_E_UNSAFE,
-                   a.open.kit ? _("sealed, and waiting here: no keeper has it yet\n"
-                                  "  nobody can read it on this machine; when there is a line: "
-                                  "safelight send --kit FILE")
-                              : _("sealed, and waiting here: no keeper has it yet\n"
-                                  "  when there is a line: safelight send"));
+    return sl_fail(
+        err, SL_E_UNSAFE,
+        a.open.kit
+            ? _("the testimony is encrypted and waiting on this machine: no keeper has it yet\n"
+                "  nobody can read it here; when you have a connection: safelight send --kit FILE")
+            : _("the testimony is encrypted and waiting on this machine: no keeper has it yet\n"
+                "  when you have a connection: safelight send"));
 }

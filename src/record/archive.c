@@ -29,8 +29,8 @@ sl_rc sl_archive_open(struct sl *sl, const struct sl_home_at *at, struct sl_arch
 
     if (at->kit != NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a kit cannot read what was told\n"
-                         "  who may read it does this, with their home"));
+                       _("a kit cannot read testimony\n"
+                         "  a person with access must run this command with their own key folder"));
     SL_TRY(sl_vault_open(sl, at, &ret->open, err));
     SL_TRY(sl_vault_journal(sl, &ret->open, false, &ret->journal, err));
     SL_TRY(sl_texts_take(&ret->open, ret->journal, NULL, err));
@@ -67,7 +67,7 @@ static sl_rc tell_statements(struct sl *sl, const struct sl_archive *a, struct s
             continue;
         sl_texts_name(&all, &key.locker, name);
         sl_tell(sl, SL_SAY_INFO,
-                _("a statement by '%s' can be opened by its trustees: safelight open %s --reason "
+                _("a statement by '%s' can be unlocked by its trustees: safelight open %s --reason "
                   "TEXT"),
                 sl_show(e->says->by.alias).text, name);
     }
@@ -98,7 +98,8 @@ static sl_rc fetch_all(struct sl *sl, struct sl_archive *a, const struct sl_acco
     SL_TRY(sl_bundle_in(sl, folder, false, &to, err));
     for (size_t i = 0; i < one->file_count; i++) {
         if (!sl_account_names(one->files[i], name))
-            return sl_fail(err, SL_E_BROKEN, _("a file of this text has a name that none has"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a file attached to this testimony has an invalid name"));
         SL_TRY(sl_account_fetch(a, one->files[i], &to, name, err));
     }
     return SL_OK;

@@ -55,11 +55,12 @@ static sl_rc read_root(struct sl *sl, const char *name, const char *path, struct
     SL_AUTO_CLEAR(buf) pem = sl_buf_upto(ROOTS_MAX);
     struct sl_err why = { 0 };
 
-    if (sl_file_read(sl, path, _("root of an authority"), &file, &why) == SL_OK &&
+    if (sl_file_read(sl, path, _("root certificate of a timestamp authority"), &file, &why) ==
+            SL_OK &&
         sl_stamp_roots_copy(sl_buf_view(&file), &pem, &why) == SL_OK)
         return sl_buf_put(roots, sl_buf_view(&pem), err);
-    sl_tell(sl, SL_SAY_WARNING, _("the root certificate of the authority '%s' is not used: %s"),
-            name, why.text);
+    sl_tell(sl, SL_SAY_WARNING,
+            _("the root certificate of timestamp authority '%s' is not used: %s"), name, why.text);
     return SL_OK;
 }
 
@@ -73,8 +74,8 @@ static sl_rc read_line(struct sl *sl, const char *home, struct sl_view line,
     if (!is_name(name) || url.len >= sizeof one->url || url.len < 8 ||
         memcmp(url.at, "http", 4) != 0 || line.len > 0 || a->count == SL_AUTHORITIES_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("the file '%s' of this home has a line that is none\n"
-                         "  each is: NAME URL [ROOT.pem]"),
+                       _("the file '%s' in this key folder has an invalid line\n"
+                         "  each line must be: NAME URL [ROOT.pem]"),
                        FILE_NAME);
     (void)snprintf(one->name, sizeof one->name, "%.*s", (int)name.len, (const char *)name.at);
     (void)snprintf(one->url, sizeof one->url, "%.*s", (int)url.len, (const char *)url.at);
@@ -98,12 +99,12 @@ sl_rc sl_authorities_read(struct sl *sl, const char *home, struct sl_authorities
     *ret = (struct sl_authorities){ .roots = sl_buf_upto((size_t)SL_AUTHORITIES_MAX * ROOTS_MAX) };
     (void)snprintf(path, sizeof path, "%s/%s", home, FILE_NAME);
     if (sl_os_of(sl)->fstatat(sl_os_of(sl)->self, SL_OS_CWD, path, &st) == 0)
-        SL_TRY(sl_file_read(sl, path, _("list of authorities"), &file, err));
+        SL_TRY(sl_file_read(sl, path, _("list of timestamp authorities"), &file, err));
     else
         SL_TRY(sl_buf_put(&file, sl_view_of(USUAL), err));
     sl_rc rc = sl_text_kept(sl_buf_view(&file), &text, &taken, err); /* as any editor saves it */
     if (rc != SL_OK)
-        return sl_note(err, rc, _("reading the file '%s' of this home"), FILE_NAME);
+        return sl_note(err, rc, _("reading the file '%s' in this key folder"), FILE_NAME);
     struct sl_view rest = sl_buf_view(&text);
     while (rest.len > 0) {
         struct sl_view line = sl_view_until(&rest, '\n');

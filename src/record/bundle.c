@@ -32,9 +32,10 @@ static sl_rc make_folder(struct sl *sl, const char *path, bool fresh, struct sl_
         return SL_OK;
     if (errno == EEXIST)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' exists and is not written over\n  name a new folder"),
+                       _("'%s' already exists and will not be overwritten\n"
+                         "  choose a new folder"),
                        sl_show(path).text);
-    return sl_fail_errno(err, _("cannot make the folder '%s'"), sl_show(path).text);
+    return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(path).text);
 }
 
 sl_rc sl_bundle_in(struct sl *sl, const char *dir, bool fresh, struct sl_bundle *ret,
@@ -74,7 +75,7 @@ struct sl_bundle sl_bundle_over(struct sl *sl, int fd)
 static sl_rc put_over(struct sl_bundle *b, struct sl_view in, struct sl_err *err)
 {
     if (sl_os_pwrite_all(sl_os_of(b->sl), b->fd, in.at, in.len, (off_t)b->bytes) != 0)
-        return sl_fail_errno(err, _("what was told finds no room in memory"));
+        return sl_fail_errno(err, _("cannot store the testimony in memory"));
     b->bytes += in.len;
     return SL_OK;
 }

@@ -47,7 +47,8 @@ static sl_rc fetch(struct copying *c, struct sl_archive *a, const struct sl_told
     char name[SL_STORY_NAME];
 
     if (!sl_account_names(file, name))
-        return sl_fail(err, SL_E_BROKEN, _("a file of this text has a name that none has"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file attached to this testimony has an invalid name"));
     SL_TRY(sl_story_make(&c->room, name, &c->original.fd, err));
     SL_AUTO_CLEAR(bundle) to = sl_bundle_over(c->sl, c->original.fd);
     SL_TRY(sl_account_fetch(a, file, &to, name, err));
@@ -59,7 +60,7 @@ static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
     struct copying *c = who;
 
     if (sl_os_pwrite_all(c->copy.os, c->copy.fd, bytes.at, bytes.len, (off_t)c->bytes) != 0)
-        return sl_fail_errno(err, _("what was told finds no room in memory"));
+        return sl_fail_errno(err, _("cannot store the testimony in memory"));
     c->bytes += bytes.len;
     return SL_OK;
 }
@@ -84,7 +85,7 @@ static sl_rc scrub(struct copying *c, const struct sl_voice *voice, struct sl_me
     SL_TRY(sl_media_scrub_copy(os, voice, c->original.fd, what, &to, NULL, err));
     errno = c->trouble;
     if (c->trouble != 0)
-        return sl_fail_errno(err, _("what was told finds no room in memory"));
+        return sl_fail_errno(err, _("cannot store the testimony in memory"));
     SL_TRY(open_again(c, 1, &c->copy, err));
     return sl_media_scrub_judge(os, voice, c->copy.fd, what->kind, err);
 }
@@ -122,8 +123,10 @@ sl_rc sl_account_copy(struct sl_archive *a, const struct sl_told *file, const st
     sl_rc rc = scrub(&c, &a->open.voice, &what, &why);
     struct sl_view name = sl_telling_word(&file->says, "name");
     if (rc == SL_E_USAGE || rc == SL_E_BROKEN) {
-        sl_tell(sl, SL_SAY_WARNING, _("'%.*s' of %.12s has no copy, and stays here: %s"),
-                (int)name.len, (const char *)name.at, (const char *)file->about.at, why.text);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("'%.*s' of %.12s is not exported, because it cannot be copied without metadata: %s"),
+            (int)name.len, (const char *)name.at, (const char *)file->about.at, why.text);
         *ret = made;
         return SL_OK;
     }

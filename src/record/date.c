@@ -150,7 +150,7 @@ static sl_rc ask(struct dating *d, const struct sl_authority *a,
                                       .grow = reply };
     SL_TRY(sl_net_ask(net, &q, &answer, err));
     if (answer.status != 200)
-        return sl_fail(err, SL_E_RETRY, _("it answers with status %u"), answer.status);
+        return sl_fail(err, SL_E_RETRY, _("it answered with HTTP status %u"), answer.status);
     return sl_stamp_check(sl_buf_view(reply), hash, nonce,
                           sl_buf_view(&d->archive.authorities.roots), ret, err);
 }
@@ -175,7 +175,7 @@ static sl_rc ask_all(struct dating *d, struct sl_err *err)
         if (rc == SL_OK)
             d->times[i] = stamp.time;
         else
-            sl_tell(d->sl, SL_SAY_WARNING, _("the authority '%s' has not signed: %s"), a->name,
+            sl_tell(d->sl, SL_SAY_WARNING, _("timestamp authority '%s' did not sign: %s"), a->name,
                     why.text);
     }
     return SL_OK;
@@ -212,8 +212,10 @@ static void add_proofs(struct dating *d, const bool valid[SL_AUTHORITIES_MAX])
         if (!valid[i])
             continue;
         if (!fits(page, count + 2, reserved + d->replies[i].len + d->roots[i].len)) {
-            sl_tell(d->sl, SL_SAY_WARNING,
-                    _("the reply of the authority '%s' is left out: the page is full"), name);
+            sl_tell(
+                d->sl, SL_SAY_WARNING,
+                _("the reply of timestamp authority '%s' is left out: the journal entry is full"),
+                name);
             continue;
         }
         (void)snprintf(d->ret->by, sizeof d->ret->by, "%s", name);
@@ -258,8 +260,8 @@ static void take_proofs(struct dating *d)
             continue;
         if (!is_borne_out(d, i, now.tv_sec)) {
             sl_tell(d->sl, SL_SAY_WARNING,
-                    _("the authority '%s' does not count: it signs the day %s, which no other "
-                      "clock has"),
+                    _("timestamp authority '%s' is ignored: it signed the date %s, which no other "
+                      "clock agrees with"),
                     name, sl_day_of(d->times[i]).text);
             continue;
         }
@@ -269,8 +271,8 @@ static void take_proofs(struct dating *d)
     add_proofs(d, valid);
     if (d->page.d.count > 0 && !ours)
         sl_tell(d->sl, SL_SAY_WARNING,
-                _("this machine takes today for %s, and the authorities do not: theirs is the "
-                  "date; set its clock"),
+                _("this machine's date, %s, differs from the timestamp authorities' date, which is "
+                  "used instead; set the clock"),
                 sl_day_of(now.tv_sec).text);
 }
 
@@ -324,16 +326,19 @@ static sl_rc judge(struct dating *d, struct sl_err *err)
 {
     if (d->page.d.count == 0)
         return sl_fail(err, SL_E_RETRY,
-                       _("nothing is dated: no authority has signed\n  try again tomorrow"));
+                       _("nothing was timestamped: no timestamp authority signed\n"
+                         "  try again tomorrow"));
     SL_TRY(sl_dated_judge(&d->page, sl_buf_view(&d->archive.authorities.roots),
                           &d->archive.kept_roots, err));
     d->ret->since = d->page.since;
     SL_TRY(write_page(d, &d->page.d, err));
     if (d->ret->since > 0)
         return SL_OK;
-    return sl_fail(err, SL_E_RETRY,
-                   _("dated by '%s' alone; it counts with a second one\n  try again tomorrow"),
-                   d->ret->by);
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("only '%s' signed the timestamp; it needs a second timestamp authority to count\n"
+          "  try again tomorrow"),
+        d->ret->by);
 }
 
 sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_record_dated *ret,
@@ -352,9 +357,9 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
         return SL_OK;
     if (d->again > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("texts with a date that is not checked, because a root certificate is not "
-                  "trusted here: %u, the earliest of %s\n"
-                  "  they keep that date, and authorities are asked for a second one"),
+                _("testimonies with an unverified timestamp, because a root certificate is not "
+                  "trusted here: %u; the earliest is %s\n"
+                  "  they keep that timestamp, and a second one is being requested"),
                 d->again, sl_day_of(d->earliest).text);
     SL_TRY(ask_all(d, err));
     take_proofs(d);

@@ -94,9 +94,9 @@ static bool read_pieces(const char *typed, int ret[PIECES], size_t *count)
 static sl_rc is_none(const char *typed, struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("'%.40s' is no date\n"
-                     "  year, month, day, as in 2026-05-14 or 1405/2/24; 2026-05 if that is all "
-                     "that is known"),
+                   _("'%.40s' is not a valid date\n"
+                     "  give year, month and day, as in 2026-05-14 or 1405/2/24; or 2026-05 if you "
+                     "do not know the day"),
                    typed);
 }
 

@@ -76,13 +76,14 @@ static sl_rc choose_named(struct exporting *e, struct sl_err *err)
         const struct sl_account *a = NULL;
         SL_TRY(sl_accounts_find(e->sl, &e->archive.accounts, job->ids[i], &a, err));
         if (!is_allowed(e, a))
-            return sl_fail(err, SL_E_REFUSED,
-                           job->court
-                               ? _("'%s' stays here: its author has not said that a court may see "
-                                   "it\n  ask, then: safelight record sort %s")
-                               : _("'%s' stays here: its author has not said that a fund may see "
-                                   "it\n  ask, then: safelight record sort %s"),
-                           job->ids[i], job->ids[i]);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                job->court
+                    ? _("'%s' cannot be exported: its author has not allowed a court to see it\n"
+                        "  ask the author, then record the answer: safelight record sort %s")
+                    : _("'%s' cannot be exported: its author has not allowed a fund to see it\n"
+                        "  ask the author, then record the answer: safelight record sort %s"),
+                job->ids[i], job->ids[i]);
         if (!is_chosen(e, a))
             e->chosen[e->count++].account = a;
     }
@@ -104,8 +105,9 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
     if (e->count > 0)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("nothing may be shown: no author of %zu texts has said so\n"
-                     "  ask them, then: safelight record sort ID"),
+                   _("nothing can be exported: none of the %zu testimonies has its author's "
+                     "consent for this kind of export\n"
+                     "  ask the authors, then record each answer: safelight record sort ID"),
                    all->count);
 }
 
@@ -125,10 +127,10 @@ static bool has_unsorted_addition(const struct exporting *e, const struct sl_acc
         found |= a->sorted == NULL;
         sl_tell(e->sl, SL_SAY_WARNING,
                 a->sorted == NULL
-                    ? _("%.12s adds to %.12s, and may correct it, but is not sorted yet\n"
-                        "  read it before you hand the export on: safelight record show %.12s")
+                    ? _("%.12s adds to %.12s, and may correct it, but is not reviewed yet\n"
+                        "  read it before you pass the export on: safelight record show %.12s")
                     : _("%.12s adds to %.12s, and may correct it, but is not in this export\n"
-                        "  read it before you hand the export on: safelight record show %.12s"),
+                        "  read it before you pass the export on: safelight record show %.12s"),
                 (const char *)t->id.at, (const char *)id.at, (const char *)t->id.at);
     }
     return found;
@@ -198,7 +200,8 @@ static sl_rc write_files(struct exporting *e, struct sl_bundle *to, size_t i, st
 
     for (size_t k = 0; k < a->file_count; k++) {
         if (!sl_account_names(a->files[k], name))
-            return sl_fail(err, SL_E_BROKEN, _("a file of this text has a name that none has"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a file attached to this testimony has an invalid name"));
         (void)snprintf(path, sizeof path, "%zu/%s", i + 1, name);
         SL_TRY(sl_account_fetch(&e->archive, a->files[k], to, path, err));
         SL_TRY(sl_proofs_write(&e->proofs, a->files[k], path, err));
@@ -220,8 +223,9 @@ static sl_rc write_copies(struct exporting *e, struct sl_bundle *to, size_t i, s
         return SL_OK;
     if ((a->may & SL_MAY_FILES) == 0) {
         sl_tell(e->sl, SL_SAY_WARNING,
-                _("the files of %.12s stay here: its author has not said that a fund may have "
-                  "them\n  ask, then: safelight record sort %.12s"),
+                _("the files of %.12s are not exported: its author has not allowed a fund to have "
+                  "them\n"
+                  "  ask the author, then record the answer: safelight record sort %.12s"),
                 c->shown.line.id, c->shown.line.id);
         return SL_OK;
     }
@@ -290,14 +294,14 @@ static sl_rc write_all(struct exporting *e, struct sl_bundle *to, struct sl_err 
 static sl_rc judge_job(struct sl *sl, const struct sl_record_export *job, struct sl_err *err)
 {
     if (job->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say where it is to be written: --out"));
+        return sl_fail(err, SL_E_USAGE, _("give a destination for the export with --out"));
     if (job->card != NULL) /* a folder is judged when it is made, before anything is in it */
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     const char *trouble =
         job->files && !job->court ? sl_cage_words(sl_cage_try(sl_os_of(sl))) : NULL;
     return trouble == NULL
                ? SL_OK
-               : sl_fail(err, SL_E_SYSTEM, _("nothing can be copied here: %s"), trouble);
+               : sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), trouble);
 }
 
 sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
@@ -324,6 +328,6 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     ret->undated = e.proofs.undated;
     if (rc == SL_OK || job->card != NULL)
         return rc;
-    return sl_note(err, rc, _("writing '%s', which is not whole: remove it, and begin again"),
+    return sl_note(err, rc, _("writing '%s', which is incomplete: delete it and start again"),
                    sl_show(job->out).text);
 }

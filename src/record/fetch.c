@@ -89,7 +89,7 @@ static sl_rc end(struct fetching *f, struct sl_err *err)
     sl_hex_write((struct sl_view){ sum, sizeof sum }, have);
     if (!sl_view_is(want, have))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the roll has another file by this name than the one that was told"));
+                       _("the file with this name in the roll is not the one that was submitted"));
     return f->to != NULL ? sl_bundle_end(f->to, err) : SL_OK;
 }
 
@@ -113,7 +113,8 @@ static sl_rc fetch_from(struct sl_archive *a, const struct sl_told *file,
     char path[SL_STORY_NAME + 4];
 
     if (!sl_account_names(file, path))
-        return sl_fail(err, SL_E_BROKEN, _("a file of this text has a name that none has"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file attached to this testimony has an invalid name"));
     if (is_sealed(file))
         memcpy(path + strlen(path), ".age", sizeof ".age");
     SL_TRY(start(&f, a->open.vault, err));
@@ -148,10 +149,10 @@ sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct 
         roll = next;
     SL_TRY(sl_journal_sound(a->journal, err));
     if (!there)
-        return sl_fail(err, SL_E_MISSING,
-                       _("'%s' did not get through when it was told, or lies in a locker that is "
-                         "not open here"),
-                       name);
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("'%s' was not uploaded with its testimony, or is in a locker that is locked here"),
+            name);
     return fetch_from(a, file, &roll, to, name, err);
 }
 

@@ -83,6 +83,6 @@ void sl_kept_roots_add(struct sl_kept_roots *k, struct sl_view reply, struct sl_
     if (store(k, reply, root, &why) == SL_OK || k->warned)
         return;
     k->warned = true;
-    sl_tell(k->sl, SL_SAY_WARNING, _("this home cannot keep the root certificate of a date: %s"),
-            why.text);
+    sl_tell(k->sl, SL_SAY_WARNING,
+            _("cannot save the root certificate of a timestamp in this key folder: %s"), why.text);
 }

@@ -66,16 +66,16 @@ static sl_rc find_gap(struct sl_archive *a, const struct sl_coverage *c, char re
     SL_TRY(sl_spool_open(a->open.home, a->open.vault, &spool, err));
     SL_TRY(sl_journal_unsent(a->journal, spool, &unsent, err));
     if (a->open.met_keepers)
-        reason = _("a keeper was added that this command has not asked\n"
+        reason = _("a keeper was added, and this command has not read from it\n"
                    "  run the same command again");
     else if (unsent)
-        reason = _("entries wait in this home that no keeper which answers has\n"
+        reason = _("this key folder has unsent entries that no reachable keeper has\n"
                    "  run 'safelight send' first");
     else if (a->journal->missing > 0)
-        reason = _("entries are known to exist that no keeper which answers has\n"
+        reason = _("some journal entries are known to exist, but no reachable keeper has them\n"
                    "  connect the other keepers");
     else if (a->all.unreadable > 0)
-        reason = _("an entry of the record cannot be read\n"
+        reason = _("an entry of the testimony record cannot be read\n"
                    "  connect the other keepers, and run 'safelight check'");
     (void)snprintf(ret, REASON_TEXT, "%s", reason);
     return SL_OK;
@@ -148,10 +148,10 @@ sl_rc sl_withdrawn_confirm(struct sl *sl, struct sl_vault_open *o, const struct 
         if (((counted & ~holders) >> i & 1) != 0)
             sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' does not have the withdrawal"),
                     o->vault->keepers[i].alias);
-    return sl_fail(err, SL_E_RETRY,
-                   _("the withdrawal is written, but only %u of %u keepers have it, and %u are "
-                     "needed\n"
-                     "  tell your colleagues not to export this text; run the same command again "
-                     "when more keepers answer"),
-                   count_of(holders), count_of(counted), count_of(counted) / 2 + 1);
+    return sl_fail(
+        err, SL_E_RETRY,
+        _("the withdrawal is written, but only %u of %u keepers have it, and %u are needed\n"
+          "  tell your colleagues not to export this testimony; run the same command again when "
+          "more keepers answer"),
+        count_of(holders), count_of(counted), count_of(counted) / 2 + 1);
 }

@@ -24,7 +24,7 @@ static sl_rc read_name(const char *typed, struct name *ret, struct sl_err *err)
     if (digits >= SL_ID_DIGITS_LEAST && rest[strspn(rest, DIGITS)] == '\0')
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("a text is named by the first %u or more digits of its id, as `safelight "
+                   _("give at least the first %u digits of the testimony's id, as `safelight "
                      "record list` shows it"),
                    SL_ID_DIGITS_LEAST);
 }
@@ -55,8 +55,8 @@ static void list_fitting(struct sl *sl, const struct sl_accounts *all, const str
         const struct sl_told *t = a->told;
         if (fits(n, t))
             sl_tell(sl, SL_SAY_WARNING,
-                    is_trusted(a) ? _("'%s' fits %.*s~%s, by '%s', of %s")
-                                  : _("'%s' fits %.*s~%s, by '%s', of %s, which is not trusted"),
+                    is_trusted(a) ? _("'%s' matches %.*s~%s, by '%s' on %s")
+                                  : _("'%s' matches %.*s~%s, by '%s' on %s, which is not trusted"),
                     n->typed, (int)t->id.len, (const char *)t->id.at, t->fingerprint,
                     sl_show(t->entry->says->by.alias).text, sl_day_of(t->entry->claimed).text);
     }
@@ -65,8 +65,8 @@ static void list_fitting(struct sl *sl, const struct sl_accounts *all, const str
 sl_rc sl_accounts_ambiguous(const char *name, size_t count, struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("%zu texts begin with '%s': give one of the whole names listed above"), count,
-                   name);
+                   _("%zu testimony ids begin with '%s': give one of the full names listed above"),
+                   count, name);
 }
 
 sl_rc sl_accounts_find_id(struct sl *sl, const struct sl_accounts *all, const char *name,
@@ -91,7 +91,7 @@ sl_rc sl_accounts_find_id(struct sl *sl, const struct sl_accounts *all, const ch
             found = a;
     }
     if (found == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no text of the record begins with '%s'"), name);
+        return sl_fail(err, SL_E_MISSING, _("no testimony id begins with '%s'"), name);
     if (fitting > 1)
         list_fitting(sl, all, &n);
     *count = trusted > 0 ? trusted : fitting;

@@ -156,7 +156,8 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
         put_line(p, text);
     }
     if (s->items[i].dated[0] != '\0') {
-        (void)snprintf(text, sizeof text, _("This exists since %s: two authorities say so."),
+        (void)snprintf(text, sizeof text,
+                       _("Two timestamp authorities certify that this existed by %s."),
                        s->items[i].dated);
         put_line(p, text);
     }
@@ -188,18 +189,18 @@ sl_rc sl_sheet_page(const struct sl_sheets *s, struct sl_buf *out, struct sl_err
     put_safe(&p, _("What happened"));
     put(&p, "</h1>\n");
     put_line(&p, s->incomplete ? incomplete_notice() : "");
-    put_line(&p, s->court ? _("These are the words of the people themselves. Names are aliases. "
-                              "Days stand in two calendars.")
-                          : _("These are summaries, shown with the consent of the people whom they "
-                              "are about. Names are aliases. Days stand in two calendars."));
+    put_line(&p, s->court ? _("These are the witnesses' own words. Names are aliases. Dates are "
+                              "given in two calendars.")
+                          : _("These are summaries, shown with the consent of the people that they "
+                              "are about. Names are aliases. Dates are given in two calendars."));
     for (size_t i = 0; i < s->count; i++) {
         put_item(&p, s, i);
         dated |= s->items[i].dated[0] != '\0' || s->items[i].unchecked[0] != '\0';
     }
     if (dated)
-        put_line(&p, _("This page proves nothing: check.sh does, for the files beside it. A date "
-                       "proves that a text existed by then; neither that it is true, nor that no "
-                       "other one was written."));
+        put_line(&p, _("This page is not proof. To verify the files next to it, run check.sh. A "
+                       "timestamp proves that a text existed by that date. It does not prove that "
+                       "the text is true, or that no other text was written."));
     put(&p, "</body></html>\n");
     return sl_pen_done(&p);
 }

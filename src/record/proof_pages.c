@@ -144,14 +144,14 @@ sl_rc sl_proofs_choose_pages(struct sl *sl, struct sl_proofs *p, struct sl_err *
     if (dropped) {
         list_pages(p);
         sl_tell(sl, SL_SAY_INFO, "%s",
-                _("some texts were dated twice on one day: the export has the later time, because "
-                  "both together would reveal how many other texts there are"));
+                _("some testimonies were timestamped twice on one day: the export has the later "
+                  "time, because both together would reveal how many other testimonies exist"));
     }
     SL_TRY(count_shared(p, &shared, err));
     if (shared > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("this export reveals roughly how many other texts there are: they were dated "
-                  "twice, and its pages of dates share %zu of their lines\n"
+                _("this export reveals roughly how many other testimonies exist: they were "
+                  "timestamped twice, and its timestamped pages share %zu of their lines\n"
                   "  before you hand it over, read DATES in: man safelight-record"),
                 shared);
     return SL_OK;

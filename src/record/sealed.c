@@ -83,7 +83,7 @@ static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
     if (o->in_text)
         return sl_buf_put(&o->text, bytes, err);
     if (sl_os_pwrite_all(o->file.os, o->file.fd, bytes.at, bytes.len, o->at) != 0)
-        return sl_fail_errno(err, _("what was told finds no room in memory"));
+        return sl_fail_errno(err, _("cannot store the testimony in memory"));
     o->at += (off_t)bytes.len;
     return SL_OK;
 }
@@ -112,10 +112,11 @@ static sl_rc unlock(void *self, struct sl_view header, struct sl_age_key *key, s
         s->locker = (int)i;
         return SL_OK;
     }
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this was sealed for another locker, or for one that is not open here\n"
-                     "  ask which page they used; keep the file, and have the locker opened: "
-                     "safelight open LOCKER"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("this testimony is encrypted to another locker, or to one that is locked here\n"
+          "  ask the witness which page they used; keep the file, and unlock the locker: safelight "
+          "open LOCKER"));
 }
 
 struct pouring {
@@ -155,7 +156,7 @@ static sl_rc settle(struct pouring *p, struct sl_err *err)
 {
     SL_TRY(pour(p, (struct sl_view){ 0 }, err));
     SL_TRY(sl_tar_finish(&p->o.tar, err));
-    return p->o.any ? SL_OK : sl_fail(err, SL_E_BROKEN, _("there is nothing in it"));
+    return p->o.any ? SL_OK : sl_fail(err, SL_E_BROKEN, _("it is empty"));
 }
 
 static sl_rc pour_all(struct sl_story *s, struct sl_view rest, struct sl_err *err)
@@ -220,5 +221,5 @@ sl_rc sl_story_sealed(struct sl_story *s, const char *path, struct sl_err *err)
     } else {
         rc = pour_file(s, &in, err);
     }
-    return rc == SL_OK ? rc : sl_note(err, rc, _("opening '%s'"), sl_show(path).text);
+    return rc == SL_OK ? rc : sl_note(err, rc, _("decrypting '%s'"), sl_show(path).text);
 }

@@ -21,7 +21,8 @@ static sl_rc is_one_of(const char *text, const char *const *words, const char *w
     for (size_t i = 0; words[i] != NULL; i++)
         if (strcmp(text, words[i]) == 0)
             return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("'%.40s' is no word for %s"), text, what);
+    return sl_fail(err, SL_E_USAGE, _("'%.40s' is not a valid answer to the question of %s"), text,
+                   what);
 }
 
 static sl_rc judge_day(const char *day, struct sl_err *err)
@@ -33,7 +34,7 @@ static sl_rc judge_day(const char *day, struct sl_err *err)
     SL_TRY(sl_record_days(day, first, last, err));
     return strcmp(day, first) == 0 && strcmp(day, last) == 0
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("'%.40s' is not written as a day: 2026-05-14"), day);
+               : sl_fail(err, SL_E_USAGE, _("'%.40s' is not a date in the form 2026-05-14"), day);
 }
 
 static sl_rc judge_act(const char *word, struct sl_err *err)
@@ -45,8 +46,8 @@ static sl_rc judge_act(const char *word, struct sl_err *err)
             return SL_OK;
     return word[0] == '\0' ? SL_OK
                            : sl_fail(err, SL_E_USAGE,
-                                     _("'%.40s' is no word for what was done\n"
-                                       "  safelight record sort --help lists them"),
+                                     _("'%.40s' is not a known kind of act\n"
+                                       "  to list them: safelight record sort --help"),
                                      word);
 }
 
@@ -55,7 +56,8 @@ static sl_rc judge_days(const struct sl_record_sorted *as, struct sl_err *err)
     SL_TRY(judge_day(as->date, err));
     SL_TRY(judge_day(as->until, err));
     if (as->until[0] != '\0' && (as->date[0] == '\0' || strcmp(as->until, as->date) < 0))
-        return sl_fail(err, SL_E_USAGE, _("it ends before it begins"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the end date is before the start date, or there is no start date"));
     return SL_OK;
 }
 
@@ -85,9 +87,8 @@ static sl_rc judge(const struct sl_record_sorted *before, const struct sl_record
     SL_TRY(judge_may(as->may, err));
     if (as->may[0] != '\0' && (as->heard[0] == '\0' || strcmp(as->heard, "unheard") == 0))
         return sl_fail(err, SL_E_REFUSED,
-                       _("nobody has spoken with whoever told this, so nobody can have allowed "
-                         "it to be shown\n"
-                         "  ask first; it stays here meanwhile"));
+                       _("cannot record consent: nobody has spoken with the witness\n"
+                         "  ask the witness first; until then, the testimony cannot be exported"));
     return SL_OK;
 }
 
@@ -192,10 +193,10 @@ static sl_rc withdraw_unseen(struct sl *sl, struct sl_vault_open *o,
     SL_TRY(sl_sorting_write_limit(sl, o, prefix, job->may, err));
     return sl_fail(err, SL_E_RETRY,
                    _("%.*s\n"
-                     "  the id was not checked; a withdrawal of all consent that --may does not "
-                     "name is written for it\n"
-                     "  tell your colleagues not to export this text; run the same command again "
-                     "when more keepers answer"),
+                     "  the id could not be checked; all consent for it is withdrawn, except what "
+                     "--may names\n"
+                     "  tell your colleagues not to export this testimony; run the same command "
+                     "again when more keepers answer"),
                    (int)strcspn(why->text, "\n"), why->text);
 }
 
@@ -219,12 +220,12 @@ static sl_rc find_text(struct sl *sl, const struct sl_record_sorting *job, struc
     SL_TRY(sl_archive_open(sl, &job->at, a, err));
     if (is_revoked(a->open.vault, a->journal))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key of this home is revoked, so nothing that it sorts would count\n"
-                         "  ask a colleague to sort the text"));
+                       _("the key of this key folder is revoked, so its reviews would not count\n"
+                         "  ask a colleague to review the testimony"));
     sl_rc rc = sl_accounts_find_id(sl, &a->accounts, job->id, ret, count, err);
     if (rc == SL_E_MISSING && job->may != NULL && may_have_missed_a_text(a))
         return sl_fail(err, SL_E_RETRY,
-                       _("no keeper that answers has a text that begins with '%s'"), job->id);
+                       _("no reachable keeper has a testimony whose id begins with '%s'"), job->id);
     return rc;
 }
 

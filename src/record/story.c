@@ -77,7 +77,8 @@ static sl_rc add_file(struct sl_story *s, const char *path, const char *ending,
 
     if (s->count == SL_STORY_FILES)
         return sl_fail(err, SL_E_USAGE,
-                       _("more than %u files at once\n  add the others with --about and the id"),
+                       _("cannot add more than %u files at once\n"
+                         "  add the others afterwards with --about and the testimony's id"),
                        SL_STORY_FILES);
     SL_TRY(sl_grow(&at, s->count, &s->room, sizeof *s->files, err));
     s->files = at;
@@ -108,8 +109,9 @@ static sl_rc see_room(const struct sl_story *s, const struct sl_in *in, struct s
     if (home.fd < 0 || os->space(os->self, home.fd, &space) != 0 || bytes <= space.free_bytes)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s' is too large: a statement is sealed in the home first, which takes %s, "
-                     "and %s are free\n  make room, or a smaller film; nothing was told"),
+                   _("'%s' is too large: encrypting the statement needs %s in the key folder, but "
+                     "only %s is free\n"
+                     "  nothing was submitted; free some space, or use a smaller file"),
                    in->shown.text, sl_amount_of(bytes).text, sl_amount_of(space.free_bytes).text);
 }
 
@@ -125,7 +127,7 @@ sl_rc sl_story_hash(struct sl_story *s, struct sl_story_file *f, struct sl_err *
     SL_TRY(sl_wiped_new(PIECE_BYTES, &piece, err));
     SL_TRY(sl_in_open(s->sl, f->path, &in, err));
     if (in.waits)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is no file"), in.shown.text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not a regular file"), in.shown.text);
     f->bytes = 0;
     SL_TRY(see_room(s, &in, err));
     while (got > 0) {
@@ -165,8 +167,8 @@ sl_rc sl_story_make(struct sl_story *s, const char *ending, int *fd, struct sl_e
                                                 : -1 };
     if (folder.fd < 0 || os->space(os->self, folder.fd, &space) != 0 || !space.in_memory)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("this machine has no folder that lives in memory alone, and what was told "
-                         "is not written to a disk"));
+                       _("this machine has no memory-only folder (RAM disk), and unencrypted "
+                         "testimony is never written to a disk"));
     sl_id_draw(&id);
     sl_hex_write((struct sl_view){ id.bytes, sizeof id.bytes }, name);
     (void)snprintf(path, sizeof path, "%.*s/%s", (int)(SL_PATH_MAX - sizeof name), s->memory, name);
@@ -174,7 +176,7 @@ sl_rc sl_story_make(struct sl_story *s, const char *ending, int *fd, struct sl_e
     SL_TRY(add_file(s, path, safe, &f, err));
     *fd = os->open(os->self, SL_OS_CWD, path, O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     f->ours = *fd >= 0;
-    return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("what was told finds no room in memory"));
+    return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot store the testimony in memory"));
 }
 
 /* ---- texts ---- */
@@ -196,9 +198,8 @@ static void tell_taken(struct sl_story *s, const struct sl_text_taken *t, const 
 {
     if (t->count > 0)
         sl_tell(s->sl, SL_SAY_INFO,
-                _("'%s': characters that cannot be seen were taken out: %lu (the first, U+%04X, in "
-                  "line %lu)"),
-                name, t->count, (unsigned)t->first, t->line);
+                _("'%s': invisible characters removed: %lu (the first, U+%04X, in line %lu)"), name,
+                t->count, (unsigned)t->first, t->line);
 }
 
 /* SL_E_USAGE: it cannot stand in a text. */
@@ -211,8 +212,8 @@ static sl_rc put_text(struct sl_story *s, struct sl_view text, const char *name,
     SL_TRY(sl_text_kept(text, &kept, &taken, err));
     size_t gap = s->text.len > 0 && kept.len > 0 ? 2 : 0;
     if (kept.len + gap + s->text.len > SL_TELLING_TEXT_MAX)
-        return sl_fail(err, SL_E_USAGE, _("this is %zu KB of text, and %u fit"), kept.len >> 10,
-                       SL_TELLING_TEXT_MAX >> 10);
+        return sl_fail(err, SL_E_USAGE, _("the text is %zu KB, but the limit is %u KB"),
+                       kept.len >> 10, SL_TELLING_TEXT_MAX >> 10);
     SL_TRY(sl_telling_judge_text(sl_buf_view(&kept), err));
     SL_TRY(sl_buf_put(&s->text, (struct sl_view){ (const uint8_t *)"\n\n", gap }, err));
     SL_TRY(sl_buf_put(&s->text, sl_buf_view(&kept), err));
@@ -222,7 +223,7 @@ static sl_rc put_text(struct sl_story *s, struct sl_view text, const char *name,
 
 static void tell_as_file(struct sl_story *s, const char *name, const struct sl_err *why)
 {
-    sl_tell(s->sl, SL_SAY_INFO, _("'%s' goes as a file, as it came: %.*s"), name,
+    sl_tell(s->sl, SL_SAY_INFO, _("'%s' is attached unchanged as a file: %.*s"), name,
             (int)strcspn(why->text, "\n"), why->text);
 }
 
@@ -238,7 +239,7 @@ sl_rc sl_story_text(struct sl_story *s, struct sl_view text, const char *name, s
     SL_TRY(sl_story_make(s, "x.txt", &fd, err));
     SL_AUTO_FD file = { os, fd };
     if (sl_os_pwrite_all(os, file.fd, text.at, text.len, 0) != 0)
-        return sl_fail_errno(err, _("what was told finds no room in memory"));
+        return sl_fail_errno(err, _("cannot store the testimony in memory"));
     tell_as_file(s, name, &why);
     return sl_story_hash(s, &s->files[s->count - 1], err);
 }
@@ -263,7 +264,7 @@ static void warn_of_cut(struct sl_story *s, struct sl_view typed)
     for (unsigned long line = 1; typed.len > 0; line++)
         if (sl_view_until(&typed, '\n').len >= TERMINAL_LINE)
             sl_tell(s->sl, SL_SAY_WARNING,
-                    _("line %lu is longer than a terminal takes, and its end is missing\n"
+                    _("line %lu was too long for the terminal, and its end is missing\n"
                       "  save that line in a file, and add it with --about %s"),
                     line, s->id);
 }
@@ -274,12 +275,12 @@ static sl_rc take_typed(struct sl_story *s, struct sl_err *err)
     SL_AUTO_WIPED typed = { 0 };
 
     SL_TRY(sl_wiped_new(TEXT_READ_MAX, &typed, err));
-    SL_TRY(sl_file_read(s->sl, "-", _("text that somebody types"), &typed, err));
+    SL_TRY(sl_file_read(s->sl, "-", _("typed text"), &typed, err));
     if (sl_story_is_letter(sl_buf_view(&typed)))
         return sl_story_letter(s, sl_buf_view(&typed), err);
     if (s->typed)
         warn_of_cut(s, sl_buf_view(&typed));
-    return sl_story_text(s, sl_buf_view(&typed), _("what was typed"), err);
+    return sl_story_text(s, sl_buf_view(&typed), _("the typed text"), err);
 }
 
 sl_rc sl_story_take(struct sl_story *s, const char *path, struct sl_err *err)

@@ -245,11 +245,11 @@ static sl_rc choose_whom(const struct sl_story *s, const struct sl_journal *j,
 static sl_rc may_tell(const struct sl_story *s, const struct sl_vault *v, struct sl_err *err)
 {
     if (s->text.len == 0 && s->count == 0)
-        return sl_fail(err, SL_E_USAGE, _("nothing was told: there is no text and no file"));
+        return sl_fail(err, SL_E_USAGE, _("nothing was submitted: there is no text and no file"));
     if (s->count > 0 && v->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee's home brings no files: nobody would believe it\n"
-                         "  use a kit, or the home of a member"));
+                       _("a trustee's key folder cannot submit files: they would not be trusted\n"
+                         "  use a kit, or a member's key folder"));
     return SL_OK;
 }
 
@@ -274,7 +274,7 @@ sl_rc sl_story_tell(struct sl_story *s, struct sl_vault_open *o, struct sl_journ
         return SL_OK;
     if (s->text.len > 0 && !ret->waits) /* now: who is cut off in the next hours is told nothing */
         sl_tell(s->sl, SL_SAY_INFO,
-                _("the text is safe; should its files not get through, add them again with: "
+                _("the text is safe; if the upload of its files fails, add them again with: "
                   "--about %s"),
                 s->id);
     sl_rc rc = send_files(s, o, &why);
@@ -283,7 +283,7 @@ sl_rc sl_story_tell(struct sl_story *s, struct sl_vault_open *o, struct sl_journ
         return SL_OK;
     }
     return sl_fail(err, rc,
-                   _("the text is safe, and its files did not get through: %.*s\n"
+                   _("the text is safe, but the upload of its files failed: %.*s\n"
                      "  add them again with: --about %s"),
                    (int)strcspn(why.text, "\n"), why.text, s->id);
 }

@@ -31,9 +31,9 @@ static void doubt_locker(struct sl *sl, struct sl_vault_open *o, int locker,
         sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &j, NULL) == SL_OK)
         sl_vault_doubt(v, j, ret);
     else
-        (void)snprintf(ret, SL_VAULT_DOUBT, "%s",
-                       _("whether enough trustees can open the locker cannot be known now: no "
-                         "keeper answers"));
+        (void)snprintf(
+            ret, SL_VAULT_DOUBT, "%s",
+            _("cannot check that enough trustees can unlock the locker: no keeper answers"));
 }
 
 static sl_rc write_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
@@ -58,7 +58,7 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
 
     *ret = (struct sl_tell_page_made){ 0 };
     if (job->out == NULL)
-        return sl_fail(err, SL_E_USAGE, _("say where the page is to be written: --out FILE"));
+        return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
     SL_TRY(sl_record_locker(open.vault, job->locker, &locker, err));

@@ -128,7 +128,7 @@ sl_rc sl_told_read(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         else if (rc == SL_E_REFUSED)
             SL_TRY(note_shut(ret, e, err));
         else if (rc == SL_E_BROKEN || rc == SL_E_RETRY || rc == SL_E_MISSING)
-            sl_tell(sl, SL_SAY_WARNING, _("a text of the record cannot be read: %s"), why.text);
+            sl_tell(sl, SL_SAY_WARNING, _("a testimony cannot be read: %s"), why.text);
         else
             return sl_fail(err, rc, "%s", why.text);
     }

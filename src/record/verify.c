@@ -280,10 +280,12 @@ static sl_rc read_roots(struct sl_verifying *v, const char *path, struct sl_err 
 
     if (path == NULL)
         return SL_OK;
-    SL_TRY(sl_file_read(v->sl, path, _("root of an authority"), &v->roots, err));
+    SL_TRY(
+        sl_file_read(v->sl, path, _("root certificate of a timestamp authority"), &v->roots, err));
     if (v->roots.len == 0 ||
         memmem(v->roots.at, v->roots.len, "-----BEGIN CERTIFICATE-----", 27) == NULL)
-        return sl_fail(err, SL_E_USAGE, _("'%s' holds no certificate (PEM)"), sl_show(path).text);
+        return sl_fail(err, SL_E_USAGE, _("'%s' contains no certificate (PEM)"),
+                       sl_show(path).text);
     if (strcmp(path, "-") == 0)
         return SL_OK;
     SL_AUTO_FD file = { os, os->open(os->self, SL_OS_CWD, path, O_PATH, 0, 0) };
@@ -309,7 +311,7 @@ sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
     if (v.top.fd < 0)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is not a readable folder\n"
-                         "  decrypt and unpack an export that came as one file"),
+                         "  if the export came as one file, decrypt and unpack it first"),
                        sl_show(job->folder).text);
     SL_TRY(read_roots(&v, job->roots, err));
     SL_TRY(sl_verify_names(&v, err));

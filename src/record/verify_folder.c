@@ -170,8 +170,9 @@ static sl_rc list_folder(struct sl_verifying *v, const struct sl_fd *folder, con
             if (v->roots_file.st_mode != 0 && st.st_dev == v->roots_file.st_dev &&
                 st.st_ino == v->roots_file.st_ino)
                 return sl_fail(err, SL_E_USAGE,
-                               _("the root certificates are a file of the export itself\n"
-                                 "  get them from the timestamp authorities"));
+                               _("the file of root certificates comes from the export itself, so "
+                                 "it cannot be trusted\n"
+                                 "  get the certificates from the timestamp authorities"));
             SL_TRY(list_file(v, folder, path, entry.name, err));
         } else {
             const struct sl_export_name name = sl_export_name_of(path, true);

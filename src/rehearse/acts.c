@@ -54,11 +54,11 @@ static sl_rc make_sample(struct sl_rehearsal *r, int dir, struct sl_err *err)
     char words[32];
 
     if (clip_mb > SL_SAMPLE_CLIP_MB_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a sample clip has at most %u MiB, not %u"),
+        return sl_fail(err, SL_E_USAGE, _("the sample clip can be at most %u MiB, not %u"),
                        SL_SAMPLE_CLIP_MB_MAX, clip_mb);
     SL_TRY(sl_place_check_space(r, sl_sample_bytes(clip_mb), 64, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("making a sample card with ffmpeg: several rolls, one clip of %s"),
+            _("making a sample camera card with ffmpeg: several short clips, and one clip of %s"),
             sl_bytes_words((uint64_t)clip_mb << 20, words));
     const struct sl_in card = sl_place_path(r, SL_IN_CARD);
     return sl_sample_card(r->os, dir, card.path, clip_mb, sample_tick, r, err);
@@ -74,17 +74,18 @@ static sl_rc copy_own(struct sl_rehearsal *r, int dir, struct sl_err *err)
     SL_TRY(sl_card_open(r->os, r->job->card, &card, err));
     SL_TRY(sl_card_walk_whole(card, hash, &totals, err));
     SL_TRY(sl_place_check_space(r, totals.bytes, totals.files + totals.folders, err));
-    sl_tell(r->sl, SL_SAY_INFO,
-            _("copying your card '%s': it is only read, and no raid comes near it"),
-            sl_show(r->job->card).text);
+    sl_tell(
+        r->sl, SL_SAY_INFO,
+        _("copying your card '%s': the rehearsal uses only the copy, and never changes your card"),
+        sl_show(r->job->card).text);
     sl_act_begin(r, "card", totals.bytes, totals.files);
     SL_TRY(sl_card_copy(r->os, card, dir, sl_act_tick, r, &sum, err));
     if (sl_card_remark(card) != NULL)
         sl_tell(r->sl, SL_SAY_WARNING, "%s", sl_card_remark(card));
     if (sum.left_out > 0)
         sl_tell(r->sl, SL_SAY_WARNING,
-                N_("%llu link or special file of your card is left out of the rehearsal",
-                   "%llu links and special files of your card are left out of the rehearsal",
+                N_("%llu link or special file on your card is left out of the rehearsal",
+                   "%llu links and special files on your card are left out of the rehearsal",
                    sum.left_out),
                 (unsigned long long)sum.left_out);
     return SL_OK;
@@ -103,7 +104,8 @@ sl_rc sl_act_card(struct sl_rehearsal *r, struct sl_err *err)
     sl_act_begin(r, "facts", 0, 0);
     SL_TRY(sl_facts_record(&facts, card.path, &r->card, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("the card: %llu files in %llu folders, %s; the SHA-256 of each is noted"),
+            _("the card has %llu files in %llu folders, %s; their checksums are saved to compare "
+              "later"),
             (unsigned long long)r->card.files, (unsigned long long)r->card.folders,
             sl_bytes_words(r->card.bytes, words));
     return SL_OK;
@@ -124,8 +126,8 @@ static sl_rc judge_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 
     if (rc == SL_E_UNSAFE && !r->place.can_prove) {
         sl_tell(r->sl, SL_SAY_WARNING,
-                _("on a real card this would be: do not format. '%s' cannot show that bytes left "
-                  "memory:"),
+                _("for a real card, the verdict would be: do not format. Safelight cannot verify "
+                  "that data in '%s' is on a disk and not only in memory:"),
                 sl_show(r->place.path).text);
         tell_reasons(r, SL_SAY_WARNING);
         rc = SL_OK;
@@ -137,7 +139,8 @@ static sl_rc judge_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
     SL_TRY(sl_note(err, rc, _("offloading the card")));
     if (v->files != r->card.files || v->bytes != r->card.bytes)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the offload took %llu files and %llu bytes of %llu and %llu"),
+                       _("the offload stored %llu files and %llu bytes, but the card has %llu "
+                         "files and %llu bytes"),
                        (unsigned long long)v->files, (unsigned long long)v->bytes,
                        (unsigned long long)r->card.files, (unsigned long long)r->card.bytes);
     return SL_OK;
@@ -160,25 +163,28 @@ static sl_rc offload_sound(struct sl_rehearsal *r, struct sl_err *err)
     file.fd = r->os->open(r->os->self, dir.fd, "T001.WAV", O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     sl_random(noise, sizeof noise);
     if (file.fd < 0 || sl_os_write_all(r->os, file.fd, noise, sizeof noise) != 0)
-        return sl_fail_errno(err, _("the card with sound cannot be written"));
+        return sl_fail_errno(err, _("the sample sound card cannot be written"));
     sl_fd_clear(&file);
     sl_rc rc = sl_offload_card(r->quiet, &job, &verdict, err);
     if (rc == SL_E_UNSAFE && !r->place.can_prove)
         return SL_OK;
-    return sl_note(err, rc, _("offloading the card with sound"));
+    return sl_note(err, rc, _("offloading the sample sound card"));
 }
 
 sl_rc sl_act_offload(struct sl_rehearsal *r, struct sl_err *err)
 {
 
     const struct sl_in card = sl_place_path(r, SL_IN_CARD);
-    sl_tell(r->sl, SL_SAY_INFO, _("offloading with the kit, on the capture machine"));
+    sl_tell(r->sl, SL_SAY_INFO,
+            _("the laptop on set offloads the card: it encrypts the files and sends them to the "
+              "keepers"));
     const struct sl_offload job = {
         .at = r->on_set, .card = card.path, .locker = SL_THE_LOCKER, .roll = SL_THE_ROLL
     };
     SL_TRY(judge_offload(r, sl_offload_card(r->sl, &job, &r->verdict, err), err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("of the pretended offload: %s\n  nothing was kept: of a real card this says nothing"),
+            _("verdict of the simulated offload: %s\n"
+              "  a rehearsal is not a backup: this verdict does not apply to any real card"),
             r->verdict.sentence);
     return offload_sound(r, err);
 }
@@ -192,12 +198,13 @@ static sl_rc look_at_keeper(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(sl_raid_sight(r->os, r->place.fd, SL_IN_KEEPERS "/1", s, err));
     if (s->others > 0 || s->fulls == 0 || s->slips == 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a keeper holds something else than objects of 4 MiB "
-                         "and of 64 KiB"));
+                       _("a keeper should hold objects of 4 MiB and of 64 KiB, and nothing else, "
+                         "but does not"));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("what one keeper sees, and nothing else:\n"
-              "  a folder %s\n"
-              "  %llu objects of exactly 4 MiB, %llu of exactly 64 KiB, when each came\n"
+            _("someone who seizes one keeper sees only this:\n"
+              "  a folder named %s\n"
+              "  encrypted files, %llu of exactly 4 MiB and %llu of exactly 64 KiB, and when each "
+              "arrived\n"
               "  their names: %s, %s, %s ..."),
             s->folder, (unsigned long long)s->fulls, (unsigned long long)s->slips, s->names[0],
             s->names[1], s->names[2]);
@@ -240,11 +247,13 @@ static sl_rc nobody_opens(struct sl_rehearsal *r, const struct sl_keys *keys, st
         struct looking l = { .keys = keys };
         SL_TRY(sl_locker_list(r->quiet, &r->at[people[i]], try_keys, &l, err));
         if (l.lockers != 2 || l.open > 0)
-            return sl_fail(err, SL_E_BROKEN, _("a locker is open although nobody consented"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a locker is unlocked although no trustee approved"));
         SL_TRY(sl_cannot_read(r, people[i], SL_THE_LOCKER "/" SL_THE_ROLL, err));
     }
     sl_tell(r->sl, SL_SAY_INFO,
-            _("nobody alone reads it: the maker tried, and the editor; both were refused"));
+            _("nobody can read the footage alone: the administrator and the editor each try, and "
+              "both are refused"));
     return SL_OK;
 }
 
@@ -255,17 +264,15 @@ static sl_rc look_for_keys(struct sl_rehearsal *r, struct sl_keys *keys, struct 
     SL_TRY(sl_keys_collect(r->os, r->place.fd, SL_IN_PEOPLE, keys, err));
     SL_TRY(sl_keys_seek(r->os, r->place.fd, SL_IN_PEOPLE, keys, &control, err));
     if (keys->count < SL_TRUSTEES + 2 || control < keys->count) /* or the search is blind */
-        return sl_fail(err, SL_E_BROKEN, _("the homes do not hold the keys they should"));
+        return sl_fail(err, SL_E_BROKEN, _("the key folders do not contain the expected keys"));
     SL_TRY(sl_keys_collect(r->os, r->place.fd, SL_IN_MAKER, keys, err));
     r->keys_kept = keys->count;
     SL_TRY(sl_keys_seek(r->os, r->place.fd, SL_IN_CAPTURE, keys, &r->keys_on_set, err));
     if (r->keys_on_set > 0)
-        return sl_fail(err, SL_E_BROKEN, _("a key of another home lies on the capture machine"));
+        return sl_fail(err, SL_E_BROKEN, _("someone's private key was found on the laptop on set"));
     sl_tell(r->sl, SL_SAY_INFO,
-            N_("the capture machine was searched for the %u key of the other homes: it is not "
-               "there",
-               "the capture machine was searched for the %u keys of the other homes: none is "
-               "there",
+            N_("the laptop on set is searched for the team's %u private key: it is not there",
+               "the laptop on set is searched for the team's %u private keys: none is there",
                keys->count),
             keys->count);
     return SL_OK;

@@ -49,7 +49,7 @@ static sl_rc leave_folder(struct copy *c, struct sl_err *err)
     SL_TRY(sl_tree_folder(c->os, c->dir, c->depth > 1 ? c->path : ".", &fd.fd, err));
     if (c->os->fchmod(c->os->self, fd.fd, (mode_t)f->mode) != 0 ||
         c->os->futimens(c->os->self, fd.fd, (struct timespec[2]){ t, t }) != 0)
-        return sl_fail_errno(err, _("mode and time of a copied folder cannot be set"));
+        return sl_fail_errno(err, _("cannot set the permissions and time of a copied folder"));
     c->depth--;
     return SL_OK;
 }
@@ -85,7 +85,7 @@ static sl_rc enter_folder(struct copy *c, struct sl_err *err)
     const char *name = NULL;
 
     if (c->depth == DEPTH_MAX)
-        return sl_fail(err, SL_E_SYSTEM, _("folders lie more than %u deep"), DEPTH_MAX);
+        return sl_fail(err, SL_E_SYSTEM, _("folders are nested more than %u deep"), DEPTH_MAX);
     if (c->depth > 0) {
         SL_TRY(parent(c, &above.fd, &name, err));
         SL_TRY(sl_tree_make(c->os, above.fd, name, err));
@@ -130,7 +130,7 @@ static sl_rc copy_file(struct copy *c, struct sl_err *err)
     SL_TRY(fill_file(c, to.fd, err));
     if (c->os->fchmod(c->os->self, to.fd, (mode_t)c->item.mode) != 0 ||
         c->os->futimens(c->os->self, to.fd, (struct timespec[2]){ t, t }) != 0)
-        return sl_fail_errno(err, _("mode and time of a copied file cannot be set"));
+        return sl_fail_errno(err, _("cannot set the permissions and time of a copied file"));
     c->sum.files++;
     c->sum.bytes += c->item.stamp.size;
     return SL_OK;
@@ -166,7 +166,7 @@ sl_rc sl_card_copy(const struct sl_os *os, struct sl_card *card, int dir, sl_fac
     struct copy *c = calloc(1, sizeof *c);
 
     if (c == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("no memory for the rehearsal"));
+        return sl_fail(err, SL_E_SYSTEM, _("not enough memory for the rehearsal"));
     c->os = os;
     c->card = card;
     c->dir = dir;

@@ -58,13 +58,14 @@ static sl_rc book_open(const struct sl_os *os, int dir, const char *name, int fl
     struct sl_book *b = malloc(sizeof *b);
 
     if (b == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("no memory for the rehearsal"));
+        return sl_fail(err, SL_E_SYSTEM, _("not enough memory for the rehearsal"));
     b->os = os;
     b->at = 0;
     b->len = b->taken = 0;
     b->fd = os->open(os->self, dir, name, flags, 0600, 0);
     if (b->fd < 0) {
-        sl_rc rc = sl_fail_errno(err, _("the file of facts '%s' cannot be opened"), name);
+        sl_rc rc =
+            sl_fail_errno(err, _("cannot open '%s', the list of the card's checksums"), name);
         free(b);
         return rc;
     }
@@ -75,7 +76,7 @@ static sl_rc book_open(const struct sl_os *os, int dir, const char *name, int fl
 static sl_rc book_flush(struct sl_book *b, struct sl_err *err)
 {
     if (sl_os_pwrite_all(b->os, b->fd, b->window, b->len, b->at) != 0)
-        return sl_fail_errno(err, _("the facts before the raid cannot be written down"));
+        return sl_fail_errno(err, _("cannot write the list of the card's checksums"));
     b->at += (off_t)b->len;
     b->len = 0;
     return SL_OK;
@@ -119,7 +120,7 @@ static sl_rc fill(struct sl_book *b, struct sl_err *err)
     ssize_t got =
         sl_os_pread_all(b->os, b->fd, b->window + left, WINDOW_BYTES - left, b->at + (off_t)left);
     if (got < 0)
-        return sl_fail_errno(err, _("the facts before the raid cannot be read"));
+        return sl_fail_errno(err, _("cannot read the list of the card's checksums"));
     b->taken = 0;
     b->len = left + (size_t)got;
     return SL_OK;
@@ -141,11 +142,11 @@ static sl_rc book_next(struct sl_book *b, struct sl_fact *ret, bool *more, struc
     sl_cur_copy(&c, ret->sha256, sizeof ret->sha256);
     ret->path_bytes = sl_cur_u16(&c);
     if (ret->path_bytes > SL_PATH_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the facts before the raid are damaged"));
+        return sl_fail(err, SL_E_BROKEN, _("the list of the card's checksums is damaged"));
     sl_cur_copy(&c, (uint8_t *)ret->path, ret->path_bytes);
     ret->path[ret->path_bytes] = '\0';
     if (c.spoilt)
-        return sl_fail(err, SL_E_BROKEN, _("the facts before the raid are damaged"));
+        return sl_fail(err, SL_E_BROKEN, _("the list of the card's checksums is damaged"));
     b->taken = b->len - c.left;
     return SL_OK;
 }
@@ -182,7 +183,7 @@ static sl_rc side_open(const struct sl_facts_job *job, const char *path, struct 
     AUTO_SIDE *s = calloc(1, sizeof *s);
 
     if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("no memory for the rehearsal"));
+        return sl_fail(err, SL_E_SYSTEM, _("not enough memory for the rehearsal"));
     s->job = job;
     SL_TRY(sl_card_open(job->os, path, &s->card, err));
     SL_TRY(sl_card_walk_new(s->card, &s->walk, err));
@@ -304,12 +305,12 @@ static void compare_one(struct sl_facts_verdict *v, const struct sl_fact *was,
                         const struct sl_fact *is)
 {
     if (was->type != is->type)
-        tell(v, was, _("is no longer the same kind of thing"));
+        tell(v, was, _("has changed from a file to a folder, or the reverse"));
     else if (was->size != is->size)
         tell(v, was, _("has %llu bytes, not %llu"), (unsigned long long)is->size,
              (unsigned long long)was->size);
     else if (memcmp(was->sha256, is->sha256, sizeof was->sha256) != 0)
-        tell(v, was, _("has another content"));
+        tell(v, was, _("has different content"));
     else if (was->mode != is->mode)
         tell(v, was, _("has mode %03o, not %03o"), is->mode, was->mode);
     else if (was->mtime_s != is->mtime_s || was->mtime_ns != is->mtime_ns)
@@ -355,7 +356,7 @@ static sl_rc merge_step(struct merge *m, struct sl_facts_verdict *v, struct sl_e
         compare_one(v, &m->was, &m->is);
     } else if (way < 0) {
         v->missing++;
-        tell(v, &m->was, _("did not come back"));
+        tell(v, &m->was, _("was not restored"));
     } else if (!is_made(&m->is)) {
         v->extra++;
         tell(v, &m->is, _("was not on the card"));

@@ -41,7 +41,7 @@ static sl_rc read_file(struct sl_rehearsal *r, const char *name, char ret[TEXT_M
     fd.fd = r->os->open(r->os->self, r->place.fd, name, O_RDONLY | O_NOFOLLOW, 0, 0);
     ssize_t got = fd.fd >= 0 ? sl_os_pread_all(r->os, fd.fd, ret, TEXT_MAX, 0) : -1;
     if (got < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), name);
+        return sl_fail_errno(err, _("cannot read '%s'"), name);
     ret[got] = '\0';
     return SL_OK;
 }
@@ -53,7 +53,7 @@ static sl_rc write_file(struct sl_rehearsal *r, const char *name, struct sl_view
 
     fd.fd = r->os->open(r->os->self, r->place.fd, name, O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     if (fd.fd < 0 || sl_os_write_all(r->os, fd.fd, text.at, text.len) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be written"), name);
+        return sl_fail_errno(err, _("cannot write '%s'"), name);
     return SL_OK;
 }
 
@@ -69,7 +69,7 @@ static sl_rc identity_of(struct sl_rehearsal *r, enum sl_who who, struct sl_age_
         at != NULL && strlen(at) >= SL_AGE_IDENTITY_TEXT - 1
             ? sl_age_identity_read(
                   (struct sl_view){ (const uint8_t *)at, SL_AGE_IDENTITY_TEXT - 1 }, ret, err)
-            : sl_fail(err, SL_E_BROKEN, _("'%s' holds no identity"), name);
+            : sl_fail(err, SL_E_BROKEN, _("'%s' contains no identity"), name);
     sl_wipe(text, sizeof text);
     return rc;
 }
@@ -93,7 +93,7 @@ static sl_rc from_text(const char *text, struct sl_buf *ret, struct sl_err *err)
     }
     if (!sl_base64_read((struct sl_view){ (const uint8_t *)columns, used }, bytes, &len) ||
         len <= SUM_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("an answer by hand is no text"));
+        return sl_fail(err, SL_E_BROKEN, _("a trustee's answer file is malformed"));
     return sl_buf_put(ret, (struct sl_view){ bytes, len - SUM_BYTES }, err);
 }
 
@@ -132,7 +132,7 @@ static sl_rc open_with(struct sl_rehearsal *r, const char *name, struct sl_age_i
     SL_AUTO_FD fd = { r->os, r->os->open(r->os->self, r->place.fd, path, O_RDONLY, 0, 0) };
     ssize_t got = fd.fd >= 0 ? sl_os_pread_all(r->os, fd.fd, text, TEXT_MAX, 0) : -1;
     if (got < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), path);
+        return sl_fail_errno(err, _("cannot read '%s'"), path);
     struct sl_view file = { (const uint8_t *)text, (size_t)got };
     SL_TRY(sl_age_open_secret(file, &editor, 1, &plain, err));
     SL_TRY(sl_age_identity_read(sl_secret_expose(plain), &key, err));
@@ -154,7 +154,8 @@ static sl_rc open_answer(struct sl_rehearsal *r, struct sl_age_identity *editor,
             if (strncmp(entries[i].name, "k-", 2) == 0 &&
                 open_with(r, entries[i].name, editor, sealed, ret, NULL) == SL_OK)
                 return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("no request of the editor's opens an answer to it"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("none of the editor's request keys can decrypt the trustee's answer"));
 }
 
 /* ---- the lie ---- */
@@ -188,7 +189,7 @@ sl_rc sl_false_answer(struct sl_rehearsal *r, enum sl_who trustee, const char *f
     SL_TRY(from_text(text, &sealed, err));
     SL_TRY(open_answer(r, editor, sl_buf_view(&sealed), &answer, err));
     if (answer.len != ANSWER_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("an answer by hand is no text"));
+        return sl_fail(err, SL_E_BROKEN, _("a trustee's answer file is malformed"));
     answer.at[RESPONSE_AT] ^= 1;
     SL_TRY(sign_anew(liar, &answer, err));
     sl_age_identity_recipient(editor, &recipient);

@@ -89,7 +89,8 @@ static sl_rc compare_words(const char *here, const char *there, enum sl_who who,
 {
     if (here[0] != '\0' && strcmp(here, there) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("the six words of '%s' are not the same at both ends"),
+    return sl_fail(err, SL_E_BROKEN,
+                   _("the verification code for '%s' differs between the sender and the recipient"),
                    sl_who_alias(who));
 }
 
@@ -149,7 +150,7 @@ static sl_rc take_up(struct sl_rehearsal *r, enum sl_who who, const char *words,
     sl_rc rc = sl_accept_invitation(r->quiet, &job, &got, err);
     SL_TRY(sl_note(err, rc, _("'%s' accepts the invitation"), sl_who_alias(who)));
     if (got.granted != 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' was granted a locker that nobody granted"),
+        return sl_fail(err, SL_E_BROKEN, _("'%s' has access to a locker that nobody granted"),
                        sl_who_alias(who));
     return compare_words(words, got.words, who, err);
 }
@@ -183,8 +184,10 @@ static sl_rc refused_a_kit(struct sl_rehearsal *r, unsigned accepted, struct sl_
     if (rc != SL_OK && rc != SL_E_REFUSED)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->place.fd, SL_IN_KIT, &st) == 0)
-        return sl_fail(err, SL_E_BROKEN, _("a kit was made although only %u of %u had accepted"),
-                       accepted, SL_PRETEND_QUORUM);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a kit was made although only %u of the %u required trustees had accepted"), accepted,
+            SL_PRETEND_QUORUM);
     return SL_OK;
 }
 
@@ -194,8 +197,9 @@ static sl_rc made_a_kit(struct sl_rehearsal *r, struct sl_err *err)
 
     SL_TRY(make_kit(r, &made, err));
     if (!made.opened || made.accepted != SL_TRUSTEES || made.need != SL_PRETEND_QUORUM)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the kit was made, but the test locker was not opened by all"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the kit was made, but not all trustees had passed the test of their key share"));
     return SL_OK;
 }
 
@@ -211,9 +215,10 @@ sl_rc sl_act_production(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(make_cards(r, &cast, err));
     SL_TRY(found(r, &done, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("a production of %u keepers, any %u suffice: folders side by side on this one disk\n"
-              "  that is a pretence (device=pretend-1 and so on): real keepers lie on disks in "
-              "different places"),
+            _("the film production gets %u keepers (storage locations); any %u of them can restore "
+              "the footage\n"
+              "  here, folders on one disk act as separate disks (pretend-1 and so on); real "
+              "keepers are in different places"),
             SL_PRETEND_KEEPERS, SL_PRETEND_NEED);
 
     /* The trustees accept one after the other; the kit waits for them. */
@@ -232,10 +237,17 @@ sl_rc sl_act_production(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(take_up(r, SL_WHO_EDITOR, editor.words, err));
     SL_TRY(made_a_kit(r, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("three trustees (ana, bo, cy), of whom any %u open a locker; a maker; an editor\n"
-              "  each has a home of their own, a pretence too; the six words agree at both ends\n"
-              "  the maker asked for a kit before they had accepted and was refused, then got it\n"
-              "  the machine on set has that kit and nothing else: it can only write"),
+            _("the footage goes into two lockers (sets of footage, each with its own key): "
+              "'camera' and 'sound'\n"
+              "  three trustees (people who control access) are ana, bo and cy; any %u together "
+              "can unlock a locker\n"
+              "  an administrator invites them and an editor; each invitation's verification code "
+              "matches\n"
+              "  each person has their own key folder; here these are all on one disk\n"
+              "  the laptop on set gets only a kit: a key file that can encrypt footage, but "
+              "cannot decrypt it\n"
+              "  the administrator asked for the kit early, and was refused until enough trustees "
+              "had accepted"),
             SL_PRETEND_QUORUM);
     return SL_OK;
 }

@@ -41,7 +41,7 @@ static sl_rc read_small(const struct sl_os *os, const struct sl_tree_file *file,
     ssize_t got = all != NULL ? sl_os_pread_all(os, fd.fd, all, (size_t)file->bytes, 0) : -1;
     if (got < 0) {
         free(all);
-        return sl_fail_errno(err, _("'%s' cannot be read"), file->name);
+        return sl_fail_errno(err, _("cannot read '%s'"), file->name);
     }
     *ret = all;
     *ret_bytes = (size_t)got;
@@ -78,7 +78,8 @@ static sl_rc collect_from(struct sl_keys *keys, const uint8_t *in, size_t len, s
             memcpy(keys->secret[keys->count++], secret, sizeof secret);
         sl_wipe(secret, sizeof secret);
         if (!known && !room)
-            return sl_fail(err, SL_E_SYSTEM, _("more than %u keys in all homes"), SL_KEYS_MAX);
+            return sl_fail(err, SL_E_SYSTEM, _("the key folders contain more than %u keys"),
+                           SL_KEYS_MAX);
         i += IDENTITY_CHARS - 1;
     }
     return SL_OK;
@@ -157,11 +158,11 @@ static sl_rc seek_one(void *who, const struct sl_tree_file *file, struct sl_err 
 
     fd.fd = s->os->open(s->os->self, file->dir, file->name, O_RDONLY | O_NOFOLLOW, 0, 0);
     if (fd.fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), file->name);
+        return sl_fail_errno(err, _("cannot read '%s'"), file->name);
     for (off_t at = 0;; at += got) {
         got = sl_os_pread_all(s->os, fd.fd, s->piece + kept, SL_TREE_PIECE_BYTES, at);
         if (got < 0)
-            return sl_fail_errno(err, _("'%s' cannot be read"), file->name);
+            return sl_fail_errno(err, _("cannot read '%s'"), file->name);
         size_t len = kept + (size_t)got;
         for (size_t i = 0; i < s->count; i++) /* one found twice across two pieces counts twice */
             s->found += memmem(s->piece, len, s->look_for[i].bytes, s->look_for[i].len) != NULL;
@@ -182,7 +183,7 @@ sl_rc sl_keys_seek(const struct sl_os *os, int dir, const char *name, const stru
     s.piece = malloc(SL_TREE_PIECE_BYTES + OVERLAP);
     sl_rc rc = s.look_for != NULL && s.piece != NULL
                    ? SL_OK
-                   : sl_fail_errno(err, _("no memory for the rehearsal"));
+                   : sl_fail_errno(err, _("not enough memory for the rehearsal"));
     for (unsigned i = 0; rc == SL_OK && i < keys->count; i++)
         spell_all(s.look_for + (size_t)i * SPELLINGS, keys->secret[i]);
     if (rc == SL_OK)

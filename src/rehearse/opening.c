@@ -31,7 +31,8 @@ sl_rc sl_cannot_read(struct sl_rehearsal *r, enum sl_who who, const char *what, 
     if (rc != SL_OK && rc != SL_E_REFUSED)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->place.fd, SL_IN_BACK, &st) == 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' restored '%s', which nobody opened for them"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("'%s' restored '%s', although its locker was not unlocked for them"),
                        sl_who_alias(who), what);
     return SL_OK;
 }
@@ -70,9 +71,9 @@ static sl_rc ask(struct sl_rehearsal *r, const struct sl_raid *raid, struct sl_o
                                  .out = raid->by_hand ? IN_ASKED : NULL };
 
     sl_rc rc = open_with(r, &job, NULL, ret, err);
-    SL_TRY(sl_note(err, rc, _("the editor asks for locker '%s'"), SL_THE_LOCKER));
+    SL_TRY(sl_note(err, rc, _("the editor requests locker '%s'"), SL_THE_LOCKER));
     if (!ret->asked || ret->open)
-        return sl_fail(err, SL_E_BROKEN, _("locker '%s' was open before anybody consented"),
+        return sl_fail(err, SL_E_BROKEN, _("locker '%s' was unlocked before any trustee approved"),
                        SL_THE_LOCKER);
     return SL_OK;
 }
@@ -87,7 +88,8 @@ static sl_rc check_line(const struct sl_opening *asked, const struct sl_request_
         strcmp(line->locker, SL_THE_LOCKER) == 0 && strcmp(line->reason, REASON) == 0 &&
         strcmp(line->id, asked->request) == 0 && strcmp(line->words, asked->words) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("a trustee reads another request than the editor made"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("a trustee sees a different request from the one that the editor made"));
 }
 
 static void answer_name(enum sl_who who, char ret[NAME_ROOM])
@@ -111,7 +113,7 @@ static sl_rc say_yes(struct sl_rehearsal *r, const struct sl_raid *raid, enum sl
                                        .out = raid->by_hand ? out.path : NULL,
                                        .yes = true };
     sl_rc rc = sl_answer_request(r->quiet, &job, &said, err);
-    SL_TRY(sl_note(err, rc, _("trustee '%s' consents"), sl_who_alias(who)));
+    SL_TRY(sl_note(err, rc, _("trustee '%s' approves the request"), sl_who_alias(who)));
     return check_line(asked, &said.line, err);
 }
 
@@ -129,15 +131,17 @@ static sl_rc must_wait(struct sl_rehearsal *r, struct sl_raid *raid, const char 
     if (rc != SL_OK && rc != SL_E_RETRY && rc != SL_E_REFUSED)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || now.open)
-        return sl_fail(err, SL_E_BROKEN, _("locker '%s' opened with one true answer of %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("locker '%s' was unlocked with only one of the %u required approvals"),
                        SL_THE_LOCKER, SL_PRETEND_QUORUM);
     if (now.yes != 1 || !now.trustees[raid->yes[0] - SL_WHO_ANA].yes)
-        return sl_fail(err, SL_E_BROKEN, _("%u answers are counted where one trustee consented"),
-                       now.yes);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%u approvals were counted, but exactly one trustee approved"), now.yes);
     if (raid->false_by != 0)
         raid->false_named = now.lied == 1 && now.trustees[raid->false_by - SL_WHO_ANA].lied;
     else if (now.lied != 0)
-        return sl_fail(err, SL_E_BROKEN, _("a trustee is named who gave no false answer"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an honest trustee was reported as giving a false answer"));
     return SL_OK;
 }
 
@@ -147,9 +151,9 @@ static sl_rc must_open(struct sl_rehearsal *r, const char *const *in, struct sl_
     struct sl_opening now;
 
     sl_rc rc = open_with(r, &job, in, &now, err);
-    SL_TRY(sl_note(err, rc, _("opening locker '%s'"), SL_THE_LOCKER));
+    SL_TRY(sl_note(err, rc, _("unlocking locker '%s'"), SL_THE_LOCKER));
     if (!now.open || now.yes != SL_PRETEND_QUORUM)
-        return sl_fail(err, SL_E_BROKEN, _("locker '%s' did not open with %u answers"),
+        return sl_fail(err, SL_E_BROKEN, _("locker '%s' was not unlocked with %u approvals"),
                        SL_THE_LOCKER, now.yes);
     return SL_OK;
 }
@@ -201,14 +205,17 @@ sl_rc sl_stays_shut(struct sl_rehearsal *r, struct sl_err *err)
 
     SL_TRY(sl_locker_list(r->quiet, &r->at[SL_WHO_EDITOR], count_locker, &l, err));
     if (l.open != 1 || l.shut != 1)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the editor's home lists other lockers as open than '%s'"), SL_THE_LOCKER);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the editor's key folder should list only locker '%s' as unlocked, but does not"),
+            SL_THE_LOCKER);
     SL_TRY(open_with(r, &job, NULL, &now, err));
     sl_rc rc = now.open ? SL_OK : open_with(r, &collect, NULL, &now, &why);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || now.open || now.yes > 0)
-        return sl_fail(err, SL_E_BROKEN, _("consent to locker '%s' counts for locker '%s'"),
-                       SL_THE_LOCKER, SL_SHUT_LOCKER);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an approval for locker '%s' also counted for locker '%s'"), SL_THE_LOCKER,
+                       SL_SHUT_LOCKER);
     return sl_cannot_read(r, SL_WHO_EDITOR, SL_SHUT_LOCKER "/" SL_SHUT_ROLL, err);
 }

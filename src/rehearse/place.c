@@ -37,13 +37,14 @@ static sl_rc absolute(struct sl_rehearsal *r, const char *path, struct sl_err *e
 
     if (path[0] == '/') {
         if (strlen(path) > SL_PLACE_PATH_MAX)
-            return sl_fail(err, SL_E_USAGE, _("the rehearsal's folder has too long a path"));
+            return sl_fail(err, SL_E_USAGE, _("the path of the rehearsal's folder is too long"));
         (void)snprintf(r->place.path, sizeof r->place.path, "%s", path);
         return SL_OK;
     }
     if (r->os->run(r->os->self, argv, &out) != 0 || out.len < 2 || out.at[out.len - 1] != '\0')
         return sl_fail(err, SL_E_USAGE,
-                       _("cannot tell where '%s' is\n  give the folder as a path from /"),
+                       _("cannot determine the full path of '%s'\n"
+                         "  give the folder as a path that begins with /"),
                        sl_show(path).text);
     memcpy(r->place.path, out.at, out.len);
     return SL_OK;
@@ -55,12 +56,12 @@ static sl_rc draw_name(struct sl_rehearsal *r, char *to, size_t room, struct sl_
     uint8_t drawn[8];
 
     if (r->os->random(r->os->self, drawn, sizeof drawn) != 0)
-        return sl_fail_errno(err, _("no random numbers"));
+        return sl_fail_errno(err, _("cannot get random numbers"));
     int len =
         snprintf(to, room, "%s/safelight-rehearsal-%02x%02x%02x%02x%02x%02x%02x%02x", beneath,
                  drawn[0], drawn[1], drawn[2], drawn[3], drawn[4], drawn[5], drawn[6], drawn[7]);
     if (len < 0 || (size_t)len >= room)
-        return sl_fail(err, SL_E_USAGE, _("the rehearsal's folder has too long a path"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the rehearsal's folder is too long"));
     return SL_OK;
 }
 
@@ -72,10 +73,11 @@ static sl_rc check_empty(struct sl_rehearsal *r, struct sl_err *err)
     if (count < 0)
         return sl_fail_errno(err, _("'%s' cannot be listed"), sl_show(r->place.path).text);
     if (count > 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not empty\n  a rehearsal wants a folder of its own, because it "
-                         "wipes it: name a new one"),
-                       sl_show(r->place.path).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not empty\n"
+              "  choose a new folder, because the rehearsal erases the folder that it uses"),
+            sl_show(r->place.path).text);
     return SL_OK;
 }
 
@@ -111,13 +113,13 @@ static sl_rc probe(struct sl_rehearsal *r, struct sl_err *err)
     fd.fd = os->open(os->self, dir, "probe", O_RDWR | O_CREAT | O_EXCL, 0600, 0);
     if (fd.fd < 0 || sl_os_pwrite_all(os, fd.fd, zeroes, sizeof zeroes, 0) != 0 ||
         os->fsync(os->self, fd.fd) != 0 || os->space(os->self, dir, &space) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be written"), sl_show(r->place.path).text);
+        return sl_fail_errno(err, _("cannot write '%s'"), sl_show(r->place.path).text);
     r->place.links = os->linkat(os->self, dir, "probe", dir, "probe-2") == 0;
     r->place.can_prove = !space.in_memory && reads_past_cache(os, dir, &space, "probe");
     if (r->place.links)
         (void)os->unlinkat(os->self, dir, "probe-2", 0);
     if (os->unlinkat(os->self, dir, "probe", 0) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be written"), sl_show(r->place.path).text);
+        return sl_fail_errno(err, _("cannot write '%s'"), sl_show(r->place.path).text);
     return SL_OK;
 }
 
@@ -134,10 +136,10 @@ sl_rc sl_place_make(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(absolute(r, path, err));
     r->place.made = os->mkdirat(os->self, SL_OS_CWD, r->place.path, 0700) == 0;
     if (!r->place.made && errno != EEXIST)
-        return sl_fail_errno(err, _("'%s' cannot be made"), sl_show(r->place.path).text);
+        return sl_fail_errno(err, _("'%s' cannot be created"), sl_show(r->place.path).text);
     r->place.fd = os->open(os->self, SL_OS_CWD, r->place.path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (r->place.fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be opened"), sl_show(r->place.path).text);
+        return sl_fail_errno(err, _("cannot open '%s'"), sl_show(r->place.path).text);
     if (!r->place.made)
         SL_TRY(check_empty(r, err));
     return probe(r, err);
@@ -159,7 +161,7 @@ sl_rc sl_place_check_space(struct sl_rehearsal *r, uint64_t card_bytes, uint64_t
     char need_words[32], free_words[32];
 
     if (r->os->space(r->os->self, r->place.fd, &space) != 0)
-        return sl_fail_errno(err, _("'%s' does not say how much is free"),
+        return sl_fail_errno(err, _("cannot get the free space in '%s'"),
                              sl_show(r->place.path).text);
     uint64_t vault = keepers_bytes(card_bytes);
     uint64_t need = 2 * (card_bytes + card_files * FILE_BYTES) + vault + SLACK_BYTES;
@@ -168,11 +170,14 @@ sl_rc sl_place_check_space(struct sl_rehearsal *r, uint64_t card_bytes, uint64_t
     (void)sl_bytes_words(space.free_bytes, free_words);
     if (space.free_bytes < need)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("the rehearsal needs %s free in '%s', there are %s\n"
-                         "  name another folder with --dir, or make the card smaller"),
+                       _("the rehearsal needs %s of space in '%s', but only %s is free\n"
+                         "  choose another folder with --dir, or use a smaller card"),
                        need_words, sl_show(r->place.path).text, free_words);
-    sl_tell(r->sl, SL_SAY_INFO, _("rehearsing in '%s': it needs %s there, %s are free"),
-            sl_show(r->place.path).text, need_words, free_words);
+    sl_tell(
+        r->sl, SL_SAY_INFO,
+        _("this rehearsal backs up a camera card, simulates two raids, and restores the footage\n"
+          "  it runs in '%s' and needs %s there; %s is free"),
+        sl_show(r->place.path).text, need_words, free_words);
     return SL_OK;
 }
 
@@ -190,8 +195,8 @@ sl_rc sl_place_remove(struct sl_rehearsal *r, struct sl_err *err)
     for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
         SL_TRY(sl_tree_wipe(os, r->place.fd, folders[i], false, err));
     if (os->unlinkat(os->self, r->place.fd, SL_IN_FACTS, 0) != 0 && errno != ENOENT)
-        return sl_fail_errno(err, _("'%s' cannot be removed"), SL_IN_FACTS);
+        return sl_fail_errno(err, _("cannot remove '%s'"), SL_IN_FACTS);
     if (r->place.made && os->unlinkat(os->self, SL_OS_CWD, r->place.path, AT_REMOVEDIR) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be removed"), sl_show(r->place.path).text);
+        return sl_fail_errno(err, _("cannot remove '%s'"), sl_show(r->place.path).text);
     return SL_OK;
 }

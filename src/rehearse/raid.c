@@ -65,7 +65,7 @@ static sl_rc flip(struct liar *l, int fd, uint64_t bytes, struct sl_err *err)
     uint8_t byte = 0;
 
     if (l->os->random(l->os->self, &drawn, sizeof drawn) != 0)
-        return sl_fail_errno(err, _("no random numbers"));
+        return sl_fail_errno(err, _("cannot get random numbers"));
     off_t at = (off_t)((drawn >> 3) % bytes);
     if (sl_os_pread_all(l->os, fd, &byte, 1, at) != 1)
         return sl_fail(err, SL_E_SYSTEM, _("an object cannot be read"));
@@ -117,7 +117,7 @@ static sl_rc alter(struct liar *l, const struct sl_tree_file *file, enum lie how
     if (fd.fd < 0 || l->os->fstat(l->os->self, fd.fd, &st) != 0)
         return sl_fail_errno(err, _("an object cannot be altered"));
     if (st.st_nlink != 1) /* the offload must stay as it was for whoever looks at it again */
-        return sl_fail(err, SL_E_SYSTEM, _("an object to be altered has a second name"));
+        return sl_fail(err, SL_E_SYSTEM, _("an object to be altered has another hard link"));
     if (how == LIE_OTHER && before[0] != '\0')
         return put_other(l, fd.fd, before, file->bytes, err);
     if (how == LIE_LONG)
@@ -155,7 +155,7 @@ sl_rc sl_raid_lie(const struct sl_os *os, int dir, const char *name, struct sl_l
     SL_TRY(sl_tree_folder(os, dir, name, &top.fd, err));
     struct liar *l = calloc(1, sizeof *l);
     if (l == NULL)
-        return sl_fail_errno(err, _("no memory for the rehearsal"));
+        return sl_fail_errno(err, _("not enough memory for the rehearsal"));
     l->os = os;
     l->top = top.fd;
     sl_rc rc = sl_tree_walk(os, dir, name, lie_one, l, err);

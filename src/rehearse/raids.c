@@ -36,7 +36,7 @@ static sl_rc lay_back(struct sl_rehearsal *r, const char *from, const char *to, 
 {
     SL_TRY(sl_tree_wipe(r->os, r->place.fd, to, false, err));
     if (r->os->renameat(r->os->self, r->place.fd, from, r->place.fd, to, false) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be laid back"), to);
+        return sl_fail_errno(err, _("'%s' cannot be put back"), to);
     return SL_OK;
 }
 
@@ -52,7 +52,8 @@ static sl_rc make_lie(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_er
     SL_TRY(lay_back(r, SL_ONE_ASIDE, name, err));
     SL_TRY(sl_raid_lie(r->os, r->place.fd, name, &raid->lies, err));
     if (raid->lies.altered_fulls == 0 || raid->lies.altered_slips == 0)
-        return sl_fail(err, SL_E_BROKEN, _("the keeper that should lie holds nothing to lie in"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the keeper chosen to return altered data has no data to alter"));
     return SL_OK;
 }
 
@@ -60,19 +61,19 @@ static void tell_raid(struct sl_rehearsal *r, const struct sl_raid *raid)
 {
     if (raid->liar == 0) {
         sl_tell(r->sl, SL_SAY_INFO,
-                _("first raid: the card, the capture machine, the maker's home and two keepers "
-                  "(pretend-%u, pretend-%u) are wiped"),
+                _("first raid: the card, the laptop on set, the administrator's key folder and two "
+                  "keepers (pretend-%u, pretend-%u) are erased"),
                 raid->wiped[0], raid->wiped[1]);
         return;
     }
-    sl_tell(
-        r->sl, SL_SAY_INFO,
-        _("second raid, from the same offload: the card, the capture machine, the maker's home "
-          "and one keeper (pretend-%u) are wiped\n"
-          "  another (pretend-%u) lies in %llu of its %llu shards and %llu of its %llu entries"),
-        raid->wiped[0], raid->liar, (unsigned long long)raid->lies.altered_fulls,
-        (unsigned long long)raid->lies.fulls, (unsigned long long)raid->lies.altered_slips,
-        (unsigned long long)raid->lies.slips);
+    sl_tell(r->sl, SL_SAY_INFO,
+            _("second raid, starting again from the same backup: the card, the laptop on set, the "
+              "administrator's key folder and one keeper (pretend-%u) are erased\n"
+              "  another keeper (pretend-%u) is tampered with: %llu of its %llu shards (pieces of "
+              "footage) and %llu of its %llu journal entries are altered"),
+            raid->wiped[0], raid->liar, (unsigned long long)raid->lies.altered_fulls,
+            (unsigned long long)raid->lies.fulls, (unsigned long long)raid->lies.altered_slips,
+            (unsigned long long)raid->lies.slips);
 }
 
 static sl_rc strike(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err)
@@ -95,16 +96,17 @@ static void tell_opening(struct sl_rehearsal *r, const struct sl_raid *raid)
 {
     if (raid->false_by == 0)
         sl_tell(r->sl, SL_SAY_INFO,
-                _("the editor asks for '%s': %s says yes, which is not enough; %s says yes: it "
-                  "opens"),
+                _("the editor asks the trustees to unlock '%s': %s approves, which is not enough; "
+                  "%s approves too, and the editor can restore the footage"),
                 SL_THE_LOCKER, sl_who_alias(raid->yes[0]), sl_who_alias(raid->yes[1]));
     else if (!raid->false_named)
-        sl_tell(r->sl, SL_SAY_WARNING, _("the false answer of trustee '%s' was not named"),
+        sl_tell(r->sl, SL_SAY_WARNING, _("the false answer of trustee '%s' was not detected"),
                 sl_who_alias(raid->false_by));
     else
         sl_tell(r->sl, SL_SAY_INFO,
-                _("the editor asks for '%s', by texts that are carried: %s says yes; %s signs a "
-                  "false answer, is named and not counted; %s says yes: it opens"),
+                _("the editor asks the trustees to unlock '%s', this time by exchanging files: %s "
+                  "approves; %s sends a false answer, which is detected and not counted; %s "
+                  "approves, and the editor can restore the footage"),
                 SL_THE_LOCKER, sl_who_alias(raid->yes[0]), sl_who_alias(raid->false_by),
                 sl_who_alias(raid->yes[1]));
 }
@@ -117,14 +119,16 @@ static sl_rc come_back(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_e
     tell_opening(r, raid);
     if (raid->wiped[0] == 0) {
         SL_TRY(sl_stays_shut(r, err));
-        sl_tell(r->sl, SL_SAY_INFO, _("'%s' stays shut: nobody consented to that"), SL_SHUT_LOCKER);
+        sl_tell(r->sl, SL_SAY_INFO,
+                _("the other locker, '%s', stays locked: no trustee approved access to it"),
+                SL_SHUT_LOCKER);
     }
     const struct sl_in back = sl_place_path(r, SL_IN_BACK);
     const struct sl_restore job = { .at = r->at[SL_WHO_EDITOR],
                                     .what = SL_THE_LOCKER "/" SL_THE_ROLL,
                                     .dest = back.path };
     sl_rc rc = sl_restore_tree(r->sl, &job, &raid->restored, err);
-    SL_TRY(sl_note(err, rc, _("restoring what was offloaded")));
+    SL_TRY(sl_note(err, rc, _("restoring the footage")));
     sl_act_begin(r, "compare", r->card.bytes, r->card.files);
     SL_TRY(sl_facts_compare(&facts, back.path, &raid->facts, err));
     raid->done = true;

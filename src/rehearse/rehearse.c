@@ -29,7 +29,8 @@ static sl_rc play(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(sl_act_table(r, err));
     SL_TRY(sl_act_release(r, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("all agrees: the film came back bit for bit, three times, and is not taken back"));
+            _("rehearsal passed: the footage was restored bit for bit three times, and the forced "
+              "withdrawal had no effect"));
     return SL_OK;
 }
 
@@ -40,10 +41,11 @@ static sl_rc clear_stage(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
     struct sl_err trouble = { 0 };
 
     if (r->job->keep || failed) {
-        sl_tell(r->sl, SL_SAY_INFO,
-                _("everything of this rehearsal stays in '%s'\n"
-                  "  it holds keys without a passphrase: remove it when you have seen enough"),
-                sl_show(r->place.path).text);
+        sl_tell(
+            r->sl, SL_SAY_INFO,
+            _("the rehearsal's files remain in '%s'\n"
+              "  that folder contains keys without a passphrase: delete it when you have finished"),
+            sl_show(r->place.path).text);
         return rc;
     }
     sl_rc removed = sl_place_remove(r, &trouble);
@@ -64,7 +66,7 @@ sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_er
     struct sl_rehearsal *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("no memory for the rehearsal"));
+        return sl_fail(err, SL_E_SYSTEM, _("not enough memory for the rehearsal"));
     r->sl = sl;
     r->os = sl_os_of(sl);
     r->job = job;

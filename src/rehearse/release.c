@@ -17,7 +17,7 @@
 
 #define FILM_BYTES (UINT64_C(64) << 20) /* read several times over: a larger clip takes too long */
 #define IN_VOICE   SL_IN_FESTIVAL "/VOICE.txt"
-#define LETTER     _("I take my film back. Please do not show it.")
+#define LETTER     _("I withdraw my film. Please do not show it.")
 
 sl_rc sl_act_voice(struct sl_rehearsal *r, struct sl_err *err)
 {
@@ -26,12 +26,13 @@ sl_rc sl_act_voice(struct sl_rehearsal *r, struct sl_err *err)
     const struct sl_in out = sl_place_path(r, SL_IN_FESTIVAL);
     const struct sl_voice_get job = { .at = r->at[SL_WHO_MAKER], .out = out.path };
     sl_rc rc = sl_voice_fetch(r->quiet, &job, &got, err);
-    SL_TRY(sl_note(err, rc, _("writing the makers' voice")));
-    sl_tell(
-        r->sl, SL_SAY_INFO,
-        _("a festival is given the makers' voice, long before there is a film: a text that names "
-          "%u keys\n  what %u of them have signed is the makers' word, and nothing else is"),
-        got.keys, got.need);
+    SL_TRY(sl_note(err, rc, _("writing the film-makers' signers file")));
+    sl_tell(r->sl, SL_SAY_INFO,
+            _("before the shoot, a festival receives the signers file, which lists the trustees' "
+              "%u public keys\n"
+              "  the festival will trust a statement from the film-makers only if %u of these keys "
+              "have signed it"),
+            got.keys, got.need);
     return SL_OK;
 }
 
@@ -64,7 +65,7 @@ static sl_rc choose_film(struct sl_card *back, struct sl_card_item *ret, struct 
         if (now.type == SL_CARD_FILE && is_better(&now, ret))
             *ret = now;
     }
-    return ret->path_bytes > 0 ? SL_OK : sl_fail(err, SL_E_BROKEN, _("no film came back"));
+    return ret->path_bytes > 0 ? SL_OK : sl_fail(err, SL_E_BROKEN, _("no footage was restored"));
 }
 
 /* A clip that came back stands for the finished film. */
@@ -82,7 +83,7 @@ static sl_rc cut_film(struct sl_rehearsal *r, struct sl_err *err)
     from.fd = sl_card_reach(card, sl_card_path(&clip), 0);
     to.fd = r->os->open(r->os->self, night.fd, "film", O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     if (from.fd < 0 || to.fd < 0)
-        return sl_fail_errno(err, _("the film that goes out cannot be written"));
+        return sl_fail_errno(err, _("the film to be released cannot be written"));
     return sl_tree_copy_bytes(r->os, from.fd, to.fd, err);
 }
 
@@ -106,8 +107,10 @@ static sl_rc must_lack(sl_rc rc, const struct sl_said_letter *text, unsigned sig
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail(err, rc, "%s", why->text);
     if (rc == SL_OK || text->signers != signers || text->need != SL_PRETEND_QUORUM)
-        return sl_fail(err, SL_E_BROKEN, _("a text holds with %u signatures of %u"), signers,
-                       SL_PRETEND_QUORUM);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a statement was counted wrongly when it had %u of the %u required signatures"),
+            signers, SL_PRETEND_QUORUM);
     return SL_OK;
 }
 
@@ -173,23 +176,24 @@ sl_rc sl_act_release(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(release(r, night.path, err));
     SL_TRY(festival_checks(r, night.path, &got, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("the film goes out: %s signs, which is not enough; %s signs: it is released\n"
-              "  the festival checks it with the voice that it was given: %s"),
+            _("the finished film goes to the festival: %s signs its release, which is not enough; "
+              "%s signs too, and it is released\n"
+              "  the festival checks it with the signers file that it received earlier: %s"),
             sl_who_alias(SL_WHO_ANA), sl_who_alias(SL_WHO_CY), got.sentence);
     SL_TRY(force_director(r, night.path, err));
     SL_TRY(festival_checks(r, night.path, &got, err));
     if (!got.asked_back || got.withdrawn || got.counted != 1)
-        return sl_fail(err, SL_E_BROKEN, _("the festival counts a forced letter wrongly"));
-    sl_tell(
-        r->sl, SL_SAY_INFO,
-        _("who took the maker's home forces the director to write to the festival, and %s to sign "
-          "it: \"%s\"\n"
-          "  the festival checks again: %s"),
-        sl_who_alias(SL_WHO_BO), LETTER, got.sentence);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the festival's check counted the forced withdrawal wrongly"));
+    sl_tell(r->sl, SL_SAY_INFO,
+            _("the raiders, who have the administrator's key folder, force the director to write "
+              "to the festival, and force %s to sign: \"%s\"\n"
+              "  the festival checks again: %s"),
+            sl_who_alias(SL_WHO_BO), LETTER, got.sentence);
     sl_tell(
         r->sl, SL_SAY_INFO,
         _("the festival answers: \"Thank you for your letter. The film was released by %u of %u "
-          "people together. No single person can take it back, you included. We show it.\""),
+          "people together. No single person can withdraw it, not even you. We will show it.\""),
         got.signers, SL_TRUSTEES);
     return SL_OK;
 }

@@ -148,18 +148,18 @@ static sl_rc make_clip(const struct sl_os *os, const char *top, const struct cli
     count = put_args(argv, count, clip->args);
     int len = snprintf(out, sizeof out, "file:%s/%s", top, clip->path);
     if (len < 0 || (size_t)len >= sizeof out)
-        return sl_fail(err, SL_E_USAGE, _("the rehearsal's folder has too long a path"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the rehearsal's folder is too long"));
     argv[count] = out;
     int status = os->run(os->self, argv, NULL);
     if (status == 127 || (status < 0 && errno == ENOENT))
         return sl_fail(err, SL_E_MISSING,
-                       _("no ffmpeg here to make a sample card with\n"
-                         "  install it (apt install ffmpeg), or rehearse on a card of your own: "
+                       _("cannot make a sample card: ffmpeg is not installed\n"
+                         "  install it (apt install ffmpeg), or rehearse with your own card: "
                          "safelight rehearse --card DIR"));
     if (status < 0)
         return sl_fail_errno(err, _("ffmpeg cannot be run"));
     if (status != 0)
-        return sl_fail(err, SL_E_SYSTEM, _("ffmpeg could not make '%s' (it left with %d)"),
+        return sl_fail(err, SL_E_SYSTEM, _("ffmpeg could not make '%s' (exit status %d)"),
                        clip->path, status);
     return SL_OK;
 }
@@ -181,7 +181,7 @@ static sl_rc put_random(const struct filler *f, int fd, off_t at, uint64_t bytes
                         struct sl_err *err)
 {
     uint8_t *piece = malloc(PIECE_BYTES);
-    sl_rc rc = piece != NULL ? SL_OK : sl_fail_errno(err, _("no memory for the rehearsal"));
+    sl_rc rc = piece != NULL ? SL_OK : sl_fail_errno(err, _("not enough memory for the rehearsal"));
 
     for (uint64_t done = 0; rc == SL_OK && done < bytes; done += PIECE_BYTES) {
         size_t len = bytes - done < PIECE_BYTES ? (size_t)(bytes - done) : PIECE_BYTES;
@@ -245,7 +245,8 @@ static sl_rc stamp(const struct sl_os *os, int dir, const char *path, size_t num
     fd.fd = os->open(os->self, dir, path, O_RDONLY | (folder ? O_DIRECTORY : 0), 0, 0);
     if (fd.fd < 0 || os->fchmod(os->self, fd.fd, mode) != 0 ||
         os->futimens(os->self, fd.fd, (struct timespec[2]){ t, t }) != 0)
-        return sl_fail_errno(err, _("time and mode of the sample '%s' cannot be set"), path);
+        return sl_fail_errno(err, _("cannot set the time and permissions of the sample '%s'"),
+                             path);
     return SL_OK;
 }
 

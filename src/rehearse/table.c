@@ -92,23 +92,22 @@ static void judge_raid(const struct sl_rehearsal *r, const struct sl_raid *raid,
         return;
     }
     if (raid->false_by != 0 && !raid->false_named)
-        add_line(faults, "\n  %s", _("a trustee's false answer was not named"));
+        add_line(faults, "\n  %s", _("a trustee's false answer was not detected"));
     if (!sl_facts_agree(&raid->facts)) {
         add_line(faults, "\n  ");
-        add_line(faults, _("%llu missing, %llu not the same, %llu too many"),
+        add_line(faults, _("%llu missing, %llu different, %llu extra"),
                  (unsigned long long)raid->facts.missing, (unsigned long long)raid->facts.differ,
                  (unsigned long long)raid->facts.extra);
         for (unsigned i = 0; i < raid->facts.told; i++)
             sl_tell(r->sl, SL_SAY_WARNING, "  %s", raid->facts.tell[i]);
     }
     if (res->files != r->card.files || res->bytes != r->card.bytes || res->failed_files != 0)
-        add_line(faults, "\n  %s",
-                 _("restore reports other numbers of files or bytes than came back"));
+        add_line(faults, "\n  %s", _("the restore reported the wrong number of files or bytes"));
     for (unsigned i = 1; i <= SL_PRETEND_KEEPERS; i++) {
         if (named_rightly(raid, i))
             continue;
         add_line(faults, "\n  ");
-        add_line(faults, _("restore says of keeper pretend-%u what is not so"), i);
+        add_line(faults, _("the restore reported the state of keeper pretend-%u wrongly"), i);
     }
 }
 
@@ -121,10 +120,15 @@ static void add_liar(struct table *t, const struct sl_raid *raid)
     if (raid->liar == 0)
         return;
     if (k != NULL && k->lied_shards + k->lied_slips > 0)
-        add_line(t, _("\n    liar named   pretend-%u, seen in shards: %llu, in entries: %llu"),
+        add_line(t,
+                 _("\n"
+                   "    tampering    detected at pretend-%u, in shards: %llu, in entries: %llu"),
                  raid->liar, (unsigned long long)k->lied_shards, (unsigned long long)k->lied_slips);
     else
-        add_line(t, _("\n    liar named   NO: pretend-%u was believed"), raid->liar);
+        add_line(t,
+                 _("\n"
+                   "    tampering    NOT detected at pretend-%u"),
+                 raid->liar);
 }
 
 static void add_lost(struct table *t, const struct sl_raid *raid)
@@ -133,23 +137,27 @@ static void add_lost(struct table *t, const struct sl_raid *raid)
         add_line(t, _("\n    lost         nothing"));
     else if (raid->liar == 0)
         add_line(t,
-                 _("\n    lost         card, capture machine, maker, keepers pretend-%u and "
+                 _("\n"
+                   "    lost         card, laptop, administrator's keys, keepers pretend-%u and "
                    "pretend-%u"),
                  raid->wiped[0], raid->wiped[1]);
     else
         add_line(t,
-                 _("\n    lost         card, capture machine, maker, keeper pretend-%u; pretend-%u "
-                   "lies"),
+                 _("\n"
+                   "    lost         card, laptop, administrator's keys, keeper pretend-%u; "
+                   "pretend-%u altered"),
                  raid->wiped[0], raid->liar);
 }
 
 static void add_opened(struct table *t, const struct sl_raid *raid)
 {
-    add_line(t, _("\n    opened by    %s and %s, for the editor"), sl_who_alias(raid->yes[0]),
-             sl_who_alias(raid->yes[1]));
+    add_line(t,
+             _("\n"
+               "    unlocked by  %s and %s, for the editor"),
+             sl_who_alias(raid->yes[0]), sl_who_alias(raid->yes[1]));
     if (raid->false_by != 0)
         add_line(t, _("\n    false answer %s: %s"), sl_who_alias(raid->false_by),
-                 raid->false_named ? _("named, not counted") : _("NOT named"));
+                 raid->false_named ? _("detected, not counted") : _("NOT detected"));
 }
 
 static void add_raid(struct table *t, const struct sl_rehearsal *r, const struct sl_raid *raid)
@@ -159,13 +167,16 @@ static void add_raid(struct table *t, const struct sl_rehearsal *r, const struct
 
     add_lost(t, raid);
     add_opened(t, raid);
-    add_line(t, _("\n    came back    %llu of %llu files, %llu of %llu folders, %s"),
+    add_line(t,
+             _("\n"
+               "    restored     %llu of %llu files, %llu of %llu folders, %s"),
              (unsigned long long)same->files, (unsigned long long)r->card.files,
              (unsigned long long)same->folders, (unsigned long long)r->card.folders,
              sl_bytes_words(same->bytes, words));
     add_line(t, _("\n    compared     %s"),
-             sl_facts_agree(&raid->facts) ? _("every byte, name, mode and time is as it was")
-                                          : _("NOT as it was"));
+             sl_facts_agree(&raid->facts)
+                 ? _("every byte, name, permission and time matches the card")
+                 : _("does NOT match the card"));
     add_line(t, _("\n    speed        %.1f s, %llu MB/s"),
              (double)raid->restored.elapsed_ms / 1000.0,
              (unsigned long long)mb_per_s(raid->restored.bytes, raid->restored.elapsed_ms));
@@ -178,20 +189,29 @@ static void tell_table(const struct sl_rehearsal *r)
     struct table first = { 0 }, second = { 0 }, third = { 0 };
     char words[32];
 
-    add_line(&first, _("what came of it\n  offload with the kit"));
-    add_line(&first, _("\n    taken        %llu files in %llu folders, %s"),
+    add_line(&first, _("results\n"
+                       "  offload with the kit"));
+    add_line(&first,
+             _("\n"
+               "    backed up    %llu files in %llu folders, %s"),
              (unsigned long long)v->files, (unsigned long long)v->folders,
              sl_bytes_words(v->bytes, words));
     add_line(&first, _("\n    speed        %.1f s, %llu MB/s"), (double)v->elapsed_ms / 1000.0,
              (unsigned long long)mb_per_s(v->bytes, v->elapsed_ms));
-    add_line(&first, _("\n    keys on set  %llu of the %u of the other homes"),
+    add_line(&first,
+             _("\n"
+               "    keys on set  %llu of the team's %u private keys"),
              (unsigned long long)r->keys_on_set, r->keys_kept);
-    add_line(&first, _("\n  the way out"));
+    add_line(&first, _("\n"
+                       "  restore without a raid"));
     add_raid(&first, r, &r->rounds[0]);
-    add_line(&first, _("\n    still shut   %s"), SL_SHUT_LOCKER);
-    add_line(&second, _("  first raid"));
+    add_line(&first,
+             _("\n"
+               "    still locked %s"),
+             SL_SHUT_LOCKER);
+    add_line(&second, _("  restore after the first raid"));
     add_raid(&second, r, &r->rounds[1]);
-    add_line(&third, _("  second raid, from the same offload"));
+    add_line(&third, _("  restore after the second raid"));
     add_raid(&third, r, &r->rounds[2]);
     add_line(&third, _("\n  memory         %s at most"),
              sl_bytes_words(r->os->peak_bytes(r->os->self), words));
@@ -208,7 +228,6 @@ sl_rc sl_act_table(const struct sl_rehearsal *r, struct sl_err *err)
     for (unsigned i = 0; i < SL_ROUNDS; i++)
         judge_raid(r, &r->rounds[i], &faults);
     if (faults.text[0] != '\0')
-        return sl_fail(err, SL_E_BROKEN, _("the rehearsal did not end as it should:%s"),
-                       faults.text);
+        return sl_fail(err, SL_E_BROKEN, _("the rehearsal failed:%s"), faults.text);
     return SL_OK;
 }

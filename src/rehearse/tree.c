@@ -33,7 +33,7 @@ sl_rc sl_tree_folder(const struct sl_os *os, int dir, const char *path, int *ret
             len = end != NULL ? (size_t)(end - path) : len;
         }
         if (len >= sizeof hop)
-            return sl_fail(err, SL_E_SYSTEM, _("a name longer than %u bytes"), SL_NAME_MAX);
+            return sl_fail(err, SL_E_SYSTEM, _("a name is longer than %u bytes"), SL_NAME_MAX);
         memcpy(hop, path, len);
         hop[len] = '\0';
         int next = os->open(os->self, at.fd >= 0 ? at.fd : dir, hop, AS_FOLDER, 0, BENEATH);
@@ -54,7 +54,7 @@ sl_rc sl_tree_folder(const struct sl_os *os, int dir, const char *path, int *ret
 sl_rc sl_tree_make(const struct sl_os *os, int dir, const char *name, struct sl_err *err)
 {
     if (os->mkdirat(os->self, dir, name, 0700) != 0)
-        return sl_fail_errno(err, _("the rehearsal's folder '%s' cannot be made"), name);
+        return sl_fail_errno(err, _("the rehearsal's folder '%s' cannot be created"), name);
     return SL_OK;
 }
 
@@ -73,7 +73,7 @@ static sl_rc wipe_files(const struct sl_os *os, int folder, char inner[SL_NAME_M
             if (os->unlinkat(os->self, folder, names[i].name, 0) == 0)
                 continue;
             if (errno != EISDIR && errno != EPERM)
-                return sl_fail_errno(err, _("'%s' cannot be wiped"), names[i].name);
+                return sl_fail_errno(err, _("'%s' cannot be deleted"), names[i].name);
             memcpy(inner, names[i].name, SL_NAME_MAX + 1);
             return SL_OK;
         }
@@ -93,7 +93,7 @@ static sl_rc step_out(const struct sl_os *os, int dir, char *path, struct sl_err
     *slash = '\0';
     SL_TRY(sl_tree_folder(os, dir, path, &above.fd, err));
     if (os->unlinkat(os->self, above.fd, slash + 1, AT_REMOVEDIR) != 0)
-        return sl_fail_errno(err, _("the folder '%s' cannot be wiped"), slash + 1);
+        return sl_fail_errno(err, _("the folder '%s' cannot be deleted"), slash + 1);
     return SL_OK;
 }
 
@@ -117,7 +117,8 @@ sl_rc sl_tree_wipe(const struct sl_os *os, int dir, const char *name, bool leave
         size_t len = strlen(path);
         if (inner[0] != '\0') {
             if (len + 1 + strlen(inner) >= room)
-                return sl_fail(err, SL_E_SYSTEM, _("'%s' lies too deep to be wiped"), inner);
+                return sl_fail(err, SL_E_SYSTEM, _("'%s' is nested too deeply to be deleted"),
+                               inner);
             (void)snprintf(path + len, room - len, "/%s", inner);
         } else if (len == top) {
             break;
@@ -126,7 +127,7 @@ sl_rc sl_tree_wipe(const struct sl_os *os, int dir, const char *name, bool leave
         }
     }
     if (!leave_it && os->unlinkat(os->self, dir, name, AT_REMOVEDIR) != 0)
-        return sl_fail_errno(err, _("the folder '%s' cannot be wiped"), name);
+        return sl_fail_errno(err, _("the folder '%s' cannot be deleted"), name);
     return SL_OK;
 }
 
@@ -156,10 +157,10 @@ static sl_rc copy_file(const struct sl_os *os, int from_dir, int to_dir, const c
         return SL_OK;
     from.fd = os->open(os->self, from_dir, name, O_RDONLY | O_NOFOLLOW, 0, BENEATH);
     if (from.fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), name);
+        return sl_fail_errno(err, _("cannot read '%s'"), name);
     to.fd = os->open(os->self, to_dir, name, O_RDWR | O_CREAT | O_EXCL, 0600, BENEATH);
     if (to.fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be laid aside"), name);
+        return sl_fail_errno(err, _("'%s' cannot be copied"), name);
     return sl_tree_copy_bytes(os, from.fd, to.fd, err);
 }
 
@@ -173,7 +174,8 @@ static sl_rc copy_folder(const struct sl_os *os, int from_dir, const char *from,
     ssize_t count = 0;
 
     if (depth > SL_TREE_DEPTH_MAX)
-        return sl_fail(err, SL_E_SYSTEM, _("folders lie more than %u deep"), SL_TREE_DEPTH_MAX);
+        return sl_fail(err, SL_E_SYSTEM, _("folders are nested more than %u deep"),
+                       SL_TREE_DEPTH_MAX);
     SL_TRY(sl_tree_make(os, to_dir, to, err));
     SL_TRY(sl_tree_folder(os, from_dir, from, &in.fd, err));
     SL_TRY(sl_tree_folder(os, to_dir, to, &out.fd, err));
@@ -182,7 +184,7 @@ static sl_rc copy_folder(const struct sl_os *os, int from_dir, const char *from,
             const char *name = names[i].name;
             struct stat st;
             if (os->fstatat(os->self, in.fd, name, &st) != 0)
-                return sl_fail_errno(err, _("'%s' cannot be read"), name);
+                return sl_fail_errno(err, _("cannot read '%s'"), name);
             if (S_ISDIR(st.st_mode))
                 SL_TRY(copy_folder(os, in.fd, name, out.fd, name, link, depth + 1, err));
             else
@@ -217,7 +219,7 @@ static sl_rc walk_one(struct walk *w, int folder, const char *name, unsigned dep
     struct stat st;
 
     if (w->os->fstatat(w->os->self, folder, name, &st) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), name);
+        return sl_fail_errno(err, _("cannot read '%s'"), name);
     if (len + 2 + strlen(name) > sizeof w->path)
         return sl_fail(err, SL_E_SYSTEM, _("the path of '%s' is too long"), name);
     (void)snprintf(w->path + len, sizeof w->path - len, "%s%s", len > 0 ? "/" : "", name);
@@ -239,7 +241,8 @@ static sl_rc walk_folder(struct walk *w, int dir, const char *name, unsigned dep
     ssize_t count = 0;
 
     if (depth > SL_TREE_DEPTH_MAX)
-        return sl_fail(err, SL_E_SYSTEM, _("folders lie more than %u deep"), SL_TREE_DEPTH_MAX);
+        return sl_fail(err, SL_E_SYSTEM, _("folders are nested more than %u deep"),
+                       SL_TREE_DEPTH_MAX);
     SL_TRY(sl_tree_folder(w->os, dir, name, &folder.fd, err));
     while ((count = w->os->list(w->os->self, folder.fd, names, NAMES_AT_ONCE)) > 0) {
         for (ssize_t i = 0; i < count; i++)

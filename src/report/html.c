@@ -272,14 +272,14 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
     report_html_between(p, "", _("ltr"), "\">\n");
     report_html_between(p, "<h2>", sl_order_line(&card, true).text, "</h2>\n");
     if (v->number[0] != '\0') {
-        report_html_between(p, "<p>", _("Number of the roll"), ": <bdi>");
+        report_html_between(p, "<p>", _("Roll number"), ": <bdi>");
         report_html_between(p, "", v->number, "</bdi></p>\n");
     }
     report_html_between(p, "<p>", v->margin, "</p>\n");
     if (v->place[0] != '\0')
         report_html_between(p, "<p>", v->place, "</p>\n");
     if (v->reason_count > 0)
-        report_html_between(p, "<h3>", _("What is missing"), "</h3>\n<ul>\n");
+        report_html_between(p, "<h3>", _("Why it is not safe"), "</h3>\n<ul>\n");
     for (unsigned i = 0; i < v->reason_count; i++)
         report_html_between(p, "<li>", v->reasons[i], "</li>\n");
     report_put(p, v->reason_count > 0 ? "</ul>\n" : "");
@@ -293,7 +293,7 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
     }
     report_put(p, any ? "</ul>\n" : "");
     if (said->proved_count > 0) {
-        report_html_between(p, "<p>", _("Proved by"), ": ");
+        report_html_between(p, "<p>", _("Verified at"), ": ");
         put_keepers(p, said->proved, said->proved_count);
         report_put(p, "</p>\n");
     }

@@ -194,7 +194,8 @@ sl_rc sl_report_put_verdict(enum sl_report_kind kind, struct sl_view head,
         head.len = SL_REPORT_VERDICT_WITHIN;
     size_t place = form_of(kind)->verdict_at(head);
     if (place == 0)
-        return sl_fail(err, SL_E_BROKEN, _("this is no report in %s"), sl_report_word(kind));
+        return sl_fail(err, SL_E_BROKEN, _("this is not a report in %s format"),
+                       sl_report_word(kind));
     form_of(kind)->verdict(&p, head, said);
     if (p.rc == SL_OK)
         *at = place;

@@ -227,7 +227,8 @@ static sl_rc end_row(struct sl_workbook *s, struct sl_err *err)
         SL_TRY(begin_book(s, err));
     if (s->rows + 1 == ROWS_MAX) {
         s->row.len = 0;
-        put_cell(s, &p, HEADING, sl_view_of(_("A sheet holds no more rows. The CSV has all.")));
+        put_cell(s, &p, HEADING,
+                 sl_view_of(_("A sheet cannot hold more rows. The CSV file has all of them.")));
     }
     report_put(&p, "</row>");
     SL_TRY(p.rc);
@@ -260,7 +261,7 @@ sl_rc sl_workbook_end(struct sl_workbook *s, struct sl_err *err)
     if (s->column > 0 || s->cell_bytes > 0)
         SL_TRY(end_row(s, err));
     if (s->rows == 0)
-        return sl_fail(err, SL_E_BROKEN, _("this is no report in %s"), "csv");
+        return sl_fail(err, SL_E_BROKEN, _("this is not a report in %s format"), "csv");
     SL_TRY(report_zip_put(s->zip, sl_view_of("</sheetData></worksheet>"), err));
     return report_zip_end(s->zip, err);
 }

@@ -59,9 +59,9 @@ static sl_rc refuse(const struct restore *r, struct sl_err *err)
     char shown[PATH_SHOWN];
 
     return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s' has the history of other footage (ascmhl), and a folder can have only "
-                     "one: nothing was written\n"
-                     "  restore roll '%s' to a folder of its own"),
+                   _("'%s' already has the checksum history (ascmhl) of other footage, and a "
+                     "folder can have only one; nothing was written\n"
+                     "  restore roll '%s' to a separate folder"),
                    sl_dest_shown(r->in->dest, shown), r->in->roll->name);
 }
 

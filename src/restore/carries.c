@@ -62,10 +62,10 @@ sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, const 
 {
     if (r->strict && !is_carried(path))
         return sl_fail(err, SL_E_SYSTEM,
-                       _("this disk takes no name with one of \" * : < > ? \\ | in it, or a dot or "
-                         "blank at its end"));
+                       _("this disk does not allow names that contain \" * : < > ? \\ | or end "
+                         "with a dot or a space"));
     if (r->fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
-        return sl_fail(err, SL_E_SYSTEM, _("it has %s, and FAT has room for 4 GiB in a file"),
+        return sl_fail(err, SL_E_SYSTEM, _("the file is %s, but FAT allows at most 4 GiB per file"),
                        sl_amount_of(l->size).text);
     return SL_OK;
 }
@@ -139,12 +139,11 @@ static void say(const struct restore *r, const struct foreseen *f)
 {
     char text[PATH_SHOWN + 300];
 
-    (void)snprintf(
-        text, sizeof text,
-        _("this disk has no room for %ju names or files of roll '%s', such as '%s': they "
-          "do not come, and the rest does\n"
-          "  a disk with ext4 takes all of them"),
-        (uintmax_t)f->count, r->in->roll->name, f->first);
+    (void)snprintf(text, sizeof text,
+                   _("this disk cannot store %ju names or files of roll '%s', such as '%s': they "
+                     "are skipped, and the rest is restored\n"
+                     "  a disk formatted as ext4 can store all of them"),
+                   (uintmax_t)f->count, r->in->roll->name, f->first);
     r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
 }
 

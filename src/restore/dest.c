@@ -79,7 +79,7 @@ sl_rc sl_dest_open(struct restore *r, struct sl_err *err)
     char name[PATH_SHOWN];
 
     if (os->mkdirat(os->self, SL_OS_CWD, r->in->dest, 0777) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot make the folder '%s'"),
+        return sl_fail_errno(err, _("cannot create the folder '%s'"),
                              sl_dest_shown(r->in->dest, name));
     r->dest = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, r->in->dest, O_RDONLY | O_DIRECTORY,
                                            0, 0) };
@@ -111,7 +111,7 @@ void sl_dest_drop_temps(struct restore *r)
     if (r->os->unlinkat(r->os->self, r->dest.fd, r->temps_name, AT_REMOVEDIR) == 0)
         return;
     struct sl_err why; /* no failure: every file is there, and the next run clears it */
-    (void)sl_fail_errno(&why, _("the folder '%s' was left behind"), r->temps_name);
+    (void)sl_fail_errno(&why, _("cannot remove the temporary folder '%s'"), r->temps_name);
     r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, why.text);
 }
 
@@ -246,7 +246,7 @@ sl_rc sl_dest_in_the_way(const char *path, struct sl_err *err)
     char text[PATH_SHOWN];
 
     return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s': something else is there already; nothing is overwritten\n"
+                   _("'%s': a different file or folder is in the way; nothing is overwritten\n"
                      "  move it away, or restore to another folder"),
                    sl_dest_shown(path, text));
 }
@@ -300,7 +300,7 @@ sl_rc sl_dest_existing(struct restore *r, const struct plan_line *l, const char 
         if (up < 0 && (errno == ELOOP || errno == ENOTDIR))
             return sl_dest_in_the_way(path, err);
         if (up < 0 && errno != ENOENT)
-            return sl_fail_errno(err, _("cannot look at '%s'"), sl_dest_shown(path, text));
+            return sl_fail_errno(err, _("cannot examine '%s'"), sl_dest_shown(path, text));
         if (up < 0 || r->os->fstatat(r->os->self, up, name, &st) != 0)
             return SL_OK;
         if (sl_dest_is_other_case(r, up, name))

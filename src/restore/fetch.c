@@ -44,7 +44,8 @@ sl_rc sl_restore_opener(const struct sl_restore_pack *p, sl_pack_payload_fn *pay
     struct sl_age_key key = { 0 };
 
     if (locker < 0 || v->locker_identities[locker] == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this home does not hold the key of that locker"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this key folder does not have the key of that locker"));
     memcpy(head.production, v->production, sizeof head.production);
     memcpy(head.session, p->session->session, sizeof head.session);
     SL_TRY(sl_age_header_open(p->named->header, &v->locker_identities[locker], 1, &key, err));
@@ -140,7 +141,7 @@ static void name_misfits(struct opening *a, const unsigned *chosen)
             continue;
         a->cargo->misfits |= 1u << g->place[i];
         sl_first_line(said->trouble, sizeof said->trouble,
-                      _("a shard with right tags is not part of its pack"));
+                      _("a shard passes authentication but does not belong to its pack"));
         sl_gather_doubt(a->r->gather, g->place[i]);
     }
     free(slice);
@@ -154,7 +155,7 @@ static sl_rc search(struct opening *a, struct sl_err *err)
     sl_gather_rest(a->r->gather, &a->pack, &a->cargo->got);
     if (!sl_swap_search(&a->cargo->got, a->plan->need, opens_whole, a, chosen))
         return sl_fail(err, SL_E_BROKEN,
-                       _("pack %" PRIu64 " does not open from any choice of its shards"),
+                       _("pack %" PRIu64 " cannot be decrypted from any combination of its shards"),
                        a->pack.number);
     name_misfits(a, chosen);
     return SL_OK;
@@ -229,8 +230,8 @@ static sl_rc open_gathered(struct opening *a, struct sl_err *err)
 
     if (count < a->plan->need)
         return sl_fail(err, SL_E_BROKEN,
-                       N_("pack %" PRIu64 ": only %u shard is right where %u are needed",
-                          "pack %" PRIu64 ": only %u shards are right where %u are needed", count),
+                       N_("pack %" PRIu64 ": only %u shard is intact, but %u are needed",
+                          "pack %" PRIu64 ": only %u shards are intact, but %u are needed", count),
                        a->pack.number, count, a->plan->need);
     sl_rc rc = open_over(a, NULL, err);
     if (rc == SL_E_BROKEN && a->spends) /* no other choice can be tried with what is left */

@@ -70,7 +70,8 @@ static bool hash_is(const struct restore *r, const uint8_t wanted[SL_SHA256_BYTE
 sl_rc sl_line_hash_agrees(const struct restore *r, const struct plan_line *l, struct sl_err *err)
 {
     if (l->unlike || !hash_is(r, l->sha256))
-        return sl_fail(err, SL_E_BROKEN, _("its content is not what the manifest's hash says"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the file's content does not match its checksum in the manifest"));
     return SL_OK;
 }
 

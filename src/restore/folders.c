@@ -30,7 +30,7 @@ static sl_rc cannot_make(const char *path, struct sl_err *err)
 
     if (errno == ELOOP || errno == ENOTDIR)
         return sl_dest_in_the_way(path, err);
-    return sl_fail_errno(err, _("cannot make the folder '%s'"), sl_dest_shown(path, text));
+    return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_dest_shown(path, text));
 }
 
 /* One that an earlier run finished may be closed to its owner; it gets its mode at the end. */
@@ -53,7 +53,7 @@ static sl_rc note(struct restore *r, const struct plan_line *l, const char *path
 
     if (bytes > FOLDERS_BYTES_MAX - r->folder_bytes)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("too many folders to remember their times: over %u MiB of names"),
+                       _("too many folders to restore their times: their names exceed %u MiB"),
                        FOLDERS_BYTES_MAX >> 20);
     for (size_t i = 0; i < sizeof n.rank; i++)
         n.rank[i] = (uint8_t) ~((uint64_t)r->folders.count >> 8 * (sizeof n.rank - 1 - i));
@@ -88,7 +88,7 @@ static sl_rc settle(const struct restore *r, const struct folder_note *n, struct
 
     if (dir.fd < 0 || r->os->futimens(r->os->self, dir.fd, times) != 0 ||
         r->os->fchmod(r->os->self, dir.fd, n->mode & SL_RESTORE_MODES) != 0)
-        return sl_fail_errno(err, _("folder '%s' did not get its time and mode"),
+        return sl_fail_errno(err, _("cannot set the time and permissions of folder '%s'"),
                              sl_dest_shown(n->path, text));
     return SL_OK;
 }

@@ -18,7 +18,9 @@ sl_rc sl_hand_lacks(const struct restore *r, const char *why, struct sl_err *err
     for (unsigned i = 0; i < r->ret->keeper_count; i++)
         away |= r->ret->keepers[i].away;
     return away ? sl_fail(err, SL_E_RETRY,
-                          _("%s\n  a keeper is away that may have it: try again later"), why)
+                          _("%s\n"
+                            "  an unreachable keeper may have the missing data: try again later"),
+                          why)
                 : sl_fail(err, SL_E_BROKEN, "%s", why);
 }
 

@@ -188,14 +188,15 @@ static void accuse(struct sl_looking *l, unsigned place, const char *why)
         return;
     lane->said_ns = now;
     (void)snprintf(text, sizeof text,
-                   _("keeper '%s' lied: it gave wrong bytes, which nobody is shown\n  %.*s"),
+                   _("keeper '%s' lied: it returned altered data, which was discarded\n"
+                     "  %.*s"),
                    l->in.vault->keepers[place].alias, (int)strcspn(why, "\n"), why);
     l->in.voice->say(l->in.voice->who, SL_SAY_WARNING, text);
 }
 
 void sl_look_misfit(struct sl_looking *l, unsigned place)
 {
-    accuse(l, place, _("a shard with right tags is not part of its pack"));
+    accuse(l, place, _("a shard passes authentication but does not belong to its pack"));
 }
 
 /* ---- what came of it, with the gate held ---- */

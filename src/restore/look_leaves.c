@@ -152,8 +152,9 @@ static sl_rc copy(struct sl_looking *l, struct look_pack *p, uint64_t at, size_t
     *len = 0;
     if (e != NULL && is_lost(l, e))
         return e->why == SL_E_RETRY
-                   ? sl_fail(err, SL_E_RETRY, _("too few keepers answer"))
-                   : sl_fail(err, SL_E_BROKEN, _("too few keepers have what was written"));
+                   ? sl_fail(err, SL_E_RETRY, _("too few keepers are reachable"))
+                   : sl_fail(err, SL_E_BROKEN,
+                             _("too few keepers have an intact copy of this data"));
     if (e != NULL && e->state == LOOK_COMING)
         sl_look_load_hurry(l, e->load);
     else

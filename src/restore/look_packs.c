@@ -54,7 +54,8 @@ static sl_rc ask_part(struct sl_looking *l, struct look_part *p, struct sl_err *
     SL_TRY(sl_journal_part_of(l->in.journal, p->entry, &e, &found, err));
     if (!found)
         return sl_fail(err, SL_E_BROKEN,
-                       _("an earlier roll has its content, and no keeper gives the entry of that"));
+                       _("the data is stored in an earlier roll, but no keeper returns that roll's "
+                         "journal entry"));
     p->session = sl_session_at(l->in.journal, e.session);
     p->body = sl_buf_upto(SL_SLIP_BYTES);
     SL_TRY(sl_journal_part(l->in.journal, &e, &p->body, err));
@@ -125,7 +126,8 @@ static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_
     while (i < part->pack_count && part->packs[i].number != number)
         i++;
     if (i == part->pack_count)
-        return sl_fail(err, SL_E_BROKEN, _("it refers to a pack that is not as it says"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the manifest refers to a pack that does not match its description"));
     bool holds_manifest = part->inline_manifest.len == 0 && i + 1 == part->pack_count;
     p->room = holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->explained.need);
     p->header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
@@ -149,7 +151,7 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
     if (part == NULL)
         return SL_OK;
     if (sl_vault_locker_of(l->in.vault, &part->part.locker, part->part.epoch) != t->roll.locker)
-        return sl_fail(err, SL_E_BROKEN, _("it refers to a part in another locker"));
+        return sl_fail(err, SL_E_BROKEN, _("the manifest refers to a part in another locker"));
     const size_t session = part->session.index + 1;
     while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
         SL_TRY(sl_voice_go_on(l->in.voice, err));
@@ -167,7 +169,8 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
         }
     }
     if (p->offset > pack->room || p->bytes > pack->room - p->offset) /* MANIFEST-15, MANIFEST-21 */
-        return sl_fail(err, SL_E_BROKEN, _("it refers to a pack that is not as it says"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the manifest refers to a pack that does not match its description"));
     pack->users++;
     pack->used = ++l->clock;
     *ret = pack;
@@ -278,7 +281,8 @@ static sl_rc search(struct sl_looking *l, struct look_pack *p, uint64_t offset, 
     }
     avoid(l, p, 0);
     p->hopeless = true;
-    return sl_fail(err, SL_E_BROKEN, _("pack %ju does not open from any choice of its shards"),
+    return sl_fail(err, SL_E_BROKEN,
+                   _("pack %ju cannot be decrypted from any combination of its shards"),
                    (uintmax_t)p->at.number);
 }
 

@@ -77,7 +77,7 @@ sl_rc sl_restore_contents(struct restore *r, struct sl_err *err)
     sl_journal_make_way(r->in->journal);
     r->contents = r->lean ? sl_pages_new_small(content) : sl_pages_new(r->content_count * content);
     return r->contents != NULL ? SL_OK
-                               : sl_fail(err, SL_E_SYSTEM, _("out of memory for packs under way"));
+                               : sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
 }
 
 void sl_restore_forget_contents(struct restore *r)

@@ -53,7 +53,7 @@ sl_rc sl_names_sync(struct restore *r, struct sl_err *err)
 
     if (os->syncfs(os->self, r->dest.fd) != 0 ||
         (os->fsync(os->self, r->dest.fd) != 0 && errno != EINVAL))
-        return sl_fail_errno(err, _("the destination did not take what was written"));
+        return sl_fail_errno(err, _("cannot flush the restored data to the destination disk"));
     return SL_OK;
 }
 

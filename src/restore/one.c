@@ -72,7 +72,7 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
         return sl_hand_lacks(r, _("the end of this file is missing"), err);
     if (!roll->whole)
         return sl_hand_lacks(
-            r, _("the roll is not whole, and what there is of it has no such file"), err);
+            r, _("the roll is incomplete, and its stored parts do not contain this file"), err);
     return sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), roll->name);
 }
 

@@ -93,8 +93,8 @@ sl_rc sl_dest_other_case(const char *path, struct sl_err *err)
     char text[PATH_SHOWN];
 
     return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s': a name that differs by case only is there already, and this disk does "
-                     "not tell them apart; nothing is overwritten\n"
-                     "  restore to a disk that does (ext4)"),
+                   _("'%s': a name that differs only in upper or lower case already exists, and "
+                     "this disk treats both as the same; nothing is overwritten\n"
+                     "  restore to a case-sensitive disk (ext4)"),
                    sl_dest_shown(path, text));
 }

@@ -189,7 +189,8 @@ static sl_rc read_manifest(struct plan *p, struct sl_view in, struct sl_err *err
 
     sl_sha256_of(in, hash);
     if (memcmp(hash, p->part.manifest_hash, sizeof hash) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("a part's manifest is not the one its entry names"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a part's manifest does not match the checksum in its journal entry"));
     return sl_manifest_walk(in, &p->part, p->need, note_line, p, err);
 }
 

@@ -211,8 +211,8 @@ static sl_rc enough_space(struct restore *r, struct sl_err *err)
     if (bytes <= space.free_bytes)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
-                   _("the destination has room for %s, and %s are to be restored\n"
-                     "  make room, or restore to another disk"),
+                   _("the destination has only %s free, but the restore needs %s\n"
+                     "  free some space, or restore to another disk"),
                    sl_amount_of(space.free_bytes).text, sl_amount_of(bytes).text);
 }
 
@@ -466,10 +466,10 @@ static void tell_namesakes(const struct restore *r, bool wanted)
         if (i == roll->index || !other.whole || !sl_journal_one_name(&other, roll))
             continue;
         (void)snprintf(text, sizeof text,
-                       wanted ? _("roll '%s' is another offload of that name, and may hold what is "
-                                  "missing")
-                              : _("roll '%s' is another offload of that name: the card may have "
-                                  "held more by then"),
+                       wanted ? _("roll '%s' is another offload with the same name, and may "
+                                  "contain the missing files")
+                              : _("roll '%s' is another offload with the same name: the card may "
+                                  "have had more files at that time"),
                        other.name);
         r->in->voice->say(r->in->voice->who, wanted ? SL_SAY_WARNING : SL_SAY_INFO, text);
     }
@@ -485,19 +485,21 @@ static sl_rc judge_restore(const struct restore *r, struct sl_err *err)
     if (!r->found && roll->whole && !sl_plan_is_all(r) && !r->unrebuilt)
         return sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), roll->name);
     if (r->unrebuilt)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("files asked for that were not restored: %" PRIu64 "; the rest was"),
-                       r->ret->failed_files);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("requested files that were not restored: %" PRIu64 "; all others were restored"),
+            r->ret->failed_files);
     if (r->unwritable)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("files asked for that were not restored: %" PRIu64 "; the rest was\n"
-                         "  mend what is said above (make room on a full disk), and say the same "
-                         "again: what is there stays, and is not fetched again"),
+                       _("requested files that were not restored: %" PRIu64
+                         "; all others were restored\n"
+                         "  fix the problems above (such as a full disk) and run the same command "
+                         "again: restored files are kept and are not fetched again"),
                        r->ret->failed_files);
     if (!roll->whole && r->found_files < (r->in->paths != NULL ? r->in->path_count : 1))
         return sl_fail(err, SL_E_BROKEN,
-                       _("roll '%s' is not whole: its offload was broken off, or parts of it are "
-                         "missing; what there is was restored"),
+                       _("roll '%s' is incomplete: its offload was interrupted, or parts of it are "
+                         "missing; the available files were restored"),
                        roll->name);
     return SL_OK;
 }

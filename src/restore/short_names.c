@@ -90,7 +90,7 @@ void sl_short_names_say(struct restore *r, const struct plan_line *l, const char
         r->shortened++ >= SAID_MOST)
         return;
     (void)snprintf(text, sizeof text,
-                   _("'%s' has a name that this disk has no room for: it is called '%s' here"),
+                   _("the name of '%s' is too long for this disk: it is restored as '%s'"),
                    sl_plain(whole, was, sizeof was), sl_dest_shown(last_name(path), is));
     r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
 }
@@ -102,7 +102,7 @@ void sl_short_names_sum_up(const struct restore *r)
     if (r->shortened <= SAID_MOST)
         return;
     (void)snprintf(text, sizeof text,
-                   _("names that this disk has no room for, and that were shortened: %u"),
+                   _("names that were too long for this disk and were shortened: %u"),
                    r->shortened);
     r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
 }

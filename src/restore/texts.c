@@ -120,6 +120,7 @@ sl_rc sl_restore_read(const struct sl_restore_in *in, const char *word,
     if (t.found)
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,
-                   _("roll '%s' has none: it is not whole, or was offloaded by an earlier version"),
+                   _("roll '%s' has no report: the roll is incomplete, or was offloaded by an "
+                     "earlier version"),
                    in->roll->name);
 }

@@ -50,7 +50,7 @@ sl_rc sl_code_new(unsigned need, const uint8_t *have, const uint8_t *want, size_
 
     SL_TRY(sl_matrix_have(need, have, from, err));
     if (count > SL_SHARDS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("%zu shards at once: %u are the most there can be"),
+        return sl_fail(err, SL_E_USAGE, _("cannot make %zu shards at once: the maximum is %u"),
                        count, SL_SHARDS_MAX);
     struct sl_code *c = calloc(1, sizeof *c + (size_t)SL_CODE_TABLE_BYTES * need * count);
     SL_TRY(sl_have(c, err));

@@ -158,9 +158,9 @@ struct leaves { /* the same leaf of all shards */
 
 static sl_rc memory_fails(struct sl_err *err)
 {
-    return sl_fail(
-        err, SL_E_BROKEN,
-        _("a shard that was made again is not what it was: this computer's memory is failing"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("a shard gave a different result when it was computed again: this computer's "
+                     "memory is failing"));
 }
 
 static void leaves_clear(struct leaves *l)
@@ -276,20 +276,23 @@ static sl_rc parse_head(const struct sl_shard_id *id, struct sl_view in, struct 
     sl_cur_copy(&c, &ret->tags[0][0], sizeof ret->tags);
     struct sl_view rest = sl_cur_take(&c, SL_SHARD_HEAD_BYTES - AT_REST);
     if (!sl_cur_done(&c)) /* SHARD-6 */
-        return sl_fail(err, SL_E_BROKEN, _("head of shard %u of pack %llu is %zu bytes, not %u"),
-                       id->number, pack, in.len, SL_SHARD_HEAD_BYTES);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the header of shard %u of pack %llu is %zu bytes, not %u"), id->number,
+                       pack, in.len, SL_SHARD_HEAD_BYTES);
     if (memcmp(magic.at, MAGIC, AT_VERSION) != 0) /* SHARD-7 */
-        return sl_fail(err, SL_E_BROKEN, _("shard %u of pack %llu does not begin like a shard"),
-                       id->number, pack);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("shard %u of pack %llu does not begin with a shard header"), id->number,
+                       pack);
     if (version != SL_SHARD_VERSION) /* SHARD-9 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("shard %u of pack %llu says it has format version %u: only version %u is "
-                         "known here"),
-                       id->number, pack, version, SL_SHARD_VERSION);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("shard %u of pack %llu has format version %u, but only version %u is supported"),
+            id->number, pack, version, SL_SHARD_VERSION);
     if (reserved != 0 || !sl_all_zero(rest)) /* SHARD-10 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("head of shard %u of pack %llu is not zero where it has to be"),
-                       id->number, pack);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the header of shard %u of pack %llu has reserved bytes that are not zero"),
+            id->number, pack);
     return SL_OK;
 }
 
@@ -301,10 +304,10 @@ static sl_rc read_head(struct sl_aead *a, const struct sl_shard_id *id, struct s
 
     SL_TRY(parse_head(id, in, &head, err));
     if (!head_tag_fits(a, in)) /* SHARD-8 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("head of shard %u of pack %llu is not what was written: altered, or "
-                         "another shard's"),
-                       id->number, (unsigned long long)id->pack);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the header of shard %u of pack %llu was altered, or belongs to another shard"),
+            id->number, (unsigned long long)id->pack);
     *ret = head;
     return SL_OK;
 }
@@ -318,8 +321,9 @@ sl_rc sl_shard_head_read(struct sl_aead *a, const struct sl_shard_id *id, struct
 
 static sl_rc fail_leaf(const struct sl_shard_id *id, unsigned leaf, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("piece %u of shard %u of pack %llu is not what was written"),
-                   leaf, id->number, (unsigned long long)id->pack);
+    return sl_fail(err, SL_E_BROKEN,
+                   _("piece %u of shard %u of pack %llu differs from what was written"), leaf,
+                   id->number, (unsigned long long)id->pack);
 }
 
 sl_rc sl_shard_leaf_check(struct sl_aead *a, const struct sl_shard_id *id,

@@ -18,12 +18,13 @@ sl_rc sl_matrix_have(unsigned need, const uint8_t *have, uint8_t *ret, struct sl
     bool seen[SL_SHARDS_MAX] = { false };
 
     if (need < 1 || need > SL_NEED_MAX) /* SHARD-1 */
-        return sl_fail(err, SL_E_USAGE, _("a pack of %u slices: from 1 to %u can be"), need,
+        return sl_fail(err, SL_E_USAGE,
+                       _("a pack cannot have %u slices: the number must be from 1 to %u"), need,
                        SL_NEED_MAX);
     for (unsigned i = 0; have != NULL && i < need; i++) {
         if (seen[have[i]])
             return sl_fail(err, SL_E_USAGE,
-                           _("shard %u is given twice: %u different ones are needed"), have[i],
+                           _("shard %u is given twice: %u different shards are needed"), have[i],
                            need);
         seen[have[i]] = true;
     }

@@ -58,7 +58,7 @@ sl_rc sl_slices_view(const struct sl_slices *s, uint64_t at, size_t len, uint8_t
 
     if (at > whole || len > whole - at)
         return sl_fail(err, SL_E_USAGE,
-                       _("%zu bytes from %llu on lie past the end of a pack of %llu"), len,
+                       _("%zu bytes at offset %llu go past the end of a pack of %llu bytes"), len,
                        (unsigned long long)at, (unsigned long long)whole);
     if (slice < s->need && s->place[slice] != MISSING && len <= SL_SLICE_BYTES - inside) {
         *ret = (struct sl_view){ s->from[s->place[slice]] + inside, len };

@@ -39,8 +39,7 @@ static sl_rc folder_trouble(const struct sl_shelf *s, const char *path, size_t l
     if (errno == ELOOP || errno == ENOTDIR)
         return sl_fail(err, SL_E_REFUSED, _("'%.*s' is a link or a file, not a folder"), (int)len,
                        path);
-    return sl_shelf_shut(s, sl_fail_errno(err, _("folder '%.*s' cannot be used"), (int)len, path),
-                         err);
+    return sl_shelf_shut(s, sl_fail_errno(err, _("cannot use folder '%.*s'"), (int)len, path), err);
 }
 
 sl_rc sl_place_sync(const struct sl_place *p, const char *name, struct sl_err *err)
@@ -48,7 +47,7 @@ sl_rc sl_place_sync(const struct sl_place *p, const char *name, struct sl_err *e
     const struct sl_os *os = p->shelf->os;
 
     if (os->fsync(os->self, sl_place_dir(p)) != 0)
-        return sl_fail_errno(err, _("the folder that holds '%s' cannot be synced"), name);
+        return sl_fail_errno(err, _("cannot flush the folder that holds '%s' to disk"), name);
     return SL_OK;
 }
 

@@ -68,13 +68,13 @@ sl_rc sl_shelf_open(const struct sl_shelf *s, const char *path, int flags, uint6
     SL_AUTO_FD f = { os, os->open(os->self, s->dir, path, want, 0, SHELF_INSIDE) };
 
     if (f.fd < 0 && (errno == ELOOP || errno == ENOTDIR || errno == EXDEV || errno == ENXIO))
-        return sl_fail(err, SL_E_REFUSED, _("'%s' is not a plain file here"), path);
+        return sl_fail(err, SL_E_REFUSED, _("'%s' is not a regular file"), path);
     if (f.fd < 0)
-        return sl_shelf_shut(s, sl_fail_errno(err, _("'%s' cannot be opened"), path), err);
+        return sl_shelf_shut(s, sl_fail_errno(err, _("cannot open '%s'"), path), err);
     if (os->fstat(os->self, f.fd, &st) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be looked at"), path);
+        return sl_fail_errno(err, _("cannot get information about '%s'"), path);
     if (!S_ISREG(st.st_mode))
-        return sl_fail(err, SL_E_REFUSED, _("'%s' is not a plain file here"), path);
+        return sl_fail(err, SL_E_REFUSED, _("'%s' is not a regular file"), path);
     *bytes = (uint64_t)st.st_size;
     *ret = f.fd;
     f.fd = -1;
@@ -94,7 +94,7 @@ static sl_rc read_all(const struct sl_shelf *s, int fd, const char *path, uint8_
     ssize_t got = sl_os_pread_all(s->os, fd, to, count, 0);
 
     if (got < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), path);
+        return sl_fail_errno(err, _("cannot read '%s'"), path);
     if ((size_t)got != count)
         return sl_fail(err, SL_E_BROKEN, _("'%s' became shorter while it was read"), path);
     return SL_OK;
@@ -122,13 +122,14 @@ sl_rc sl_shelf_read(const struct sl_shelf *s, const char *path, struct sl_buf *r
 
     SL_TRY(sl_shelf_open(s, path, 0, &bytes, &f.fd, err));
     if (bytes > ret->limit - ret->len)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' has %llu bytes, more than the %zu it may have"),
-                       path, (unsigned long long)bytes, ret->limit - ret->len);
+        return sl_fail(err, SL_E_BROKEN, _("'%s' has %llu bytes, more than the limit of %zu"), path,
+                       (unsigned long long)bytes, ret->limit - ret->len);
     if (bytes == 0)
         return SL_OK;
     all.at = malloc((size_t)bytes);
     if (all.at == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), (size_t)bytes);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
+                       (size_t)bytes);
     SL_TRY(read_all(s, f.fd, path, all.at, (size_t)bytes, err));
     return sl_buf_put(ret, (struct sl_view){ all.at, (size_t)bytes }, err);
 }
@@ -148,14 +149,14 @@ sl_rc sl_shelf_list_open(const struct sl_shelf *s, const char *path, int *dir, s
     if (f.fd < 0 && (errno == ELOOP || errno == ENOTDIR || errno == EXDEV))
         return sl_fail(err, SL_E_REFUSED, _("'%s' is a link or a file, not a folder"), path);
     if (f.fd < 0)
-        return sl_shelf_shut(s, sl_fail_errno(err, _("folder '%s' cannot be opened"), path), err);
+        return sl_shelf_shut(s, sl_fail_errno(err, _("cannot open folder '%s'"), path), err);
     *dir = f.fd;
     while ((got = os->list(os->self, f.fd, entries, ENTRIES_ONCE)) > 0) {
         for (ssize_t i = 0; i < got; i++)
             SL_TRY(each(who, &entries[i], err));
     }
     if (got < 0)
-        return sl_fail_errno(err, _("folder '%s' cannot be listed"), path);
+        return sl_fail_errno(err, _("cannot list folder '%s'"), path);
     return SL_OK;
 }
 

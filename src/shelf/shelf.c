@@ -23,7 +23,7 @@ sl_rc sl_shelf_new(const struct sl_os *os, int dir, struct sl_shelf **ret, struc
     struct sl_shelf *s = calloc(1, sizeof *s);
 
     if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), sizeof *s);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *s);
     s->os = os;
     s->dir = dir;
     s->temp = -1;
@@ -51,7 +51,8 @@ void sl_shelf_lies_at(struct sl_shelf *s, const char *path)
 
 sl_rc sl_shelf_is_shut(struct sl_err *err, const char *path)
 {
-    return sl_fail(err, SL_E_SYSTEM, _("somebody else owns a part of it; take it back: %s '%s'"),
+    return sl_fail(err, SL_E_SYSTEM,
+                   _("another user owns part of the folder; to fix this, run: %s '%s'"),
                    "sudo chown -R \"$USER\"", path);
 }
 
@@ -153,10 +154,10 @@ static sl_rc fill_temp(struct sl_shelf *s, const char *path, const struct sl_vie
     if (!fill_directly(s, pieces, count, ret)) {
         SL_TRY(sl_temp_new(s, 0, ret, err));
         if (write_pieces(s->os, ret->fd, pieces, count) != 0)
-            return sl_fail_errno(err, _("'%s' cannot be written"), path);
+            return sl_fail_errno(err, _("cannot write '%s'"), path);
     }
     if (s->os->fsync(s->os->self, ret->fd) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be synced"), path);
+        return sl_fail_errno(err, _("cannot flush '%s' to disk"), path);
     return SL_OK;
 }
 
@@ -174,11 +175,11 @@ static sl_rc settle(const struct sl_shelf *s, const struct sl_place *place, cons
     if (bytes == sl_pieces_bytes(pieces, count))
         same = sl_pieces_stand(s->os, f.fd, pieces, count, (struct sl_pages){ part, sizeof part });
     if (same < 0)
-        return sl_fail_errno(err, _("'%s' cannot be read"), path);
+        return sl_fail_errno(err, _("cannot read '%s'"), path);
     if (same == 0)
-        return sl_fail(err, SL_E_REFUSED, _("other bytes stand under the name '%s' already"), path);
+        return sl_fail(err, SL_E_REFUSED, _("'%s' already exists with different content"), path);
     if (s->os->fsync(s->os->self, f.fd) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be synced"), path);
+        return sl_fail_errno(err, _("cannot flush '%s' to disk"), path);
     return sl_place_sync(place, place->leaf, err);
 }
 
@@ -223,16 +224,17 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
         rc = settle(s, &place, path, pieces, count, err);
         if (rc != SL_E_MISSING)
             return rc;
-        return sl_fail(err, SL_E_RETRY, _("something stood under '%s' and went away"), path);
+        return sl_fail(err, SL_E_RETRY,
+                       _("'%s' appeared and then disappeared while it was being stored"), path);
     }
     if (not_offered(errno))
         return sl_fail(err, SL_E_SYSTEM,
-                       _("this file system can neither link a file nor rename it without "
-                         "replacing another\n"
-                         "  an exFAT disk: remove the package exfat-fuse, and plug it in again "
-                         "(the system reads it better itself)\n"
-                         "  any other: use a disk formatted as exFAT, ext4, xfs or btrfs"));
-    return sl_fail_errno(err, _("'%s' cannot get its name"), path);
+                       _("this file system cannot store files safely: it has no hard links, and "
+                         "cannot rename without overwriting\n"
+                         "  for an exFAT disk: remove the package exfat-fuse and plug the disk in "
+                         "again (the kernel's driver works better)\n"
+                         "  for any other disk: use one formatted as exFAT, ext4, xfs or btrfs"));
+    return sl_fail_errno(err, _("cannot give '%s' its final name"), path);
 }
 
 sl_rc sl_shelf_replace(struct sl_shelf *s, const char *path, const struct sl_view *pieces,
@@ -245,7 +247,7 @@ sl_rc sl_shelf_replace(struct sl_shelf *s, const char *path, const struct sl_vie
     SL_TRY(sl_place_find(s, path, true, &place, err));
     SL_TRY(fill_temp(s, path, pieces, count, &temp, err));
     if (os->renameat(os->self, s->temp, temp.name, sl_place_dir(&place), place.leaf, true) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be replaced"), path);
+        return sl_fail_errno(err, _("cannot replace '%s'"), path);
     temp.name[0] = '\0';
     return sl_place_sync(&place, place.leaf, err);
 }
@@ -257,7 +259,7 @@ static sl_rc take_off(struct sl_shelf *s, const char *path, struct sl_place *pla
 
     SL_TRY(sl_place_find(s, path, false, place, err));
     if (os->unlinkat(os->self, sl_place_dir(place), place->leaf, 0) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be removed"), path);
+        return sl_fail_errno(err, _("cannot remove '%s'"), path);
     return SL_OK;
 }
 

@@ -56,14 +56,14 @@ static sl_rc open_temp_folder(struct sl_shelf *s, struct sl_err *err)
         return SL_OK;
     if (os->mkdirat(os->self, s->dir, TEMP_FOLDER, 0700) != 0 && errno != EEXIST)
         return sl_shelf_shut(
-            s, sl_fail_errno(err, _("folder '%s' for temporary files cannot be made"), TEMP_FOLDER),
+            s, sl_fail_errno(err, _("cannot create folder '%s' for temporary files"), TEMP_FOLDER),
             err);
     s->temp = os->open(os->self, s->dir, TEMP_FOLDER, flags, 0, SHELF_INSIDE);
     if (s->temp < 0 && (errno == ELOOP || errno == ENOTDIR))
         return sl_fail(err, SL_E_REFUSED, _("'%s' is a link or a file, not a folder"), TEMP_FOLDER);
     if (s->temp < 0)
         return sl_shelf_shut(
-            s, sl_fail_errno(err, _("folder '%s' for temporary files cannot be used"), TEMP_FOLDER),
+            s, sl_fail_errno(err, _("cannot use folder '%s' for temporary files"), TEMP_FOLDER),
             err);
     empty_temp(os, s->temp);
     return SL_OK;
@@ -114,17 +114,17 @@ sl_rc sl_temp_new(struct sl_shelf *s, int flags, struct sl_temp *ret, struct sl_
     for (unsigned tries = 0; tries < TEMP_TRIES; tries++) {
         struct sl_temp t = { .shelf = s, .fd = -1 };
         if (draw_name(os, t.name) != 0)
-            return sl_fail_errno(err, _("no random bytes for a temporary name"));
+            return sl_fail_errno(err, _("cannot get random bytes for a temporary file name"));
         t.fd = make(s, t.name, flags);
         if (t.fd < 0)
-            return sl_shelf_shut(s, sl_fail_errno(err, _("a temporary file cannot be made")), err);
+            return sl_shelf_shut(s, sl_fail_errno(err, _("cannot create a temporary file")), err);
         if (hold(&t)) {
             *ret = t;
             return SL_OK;
         }
         sl_temp_clear(&t);
     }
-    return sl_fail(err, SL_E_RETRY, _("temporary files vanish as soon as they are made"));
+    return sl_fail(err, SL_E_RETRY, _("temporary files disappear as soon as they are created"));
 }
 
 void sl_temp_clear(struct sl_temp *t)

@@ -23,7 +23,7 @@ static sl_rc look(struct sl_ssh *s, enum sftp_type how, const char *path, struct
     SL_TRY(sl_ssh_begin(s, err));
     (void)sl_ssh_about_path(s, how, path);
     SL_TRY(sl_ssh_ask(s, SFTP_IS_ATTRS, &a, &status, err));
-    SL_TRY(sl_ssh_verdict(&status, _("looked at"), path, err));
+    SL_TRY(sl_ssh_verdict(&status, _("examined"), path, err));
     if (!sftp_attrs_read(a.body, &attrs))
         return sl_ssh_nonsense(s, err);
     *ret = sl_ssh_stat_of(&attrs);
@@ -57,7 +57,7 @@ static sl_rc taken(const char *path, struct sl_err *err)
 {
     char plain[256];
 
-    return sl_fail(err, SL_E_REFUSED, _("'%s' is there already"),
+    return sl_fail(err, SL_E_REFUSED, _("'%s' already exists"),
                    sl_plain(sl_view_of(path), plain, sizeof plain));
 }
 
@@ -94,7 +94,7 @@ static sl_rc open_new(struct sl_ssh *s, const char *path, struct sftp_handle *re
         return sftp_handle_read(a.body, ret) ? SL_OK : sl_ssh_nonsense(s, err);
     if (status.code == SFTP_FAILED)
         SL_TRY(is_taken(s, path, &there, err));
-    return there ? taken(path, err) : sl_ssh_verdict(&status, _("made"), path, err);
+    return there ? taken(path, err) : sl_ssh_verdict(&status, _("created"), path, err);
 }
 
 /* ---- writing ---- */
@@ -172,7 +172,7 @@ static sl_rc write_failed(struct sl_ssh *s, const struct sftp_status *status, co
     if (status->code == SFTP_FAILED && !s->lost && sl_ssh_space(s, path, &left, NULL) != SL_OK)
         left = UINT64_MAX;
     if (left < bytes + (1u << 20)) /* what was removed may count as free already */
-        return sl_fail(err, SL_E_SYSTEM, _("its disk is full: %llu bytes are left"),
+        return sl_fail(err, SL_E_SYSTEM, _("the server's disk is full: %llu bytes are free"),
                        (unsigned long long)left);
     return sl_ssh_verdict(status, _("written"), path, err);
 }
@@ -193,7 +193,8 @@ sl_rc sl_ssh_write_new(struct sl_ssh *s, const char *path, const struct sl_view 
         return write_failed(s, &w.worst, path, bytes, err);
     if (!w.looked || !w.attrs.has_bytes || w.attrs.bytes != bytes) {
         (void)sl_ssh_remove(s, path, NULL);
-        return sl_fail(err, SL_E_SYSTEM, _("%llu bytes were sent, and %llu are there"),
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("%llu bytes were sent, but the file on the server has %llu"),
                        (unsigned long long)bytes, (unsigned long long)w.attrs.bytes);
     }
     if (mtime != NULL)
@@ -216,7 +217,7 @@ sl_rc sl_ssh_rename(struct sl_ssh *s, const char *from, const char *to, struct s
     SL_TRY(sl_ssh_ask(s, SFTP_IS_STATUS, &a, &status, err));
     if (status.code == SFTP_FAILED)
         SL_TRY(is_taken(s, to, &there, err));
-    return there ? taken(to, err) : sl_ssh_verdict(&status, _("given its name"), to, err);
+    return there ? taken(to, err) : sl_ssh_verdict(&status, _("given its final name"), to, err);
 }
 
 /* What came back of a request that was sent with the id `first` or one of those behind it. */
@@ -386,7 +387,8 @@ static sl_rc open_plain(struct sl_ssh *s, const char *path, struct sl_ssh_stat *
             *st = sl_ssh_stat_of(&attrs);
             if (st->sort == SL_SSH_OTHER) {
                 s->lost = true;
-                return sl_fail(err, SL_E_REFUSED, _("'%s' is not a plain file there"), path);
+                return sl_fail(err, SL_E_REFUSED, _("'%s' on the server is not a regular file"),
+                               path);
             }
         } else if (a.id == open_id && a.type == SFTP_IS_HANDLE && sftp_handle_read(a.body, h)) {
             *opened = true;
@@ -409,7 +411,7 @@ sl_rc sl_ssh_read(struct sl_ssh *s, const char *path, uint64_t length, uint64_t 
     sl_rc rc = open_plain(s, path, &st, &h, &opened, err);
     r.h = &h;
     if (rc == SL_OK && st.sort != SL_SSH_FILE)
-        rc = sl_fail(err, SL_E_REFUSED, _("'%s' is not a plain file there"), path);
+        rc = sl_fail(err, SL_E_REFUSED, _("'%s' on the server is not a regular file"), path);
     if (rc == SL_OK && opened && st.bytes == length)
         rc = read_blocks(s, &r, err);
     if (opened)
@@ -434,7 +436,7 @@ sl_rc sl_ssh_mkdir(struct sl_ssh *s, const char *path, struct sl_err *err)
     SL_TRY(sl_ssh_ask(s, SFTP_IS_STATUS, &a, &status, err));
     if (status.code == SFTP_FAILED)
         SL_TRY(is_taken(s, path, &there, err));
-    return there ? taken(path, err) : sl_ssh_verdict(&status, _("made"), path, err);
+    return there ? taken(path, err) : sl_ssh_verdict(&status, _("created"), path, err);
 }
 
 sl_rc sl_ssh_remove(struct sl_ssh *s, const char *path, struct sl_err *err)
@@ -472,7 +474,7 @@ sl_rc sl_ssh_space(struct sl_ssh *s, const char *path, uint64_t *free_bytes, str
         *free_bytes = UINT64_MAX;
         return SL_OK;
     }
-    SL_TRY(sl_ssh_verdict(&status, _("asked for its free space"), folder, err));
+    SL_TRY(sl_ssh_verdict(&status, _("checked for free space"), folder, err));
     if (!sftp_space_read(a.body, &left))
         return sl_ssh_nonsense(s, err);
     *free_bytes = left;

@@ -165,7 +165,7 @@ sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned po
             return SL_OK;
         }
     }
-    return sl_fail(err, SL_E_MISSING, _("no line knows the key of '%s'"), host);
+    return sl_fail(err, SL_E_MISSING, _("known_hosts has no key for '%s'"), host);
 }
 
 /* ---- before the handshake ---- */
@@ -221,27 +221,26 @@ static const char *to_pin(const struct key *k, char text[TEXT_ROOM])
 
 static sl_rc changed(const struct key *k, struct sl_err *err)
 {
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("THE SERVER'S KEY IS NOT THE ONE THAT IS KNOWN: somebody may stand in between, "
-          "and nothing was sent\n"
-          "  it shows %s; ask whoever runs it\n"
-          "  only if they changed it on purpose, the maker takes it, with the same address:\n"
-          "  safelight keeper move NAME PLACE,host-key=SHA256:..."),
-        k->print);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("THE SERVER'S KEY HAS CHANGED: somebody may be intercepting the connection. "
+                     "Nothing was sent\n"
+                     "  its fingerprint is %s; ask the server's operator\n"
+                     "  only if they changed it on purpose, the administrator accepts it with the "
+                     "same address:\n"
+                     "  safelight keeper move NAME PLACE,host-key=SHA256:..."),
+                   k->print);
 }
 
 static sl_rc unknown(const struct key *k, struct sl_err *err)
 {
     char text[TEXT_ROOM];
 
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("nobody here knows this server's key, and nothing was sent\n"
-          "  its fingerprint is %s; ask whoever runs it whether that is right, then add\n"
-          "  host-key=%s\n"
-          "  to the keeper, or known-hosts=@FILE to its words"),
-        k->print, to_pin(k, text));
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this server's key is unknown, so nothing was sent\n"
+                     "  its fingerprint is %s; confirm it with the server's operator, then add\n"
+                     "  host-key=%s\n"
+                     "  to the keeper, or known-hosts=@FILE to its credentials"),
+                   k->print, to_pin(k, text));
 }
 
 sl_rc sl_ssh_check_host_key(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *err)

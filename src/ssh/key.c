@@ -78,8 +78,8 @@ sl_rc sl_ssh_read_key(struct sl_view key, struct sl_view key_words, ssh_key *ret
     wipe_freed();
     if (rc != SSH_OK)
         return sl_fail(err, SL_E_USAGE,
-                       _("the private key cannot be read: is it in the form of OpenSSH or PEM, and "
-                         "are its words (key-words=) right?"));
+                       _("cannot read the private key: check that it is in OpenSSH or PEM format, "
+                         "and that its passphrase (key-words=) is correct"));
     return SL_OK;
 }
 
@@ -94,7 +94,7 @@ static sl_rc unwrap(struct sl_view file, struct sl_secret **ret, struct sl_err *
     size_t len = 0;
 
     if (at == NULL || end == NULL || end < at)
-        return sl_fail(err, SL_E_USAGE, _("this is no key in OpenSSH's form"));
+        return sl_fail(err, SL_E_USAGE, _("this is not a key in OpenSSH format"));
     SL_TRY(sl_secret_blank(file.len, &text, err));
     for (at += sizeof FIRST - 2; at < end; at++)
         if (*at > ' ')
@@ -116,7 +116,7 @@ static sl_rc by_primes(struct sl_view private, struct sl_secret **ret, struct sl
     kept[1] = sftp_bytes(&c);
     kept[2] = sftp_bytes(&c);
     if (!rsa || c.spoilt)
-        return sl_fail(err, SL_E_USAGE, _("this is no RSA key of two primes"));
+        return sl_fail(err, SL_E_USAGE, _("this is not an RSA key with two primes"));
     return sl_rsa_keep(kept, ret, err);
 }
 
@@ -137,7 +137,7 @@ sl_rc sl_ssh_shorten_own(struct sl_view file, struct sl_secret **ret, struct sl_
     struct sl_view private = { c.at, c.left };
     struct sl_view inner = sftp_bytes(&c);
     if (!good || c.spoilt)
-        return sl_fail(err, SL_E_USAGE, _("this is no key in OpenSSH's form"));
+        return sl_fail(err, SL_E_USAGE, _("this is not a key in OpenSSH format"));
     if (!sealed)
         return by_primes(inner, ret, err);
     SL_TRY(sl_secret_blank(head + 4 + private.len, ret, err)); /* four zeroes: nothing */

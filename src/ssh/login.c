@@ -96,11 +96,10 @@ static sl_rc with_agent(struct sl_ssh *s, bool *taken, struct sl_err *err)
     int rc = ssh_userauth_agent(s->session, NULL);
 
     if (rc == SSH_AUTH_DENIED)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("no key is given for this keeper, and no ssh agent answers here, or it "
-                         "has no key\n"
-                         "  give key=@FILE among its words (--access), or give the agent one: "
-                         "ssh-add"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this keeper has no SSH key, and no ssh agent with a key is available\n"
+              "  add key=@FILE to its credentials (--access), or add a key to the agent: ssh-add"));
     for (; rc == SSH_AUTH_AGAIN; rc = ssh_userauth_agent(s->session, NULL))
         SL_TRY(sl_ssh_wait(s, err));
     return come_to(s, rc, taken, err);
@@ -142,18 +141,18 @@ sl_rc sl_ssh_login(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *
     (void)sl_plain(sl_view_of(at->user), user, sizeof user);
     if (at->key.len > 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the server does not take this key for account '%s'\n"
-                         "  its public half belongs into that account's authorized_keys"),
+                       _("the server rejected this key for account '%s'\n"
+                         "  add the public key to that account's authorized_keys"),
                        user);
     if (at->password.len > 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the server does not take this password for account '%s'"), user);
-    if (enough)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the ssh agent has more keys than the server looks at for account '%s'\n"
-                         "  give the right one alone: key=@FILE among the keeper's words "
-                         "(--access)"),
+        return sl_fail(err, SL_E_REFUSED, _("the server rejected this password for account '%s'"),
                        user);
+    if (enough)
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the ssh agent has more keys than the server will try for account '%s'\n"
+              "  add only the correct key to the keeper's credentials (--access): key=@FILE"),
+            user);
     return sl_fail(err, SL_E_REFUSED,
-                   _("the server takes no key of the ssh agent's for account '%s'"), user);
+                   _("the server rejected all of the ssh agent's keys for account '%s'"), user);
 }

@@ -88,7 +88,7 @@ sl_rc sl_ssh_wait(struct sl_ssh *s, struct sl_err *err)
         return sl_ssh_lose(s, err);
     if (quiet_ns > silence * NS_OF_MS) {
         s->lost = true;
-        return sl_fail(err, SL_E_RETRY, _("the server has been silent for %u seconds"),
+        return sl_fail(err, SL_E_RETRY, _("the server has not responded for %u seconds"),
                        (silence + 999) / 1000);
     }
     sl_net_note_quiet(s->dial, s->moved_ns);
@@ -96,7 +96,7 @@ sl_rc sl_ssh_wait(struct sl_ssh *s, struct sl_err *err)
     if (s->os->ready(s->os->self, fd, to_write,
                      SL_SSH_TICK_MS < silence ? SL_SSH_TICK_MS : silence) < 0) {
         s->lost = true;
-        return sl_fail_errno(err, _("the connection cannot be watched"));
+        return sl_fail_errno(err, _("cannot wait for data on the connection"));
     }
     return SL_OK;
 }
@@ -108,23 +108,23 @@ sl_rc sl_ssh_lose(struct sl_ssh *s, struct sl_err *err)
 
     s->lost = true;
     if (is_flood(s))
-        return sl_fail(err, SL_E_BROKEN, _("the server sends without end, and nothing of use"));
+        return sl_fail(err, SL_E_BROKEN, _("the server keeps sending useless data"));
     if (opening_is_late(s))
-        return sl_fail(err, SL_E_RETRY, _("the server did not come to a session in %u seconds"),
+        return sl_fail(err, SL_E_RETRY, _("the server did not open a session within %u seconds"),
                        SL_SSH_OPEN_MS / 1000);
     if (s->counted.in_bytes > 0 && ssh_get_serverbanner(s->session) == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("what answers there does not speak SSH"));
+        return sl_fail(err, SL_E_BROKEN, _("the server at this address is not an SSH server"));
     if (strncmp(words, "Socket error", 12) == 0 ||
         (s->channel != NULL && ssh_channel_is_eof(s->channel) != 0))
         return sl_fail(err, SL_E_RETRY, _("the connection was cut off"));
     (void)sl_plain(sl_view_of(words), plain, sizeof plain);
-    return sl_fail(err, SL_E_RETRY, _("the connection broke: %s"), plain);
+    return sl_fail(err, SL_E_RETRY, _("the connection failed: %s"), plain);
 }
 
 sl_rc sl_ssh_nonsense(struct sl_ssh *s, struct sl_err *err)
 {
     s->lost = true;
-    return sl_fail(err, SL_E_BROKEN, _("the server answers what nobody can read"));
+    return sl_fail(err, SL_E_BROKEN, _("the server sent an invalid response"));
 }
 
 /* ---- opening ---- */
@@ -137,7 +137,7 @@ static sl_rc start_session(struct sl_ssh *s, const struct sl_ssh_at *at, struct 
 
     s->session = ssh_new();
     if (s->session == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), sizeof *s);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *s);
     bool set = ssh_options_set(s->session, SSH_OPTIONS_PROCESS_CONFIG, &no) == 0 &&
                ssh_options_set(s->session, SSH_OPTIONS_SSH_DIR, "/dev/null") == 0 &&
                ssh_options_set(s->session, SSH_OPTIONS_USER, at->user) == 0 &&
@@ -162,19 +162,18 @@ static sl_rc no_handshake(struct sl_ssh *s, struct sl_view said, struct sl_err *
     if (missing != NULL) {
         s->lost = true;
         (void)sl_plain(sl_view_of(missing), plain, sizeof plain);
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("the server has no way of SSH in common with this program\n"
-              "  it must allow one of those that OpenSSH allows where nobody says otherwise\n"
-              "  %s"),
-            plain);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the server and Safelight have no SSH algorithm in common\n"
+                         "  the server must allow one of OpenSSH's default algorithms\n"
+                         "  %s"),
+                       plain);
     }
     if (ssh_get_serverbanner(s->session) != NULL || said.len < 5 || is_flood(s) ||
         memcmp(said.at, "HTTP/", 5) == 0)
         return sl_ssh_lose(s, err);
     s->lost = true;
     (void)sl_plain(said, plain, sizeof plain);
-    return sl_fail(err, SL_E_RETRY, _("the server turns us away: %s"), plain);
+    return sl_fail(err, SL_E_RETRY, _("the server refused the connection: %s"), plain);
 }
 
 static sl_rc shake_hands(struct sl_ssh *s, struct sl_err *err)
@@ -204,7 +203,7 @@ static sl_rc open_channel(struct sl_ssh *s, struct sl_err *err)
     s->came = malloc(CAME_MAX);
     s->channel = ssh_channel_new(s->session);
     if (s->came == NULL || s->channel == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), CAME_MAX);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), CAME_MAX);
     while ((rc = ssh_channel_open_session(s->channel)) == SSH_AGAIN)
         SL_TRY(sl_ssh_wait(s, err));
     if (rc != SSH_OK)
@@ -213,7 +212,8 @@ static sl_rc open_channel(struct sl_ssh *s, struct sl_err *err)
         SL_TRY(sl_ssh_wait(s, err));
     if (rc != SSH_OK && ssh_get_error_code(s->session) == SSH_REQUEST_DENIED) {
         s->lost = true;
-        return sl_fail(err, SL_E_REFUSED, _("the server lets us in but offers no SFTP"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the login succeeded, but the server does not offer SFTP"));
     }
     if (rc != SSH_OK)
         return sl_ssh_lose(s, err);
@@ -227,7 +227,7 @@ sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err
     int fd = -1;
 
     if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %zu bytes"), sizeof *s);
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *s);
     s->os = at->os;
     s->net = at->net;
     s->fd = -1;

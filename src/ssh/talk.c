@@ -127,8 +127,10 @@ static sl_rc receive_first(struct sl_ssh *s, struct sftp_answer *ret, struct sl_
         if (rc == SL_E_RETRY && len > 0 && ssh_channel_is_eof(s->channel) != 0) {
             struct sl_view said = { (const uint8_t *)text, len < sizeof text ? len : sizeof text };
             (void)sl_plain(said, plain, sizeof plain);
-            return sl_fail(err, SL_E_REFUSED,
-                           _("the server lets us in and starts no SFTP; it says: %s"), plain);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("the login succeeded, but the server did not start SFTP; its message was: %s"),
+                plain);
         }
         SL_TRY(rc);
         if (at[0] == 0)
@@ -167,7 +169,7 @@ sl_rc sl_ssh_begin(struct sl_ssh *s, struct sl_err *err)
     struct sftp_answer a = { 0 };
 
     if (s->lost)
-        return sl_fail(err, SL_E_RETRY, _("the connection is gone"));
+        return sl_fail(err, SL_E_RETRY, _("the connection is no longer open"));
     sl_net_watch_begin(s->dial);
     sl_ssh_moved(s); /* nobody was asked anything while it lay idle */
     while (s->unanswered > 0)
@@ -231,15 +233,16 @@ sl_rc sl_ssh_verdict(const struct sftp_status *status, const char *what, const c
     switch (status->code) {
     case SFTP_DONE: return SL_OK;
     case SFTP_NO_SUCH_FILE:
-        return sl_fail(err, SL_E_MISSING, _("'%s' cannot be %s: it is not there"), plain, what);
+        return sl_fail(err, SL_E_MISSING, _("'%s' cannot be %s: it does not exist"), plain, what);
     case SFTP_NOT_PERMITTED:
         return sl_fail(err, SL_E_SYSTEM,
-                       _("'%s' cannot be %s: the server does not permit it to this account"), plain,
-                       what);
+                       _("'%s' cannot be %s: this account does not have permission on the server"),
+                       plain, what);
     default:
-        return sl_fail(err, SL_E_SYSTEM, _("'%s' cannot be %s: the server says no (%u, %s)"), plain,
-                       what, (unsigned)status->code,
-                       status->words[0] != '\0' ? status->words : _("without a word"));
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("'%s' cannot be %s: the server reported an error (%u, %s)"), plain, what,
+                       (unsigned)status->code,
+                       status->words[0] != '\0' ? status->words : _("no reason given"));
     }
 }
 
@@ -255,7 +258,8 @@ sl_rc sl_ssh_greet(struct sl_ssh *s, struct sl_err *err)
         return sl_ssh_nonsense(s, err);
     if (a.id != SFTP_VERSION) {
         s->lost = true;
-        return sl_fail(err, SL_E_REFUSED, _("the server speaks SFTP version %u, not 3"),
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the server uses SFTP version %u, but only version 3 is supported"),
                        (unsigned)a.id);
     }
     s->syncs = sftp_offers(a.body, "fsync@openssh.com");

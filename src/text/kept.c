@@ -70,8 +70,8 @@ sl_rc sl_text_kept(struct sl_view file, struct sl_buf *ret, struct sl_text_taken
     while (points.in.left > 0) {
         if (!text_points_next(&points, &point))
             return sl_fail(err, SL_E_USAGE,
-                           _("line %lu is no text\n"
-                             "  save the file again, as UTF-8"),
+                           _("line %lu is not valid text\n"
+                             "  save the file again as UTF-8"),
                            k.line);
         SL_TRY(keep(&k, point, err));
     }

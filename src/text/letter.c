@@ -55,8 +55,8 @@ static sl_rc between(struct sl_view *bare, struct sl_view *body, struct sl_err *
     const uint8_t *to = left > 0 ? memmem(from, left, END, sizeof END - 1) : NULL;
     if (to == NULL || to == from)
         return sl_fail(err, SL_E_USAGE,
-                       _("the text is cut short: its last line is missing\n"
-                         "  copy it whole, from BEGIN to END"));
+                       _("the text is incomplete: its last line is missing\n"
+                         "  copy all of it, from BEGIN to END"));
     *body = (struct sl_view){ from, (size_t)(to - from) };
     *bare = (struct sl_view){ to, left - body->len };
     return SL_OK;
@@ -74,14 +74,14 @@ sl_rc sl_text_armored_at(struct sl_view letter, size_t index, struct sl_buf *ret
     for (size_t i = 0; i <= index; i++) {
         SL_TRY(between(&rest, &body, err));
         if (body.len == 0)
-            return sl_fail(err, SL_E_MISSING, _("no sealed file stands in this text"));
+            return sl_fail(err, SL_E_MISSING, _("this text does not contain an encrypted file"));
     }
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(body.len + 2);
     SL_TRY(sl_buf_put(&bytes, body, err)); /* base 64 is longer than what it stands for */
     if (!sl_base64_read(body, bytes.at, &made))
         return sl_fail(err, SL_E_USAGE,
-                       _("the text was changed on its way: letters are missing or altered\n"
-                         "  ask for it once more, as an attached file"));
+                       _("the text was changed in transit: characters are missing or altered\n"
+                         "  ask the sender to send it again as an attached file"));
     return sl_buf_put(ret, (struct sl_view){ bytes.at, made }, err);
 }
 

@@ -46,8 +46,8 @@ sl_rc sl_text_saved(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
         }
         if (points.how != TEXT_UTF8 || byte.at[0] == 0)
             return sl_fail(err, SL_E_USAGE,
-                           _("line %lu is no text\n"
-                             "  save the file again, as UTF-8"),
+                           _("line %lu is not valid text\n"
+                             "  save the file again as UTF-8"),
                            s.lines + 1);
         SL_TRY(sl_buf_put(ret, byte, err)); /* of another encoding */
         s.solid = ret->len;

@@ -71,6 +71,6 @@ sl_rc sl_text_passphrase(const struct sl_secret *typed, enum sl_spelling spellin
     }
     size_t len = encode(points, (size_t)count);
     if (len == 0)
-        return sl_fail(err, SL_E_USAGE, _("the passphrase has nothing but blanks"));
+        return sl_fail(err, SL_E_USAGE, _("the passphrase contains only spaces"));
     return sl_secret_copy((struct sl_view){ sl_secret_expose(room).at, len }, ret, err);
 }

@@ -68,32 +68,33 @@ const char *sl_clear_words(enum sl_clear_no no)
 {
     switch (no) {
     case SL_CLEAR_COMPUTER:
-        return _("it is no card in a reader, or is mounted in more than one place");
+        return _("this is not a removable card, or it is mounted in more than one place");
     case SL_CLEAR_SYSTEM:
-        return _("only cards with FAT or exFAT, mounted by the kernel's own driver, can be cleared "
-                 "here; the camera's own full format clears the others");
+        return _("Safelight can only overwrite FAT and exFAT cards that are mounted by the "
+                 "kernel's driver; for other cards, use the camera's full format");
     case SL_CLEAR_PROTECTED:
-        return _("it is write-protected: move its switch, and put it in again");
+        return _("the card is write-protected: move its lock switch and insert it again");
     case SL_CLEAR_PART:
-        return _("this folder is not all of the card, or the card has more than one partition, or "
+        return _("this folder is not the whole card, or the card has more than one partition, or "
                  "something on it could not be read");
     case SL_CLEAR_ASTRAY:
-        return _("something on it belongs to no file, and may be film that nobody has: the camera "
-                 "that shot it may close its last clip");
-    case SL_CLEAR_OURS: return _("a key, a keeper or something sealed lies on it");
+        return _("the card holds data that belongs to no file and may be footage without a backup: "
+                 "the camera that recorded it may be able to finish its last clip");
+    case SL_CLEAR_OURS: return _("the card holds a key, a keeper's folder or an encrypted file");
     case SL_CLEAR_EMPTY:
-        return _("it is empty: if it was formatted by mistake, its film can still be saved");
+        return _("the card is empty: if it was formatted by mistake, its footage can still be "
+                 "recovered");
     case SL_CLEAR_NO_CARD:
-        return _("no camera or recorder wrote it, or somebody put other things there, too");
-    case SL_CLEAR_UNSAFE: return _("it is not safe to format");
+        return _("the card was not written by a camera or recorder, or it also holds other files");
+    case SL_CLEAR_UNSAFE: return _("the card is not safe to format");
     case SL_CLEAR_YOUR_WORD:
-        return _("that it is safe to format rests on your word (device=, primarycache= or "
-                 "--deleted), and here no word counts");
+        return _("the card is safe to format only if what you declared (device=, primarycache= or "
+                 "--deleted) is true, and that is not enough for overwriting it");
     case SL_CLEAR_TOO_FEW:
-        return _("keepers were asked once more, and too few of them still have all of it");
+        return _("the keepers were asked again, and too few of them still have the whole roll");
     case SL_CLEAR_CHANGED:
-        return _("it is not the card that was read, or something on it changed since");
-    case SL_CLEAR_UNASKED: return _("nobody said yes to it");
+        return _("this is not the card that was read, or the card has changed since then");
+    case SL_CLEAR_UNASKED: return _("overwriting the card was not confirmed");
     default: return "";
     }
 }

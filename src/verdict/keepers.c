@@ -30,30 +30,34 @@ uint32_t sl_verdict_proved(const struct sl_facts *f)
 static void remark_disks(const struct sl_disk_counts *c, struct sl_verdict *v)
 {
     if (c->words > 0)
-        sl_verdict_add(
-            v, NULL,
-            N_("not checked: that %u keeper is on the disk named with device=",
-               "not checked: that these %u keepers are on the disks named with device=", c->words),
-            c->words);
+        sl_verdict_add(v, NULL,
+                       N_("not checked: whether %u keeper really is on the disk that you declared "
+                          "with device=",
+                          "not checked: whether %u keepers really are on the disks that you "
+                          "declared with device=",
+                          c->words),
+                       c->words);
     if (c->against > 0)
         sl_verdict_add(v, NULL,
-                       _("this machine sees %u of these keepers on a disk that they share: if it "
-                         "is right, one loss takes them together"),
+                       _("this machine detects that %u of these keepers share a disk: if so, "
+                         "losing that disk loses all of them"),
                        c->against);
     if (c->shared > 0)
         sl_verdict_add(v, NULL,
-                       N_("%u keeper shares a disk or a server with another, and both count once; "
-                          "device= on each of them says otherwise",
-                          "%u keepers share a disk or a server with another and count once; "
-                          "device= on each of them says otherwise",
+                       N_("%u keeper shares a disk or server with another, so both count as one; "
+                          "if they are separate, declare device= for each",
+                          "%u keepers share a disk or server with another, so they do not count "
+                          "separately; if they are separate, declare device= for each",
                           c->shared),
                        c->shared);
     if (c->unknown > 0 && v->proved > 1)
         sl_verdict_add(v, NULL,
-                       N_("on which disk %u keeper lies cannot be known: it may share one with any "
-                          "other, and adds none; a keeper added with device= says which",
-                          "on which disk %u keepers lie cannot be known: they may share one with "
-                          "any other, and add none; a keeper added with device= says which",
+                       N_("the disk of %u keeper cannot be identified: it may be shared with any "
+                          "other keeper, so it does not count as another disk; declare the disk "
+                          "with device= when you add a keeper",
+                          "the disks of %u keepers cannot be identified: they may be shared with "
+                          "any other keeper, so they do not count as more disks; declare the disk "
+                          "with device= when you add a keeper",
                           c->unknown),
                        c->unknown);
 }
@@ -104,25 +108,26 @@ static unsigned count_disks(const struct sl_facts *f, struct sl_verdict *v)
     remark_disks(&c, v);
     if (cache > 0)
         sl_verdict_add(v, NULL,
-                       N_("not checked: that ZFS keeps no file of %u keeper in memory "
-                          "(primarycache=)",
-                          "not checked: that ZFS keeps no file of these %u keepers in memory "
-                          "(primarycache=)",
+                       N_("not checked: whether ZFS really does not cache the files of %u keeper "
+                          "in memory, as you declared with primarycache=",
+                          "not checked: whether ZFS really does not cache the files of %u keepers "
+                          "in memory, as you declared with primarycache=",
                           cache),
                        cache);
     if (card > 0 && f->speaker != SL_SPEAKER_HAD_CARD)
         sl_verdict_add(v, NULL,
-                       _("the offloading machine saw keepers on the card's disk (%u): they count "
-                         "only because of device="),
+                       _("the machine that offloaded the card detected keepers on the card's own "
+                         "disk (%u): they count only because of what was declared with device="),
                        card);
     else if (card > 0)
-        sl_verdict_add(v, NULL,
-                       N_("this machine sees %u keeper on the card's disk: that formatting the "
-                          "card leaves it alone is your word (device=)",
-                          "this machine sees %u keepers on the card's disk: that formatting the "
-                          "card leaves them alone is your word (device=)",
-                          card),
-                       card);
+        sl_verdict_add(
+            v, NULL,
+            N_("this machine detects %u keeper on the card's own disk: it counts only because you "
+               "declared (device=) that formatting the card does not erase it",
+               "this machine detects %u keepers on the card's own disk: they count only because "
+               "you declared (device=) that formatting the card does not erase them",
+               card),
+            card);
     return disks;
 }
 
@@ -131,15 +136,15 @@ static void want_disks(unsigned disks, struct sl_verdict *v)
 {
     if (disks == 0)
         sl_verdict_add(v, "too-few",
-                       _("no keeper has proved its shards; %u on different disks are needed for "
-                         "any loss to be survived"),
+                       _("no keeper's copy is verified; %u keepers on different disks are needed, "
+                         "so that one can be lost"),
                        v->need + 1);
     else if (disks <= v->need)
         sl_verdict_add(v, "too-few",
-                       N_("%u keeper on a disk of its own has proved its shards; %u are needed "
-                          "for any loss to be survived",
-                          "%u keepers on different disks have proved their shards; %u are needed "
-                          "for any loss to be survived",
+                       N_("the copies are verified on only %u disk; %u keepers on different disks "
+                          "are needed, so that one can be lost",
+                          "the copies are verified on only %u different disks; %u keepers on "
+                          "different disks are needed, so that one can be lost",
                           disks),
                        disks, v->need + 1);
 }
@@ -173,17 +178,19 @@ static void say_unheard(const struct sl_facts *f, const struct sl_standing *k, c
 {
     if (f->speaker == SL_SPEAKER_HAD_CARD)
         sl_verdict_add(v, word,
-                       word == NULL ? _("keeper '%s' did not say whether it still has what an "
-                                        "earlier run gave it: safelight check ROLL asks it")
-                                    : _("keeper '%s' did not say whether it still has what an "
-                                        "earlier run gave it: run the same offload again"),
+                       word == NULL
+                           ? _("keeper '%s' did not confirm that it still has the data from an "
+                               "earlier run; to verify it, run: safelight check ROLL")
+                           : _("keeper '%s' did not confirm that it still has the data from an "
+                               "earlier run: run the same offload again"),
                        k->seat.info->alias);
     else if (f->speaker != SL_SPEAKER_WRITES) /* who asks nobody */
-        sl_verdict_add(v, word,
-                       k->away ? _("keeper '%s' is away: nothing could be proved")
-                               : _("keeper '%s' has not proved its shards, as far as anybody here "
-                                   "knows"),
-                       k->seat.info->alias);
+        sl_verdict_add(
+            v, word,
+            k->away
+                ? _("keeper '%s' is unreachable, so its copy could not be verified")
+                : _("the copy at keeper '%s' has not been verified, as far as this machine knows"),
+            k->seat.info->alias);
 }
 
 static void say_lacks(const struct sl_facts *f, const struct sl_standing *k, const char *word,
@@ -192,18 +199,19 @@ static void say_lacks(const struct sl_facts *f, const struct sl_standing *k, con
     const char *alias = k->seat.info->alias;
 
     if (f->speaker == SL_SPEAKER_HAD_CARD)
-        sl_verdict_add(v, word,
-                       _("keeper '%s' lacks something of this roll: it lost what it had, an "
-                         "earlier run left it out, neither it nor the spool had room, or what "
-                         "waited in the spool is gone"),
-                       alias);
+        sl_verdict_add(
+            v, word,
+            _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
+              "both it and the spool were full, or data that waited in the spool is gone"),
+            alias);
     else if (k->shards + k->slips > 0)
-        sl_verdict_add(v, word, _("keeper '%s' lacks %s: safelight keeper fill %s"), alias,
-                       sl_shards_of(k->shards, k->slips).text, sl_typed(alias).text);
+        sl_verdict_add(v, word,
+                       _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"),
+                       alias, sl_shards_of(k->shards, k->slips).text, sl_typed(alias).text);
     else
         sl_verdict_add(v, word,
-                       _("keeper '%s' was added later and not filled yet: safelight keeper fill "
-                         "%s"),
+                       _("keeper '%s' was added later and has not been filled yet; run: safelight "
+                         "keeper fill %s"),
                        alias, sl_typed(alias).text);
 }
 
@@ -218,28 +226,28 @@ static void say_sent(const struct sl_facts *f, const struct sl_standing *k, cons
     case SL_HELD_MEMORY:       /* of a container file only who may read it can empty the cache */
         sl_verdict_add(
             v, word,
-            k->before ? _("keeper '%s' proved nothing to an earlier run, for it lay in memory or "
-                          "was read from a cache: `safelight check ROLL` proves it now, or go on "
-                          "--without it")
+            k->before ? _("an earlier run could not verify the copy at keeper '%s', because it was "
+                          "on a RAM disk or was read from a cache: verify it with `safelight check "
+                          "ROLL`, or leave the keeper out with --without")
             : k->seat.where->zfs
-                ? _("keeper '%s' lies on ZFS, which reads from its own memory: it proves nothing; "
-                    "after 'zfs set primarycache=metadata' on its dataset, a keeper added with "
-                    "primarycache=metadata counts on your word")
-                : _("keeper '%s' lies in memory or cannot be read past the cache: it proves "
-                    "nothing; for a container file run, as root: losetup --direct-io=on "
+                ? _("keeper '%s' is on ZFS, which reads from its own cache, so its copy cannot be "
+                    "verified; it counts if you run 'zfs set primarycache=metadata' on its dataset "
+                    "and declare primarycache=metadata when you add the keeper")
+                : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed, so its copy "
+                    "cannot be verified; for a container file, run as root: losetup --direct-io=on "
                     "/dev/loopN"),
             alias);
         break;
     case SL_HELD_TAKEN:
         sl_verdict_add(v, word,
-                       _("keeper '%s' answered, and cannot prove to a machine that may only write: "
-                         "a member's `safelight check ROLL` proves it"),
+                       _("keeper '%s' accepted the data, but this write-only machine cannot verify "
+                         "it: a member can verify it with `safelight check ROLL`"),
                        alias);
         break;
     case SL_HELD_UNHEARD: say_unheard(f, k, word, v); break;
     case SL_HELD_LACKS: say_lacks(f, k, word, v); break;
     case SL_HELD_LIES:
-        sl_verdict_add(v, word, _("keeper '%s' holds other bytes than it was given: %s"), alias,
+        sl_verdict_add(v, word, _("keeper '%s' holds altered data: %s"), alias,
                        sl_shards_of(k->shards, k->slips).text);
         break;
     }
@@ -251,12 +259,12 @@ static void say_waits(const struct sl_facts *f, const struct sl_standing *k, con
     bool again = word != NULL && f->speaker == SL_SPEAKER_HAD_CARD;
 
     sl_verdict_add(v, word,
-                   N_("%" PRIu64 " object waits in the spool until keeper '%s' has proved it; when "
-                      "it is back%s: safelight send%s",
-                      "%" PRIu64 " objects wait in the spool until keeper '%s' has proved them; "
-                      "when it is back%s: safelight send%s",
+                   N_("%" PRIu64 " object waits in the spool until its copy at keeper '%s' is "
+                                 "verified; when the keeper is reachable,%s run: safelight send%s",
+                      "%" PRIu64 " objects wait in the spool until their copies at keeper '%s' are "
+                                 "verified; when the keeper is reachable,%s run: safelight send%s",
                       k->waits),
-                   k->waits, k->seat.info->alias, again ? _(" run the same offload again, or") : "",
+                   k->waits, k->seat.info->alias, again ? _(" repeat this offload, or") : "",
                    f->kit ? _(" --kit FILE") : "");
 }
 
@@ -267,9 +275,9 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
 
     if (k->left_out || k->tie == SL_DISK_ON_CARD) {
         sl_verdict_add(v, NULL,
-                       k->left_out ? _("keeper '%s' was left out by your own word")
-                                   : _("keeper '%s' lies on the card's own disk, which formatting "
-                                       "may empty: it does not count"),
+                       k->left_out ? _("keeper '%s' was left out, as you requested")
+                                   : _("keeper '%s' does not count: it is on the same disk as the "
+                                       "card, so formatting may erase it"),
                        alias);
         return;
     }
@@ -278,10 +286,11 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
     if (k->waits == 0 || k->sent != SL_HELD_UNHEARD)
         say_sent(f, k, withholds(f, k, k->sent, enough), v);
     if (k->earlier != SL_HELD_PROVED)
-        sl_verdict_add(v, withholds(f, k, k->earlier, enough),
-                       _("keeper '%s' has not proved what earlier rolls hold of this card: when it "
-                         "is back, `safelight check ROLL` proves it"),
-                       alias);
+        sl_verdict_add(
+            v, withholds(f, k, k->earlier, enough),
+            _("part of this card is stored in earlier rolls, and that part is not verified at "
+              "keeper '%s'; when the keeper is reachable, run: safelight check ROLL"),
+            alias);
 }
 
 unsigned sl_verdict_keepers(const struct sl_facts *f, struct sl_verdict *v)

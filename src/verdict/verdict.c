@@ -27,53 +27,62 @@ static struct row row_of(enum sl_why why)
 {
     const struct row rows[SL_WHYS] = {
         [SL_WHY_REVOKED] = { "revoked", 0,
-                             _("it was written with a revoked key, and nobody believes it until "
-                               "the maker does: safelight status says how") },
+                             _("this roll was written with a revoked key, and is untrusted until "
+                               "the administrator accepts it; for instructions, run: safelight "
+                               "status") },
         [SL_WHY_UNSAID] = { "unsaid", 0,
-                            _("the machine that offloaded this roll has not said what it knows of "
-                              "the card: let it run the same offload again") },
+                            _("the machine that offloaded this roll has not recorded the result of "
+                              "its checks of the card: run the same offload again on that "
+                              "machine") },
         [SL_WHY_UNREAD] = { "reading", SL_VERDICT_READING,
-                            _("the offloading machine says that its second reading of the card may "
-                              "have come from memory, or that a manifest on the card was not "
-                              "compared") },
+                            _("the machine that offloaded the card reports that its second read "
+                              "may have come from a cache, or that a checksum manifest (MHL) on "
+                              "the card could not be confirmed") },
         [SL_WHY_CACHED] = { "memory", SL_VERDICT_READING, NULL },
         [SL_WHY_LISTS] = { "lists", SL_VERDICT_READING, NULL },
         [SL_WHY_UNCHECKED] = { "unchecked", SL_VERDICT_PACKS,
-                               _("the offloading machine has not checked every pack") },
+                               _("the machine that offloaded the card has not checked every "
+                                 "pack") },
         [SL_WHY_BESIDE] = { "beside", SL_VERDICT_NOTHING, NULL },
         [SL_WHY_HIDDEN] = { "hidden", SL_VERDICT_NOTHING, NULL },
         [SL_WHY_VOLUMES] = { "partition", SL_VERDICT_NOTHING, NULL },
         [SL_WHY_LEFT_OUT] = { "left-out", SL_VERDICT_NOTHING,
-                              _("the offloading machine says that something of the card was left "
-                                "out") },
+                              _("the machine that offloaded the card reports that part of the card "
+                                "was left out") },
         [SL_WHY_UNFINISHED] = { "unfinished", SL_VERDICT_WHOLE,
-                                _("the roll did not come to its end") },
-        [SL_WHY_EMPTY] = { "damaged", 0, _("no part of the roll is there") },
+                                _("the roll is incomplete: its offload did not finish") },
+        [SL_WHY_EMPTY] = { "damaged", 0, _("no part of the roll was found") },
         [SL_WHY_LOCKER] = { "locker", 0, NULL },
         [SL_WHY_KEY_IN_MEMORY] = { "key-memory", 0,
-                                   _("the only key to this film is in memory, and is lost when "
-                                     "this computer is switched off: copy it to a disk (safelight "
-                                     "home abroad --out DIR), then run the same command again; the "
-                                     "card is not sent twice") },
+                                   _("the only key to this footage is in memory, and will be lost "
+                                     "when this computer is switched off: copy it to a disk "
+                                     "(safelight home abroad --out DIR), then run the same command "
+                                     "again; the card is not sent twice") },
         [SL_WHY_BEGUN] = { "offered-again", 0,
-                           _("another offload of this name was begun here, and keepers have "
-                             "nothing of it: run it again, with the card; where a later one holds "
-                             "all of that card: safelight offload --forget") },
+                           _("another offload with this roll name was started on this machine, and "
+                             "the keepers have none of it: run it again with its card; if a later "
+                             "offload holds all of that card, run: safelight offload --forget "
+                             "ROLL") },
         [SL_WHY_AGAIN] = { "offered-again", 0, NULL },
         [SL_WHY_ENTRIES] = { "offered-again", 0,
-                             _("entries wait here that no keeper which answers has: a later "
-                               "offload of this card may be among them: safelight send") },
+                             _("this machine has journal entries that no reachable keeper has, and "
+                               "they may include a later offload of this card; run: safelight "
+                               "send") },
         [SL_WHY_QUALIFICATION] = { "unsaid", 0,
-                                   _("the entry before this roll's verdict is missing or cannot be "
-                                     "read, and may restrict it: connect the other keepers, or run "
-                                     "'safelight send' on the machine that offloaded it") },
+                                   _("the journal entry before this roll's verdict is missing or "
+                                     "unreadable, and may restrict the verdict: connect the other "
+                                     "keepers, or run 'safelight send' on the machine that "
+                                     "offloaded the roll") },
         [SL_WHY_HOMELESS] = { "home-away", 0,
-                              _("the home went away during the offload, and with it what waited "
-                                "there for keepers: when it is back run the same offload again") },
+                              _("the key folder became unavailable during the offload, together "
+                                "with the data that waited there for the keepers: when it is "
+                                "available, run the same offload again") },
         [SL_WHY_GOES_ON] = { "unfinished", 0,
-                             _("an offload of it is not finished here: run it again") },
+                             _("an offload of this roll is unfinished on this machine: run it "
+                               "again") },
         [SL_WHY_FORGOTTEN] = { "cannot-prove", 0,
-                               _("no unfinished offload of it is remembered here") },
+                               _("this machine has no record of an unfinished offload of this "
+                                 "roll") },
     };
 
     return why < SL_WHYS ? rows[why] : (struct row){ 0 };
@@ -164,20 +173,21 @@ static void say(const struct sl_facts *f, enum sl_why why, struct sl_verdict *v)
 static void say_place(struct sl_verdict *v)
 {
     if (v->far == 0)
-        (void)snprintf(v->place, sizeof v->place, "%s",
-                       _("all copies are on this table: one raid takes them"));
+        (void)snprintf(
+            v->place, sizeof v->place, "%s",
+            _("all copies are on this machine or its disks: one raid here would take them all"));
     else if (v->far < v->need)
         (void)snprintf(v->place, sizeof v->place,
-                       N_("only %u of the %u needed keepers is on another machine: one raid here "
-                          "takes the film",
-                          "only %u of the %u needed keepers are on other machines: one raid here "
-                          "takes the film",
+                       N_("only %u of the %u keepers needed to restore is on another machine: one "
+                          "raid here would take the footage",
+                          "only %u of the %u keepers needed to restore are on other machines: one "
+                          "raid here would take the footage",
                           v->far),
                        v->far, v->need);
     else
         (void)snprintf(v->place, sizeof v->place,
-                       N_("%u of them is out of this machine's reach",
-                          "%u of them are out of this machine's reach", v->far),
+                       N_("%u of these keepers is on another machine",
+                          "%u of these keepers are on other machines", v->far),
                        v->far);
 }
 
@@ -199,27 +209,29 @@ static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
     const size_t room = sizeof v->margin;
 
     if (f->speaker == SL_SPEAKER_LOOKED)
-        (void)snprintf(to, room,
-                       f->at_most ? _("nothing was offloaded: each of %u keepers would be given "
-                                      "about %s at most")
-                                  : _("nothing was offloaded: each of %u keepers would be given "
-                                      "about %s"),
-                       v->keepers, sl_amount_of(f->bytes_each).text);
+        (void)snprintf(
+            to, room,
+            f->at_most
+                ? _("nothing was offloaded: each of the %u keepers would receive up to about %s")
+                : _("nothing was offloaded: each of the %u keepers would receive about %s"),
+            v->keepers, sl_amount_of(f->bytes_each).text);
     else if (f->speaker == SL_SPEAKER_WRITES)
         (void)snprintf(to, room, "%s",
-                       _("no verdict can be spoken here, for this machine may only write"));
+                       _("this write-only machine cannot give a verdict without the card"));
     else if (f->unbuilt_packs + f->lost_entries > 0)
-        (void)snprintf(to, room, _("damaged: %s cannot be rebuilt from the keepers that answer"),
+        (void)snprintf(to, room, _("damaged: %s cannot be rebuilt from the reachable keepers"),
                        sl_packs_of(f->unbuilt_packs, f->lost_entries).text);
     else if (v->safe || v->kept)
-        (void)snprintf(to, room, _("any %u of the %u keepers that proved may be lost"),
+        (void)snprintf(to, room,
+                       _("the footage survives the loss of any %u of the %u verified keepers"),
                        v->may_be_lost, v->proved);
     else if (v->proved > 0)
-        (void)snprintf(to, room, _("held by %u of %u keepers, not yet safe"), v->proved,
+        (void)snprintf(to, room, _("verified at %u of %u keepers, not yet safe"), v->proved,
                        v->keepers);
     else
         (void)snprintf(to, room, "%s",
-                       is_copied_here(f) ? _("copied here, not yet safe") : _("not yet safe"));
+                       is_copied_here(f) ? _("copied to this machine, not yet safe")
+                                         : _("not yet safe"));
 }
 
 static void say_sentence(struct sl_verdict *v)
@@ -250,10 +262,10 @@ static void judge_card(const struct sl_facts *f, struct sl_verdict *v)
         if ((f->known >> why & 1) != 0)
             say(f, why, v);
     if (f->unbuilt_packs > 0)
-        sl_verdict_add(v, "damaged", _("%s cannot be rebuilt from the keepers that answer"),
+        sl_verdict_add(v, "damaged", _("%s cannot be rebuilt from the reachable keepers"),
                        sl_packs_of(f->unbuilt_packs, 0).text);
     if (f->lost_entries > 0)
-        sl_verdict_add(v, "damaged", _("no keeper that answers gives %s"),
+        sl_verdict_add(v, "damaged", _("%s cannot be read from any reachable keeper"),
                        sl_packs_of(0, f->lost_entries).text);
 }
 
@@ -279,12 +291,12 @@ void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
     const bool enough = sl_verdict_keepers(f, v) > f->need;
     if (f->speaker == SL_SPEAKER_WRITES)
         sl_verdict_add(v, "cannot-prove",
-                       _("the verdict on its card is spoken by the same offload run again with "
-                         "the card, or by a member: safelight check"));
+                       _("to get a verdict, run the same offload again with the card, or ask a "
+                         "member to run: safelight check"));
     if (f->speaker == SL_SPEAKER_RECALLS && v->reason_count > 0)
         sl_verdict_add(v, "repeated",
-                       _("this repeats what was proved before; what keepers hold now they prove "
-                         "to: safelight check"));
+                       _("this result is based on earlier verification; to verify what the keepers "
+                         "hold now, run: safelight check"));
     if (v->reason_count > 0)
         say(f, SL_REMARK_UNSAFE, v);
     say(f, SL_REMARK_ON_CARD, v);

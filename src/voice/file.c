@@ -51,15 +51,17 @@ static sl_rc judge(const struct sl_voice_file *v, struct sl_err *err)
 
     if (v->count < 1 || v->count > SL_TRUSTEES_MAX || v->need < 1 || v->need > v->count ||
         v->has >> v->count >> 1 != 0 || (v->has & 1) != 0 || (v->own && v->count != 1))
-        return sl_fail(err, SL_E_USAGE, _("a voice of %u of %u keys cannot be"), v->need, v->count);
+        return sl_fail(err, SL_E_USAGE, _("a signers file cannot require %u of %u keys"), v->need,
+                       v->count);
     if (have < v->need)
-        return sl_fail(err, SL_E_USAGE, _("keys that are there: %u; needed to say anything: %u"),
-                       have, v->need);
+        return sl_fail(err, SL_E_USAGE,
+                       _("too few signing keys: %u present, %u needed for a valid statement"), have,
+                       v->need);
     for (unsigned i = 1; i <= v->count; i++)
         for (unsigned k = 1; k < i; k++)
             if ((v->has >> i & v->has >> k & 1) != 0 &&
                 memcmp(v->keys[i - 1], v->keys[k - 1], SL_SIGN_PUBLIC_BYTES) == 0) /* VOICE-3 */
-                return sl_fail(err, SL_E_USAGE, _("numbers %u and %u have one key"), k, i);
+                return sl_fail(err, SL_E_USAGE, _("signers %u and %u have the same key"), k, i);
     return SL_OK;
 }
 
@@ -143,10 +145,11 @@ static sl_rc judge_first_line(struct sl_view in, bool *own, struct sl_err *err)
     *own = sl_field_past(&line, OWN_LINE);
     if (!*own && !sl_field_past(&line, MAKERS_LINE))
         return sl_fail(err, SL_E_BROKEN,
-                       _("this is no voice: its first line is not that of a VOICE.txt"));
+                       _("this is not a signers file: its first line is not that of a VOICE.txt"));
     if (line.len == 1 && line.at[0] == '1')
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("a voice of version %s: not known here"),
+    return sl_fail(err, SL_E_BROKEN,
+                   _("this signers file has version %s, which this program does not support"),
                    sl_plain(line, shown, sizeof shown));
 }
 
@@ -162,7 +165,7 @@ sl_rc sl_voice_file_read(struct sl_view in, struct sl_voice_file *ret, struct sl
         return SL_OK;
     }
     return sl_fail(err, SL_E_BROKEN,
-                   _("this voice was altered: it is not word for word what Safelight writes"));
+                   _("this signers file was altered: it is not exactly as Safelight writes it"));
 }
 
 void sl_voice_digits(struct sl_view file, char ret[SL_VOICE_DIGITS_TEXT])

@@ -48,7 +48,7 @@ sl_rc sl_promise_write(const struct sl_promise *p, struct sl_buf *letter, struct
     char line[LINE_ROOM];
 
     if (!can_be_promised(p->names))
-        return sl_fail(err, SL_E_USAGE, _("a letter is printed with %u to %u names: --at NUMBER"),
+        return sl_fail(err, SL_E_USAGE, _("a letter must promise %u to %u names: use --at NUMBER"),
                        SL_JOINT_LEAST, SL_JOINT_MOST);
     promise_text(p, line);
     return sl_buf_put(letter, sl_view_of(line), err);
@@ -159,12 +159,12 @@ sl_rc sl_joint_enough(unsigned remain, unsigned promised, struct sl_err *err)
         return SL_OK;
     if (remain == 1) /* a page knows no plurals */
         return sl_fail(err, SL_E_REFUSED,
-                       _("One name remains, and %u were promised. Nobody is printed. Go on "
-                         "collecting with a new letter, or give up and delete."),
+                       _("Only one name remains, but %u were promised. No name will be published. "
+                         "Collect names again with a new letter, or give up and delete them."),
                        promised);
     return sl_fail(err, SL_E_REFUSED,
-                   _("%u names remain, and %u were promised. Nobody is printed. Go on collecting "
-                     "with a new letter, or give up and delete."),
+                   _("Only %u names remain, but %u were promised. No name will be published. "
+                     "Collect names again with a new letter, or give up and delete them."),
                    remain, promised);
 }
 
@@ -325,8 +325,8 @@ sl_rc sl_joint_list_read(struct sl_view text, struct sl_joint_list *ret, struct 
     }
     if (!right || count != l.names)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this list of names was changed after it was written: it has other names "
-                         "than its first line says"));
+                       _("this list of names was changed after it was written: its names do not "
+                         "match its first line"));
     SL_TRY(sl_joint_enough(l.names, l.promised, err));
     SL_TRY(check_distinct(lines, count, err));
     *ret = l;

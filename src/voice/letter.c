@@ -68,8 +68,9 @@ static sl_rc judge_signs(struct sl_view letter, struct sl_err *err)
                            line);
         if (!may_stand((struct sl_view){ letter.at, len }, value))
             return sl_fail(err, SL_E_USAGE,
-                           _("line %u holds a sign that nobody sees and that may change how others "
-                             "are read: U+%04X\n  take it out"),
+                           _("line %u contains an invisible character that may change how the text "
+                             "is read: U+%04X\n"
+                             "  remove it"),
                            line, (unsigned)value);
         line += value == '\n' ? 1 : 0;
         letter.at += len;
@@ -81,15 +82,14 @@ static sl_rc judge_signs(struct sl_view letter, struct sl_err *err)
 sl_rc sl_letter_judge(struct sl_view letter, struct sl_err *err)
 {
     if (letter.len > SL_LETTER_MAX) /* TEXT-1 */
-        return sl_fail(err, SL_E_USAGE, _("a text has at most %u bytes, and this has %zu"),
+        return sl_fail(err, SL_E_USAGE, _("a text can have at most %u bytes, but this one has %zu"),
                        SL_LETTER_MAX, letter.len);
     if (letter.len == 0 || letter.at[letter.len - 1] != '\n')
         return sl_fail(err, SL_E_USAGE,
-                       _("there is no text, or its last line is without a newline"));
+                       _("the text is empty, or its last line does not end with a newline"));
     if (sl_field_begins(letter, OURS)) /* TEXT-2 */
         return sl_fail(err, SL_E_USAGE,
-                       _("a letter does not begin with '%s': such texts have a meaning of their "
-                         "own"),
+                       _("a letter must not begin with '%s': such texts have a special meaning"),
                        OURS);
     return judge_signs(letter, err); /* TEXT-5 */
 }

@@ -15,9 +15,9 @@ static struct sl_view text_of(const char *page)
 
 static sl_rc must_be_there(const char *page, struct sl_err *err)
 {
-    return page[0] != '\0' ? SL_OK
-                           : sl_fail(err, SL_E_MISSING,
-                                     _("this program was built without a page for browsers"));
+    return page[0] != '\0'
+               ? SL_OK
+               : sl_fail(err, SL_E_MISSING, _("this program was built without the browser pages"));
 }
 
 sl_rc sl_trustee_page_read(struct sl_view *ret, struct sl_err *err)

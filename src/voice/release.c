@@ -92,10 +92,10 @@ sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err)
 
     (void)sl_plain(path, shown, sizeof shown);
     if (path.len == 0 || path.len > SL_RELEASE_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("the path of a file has 1 to %u bytes: '%s'"),
+        return sl_fail(err, SL_E_USAGE, _("a file's path must have 1 to %u bytes: '%s'"),
                        SL_RELEASE_PATH_MAX, shown);
     if (path.at[path.len - 1] == '/')
-        return sl_fail(err, SL_E_USAGE, _("'%s' names no file"), shown);
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not the path of a file"), shown);
     while (rest.len > 0) {
         struct sl_view name = sl_view_until(&rest, '/');
         bool plain = name.len > 0 && name.at[0] != '.' && name.at[0] != '-';
@@ -104,8 +104,8 @@ sl_rc sl_release_path_check(struct sl_view path, struct sl_err *err)
         if (!plain)
             return sl_fail(err, SL_E_USAGE,
                            _("'%s' cannot be released under this name\n"
-                             "  names have letters from a to z, digits, '.', '_' and '-', and do "
-                             "not begin with '.' or '-'"),
+                             "  use only letters from a to z, digits, '.', '_' and '-', and do not "
+                             "begin with '.' or '-'"),
                            shown);
     }
     return SL_OK;
@@ -132,26 +132,27 @@ static bool lie_apart(const char *a, const char *b)
 static sl_rc judge_files(const struct sl_release *r, struct sl_err *err)
 {
     if (r->file_count < 1 || r->file_count > SL_RELEASE_FILES_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a release has 1 to %u files, and this has %zu"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("a release must have 1 to %u files, but this one has %zu"),
                        SL_RELEASE_FILES_MAX, r->file_count);
     for (size_t i = 0; i < r->file_count; i++) {
         const char *path = r->files[i].path;
         SL_TRY(sl_release_path_check(sl_view_of(path), err));
         if (ends_as_signature(path) && !sl_release_is_about(path))
             return sl_fail(err, SL_E_USAGE,
-                           _("'%s' ends in .sig, which has a meaning of its own beside a release: "
-                             "give it another name, or take it away"),
+                           _("'%s' ends in .sig, which is reserved for signatures in a release: "
+                             "rename it or remove it"),
                            path);
         if (sl_release_is_about(path) || !lie_apart("RELEASE.txt", path))
-            return sl_fail(err, SL_E_USAGE, _("'%s' has a meaning of its own beside a release"),
-                           path);
+            return sl_fail(err, SL_E_USAGE, _("the name '%s' is reserved in a release"), path);
         if (i > 0 && strcmp(r->files[i - 1].path, path) >= 0)
-            return sl_fail(err, SL_E_USAGE, _("'%s' stands in the wrong place of the list"), path);
+            return sl_fail(err, SL_E_USAGE, _("'%s' is out of order in the list"), path);
         for (size_t k = 0; k < i; k++)
             if (!lie_apart(r->files[k].path, path))
-                return sl_fail(err, SL_E_USAGE,
-                               _("'%s' and '%s' are one name on some disks: rename one of them"),
-                               r->files[k].path, path);
+                return sl_fail(
+                    err, SL_E_USAGE,
+                    _("'%s' and '%s' count as the same name on some disks: rename one of them"),
+                    r->files[k].path, path);
     }
     return SL_OK;
 }
@@ -188,7 +189,7 @@ static sl_rc write_fields(const struct sl_release *r, struct sl_buf *out, struct
     SL_TRY(sl_field_write("cut", r->cut, SL_RELEASE_VALUE_MAX, out, err));
     if (r->not_before[0] != '\0') {
         if (!is_date(r->not_before))
-            return sl_fail(err, SL_E_USAGE, _("a day is written as 2027-05-14"));
+            return sl_fail(err, SL_E_USAGE, _("write the date in this form: 2027-05-14"));
         SL_TRY(sl_field_write("not before", r->not_before, SL_RELEASE_VALUE_MAX, out, err));
     }
     for (size_t i = 0; i < r->contact_count && i < SL_RELEASE_CONTACTS_MAX; i++)
@@ -212,8 +213,8 @@ sl_rc sl_release_write(const struct sl_release *r, struct sl_buf *out, struct sl
     }
     if (text.len > SL_LETTER_MAX) /* TEXT-1 */
         return sl_fail(err, SL_E_USAGE,
-                       _("the list of these files has more than %u bytes: give them shorter names, "
-                         "or put many into one"),
+                       _("the list of these files is longer than %u bytes: use shorter names, or "
+                         "pack many files into one archive"),
                        SL_LETTER_MAX);
     return sl_buf_put(out, sl_buf_view(&text), err);
 }
@@ -258,12 +259,11 @@ sl_rc sl_release_read(struct sl_view in, struct sl_release *ret, struct sl_err *
 
     if (!sl_release_is(in))
         return sl_fail(err, SL_E_USAGE,
-                       _("this is no release: its first line is not that of a RELEASE.txt"));
+                       _("this is not a release: its first line is not that of a RELEASE.txt"));
     SL_TRY(sl_release_new(&r, err));
     if (!read_all(in, r) || sl_release_write(r, &again, NULL) != SL_OK ||
         !sl_field_same(sl_buf_view(&again), in)) /* RELEASE-4 */
-        return sl_fail(err, SL_E_USAGE,
-                       _("this release is not word for word what Safelight writes"));
+        return sl_fail(err, SL_E_USAGE, _("this release is not exactly as Safelight writes it"));
     *ret = *r;
     return SL_OK;
 }

@@ -19,12 +19,13 @@ static sl_rc say_list(const struct sl_weighed *w, char ret[SL_RELEASE_SENTENCE])
     case SL_WEIGHED_MAKERS: return SL_OK;
     case SL_WEIGHED_PERSON: /* VOICE-7 */
         (void)snprintf(ret, SL_RELEASE_SENTENCE, "%s",
-                       _("Not released: one person has signed, who speaks for no film."));
+                       _("Not released: only one person has signed, with a personal key that "
+                         "cannot release a film."));
         return SL_E_REFUSED;
     case SL_WEIGHED_TOO_FEW:
         (void)snprintf(ret, SL_RELEASE_SENTENCE,
-                       _("Not released: %u of the %u that are needed have signed. Do not show it; "
-                         "ask your contact."),
+                       _("Not released: it has only %u of the %u signatures needed. Do not show "
+                         "the film. Ask your contact."),
                        w->signers, w->need);
         return SL_E_REFUSED;
     default: sl_weighed_sentence(w, ret); return sl_weighed_rc(w);
@@ -35,22 +36,22 @@ static sl_rc say_altered(const struct sl_release_facts *f, char ret[SL_RELEASE_S
 {
     if (f->altered == 1)
         (void)snprintf(ret, SL_RELEASE_SENTENCE,
-                       f->missing == 1 ? _("%s is missing: fetch it")
-                                       : _("%s is not what they signed: fetch it again"),
+                       f->missing == 1 ? _("%s is missing: get a copy of it")
+                                       : _("%s differs from the signed file: get a new copy"),
                        f->first_altered);
     else if (f->missing == f->altered)
         (void)snprintf(ret, SL_RELEASE_SENTENCE,
-                       _("%zu of %zu files are missing, such as %s: fetch them"), f->missing,
-                       f->files, f->first_altered);
+                       _("%zu of %zu files are missing, such as %s: get copies of them"),
+                       f->missing, f->files, f->first_altered);
     else if (f->missing > 0)
         (void)snprintf(ret, SL_RELEASE_SENTENCE,
-                       _("%zu of %zu files are missing or not what they signed, such as %s: fetch "
-                         "them"),
+                       _("%zu of %zu files are missing or differ from the signed files, such as "
+                         "%s: get new copies"),
                        f->altered, f->files, f->first_altered);
     else
         (void)snprintf(ret, SL_RELEASE_SENTENCE,
-                       _("%zu of %zu files are not what they signed: fetch them again"), f->altered,
-                       f->files);
+                       _("%zu of %zu files differ from the signed files: get new copies"),
+                       f->altered, f->files);
     return SL_E_BROKEN;
 }
 
@@ -59,11 +60,12 @@ static void add_others(const struct sl_release_facts *f, char ret[SL_RELEASE_SEN
     size_t used = strlen(ret);
 
     if (f->others == 1)
-        (void)snprintf(ret + used, SL_RELEASE_SENTENCE - used, _(" 1 file here is not theirs: %s"),
-                       f->first_other);
+        (void)snprintf(ret + used, SL_RELEASE_SENTENCE - used,
+                       _(" 1 file here is not part of the release: %s"), f->first_other);
     else if (f->others > 1)
         (void)snprintf(ret + used, SL_RELEASE_SENTENCE - used,
-                       _(" %zu files here are not theirs, such as: %s"), f->others, f->first_other);
+                       _(" %zu files here are not part of the release, such as: %s"), f->others,
+                       f->first_other);
 }
 
 /* WITHDRAW-1. The 14 days are the reader's own: no clock of a machine counts them. */
@@ -78,8 +80,8 @@ static sl_rc add_withdrawal(const struct sl_release_facts *f, char ret[SL_RELEAS
         return SL_OK;
     if (b->holds) {
         (void)snprintf(ret + used, SL_RELEASE_SENTENCE - used,
-                       _("%s %u of %u ask to withdraw it. Tell every contact today. If it still "
-                         "stands in 14 days, the film is withdrawn."),
+                       _("%s %u of %u signers ask to withdraw the film. Tell every contact today. "
+                         "If the withdrawal is still valid in 14 days, the film is withdrawn."),
                        stop, b->count, f->list.count);
         return SL_E_UNSAFE;
     }
@@ -89,7 +91,7 @@ static sl_rc add_withdrawal(const struct sl_release_facts *f, char ret[SL_RELEAS
                    b->objections == 1 ? _("%u objection") : _("%u objections"), b->objections);
     (void)snprintf(ret + used, SL_RELEASE_SENTENCE - used,
                    _("%s Not withdrawn: %s, %s, %u needed.%s"), stop, count, against, b->need,
-                   b->objections > 0 ? _(" Somebody may be under force.") : "");
+                   b->objections > 0 ? _(" Somebody may have been forced to sign.") : "");
     return SL_OK;
 }
 
@@ -97,7 +99,7 @@ static sl_rc say_whole(const struct sl_release_facts *f, char ret[SL_RELEASE_SEN
 {
     if (f->came_with.len == 0) {
         (void)snprintf(ret, SL_RELEASE_SENTENCE,
-                       _("These are the makers' words: %u of %u signed. All %zu files are whole."),
+                       _("Signed by the film-makers: %u of %u signed. All %zu files are intact."),
                        f->list.signers, f->list.count, f->files);
         return SL_OK;
     }

@@ -145,32 +145,36 @@ void sl_weighed_sentence(const struct sl_weighed *w, char ret[SL_WEIGHED_TEXT])
     switch (w->as) {
     case SL_WEIGHED_MAKERS:
         (void)snprintf(ret, SL_WEIGHED_TEXT,
-                       _("These are the makers' words: %u of %u signed this text."), w->signers,
+                       _("Signed by the film-makers: %u of %u signed this text."), w->signers,
                        w->count);
         return;
     case SL_WEIGHED_TOO_FEW:
-        (void)snprintf(ret, SL_WEIGHED_TEXT,
-                       _("Not the makers' words: %u of the %u that are needed have signed."),
-                       w->signers, w->need);
+        (void)snprintf(
+            ret, SL_WEIGHED_TEXT,
+            _("Not a statement of the film-makers: it has only %u of the %u signatures needed."),
+            w->signers, w->need);
         return;
-    case SL_WEIGHED_PERSON: says = _("This is the word of the person whose page this is."); break;
-    case SL_WEIGHED_ALTERED: says = _("This text is not what they signed."); break;
+    case SL_WEIGHED_PERSON:
+        says = _("Signed by the person to whom this page or signers file belongs.");
+        break;
+    case SL_WEIGHED_ALTERED: says = _("This text is not the one that they signed."); break;
     case SL_WEIGHED_DAMAGED:
-        says = _("No signature arrived whole: fetch text and signatures again.");
+        says = _("No signature arrived intact. Get new copies of the text and its signatures.");
         break;
     case SL_WEIGHED_STRANGERS:
-        says = _("Not signed by those who gave you this page. Somebody may stand between you: "
-                 "telephone.");
+        says = _("Not signed by the people who gave you this page or signers file. Somebody may be "
+                 "pretending to be them. Call them.");
         break;
     case SL_WEIGHED_HEIRS:
-        (void)snprintf(ret, SL_WEIGHED_TEXT,
-                       _("They have handed their word on. Telephone somebody you knew before, "
-                         "compare %s, then file this voice."),
-                       w->heirs);
+        (void)snprintf(
+            ret, SL_WEIGHED_TEXT,
+            _("The film-makers have new signing keys. Call somebody whom you already know, compare "
+              "the fingerprint %s, then keep the new signers file (VOICE.txt)."),
+            w->heirs);
         return;
     case SL_WEIGHED_TORN:
-        says = _("They have handed their word on to two: their old keys are in strange hands. "
-                 "Believe neither, and telephone.");
+        says = _("Two different sets of new signing keys were signed, so somebody else has the "
+                 "film-makers' old keys. Trust neither set. Call the film-makers.");
         break;
     }
     (void)snprintf(ret, SL_WEIGHED_TEXT, "%s", says);
@@ -190,7 +194,8 @@ void sl_weighed_stranger(struct sl_view voice, char ret[SL_WEIGHED_TEXT])
     char digits[SL_VOICE_DIGITS_TEXT];
 
     sl_voice_digits(voice, digits);
-    (void)snprintf(
-        ret, SL_WEIGHED_TEXT,
-        _("Whole. Whose it is you know only if you were given these digits elsewhere: %s"), digits);
+    (void)snprintf(ret, SL_WEIGHED_TEXT,
+                   _("Intact. You know who signed it only if you got this fingerprint from another "
+                     "source: %s"),
+                   digits);
 }

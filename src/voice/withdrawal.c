@@ -60,7 +60,7 @@ sl_rc sl_withdrawal_read(struct sl_view in, struct sl_withdrawal *ret, struct sl
         return SL_OK;
     }
     return sl_fail(err, SL_E_USAGE,
-                   _("this is no withdrawal and no objection as Safelight writes them"));
+                   _("this is not a withdrawal or an objection as Safelight writes them"));
 }
 
 sl_rc sl_withdrawal_weigh(const struct sl_voice_file *v, struct sl_view file,

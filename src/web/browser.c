@@ -40,10 +40,10 @@ sl_rc web_browser_find(const struct sl_os *os, const struct sl_web *job, struct 
     const char *program = chromium != NULL ? chromium : find_in(os, path, FIREFOXES);
 
     if (!job->display)
-        return sl_fail(err, SL_E_MISSING,
-                       _("there is no screen to open a window on\n"
-                         "  start it at the desktop; here, a card is brought to safety with: "
-                         "safelight offload"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("there is no display to open a window on\n"
+              "  start it from the desktop; or back up a card here with: safelight offload"));
     if (program == NULL)
         return sl_fail(err, SL_E_MISSING,
                        _("there is no browser to show the window\n"
@@ -139,7 +139,7 @@ sl_rc web_browser_start(struct web_browser *b, unsigned port, struct sl_err *err
     };
     const struct sl_os_start how = { .argv = b->firefox ? firefox : chromium, .quiet = true };
     if (sl_child_start(place->dir.os, &how, &b->child) != 0)
-        return sl_fail_errno(err, _("the browser '%s' does not start"), b->program);
+        return sl_fail_errno(err, _("cannot start the browser '%s'"), b->program);
     return SL_OK;
 }
 

@@ -56,19 +56,20 @@ sl_rc web_place_open(const struct sl_os *os, const char *runtime, struct web_pla
 
     int len = snprintf(p.path, sizeof p.path, "%s/safelight-%u", above, geteuid());
     if (len < 0 || (size_t)len >= sizeof p.path || !lies_in_memory(os, above))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is no folder in memory, and a browser would leave film on a disk\n"
-                         "  log in at the desktop, or name such a folder in XDG_RUNTIME_DIR"),
-                       sl_show(above).text);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("'%s' is not an in-memory folder, so a browser would leave footage on a disk\n"
+              "  log in at the desktop, or set XDG_RUNTIME_DIR to an in-memory folder"),
+            sl_show(above).text);
     if (os->mkdirat(os->self, SL_OS_CWD, p.path, 0700) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("nothing can be written in '%s'"), sl_show(above).text);
+        return sl_fail_errno(err, _("cannot write to the folder '%s'"), sl_show(above).text);
     p.dir.fd = os->open(os->self, SL_OS_CWD, p.path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0);
     if (p.dir.fd < 0 || os->fstat(os->self, p.dir.fd, &st) != 0 || st.st_uid != geteuid() ||
         (st.st_mode & 077) != 0) {
         sl_web_place_clear(&p);
         return sl_fail(err, SL_E_REFUSED,
-                       _("the folder '%s' is not yours alone\n"
-                         "  remove it, or switch this machine off and on"),
+                       _("the folder '%s' is not private to your account\n"
+                         "  remove it, or restart this machine"),
                        sl_show(p.path).text);
     }
     *ret = p;
@@ -89,7 +90,7 @@ static int open_file(const struct web_place *p, const char *name, int flags)
 
 static sl_rc fail_to_write(const struct web_place *p, struct sl_err *err)
 {
-    return sl_fail_errno(err, _("nothing can be written in '%s'"), sl_show(p->path).text);
+    return sl_fail_errno(err, _("cannot write to the folder '%s'"), sl_show(p->path).text);
 }
 
 sl_rc web_place_write(const struct web_place *p, const char *name, struct sl_view bytes,
@@ -166,7 +167,7 @@ sl_rc web_place_turn(const struct web_place *p, struct sl_fd *ret, struct sl_err
     for (unsigned i = 0; os->lock(os->self, ret->fd) != 0; i++) {
         if (i == TURN_TRIES)
             return sl_fail(err, SL_E_RETRY,
-                           _("another safelight web is about to begin or to end\n"
+                           _("another safelight web is starting or stopping\n"
                              "  try again in a moment"));
         os->sleep_ms(os->self, TURN_MS);
     }

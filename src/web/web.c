@@ -56,7 +56,8 @@ static sl_rc wish_for(struct sl *sl, const struct sl_web *job, struct web_wish *
     char file[SL_PATH_MAX + 1];
 
     if (at->home == NULL)
-        return sl_fail(err, SL_E_USAGE, _("no home: say --home DIR or set SAFELIGHT_HOME"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("no key folder (home) was given: use --home DIR or set SAFELIGHT_HOME"));
     SL_TRY(sl_file_absolute(sl, at->home, ret->home, sizeof ret->home, err));
     if (job->given != NULL)
         SL_TRY(wish_given(sl, job->given, ret, err));
@@ -69,9 +70,10 @@ static sl_rc wish_for(struct sl *sl, const struct sl_web *job, struct web_wish *
         (void)snprintf(ret->passphrase, sizeof ret->passphrase, "--passphrase-file=%s", file);
     } else if (at->from.fd >= 0 ||
                (at->from.command != NULL && strlen(at->from.command) > SL_PATH_MAX)) {
-        return sl_fail(err, SL_E_USAGE,
-                       _("the window needs the passphrase for every card\n"
-                         "  type it there, or name a file or a short command that has it"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the window needs the passphrase again for every card\n"
+              "  type it in the window, or use --passphrase-file or a short --passphrase-command"));
     } else if (at->from.command != NULL) {
         (void)snprintf(ret->passphrase, sizeof ret->passphrase, "--passphrase-command=%s",
                        at->from.command);
@@ -98,8 +100,8 @@ static sl_rc serve(struct opening *o, struct sl_err *err)
     sl_rc rc = sl_httpd_new(o->web.os, where, (struct sl_view){ 0 }, &handler, &o->server, err);
     if (rc != SL_OK && o->web.job->port != 0)
         return sl_fail(err, rc,
-                       _("port %u is taken, or is not yours to take\n"
-                         "  leave out --port: then a free one is used"),
+                       _("port %u is in use, or you are not allowed to use it\n"
+                         "  omit --port to use a free port"),
                        o->web.job->port);
     SL_TRY(rc);
     sl_httpd_where(o->server, where);
@@ -121,7 +123,7 @@ static sl_rc open_window(struct opening *o, struct sl_err *err)
         SL_TRY(serve(o, err));
     else if (job->port != 0 || job->alone_s != 0)
         sl_tell(o->web.sl, SL_SAY_WARNING,
-                _("safelight web runs already, at port %u: --port and --alone stay as they are"),
+                _("safelight web is already running on port %u: --port and --alone are ignored"),
                 port);
     web_token_draw(o->token);
     (void)snprintf(o->address, sizeof o->address, "http://127.0.0.1:%u/#%s", (unsigned)o->web.port,
@@ -202,10 +204,11 @@ static sl_rc stay(struct opening *o, struct sl_fd *turn, struct sl_err *err)
     }
     if (came)
         return SL_OK;
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("the browser '%s' ended before it showed the window\n"
-                     "  see whether it starts by itself; for another one: safelight web --print"),
-                   o->browser.program);
+    return sl_fail(
+        err, SL_E_SYSTEM,
+        _("the browser '%s' exited before it showed the window\n"
+          "  check that it starts by itself; to use another browser: safelight web --print"),
+        o->browser.program);
 }
 
 static sl_rc begin(struct opening *o, struct sl_err *err)

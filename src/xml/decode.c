@@ -89,7 +89,7 @@ sl_rc sl_xml_decoder_new(struct sl_view head, struct sl_xml_decoder **ret, struc
     d->from = handler_of(head);
     if (d->from == NULL)
         return sl_fail(err, SL_E_BROKEN,
-                       _("not UTF-8, and it names no other encoding that is known here"));
+                       _("the XML is not UTF-8, and does not declare another supported encoding"));
     *ret = SL_TAKE(d);
     return SL_OK;
 }
@@ -116,7 +116,7 @@ sl_rc sl_xml_decoder_next(struct sl_xml_decoder *d, struct sl_view *ret, struct 
 {
     xmlBufferEmpty(d->text);
     if (xmlCharEncInFunc(d->from, d->text, d->raw) < 0)
-        return sl_fail(err, SL_E_BROKEN, _("it is not in the encoding that it names"));
+        return sl_fail(err, SL_E_BROKEN, _("the XML is not in the encoding that it declares"));
     *ret = (struct sl_view){ xmlBufferContent(d->text), (size_t)xmlBufferLength(d->text) };
     return SL_OK;
 }

@@ -76,7 +76,7 @@ static void doctype(void *who, const xmlChar *name, const xmlChar *public_id, co
 
     (void)name, (void)public_id, (void)system;
     if (r->rc == SL_OK)
-        stop(r, sl_fail(r->err, SL_E_BROKEN, _("XML with a document type is not taken")));
+        stop(r, sl_fail(r->err, SL_E_BROKEN, _("XML with a DOCTYPE is not accepted")));
 }
 
 static const char *words(const xmlChar *text)
@@ -128,7 +128,8 @@ static void element_begins(void *who, const xmlChar *name, const xmlChar *prefix
     if (r->rc != SL_OK)
         return;
     if (r->depth >= SL_XML_DEPTH_MAX) {
-        stop(r, sl_fail(r->err, SL_E_BROKEN, _("XML lies over %u levels deep"), SL_XML_DEPTH_MAX));
+        stop(r, sl_fail(r->err, SL_E_BROKEN, _("the XML is nested more than %u levels deep"),
+                        SL_XML_DEPTH_MAX));
         return;
     }
     r->spaces += (unsigned)space_count;
@@ -275,8 +276,8 @@ static sl_rc parse(struct sl_xml_reader *r, const char *at, size_t len, bool las
         return r->rc = out_of_memory(err);
     bool whole = bad == 0 && r->parser->wellFormed != 0 && r->parser->nsWellFormed != 0;
     if (!whole || (last && r->depth != 0))
-        return r->rc = sl_fail(err, SL_E_BROKEN, _("not whole XML: %s"),
-                               r->why[0] != '\0' ? r->why : _("it breaks off"));
+        return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
+                               r->why[0] != '\0' ? r->why : _("it ends too early"));
     return SL_OK;
 }
 
@@ -286,8 +287,8 @@ static sl_rc put_text(struct sl_xml_reader *r, struct sl_view in, struct sl_err 
         return SL_OK;
     if (!within_limits(r, in))
         return r->rc = sl_fail(err, SL_E_BROKEN,
-                               _("XML is over %llu bytes, not UTF-8, or has too long tags or too "
-                                 "many attributes"),
+                               _("the XML is over %llu bytes, is not UTF-8, or has a tag that is "
+                                 "too long or has too many attributes"),
                                (unsigned long long)r->bytes_max);
     while (in.len > 0) {
         size_t step = in.len < SL_XML_TAG_MAX ? in.len : SL_XML_TAG_MAX;
@@ -334,9 +335,10 @@ sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err)
 {
     assert(r->rc == SL_OK);
     if (r->decoder != NULL && !sl_xml_decoder_done(r->decoder))
-        return r->rc = sl_fail(err, SL_E_BROKEN, _("not whole XML: %s"), _("it breaks off"));
+        return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
+                               _("it ends too early"));
     if (r->bytes == 0)
-        return sl_fail(err, SL_E_BROKEN, _("nothing stands where XML should"));
+        return sl_fail(err, SL_E_BROKEN, _("expected XML, but the input is empty"));
     return parse(r, NULL, 0, true, err);
 }
 
