@@ -203,8 +203,8 @@ that "release_check__believes_the_filed_one_inside_the_folder" says "$good" insi
 that "release_check__leaves_with_0_then" inside "$work/$filed"
 
 # --- in a bag, and sealed to one festival: word for word what docs/director/letters.md says
-block() { # NUMBER: of its section "On its way"
-    awk -v want="$1" '/^##/ { here = $0 == "### On its way" }
+block() { # NUMBER: of its section "Sending the film"
+    awk -v want="$1" '/^##/ { here = $0 == "### Sending the film" }
         /^```/ { inside = !inside; count += inside && here; next }
         inside && here && count == want' "$SL_SOURCE/docs/director/letters.md"
 }

@@ -24,7 +24,7 @@ gets() { rm -rf page/night && cp -a "$1" page/night; } # FILM: its folder, as a 
 signers() { sed -n 's/^Good "safelight" signature for \([0-9]*\) .*/\1/p' .found | tr '\n' ' '; }
 signed() { # TEXT: who signed WITHDRAWAL or OBJECTION
     types "cd night
-$(sheet 'no .OBJECTION' 'A text' | grep -F "$1.\$i")"
+$(sheet '## When you receive' '## When the signers' | grep -F "$1.\$i")"
     signers
 }
 is_theirs() { # signed by these numbers, and whole
@@ -33,7 +33,7 @@ is_theirs() { # signed by these numbers, and whole
 }
 is_withdrawn() { # as the sheet counts; of five, three are needed
     types "cd night
-$(sheet 'no .OBJECTION' 'A text' | grep '^grep')"
+$(sheet '## When you receive' '## When the signers' | grep '^grep')"
     grep -q '^WITHDRAWAL.txt:# release: ' .found || return 1
     against=$(signed OBJECTION) count=0
     for i in $(signed WITHDRAWAL); do
