@@ -111,7 +111,7 @@ endforeach
 # --- the program, and what is installed with it
 subdir('po')
 if 'cli' in room_dep
-  safelight = executable('safelight', 'src/cli/main.c', include_directories: ['src', 'include'],
+  safelight = executable('safelight', 'src/programs/cli/main.c', include_directories: ['src', 'include'],
     dependencies: room_dep['cli'], install: true)
   subdir('docs/man')
   install_data('data/desktop/safelight.desktop', install_dir: get_option('datadir') / 'applications')
@@ -120,7 +120,7 @@ if 'cli' in room_dep
     install_dir: get_option('datadir') / 'icons/hicolor/scalable/apps')
   install_data('data/completion/safelight.bash', rename: 'safelight',
     install_dir: get_option('datadir') / 'bash-completion/completions')
-  install_data('src/record/check.sh', install_dir: get_option('datadir') / 'safelight',
+  install_data('src/jobs/testimony/check.sh', install_dir: get_option('datadir') / 'safelight',
     install_mode: 'rwxr-xr-x')
   install_data('data/modules/safelight.conf', install_dir: 'lib/modules-load.d')
   configure_file(input: 'data/systemd/safelight-keep.service.in', output: 'safelight-keep.service',
@@ -135,5 +135,5 @@ endif
 
 # --- the gate: fuzz targets, tests of the house itself
 subdir('tests/fuzz')
-subdir('tests/house')
+subdir('tests/repository')
 subdir('tests/page')

@@ -34,7 +34,7 @@ class Page(NamedTuple):
 
 PAGES = {
     "voice.html": Page("voice", "page_judge", ["voice/voice.js", "voice/film.js"], [],
-                       ["src/base/*.c", "src/text/*.c", "src/voice/*.c"]),
+                       ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
     "safelight.html": Page("trustee", "page_draw", ["common/hand_on.js", "trustee/screens.js",
                                                     "trustee/journeys.js", "trustee/sign.js",
                                                     "trustee/clip.js"],
@@ -53,7 +53,7 @@ ROOMS = [
     "crypto/age_keys.c", "crypto/age_parse.c", "crypto/age_payload.c", "crypto/age_reader.c",
     "crypto/age_scrypt.c", "crypto/age_whole.c", "crypto/age_writer.c", "crypto/age_x25519.c",
     "crypto/armor.c", "crypto/bech32.c", "crypto/group.c", "crypto/paper.c", "crypto/secret.c",
-    "crypto/sign.c", "crypto/ssh_sign.c", "crypto/word_list.c", "crypto/words.c", "desk/quorum.c",
+    "crypto/sign.c", "crypto/ssh_sign.c", "crypto/word_list.c", "crypto/words.c", "context/quorum.c",
     "format/bodies.c", "format/deeds.c", "format/founding.c", "format/invitation.c",
     "format/name.c", "format/pen.c", "format/person.c", "format/record.c", "format/session.c",
     "format/speech.c", "format/telling.c", "home/person.c", "home/sealed.c", "home/strength.c",
@@ -62,9 +62,9 @@ ROOMS = [
     "quorum/answer.c", "quorum/block.c", "quorum/deal.c", "quorum/gathering.c", "quorum/locker.c",
     "quorum/locker_text.c", "quorum/order.c", "quorum/post.c", "quorum/proof.c", "quorum/request.c",
     "text/letter.c", "text/points.c", "text/saved.c", "text/signature.c", "text/spelling.c",
-    "text/typed.c", "voice/classify.c", "voice/file.c", "voice/found.c", "voice/joint.c",
-    "voice/key.c", "voice/letter.c", "voice/lookalike.c", "voice/release.c", "voice/verdict.c",
-    "voice/weigh.c", "voice/withdrawal.c",
+    "text/typed.c", "signing/classify.c", "signing/file.c", "signing/found.c", "signing/joint.c",
+    "signing/key.c", "signing/letter.c", "signing/lookalike.c", "signing/release.c", "signing/verdict.c",
+    "signing/weigh.c", "signing/withdrawal.c",
 ]
 # Everything is made small; but films go through these, and passphrases through the last.
 FAST = [

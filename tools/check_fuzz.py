@@ -11,7 +11,7 @@ import c_text
 
 
 # The cursor itself, and what reads back only what the same run wrote.
-OWN_BYTES = ("src/base/bytes.c", "src/rehearse/")
+OWN_BYTES = ("src/common/base/bytes.c", "src/programs/rehearse/")
 WRITER = re.compile(r"(^|_)(seal|write|writer|fill)(_|$)")  # walks what it is about to write
 
 

@@ -3,7 +3,7 @@
 """How good are the tests? Plants faults in a copy of the tree, and sees which no test notices.
 
     git clone . /tmp/copy && cd /tmp/copy && meson setup -Dwerror=false build
-    tools/mutate.py plant --build build src/verdict src/quorum=100 'src/crypto/age_*.c'
+    tools/mutate.py plant --build build src/jobs/verdict src/trust/quorum=100 'src/common/crypto/age_*.c'
     ninja -C build
     tools/mutate.py reach --build build 'verdict .*' 'quorum .*' 'crypto .*'
     tools/mutate.py hunt --build build --minutes 20

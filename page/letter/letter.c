@@ -7,8 +7,8 @@
 
 #include "common/page.h"
 #include "text/text.h"
-#include "voice/classify.h"
-#include "voice/weigh.h"
+#include "signing/classify.h"
+#include "signing/weigh.h"
 
 enum { VOICE, LETTER }; /* signature i lies i places behind the letter */
 enum { NAME, REACH };

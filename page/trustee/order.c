@@ -11,7 +11,7 @@
 #include "crypto/words.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
-#include "voice/letter.h"
+#include "signing/letter.h"
 
 /* ---- telling ---- */
 

@@ -10,8 +10,8 @@
 #include "quorum/post.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
-#include "voice/classify.h"
-#include "voice/found.h"
+#include "signing/classify.h"
+#include "signing/found.h"
 
 static struct {
     struct sl_buf text; /* as it will be signed */

@@ -13,7 +13,7 @@
 #include "base/hex.h"
 #include "base/say.h"
 #include "crypto/words.h"
-#include "desk/quorum.h"
+#include "context/quorum.h"
 #include "format/person.h"
 #include "people/invited.h"
 #include "quorum/locker_text.h"

@@ -11,7 +11,7 @@
 #include "base/say.h"
 #include "text/text.h"
 #include "voice/given.h"
-#include "voice/verdict.h"
+#include "signing/verdict.h"
 
 #define SHOWN SL_PLAIN_BYTES(SL_RELEASE_PATH_MAX)
 

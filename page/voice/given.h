@@ -7,7 +7,7 @@
 
 #include "base/limits.h"
 #include "common/page.h"
-#include "voice/found.h"
+#include "signing/found.h"
 
 /* Signature i is i slots after its text. */
 enum {

@@ -3,7 +3,7 @@
  * Verifies who signed a letter, in voice.html. The steps are those of people/letter_check.c, which
  * does the same for files on a disk, and the verdict comes from the same modules.
  */
-#include "voice/letter.h"
+#include "signing/letter.h"
 
 #include <stdio.h>
 
@@ -11,7 +11,7 @@
 #include "base/say.h"
 #include "common/page.h"
 #include "text/text.h"
-#include "voice/classify.h"
+#include "signing/classify.h"
 #include "voice/given.h"
 
 /* ---- whose page this is ---- */

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The window's requests to its server (src/web/), and the state that it has received. The window's
+// The window's requests to its server (src/programs/web/), and the state that it has received. The window's
 // key is only in this script's memory. A path can hold any bytes, so it is a byte string here, and
 // is sent as base64.
 "use strict";
@@ -95,7 +95,7 @@ function answerOf(text) {
 }
 
 /**
- * Have an errand of src/web/errands.c begun.
+ * Have an errand of src/programs/web/errands.c begun.
  * @param {string} errand
  * @param {Object<string, string>} paths and names, as bytes; `text` is text
  * @param {Told} [key] a kit or a home, with its passphrase

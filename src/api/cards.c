@@ -16,7 +16,7 @@
 #include "base/mounts.h"
 #include "card/card.h"
 #include "card/maker.h"
-#include "desk/sl.h"
+#include "context/sl.h"
 #include "format/name.h"
 
 #define SEEN_MAX            64u

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "desk/vault.h"
+#include "context/vault.h"
 
 /* ---- before an offload ---- */
 

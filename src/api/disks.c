@@ -10,8 +10,8 @@
 #include "base/file_system.h"
 #include "base/mounts.h"
 #include "base/say.h"
-#include "desk/desk.h"
-#include "desk/sl.h"
+#include "context/desk.h"
+#include "context/sl.h"
 #include "keeper/keeper.h"
 
 /* ---- plugged in, but not mounted ---- */

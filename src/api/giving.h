@@ -9,7 +9,7 @@
 
 #include "api/verbs.h"
 #include "crypto/age_stream.h"
-#include "desk/stream.h"
+#include "context/stream.h"
 
 struct sl_giving {
     struct sl *sl;

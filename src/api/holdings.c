@@ -11,10 +11,10 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "fleet/gather.h"
-#include "fleet/handles.h"
-#include "fleet/ledger.h"
-#include "fleet/ledger_proved.h"
+#include "transfer/gather.h"
+#include "transfer/handles.h"
+#include "transfer/ledger.h"
+#include "transfer/ledger_proved.h"
 #include "restore/restore.h"
 
 #define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the first: */

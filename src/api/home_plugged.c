@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/mounts.h"
-#include "desk/vault.h"
+#include "context/vault.h"
 #include "people/home_copies.h"
 
 #define NAMES_AT_ONCE 64u

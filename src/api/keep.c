@@ -8,7 +8,7 @@
 
 #include "base/hex.h"
 #include "base/say.h"
-#include "desk/sl.h"
+#include "context/sl.h"
 #include "keepd/keepd.h"
 #include "net/net.h"
 

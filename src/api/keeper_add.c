@@ -2,18 +2,18 @@
  *
  * `safelight keeper add`: adds a keeper to an existing production. The steps are ordered so that an
  * interruption loses nothing and the same command resumes: create the keeper's folder, save it in
- * the administrator's home, write a KEEPER entry to the journal, and fill it (care/fill.c).
+ * the administrator's home, write a KEEPER entry to the journal, and fill it (audit/fill.c).
  */
 #include <stdio.h>
 #include <string.h>
 
 #include "api/keepers.h"
 #include "base/say.h"
-#include "desk/access.h"
-#include "desk/added_keepers.h"
-#include "desk/moved.h"
-#include "desk/rights.h"
-#include "desk/scribe.h"
+#include "context/access.h"
+#include "context/added_keepers.h"
+#include "context/moved.h"
+#include "context/rights.h"
+#include "context/scribe.h"
 #include "format/deeds.h"
 #include "keeper/keeper.h"
 #include "people/begun.h"

@@ -4,7 +4,7 @@
  * copied.
  */
 #include "base/say.h"
-#include "desk/vault.h"
+#include "context/vault.h"
 #include "keeper/keeper.h"
 
 sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const char *alias,

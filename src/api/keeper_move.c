@@ -10,9 +10,9 @@
 
 #include "api/keepers.h"
 #include "base/say.h"
-#include "desk/access.h"
-#include "desk/moved.h"
-#include "desk/scribe.h"
+#include "context/access.h"
+#include "context/moved.h"
+#include "context/scribe.h"
 #include "format/deeds.h"
 #include "keeper/keeper.h"
 #include "people/everybody.h"

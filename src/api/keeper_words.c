@@ -7,8 +7,8 @@
 
 #include "api/keepers.h"
 #include "base/say.h"
-#include "desk/access.h"
-#include "fleet/patience.h"
+#include "context/access.h"
+#include "transfer/patience.h"
 #include "format/keep.h"
 #include "keeper/access.h"
 #include "people/keeper_words_due.h"

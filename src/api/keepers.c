@@ -11,8 +11,8 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "care/care.h"
-#include "fleet/ledger_proved.h"
+#include "audit/care.h"
+#include "transfer/ledger_proved.h"
 #include "home/lost.h"
 #include "keeper/disks.h"
 

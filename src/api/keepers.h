@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "desk/vault.h"
+#include "context/vault.h"
 #include "keeper/keeper.h"
 
 /* sl_keepers_describe() fills in what this home knows about keeper `place`. sl_keepers_place() adds

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "crypto/age.h"
-#include "desk/stream.h"
+#include "context/stream.h"
 
 #define SL_KEY_FILE_BYTES_MAX (1u << 20) /* size limit of one recipients or identity file */
 

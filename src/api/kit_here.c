@@ -12,7 +12,7 @@
 
 #include "base/mounts.h"
 #include "base/say.h"
-#include "desk/vault.h"
+#include "context/vault.h"
 #include "people/people.h"
 
 #define NAMES_AT_ONCE 64u

@@ -10,7 +10,7 @@
 
 #include "api/verbs.h"
 #include "base/say.h"
-#include "care/care.h"
+#include "audit/care.h"
 #include "crypto/derive.h"
 
 #define FILES_MAX (1u << 18) /* of all rolls of the name together */

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "desk/stream.h"
+#include "context/stream.h"
 #include "media/cage.h"
 #include "media/scrub.h"
 

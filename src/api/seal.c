@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight seal` and `safelight unseal`: encrypt and decrypt standard age files, like `age` and
- * `age -d`. Data is streamed in one pass through desk/stream.h and crypto/age_stream.h, in constant
+ * `age -d`. Data is streamed in one pass through context/stream.h and crypto/age_stream.h, in constant
  * memory.
  */
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #include "api/keys.h"
 #include "base/say.h"
 #include "crypto/age_stream.h"
-#include "desk/stream.h"
+#include "context/stream.h"
 #include "home/passphrase.h"
 #include "people/people.h"
 

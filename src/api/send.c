@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "base/say.h"
-#include "desk/vault.h"
-#include "fleet/sending.h"
+#include "context/vault.h"
+#include "transfer/sending.h"
 #include "home/lost.h"
 
 /* Who waits for how much: "'lab' 3, 'attic' 12". */

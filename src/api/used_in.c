@@ -14,7 +14,7 @@
 #include "api/proxies.h"
 #include "api/wanted.h"
 #include "base/say.h"
-#include "desk/files.h"
+#include "context/files.h"
 #include "text/text.h"
 
 #define TEXT_MAX     (256u << 20) /* bytes of a cut */

@@ -7,9 +7,9 @@
 
 #include "api/crew.h"
 #include "crypto/words.h"
-#include "desk/files.h"
-#include "desk/quorum.h"
-#include "desk/scribe.h"
+#include "context/files.h"
+#include "context/quorum.h"
+#include "context/scribe.h"
 #include "format/deeds.h"
 #include "format/pen.h"
 #include "home/keys.h"

@@ -10,7 +10,7 @@
 #include "people/makers.h"
 #include "people/speak.h"
 #include "people/trustee_said.h"
-#include "voice/release.h"
+#include "signing/release.h"
 
 #define LETTER "We show the film.\n"
 

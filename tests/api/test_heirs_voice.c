@@ -5,7 +5,7 @@
  */
 #include "api/heirs.h"
 #include "home/kept_voice.h"
-#include "voice/voice.h"
+#include "signing/voice.h"
 
 #define LETTER "We show the film.\n"
 

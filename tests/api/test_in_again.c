@@ -5,7 +5,7 @@
  */
 #include "api/again.h"
 #include "api/insider.h"
-#include "earlier/earlier.h"
+#include "reuse/earlier.h"
 
 #define CLIPS (UINT64_C(13000001) + AGAIN_CLIP)
 

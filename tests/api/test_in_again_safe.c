@@ -5,7 +5,7 @@
  */
 #include "api/again.h"
 #include "api/hostile.h"
-#include "care/care.h"
+#include "audit/care.h"
 #include "journal/inside.h"
 #include "restore/restore.h"
 

@@ -9,7 +9,7 @@
 #include "api/again.h"
 #include "api/hostile.h"
 #include "base/limits.h"
-#include "fleet/spool.h"
+#include "transfer/spool.h"
 #include "format/name.h"
 
 static void deceived_new(struct world *w)

@@ -8,9 +8,9 @@
 #include "again.h"
 #include "card/card.h"
 #include "crypto/aead.h"
-#include "desk/vault.h"
+#include "context/vault.h"
 #include "fake/world.h"
-#include "fleet/spool.h"
+#include "transfer/spool.h"
 #include "home/state.h"
 
 #define NOON INT64_C(1781092800) /* 2026-06-10, 12:00 UTC */

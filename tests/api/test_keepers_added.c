@@ -4,8 +4,8 @@
  * there, and left where they stand in another's way (DEED-15).
  */
 #include "api/keepers.h"
-#include "desk/access.h"
-#include "desk/scribe.h"
+#include "context/access.h"
+#include "context/scribe.h"
 #include "fake/world.h"
 #include "format/deeds.h"
 #include "format/keep.h"

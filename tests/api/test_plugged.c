@@ -5,7 +5,7 @@
 #include <safelight/plugged.h>
 
 #include "check.h"
-#include "desk/sl.h"
+#include "context/sl.h"
 #include "fake/plugged.h"
 
 #define SHOWN_MAX 8u

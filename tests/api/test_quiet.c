@@ -6,8 +6,8 @@
 
 #include "base/os.h"
 #include "check.h"
-#include "desk/sl.h"
-#include "desk/vault.h"
+#include "context/sl.h"
+#include "context/vault.h"
 
 #define SECOND UINT64_C(1000000000)
 

@@ -5,9 +5,9 @@
  */
 #include <safelight/record.h>
 
-#include "desk/scribe.h"
+#include "context/scribe.h"
 #include "fake/world.h"
-#include "record/inside.h"
+#include "testimony/inside.h"
 
 #define WORDS "They called my mother in, and asked for the film."
 

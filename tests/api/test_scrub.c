@@ -6,7 +6,7 @@
 #include <safelight/scrub.h>
 
 #include "check.h"
-#include "desk/sl.h"
+#include "context/sl.h"
 #include "fake/folder.h"
 #include "fake/os_fault.h"
 #include "media/cage.h"

@@ -4,7 +4,7 @@
  * administrator gives names to mislead.
  */
 #include "api/crew_inside.h"
-#include "desk/texts.h"
+#include "context/texts.h"
 #include "format/telling.h"
 #include "journal/pen.h"
 #include "quorum/locker_text.h"

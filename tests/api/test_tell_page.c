@@ -5,7 +5,7 @@
 #include <safelight/page.h>
 
 #include "fake/world.h"
-#include "voice/page.h"
+#include "signing/page.h"
 
 #define PAGE_ROOM (4u << 20)
 

@@ -22,7 +22,7 @@
 #include <sys/wait.h>
 
 #include "check.h"
-#include "desk/sl.h"
+#include "context/sl.h"
 #include "fake/folder.h"
 #include "fake/world_os.h"
 

@@ -141,7 +141,7 @@ static void example__reads_by_the_page_alone(void)
         source = ".";
     (void)snprintf(command, sizeof command,
                    "python3 '%s/tests/format/plain_people.py' '%s/docs/format/people.md' "
-                   "'%s/src/crypto/word_list.c'",
+                   "'%s/src/common/crypto/word_list.c'",
                    source, source, source);
     FILE *f = popen(command, "re");
     bool said = f != NULL && fgets(line, sizeof line, f) != NULL;

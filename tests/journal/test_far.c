@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 
 #include "fake/server.h"
-#include "fleet/handles.h"
+#include "transfer/handles.h"
 
 #define KEEPERS 3u
 #define ENTRIES 12u

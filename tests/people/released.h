@@ -4,10 +4,10 @@
  */
 #pragma once
 
-#include "desk/sl.h"
+#include "context/sl.h"
 #include "fake/folder.h"
-#include "voice/release.h"
-#include "voice/speakers.h"
+#include "signing/release.h"
+#include "signing/speakers.h"
 
 static inline void released_write(const char *folder, const char *name, struct sl_view bytes)
 {

@@ -82,7 +82,7 @@ static void changed_byte__of_the_film_is_refused_by_sha256sum_and_here(void)
     CHECK(strstr((const char *)said.at, "OK") == NULL);
 }
 
-/* What ssh-keygen says of changed signatures stands in tests/voice/test_stock.c. */
+/* What ssh-keygen says of changed signatures stands in tests/signing/test_stock.c. */
 static void changed_byte__of_list_and_signature_is_refused_by_ssh_keygen_and_here(void)
 {
     SL_AUTO_CLEAR(buf) said = sl_buf_upto(4096);

@@ -9,9 +9,9 @@
 #include "journal/inside.h"
 #include "journal/silence.h"
 #include "people/trustee_vigil.h"
-#include "voice/release.h"
-#include "voice/speakers.h"
-#include "voice/verdict.h"
+#include "signing/release.h"
+#include "signing/speakers.h"
+#include "signing/verdict.h"
 
 #define WORLDS   (100000u / CHECK_SPARSE)
 #define TRUSTEES 5u

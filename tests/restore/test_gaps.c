@@ -3,7 +3,7 @@
  * Which shards of a roll a keeper lacks: the same whether they are asked for one by one, as in a
  * large production, or looked up in the keeper's list.
  */
-#include "care/packs.h"
+#include "audit/packs.h"
 #include "journal/copies.h"
 #include "restore/restore.h"
 

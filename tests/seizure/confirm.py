@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """An adversary with the capture machine, its passphrase, every keeper and one clip of the card, or
 the card without one file, asks whether that clip is in the vault. Written by the pages alone
-(docs/format/home.md, src/card/card.h), so that no door of ours is forgotten.
+(docs/format/home.md, src/footage/card/card.h), so that no door of ours is forgotten.
 
 confirm.py states  --vault V --state DIR... --card CARD --roll R --locker L
     The names and the seals of what an unfinished offload left: with the whole card they open (the
@@ -37,7 +37,7 @@ sodium = ctypes.CDLL(ctypes.util.find_library("sodium"))
 assert sodium.sodium_init() >= 0
 
 
-# ---- the card's identity, by src/card/card.h ----
+# ---- the card's identity, by src/footage/card/card.h ----
 
 def walk(top):
     """(letter, path, size, seconds, nanoseconds) in order; the card's own folder first."""

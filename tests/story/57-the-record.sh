@@ -181,7 +181,7 @@ one_signature_twice() {
         fails 1 "one authority alone" checks other
 }
 that "  and_one_authority_that_stands_there_twice" one_signature_twice
-from_the_project() { env ROOTS=tsa/root.pem sh "$SL_SOURCE/src/record/check.sh" court; }
+from_the_project() { env ROOTS=tsa/root.pem sh "$SL_SOURCE/src/jobs/testimony/check.sh" court; }
 that "the_projects_own_script__checks_a_folder" from_the_project
 for_a_lawyer() { # a second export: sealed, and the same
     abroad record export --for court --to eve.card --out case.age &&

@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Fills a newly added keeper. It receives its shard of every pack, computed from k others and the
+ * session's tag key, and a freshly encrypted copy of every entry by a known author. No pack or
+ * entry body is decrypted. Valid objects that it already holds are not sent again, so a killed run
+ * resumes.
+ */
+#include <stdlib.h>
+
+#include "base/amount.h"
+#include "base/say.h"
+#include "audit/inside.h"
+#include "transfer/inventory.h"
+#include "transfer/ledger_proved.h"
+#include "transfer/put.h"
+
+/* ---- packs ---- */
+
+static void name_of(const struct care *c, const struct look *l, uint8_t number, uint32_t attempt,
+                    struct sl_object *ret)
+{
+    sl_object_by_wrapped(&l->pack.names, SL_OBJECT_FULL, &c->in->vault->keepers[c->fill_place].id,
+                         l->pack.number, number, attempt, ret);
+}
+
+/* Whether it holds this shard already, right: one read, where making it again would take k. */
+static bool has_it(struct care *c, struct hands *h, const struct look *l, uint8_t number)
+{
+    struct sl_shard_id id = { &h->tag_key, l->pack.number, number };
+
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
+        enum sl_stock stock = SL_STOCK_NONE;
+        struct sl_object name;
+        name_of(c, l, number, attempt, &name);
+        if (sl_inventory_find(c->listed, &name, &stock, NULL) != SL_OK || stock != SL_STOCK_WHOLE)
+            continue;
+        if (sl_keeper_get(h->keepers[c->fill_place], &name, 0, SL_FULL_BYTES, h->other, NULL) ==
+                SL_OK &&
+            sl_shard_check(h->tags, &id, (struct sl_view){ h->other, SL_FULL_BYTES }, NULL, NULL) ==
+                SL_OK)
+            return true;
+    }
+    return false;
+}
+
+/* The object in h->other, by the names of its session. */
+static sl_rc put(struct care *c, struct hands *h, const struct sl_wrapped_key *names,
+                 enum sl_object_kind kind, uint64_t number, uint8_t shard, enum sl_held *ret,
+                 struct sl_err *err)
+{
+    const struct sl_keeper_info *info = &c->in->vault->keepers[c->fill_place];
+    const struct sl_view whole = { h->other, sl_object_bytes(kind) };
+    struct sl_putting p = { .pieces = &whole,
+                            .count = 1,
+                            .scratch = { h->other + c->made * SL_FULL_BYTES, SL_KEEPER_SCRATCH },
+                            .names = &h->name_key,
+                            .keeper = &info->id,
+                            .number = number,
+                            .shard = shard };
+
+    SL_TRY(sl_keyring_secret(names, &h->name_key.bytes, err));
+    sl_object_of(p.names, kind, &info->id, number, shard, 0, &p.name);
+    *ret = SL_HELD_TAKEN;
+    sl_rc rc = sl_put(h->keepers[c->fill_place], &p, ret, err);
+    if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_HELD_TAKEN)) { /* it may be read back */
+        *ret = sl_care_prove_one(c, h, c->fill_place, &p.name, whole, err);
+        rc = *ret <= SL_HELD_MEMORY ? SL_OK : *ret == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN;
+    }
+    return sl_note(err, rc, _("storing and verifying data at keeper '%s'"), info->alias);
+}
+
+static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
+{
+    const struct sl_keeper_info *info = &c->in->vault->keepers[c->fill_place];
+    const uint8_t *bytes[SL_KEEPERS_MAX] = { NULL };
+    uint8_t number = 0;
+    bool given = false;
+
+    if (!sl_shard_of(&l->pack.session, info, &number, &given))
+        return sl_fail(err, SL_E_USAGE,
+                       _("keeper '%s' has shard number %u, which another keeper has in an older "
+                         "offload session"),
+                       info->alias, info->shard);
+    SL_TRY(sl_care_reach(c, h, c->fill_place, err));
+    l->sent = !has_it(c, h, l, number);
+    if (c->dry_run)
+        return SL_OK;
+    if (l->sent) {
+        SL_TRY(sl_care_gather(c, l, err));
+        if (l->unbuilt)
+            return SL_OK;
+        SL_TRY(sl_care_rebuild(h, l, number, h->other, err));
+        return put(c, h, &l->pack.names, SL_OBJECT_FULL, l->pack.number, number,
+                   &l->got.said[c->fill_place].held, err);
+    }
+    bytes[c->fill_place] = h->other;
+    SL_TRY(sl_gather_prove(c->gather, &l->pack, bytes, l->got.said, err));
+    const struct sl_said *said = &l->got.said[c->fill_place];
+    if (sl_said_right(said))
+        return SL_OK;
+    return sl_fail(err, said->held == SL_HELD_UNHEARD ? SL_E_RETRY : SL_E_BROKEN,
+                   _("the existing copy at keeper '%s' cannot be verified: %s"), info->alias,
+                   said->trouble);
+}
+
+static void count_pack(struct care *c, const struct look *l)
+{
+    c->filled->unbuilt += l->unbuilt ? 1 : 0;
+    if (l->unbuilt)
+        return;
+    c->filled->weak += l->got.said[c->fill_place].held == SL_HELD_MEMORY ? 1 : 0;
+    c->filled->shards += l->sent ? 1 : 0;
+    c->filled->had_shards += l->sent ? 0 : 1;
+    c->filled->bytes += l->sent ? SL_FULL_BYTES : 0;
+}
+
+/* ---- entries ---- */
+
+static sl_rc put_slip(struct care *c, const struct sl_journal_entry *e, struct sl_err *err)
+{
+    struct hands *h = &c->hands[0];
+    enum sl_held held = SL_HELD_MEMORY;
+
+    SL_TRY(sl_care_reach(c, h, c->fill_place, err));
+    const struct sl_wrapped_key names = sl_session_at(c->in->journal, e->session).names;
+    SL_TRY(sl_journal_sound(c->in->journal, err));
+    SL_TRY(put(c, h, &names, SL_OBJECT_SLIP, e->number, 0, &held, err));
+    c->filled->weak += held == SL_HELD_MEMORY ? 1 : 0;
+    return SL_OK;
+}
+
+static sl_rc fill_entry(struct care *c, const struct sl_journal_entry *e, struct sl_err *err)
+{
+    struct sl_err why = { 0 };
+    struct sl_object name;
+    struct sl_view bytes;
+    struct sl_journal *j = c->in->journal;
+
+    SL_TRY(sl_voice_go_on(c->in->voice, err));
+    sl_rc had = sl_journal_slip_at(j, c->fill_place, e, &j->room, &name, &bytes, &why);
+    if (had == SL_E_RETRY || had == SL_E_SYSTEM) /* given now, it might lie there twice */
+        return sl_fail(err, had, _("cannot find out what keeper '%s' already has: %s"),
+                       c->in->vault->keepers[c->fill_place].alias, why.text);
+    if (had == SL_OK) {
+        c->filled->had_slips++;
+        return SL_OK;
+    }
+    if (!c->dry_run) {
+        sl_rc rc = sl_journal_reseal(j, e, c->hands[0].other, &why);
+        if (rc == SL_E_BROKEN) { /* nobody gives it any more */
+            c->filled->lost++;
+            return SL_OK;
+        }
+        if (rc != SL_OK)
+            return sl_fail(err, rc, "%s", why.text);
+        SL_TRY(put_slip(c, e, err));
+    }
+    c->filled->slips++;
+    c->filled->bytes += SL_SLIP_BYTES;
+    return SL_OK;
+}
+
+static sl_rc fill_entries(struct care *c, struct sl_err *err)
+{
+    const struct sl_journal *j = c->in->journal;
+
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (sl_session_at(j, e.session).role != 0) /* strangers are given to nobody */
+            SL_TRY(fill_entry(c, &e, err));
+    }
+    return sl_journal_sound(j, err);
+}
+
+/* ---- the whole ---- */
+
+/* Of every believed part, readable here or not, with what it refers to. */
+static sl_rc all_packs(struct care *c, struct sl_err *err)
+{
+    const struct sl_journal *j = c->in->journal;
+
+    c->packs = sl_pack_runs_none(j);
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
+            SL_TRY(sl_pack_runs_add(&c->packs, j, &e, err));
+    }
+    c->filled->unbuilt += c->packs.lost;
+    return sl_pack_runs_settle(&c->packs, err);
+}
+
+static sl_rc run(struct care *c, struct sl_err *err)
+{
+    struct sl_filled *f = c->filled;
+    struct hands *h = &c->hands[0];
+
+    SL_TRY(sl_care_reach(c, h, c->fill_place, err));
+    SL_TRY(sl_inventory_read(c->listed, h->keepers[c->fill_place], SL_OBJECT_FULL, err));
+    SL_TRY(fill_entries(c, err));
+    SL_TRY(all_packs(c, err));
+    SL_TRY(sl_care_packs(c, err));
+    if (f->unbuilt + f->lost > 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
+                         "  run the command again when more keepers are reachable"),
+                       sl_packs_of(f->unbuilt, f->lost).text);
+    if (f->weak > 0)
+        return sl_fail(err, SL_E_UNSAFE,
+                       _("everything was sent, but the keeper is on a RAM disk or its cache cannot "
+                         "be bypassed; objects not verified: %llu"),
+                       (unsigned long long)f->weak);
+    if (!c->dry_run)
+        sl_proved_note(c->in->home, c->in->vault, &c->in->vault->keepers[c->fill_place].id);
+    return SL_OK;
+}
+
+sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, struct sl_filled *ret,
+                   struct sl_err *err)
+{
+    const struct sl_inventory_room room = { .home = in->home, .vault = in->vault };
+    SL_AUTO_FREE(inventory) *listed = NULL;
+
+    SL_TRY(sl_inventory_new(&room, &listed, err));
+    struct care *c = calloc(1, sizeof *c);
+    SL_TRY(sl_have(c, err));
+    c->task = "fill";
+    c->work = fill_pack;
+    c->tell = count_pack;
+    c->fill_place = place;
+    c->dry_run = dry_run;
+    c->filled = ret;
+    c->listed = listed;
+    sl_rc rc = sl_care_begin(c, in, err);
+    if (rc == SL_OK)
+        rc = run(c, err);
+    sl_care_end(c);
+    free(c);
+    return rc;
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Keepers that an administrator added (KEEPER entries). Decides which of them a home uses when they
+ * conflict or are too many, and which of its own keepers it drops for them (DEED-15, DEED-23,
+ * DEED-24).
+ */
+#pragma once
+
+#include "context/vault.h"
+
+/* Reports the added keepers that this vault does not know yet, and saves them in the home for the
+ * next command. Keepers that are left out or cannot be saved are reported too. `patience` applies
+ * to loading the rolls, if a conflict needs them and `j` has none. */
+sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
+                            enum sl_patience patience, struct sl_err *err);
+
+/* Frees a slot in a full vault by dropping a keeper that DEED-24 allows to be dropped. If there is
+ * none, the vault stays full. The home is not saved. Keeper indices change, and `j` is not
+ * updated. */
+sl_rc sl_added_keepers_make_room(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
+                                 struct sl_err *err);

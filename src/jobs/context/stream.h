@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Input and output for the encrypt and decrypt commands. The input is a file, a pipe or standard
+ * input. The output is a pipe, standard output, or a file that gets its name only when it is
+ * complete.
+ */
+#pragma once
+
+#include "base/limits.h"
+#include "base/own.h"
+#include "context/sl.h"
+
+/* Returns whether the path means standard input or output: NULL or "-". */
+bool sl_is_std(const char *path);
+/* Opens the folder that contains `path`. Returns a descriptor, or -1 with errno set. */
+int sl_folder_above(const struct sl_os *os, const char *path);
+
+struct sl_in {
+    const struct sl_os *os;
+    int fd;
+    bool ours;      /* must be closed at the end; false for standard input */
+    bool waits;     /* a pipe or terminal: a read may block for ever */
+    uint64_t bytes; /* size of a regular file; otherwise 0 */
+    dev_t dev;
+    ino_t ino;
+    struct sl_shown shown; /* for messages */
+};
+
+/* Opens `path`, or standard input. Returns SL_E_USAGE for a folder. */
+sl_rc sl_in_open(const struct sl *sl, const char *path, struct sl_in *ret, struct sl_err *err);
+/* Reads up to `room` bytes; *got is 0 only at the end. Returns SL_E_CANCELLED if interrupted while
+ * waiting for a pipe. */
+sl_rc sl_in_read(const struct sl *sl, struct sl_in *in, void *to, size_t room, size_t *got,
+                 struct sl_err *err);
+void sl_in_clear(struct sl_in *in);
+
+struct sl_out {
+    const struct sl_os *os;
+    int fd; /* -1: not opened yet */
+    bool ours;
+    bool named;   /* data goes to `part`, which is renamed to `path` at the end */
+    bool force;   /* `path` may be replaced */
+    bool private; /* a new file is for its owner only: mode 0600 */
+    bool keep;    /* keep the .part file if this is cleared before finishing */
+    bool exists;  /* `path` existed when checked; `dev` and `ino` identify it */
+    dev_t dev;
+    ino_t ino;
+    char path[SL_PATH_MAX + 1];
+    char part[SL_PATH_MAX + 8]; /* path with ".part" */
+    struct sl_shown shown;      /* for messages: path or "standard output" */
+};
+
+/* Checks the destination before any input is read, without creating anything. Pipes and devices are
+ * written directly. Returns SL_E_USAGE for an existing file, unless `force` is set. */
+sl_rc sl_out_plan(const struct sl *sl, const char *path, bool force, struct sl_out *ret,
+                  struct sl_err *err);
+/* Returns SL_E_USAGE if the output file is also this input. Call it for each input. */
+sl_rc sl_out_apart(const struct sl_out *out, const struct sl_in *in, struct sl_err *err);
+/* Creates the .part file, or opens the device. An older .part file is replaced, unless another run
+ * is writing it. A second call does nothing. */
+sl_rc sl_out_begin(const struct sl *sl, struct sl_out *out, struct sl_err *err);
+sl_rc sl_out_write(const struct sl *sl, struct sl_out *out, struct sl_view in, struct sl_err *err);
+/* Makes the completed file durable and gives it its final name. */
+sl_rc sl_out_finish(struct sl_out *out, struct sl_err *err);
+/* Closes the output. An unfinished .part file is removed, unless `keep` is set. */
+void sl_out_clear(struct sl_out *out);

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Hashes file content in a worker thread while the reader continues, because reading and hashing in
+ * one thread would be the slowest stage on two cores. The worker hashes in file order, directly
+ * from the pack's memory, so code that needs a digest or modifies the pack (seal.c) must wait for
+ * it first. The reader hashes short pieces itself, which is cheaper than queueing them.
+ */
+#pragma once
+
+#include "pipeline/crew.h"
+#include "pack/pack.h"
+
+struct offload;
+
+#define HASHING_PIECES 8u           /* maximum number of queued pieces */
+#define HASHING_LEAST  (256u << 10) /* shorter pieces are not queued */
+
+struct hashing {
+    struct sl_gate *gate; /* NULL until the first piece is queued */
+    struct sl_crew *crew;
+    bool quit;
+    uint64_t posted, done; /* piece counts, guarded by `gate`; only the reader posts */
+    struct {
+        struct iovec slots[SL_PACK_SLOTS_MAX];
+        size_t bytes; /* length, starting at the first slot */
+    } pieces[HASHING_PIECES];
+};
+
+/* Hashes `bytes` bytes of the current file, which fill `slots` in order. The memory must not change
+ * until sl_hashing_wait(). Returns SL_E_SYSTEM if the thread cannot be started. */
+sl_rc sl_hashing_put(struct offload *o, const struct iovec *slots, size_t bytes,
+                     struct sl_err *err);
+/* Waits until the first `count` pieces are hashed. The reader passes UINT64_MAX to wait for all. */
+void sl_hashing_wait(struct offload *o, uint64_t count);
+/* Waits for all pieces and stops the worker thread. */
+void sl_hashing_end(struct offload *o);

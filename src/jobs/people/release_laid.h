@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The files that `release make` adds to a film for its recipients: instructions for verifying it,
+ * the signers file, and the page that verifies against that file.
+ */
+#pragma once
+
+#include "base/bytes.h"
+#include "signing/release.h"
+
+struct sl_view sl_release_read_me(void);
+/* Returns true if `f` is one of these three files, byte for byte as this program writes it for that
+ * VOICE.txt. */
+bool sl_release_laid(const struct sl_release_file *f, struct sl_view voice);

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Ensures that an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds
+ * once more than half of the keepers hold it, and an export reads at least half of them, so one
+ * keeper is in both sets. Keepers that are marked as lost do not count.
+ */
+#pragma once
+
+#include "testimony/inside.h"
+
+struct sl_coverage { /* how much of the journal an export has read */
+    unsigned keepers, answered;
+    bool complete;
+};
+
+/* Warn about the keepers that did not answer. Returns SL_E_RETRY if a withdrawal may have been
+ * missed; with `allow_incomplete`, that is only a warning. */
+sl_rc sl_coverage_judge(struct sl *sl, struct sl_archive *a, bool allow_incomplete,
+                        struct sl_coverage *ret, struct sl_err *err);
+
+/* the ids of a withdrawal's entries: one for each locker, and the person's own */
+struct sl_withdrawn {
+    char ids[SL_LOCKERS_MAX + 1][SL_RECORD_ID_TEXT];
+    size_t count;
+};
+
+/* Read the journal again, so that this home also remembers the entries. SL_E_RETRY unless more than
+ * half of the keepers list each of them. */
+sl_rc sl_withdrawn_confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_withdrawn *w,
+                           struct sl_err *err);

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A home (the "key folder" in messages) holds one person's keys and state for their productions on
+ * one machine, in a folder of mode 0700.
+ *
+ *   identity.age                  the person's key (keys.h); identity.txt without a passphrase
+ *   productions/ALIAS/vault.age   keys, recipients and keepers, under a passphrase (scrypt)
+ *   productions/ALIAS/vault.txt   the same in plaintext, if the user gave --no-passphrase
+ *   productions/ALIAS/share-*.age a trustee's share (keys.h)
+ *   productions/ALIAS/open/       lockers that were unlocked, granted or locked (opened.h)
+ *   productions/ALIAS/asked/      keys of requests; files exchanged offline (drawer.h)
+ *   productions/ALIAS/state/      what an offload needs to resume after a kill (state.h)
+ *   productions/ALIAS/spool/      encrypted objects that wait for a keeper (transfer/spool.h)
+ *   kits/NAME/                    state and spool of a kit that was used here (keys.h)
+ *
+ * A kit has recipients, keepers and a signing key. A member's home has the journal key and the keys
+ * of the lockers granted to it. Only if a production has no trustees does the home that created it
+ * (and its remote copies) hold every locker's key.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "base/bytes.h"
+#include "base/limits.h"
+#include "base/os.h"
+#include "base/own.h"
+#include "crypto/age.h"
+#include "crypto/secret.h"
+#include "format/founding.h"
+#include "keeper/access.h"
+#include "net/net.h"
+
+#define SL_VAULT_FOLDER_ROOM (SL_ALIAS_MAX + 32u)
+
+/* Successor trustees, whom the previous trustees appointed by a motion and handed over to
+ * (docs/format/order.md). */
+struct sl_vault_heirs {
+    size_t quorum_bytes; /* size of their public block; 0: the original trustees are in force */
+    uint8_t quorum[SL_QUORUM_BLOCK_MAX];
+    size_t count;
+    struct sl_trustee_info trustees[SL_TRUSTEES_MAX];
+};
+
+/* A production's settings, keys and keepers as this home knows them: the parsed vault file. */
+struct sl_vault {
+    char alias[SL_ALIAS_MAX + 1];
+    enum sl_role role;
+    uint8_t production[SL_PRODUCTION_BYTES];
+    /* the administrator's public key; zeroes on set, where nobody reads the journal */
+    uint8_t maker[SL_SIGN_PUBLIC_BYTES];
+    uint8_t need;
+    struct sl_sign_key sign; /* this home's key for signing entries */
+    struct sl_state_key state;
+    struct sl_age_recipient care;
+    /* the journal key; NULL if this home cannot read the journal */
+    struct sl_age_identity *care_identity;
+    size_t keeper_count, locker_count;
+    struct sl_keeper_info keepers[SL_KEEPERS_MAX];
+    /* credentials (keeper/access.h); NULL: none are needed */
+    struct sl_secret *access[SL_KEEPERS_MAX];
+    /* bit i: this home's user declared keeper i lost (lost.h); not in the vault file */
+    uint32_t lost;
+    struct sl_net_rules net; /* connection settings; only the network proxy is stored */
+    struct sl_net_pace pace; /* counters for the limits in `net` */
+    /* keepers that were unreachable in this command (transfer/patience.h); borrowed, or NULL */
+    struct sl_fleet *fleet;
+    struct sl_locker_info lockers[SL_LOCKERS_MAX];
+    /* NULL for lockers that this home cannot read */
+    struct sl_age_identity *locker_identities[SL_LOCKERS_MAX];
+    struct sl_age_identity *person; /* the owner's key; NULL in kits and in homes on set */
+    /* The key that signed texts, for a former trustee whose contact file's identity was wiped and
+     * replaced by a new one for this home (DEAL-8). Otherwise it is empty, and the signing key is
+     * derived from `person`. */
+    struct sl_sign_key voice;
+    /* The original quorum, if there is one. Kits do not contain it. */
+    size_t quorum_bytes; /* size of the public block (docs/format/quorum.md); 0: no trustees */
+    uint8_t quorum[SL_QUORUM_BLOCK_MAX];
+    size_t trustee_count;
+    struct sl_trustee_info trustees[SL_TRUSTEES_MAX];
+    struct sl_vault_heirs heirs;             /* the current quorum, if it has changed */
+    struct sl_buf sealed[SL_LOCKERS_MAX];    /* each locker's identity, encrypted to the quorum */
+    struct sl_buf test_locker, test_request; /* the test that every trustee answers on accepting */
+    char folder[SL_VAULT_FOLDER_ROOM];       /* relative to the home; "": productions/ALIAS */
+};
+
+sl_rc sl_vault_new(struct sl_vault **ret, struct sl_err *err);
+void sl_vault_free(struct sl_vault *v); /* wipes the keys */
+SL_OWNED(vault)
+
+/* Convert a vault to and from its line-based text (docs/format/vault.md). The text and its keys are
+ * only ever in guarded memory. */
+#define SL_VAULT_TEXT_MAX (1024u << 10)
+sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_vault_read(struct sl_view text, struct sl_vault **ret, struct sl_err *err);
+
+/* Returns the current trustees. Trustee number i is at index i - 1. */
+const struct sl_trustee_info *sl_vault_trustees(const struct sl_vault *v, size_t *count);
+
+/* Returns the index of the locker with this name, or -1. */
+int sl_vault_locker(const struct sl_vault *v, const char *alias);
+int sl_vault_locker_of(const struct sl_vault *v, const struct sl_id *id, uint32_t epoch);
+/* Returns true if the vault file holds the lockers' identities. This applies only to the creator of
+ * a production without trustees, and to copies of that home. Everybody else stores unlocked or
+ * granted lockers in separate files (opened.h). */
+bool sl_vault_holds_lockers(const struct sl_vault *v);
+/* Returns every identity that this home can decrypt with: those of its readable lockers, and its
+ * owner's. They are borrowed. */
+#define SL_VAULT_OPENERS_MAX (SL_LOCKERS_MAX + 1u)
+size_t sl_vault_openers(const struct sl_vault *v,
+                        struct sl_age_identity *ret[SL_VAULT_OPENERS_MAX]);
+
+/* ---- the folder ---- */
+struct sl_home; /* an open home */
+
+/* Opens the home at `path`, creating it with mode 0700 if `create` is set. SL_E_MISSING explains
+ * how to create one. SL_E_SYSTEM: it cannot be read or written. The caller owns *ret. */
+sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct sl_home **ret,
+                   struct sl_err *err);
+void sl_home_free(struct sl_home *h);
+SL_OWNED(home)
+
+/* Sets how many bytes of a journal loaded for this home stay in memory; the rest is spilled to a
+ * temporary file (journal/weight.c). The default, SL_JOURNAL_HELD, is enough for the journal of 100
+ * TB. */
+#define SL_JOURNAL_HELD     (72u << 20)
+#define SL_JOURNAL_HELD_LOW (20u << 20)
+void sl_home_journal_held(struct sl_home *h, size_t bytes);
+size_t sl_home_journal_room(const struct sl_home *h);
+
+/* Loads the production `alias`. NULL selects the only one; if there are several, SL_E_USAGE lists
+ * them. If the vault has a passphrase, it is requested and returned in *words, which is otherwise
+ * NULL. `words` itself may be NULL. The caller owns *ret and *words. */
+sl_rc sl_home_load(struct sl_home *h, const char *alias, const struct sl_passphrase_from *from,
+                   struct sl_secret **words, struct sl_vault **ret, struct sl_err *err);
+
+/* Like sl_home_load(), with a passphrase that is already known (NULL: none). */
+sl_rc sl_home_load_with(struct sl_home *h, const char *alias, const struct sl_secret *words,
+                        struct sl_vault **ret, struct sl_err *err);
+
+/* Returns true if the home has a production with this alias. */
+bool sl_home_knows(struct sl_home *h, const char *alias);
+/* Calls `each` with the alias of every production in the home. */
+typedef sl_rc sl_home_each(void *who, const char *alias, struct sl_err *err);
+sl_rc sl_home_productions(struct sl_home *h, sl_home_each *each, void *who, struct sl_err *err);
+
+/* Returns SL_E_USAGE if the folder contains anything but an unfinished attempt to create a home. */
+sl_rc sl_home_must_be_new(struct sl_home *h, struct sl_err *err);
+
+/* Stores a new production, without a passphrase if `passphrase` is NULL. SL_E_REFUSED: one with
+ * this alias exists. */
+sl_rc sl_home_store(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *passphrase,
+                    bool low_memory, struct sl_err *err);
+
+/* Reads the stored production back, bypassing the page cache where possible. SL_E_BROKEN: it
+ * differs from what was written. */
+sl_rc sl_home_read_back(struct sl_home *h, const struct sl_vault *v,
+                        const struct sl_secret *passphrase, struct sl_err *err);
+
+/* Atomically rewrites an existing production, as after adding keepers. `words` is the passphrase
+ * from sl_home_load() (NULL: none). SL_E_MISSING: the home does not have this production. */
+sl_rc sl_home_save(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *words,
+                   bool low_memory, struct sl_err *err);
+
+/* Opens a folder of a production ("state", "spool", "seen"), creating it if necessary. The caller
+ * closes the descriptor. */
+sl_rc sl_home_folder(struct sl_home *h, const struct sl_vault *v, const char *name, int *ret,
+                     struct sl_err *err);
+/* Like sl_home_folder(), but returns SL_E_MISSING instead of creating the folder. */
+sl_rc sl_home_find(struct sl_home *h, const struct sl_vault *v, const char *name, int *ret,
+                   struct sl_err *err);
+const struct sl_os *sl_home_os(const struct sl_home *h);
+/* Whether a folder of the production ("." for the one with its keys) is lost when the computer is
+ * switched off. For a folder that does not exist yet, the home itself is examined. */
+bool sl_home_in_memory(struct sl_home *h, const struct sl_vault *v, const char *name);
+
+/* ---- its keepers ---- */
+
+/* Fills in the arguments of sl_keeper_open() for keeper `place` of the vault. They borrow from
+ * `v`. */
+struct sl_keeper;
+struct sl_keeper_at;
+void sl_vault_way_to(const struct sl_os *os, const struct sl_vault *v, size_t place,
+                     struct sl_keeper_at *ret);
+/* Opens keeper `place`. The caller owns *ret, and the vault must outlive it. */
+sl_rc sl_vault_reach(const struct sl_os *os, const struct sl_vault *v, size_t place, bool create,
+                     struct sl_keeper **ret, struct sl_err *err);

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The ledger records what keepers are known to hold, as (keeper, thing, state). A verdict depends
+ * only on the ledger, on the keepers' current responses, and on the content of the spool.
+ *
+ * It can be queried but not listed: each row is a one-way tag of state, keeper and thing under the
+ * home's state key. Someone who seizes a write-only machine and its kit learns from it neither the
+ * name of an object nor when anything was sent.
+ *
+ * Rows are numbered as they are written. The newest row for a keeper and a thing applies; of two
+ * written concurrently, the worse applies. A missing number means that a row was lost or altered,
+ * and all older rows are then untrusted.
+ */
+#pragma once
+
+#include "transfer/held.h"
+#include "home/home.h"
+
+enum sl_thing {
+    /* Kept only while rolls are unfinished: */
+    SL_THING_OBJECT, /* identified by its name */
+    /* all shards of a pack, or all stored copies of an entry; identified by its spool id */
+    SL_THING_GROUP,
+    /* Kept permanently; only a home that can read the journal writes them: */
+    SL_THING_KEEPER, /* the keeper as a whole; `of` is NULL */
+    SL_THING_ROLL,   /* identified by the hash of its last part */
+    SL_THING_CARD,   /* what remains of that roll at the keeper once its card is formatted */
+    /* all rolls up to a given one, identified by a hash of their last parts; TAKEN if the keeper
+     * listed all their shards */
+    SL_THING_LISTED,
+};
+
+struct sl_fact {
+    enum sl_held held;
+    const struct sl_id *keeper;
+    enum sl_thing thing;
+    const uint8_t *of; /* SL_ID_BYTES */
+};
+
+struct sl_ledger;
+
+/* Opens a production's ledger. All callers in one command share it (through `vault->fleet`, if
+ * set), from any thread. Any number of processes may use it concurrently. */
+sl_rc sl_ledger_open(struct sl_home *h, const struct sl_vault *v, struct sl_ledger **ret,
+                     struct sl_err *err);
+void sl_ledger_free(struct sl_ledger *l);
+SL_OWNED(ledger)
+
+/* Records facts. They are durable when this returns SL_OK. After a failure, some may have been
+ * recorded. */
+sl_rc sl_ledger_note(struct sl_ledger *l, const struct sl_fact *facts, size_t count,
+                     struct sl_err *err);
+
+/* Looks up the newest of the states in `among` (one bit each) for a keeper and a thing, as of the
+ * last time the ledger was read (on opening, on writing, or by sl_ledger_stands()). Returns false
+ * if nothing is known. The result is SL_HELD_UNHEARD or worse if a newer row was lost. *when (may
+ * be NULL) is the Unix time that the clock showed, or zero for facts that are kept only while a
+ * roll is unfinished. */
+#define SL_AMONG(held) (1u << (held))
+#define SL_AMONG_ALL   UINT32_MAX
+bool sl_ledger_find(struct sl_ledger *l, uint32_t among, const struct sl_id *keeper,
+                    enum sl_thing thing, const uint8_t *of, enum sl_held *ret, int64_t *when);
+
+/* sl_ledger_stands() reads rows that other processes wrote, and returns the highest row number in
+ * the book of unfinished rolls. A roll records this number when it begins and with each saved
+ * state. sl_ledger_has_all() later checks that no row in that range is missing. */
+struct sl_ledger_mark {
+    uint32_t from, to;
+};
+sl_rc sl_ledger_stands(struct sl_ledger *l, uint32_t *ret, struct sl_err *err);
+bool sl_ledger_has_all(struct sl_ledger *l, const struct sl_ledger_mark *mark);
+
+/* Merges many ledger files into one. `over` means that no roll is unfinished and the spool is
+ * empty, so the facts about unfinished rolls are deleted. Files that another process is writing are
+ * kept. */
+sl_rc sl_ledger_tidy(struct sl_ledger *l, bool over, struct sl_err *err);

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Classifies a text before it is signed. Each special kind has one exact format, which its own
+ * parser checks. Any other text is an ordinary letter, unless one of its lines imitates a special
+ * kind.
+ */
+#include "signing/classify.h"
+
+#include "base/fields.h"
+#include "base/say.h"
+#include "signing/letter.h"
+#include "signing/lookalike.h"
+#include "signing/voice.h"
+
+#define MOTION "# SAFELIGHT ORDER 1\n"
+
+static sl_rc check_release(struct sl_view text, struct sl_err *err)
+{
+    SL_AUTO_FREE(release) *release = NULL;
+
+    SL_TRY(sl_release_new(&release, err));
+    return sl_release_read(text, release, err);
+}
+
+/* Two special lines are allowed: a joint letter's last, and that of a translation (TEXT-6). */
+static sl_rc check_lines(struct sl_view text, struct sl_text_class *ret, struct sl_err *err)
+{
+    uint8_t original[SL_SHA256_BYTES];
+    bool translation = sl_letter_original(text, original);
+
+    for (unsigned number = 1; text.len > 0; number++) {
+        struct sl_view line = sl_view_until(&text, '\n');
+        if ((text.len == 0 && ret->kind == SL_KIND_JOINT_LETTER) ||
+            (translation && sl_letter_original(line, original)))
+            continue;
+        const char *imitated = sl_lookalike_of(line);
+        if (imitated == NULL)
+            continue;
+        ret->kind = SL_KIND_LOOKALIKE;
+        return sl_fail(err, SL_E_REFUSED,
+                       _("line %u looks like '%s', which has a special meaning, but this text is "
+                         "not exactly as Safelight writes it\n"
+                         "  use the unchanged file, or reword that line"),
+                       number, imitated);
+    }
+    return SL_OK;
+}
+
+sl_rc sl_text_classify(struct sl_view text, struct sl_text_class *ret, struct sl_err *err)
+{
+    struct sl_voice_file signers;
+
+    *ret = (struct sl_text_class){ .kind = SL_KIND_LETTER };
+    if (sl_voice_file_read(text, &signers, NULL) == SL_OK) {
+        ret->kind = SL_KIND_SIGNERS;
+        return SL_OK;
+    }
+    if (sl_release_is(text)) {
+        ret->kind = SL_KIND_RELEASE;
+        return check_release(text, err);
+    }
+    if (sl_withdrawal_is(text)) {
+        ret->kind = SL_KIND_WITHDRAWAL;
+        return sl_withdrawal_read(text, &ret->withdrawal, err);
+    }
+    if (sl_field_begins(text, MOTION))
+        ret->kind = SL_KIND_MOTION;
+    SL_TRY(sl_letter_judge(text, err)); /* refuses a motion, too: TEXT-2 */
+
+    sl_rc rc = sl_joint_list_read(text, &ret->list, err);
+    if (rc != SL_E_MISSING) {
+        ret->kind = SL_KIND_NAME_LIST;
+        return rc;
+    }
+    if (sl_promise_read(text, &ret->promise))
+        ret->kind = SL_KIND_JOINT_LETTER;
+    return check_lines(text, ret, err); /* TEXT-8 */
+}
+
+const char *sl_text_caveat(const struct sl_text_class *class, sl_rc classified)
+{
+    if (classified == SL_OK ||
+        (class->kind != SL_KIND_LOOKALIKE && class->kind != SL_KIND_NAME_LIST))
+        return NULL;
+    return _("This text resembles a list of names, a release or another special text, but does "
+             "not follow its rules. Read it as an ordinary letter.");
+}

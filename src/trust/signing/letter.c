@@ -1,0 +1,124 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Normalises and validates the text of a letter, and reads and writes the line by which a
+ * translation names its original.
+ */
+#include "signing/letter.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/fields.h"
+#include "base/hex.h"
+#include "base/say.h"
+
+#define OURS     "# SAFELIGHT"
+#define ORIGINAL "# original: "
+
+_Static_assert(SL_ORIGINAL_LINE == sizeof ORIGINAL + SL_HEX_TEXT(SL_SHA256_BYTES), "its line");
+
+/* ---- mail ---- */
+
+sl_rc sl_letter_undo(struct sl_view file, struct sl_buf *ret, bool *changed, struct sl_err *err)
+{
+    struct sl_view in = file;
+    size_t before = ret->len;
+
+    *changed = false;
+    if (file.len == 0)
+        return SL_OK;
+    while (sl_field_past(&in, "\xef\xbb\xbf")) {
+    }
+    while (in.len > 0) { /* TEXT-2 */
+        struct sl_view line = sl_view_until(&in, '\n');
+        while (line.len > 0 && line.at[line.len - 1] == '\r')
+            line.len--;
+        SL_TRY(sl_buf_put(ret, line, err));
+        SL_TRY(sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"\n", 1 }, err));
+    }
+    *changed = !sl_field_same((struct sl_view){ ret->at + before, ret->len - before }, file);
+    return SL_OK;
+}
+
+/* ---- what may be signed ---- */
+
+/* What a terminal shows as it stands, and what a letter cannot do without: line ends, tabs, and the
+ * three marks by which right-to-left scripts keep numbers and names in place. */
+static bool may_stand(struct sl_view point, uint32_t value)
+{
+    char shown[16];
+
+    if (value == '\n' || value == '\t' || value == '\\' || value == 0x200e || value == 0x200f ||
+        value == 0x61c)
+        return true;
+    (void)sl_plain(point, shown, sizeof shown);
+    return strlen(shown) == point.len && memcmp(shown, point.at, point.len) == 0;
+}
+
+static sl_rc judge_signs(struct sl_view letter, struct sl_err *err)
+{
+    unsigned line = 1;
+
+    while (letter.len > 0) {
+        size_t len = 0;
+        uint32_t value = sl_utf8_point(letter, &len);
+        if (len == 0)
+            return sl_fail(err, SL_E_USAGE,
+                           _("line %u is not UTF-8\n  save the text as UTF-8 (\"plain text\")"),
+                           line);
+        if (!may_stand((struct sl_view){ letter.at, len }, value))
+            return sl_fail(err, SL_E_USAGE,
+                           _("line %u contains an invisible character that may change how the text "
+                             "is read: U+%04X\n"
+                             "  remove it"),
+                           line, (unsigned)value);
+        line += value == '\n' ? 1 : 0;
+        letter.at += len;
+        letter.len -= len;
+    }
+    return SL_OK;
+}
+
+sl_rc sl_letter_judge(struct sl_view letter, struct sl_err *err)
+{
+    if (letter.len > SL_LETTER_MAX) /* TEXT-1 */
+        return sl_fail(err, SL_E_USAGE, _("a text can have at most %u bytes, but this one has %zu"),
+                       SL_LETTER_MAX, letter.len);
+    if (letter.len == 0 || letter.at[letter.len - 1] != '\n')
+        return sl_fail(err, SL_E_USAGE,
+                       _("the text is empty, or its last line does not end with a newline"));
+    if (sl_field_begins(letter, OURS)) /* TEXT-2 */
+        return sl_fail(err, SL_E_USAGE,
+                       _("a letter must not begin with '%s': such texts have a special meaning"),
+                       OURS);
+    return judge_signs(letter, err); /* TEXT-5 */
+}
+
+/* ---- translations ---- */
+
+bool sl_letter_original(struct sl_view letter, uint8_t ret[SL_SHA256_BYTES])
+{
+    uint8_t hash[SL_SHA256_BYTES];
+    unsigned count = 0;
+
+    while (letter.len > 0) {
+        struct sl_view line = sl_view_until(&letter, '\n');
+        if (!sl_field_past(&line, ORIGINAL))
+            continue;
+        if (!sl_hex_read(line, hash, sizeof hash))
+            return false;
+        count++;
+    }
+    if (count != 1) /* TEXT-6 */
+        return false;
+    memcpy(ret, hash, sizeof hash);
+    return true;
+}
+
+void sl_letter_original_write(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_ORIGINAL_LINE + 1])
+{
+    char text[2 * SL_SHA256_BYTES + 1] = "";
+
+    sl_hex_write((struct sl_view){ hash, SL_SHA256_BYTES }, text);
+    (void)snprintf(ret, SL_ORIGINAL_LINE + 1, "%s%s\n", ORIGINAL, text);
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Detects lines that imitate the marker line of a special text. A line is reduced to its letters,
+ * digits and '#', and matched against a table of patterns. No table of look-alike letters is
+ * complete, so a few unknown characters may replace letters of a pattern.
+ */
+#include "signing/lookalike.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/alike.h"
+#include "base/say.h"
+
+#define PATTERN_MAX 48u
+#define NO_MATCH    UINT8_MAX
+#define IGNORED     ' ' /* spaces, punctuation, invisible characters */
+#define UNKNOWN     '?' /* outside ASCII: may be invisible, or may look like any letter */
+
+/* A pattern matches from the start of a line. N: a number, X: a hex digit, *: anything, $: the end.
+ * Without its '#' a marker needs more of its other parts, so that prose does not match. */
+static const struct {
+    const char *marker;
+    const char *patterns[5];
+} MARKERS[] = {
+    { "# SAFELIGHT RELEASE 1", { "#safelightrelease", "safelightreleaseN$" } },
+    { "# SAFELIGHT WITHDRAWAL 1", { "#safelightwithdrawal", "safelightwithdrawalN$" } },
+    { "# SAFELIGHT OBJECTION 1", { "#safelightobjection", "safelightobjectionN$" } },
+    { "# SAFELIGHT ORDER 1", { "#safelightorder", "safelightorderN$" } },
+    { "# SAFELIGHT OWN VOICE 1", { "#safelightownvoice", "safelightownvoiceN$" } },
+    { "# SAFELIGHT VOICE 1", { "#safelightvoice", "safelightvoiceN$" } },
+    { "# SAFELIGHT ... 1", { "#safelight*N$" } },
+    { "1 namespaces=\"safelight\" ssh-ed25519 ...", { "Nnamespacessafelightsshed" } },
+    { "# names: ..., promised: ..., letter: ...",
+      { "#names*promised*letter", "#names*letterXXXXXXXXXXXXXXXX", "#namesNpromised",
+        "namesNpromisedN", "*promisedNletterXXXXXXXXXXXXXXXX" } },
+    { "# printed with ... names or more: age1...",
+      { "#printedwithNnames", "#printedwith*namesormore", "*namesormoreage1" } },
+    { "# original: ...", { "#originalXXXXXXXXXXXXXXXX" } },
+};
+
+/* ---- one character ---- */
+
+/* The ASCII character behind a mathematical, circled or small-capital one; any other stays. */
+static uint32_t unstyled(uint32_t p)
+{
+    static const uint16_t small_capitals[26] = { 0x1d00, 0x299,  0x1d04, 0x1d05, 0x1d07, 0xa730,
+                                                 0x262,  0x29c,  0x26a,  0x1d0a, 0x1d0b, 0x29f,
+                                                 0x1d0d, 0x274,  0x1d0f, 0x1d18, 0xa7af, 0x280,
+                                                 0xa731, 0x1d1b, 0x1d1c, 0x1d20, 0x1d21, 'x',
+                                                 0x28f,  0x1d22 };
+
+    if (p >= 0xff01 && p <= 0xff5e) /* full width */
+        return p - 0xfee0;
+    if (p >= 0x1d400 && p <= 0x1d6a3)
+        return 'a' + (p - 0x1d400) % 26;
+    if (p >= 0x1d7ce && p <= 0x1d7ff)
+        return '0' + (p - 0x1d7ce) % 10;
+    if (p >= 0x24b6 && p <= 0x24e9)
+        return 'a' + (p - 0x24b6) % 26;
+    if (p == 0x266f || p == 0xfe5f || p == 0x2317 || p == 0x22d5) /* drawn like '#' */
+        return '#';
+    for (uint32_t i = 0; p >= 0x80 && i < 26; i++)
+        if (p == small_capitals[i])
+            return 'a' + i;
+    return p;
+}
+
+/* Takes one character from *line: a lower-case letter, a digit, '#', IGNORED or UNKNOWN. */
+static char next_symbol(struct sl_view *line)
+{
+    char character[5] = "", looks[5];
+    size_t len = 0;
+    uint32_t p = unstyled(sl_utf8_point(*line, &len));
+
+    len = len > 0 ? len : 1;
+    memcpy(character, line->at, len);
+    *line = (struct sl_view){ line->at + len, line->len - len };
+    if (sl_digit(p) <= 9)
+        return (char)('0' + sl_digit(p));
+    if (p < 0x80)
+        return (char)(isalpha((int)p) ? tolower((int)p) : p == '#' ? '#' : IGNORED);
+    sl_alike(character, looks);
+    return (char)(looks[0] == '\0' ? IGNORED : (looks[0] & 0x80) != 0 ? UNKNOWN : looks[0]);
+}
+
+static char shape_of(char c)
+{
+    return (char)(c == 'i' || c == '1' ? 'l' : c == '0' ? 'o' : c);
+}
+
+static bool fits(char symbol, char wanted)
+{
+    if (wanted == 'N')
+        return isdigit((unsigned char)symbol) != 0;
+    if (wanted == 'X')
+        return isxdigit((unsigned char)symbol) != 0;
+    return shape_of(symbol) == shape_of(wanted);
+}
+
+/* ---- one pattern ---- */
+
+static void lower(uint8_t *cost, unsigned to)
+{
+    if (to < *cost)
+        *cost = (uint8_t)to;
+}
+
+/* cost[i] is the least number of stand-ins with which the line so far matches i characters of the
+ * pattern. This advances it by one symbol, so the time is linear in the line. */
+static void advance(const char *pattern, size_t len, char symbol, uint8_t cost[PATTERN_MAX + 1])
+{
+    uint8_t next[PATTERN_MAX + 1];
+    bool may_skip = symbol == UNKNOWN || symbol == '#';
+    bool may_stand_in = symbol == UNKNOWN || isdigit((unsigned char)symbol);
+
+    memset(next, NO_MATCH, sizeof next);
+    for (size_t i = 0; i <= len; i++) {
+        if (cost[i] == NO_MATCH)
+            continue;
+        bool in_number = i > 0 && pattern[i - 1] == 'N' && fits(symbol, 'N');
+        if (may_skip || in_number || pattern[i] == '*')
+            lower(&next[i], cost[i]);
+        size_t at = pattern[i] == '*' ? i + 1 : i;
+        if (at < len && fits(symbol, pattern[at]))
+            lower(&next[at + 1], cost[i]);
+        else if (at < len && may_stand_in && pattern[at] != '#' && pattern[at + 1] != '$')
+            lower(&next[at + 1], cost[i] + 1u);
+    }
+    memcpy(cost, next, sizeof next);
+}
+
+static bool matches(struct sl_view line, const char *pattern)
+{
+    size_t len = strcspn(pattern, "$"), allowed = len / 6;
+    bool to_the_end = pattern[len] == '$', alive = true;
+    uint8_t cost[PATTERN_MAX + 1];
+
+    memset(cost, NO_MATCH, sizeof cost);
+    cost[0] = 0;
+    while (alive && line.len > 0 && (to_the_end || cost[len] == NO_MATCH)) {
+        char symbol = next_symbol(&line);
+        if (symbol == IGNORED)
+            continue;
+        advance(pattern, len, symbol, cost);
+        alive = false;
+        for (size_t i = 0; i <= len; i++) {
+            cost[i] = cost[i] <= allowed ? cost[i] : NO_MATCH;
+            alive |= cost[i] != NO_MATCH;
+        }
+    }
+    return cost[len] != NO_MATCH;
+}
+
+const char *sl_lookalike_of(struct sl_view line)
+{
+    const size_t most = sizeof MARKERS->patterns / sizeof *MARKERS->patterns;
+
+    for (size_t i = 0; i < sizeof MARKERS / sizeof *MARKERS; i++)
+        for (size_t k = 0; k < most && MARKERS[i].patterns[k] != NULL; k++)
+            if (matches(line, MARKERS[i].patterns[k]))
+                return MARKERS[i].marker;
+    return NULL;
+}

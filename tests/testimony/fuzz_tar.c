@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Fuzz target: what somebody sends as a tar. No more bytes come out than were announced, nor than
+ * went in.
+ */
+#include <stdlib.h>
+
+#include "fuzz/fuzz.h"
+#include "testimony/tar.h"
+
+struct seen {
+    uint64_t announced, got;
+    bool open;
+};
+
+static sl_rc begin(void *who, const char *name, uint64_t bytes, struct sl_err *err)
+{
+    struct seen *s = who;
+
+    (void)name;
+    (void)err;
+    if (s->open)
+        abort();
+    *s = (struct seen){ .announced = bytes, .open = true };
+    return SL_OK;
+}
+
+static sl_rc put(void *who, struct sl_view bytes, struct sl_err *err)
+{
+    struct seen *s = who;
+
+    (void)err;
+    s->got += bytes.len;
+    if (!s->open || s->got > s->announced)
+        abort();
+    return SL_OK;
+}
+
+static sl_rc end(void *who, struct sl_err *err)
+{
+    struct seen *s = who;
+
+    (void)err;
+    if (!s->open || s->got != s->announced)
+        abort();
+    s->open = false;
+    return SL_OK;
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+    struct seen s = { 0 };
+    struct sl_tar t = { .to = { &s, begin, put, end } };
+    size_t half = size / 2;
+
+    if (sl_tar_put(&t, (struct sl_view){ data, half }, NULL) == SL_OK)
+        (void)sl_tar_put(&t, (struct sl_view){ data + half, size - half }, NULL);
+    (void)sl_tar_finish(&t, NULL);
+    return 0;
+}

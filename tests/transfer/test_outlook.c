@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * What is said of a line that is minded for days: what is abroad, and how long the rest takes.
+ */
+#include "check.h"
+#include "transfer/outlook.h"
+
+#define GB UINT64_C(1000000000)
+
+static void outlook__says_when_a_film_can_be_read_abroad(void)
+{
+    struct sl_outlook o = { .need = 3, .count = 5, .bytes_s = 100000 };
+    char text[SL_OUTLOOK_TEXT];
+
+    for (unsigned i = 0; i < 5; i++) {
+        o.lacks[i].copies = GB;
+        o.lacks[i].all = 11 * GB;
+    }
+    CHECK(!sl_outlook_copies(&o, false, text));
+    CHECK(strstr(text, "can be read abroad in 9 hours") != NULL); /* 3 GB */
+    sl_outlook_originals(&o, text);
+    CHECK(strstr(text, "3 far keepers have them in 5 days, all 5 in 7 days") != NULL);
+    for (unsigned i = 0; i < 3; i++) {
+        o.lacks[i].all -= o.lacks[i].copies;
+        o.lacks[i].copies = 0;
+    }
+    CHECK(sl_outlook_copies(&o, true, text));
+    CHECK(strstr(text, "3 of 5 far keepers have them") != NULL);
+}
+
+static void outlook__says_nothing_of_what_nobody_knows(void)
+{
+    struct sl_outlook o = { .need = 2, .count = 2, .lacks = { { 0, GB }, { 0, GB } } };
+    char text[SL_OUTLOOK_TEXT];
+
+    CHECK(!sl_outlook_copies(&o, false, text));
+    CHECK(text[0] == '\0'); /* there are none */
+    sl_outlook_originals(&o, text);
+    CHECK(text[0] == '\0'); /* the pace is not known */
+}
+
+static void span__is_rounded_up(void)
+{
+    CHECK(strcmp(sl_span_of(0).text, "1 minute") == 0);
+    CHECK(strcmp(sl_span_of(7199).text, "120 minutes") == 0);
+    CHECK(strcmp(sl_span_of(7201).text, "3 hours") == 0);
+    CHECK(strcmp(sl_span_of(777600).text, "9 days") == 0);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(outlook__says_when_a_film_can_be_read_abroad),
+        CASE(outlook__says_nothing_of_what_nobody_knows),
+        CASE(span__is_rounded_up),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
