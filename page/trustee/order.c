@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Parses and displays a motion in safelight.html. A vote, and the steps after it, are journal
- * entries, which a page cannot write (people/orders.c, people/order_handing.c).
+ * entries, which a page cannot write (trustees/orders.c, trustees/order_handing.c).
  */
 #include "quorum/order.h"
 

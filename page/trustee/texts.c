@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Validates and signs a text for the film-makers in safelight.html. The steps are those of
- * people/trustee_texts.c for a text that came as a file.
+ * publish/trustee_texts.c for a text that came as a file.
  */
 #include "base/say.h"
-#include "people/joint_trustee.h"
-#include "people/letters.h"
-#include "people/makers.h"
+#include "publish/joint_trustee.h"
+#include "publish/letters.h"
+#include "members/makers.h"
 #include "quorum/post.h"
 #include "text/text.h"
 #include "trustee/trustee.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Accepts invitations and answers unlock requests in safelight.html. The steps are those of
- * people/accept.c and people/trustee_requests.c. The page has no journal, so it knows only the
+ * api/accept.c and api/trustee_requests.c. The page has no journal, so it knows only the
  * invitation and the LOCKER text.
  */
 #include "trustee/trustee.h"
@@ -15,7 +15,7 @@
 #include "crypto/words.h"
 #include "context/quorum.h"
 #include "format/person.h"
-#include "people/invited.h"
+#include "members/invited.h"
 #include "quorum/locker_text.h"
 #include "quorum/order.h"
 #include "quorum/post.h"

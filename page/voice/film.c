@@ -2,7 +2,7 @@
  *
  * Verifies a film's folder in voice.html. First the signatures on its list are checked. Then the
  * script passes in each listed file, the unlisted files, and any withdrawal. The verdict comes
- * last. The steps are those of people/release_check.c.
+ * last. The steps are those of publish/release_check.c.
  */
 #include <stdio.h>
 #include <stdlib.h>

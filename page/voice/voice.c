@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Verifies who signed a letter, in voice.html. The steps are those of people/letter_check.c, which
+ * Verifies who signed a letter, in voice.html. The steps are those of publish/letter_check.c, which
  * does the same for files on a disk, and the verdict comes from the same modules.
  */
 #include "signing/letter.h"

@@ -15,7 +15,7 @@
 #include "transfer/spool.h"
 #include "home/state.h"
 #include "keeper/keeper.h"
-#include "people/home_copies.h"
+#include "members/home_copies.h"
 #include "restore/restore.h"
 #include "verdict/verdict.h"
 

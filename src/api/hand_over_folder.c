@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "api/giving.h"
-#include "api/proxies.h"
+#include "select/proxies.h"
 #include "base/amount.h"
 #include "base/say.h"
 #include "format/tar.h"

@@ -13,7 +13,7 @@
 
 #include "base/mounts.h"
 #include "context/vault.h"
-#include "people/home_copies.h"
+#include "members/home_copies.h"
 
 #define NAMES_AT_ONCE 64u
 #define HOMES_MAX     16u /* that are told from their copies */

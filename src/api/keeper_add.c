@@ -16,8 +16,8 @@
 #include "context/scribe.h"
 #include "format/deeds.h"
 #include "keeper/keeper.h"
-#include "people/begun.h"
-#include "people/everybody.h"
+#include "members/begun.h"
+#include "members/everybody.h"
 
 /* The lowest shard number that no keeper has, in the vault or in any session. Any key can name
  * every number in its sessions; then one that no trusted session has, or at last any that is free

@@ -15,8 +15,8 @@
 #include "context/scribe.h"
 #include "format/deeds.h"
 #include "keeper/keeper.h"
-#include "people/everybody.h"
-#include "people/keeper_words_due.h"
+#include "members/everybody.h"
+#include "members/keeper_words_due.h"
 
 /* ---- where it is said to be ---- */
 

@@ -11,7 +11,7 @@
 #include "transfer/patience.h"
 #include "format/keep.h"
 #include "keeper/access.h"
-#include "people/keeper_words_due.h"
+#include "members/keeper_words_due.h"
 
 /* ---- taking them ---- */
 

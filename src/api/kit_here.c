@@ -13,7 +13,7 @@
 #include "base/mounts.h"
 #include "base/say.h"
 #include "context/vault.h"
-#include "people/people.h"
+#include "members/people.h"
 
 #define NAMES_AT_ONCE 64u
 #define LIST_TEXT     300u

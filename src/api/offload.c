@@ -19,7 +19,7 @@
 #include "transfer/spool.h"
 #include "home/state.h"
 #include "offload/small.h"
-#include "people/home_copies.h"
+#include "members/home_copies.h"
 
 /* ---- what an offload goes to ---- */
 

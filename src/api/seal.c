@@ -12,7 +12,7 @@
 #include "crypto/age_stream.h"
 #include "context/stream.h"
 #include "home/passphrase.h"
-#include "people/people.h"
+#include "members/people.h"
 
 #define PIECE_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define BUFFER_MAX    (2u * PIECE_BYTES + SL_AGE_STREAM_SLACK)

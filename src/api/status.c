@@ -18,8 +18,8 @@
 #include "home/lost.h"
 #include "home/state.h"
 #include "journal/motions.h"
-#include "people/home_copies.h"
-#include "people/revoked.h"
+#include "members/home_copies.h"
+#include "members/revoked.h"
 
 /* ---- every roll: how much it is, and whether it is safe; no locker is opened for it ---- */
 

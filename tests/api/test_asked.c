@@ -7,9 +7,9 @@
 #include "format/speech.h"
 #include "home/drawer.h"
 #include "home/noted.h"
-#include "people/makers.h"
-#include "people/speak.h"
-#include "people/trustee_said.h"
+#include "members/makers.h"
+#include "publish/speak.h"
+#include "trustees/trustee_said.h"
 #include "signing/release.h"
 
 #define LETTER "We show the film.\n"

@@ -4,7 +4,7 @@
  */
 #include "api/words_typed.h"
 #include "format/way_back.h"
-#include "people/way_back.h"
+#include "members/way_back.h"
 
 /* ---- a way back ---- */
 

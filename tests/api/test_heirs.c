@@ -6,7 +6,7 @@
  */
 #include "api/heirs.h"
 #include "journal/motions.h"
-#include "people/order_handing.h"
+#include "trustees/order_handing.h"
 #include "quorum/dealing.h"
 
 #define STRIDE 23u /* calls between two deaths */

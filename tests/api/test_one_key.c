@@ -15,7 +15,7 @@
 #include "base/hex.h"
 #include "journal/forger.h"
 #include "journal/offices.h"
-#include "people/revoke.h"
+#include "members/revoke.h"
 #include "quorum/dealing.h"
 
 #define BACK  "back" /* the editor's new home */

@@ -7,7 +7,7 @@
 #include "format/speech.h"
 #include "home/noted.h"
 #include "journal/copies.h"
-#include "people/speak.h"
+#include "publish/speak.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })
 #define THE_FILM_ID "563d776d828edb6a" /* of its SHA-256 */

@@ -6,8 +6,8 @@
 #include "api/crew_inside.h"
 #include "format/speech.h"
 #include "journal/copies.h"
-#include "people/makers.h"
-#include "people/speak.h"
+#include "members/makers.h"
+#include "publish/speak.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })
 #define THE_FILM_ID "563d776d828edb6a" /* of its SHA-256 */

@@ -11,7 +11,7 @@
 #include "base/say.h"
 #include "context/files.h"
 #include "context/quorum.h"
-#include "people/letters.h"
+#include "publish/letters.h"
 #include "testimony/inside.h"
 #include "signing/page.h"
 #include "signing/voice.h"

@@ -4,7 +4,7 @@
  * home's owner, so it needs no passphrase of its own and stock age can decrypt it.
  *   - "open": lockers that were unlocked or granted (opened.h)
  *   - "asked": keys of requests, and what was exchanged offline as files
- *   - "begun": operations that the administrator's commands began (people/begun.h)
+ *   - "begun": operations that the administrator's commands began (members/begun.h)
  */
 #pragma once
 

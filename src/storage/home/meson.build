@@ -22,9 +22,3 @@ sources = files(
   'strength.c',
   'vault.c',
 )
-if fs.exists('swap.c')
-  sources += files('swap.c')
-endif
-if fs.exists('passphrase.c')
-  sources += files('passphrase.c')
-endif

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Accepts an invitation that a person stored for themselves (a recovery record). It works like any
+ * other invitation, except that nobody has to be called to confirm it.
+ */
+#pragma once
+
+#include "members/people.h"
+#include "members/way_back.h"
+
+/* `me` is borrowed, and must be the person of the home in job->at. Returns SL_E_REFUSED if the
+ * invitation is for somebody else. */
+sl_rc sl_accept_own(struct sl *sl, const struct sl_accept *job, const struct sl_person_here *me,
+                    const struct sl_found_back *found, struct sl_accepted *ret, struct sl_err *err);

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Fills in what every reader of a roll needs from the unlocked production.
+ */
+#pragma once
+
+#include "context/vault.h"
+#include "restore/restore.h"
+
+/* Set up a restore of this roll from the unlocked production. The command adds the paths and the
+ * destination. */
+struct sl_restore_in sl_restore_of(struct sl *sl, const struct sl_vault_open *o,
+                                   struct sl_journal *j, const struct sl_roll *roll);

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Lists a production's lockers and which of them this home can read, and locks an unlocked locker
+ * again.
+ */
+#include "base/say.h"
+#include "home/opened.h"
+#include "journal/memory_parts.h"
+#include "journal/seen.h"
+#include "members/believed.h"
+#include "trustees/opening_answers.h"
+#include "members/people.h"
+
+/* Whether the journal grants it to this person. */
+static bool is_granted(const struct sl_vault *v, const struct sl_journal *j, int locker)
+{
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_key_public(&v->sign, mine);
+    return sl_believed_grant(j, locker, mine);
+}
+
+static enum sl_locker_state state_of(const struct sl_vault *v, const struct sl_journal *j,
+                                     int locker)
+{
+    if (v->locker_identities[locker] == NULL)
+        return SL_LOCKER_SHUT;
+    if (is_granted(v, j, locker))
+        return SL_LOCKER_GRANTED;
+    return v->quorum_bytes > 0 ? SL_LOCKER_OPENED : SL_LOCKER_HELD;
+}
+
+sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *who,
+                     struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_err why = { 0 };
+
+    SL_TRY(sl_vault_open(sl, at, &open, err));
+    /* Without keepers this home still knows what it reads; only not who granted it. */
+    if (open.vault->care_identity != NULL && sl_vault_journal(sl, &open, false, &j, &why) != SL_OK)
+        sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
+    for (size_t i = 0; i < open.vault->locker_count; i++) {
+        const struct sl_locker_info *l = &open.vault->lockers[i];
+        char recipient[SL_AGE_RECIPIENT_TEXT];
+        sl_age_recipient_text(&l->recipient, recipient);
+        struct sl_locker_line line = { .alias = l->alias,
+                                       .recipient = recipient,
+                                       .epoch = l->epoch,
+                                       .state = state_of(open.vault, j, (int)i),
+                                       .quorum = open.vault->quorum_bytes > 0 };
+        SL_TRY(each(who, &line, err));
+    }
+    return SL_OK;
+}
+
+/* What the journal still holds for whoever takes this home, as the keepers tell it. */
+static void look_for_rest(struct sl *sl, struct sl_vault_open *o, int locker,
+                          struct sl_closed_locker *ret)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(asking) a = { .sl = sl, .open = o, .locker = locker };
+
+    ret->unknown = sl_journal_load_at(o->home, o->vault, false, SL_PATIENCE_ANSWER, &o->voice, &j,
+                                      NULL) != SL_OK;
+    if (ret->unknown)
+        return;
+    ret->still_granted = is_granted(o->vault, j, locker);
+    a.journal = j;
+    if (o->vault->quorum_bytes == 0 || sl_asking_gather(&a, NULL) != SL_OK)
+        return;
+    ret->still_answered = sl_gathering_missing(&a.gathering) == 0;
+    ret->still_asked = !ret->still_answered && sl_asking_waits(&a, sl_people_now(sl)) != NULL;
+}
+
+sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *locker,
+                      struct sl_closed_locker *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    int place = -1;
+
+    *ret = (struct sl_closed_locker){ 0 };
+    SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
+    SL_TRY(sl_vault_find_locker(open.vault, locker, &place, err));
+    if (sl_vault_holds_lockers(open.vault))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("locker '%s' cannot be locked: the production has no trustees, so this "
+                         "key folder holds its key"),
+                       locker);
+    ret->was_open = open.vault->locker_identities[place] != NULL;
+    sl_rc rc = sl_opened_close(open.home, open.vault, place, err);
+    if (rc == SL_OK)
+        rc = sl_parts_forget(open.home, open.vault, place, err);
+    sl_rc also = sl_asked_forget(&open, place, &ret->requests, rc == SL_OK ? err : NULL);
+    SL_TRY(rc != SL_OK ? rc : also);
+    look_for_rest(sl, &open, place, ret);
+    return SL_OK;
+}

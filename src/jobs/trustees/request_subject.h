@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Determines what a request would unlock, for the trustee who decides: a locker, or a statement and
+ * its author. The information comes from this home, the journal or a verified LOCKER text, and
+ * never from the requester's claim.
+ */
+#pragma once
+
+#include "context/texts.h"
+#include "trustees/askers.h"
+#include "quorum/request.h"
+
+struct sl_subjects { /* where to look; only `statements` is owned */
+    const struct sl_vault *vault;
+    const struct sl_quorum *quorum;
+    const struct sl_askers *askers; /* includes the journal, which may be NULL */
+    struct sl_text_ids statements;  /* loaded when a request is about a statement */
+};
+
+struct sl_subject {
+    struct sl_sealed_locker key; /* its proof has been checked */
+    char name[SL_ALIAS_MAX + 1]; /* "?" for an unnamed locker that only the journal has */
+    int locker;                  /* index in the vault, or -1 */
+    struct sl_request_subject shown;
+};
+
+/* Finds the subject of a request. `letter` is the content of the file that contained the request,
+ * or empty if it came from the journal. */
+sl_rc sl_subject_of(struct sl_subjects *from, const struct sl_request *r, struct sl_view letter,
+                    struct sl_subject *ret, struct sl_err *err);
