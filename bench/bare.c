@@ -17,7 +17,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "base/pages.h"
+#include "base/aligned_memory.h"
 
 #define KEEPERS     5
 #define SHARD_BYTES ((size_t)4 << 20)

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #include "base/os.h"
-#include "format/founding.h"
+#include "format/setup.h"
 #include "format/manifest.h"
 #include "home/keys.h"
 #include "journal/write.h"

@@ -16,12 +16,12 @@
 
 #include "base/os.h"
 #include "card/card.h"
-#include "card/second.h"
+#include "card/read_second.h"
 #include "card/xxh128.h"
 #include "crypto/aead.h"
 #include "crypto/age.h"
 #include "crypto/derive.h"
-#include "format/name.h"
+#include "format/object_name.h"
 #include "keeper/keeper.h"
 #include "shard/shard.h"
 

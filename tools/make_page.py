@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the pages that page/build made as C, for src/trust/signing/page.c; empty texts where there are
+"""Write the pages that page/build made as C, for src/trust/signing/browser_pages.c; empty texts where there are
 none. The output is written only when it changes.
 
 usage: make_page.py FOLDER OUT.c
@@ -36,7 +36,7 @@ def main() -> None:
     before, behind = read(folder / "tell.html")
     above, below = read(folder / "letter.html")
     [trustee] = read(folder / "safelight.html")
-    text = '#include "signing/page.h"\n'
+    text = '#include "signing/browser_pages.h"\n'
     for name, piece in (("voice_page_head", head), ("voice_page_tail", tail),
                         ("tell_page_head", before), ("tell_page_tail", behind),
                         ("letter_page_head", above), ("letter_page_tail", below),

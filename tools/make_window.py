@@ -42,7 +42,7 @@ def main() -> None:
               f"style-src {make.policy_hash(style)}; connect-src 'self'; media-src 'self'; "
               "img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
               "require-trusted-types-for 'script'")
-    text = '#include "web/inside.h"\n'
+    text = '#include "web/internal.h"\n'
     for name, piece in (("web_page", page), ("web_page_policy", policy)):
         text += f"\nconst char {name}[] =\n{literal(piece.encode())};\n"
     out = pathlib.Path(sys.argv[1])

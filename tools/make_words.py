@@ -14,7 +14,7 @@ SHA256 = "2f5eed53a4727b4bf8880d8f3f199efc90e58503646d9ff8eff3a2ed3b24dbda"
 HEAD = """/* SPDX-License-Identifier: GPL-3.0-or-later AND MIT
  *
  * The 2048 English words of BIP-39, made by tools/make_words.py from english.txt of Trezor's
- * python-mnemonic; read by crypto/words.c. The list is
+ * python-mnemonic; read by crypto/verification_code.c. The list is
  *
  * Copyright 2013-2014 Pavol Rusnak <stick@satoshilabs.com>
  *
@@ -33,7 +33,7 @@ HEAD = """/* SPDX-License-Identifier: GPL-3.0-or-later AND MIT
  * DAMAGES OR OTHER LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM,
  * OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.
  */
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 const char sl_word_list[SL_WORD_COUNT][SL_WORD_LETTERS + 1] = {
 """

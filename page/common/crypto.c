@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/aead.h"
 #include "crypto/derive.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 void sl_crypto_must(bool done)
 {

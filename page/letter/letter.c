@@ -8,7 +8,7 @@
 #include "common/page.h"
 #include "text/text.h"
 #include "signing/classify.h"
-#include "signing/weigh.h"
+#include "signing/verify.h"
 
 enum { VOICE, LETTER }; /* signature i lies i places behind the letter */
 enum { NAME, REACH };

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Parses and displays a motion in safelight.html. A vote, and the steps after it, are journal
- * entries, which a page cannot write (trustees/orders.c, trustees/order_handing.c).
+ * entries, which a page cannot write (trustees/motions.c, trustees/motion_handover.c).
  */
-#include "quorum/order.h"
+#include "quorum/motion.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
 #include "signing/letter.h"

@@ -1,21 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A person's identity in safelight.html: the contact file, the passphrase, the key file and the
- * recovery phrase. The formats are those of a home (home/person.c).
+ * recovery phrase. The formats are those of a home (home/identity.c).
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/armor.h"
-#include "crypto/paper.h"
-#include "format/person.h"
-#include "home/inside.h"
-#include "home/strength.h"
-#include "quorum/post.h"
+#include "crypto/recovery_phrase.h"
+#include "format/contact.h"
+#include "home/internal.h"
+#include "home/passphrase_strength.h"
+#include "quorum/armor.h"
 #include "text/text.h"
-#include "text/typed.h"
+#include "text/phrase_input.h"
 #include "trustee/trustee.h"
 
 #define KEY_FILE_MAX (1u << 20)

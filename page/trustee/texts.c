@@ -3,15 +3,15 @@
  * Validates and signs a text for the film-makers in safelight.html. The steps are those of
  * publish/trustee_texts.c for a text that came as a file.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "publish/joint_trustee.h"
-#include "publish/letters.h"
-#include "members/makers.h"
-#include "quorum/post.h"
+#include "publish/letter_files.h"
+#include "members/signers_state.h"
+#include "quorum/armor.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
 #include "signing/classify.h"
-#include "signing/found.h"
+#include "signing/signature_search.h"
 
 static struct {
     struct sl_buf text; /* as it will be signed */

@@ -11,14 +11,14 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "crypto/words.h"
+#include "base/message.h"
+#include "crypto/verification_code.h"
 #include "context/quorum.h"
-#include "format/person.h"
-#include "members/invited.h"
+#include "format/contact.h"
+#include "members/invitation_check.h"
 #include "quorum/locker_text.h"
-#include "quorum/order.h"
-#include "quorum/post.h"
+#include "quorum/motion.h"
+#include "quorum/armor.h"
 #include "text/text.h"
 
 /* ---- an invitation ---- */

@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "text/text.h"
 #include "voice/given.h"
-#include "signing/verdict.h"
+#include "signing/release_verdict.h"
 
 #define SHOWN SL_PLAIN_BYTES(SL_RELEASE_PATH_MAX)
 

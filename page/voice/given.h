@@ -7,7 +7,7 @@
 
 #include "base/limits.h"
 #include "common/page.h"
-#include "signing/found.h"
+#include "signing/signature_search.h"
 
 /* Signature i is i slots after its text. */
 enum {

@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "common/page.h"
 #include "text/text.h"
 #include "signing/classify.h"

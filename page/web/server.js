@@ -95,7 +95,7 @@ function answerOf(text) {
 }
 
 /**
- * Have an errand of src/programs/web/errands.c begun.
+ * Have an errand of src/programs/web/jobs.c begun.
  * @param {string} errand
  * @param {Object<string, string>} paths and names, as bytes; `text` is text
  * @param {Told} [key] a kit or a home, with its passphrase

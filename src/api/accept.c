@@ -10,22 +10,22 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "crypto/words.h"
-#include "context/access.h"
+#include "base/message.h"
+#include "crypto/verification_code.h"
+#include "context/credentials.h"
 #include "context/files.h"
-#include "context/moved.h"
-#include "context/onward.h"
+#include "context/moved_keepers.h"
+#include "context/forward_entries.h"
 #include "context/quorum.h"
-#include "context/scribe.h"
-#include "format/deeds.h"
+#include "context/entry_writer.h"
+#include "format/control_bodies.h"
 #include "home/keys.h"
-#include "home/opened.h"
+#include "home/locker_keys.h"
 #include "members/home_copies.h"
-#include "members/invite_vouched.h"
-#include "members/invited.h"
-#include "members/makers.h"
-#include "trustees/order_handing.h"
+#include "members/invitation_journal_check.h"
+#include "members/invitation_check.h"
+#include "members/signers_state.h"
+#include "trustees/motion_handover.h"
 
 #define NAMES_TRIED 1000u
 

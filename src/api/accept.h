@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "members/people.h"
-#include "members/way_back.h"
+#include "members/identity.h"
+#include "members/recovery_record.h"
 
 /* `me` is borrowed, and must be the person of the home in job->at. Returns SL_E_REFUSED if the
  * invitation is for somebody else. */

@@ -15,9 +15,9 @@
 #include "base/file_system.h"
 #include "base/mounts.h"
 #include "card/card.h"
-#include "card/maker.h"
-#include "context/sl.h"
-#include "format/name.h"
+#include "card/camera.h"
+#include "context/library_state.h"
+#include "format/object_name.h"
 
 #define SEEN_MAX            64u
 #define NAMES_AT_ONCE       64u

@@ -7,10 +7,10 @@
 #include <string.h>
 
 #include "api/holdings.h"
-#include "api/verbs.h"
-#include "base/say.h"
+#include "api/command_helpers.h"
+#include "base/message.h"
 #include "card/card.h"
-#include "audit/care.h"
+#include "audit/audit.h"
 #include "context/quorum.h"
 #include "transfer/spool.h"
 #include "home/state.h"

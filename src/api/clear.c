@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/vault.h"
+#include "base/message.h"
+#include "context/production.h"
 
 /* ---- before an offload ---- */
 

@@ -9,9 +9,9 @@
 
 #include "base/file_system.h"
 #include "base/mounts.h"
-#include "base/say.h"
-#include "context/desk.h"
-#include "context/sl.h"
+#include "base/message.h"
+#include "context/context.h"
+#include "context/library_state.h"
 #include "keeper/keeper.h"
 
 /* ---- plugged in, but not mounted ---- */

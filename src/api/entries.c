@@ -9,11 +9,11 @@
 
 #include "base/base64.h"
 #include "base/hex.h"
-#include "base/say.h"
-#include "crypto/words.h"
+#include "base/message.h"
+#include "crypto/verification_code.h"
 #include "context/files.h"
-#include "context/vault.h"
-#include "format/pen.h"
+#include "context/production.h"
+#include "format/field_writer.h"
 #include "format/session.h"
 #include "json/json.h"
 

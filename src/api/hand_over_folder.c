@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/giving.h"
+#include "api/hand_over_output.h"
 #include "select/proxies.h"
 #include "base/amount.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "format/tar.h"
 #include "home/scratch.h"
 

@@ -10,11 +10,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "transfer/gather.h"
-#include "transfer/handles.h"
+#include "base/message.h"
+#include "transfer/fetch.h"
+#include "transfer/handle_pool.h"
 #include "transfer/ledger.h"
-#include "transfer/ledger_proved.h"
+#include "transfer/ledger_verified.h"
 #include "restore/restore.h"
 
 #define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the first: */

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/mounts.h"
-#include "context/vault.h"
+#include "context/production.h"
 #include "members/home_copies.h"
 
 #define NAMES_AT_ONCE 64u

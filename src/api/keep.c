@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "context/sl.h"
+#include "base/message.h"
+#include "context/library_state.h"
 #include "keepd/keepd.h"
 #include "net/net.h"
 

@@ -8,16 +8,16 @@
 #include <string.h>
 
 #include "api/keepers.h"
-#include "base/say.h"
-#include "context/access.h"
+#include "base/message.h"
+#include "context/credentials.h"
 #include "context/added_keepers.h"
-#include "context/moved.h"
-#include "context/rights.h"
-#include "context/scribe.h"
-#include "format/deeds.h"
+#include "context/moved_keepers.h"
+#include "context/append_rights.h"
+#include "context/entry_writer.h"
+#include "format/control_bodies.h"
 #include "keeper/keeper.h"
-#include "members/begun.h"
-#include "members/everybody.h"
+#include "members/resume.h"
+#include "members/person_list.h"
 
 /* The lowest shard number that no keeper has, in the vault or in any session. Any key can name
  * every number in its sessions; then one that no trusted session has, or at last any that is free

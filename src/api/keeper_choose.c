@@ -3,8 +3,8 @@
  * `safelight keeper choose`: selects which disk remains the keeper after a keeper's disk has been
  * copied.
  */
-#include "base/say.h"
-#include "context/vault.h"
+#include "base/message.h"
+#include "context/production.h"
 #include "keeper/keeper.h"
 
 sl_rc sl_keeper_choose_one(struct sl *sl, const struct sl_home_at *at, const char *alias,

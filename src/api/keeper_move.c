@@ -9,14 +9,14 @@
 #include <string.h>
 
 #include "api/keepers.h"
-#include "base/say.h"
-#include "context/access.h"
-#include "context/moved.h"
-#include "context/scribe.h"
-#include "format/deeds.h"
+#include "base/message.h"
+#include "context/credentials.h"
+#include "context/moved_keepers.h"
+#include "context/entry_writer.h"
+#include "format/control_bodies.h"
 #include "keeper/keeper.h"
-#include "members/everybody.h"
-#include "members/keeper_words_due.h"
+#include "members/person_list.h"
+#include "members/stale_credentials.h"
 
 /* ---- where it is said to be ---- */
 

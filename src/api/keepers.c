@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "audit/care.h"
-#include "transfer/ledger_proved.h"
-#include "home/lost.h"
-#include "keeper/disks.h"
+#include "base/message.h"
+#include "audit/audit.h"
+#include "transfer/ledger_verified.h"
+#include "home/lost_keepers.h"
+#include "keeper/failure_domains.h"
 
 #define SAMPLES    5u     /* small requests, of which the median counts */
 #define FULL_TIMED 4u     /* whole shards read for the rate */
@@ -192,7 +192,7 @@ static bool machine_empties(const struct sl_vault *v, size_t place, const struct
            (l->account_empties && v->access[place] != NULL);
 }
 
-/* By the rule of the verdict (keeper/disks.h). */
+/* By the rule of the verdict (keeper/failure_domains.h). */
 static void find_losses(const struct sl_vault *v, const struct sl_keeper_place *where,
                         uint32_t ret[SL_KEEPERS_MAX])
 {

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 #include "keeper/keeper.h"
 
 /* sl_keepers_describe() fills in what this home knows about keeper `place`. sl_keepers_place() adds
@@ -28,7 +28,7 @@ void sl_keepers_left(struct sl_status *s, const struct sl_table *sets);
 /* Change the credentials of keeper `place` in three steps.
  *   - sl_keeper_words_take() reads them from `file` into the production's settings. If `url` (a
  *     buffer of `room` bytes) is not NULL, the file starts with the keeper's address, which is
- *     stored there. *whose says whom the change affects (members/keeper_words_due.h).
+ *     stored there. *whose says whom the change affects (members/stale_credentials.h).
  *   - sl_keeper_words_try() checks that the keeper accepts them.
  *   - sl_keeper_words_keep() saves them, in this home only. */
 sl_rc sl_keeper_words_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file,

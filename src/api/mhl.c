@@ -6,10 +6,10 @@
 #include <fcntl.h>
 #include <stdlib.h>
 
-#include "api/verbs.h"
-#include "base/say.h"
+#include "api/command_helpers.h"
+#include "base/message.h"
 #include "card/card.h"
-#include "card/reading.h"
+#include "card/read_first.h"
 #include "home/scratch.h"
 #include "mhl/check.h"
 #include "mhl/extend.h"

@@ -9,16 +9,16 @@
 #include <string.h>
 
 #include "api/clear.h"
-#include "api/mates.h"
+#include "api/sibling_partitions.h"
 #include "api/report.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
-#include "context/onward.h"
+#include "context/forward_entries.h"
 #include "context/quorum.h"
-#include "context/vault.h"
+#include "context/production.h"
 #include "transfer/spool.h"
 #include "home/state.h"
-#include "offload/small.h"
+#include "offload/proxies.h"
 #include "members/home_copies.h"
 
 /* ---- what an offload goes to ---- */

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "api/verbs.h"
+#include "api/command_helpers.h"
 #include "offload/offload.h"
 
 /* Check the destination of the report that `in` asks for. SL_E_USAGE: it is not a folder, or it is

@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "context/stream.h"
-#include "media/cage.h"
+#include "media/sandbox.h"
 #include "media/scrub.h"
 
 /* Every copy has it, and so has the folder: 2000-01-01, which FAT can write, too. */

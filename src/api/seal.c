@@ -7,12 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/keys.h"
-#include "base/say.h"
+#include "api/age_keys.h"
+#include "base/message.h"
 #include "crypto/age_stream.h"
 #include "context/stream.h"
 #include "home/passphrase.h"
-#include "members/people.h"
+#include "members/identity.h"
 
 #define PIECE_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define BUFFER_MAX    (2u * PIECE_BYTES + SL_AGE_STREAM_SLACK)

@@ -8,10 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/vault.h"
-#include "transfer/sending.h"
-#include "home/lost.h"
+#include "base/message.h"
+#include "context/production.h"
+#include "transfer/upload.h"
+#include "home/lost_keepers.h"
 
 /* Who waits for how much: "'lab' 3, 'attic' 12". */
 static sl_rc name_waiting(const struct sl_vault_open *o, char *ret, size_t room, struct sl_err *err)

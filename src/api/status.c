@@ -8,18 +8,18 @@
 #include <string.h>
 
 #include "api/holdings.h"
-#include "api/verbs.h"
-#include "base/say.h"
-#include "audit/care.h"
-#include "context/namesakes.h"
+#include "api/command_helpers.h"
+#include "base/message.h"
+#include "audit/audit.h"
+#include "context/duplicate_names.h"
 #include "context/quorum.h"
-#include "context/vault.h"
+#include "context/production.h"
 #include "transfer/spool.h"
-#include "home/lost.h"
+#include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/motions.h"
 #include "members/home_copies.h"
-#include "members/revoked.h"
+#include "members/revoked_rolls.h"
 
 /* ---- every roll: how much it is, and whether it is safe; no locker is opened for it ---- */
 

@@ -6,14 +6,14 @@
 #pragma once
 
 #include "api/crew.h"
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 #include "context/files.h"
 #include "context/quorum.h"
-#include "context/scribe.h"
-#include "format/deeds.h"
-#include "format/pen.h"
+#include "context/entry_writer.h"
+#include "format/control_bodies.h"
+#include "format/field_writer.h"
 #include "home/keys.h"
-#include "quorum/inside.h"
+#include "quorum/internal.h"
 
 struct inside {
     struct crew *c;

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "api/out.h"
-#include "base/voice.h"
+#include "base/reporter.h"
 #include "crypto/aead.h"
 #include "home/home.h"
 #include "journal/copies.h"

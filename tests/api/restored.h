@@ -8,7 +8,7 @@
 #include <glob.h>
 
 #include "api/words_typed.h"
-#include "members/way_back.h"
+#include "members/recovery_record.h"
 
 #define RESTORED        "restored"
 #define RESTORED_ORDERS 3u /* of reading, that a test tries */

@@ -4,12 +4,12 @@
  * another trustee's, an editor's. Nobody is silenced by it, or signs what they did not mean.
  */
 #include "api/crew_inside.h"
-#include "format/speech.h"
-#include "home/drawer.h"
-#include "home/noted.h"
-#include "members/makers.h"
-#include "publish/speak.h"
-#include "trustees/trustee_said.h"
+#include "format/signing_bodies.h"
+#include "home/secret_files.h"
+#include "home/notes.h"
+#include "members/signers_state.h"
+#include "publish/sign_text.h"
+#include "trustees/trustee_history.h"
 #include "signing/release.h"
 
 #define LETTER "We show the film.\n"

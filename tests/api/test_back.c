@@ -3,8 +3,8 @@
  * People who have nothing left but 24 words.
  */
 #include "api/words_typed.h"
-#include "format/way_back.h"
-#include "members/way_back.h"
+#include "format/recovery_keys.h"
+#include "members/recovery_record.h"
 
 /* ---- a way back ---- */
 

@@ -4,7 +4,7 @@
  * but `open` ends it, and what closing cannot reach is said.
  */
 #include "api/crew_inside.h"
-#include "trustees/opening_answers.h"
+#include "trustees/unlock_answers.h"
 
 static bool shut(struct crew *c, const char *locker)
 {

@@ -8,7 +8,7 @@
 #include "api/restored.h"
 #include "base/hex.h"
 #include "journal/pen.h"
-#include "testimony/inside.h"
+#include "testimony/internal.h"
 
 #define TRUE_TEXT   "They called my mother in."
 #define FORGED_TEXT "I never said that."

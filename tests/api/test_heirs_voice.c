@@ -4,8 +4,8 @@
  * follow who filed the voice before, and what past trustees sign and what not.
  */
 #include "api/heirs.h"
-#include "home/kept_voice.h"
-#include "signing/voice.h"
+#include "home/signers_files.h"
+#include "signing/signers.h"
 
 #define LETTER "We show the film.\n"
 

@@ -5,7 +5,7 @@
  */
 #include "api/again.h"
 #include "api/insider.h"
-#include "reuse/earlier.h"
+#include "reuse/reuse.h"
 
 #define CLIPS (UINT64_C(13000001) + AGAIN_CLIP)
 

@@ -5,8 +5,8 @@
  */
 #include "api/again.h"
 #include "api/hostile.h"
-#include "audit/care.h"
-#include "journal/inside.h"
+#include "audit/audit.h"
+#include "journal/internal.h"
 #include "restore/restore.h"
 
 /* ---- before: what keepers still have of an earlier roll ---- */

@@ -10,7 +10,7 @@
 #include "api/hostile.h"
 #include "base/limits.h"
 #include "transfer/spool.h"
-#include "format/name.h"
+#include "format/object_name.h"
 
 static void deceived_new(struct world *w)
 {

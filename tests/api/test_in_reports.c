@@ -6,7 +6,7 @@
  */
 #include <locale.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "fake/world.h"
 #include "mhl/scene.h"
 #include "report/report.h"

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 
 #include "fake/world.h"
-#include "media/cage.h"
+#include "media/sandbox.h"
 
 #define CAMERA "SLCANARY-of-the-camera"
 #define MADE   "x264 - core" /* what the maker of every copy writes into it */

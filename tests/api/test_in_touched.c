@@ -8,7 +8,7 @@
 #include "again.h"
 #include "card/card.h"
 #include "crypto/aead.h"
-#include "context/vault.h"
+#include "context/production.h"
 #include "fake/world.h"
 #include "transfer/spool.h"
 #include "home/state.h"

@@ -4,9 +4,9 @@
  * pins, which token does what, what is said when it is full, away, or no keeper.
  */
 #include "check.h"
-#include "format/founding.h"
+#include "format/setup.h"
 #include "keepd/keepd.h"
-#include "keeper/access.h"
+#include "keeper/credentials.h"
 #include "keeper/objects.h"
 #include "net/net.h"
 
@@ -48,7 +48,7 @@ static void place_end(struct place *p)
     folder_remove(p->folder);
 }
 
-/* The words of the invitation that `names` has, one a line as keeper/access.h wants them. */
+/* The words of the invitation that `names` has, one a line as keeper/credentials.h wants them. */
 static struct sl_secret *words_of(const struct place *p, const char *names)
 {
     char text[SL_ACCESS_MAX] = "";

@@ -4,12 +4,12 @@
  * there, and left where they stand in another's way (DEED-15).
  */
 #include "api/keepers.h"
-#include "context/access.h"
-#include "context/scribe.h"
+#include "context/credentials.h"
+#include "context/entry_writer.h"
 #include "fake/world.h"
-#include "format/deeds.h"
-#include "format/keep.h"
-#include "keeper/access.h"
+#include "format/control_bodies.h"
+#include "format/keep_protocol.h"
+#include "keeper/credentials.h"
 
 static struct sl_home_at at(const struct world *w, const char *home)
 {

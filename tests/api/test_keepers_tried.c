@@ -3,7 +3,7 @@
  * A keeper that takes small things and no whole shard, as behind a server's limit or on a disk that
  * is nearly full: it is found when it is named, and not when a card is offloaded.
  */
-#include "context/vault.h"
+#include "context/production.h"
 #include "fake/world.h"
 
 static ssize_t little_pwritev(void *self, int fd, const struct iovec *from, int count, off_t at)

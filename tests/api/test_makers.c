@@ -5,7 +5,7 @@
  */
 #include "api/crew_inside.h"
 #include "journal/copies.h"
-#include "journal/orders.h"
+#include "journal/quorum_chain.h"
 
 #define HEIR   "reza"
 #define READER "t3" /* says nothing, and so has read nothing */

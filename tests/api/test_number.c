@@ -4,7 +4,7 @@
  * it; and what becomes of one that two rolls share.
  */
 #include "api/hostile.h"
-#include "format/founding.h"
+#include "format/setup.h"
 
 struct seen { /* of one listing or check */
     unsigned count;

@@ -14,9 +14,9 @@
 #include "api/words_typed.h"
 #include "base/hex.h"
 #include "journal/forger.h"
-#include "journal/offices.h"
+#include "journal/succession.h"
 #include "members/revoke.h"
-#include "quorum/dealing.h"
+#include "quorum/reshare.h"
 
 #define BACK  "back" /* the editor's new home */
 #define THIEF "ed"   /* a member whose home is seized */

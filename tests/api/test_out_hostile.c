@@ -5,7 +5,7 @@
  * what is written has the content that was signed. See hostile.h.
  */
 #include "api/hostile.h"
-#include "base/voice.h"
+#include "base/reporter.h"
 #include "restore/restore.h"
 
 #define CONTENT_BYTES 200000u

@@ -4,7 +4,7 @@
  * liar is named and nobody else, also where the liar can make tags.
  */
 #include "api/insider.h"
-#include "context/vault.h"
+#include "context/production.h"
 #include "restore/restore.h"
 
 #ifdef CHECK_SANITIZED /* the last two are long, and take no way through the code of their own */

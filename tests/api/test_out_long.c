@@ -8,7 +8,7 @@
 
 #include "api/hostile.h"
 #include "api/out.h"
-#include "audit/care.h"
+#include "audit/audit.h"
 #include "restore/restore.h"
 
 #define FILE_BYTES (11u << 20) /* most of a pack */

@@ -5,7 +5,7 @@
 #include <safelight/plugged.h>
 
 #include "check.h"
-#include "context/sl.h"
+#include "context/library_state.h"
 #include "fake/plugged.h"
 
 #define SHOWN_MAX 8u

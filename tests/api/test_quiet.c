@@ -6,8 +6,8 @@
 
 #include "base/os.h"
 #include "check.h"
-#include "context/sl.h"
-#include "context/vault.h"
+#include "context/library_state.h"
+#include "context/production.h"
 
 #define SECOND UINT64_C(1000000000)
 

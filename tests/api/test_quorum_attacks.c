@@ -7,7 +7,7 @@
 #include "api/crew_inside.h"
 #include "base/hex.h"
 #include "journal/copies.h"
-#include "trustees/opening_answers.h"
+#include "trustees/unlock_answers.h"
 
 /* The editor does not read `camera`. */
 static bool shut(struct crew *c)

@@ -5,9 +5,9 @@
  */
 #include <safelight/record.h>
 
-#include "context/scribe.h"
+#include "context/entry_writer.h"
 #include "fake/world.h"
-#include "testimony/inside.h"
+#include "testimony/internal.h"
 
 #define WORDS "They called my mother in, and asked for the film."
 

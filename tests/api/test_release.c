@@ -4,7 +4,7 @@
  * machine of another name.
  */
 #include "api/crew_inside.h"
-#include "home/handed.h"
+#include "home/issued_pages.h"
 
 #define HOST_FILE "/proc/sys/kernel/hostname"
 #define HOST      "anahitas-laptop"

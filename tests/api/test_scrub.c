@@ -6,10 +6,10 @@
 #include <safelight/scrub.h>
 
 #include "check.h"
-#include "context/sl.h"
+#include "context/library_state.h"
 #include "fake/folder.h"
 #include "fake/os_fault.h"
-#include "media/cage.h"
+#include "media/sandbox.h"
 
 #define DATE 946684800
 

@@ -5,7 +5,7 @@
  */
 #include "check.h"
 #include "crypto/age.h"
-#include "context/sl.h"
+#include "context/library_state.h"
 #include "fake/folder.h"
 #include "fake/os_fault.h"
 

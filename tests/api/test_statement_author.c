@@ -4,8 +4,8 @@
  * administrator gives names to mislead.
  */
 #include "api/crew_inside.h"
-#include "context/texts.h"
-#include "format/telling.h"
+#include "context/testimony_keys.h"
+#include "format/testimony.h"
 #include "journal/pen.h"
 #include "quorum/locker_text.h"
 

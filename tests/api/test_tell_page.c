@@ -5,7 +5,7 @@
 #include <safelight/page.h>
 
 #include "fake/world.h"
-#include "signing/page.h"
+#include "signing/browser_pages.h"
 
 #define PAGE_ROOM (4u << 20)
 

@@ -4,10 +4,10 @@
  * heard again, a command is killed. Nobody signs a day early who does not mean to.
  */
 #include "api/crew_inside.h"
-#include "format/speech.h"
-#include "home/noted.h"
+#include "format/signing_bodies.h"
+#include "home/notes.h"
 #include "journal/copies.h"
-#include "publish/speak.h"
+#include "publish/sign_text.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })
 #define THE_FILM_ID "563d776d828edb6a" /* of its SHA-256 */

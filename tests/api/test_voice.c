@@ -4,10 +4,10 @@
  * never writes.
  */
 #include "api/crew_inside.h"
-#include "format/speech.h"
+#include "format/signing_bodies.h"
 #include "journal/copies.h"
-#include "members/makers.h"
-#include "publish/speak.h"
+#include "members/signers_state.h"
+#include "publish/sign_text.h"
 
 #define THE_FILM    ((struct sl_view){ (const uint8_t *)"The film.\n", 10 })
 #define THE_FILM_ID "563d776d828edb6a" /* of its SHA-256 */

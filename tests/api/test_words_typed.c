@@ -4,7 +4,7 @@
  */
 #include "api/words_typed.h"
 
-#include "crypto/paper.h"
+#include "crypto/recovery_phrase.h"
 
 static sl_rc test_words(struct crew *c, const char *who, const char *text, const char *card)
 {

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "audit/care.h"
+#include "audit/audit.h"
 #include "crypto/aead.h"
 #include "fake/world_os.h"
 #include "journal/pen.h"

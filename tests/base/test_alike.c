@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "base/alike.h"
+#include "base/confusables.h"
 #include "check.h"
 
 static bool alike(const char *a, const char *b)

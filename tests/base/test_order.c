@@ -2,7 +2,7 @@
  *
  * The line that people act on, letter for letter.
  */
-#include "base/order.h"
+#include "base/verdict_line.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
  * The way down from a volume to its disks, in trees as the kernel's /sys has them, made here: this
  * machine need not have a RAID.
  */
-#include "base/os_beneath.h"
+#include "base/os_storage.h"
 
 #include "check.h"
 #include "fake/folder.h"

@@ -2,7 +2,7 @@
  *
  * Names are found with their notes, in their group and in no other, wherever they lay meanwhile.
  */
-#include "base/roster.h"
+#include "base/name_index.h"
 
 #include "base/own.h"
 #include "fake/aside.h"

@@ -2,7 +2,7 @@
  *
  * Names from strangers cannot act on a terminal, and stay readable where they are honest.
  */
-#include "base/say.h"
+#include "base/message.h"
 
 #include "base/limits.h"
 #include "check.h"

@@ -2,7 +2,7 @@
  *
  * How many slips of the finger lie between two words.
  */
-#include "base/slips.h"
+#include "base/edit_distance.h"
 
 #include <string.h>
 

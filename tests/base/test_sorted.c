@@ -2,7 +2,7 @@
  *
  * Items come out in their order, each once, wherever they lay meanwhile; and few lie in memory.
  */
-#include "base/sorted.h"
+#include "base/external_sort.h"
 
 #include "fake/aside.h"
 

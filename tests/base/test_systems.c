@@ -3,7 +3,7 @@
  * Goal of this test: what systems leave on disks is known by its name, and nothing of a person's is
  * taken for it.
  */
-#include "base/systems.h"
+#include "base/system_files.h"
 
 #include "check.h"
 

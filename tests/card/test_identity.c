@@ -4,7 +4,7 @@
  */
 #include "card/card.h"
 
-#include "card/inside.h"
+#include "card/internal.h"
 #include "check.h"
 #include "scene.h"
 

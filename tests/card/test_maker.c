@@ -3,9 +3,9 @@
  * Tests of whose card it is: each maker's structure made up, whole and with faults, and names of
  * every kind. No file is made: the observer is fed items.
  */
-#include "card/maker.h"
+#include "card/camera.h"
 
-#include "card/maker_inside.h"
+#include "card/camera_internal.h"
 #include "check.h"
 
 static void see_size(struct sl_maker *m, enum sl_card_type type, const char *path, uint64_t size)

@@ -7,9 +7,9 @@
 
 #include <assert.h>
 
-#include "card/inside.h"
-#include "card/reading.h"
-#include "card/second.h"
+#include "card/internal.h"
+#include "card/read_first.h"
+#include "card/read_second.h"
 #include "check.h"
 #include "scene.h"
 

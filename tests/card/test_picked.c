@@ -3,10 +3,10 @@
  * A card that is put together: walked and read as any other, with the real card's bytes in it and
  * such as lie nowhere.
  */
-#include "card/picked.h"
+#include "card/virtual.h"
 
-#include "card/reading.h"
-#include "card/second.h"
+#include "card/read_first.h"
+#include "card/read_second.h"
 #include "scene.h"
 
 #define MADE_BYTES 70000u

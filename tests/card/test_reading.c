@@ -2,7 +2,7 @@
  *
  * The first reading: every byte, in whatever pieces; and no file that changes under it.
  */
-#include "card/reading.h"
+#include "card/read_first.h"
 
 #include "check.h"
 #include "scene.h"

@@ -2,7 +2,7 @@
  *
  * The second reading: the same bytes by each of its three ways, and an honest word on which.
  */
-#include "card/second.h"
+#include "card/read_second.h"
 
 #include "check.h"
 #include "scene.h"

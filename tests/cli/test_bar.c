@@ -2,7 +2,7 @@
  *
  * Sizes, times and the line that moves, as people read them.
  */
-#include "cli/bar.h"
+#include "cli/progress_bar.h"
 
 #include <stdlib.h>
 #include <time.h>

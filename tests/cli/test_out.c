@@ -3,7 +3,7 @@
  * What goes to standard output and standard error, byte for byte; a filling of the seam catches
  * both.
  */
-#include "cli/out.h"
+#include "cli/output.h"
 
 #include <errno.h>
 

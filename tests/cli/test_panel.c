@@ -3,7 +3,7 @@
  * The panel, drawn by a terminal of a few lines: what stands on its screen afterwards. And lines,
  * whose columns are counted as a terminal shows them.
  */
-#include "cli/panel.h"
+#include "cli/progress_panel.h"
 
 #include <locale.h>
 

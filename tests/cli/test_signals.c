@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "check.h"
-#include "cli/out.h"
+#include "cli/output.h"
 
 static void fill_standard_error(void)
 {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "crypto/age_stream.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "fuzz/fuzz.h"
 
 #define WORK_MAX 10u /* a fuzzer has no seconds to give */

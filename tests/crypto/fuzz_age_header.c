@@ -3,7 +3,7 @@
  * Fuzz target: an age header taken apart. What is accepted is accepted again, alone and cut to
  * its own length, and no beginning of it is.
  */
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 #include "fuzz/fuzz.h"
 

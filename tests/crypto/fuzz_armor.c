@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "fuzz/fuzz.h"
 
 static sl_rc unwrap(struct sl_view text, size_t piece, struct sl_buf *out)

@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "fuzz/fuzz.h"
 
 static void check(const char *prefix, struct sl_view in)

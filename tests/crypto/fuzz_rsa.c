@@ -5,7 +5,7 @@
  */
 #include "crypto/rsa.h"
 
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

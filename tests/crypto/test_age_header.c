@@ -6,7 +6,7 @@
 #include "crypto/age.h"
 
 #include "crypto/bech32.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "foreign.h"
 #include "kit.h"
 

@@ -2,7 +2,7 @@
  *
  * The grammar of age headers (C2SP age.md): a table of what is taken and one of what is not.
  */
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "kit.h"
 
 #define V    "age-encryption.org/v1\n"

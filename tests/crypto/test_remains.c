@@ -7,7 +7,7 @@
 #include "crypto/aead_library.h"
 #include "crypto/age.h"
 #include "crypto/derive.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "kit.h"
 #include "remains.h"
 

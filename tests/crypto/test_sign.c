@@ -4,7 +4,7 @@
  */
 #include "crypto/sign.h"
 
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "foreign.h"
 #include "ready.h"
 

@@ -4,7 +4,7 @@
  * counts.
  */
 #include "crypto/age_stream.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 #include "fake/want.h"
 #include "kit.h"
 

@@ -3,10 +3,10 @@
  * Six words of a hash: the list is the one everybody has, and the bits are taken in the order that
  * docs/format/people.md says.
  */
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 
 #include "crypto/derive.h"
-#include "crypto/paper.h"
+#include "crypto/recovery_phrase.h"
 #include "foreign.h"
 #include "ready.h"
 

@@ -6,7 +6,7 @@
 
 #include "fake/folder.h"
 #include "fake/os_fault.h"
-#include "durable/shelf.h"
+#include "durable/store.h"
 
 struct a_shelf {
     char folder[FOLDER_TEXT];

@@ -7,7 +7,7 @@
 #include "fake/machine.h"
 
 #include "check.h"
-#include "durable/shelf.h"
+#include "durable/store.h"
 
 #define CALLS_MAX 200u /* of the first writer */
 #define SEEDS     8u   /* which unsynced names a cut leaves is chance */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A place to put things aside (base/aside.h) that lies in memory, may run out of room, and may fail
+ * A place to put things aside (base/spill.h) that lies in memory, may run out of room, and may fail
  * at one reading. It sees that a page is asked for as it was last written.
  */
 #pragma once
 
 #include <stdlib.h>
 
-#include "base/aside.h"
+#include "base/spill.h"
 #include "check.h"
 
 static struct aside_disk {

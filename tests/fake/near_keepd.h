@@ -10,7 +10,7 @@
 #pragma once
 
 #include "check.h"
-#include "format/keep.h"
+#include "format/keep_protocol.h"
 #include "keepd/keepd.h"
 #include "net/net.h"
 

@@ -22,7 +22,7 @@
 #include <sys/wait.h>
 
 #include "check.h"
-#include "context/sl.h"
+#include "context/library_state.h"
 #include "fake/folder.h"
 #include "fake/world_os.h"
 

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "fixed.h"
-#include "format/deeds.h"
-#include "format/keep.h"
+#include "format/control_bodies.h"
+#include "format/keep_protocol.h"
 
 enum {
     DEED_LOCKER,

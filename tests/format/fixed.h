@@ -11,8 +11,8 @@
 #include "crypto/derive.h"
 #include "crypto/group.h"
 #include "crypto/secret.h"
-#include "format/founding.h"
-#include "format/slip.h"
+#include "format/setup.h"
+#include "format/stored_entry.h"
 
 #define FIXED_STREAM "safelight example"
 

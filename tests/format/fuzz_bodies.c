@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "format/founding.h"
+#include "format/setup.h"
 #include "fuzz/fuzz.h"
 
 static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)

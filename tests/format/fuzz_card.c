@@ -3,7 +3,7 @@
  * Fuzz target: a person's card, as it came and signed anew, so that what lies behind the signature
  * is reached too. What is believed is fit to be shown, and has one spelling.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "fuzz/fuzz.h"
 #include "people.h"
 

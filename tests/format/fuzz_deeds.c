@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "format/deeds.h"
+#include "format/control_bodies.h"
 #include "fuzz/fuzz.h"
 
 static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "format/keep.h"
+#include "format/keep_protocol.h"
 #include "fuzz/fuzz.h"
 
 static void must(bool so)

@@ -3,7 +3,7 @@
  * Fuzz target: the content of a slip after opening, its heads, and what it says of itself.
  */
 #include "fixed.h"
-#include "format/inside.h"
+#include "format/internal.h"
 #include "fuzz/fuzz.h"
 
 static int within(struct sl_view piece, const uint8_t *data, size_t size)

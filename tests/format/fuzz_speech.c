@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "format/speech.h"
+#include "format/signing_bodies.h"
 #include "fuzz/fuzz.h"
 
 static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)

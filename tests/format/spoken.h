@@ -5,7 +5,7 @@
 #pragma once
 
 #include "fixed.h"
-#include "format/speech.h"
+#include "format/signing_bodies.h"
 
 enum {
     SPEECH_VOICE,

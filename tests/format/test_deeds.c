@@ -3,7 +3,7 @@
  * What people do to lockers: read as written, refused when anything is off.
  */
 #include "deed.h"
-#include "format/inside.h"
+#include "format/internal.h"
 
 static struct sl_buf deed_bytes(size_t kind)
 {

@@ -6,7 +6,7 @@
 #include <zstd.h>
 
 #include "fixed.h"
-#include "format/inside.h"
+#include "format/internal.h"
 #include "format/manifest.h"
 
 #define E16   "eeeeeeeeeeeeeeee"

@@ -9,9 +9,9 @@
 #include "base/hex.h"
 #include "deed.h"
 #include "entry.h"
-#include "format/inside.h"
+#include "format/internal.h"
 #include "format/manifest.h"
-#include "format/pack_head.h"
+#include "format/pack_header.h"
 #include "format/part.h"
 
 #define PAGE_MAX 65536

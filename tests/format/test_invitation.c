@@ -3,7 +3,7 @@
  * Invitations: read as written; whatever the page forbids is refused by writer and reader alike,
  * even where the maker signed it.
  */
-#include "format/deeds.h"
+#include "format/control_bodies.h"
 #include "people.h"
 
 static bool same_view(struct sl_view a, struct sl_view b)

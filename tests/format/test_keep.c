@@ -2,7 +2,7 @@
  *
  * The texts of keep://, each damaged in each way (docs/format/keep.md).
  */
-#include "format/keep.h"
+#include "format/keep_protocol.h"
 
 #include "check.h"
 

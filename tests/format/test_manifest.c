@@ -6,9 +6,9 @@
 #include <zstd.h>
 
 #include "fixed.h"
-#include "format/inside.h"
+#include "format/internal.h"
 #include "format/manifest.h"
-#include "format/pack_head.h"
+#include "format/pack_header.h"
 
 #define NEED 2u
 

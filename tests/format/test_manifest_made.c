@@ -5,7 +5,7 @@
 #include <zstd.h>
 
 #include "fixed.h"
-#include "format/inside.h"
+#include "format/internal.h"
 #include "format/manifest.h"
 
 static struct sl_manifest_line a_line(enum sl_manifest_type type)

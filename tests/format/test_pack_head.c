@@ -4,7 +4,7 @@
  */
 #include "base/limits.h"
 #include "fixed.h"
-#include "format/pack_head.h"
+#include "format/pack_header.h"
 
 static void good_head(struct sl_pack_head *h)
 {

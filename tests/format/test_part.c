@@ -3,8 +3,8 @@
  * Parts of a roll: packs that rise, a manifest that is in one place, nothing left over.
  */
 #include "fixed.h"
-#include "format/inside.h"
-#include "format/pack_head.h"
+#include "format/internal.h"
+#include "format/pack_header.h"
 #include "format/part.h"
 
 static struct sl_buf header; /* a real age header, made once in main() */

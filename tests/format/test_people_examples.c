@@ -9,7 +9,7 @@
 #include <sys/wait.h>
 
 #include "base/hex.h"
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 #include "people.h"
 
 #define PAGE_MAX 65536

@@ -4,7 +4,7 @@
  * the signed record.
  */
 #include "entry.h"
-#include "format/inside.h"
+#include "format/internal.h"
 
 #define PLAIN_BYTES (SL_SLIP_BYTES - HEADER_BYTES - 32u)
 

@@ -4,7 +4,7 @@
  */
 #include "base/hex.h"
 #include "fixed.h"
-#include "format/telling.h"
+#include "format/testimony.h"
 
 #define ID    "30303030303030303030303030303030"
 #define WORDS "id=" ID "\nwhat=told\n"

@@ -5,7 +5,7 @@
  */
 #include "base/hex.h"
 #include "entry.h"
-#include "format/way_back.h"
+#include "format/recovery_keys.h"
 
 static bool is(const struct sl_secret *have, const char *want)
 {

@@ -3,7 +3,7 @@
  * What is inside the seal of an offload's state, and the slips behind it: any bytes at all must be
  * read or refused. What is read never points outside what was given.
  */
-#include "home/state_inside.h"
+#include "home/state_internal.h"
 
 #include <stdlib.h>
 

@@ -3,7 +3,7 @@
  * Drawers: what is kept comes back to its person and to nobody else; and the state of one roll,
  * forgotten.
  */
-#include "home/drawer.h"
+#include "home/secret_files.h"
 
 #include "fake/quorum_vault.h"
 #include "home/a_home.h"

@@ -3,7 +3,7 @@
  * What is remembered of a card's small copies: opens with that card alone, and says nothing in the
  * clear.
  */
-#include "home/grown.h"
+#include "home/proxy_state.h"
 
 #include "home/a_home.h"
 

@@ -3,7 +3,7 @@
  * Pages that went out: the same one comes back for the same voice, to its person and to nobody
  * else.
  */
-#include "home/handed.h"
+#include "home/issued_pages.h"
 
 #include <dirent.h>
 

@@ -3,7 +3,7 @@
  * Lockers that were opened in a home: their keys lie in the drawer and not in the vault file, a
  * closed one stays closed, and keys that earlier versions left in that file move.
  */
-#include "home/opened.h"
+#include "home/locker_keys.h"
 
 #include "fake/quorum_vault.h"
 #include "home/a_home.h"

@@ -4,7 +4,7 @@
  */
 #include "base/os.h"
 #include "check.h"
-#include "home/inside.h"
+#include "home/internal.h"
 
 static struct sl_view view(const char *s)
 {

@@ -2,11 +2,11 @@
  *
  * Passphrases that fall at once, and those that people may well choose.
  */
-#include "home/strength.h"
+#include "home/passphrase_strength.h"
 
 #include "check.h"
 #include "crypto/secret.h"
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 
 static bool is_weak(const char *text)
 {

@@ -5,15 +5,15 @@
  */
 #pragma once
 
-#include "format/dated.h"
-#include "format/deeds.h"
-#include "format/pen.h"
-#include "format/speech.h"
-#include "format/telling.h"
+#include "format/timestamps.h"
+#include "format/control_bodies.h"
+#include "format/field_writer.h"
+#include "format/signing_bodies.h"
+#include "format/testimony.h"
 #include "journal/copies.h"
 #include "journal/pen.h"
-#include "quorum/order.h"
-#include "quorum/yes.h"
+#include "quorum/motion.h"
+#include "quorum/vote.h"
 
 #define CAST_TRUSTEES 3u
 

@@ -5,9 +5,9 @@
  */
 #pragma once
 
-#include "format/person.h"
+#include "format/contact.h"
 #include "journal/flood.h"
-#include "quorum/inside.h"
+#include "quorum/internal.h"
 
 #define FORGED_MOTIONS 513u /* more than twice as many as any list of an earlier release held */
 #define FORGED_BLOCKS  (2 * 32u + 1)

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "journal/seen.h"
+#include "journal/rollback_check.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

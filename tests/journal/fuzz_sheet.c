@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: what lies beneath the seal of a sheet (journal/memory_sheet.h). The input is its
+ * Fuzz target: what lies beneath the seal of a sheet (journal/cache_file.h). The input is its
  * last chunk (a byte says how long) and the beginning of its first, and is sealed here as the
  * home's key would seal it.
  */
@@ -9,7 +9,7 @@
 
 #include "crypto/derive.h"
 #include "fuzz/fuzz.h"
-#include "journal/memory_sheet.h"
+#include "journal/cache_file.h"
 
 #define HEAD_BYTES 48u
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "journal/silence.h"
+#include "journal/check_in.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -7,7 +7,7 @@
 #include "check.h"
 #include "fake/reach.h"
 #include "fake/vault.h"
-#include "format/founding.h"
+#include "format/setup.h"
 #include "format/part.h"
 #include "journal/load.h"
 #include "journal/write.h"

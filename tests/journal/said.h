@@ -6,7 +6,7 @@
 
 #include "check.h"
 #include "journal/copies.h"
-#include "journal/inside.h"
+#include "journal/internal.h"
 
 static inline struct entry_link said_link(const struct sl_journal *j,
                                           const struct sl_journal_entry *e)

@@ -6,8 +6,8 @@
  */
 #include "journal/forger.h"
 #include "journal/motions.h"
-#include "journal/who.h"
-#include "quorum/dealing.h"
+#include "journal/roles.h"
+#include "quorum/reshare.h"
 
 #define WORLDS    (10u / CHECK_SPARSE)
 #define FLOODED   (2u / CHECK_SPARSE) /* of them */

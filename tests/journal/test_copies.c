@@ -4,7 +4,7 @@
  * statements of a kit stay as the kit wrote them.
  */
 #include "journal/forger.h"
-#include "journal/inside.h"
+#include "journal/internal.h"
 
 #define SESSIONS 8u
 

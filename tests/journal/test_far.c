@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 
 #include "fake/server.h"
-#include "transfer/handles.h"
+#include "transfer/handle_pool.h"
 
 #define KEEPERS 3u
 #define ENTRIES 12u

@@ -3,7 +3,7 @@
  * One entry fetched again: its bodies for whom they concern, the whole of it to be shown; and no
  * session key left where it does not have to be.
  */
-#include "format/pen.h"
+#include "format/field_writer.h"
 #include "journal/cast.h"
 #include "journal/said.h"
 

@@ -3,7 +3,7 @@
  * A keeper that lies about more names than a home remembers.
  */
 #include "check.h"
-#include "journal/inside.h"
+#include "journal/internal.h"
 
 #define NAMES (5 * SL_SEEN_SESSIONS_MAX + 3)
 

@@ -4,7 +4,7 @@
  */
 #include "journal/flood.h"
 #include "journal/said.h"
-#include "journal/seen.h"
+#include "journal/rollback_check.h"
 
 #define COUNT (SL_DOUBTED_SESSIONS_MAX + 20u)
 

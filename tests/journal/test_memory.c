@@ -4,9 +4,9 @@
  * of the memory, and of the keepers.
  */
 #include "fake/os_fault.h"
-#include "home/opened.h"
+#include "home/locker_keys.h"
 #include "journal/cast.h"
-#include "journal/inside.h"
+#include "journal/internal.h"
 #include "journal/said.h"
 
 struct scene {

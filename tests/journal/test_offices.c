@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "journal/offices.h"
+#include "journal/succession.h"
 
 #define WORLDS    (1000u / CHECK_SPARSE)
 #define STEPS     300u

@@ -2,7 +2,7 @@
  *
  * What is said alike is kept once, and stays where it is while others come.
  */
-#include "journal/once.h"
+#include "journal/intern.h"
 
 #include "check.h"
 #include "crypto/secret.h"

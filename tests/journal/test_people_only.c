@@ -6,7 +6,7 @@
 #include <stdatomic.h>
 
 #include "journal/flood.h"
-#include "journal/inside.h"
+#include "journal/internal.h"
 #include "journal/said.h"
 
 #define KITS    16u /* sessions */

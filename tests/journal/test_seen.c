@@ -4,10 +4,10 @@
  * nothing, an older one accuses nobody, and a bad one is said and does no harm.
  */
 #include "fake/os_fault.h"
-#include "format/pen.h"
+#include "format/field_writer.h"
 #include "journal/cast.h"
 #include "journal/said.h"
-#include "journal/seen.h"
+#include "journal/rollback_check.h"
 
 struct scene {
     struct cast c;

@@ -6,7 +6,7 @@
  */
 #include "journal/cast.h"
 #include "quorum/heirs.h"
-#include "quorum/locker.h"
+#include "quorum/locker_key.h"
 
 #define UNKNOWN_KIND (SL_ENTRY_KIND_LAST + 1)
 

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "keeper/access.h"
+#include "keeper/credentials.h"
 #include "keeper/objects.h"
 
 #include "check.h"

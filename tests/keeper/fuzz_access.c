@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "keeper/access.h"
+#include "keeper/credentials.h"
 
 static int no_file(void *self, int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "keeper/multistatus.h"
+#include "keeper/dav_multistatus.h"
 
 static sl_rc note(void *who, const struct sl_dav_thing *thing, struct sl_err *err)
 {

@@ -10,8 +10,8 @@
 
 #include "check.h"
 #include "fake/folder.h"
-#include "format/founding.h"
-#include "keeper/access.h"
+#include "format/setup.h"
+#include "keeper/credentials.h"
 
 #define NOT_INSTALLED 77
 

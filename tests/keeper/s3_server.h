@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "check.h"
-#include "keeper/access.h"
+#include "keeper/credentials.h"
 #include "keeper/objects.h"
 #include "net/net.h"
 

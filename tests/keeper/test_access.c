@@ -3,7 +3,7 @@
  * What keepers want to be shown: read, refused without a piece of it in the message, looked up, and
  * narrowed to whoever may do less.
  */
-#include "keeper/access.h"
+#include "keeper/credentials.h"
 
 #include "base/bytes.h"
 #include "check.h"

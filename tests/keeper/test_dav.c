@@ -7,7 +7,7 @@
 
 #include <signal.h>
 
-#include "keeper/trust.h"
+#include "keeper/tls_trust.h"
 #include "keeper/with_apache.h"
 
 #define INNER(path) "data/keeper/" OBJECTS_FOLDER_TEXT "/" path

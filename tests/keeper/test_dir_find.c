@@ -7,7 +7,7 @@
 
 #include "check.h"
 #include "fake/plugged.h"
-#include "format/founding.h"
+#include "format/setup.h"
 #include "keeper/objects.h"
 
 static const struct sl_id BLUE_FOLDER = { { 0xb1 } };

@@ -2,10 +2,10 @@
  *
  * On how many disks keepers lie for certain: the verdict's margin rests on it (SAFE-11).
  */
-#include "keeper/disks.h"
+#include "keeper/failure_domains.h"
 
 #include "check.h"
-#include "keeper/inside.h"
+#include "keeper/internal.h"
 
 struct lies {
     const char *labels;

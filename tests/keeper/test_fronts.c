@@ -2,7 +2,7 @@
  *
  * Names sorted by their fronts: as qsort has them, and each is found, however a keeper chose them.
  */
-#include "keeper/fronts.h"
+#include "keeper/prefix_index.h"
 
 #include "check.h"
 

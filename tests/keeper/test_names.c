@@ -2,7 +2,7 @@
  *
  * Names of whole objects, at a WebDAV server that lists no lengths (dav_fake.py).
  */
-#include "keeper/names.h"
+#include "keeper/object_names.h"
 
 #include "check.h"
 #include "fake/held.h"

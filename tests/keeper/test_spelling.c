@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "check.h"
-#include "format/founding.h"
+#include "format/setup.h"
 #include "keeper/keeper.h"
 
 static sl_rc read_it(const char *place, struct sl_keeper_info *k, struct sl_err *err)

@@ -11,8 +11,8 @@
 
 #include "check.h"
 #include "fake/folder.h"
-#include "format/founding.h"
-#include "keeper/access.h"
+#include "format/setup.h"
+#include "keeper/credentials.h"
 
 static char dir[FOLDER_TEXT], url[SL_KEEPER_URL_MAX + 1], labels[SL_KEEPER_LABELS_MAX + 1];
 static struct sl_secret *words;

@@ -9,7 +9,7 @@
 
 #include "check.h"
 #include "fake/folder.h"
-#include "media/cage.h"
+#include "media/sandbox.h"
 #include "media/media.h"
 
 static char clip_dir[FOLDER_TEXT];

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "media/bare.h"
+#include "media/scrub_allowlist.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -6,7 +6,7 @@
 
 #include "base/own.h"
 #include "fuzz/fuzz.h"
-#include "media/glance.h"
+#include "media/preview.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

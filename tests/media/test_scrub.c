@@ -4,7 +4,7 @@
  * upright; and a copy with something else in it is none.
  */
 #include "clip.h"
-#include "media/bare.h"
+#include "media/scrub_allowlist.h"
 #include "media/scrub.h"
 
 #define PLANTED "PLANTED"

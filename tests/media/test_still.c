@@ -5,7 +5,7 @@
  */
 #include "base/own.h"
 #include "check.h"
-#include "media/glance.h"
+#include "media/preview.h"
 
 #define V(text) ((struct sl_view){ (const uint8_t *)(text), sizeof(text) - 1 })
 

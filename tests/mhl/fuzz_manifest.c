@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "mhl/book.h"
+#include "mhl/index.h"
 #include "mhl/ignore.h"
 #include "mhl/text.h"
 

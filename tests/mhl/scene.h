@@ -9,7 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "card/reading.h"
+#include "card/read_first.h"
 #include "check.h"
 #include "fake/aside.h"
 #include "fake/folder.h"

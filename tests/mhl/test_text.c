@@ -7,7 +7,7 @@
 #include "check.h"
 #include "crypto/secret.h"
 #include "fake/aside.h"
-#include "mhl/book.h"
+#include "mhl/index.h"
 #include "mhl/ignore.h"
 #include "mhl/text.h"
 

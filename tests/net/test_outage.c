@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "fake/still_clock.h"
-#include "net/inside.h"
+#include "net/internal.h"
 #include "net/world.h"
 
 #define SECOND UINT64_C(1000000000)

@@ -6,7 +6,7 @@
  */
 #include "check.h"
 #include "fake/vault.h"
-#include "offload/inside.h"
+#include "offload/internal.h"
 
 #define NEED    2u
 #define KEEPERS 3u

@@ -4,7 +4,7 @@
  * besides. The system says what a case wants of disks and of the time.
  */
 #include "home/a_home.h"
-#include "offload/inside.h"
+#include "offload/internal.h"
 
 #define KEEPERS 5u
 #define NEED    2u

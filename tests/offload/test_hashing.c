@@ -4,7 +4,7 @@
  * was waited for may change in memory at once.
  */
 #include "check.h"
-#include "offload/inside.h"
+#include "offload/internal.h"
 
 #define PIECE  (512u << 10)
 #define ROUNDS 40u

@@ -4,7 +4,7 @@
  * sharing is tested by itself: any 3 of 5 folders.
  */
 #include "check.h"
-#include "offload/inside.h"
+#include "offload/internal.h"
 
 struct sharing {
     struct sl_vault vault;

@@ -3,7 +3,7 @@
  * A crew at its gate: each hand works once with a number of its own, whoever waits is woken, and
  * nobody is left behind when all shall leave.
  */
-#include "pipeline/crew.h"
+#include "pipeline/threads.h"
 
 #include <stdatomic.h>
 #include <stdbool.h>

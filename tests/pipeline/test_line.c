@@ -3,7 +3,7 @@
  * The production line brings everything to its end, or stops at the first failure; and it never has
  * more under way than its queues and hands hold.
  */
-#include "pipeline/line.h"
+#include "pipeline/pipeline.h"
 
 #include <sched.h>
 #include <stdatomic.h>

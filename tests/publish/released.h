@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/sl.h"
+#include "context/library_state.h"
 #include "fake/folder.h"
 #include "signing/release.h"
 #include "signing/speakers.h"

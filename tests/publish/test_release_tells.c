@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "check.h"
-#include "publish/release_tells.h"
+#include "publish/release_name_search.h"
 
 static uint32_t draw(uint32_t *seed)
 {

@@ -5,7 +5,7 @@
 #include "fuzz/fuzz.h"
 #include "scene.h"
 
-#include "quorum/order.h"
+#include "quorum/motion.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

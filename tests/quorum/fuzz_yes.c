@@ -3,7 +3,7 @@
  * Fuzz target: a trustee's yes, read and then held against a quorum. None of these is true.
  */
 #include "fuzz/fuzz.h"
-#include "quorum/yes.h"
+#include "quorum/vote.h"
 #include "scene.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

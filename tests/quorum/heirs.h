@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "quorum/dealing.h"
+#include "quorum/reshare.h"
 #include "scene.h"
 
 enum { HEIRS = 0x50, HEIRS_MAKER = 0x01, HEIRS_NEW_MAKER = 0x03 };

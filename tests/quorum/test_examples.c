@@ -11,7 +11,7 @@
 
 #include "base/hex.h"
 #include "heirs.h"
-#include "quorum/yes.h"
+#include "quorum/vote.h"
 
 #define PAGE_MAX 65536
 

@@ -2,7 +2,7 @@
  *
  * The LOCKER text of a request: whoever writes it cannot present one key under another's name.
  */
-#include "format/telling.h"
+#include "format/testimony.h"
 #include "quorum/locker_text.h"
 #include "scene.h"
 

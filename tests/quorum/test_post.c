@@ -3,7 +3,7 @@
  * Texts through mail programs: every kind of damage that they do is survived, every other is
  * noticed, and every text fits 1,500 characters.
  */
-#include "format/person.h"
+#include "format/contact.h"
 #include "scene.h"
 
 #define LETTER_MAX 16384u

@@ -2,7 +2,7 @@
  *
  * A trustee's yes: whose it is, to what, and that it is good for nothing else.
  */
-#include "quorum/yes.h"
+#include "quorum/vote.h"
 #include "scene.h"
 
 enum { /* docs/format/order.md, "Yes" */

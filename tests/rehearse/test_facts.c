@@ -3,7 +3,7 @@
  * The comparison on which "bit for bit" rests: it agrees with a true copy, and each single
  * difference is found and told.
  */
-#include "rehearse/facts.h"
+#include "rehearse/snapshot.h"
 
 #include "card/card.h"
 #include "crypto/secret.h"

@@ -3,7 +3,7 @@
  * A keeper that is looked at shows what it holds; one that is made to lie lies in a third of it,
  * in every way; a key that lies about is found however it is spelled.
  */
-#include "rehearse/raid.h"
+#include "rehearse/raid_tools.h"
 
 #include <ctype.h>
 

@@ -4,7 +4,7 @@
  * shards can stand, a choice without them is found wherever enough others are there.
  */
 #include "check.h"
-#include "restore/inside.h"
+#include "restore/internal.h"
 
 struct forged {
     uint32_t mask; /* bit i: gathered shard i is forged */

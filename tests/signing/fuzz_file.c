@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "signing/voice.h"
+#include "signing/signers.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

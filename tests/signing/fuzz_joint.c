@@ -10,7 +10,7 @@
 #include "crypto/secret.h"
 #include "fuzz/fuzz.h"
 #include "signing/classify.h"
-#include "signing/twins.h"
+#include "signing/duplicate_names.h"
 
 static void as_name(struct sl_view in)
 {

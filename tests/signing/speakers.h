@@ -7,7 +7,7 @@
 #include "base/os.h"
 #include "check.h"
 #include "crypto/secret.h"
-#include "signing/weigh.h"
+#include "signing/verify.h"
 
 #define SPEAKERS_LETTER                                                                            \
     "To the festival.\n\nWe show the film. فیلم را نشان می‌دهیم.\n"

@@ -3,7 +3,7 @@
  * Signatures in files whose names do not say whose they are.
  */
 #include "speakers.h"
-#include "signing/found.h"
+#include "signing/signature_search.h"
 
 static struct sl_ssh_signature signed_by(const struct speakers *s, size_t who, const char *text)
 {

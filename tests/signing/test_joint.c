@@ -2,10 +2,10 @@
  *
  * The three texts of a joint letter, and names that may be one person (docs/format/joint.md).
  */
-#include "signing/joint.h"
+#include "signing/joint_letter.h"
 
 #include "signing/speakers.h"
-#include "signing/twins.h"
+#include "signing/duplicate_names.h"
 
 #define ROOM (64u << 10)
 

@@ -3,7 +3,7 @@
  * Pages for browsers: somebody's voice stands in theirs, and a program without a page says so. This
  * test has pages of its own, so that it needs none that was built.
  */
-#include "signing/page.h"
+#include "signing/browser_pages.h"
 
 #include "base/own.h"
 #include "check.h"

@@ -4,7 +4,7 @@
  */
 #include "speakers.h"
 #include "signing/release.h"
-#include "signing/verdict.h"
+#include "signing/release_verdict.h"
 
 #define HASH "00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
 #define LIST                                                                                       \

@@ -8,7 +8,7 @@
 
 #include "crypto/rsa.h"
 #include "fuzz/fuzz.h"
-#include "ssh/inside.h"
+#include "ssh/internal.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

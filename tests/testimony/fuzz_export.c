@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "crypto/stamp_root.h"
+#include "crypto/timestamp_root.h"
 #include "fuzz/fuzz.h"
 #include "testimony/verify.h"
 

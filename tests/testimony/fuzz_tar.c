@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
-#include "testimony/tar.h"
+#include "testimony/tar_reader.h"
 
 struct seen {
     uint64_t announced, got;

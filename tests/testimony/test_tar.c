@@ -5,7 +5,7 @@
 #include "base/os.h"
 #include "base/own.h"
 #include "check.h"
-#include "testimony/tar.h"
+#include "testimony/tar_reader.h"
 
 struct seen {
     char names[200], bytes[4000];

@@ -13,7 +13,7 @@
 #include "crypto/ssh_sign.h"
 #include "fuzz/fuzz.h"
 #include "text/text.h"
-#include "text/typed.h"
+#include "text/phrase_input.h"
 
 static sl_rc judge_word(void *who, const char *word, const char *written, unsigned gap,
                         struct sl_err *err)

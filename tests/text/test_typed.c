@@ -4,8 +4,8 @@
  */
 #include "base/os.h"
 #include "check.h"
-#include "crypto/paper.h"
-#include "text/typed.h"
+#include "crypto/recovery_phrase.h"
+#include "text/phrase_input.h"
 
 #define PHRASE "expect little beef pass agree choice donor anxiety "
 #define ANA    PHRASE PHRASE "expect little beef pass agree choice donor biology"

@@ -4,7 +4,7 @@
  */
 #include <stdlib.h>
 
-#include "transfer/inside.h"
+#include "transfer/internal.h"
 #include "fuzz/fuzz.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

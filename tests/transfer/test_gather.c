@@ -3,7 +3,7 @@
  * Any two of four keepers give a pack back: whom that asks, what is said of each, and that one who
  * takes connections and says nothing holds nobody up for long.
  */
-#include "transfer/gather.h"
+#include "transfer/fetch.h"
 
 #include <arpa/inet.h>
 #include <sys/socket.h>

@@ -2,14 +2,14 @@
  *
  * What a home remembers of keepers and a roll: newer words count, and a bad one is not talked away.
  */
-#include "transfer/ledger_proved.h"
+#include "transfer/ledger_verified.h"
 
 #include <dirent.h>
 #include <fcntl.h>
 #include <time.h>
 
 #include "transfer/ledger.h"
-#include "transfer/patience.h"
+#include "transfer/timeouts.h"
 #include "home/a_home.h"
 
 static uint8_t roll[SL_SHA256_BYTES];

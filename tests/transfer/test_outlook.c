@@ -3,7 +3,7 @@
  * What is said of a line that is minded for days: what is abroad, and how long the rest takes.
  */
 #include "check.h"
-#include "transfer/outlook.h"
+#include "transfer/upload_estimate.h"
 
 #define GB UINT64_C(1000000000)
 

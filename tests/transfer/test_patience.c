@@ -10,7 +10,7 @@
 
 #include "base/os.h"
 #include "check.h"
-#include "transfer/patience.h"
+#include "transfer/timeouts.h"
 
 #define KEEPERS 4u
 

@@ -6,7 +6,7 @@
 #include <signal.h>
 
 #include "fake/vault.h"
-#include "transfer/parcel.h"
+#include "transfer/upload_queue.h"
 #include "keeper/s3_server.h"
 
 static char dir[FOLDER_TEXT];

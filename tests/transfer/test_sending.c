@@ -4,7 +4,7 @@
  */
 #include <stdatomic.h>
 
-#include "transfer/parcel.h"
+#include "transfer/upload_queue.h"
 #include "home/a_home.h"
 
 #define SECOND  UINT64_C(1000000000)

@@ -3,7 +3,7 @@
  * A thin line: how many objects it is given at a time, and whose, on a clock that the test turns.
  */
 #include "check.h"
-#include "transfer/turns.h"
+#include "transfer/upload_scheduler.h"
 
 #define SECOND UINT64_C(1000000000)
 

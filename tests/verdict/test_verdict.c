@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "check.h"
-#include "format/founding.h"
+#include "format/setup.h"
 #include "verdict/verdict.h"
 
 #define KEEPERS 8u

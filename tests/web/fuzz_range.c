@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define CLIP_BYTES 1000u
 

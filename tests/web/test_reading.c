@@ -3,7 +3,7 @@
  * What the server of the window reads: a Range, whose a connection is, and where a path leads.
  */
 #include "check.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 static void range__is_read_at_every_edge(void)
 {

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <time.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 struct sl_amount sl_amount_of(uint64_t bytes)
 {

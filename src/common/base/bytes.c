@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define BUF_FIRST_CAP 256u
 #define GROW_FIRST    64u /* things */

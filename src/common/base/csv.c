@@ -4,7 +4,7 @@
  */
 #include "base/csv.h"
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define ESCAPE_BYTES SL_PLAIN_BYTES(4)
 

@@ -9,7 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 
 SL_PRINTF(2, 0)

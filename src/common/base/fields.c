@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 
 #define NAME_MAX_BYTES 32u

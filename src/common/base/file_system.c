@@ -10,7 +10,7 @@
 #include <string.h>
 #include <sys/sysmacros.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define UDEV_BYTES      16384u
 #define SIGNATURE_BYTES 2048u

@@ -12,7 +12,7 @@
 #define SL_KEEPERS_MAX 32u  /* n, keepers that one machine writes to */
 #define SL_SHARDS_MAX  256u /* shard numbers are 0..255 */
 
-/* Total bytes of a keeper's credentials (keeper/access.h), including line ends. */
+/* Total bytes of a keeper's credentials (keeper/credentials.h), including line ends. */
 #define SL_ACCESS_MAX 3072u
 
 /* The quorum. */

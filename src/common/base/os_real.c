@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The Linux implementation of the OS abstraction; os.h has the contract of each function. The only
- * other files that make system calls are its helpers: os_beneath.c and os_volumes.c, which identify
+ * other files that make system calls are its helpers: os_storage.c and os_volumes.c, which identify
  * disks, and os_programs.c, which starts programs.
  */
 #include "base/os.h"
@@ -27,7 +27,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os_beneath.h"
+#include "base/os_storage.h"
 #include "base/os_programs.h"
 #include "base/os_volumes.h"
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/os.h"
-#include "base/os_beneath.h"
+#include "base/os_storage.h"
 
 /* Implements os->volumes() for the disk in `of`. `udev` is "/run/udev/data", except in tests. */
 ssize_t sl_volumes_of(const struct sl_beneath_plugged *of, const char *udev,

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define PAGE SL_ASIDE_PAGE_BYTES
 

@@ -10,7 +10,7 @@
  */
 #pragma once
 
-#include "base/aside.h"
+#include "base/spill.h"
 
 #define SL_PAGER_HELD_BYTES (2u << 20)
 #define SL_PAGER_HELD_LOW   128u /* pages, with --low-memory while a pack is also in memory */

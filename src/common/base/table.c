@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/own.h"
-#include "base/say.h"
+#include "base/message.h"
 
 #define RUN_BYTES (128u << 10) /* qsort() takes as much again */
 #define WAYS      31u          /* runs that become one; each has its share of that memory */

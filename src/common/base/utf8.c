@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 bool sl_utf8_valid(struct sl_view in)
 {

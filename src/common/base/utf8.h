@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * UTF-8 validation (RFC 3629) for JSON, reports and messages, which must contain only UTF-8.
- * sl_utf8_point() in say.h decodes a single character.
+ * sl_utf8_point() in message.h decodes a single character.
  */
 #pragma once
 

@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/aead_library.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 struct sl_aead {
     const struct sl_aead_library *library;

@@ -5,7 +5,7 @@
 #include <gcrypt.h>
 
 #include "crypto/aead_library.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 static void *begin(void)
 {

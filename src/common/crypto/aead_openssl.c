@@ -6,7 +6,7 @@
 #include <openssl/evp.h>
 
 #include "crypto/aead_library.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 #define STEP_BYTES 65536u /* OpenSSL counts in int; one chunk is one step */
 

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 static const uint8_t NONCE[SL_AEAD_NONCE_BYTES]; /* each wrapping key is used once */
 

@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/bech32.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 #define IDENTITY_PREFIX  "AGE-SECRET-KEY-"
 #define RECIPIENT_PREFIX "age"

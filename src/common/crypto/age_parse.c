@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
-#include "crypto/inside.h"
+#include "base/message.h"
+#include "crypto/internal.h"
 
 #define VERSION_PREFIX "age-encryption.org/"
 #define SHOWN_BYTES    32u /* of a foreign version, in a message */

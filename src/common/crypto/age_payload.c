@@ -6,9 +6,9 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 struct sl_age_payload {
     struct sl_aead *aead;

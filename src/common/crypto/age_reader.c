@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/age_stream.h"
 #include "crypto/armor.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 #define PIECE_BYTES 65536u /* armored text is unwrapped in such pieces */
 #define HELD_MAX    (SL_AGE_HEADER_MAX + PIECE_BYTES)

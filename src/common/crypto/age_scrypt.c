@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "crypto/inside.h"
+#include "base/message.h"
+#include "crypto/internal.h"
 
 #define LABEL         "age-encryption.org/v1/scrypt"
 #define LABEL_BYTES   (sizeof LABEL - 1)

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/age_stream.h"
 #include "crypto/armor.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 struct sl_age_writer {
     struct sl_age_payload *payload;

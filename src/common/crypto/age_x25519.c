@@ -7,9 +7,9 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 #define LABEL "age-encryption.org/v1/X25519"
 

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 
 #define COLUMNS    64u
 #define LINE_BYTES 48u

@@ -13,9 +13,9 @@
 #include <openssl/x509v3.h>
 #include <stdio.h>
 
-#include "base/say.h"
-#include "crypto/inside.h"
-#include "crypto/words.h"
+#include "base/message.h"
+#include "crypto/internal.h"
+#include "crypto/verification_code.h"
 
 #define SERIAL_BYTES 16u
 #define NAME_BYTES   32u

@@ -9,8 +9,8 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#include "base/say.h"
-#include "crypto/inside.h"
+#include "base/message.h"
+#include "crypto/internal.h"
 
 static const char *const NAMES[] = { /* as OpenSSL has them */
                                      [SL_DIGEST_MD5] = "MD5",

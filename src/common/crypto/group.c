@@ -10,8 +10,8 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "crypto/inside.h"
+#include "base/message.h"
+#include "crypto/internal.h"
 
 #define BLOCK_BYTES 128u /* SHA-512's s_in_bytes */
 

@@ -13,8 +13,8 @@
 #include <openssl/pem.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "crypto/inside.h"
+#include "base/message.h"
+#include "crypto/internal.h"
 
 #define MAGIC_BYTES (sizeof MAGIC - 1)
 #define NUMBER_MAX  1024u /* bytes: a prime of a key of 16384 bits */

@@ -9,7 +9,7 @@
 #include <sodium.h>
 #include <string.h>
 
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 _Static_assert(SL_SIGN_SEED_BYTES == crypto_sign_SEEDBYTES, "seed");
 _Static_assert(SL_SIGN_PUBLIC_BYTES == crypto_sign_PUBLICKEYBYTES, "public key");

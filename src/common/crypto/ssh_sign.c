@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 #define KIND    "\0\0\0\x0bssh-ed25519"
 #define ABOUT   "\0\0\0\x09" SL_SSH_NAMESPACE "\0\0\0\0\0\0\0\x06sha512"

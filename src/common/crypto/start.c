@@ -12,8 +12,8 @@
 #include <sodium.h>
 #include <stdlib.h>
 
-#include "base/say.h"
-#include "crypto/inside.h"
+#include "base/message.h"
+#include "crypto/internal.h"
 
 static const struct sl_os *source;
 static struct sl_crypto_parts parts;

@@ -7,7 +7,7 @@
 #include <openssl/ssl.h>
 #include <openssl/x509.h>
 
-#include "crypto/inside.h"
+#include "crypto/internal.h"
 
 void sl_tls_start(void)
 {

@@ -1,1 +1,6 @@
-sources = files('place.c', 'read.c', 'shelf.c', 'temp.c')
+sources = files(
+  'parent_folder.c',
+  'read.c',
+  'store.c',
+  'temp.c',
+)

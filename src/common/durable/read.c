@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "durable/inside.h"
+#include "base/message.h"
+#include "durable/internal.h"
 
 #define ENTRIES_ONCE 64u
 

@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "durable/inside.h"
+#include "base/message.h"
+#include "durable/internal.h"
 
 #define TEMP_FOLDER  "t"
 #define TEMP_TRIES   16u

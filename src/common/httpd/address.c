@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "httpd/inside.h"
+#include "base/message.h"
+#include "httpd/internal.h"
 
 static bool read_port(const char *text, in_port_t *ret)
 {

@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "httpd/inside.h"
+#include "base/message.h"
+#include "httpd/internal.h"
 
 #define STACK_BYTES (512u << 10)
 #define BEARER      "Bearer "

@@ -1,2 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('address.c', 'httpd.c', 'owner.c', 'watch.c')
+sources = files(
+  'address.c',
+  'deadlines.c',
+  'httpd.c',
+  'peer_user.c',
+)

@@ -1,1 +1,4 @@
-sources = files('read.c', 'write.c')
+sources = files(
+  'read.c',
+  'write.c',
+)

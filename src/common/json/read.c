@@ -8,7 +8,7 @@
 
 #include "base/base64.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "json/json.h"
 
 /* Jansson would read /dev/urandom, past the seam, to make its hash tables hard to guess. With

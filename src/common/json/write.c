@@ -8,7 +8,7 @@
 
 #include "base/base64.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 #include "json/json.h"
 

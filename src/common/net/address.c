@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "net/inside.h"
+#include "base/message.h"
+#include "net/internal.h"
 
 static bool take(struct sl_view *in, const char *stops, struct sl_view *ret)
 {

@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "net/inside.h"
+#include "base/message.h"
+#include "net/internal.h"
 
 static int close_stream(void *who, curl_socket_t fd)
 {

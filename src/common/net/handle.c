@@ -11,8 +11,8 @@
 
 #include "base/base64.h"
 #include "base/hex.h"
-#include "base/say.h"
-#include "net/inside.h"
+#include "base/message.h"
+#include "net/internal.h"
 
 /* libcurl counts who started it, under its own lock; it is never ended. */
 static sl_rc start(struct sl_err *err)

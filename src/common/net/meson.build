@@ -1,3 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('address.c', 'ask.c', 'connect.c', 'handle.c', 'outage.c',
-  'pace.c', 'sleep.c', 'trip.c', 'trouble.c')
+sources = files(
+  'address.c',
+  'attempt.c',
+  'connect.c',
+  'errors.c',
+  'handle.c',
+  'outage.c',
+  'rate_limit.c',
+  'request.c',
+  'sleep.c',
+)

@@ -8,7 +8,7 @@
 #include <linux/tcp.h>
 #include <netinet/in.h>
 
-#include "net/inside.h"
+#include "net/internal.h"
 
 #define MS       UINT64_C(1000000)
 #define FIRST_MS 1500u /* losses alone make no longer silence */

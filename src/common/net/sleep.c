@@ -4,7 +4,7 @@
  * separately. A process that is stopped or frozen sees the monotonic clock jump instead. Either
  * way, the open connections may be dead, and the network may need some seconds to come back.
  */
-#include "net/inside.h"
+#include "net/internal.h"
 
 #define MS           UINT64_C(1000000)
 #define SUSPEND_NS   (500 * MS)  /* less is the jitter of reading two clocks */

@@ -7,8 +7,8 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "ssh/inside.h"
+#include "base/message.h"
+#include "ssh/internal.h"
 
 #define AHEAD     256u  /* blocks on their way */
 #define SHORT_MIN 1024u /* a server that gives a block in smaller bits wastes our time */

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "ssh/inside.h"
+#include "ssh/internal.h"
 
 #define KEY_TEXT       2800u /* base64 of a public key, with NUL; RSA of 8192 bits has 1400 */
 #define TEXT_ROOM      (KEY_TEXT + 32u)

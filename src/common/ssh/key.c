@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/rsa.h"
 #include "crypto/secret.h"
-#include "ssh/inside.h"
+#include "ssh/internal.h"
 
 #define BLOCKS    8u /* of each size; a thread of glibc's keeps seven */
 #define BLOCK_MAX 4096u

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "ssh/inside.h"
+#include "base/message.h"
+#include "ssh/internal.h"
 
 #define NAME_MAX_BYTES 255u
 

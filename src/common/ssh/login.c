@@ -5,9 +5,9 @@
  */
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/secret.h"
-#include "ssh/inside.h"
+#include "ssh/internal.h"
 
 #define QUESTIONS_MAX 8u /* times that a server may ask one after the other */
 

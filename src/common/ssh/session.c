@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/secret.h"
-#include "ssh/inside.h"
+#include "ssh/internal.h"
 
 #define NS_OF_MS  UINT64_C(1000000)
 #define RAW_MAX   (64u << 20)  /* bytes without one answer among them: a flood */

@@ -8,7 +8,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define HAS_BYTES    0x00000001u
 #define HAS_OWNER    0x00000002u

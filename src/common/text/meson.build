@@ -1,2 +1,13 @@
-sources = files('kept.c', 'letter.c', 'name.c', 'points.c', 'saved.c', 'sealed.c', 'signature.c',
-  'spelling.c', 'typed.c', 'words.c', 'written.c')
+sources = files(
+  'code_points.c',
+  'file_name.c',
+  'find_age_files.c',
+  'find_signatures.c',
+  'mail_cleanup.c',
+  'normalise.c',
+  'passphrase.c',
+  'phrase_input.c',
+  'prose.c',
+  'tokenise.c',
+  'word_variants.c',
+)

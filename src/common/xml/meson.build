@@ -1,1 +1,4 @@
-sources = files('decode.c', 'read.c')
+sources = files(
+  'decode.c',
+  'read.c',
+)

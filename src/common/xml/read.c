@@ -15,7 +15,7 @@
 #include <string.h>
 
 #include "base/own.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "xml/decode.h"
 
 /* What libxml2 says goes to a person or a log; the excerpt it quotes is not trusted. */

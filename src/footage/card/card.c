@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "card/inside.h"
+#include "base/message.h"
+#include "card/internal.h"
 
 #define STAY_INSIDE                                                                                \
     (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS | RESOLVE_NO_XDEV)

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "card/makers.h"
+#include "card/camera_patterns.h"
 
 #define STARS      3u
 #define USUAL_PATH 128u /* bytes, at most */

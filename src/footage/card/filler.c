@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "card/inside.h"
+#include "card/internal.h"
 
 #define DIGITS "0123456789"
 

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "card/inside.h"
+#include "base/message.h"
+#include "card/internal.h"
 
 struct large { /* one of the largest files so far */
     struct sl_card_stamp stamp;

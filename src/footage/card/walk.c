@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "card/inside.h"
+#include "base/message.h"
+#include "card/internal.h"
 
 #define LISTINGS 3u /* of a folder whose list breaks off */
 

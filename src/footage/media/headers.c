@@ -4,7 +4,7 @@
  */
 #include "media/headers.h"
 
-#include "base/say.h"
+#include "base/message.h"
 
 sl_rc media_read_range(const struct sl_os *os, int file, uint64_t at, uint64_t bytes,
                        struct sl_buf *ret, struct sl_err *err)

@@ -4,7 +4,7 @@
  */
 #include "base/own.h"
 #include "media/headers.h"
-#include "media/mp4_inside.h"
+#include "media/mp4_internal.h"
 
 #define MOOV_MAX           ((size_t)1 << 30)
 #define VISUAL_ENTRY_BYTES 78u /* fixed fields before the boxes of a sample entry */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "media/headers.h"
-#include "media/mp4_inside.h"
+#include "media/mp4_internal.h"
 
 #define DIRECTORIES_MAX 16u
 

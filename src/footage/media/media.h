@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Inspects clips and makes proxy clips, in a sandbox (cage.h). A clip may come from anyone, so its
+ * Inspects clips and makes proxy clips, in a sandbox (sandbox.h). A clip may come from anyone, so its
  * reported properties are untrusted, and are used only where a wrong value is harmless.
  */
 #pragma once
 
 #include "base/bytes.h"
 #include "base/os.h"
-#include "base/voice.h"
+#include "base/reporter.h"
 
 #define SL_MEDIA_WORD 32u
 

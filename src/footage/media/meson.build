@@ -1,5 +1,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('bare.c', 'cage.c', 'copy.c', 'glance.c', 'headers.c', 'headers_matroska.c',
-                'headers_mp4.c', 'headers_picture.c', 'look.c', 'making.c', 'mp4.c', 'mp4_index.c',
-                'scrub.c', 'scrub_heic.c', 'scrub_judge.c', 'scrub_look.c', 'scrub_streams.c',
-                'scrub_tracks.c')
+sources = files(
+  'headers.c',
+  'headers_matroska.c',
+  'headers_mp4.c',
+  'headers_picture.c',
+  'mp4.c',
+  'mp4_encode.c',
+  'mp4_index.c',
+  'preview.c',
+  'probe.c',
+  'proxy_clip.c',
+  'sandbox.c',
+  'scrub.c',
+  'scrub_allowlist.c',
+  'scrub_heic.c',
+  'scrub_plan.c',
+  'scrub_streams.c',
+  'scrub_tracks.c',
+  'scrub_verify.c',
+)

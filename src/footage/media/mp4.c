@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "media/mp4_inside.h"
+#include "base/message.h"
+#include "media/mp4_internal.h"
 
 #define MOOV BOX('m', 'o', 'o', 'v')
 #define MOOF BOX('m', 'o', 'o', 'f')

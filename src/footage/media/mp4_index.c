@@ -5,8 +5,8 @@
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "media/mp4_inside.h"
+#include "base/message.h"
+#include "media/mp4_internal.h"
 
 #define DEPTH_MAX 8u
 

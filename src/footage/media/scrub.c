@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Runs ffmpeg with the options that make the copy without metadata that scrub_look.c planned.
- * scrub_judge.c then checks the copy.
+ * Runs ffmpeg with the options that make the copy without metadata that scrub_plan.c planned.
+ * scrub_verify.c then checks the copy.
  */
 #include "media/scrub.h"
 
@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "base/own.h"
-#include "base/say.h"
-#include "media/inside.h"
-#include "media/scrub_inside.h"
+#include "base/message.h"
+#include "media/internal.h"
+#include "media/scrub_internal.h"
 
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma): ffmpeg's words are long */
 

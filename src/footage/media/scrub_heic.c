@@ -6,9 +6,9 @@
 #include <stdio.h>
 
 #include "base/own.h"
-#include "base/say.h"
-#include "media/inside.h"
-#include "media/scrub_inside.h"
+#include "base/message.h"
+#include "media/internal.h"
+#include "media/scrub_internal.h"
 
 #define INFO_MAX (1u << 20)
 

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Lists the picture and sound streams of a file: what ffprobe reports, joined with the track
- * headers that it ignores. See scrub_inside.h.
+ * headers that it ignores. See scrub_internal.h.
  */
 #include <stdio.h>
 #include <string.h>
 
 #include "base/own.h"
-#include "base/say.h"
-#include "media/inside.h"
-#include "media/scrub_inside.h"
+#include "base/message.h"
+#include "media/internal.h"
+#include "media/scrub_internal.h"
 
 /* These values come from the file and are printed: anything but a plain name is dropped. */
 static void copy_name(struct sl_view from, char ret[SL_MEDIA_WORD])

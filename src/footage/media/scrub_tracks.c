@@ -2,13 +2,13 @@
  *
  * Chooses the picture track and the sound track of a copy. An editor who disguises a witness may
  * leave the original in another track, so a track is taken only if the file says that it is the one
- * to play, or if the user names it. See scrub_inside.h.
+ * to play, or if the user names it. See scrub_internal.h.
  */
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "media/scrub_inside.h"
+#include "base/message.h"
+#include "media/scrub_internal.h"
 
 #define LIST_BYTES 220u /* what a message has space for */
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
 #include "mhl/manifest.h"
 #include "mhl/text.h"

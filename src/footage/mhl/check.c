@@ -10,9 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "mhl/inside.h"
-#include "mhl/spelling.h"
+#include "base/message.h"
+#include "mhl/internal.h"
+#include "mhl/paths.h"
 #include "mhl/text.h"
 
 sl_rc sl_mhl_check_new(const struct sl_mhl_check_how *how, struct sl_mhl_check **ret,

@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "mhl/inside.h"
-#include "mhl/spelling.h"
+#include "base/message.h"
+#include "mhl/internal.h"
+#include "mhl/paths.h"
 #include "mhl/text.h"
 #include "xml/xml.h"
 

@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-#include "base/say.h"
-#include "mhl/spelling.h"
+#include "base/message.h"
+#include "mhl/paths.h"
 
 struct sl_mhl_ignore sl_mhl_ignore_none(void)
 {

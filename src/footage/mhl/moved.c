@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/secret.h"
-#include "mhl/inside.h"
+#include "mhl/internal.h"
 #include "mhl/text.h"
 
 #define PIECE_BYTES (256u << 10)

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/own.h"
-#include "base/say.h"
+#include "base/message.h"
 
 #define INSIDE      (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
 #define CHAIN       "ascmhl_chain.xml"

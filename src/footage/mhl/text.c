@@ -11,7 +11,7 @@
 
 #include "base/amount.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 
 #define C4_BYTES  64u
 #define C4_DIGITS 88u

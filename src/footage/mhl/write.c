@@ -9,10 +9,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "mhl/spelling.h"
+#include "base/message.h"
+#include "mhl/paths.h"
 #include "mhl/text.h"
-#include "mhl/write_inside.h"
+#include "mhl/write_internal.h"
 
 #define PIECE_BYTES  (64u << 10)
 #define RECORD_BYTES (256u << 10) /* of one record; a path of 4096 escaped bytes is 25 KiB */

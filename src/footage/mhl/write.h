@@ -18,7 +18,7 @@
  */
 #pragma once
 
-#include "base/sorted.h"
+#include "base/external_sort.h"
 #include "card/digests.h"
 #include "mhl/ignore.h"
 #include "mhl/manifest.h"

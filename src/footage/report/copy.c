@@ -6,7 +6,7 @@
  */
 #include "report/report.h"
 
-#include "report/inside.h"
+#include "report/internal.h"
 
 #define VERDICT_BYTES (1u << 20) /* more than all its sentences, escaped */
 

@@ -14,7 +14,7 @@
 #include "base/csv.h"
 #include "base/limits.h"
 #include "base/utf8.h"
-#include "report/inside.h"
+#include "report/internal.h"
 
 #define MARK     REPORT_CSV_MARK
 #define COLUMNS  "name,name64,type,bytes,mtime"

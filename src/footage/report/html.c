@@ -13,10 +13,10 @@
 
 #include "base/amount.h"
 #include "base/base64.h"
-#include "base/order.h"
-#include "base/say.h"
+#include "base/verdict_line.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "report/inside.h"
+#include "report/internal.h"
 
 #define PLACE "<!--verdict-->\n"
 

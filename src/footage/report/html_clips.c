@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/secret.h"
-#include "report/inside.h"
+#include "report/internal.h"
 
 #define AT_ONCE 768u /* bytes of a picture: whole groups of three */
 

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/say.h"
-#include "report/inside.h"
+#include "base/message.h"
+#include "report/internal.h"
 
 static const char *escape_of(uint8_t c)
 {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/utf8.h"
-#include "report/inside.h"
+#include "report/internal.h"
 #include "json/json.h"
 
 /* The pen of json/ closes what it opened. Take that off again, for what comes later. */

@@ -1,2 +1,12 @@
-sources = files('copy.c', 'csv.c', 'html.c', 'html_clips.c', 'html_text.c', 'json.c', 'report.c',
-                'style.c', 'workbook.c', 'zip.c')
+sources = files(
+  'copy.c',
+  'csv.c',
+  'html.c',
+  'html_clips.c',
+  'html_text.c',
+  'json.c',
+  'report.c',
+  'style.c',
+  'workbook.c',
+  'zip.c',
+)

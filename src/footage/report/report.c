@@ -12,9 +12,9 @@
 
 #include "base/amount.h"
 #include "base/limits.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
-#include "report/inside.h"
+#include "report/internal.h"
 
 #define PIECE_BYTES   (64u << 10) /* what a sink gets at a time, about */
 #define WAITING_BYTES (4u << 20)  /* head and all; one item has 100 KiB at most */

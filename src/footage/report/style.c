@@ -5,7 +5,7 @@
  * resources. The page's Content Security Policy allows this text by its hash, so nothing else in
  * the page can add a style.
  */
-#include "report/inside.h"
+#include "report/internal.h"
 
 const char report_style[] =
     ":root{color-scheme:light dark;--ink:#1d1b19;--soft:#6b6560;--line:#dcd7d0;--paper:#fdfcfa;"

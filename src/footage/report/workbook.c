@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "report/inside.h"
+#include "base/message.h"
+#include "report/internal.h"
 #include "report/zip.h"
 
 #define CELL_BYTES  8192u    /* twice the longest path; what is longer is cut */

@@ -11,8 +11,8 @@
 #define ZLIB_CONST
 #include <zlib.h>
 
-#include "base/say.h"
-#include "report/inside.h"
+#include "base/message.h"
+#include "report/internal.h"
 
 #define VERSION     20u                        /* of the format: the first with deflate */
 #define SIZES_LATER 0x0008u                    /* behind the file's bytes */

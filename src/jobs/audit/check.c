@@ -8,11 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "audit/facts.h"
-#include "transfer/ledger_proved.h"
-#include "home/lost.h"
-#include "journal/who.h"
+#include "transfer/ledger_verified.h"
+#include "home/lost_keepers.h"
+#include "journal/roles.h"
 
 /* ---- packs ---- */
 

@@ -5,8 +5,8 @@
  */
 #include "audit/facts.h"
 
-#include "base/say.h"
-#include "home/lost.h"
+#include "base/message.h"
+#include "home/lost_keepers.h"
 
 static enum sl_held held_by(const struct sl_check_keeper *k)
 {

@@ -6,14 +6,14 @@
  */
 #pragma once
 
-#include "audit/inside.h"
+#include "audit/internal.h"
 #include "verdict/verdict.h"
 
 /* Fills ret->verdict from the counts in *ret. */
 void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_checked *ret);
 
-/* later.c: fills c->waits, on the first call only. */
+/* other_offloads.c: fills c->waits, on the first call only. */
 void sl_care_look_at_spool(struct care *c);
-/* later.c: adds what is known about other offloads of this name. A later one that did not arrive
+/* other_offloads.c: adds what is known about other offloads of this name. A later one that did not arrive
  * withholds "safe to format". */
 void sl_care_tell_others(const struct care *c, const struct sl_roll *roll, struct sl_facts *f);

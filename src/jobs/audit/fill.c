@@ -8,10 +8,10 @@
 #include <stdlib.h>
 
 #include "base/amount.h"
-#include "base/say.h"
-#include "audit/inside.h"
+#include "base/message.h"
+#include "audit/internal.h"
 #include "transfer/inventory.h"
-#include "transfer/ledger_proved.h"
+#include "transfer/ledger_verified.h"
 #include "transfer/put.h"
 
 /* ---- packs ---- */

@@ -1,3 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('check.c', 'facts.c', 'fill.c', 'glance.c', 'later.c', 'packs.c', 'prove.c',
-                'recall.c', 'slips.c')
+sources = files(
+  'check.c',
+  'check_entries.c',
+  'facts.c',
+  'fill.c',
+  'other_offloads.c',
+  'overview.c',
+  'packs.c',
+  'past_results.c',
+  'verify.c',
+)

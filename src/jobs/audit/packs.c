@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Processes packs one by one for check and fill: fetches k shards of each from the fastest keepers,
- * local ones first (transfer/gather.h), and computes the other shards from them.
+ * local ones first (transfer/fetch.h), and computes the other shards from them.
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
-#include "audit/inside.h"
-#include "pipeline/crew.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "audit/internal.h"
+#include "pipeline/threads.h"
 
 /* ---- keepers ---- */
 

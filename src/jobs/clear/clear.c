@@ -14,9 +14,9 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/pages.h"
-#include "base/say.h"
-#include "clear/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "clear/internal.h"
 
 #define LIST_BYTES ((size_t)1 << 30) /* of all names on a card */
 

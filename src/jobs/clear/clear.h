@@ -14,8 +14,8 @@
 #pragma once
 
 #include "base/os.h"
-#include "base/voice.h"
-#include "card/maker.h"
+#include "base/reporter.h"
+#include "card/camera.h"
 #include "crypto/derive.h"
 #include "verdict/clearing.h"
 

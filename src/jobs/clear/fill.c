@@ -9,8 +9,8 @@
 #include <fcntl.h>
 
 #include "base/amount.h"
-#include "base/say.h"
-#include "clear/inside.h"
+#include "base/message.h"
+#include "clear/internal.h"
 
 #define SETTLE_BYTES (UINT64_C(64) << 20) /* so that a stop takes no minute */
 #define SECTOR       512u

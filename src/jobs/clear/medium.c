@@ -8,8 +8,8 @@
 #include <fcntl.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "clear/inside.h"
+#include "base/message.h"
+#include "clear/internal.h"
 
 sl_rc sl_clear_broke(struct sl_err *err)
 {

@@ -1,2 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('ask.c', 'clear.c', 'fill.c', 'look.c', 'medium.c')
+sources = files(
+  'clear.c',
+  'confirm.c',
+  'fill.c',
+  'inspect.c',
+  'medium.c',
+)

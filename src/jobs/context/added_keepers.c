@@ -9,12 +9,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/access.h"
+#include "base/message.h"
+#include "context/credentials.h"
 #include "context/keeper_claims.h"
-#include "context/moved.h"
-#include "format/deeds.h"
-#include "home/lost.h"
+#include "context/moved_keepers.h"
+#include "format/control_bodies.h"
+#include "home/lost_keepers.h"
 
 #define NAMED_MAX 5u /* keepers without footage that are left out, and named one by one */
 

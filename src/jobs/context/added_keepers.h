@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 
 /* Reports the added keepers that this vault does not know yet, and saves them in the home for the
  * next command. Keepers that are left out or cannot be saved are reported too. `patience` applies

@@ -9,11 +9,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/armor.h"
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 #include "context/stream.h"
-#include "format/pen.h"
+#include "format/field_writer.h"
 #include "text/text.h"
 
 #define PIECE        4096u

@@ -9,9 +9,9 @@
 #include "base/bytes.h"
 #include "crypto/age.h"
 #include "crypto/secret.h"
-#include "context/sl.h"
-#include "format/person.h"
-#include "quorum/post.h"
+#include "context/library_state.h"
+#include "format/contact.h"
+#include "quorum/armor.h"
 
 /* Appends a whole file ("-": standard input) to *ret, up to the buffer's limit. `what` names the
  * kind of file in the error if it is too large ("message"). */

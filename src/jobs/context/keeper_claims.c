@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/moved.h"
-#include "format/deeds.h"
-#include "format/pen.h"
+#include "base/message.h"
+#include "context/moved_keepers.h"
+#include "format/control_bodies.h"
+#include "format/field_writer.h"
 
 void sl_keeper_claims_free(struct sl_keeper_claims *c)
 {

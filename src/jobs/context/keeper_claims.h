@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 #include "journal/keeper_use.h"
 
 /* Who added a keeper, from the weakest backing to the strongest. */

@@ -8,12 +8,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/texts.h"
-#include "format/deeds.h"
+#include "base/message.h"
+#include "context/testimony_keys.h"
+#include "format/control_bodies.h"
 #include "home/keys.h"
-#include "journal/orders.h"
-#include "journal/who.h"
+#include "journal/quorum_chain.h"
+#include "journal/roles.h"
 #include "quorum/answer.h"
 
 sl_rc sl_vault_first_quorum(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)

@@ -5,9 +5,9 @@
  */
 #pragma once
 
-#include "context/vault.h"
-#include "quorum/gathering.h"
-#include "quorum/locker.h"
+#include "context/production.h"
+#include "quorum/combine.h"
+#include "quorum/locker_key.h"
 #include "quorum/quorum.h"
 #include "quorum/request.h"
 

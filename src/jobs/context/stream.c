@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define WAIT_MS    200u  /* how late an interruption is noticed at a silent pipe */
 #define PIPE_PIECE 4096u /* POSIX: a pipe that is ready takes so many bytes without waiting */

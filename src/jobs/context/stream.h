@@ -8,7 +8,7 @@
 
 #include "base/limits.h"
 #include "base/own.h"
-#include "context/sl.h"
+#include "context/library_state.h"
 
 /* Returns whether the path means standard input or output: NULL or "-". */
 bool sl_is_std(const char *path);

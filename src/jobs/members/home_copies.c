@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/vault.h"
-#include "home/drawer.h"
-#include "home/lost.h"
-#include "members/begun.h"
-#include "members/people.h"
+#include "base/message.h"
+#include "context/production.h"
+#include "home/secret_files.h"
+#include "home/lost_keepers.h"
+#include "members/resume.h"
+#include "members/identity.h"
 
 #define FOLDERS_TRIED 9u
 

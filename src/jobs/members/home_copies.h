@@ -8,7 +8,7 @@
  */
 #pragma once
 
-#include "context/sl.h"
+#include "context/library_state.h"
 #include "home/home.h"
 
 /* Notes in this home that a copy is about to be made or, with `made`, has been made. */

@@ -9,18 +9,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "crypto/words.h"
+#include "base/message.h"
+#include "crypto/verification_code.h"
 #include "context/quorum.h"
-#include "context/scribe.h"
-#include "format/deeds.h"
-#include "format/pen.h"
-#include "format/person.h"
+#include "context/entry_writer.h"
+#include "format/control_bodies.h"
+#include "format/field_writer.h"
+#include "format/contact.h"
 #include "home/keys.h"
-#include "journal/namesakes.h"
-#include "journal/who.h"
-#include "members/believed.h"
-#include "members/way_back.h"
+#include "journal/duplicate_names.h"
+#include "journal/roles.h"
+#include "members/trusted_entries.h"
+#include "members/recovery_record.h"
 #include "quorum/quorum.h"
 
 /* ---- one invitation ---- */

@@ -8,8 +8,8 @@
 #pragma once
 
 #include "context/files.h"
-#include "context/vault.h"
-#include "members/begun.h"
+#include "context/production.h"
+#include "members/resume.h"
 
 struct sl_inviting {
     const struct sl_begun *begun; /* the command that invites */

@@ -7,20 +7,20 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/access.h"
+#include "base/message.h"
+#include "context/credentials.h"
 #include "context/files.h"
-#include "context/namesakes.h"
+#include "context/duplicate_names.h"
 #include "context/quorum.h"
-#include "context/scribe.h"
+#include "context/entry_writer.h"
 #include "transfer/spool.h"
-#include "format/deeds.h"
+#include "format/control_bodies.h"
 #include "home/keys.h"
-#include "home/lost.h"
-#include "journal/who.h"
-#include "members/begun.h"
+#include "home/lost_keepers.h"
+#include "journal/roles.h"
+#include "members/resume.h"
 #include "members/home_copies.h"
-#include "members/people.h"
+#include "members/identity.h"
 #include "members/revoke.h"
 
 #define KIT_ALIAS    "kit" /* inside a kit: it knows no name of a film */

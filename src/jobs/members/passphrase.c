@@ -2,12 +2,12 @@
  *
  * Changes the passphrase of a home or a kit.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
 #include "context/stream.h"
-#include "context/vault.h"
+#include "context/production.h"
 #include "home/keys.h"
-#include "members/people.h"
+#include "members/identity.h"
 
 /* A kit is replaced in one step: the part gets its name when it is whole. */
 static sl_rc replace(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err)

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 
 /* Revokes the key that `name` identifies (an alias or the beginning of a key), and copies it to
  * `key`. Everything written so far remains trusted. Returns SL_E_MISSING if nobody in that role has

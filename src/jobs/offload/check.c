@@ -10,8 +10,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 #define MADE_PIECE (64u << 10)
 

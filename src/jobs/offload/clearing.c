@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Clears the card after a "safe to format" verdict, if the user wants that. Asks the keepers again,
- * and combines the result with the facts about the card (clear/look.c) for the decision in
+ * and combines the result with the facts about the card (clear/inspect.c) for the decision in
  * verdict/clearing.c.
  */
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 static struct sl_clear_in clear_in(const struct offload *o)
 {

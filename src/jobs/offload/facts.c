@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/say.h"
-#include "home/lost.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "home/lost_keepers.h"
+#include "offload/internal.h"
 
 #define CLOCK_EARLIEST_S 1704067200 /* 2024: this program is younger, or a battery is empty */
 

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "offload/inside.h"
+#include "offload/internal.h"
 
 static void hash(struct offload *o, const struct iovec *slots, size_t bytes)
 {

@@ -2,12 +2,12 @@
  *
  * Hashes file content in a worker thread while the reader continues, because reading and hashing in
  * one thread would be the slowest stage on two cores. The worker hashes in file order, directly
- * from the pack's memory, so code that needs a digest or modifies the pack (seal.c) must wait for
+ * from the pack's memory, so code that needs a digest or modifies the pack (encrypt.c) must wait for
  * it first. The reader hashes short pieces itself, which is cheaper than queueing them.
  */
 #pragma once
 
-#include "pipeline/crew.h"
+#include "pipeline/threads.h"
 #include "pack/pack.h"
 
 struct offload;

@@ -4,13 +4,13 @@
  *
  *   read    reads each file once, directly into a pack                        read.c part.c
  *           while a worker thread hashes it                                   hashing.c
- *   seal    encrypts the pack to its locker; computes parity slices and tags  seal.c
+ *   seal    encrypts the pack to its locker; computes parity slices and tags  encrypt.c
  *   check   decodes k shards, decrypts, compares with a second read           check.c
  *   send    queues each shard: uploaded and verified, or kept in the spool    send.c
- *           writes parts as entries, saved locally before they are sent       account.c
+ *           writes parts as entries, saved locally before they are sent       delivery.c
  *
  * Before the pipeline, it resumes an interrupted run (resume.c) and finds files that earlier rolls
- * already hold (refer.c). Afterwards, it gives the verdict (facts.c) and clears the card if
+ * already hold (reuse.c). Afterwards, it gives the verdict (facts.c) and clears the card if
  * requested (clearing.c).
  */
 #include "offload/offload.h"
@@ -21,11 +21,11 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/pages.h"
-#include "base/say.h"
-#include "keeper/disks.h"
-#include "mhl/book.h"
-#include "offload/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "keeper/failure_domains.h"
+#include "mhl/index.h"
+#include "offload/internal.h"
 
 static const struct sl_stage STAGES[] = {
     /* work              workers        waiting */

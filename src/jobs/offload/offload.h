@@ -6,10 +6,10 @@
 #pragma once
 
 #include "base/os.h"
-#include "base/voice.h"
+#include "base/reporter.h"
 #include "home/home.h"
 #include "home/state.h"
-#include "keeper/disks.h"
+#include "keeper/failure_domains.h"
 #include "report/report.h"
 
 struct sl_card_given;
@@ -35,7 +35,7 @@ struct sl_roll_chain {
     int64_t begun_s;
 };
 
-/* Settings for a run that stores proxy clips from a virtual card (card/picked.h). Nobody formats
+/* Settings for a run that stores proxy clips from a virtual card (card/virtual.h). Nobody formats
  * such a card, so there is no verdict, checksum manifest or report, and the run does not wait for
  * slow keepers. */
 struct sl_offload_copies {

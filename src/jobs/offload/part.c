@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 sl_rc sl_part_begin(struct offload *o, struct sl_err *err)
 {

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 #define LINE_ROOM 49152u /* raw bytes that one manifest line may need, generously */
 

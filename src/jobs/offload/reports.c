@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "mhl/text.h"
-#include "offload/inside.h"
+#include "offload/internal.h"
 
 #define FOLDER      "safelight-report" /* with as many '~' behind it as it takes to be new */
 #define NAMES       64u

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Produces a roll's report (report/report.h) during an offload. It is fed from the same read as
- * lists.h, and stored with the roll as generated files in three formats. These do not contain the
+ * mhl_manifests.h, and stored with the roll as generated files in three formats. These do not contain the
  * verdict; it is added to the user's local copy afterwards.
  *
  * The stored report is not translated, because a run that resumes in another language must produce
- * the same bytes. Only the information about clips (glances.h) may differ between runs, so the
- * files of a report with clips are marked as varying (made.h).
+ * the same bytes. Only the information about clips (thumbnails.h) may differ between runs, so the
+ * files of a report with clips are marked as varying (generated.h).
  */
 #pragma once
 
 #include "card/content_hash.h"
-#include "card/maker.h"
-#include "offload/glances.h"
-#include "offload/made.h"
+#include "card/camera.h"
+#include "offload/thumbnails.h"
+#include "offload/generated.h"
 #include "report/report.h"
 #include "verdict/verdict.h"
 
@@ -37,7 +37,7 @@ void sl_reports_know(struct offload *o, const struct sl_maker *maker);
  * report is generated again only if a local copy is wanted. */
 sl_rc sl_reports_begin(struct offload *o, struct sl_err *err);
 /* Adds the reader's finished item: a folder (`d` is NULL), or a file that was read completely and
- * already passed to lists.h. Generated items are ignored. */
+ * already passed to mhl_manifests.h. Generated items are ignored. */
 sl_rc sl_reports_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
 /* Call this at the end of the walk. */
 sl_rc sl_reports_end(struct offload *o, struct sl_err *err);

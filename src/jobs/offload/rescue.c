@@ -15,9 +15,9 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/pages.h"
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 #define MINUTE_NS    (UINT64_C(60) * 1000000000u)
 #define LOST_FINE_NS (5 * MINUTE_NS)

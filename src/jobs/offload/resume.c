@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 static void show_again(struct offload *o, uint64_t bytes)
 {

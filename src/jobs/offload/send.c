@@ -5,8 +5,8 @@
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "offload/inside.h"
+#include "base/message.h"
+#include "offload/internal.h"
 
 /* Everything that the entry says of a pack is fixed when it leaves. */
 static sl_rc describe_pack(struct part_plan *p, const struct flight *f, struct sl_err *err)

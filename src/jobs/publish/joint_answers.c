@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "home/drawer.h"
+#include "base/message.h"
+#include "home/secret_files.h"
 
 #define ID_INFO    "safelight/1 joint name"
 #define NOTES_INFO "safelight/1 joint answers"

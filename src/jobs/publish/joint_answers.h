@@ -8,9 +8,9 @@
 
 #include <safelight/joint.h>
 
-#include "context/vault.h"
-#include "publish/joint_pile.h"
-#include "signing/twins.h"
+#include "context/production.h"
+#include "publish/joint_folder.h"
+#include "signing/duplicate_names.h"
 
 #define SL_SIGNER_ID_BYTES 6u
 

@@ -10,16 +10,16 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
 #include "context/quorum.h"
-#include "home/handed.h"
-#include "publish/beside.h"
-#include "publish/joint_pile.h"
+#include "home/issued_pages.h"
+#include "publish/signature_files.h"
+#include "publish/joint_folder.h"
 #include "publish/joint_trustee.h"
-#include "publish/letters.h"
-#include "publish/speak.h"
-#include "signing/page.h"
+#include "publish/letter_files.h"
+#include "publish/sign_text.h"
+#include "signing/browser_pages.h"
 
 #define PAGE_FILE "letter.html"
 

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
 #include "publish/joint_answers.h"
 #include "publish/joint_trustee.h"
-#include "publish/letters.h"
+#include "publish/letter_files.h"
 
 #define ID_LEAST 4u
 

@@ -7,11 +7,11 @@
 
 #include <stdio.h>
 
-#include "base/say.h"
-#include "format/speech.h"
-#include "home/drawer.h"
-#include "members/believed.h"
-#include "publish/joint_pile.h"
+#include "base/message.h"
+#include "format/signing_bodies.h"
+#include "home/secret_files.h"
+#include "members/trusted_entries.h"
+#include "publish/joint_folder.h"
 
 #define NOTE      "p-promise"
 #define NOTE_ROOM 160u

@@ -6,9 +6,9 @@
  */
 #pragma once
 
-#include "context/vault.h"
-#include "members/makers.h"
-#include "signing/joint.h"
+#include "context/production.h"
+#include "members/signers_state.h"
+#include "signing/joint_letter.h"
 
 /* Returns the index of the locker with this public key, or -1. */
 int sl_joint_locker(const struct sl_vault *v, const struct sl_age_recipient *to);

@@ -2,20 +2,20 @@
  *
  * The `release check LETTER.txt` command: verifies a letter and the signatures in its folder
  * against a signers file that the reader obtained earlier. It needs no home and no keeper.
- * signing/weigh.h does the verification.
+ * signing/verify.h does the verification.
  */
-#include "signing/weigh.h"
+#include "signing/verify.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "base/fields.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
-#include "publish/beside.h"
-#include "publish/later_voice.h"
-#include "publish/letters.h"
+#include "publish/signature_files.h"
+#include "publish/signers_successor.h"
+#include "publish/letter_files.h"
 
 _Static_assert(SL_DIGITS_TEXT == SL_VOICE_DIGITS_TEXT, "digits of a voice");
 _Static_assert(sizeof((struct sl_letter_checked *)0)->sentence == SL_WEIGHED_TEXT, "a sentence");

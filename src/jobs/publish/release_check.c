@@ -8,15 +8,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "publish/beside.h"
-#include "publish/later_voice.h"
-#include "publish/letters.h"
-#include "publish/release_elsewhere.h"
+#include "base/message.h"
+#include "publish/signature_files.h"
+#include "publish/signers_successor.h"
+#include "publish/letter_files.h"
+#include "publish/release_renamed.h"
 #include "publish/release_folder.h"
 #include "publish/release_withdrawal.h"
 #include "signing/release.h"
-#include "signing/verdict.h"
+#include "signing/release_verdict.h"
 
 _Static_assert(sizeof((struct sl_release_checked *)0)->sentence == SL_RELEASE_SENTENCE, "verdict");
 _Static_assert(SL_RELEASE_TEXT == SL_RELEASE_VALUE_MAX + 1, "a title");

@@ -7,8 +7,8 @@
 
 #include "base/limits.h"
 #include "crypto/derive.h"
-#include "context/sl.h"
-#include "publish/release_tells.h"
+#include "context/library_state.h"
+#include "publish/release_name_search.h"
 
 #define SL_PACKAGE_LIST "RELEASE.txt"
 

@@ -8,16 +8,16 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 #include "context/files.h"
-#include "home/handed.h"
-#include "journal/namesakes.h"
-#include "publish/letters.h"
+#include "home/issued_pages.h"
+#include "journal/duplicate_names.h"
+#include "publish/letter_files.h"
 #include "publish/release_folder.h"
-#include "publish/release_laid.h"
-#include "publish/release_tells.h"
-#include "publish/speak.h"
+#include "publish/release_extras.h"
+#include "publish/release_name_search.h"
+#include "publish/sign_text.h"
 #include "signing/release.h"
 
 /* ---- names that nobody abroad should find in a film ---- */

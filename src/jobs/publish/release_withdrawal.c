@@ -8,13 +8,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 #include "context/files.h"
-#include "publish/beside.h"
-#include "publish/letters.h"
-#include "publish/speak.h"
-#include "trustees/trustee_said.h"
+#include "publish/signature_files.h"
+#include "publish/letter_files.h"
+#include "publish/sign_text.h"
+#include "trustees/trustee_history.h"
 #include "signing/withdrawal.h"
 
 #define WITHDRAWAL "WITHDRAWAL.txt"

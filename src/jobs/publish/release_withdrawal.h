@@ -4,9 +4,9 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 #include "publish/release_folder.h"
-#include "signing/voice.h"
+#include "signing/signers.h"
 #include "signing/withdrawal.h"
 
 struct sl_against { /* bit i: signed by key i of the signers file that released the film */

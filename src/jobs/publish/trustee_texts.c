@@ -10,18 +10,18 @@
 #include <string.h>
 
 #include "base/fields.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
-#include "context/onward.h"
-#include "format/speech.h"
-#include "members/believed.h"
+#include "context/forward_entries.h"
+#include "format/signing_bodies.h"
+#include "members/trusted_entries.h"
 #include "publish/joint_trustee.h"
-#include "publish/letters.h"
-#include "publish/next_voice.h"
-#include "publish/release_watched.h"
+#include "publish/letter_files.h"
+#include "publish/signers_handover.h"
+#include "publish/release_compare.h"
 #include "publish/release_withdrawal.h"
-#include "trustees/trustee_said.h"
-#include "trustees/trustee_vigil.h"
+#include "trustees/trustee_history.h"
+#include "trustees/trustee_check_in.h"
 
 struct asked { /* a text at hand */
     const struct sl_voices *voices;

@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "context/vault.h"
-#include "trustees/askers.h"
+#include "context/production.h"
+#include "trustees/requesters.h"
 
 /* Lists the texts that await signatures in the journal: all of them, or each person's newest. */
 sl_rc sl_text_list(struct sl *sl, struct sl_vault_open *o, const struct sl_askers *askers, bool all,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Creates files at the destination. Each is written under a temporary name (O_EXCL) in a locked
- * folder of this run, and finally renamed without replacing anything. beneath.c resolves paths,
- * folders.c creates folders, and names.c decides when a file may be renamed.
+ * folder of this run, and finally renamed without replacing anything. dest_paths.c resolves paths,
+ * dest_folders.c creates folders, and dest_rename.c decides when a file may be renamed.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 #define PIECE       (1u << 20)
 #define TEMPS_TRIES 8u

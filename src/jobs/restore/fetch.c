@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Second stage of a restore: rebuilds a pack from any k of its shards (transfer/gather.h), and
+ * Second stage of a restore: rebuilds a pack from any k of its shards (transfer/fetch.h), and
  * decrypts the range that this run needs into a `struct cargo`.
  */
 #include <inttypes.h>
@@ -8,9 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 struct opening {
     struct restore *r;

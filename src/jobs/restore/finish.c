@@ -5,8 +5,8 @@
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 void sl_restore_said(struct restore *r, const struct sl_err *why)
 {

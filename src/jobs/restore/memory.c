@@ -6,9 +6,9 @@
  */
 #include <stdlib.h>
 
-#include "base/pages.h"
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 #define MEMORY_LOW_BYTES (50u << 20) /* of 64 MiB */
 #define FILE_BYTES       1200u       /* of each in a plan: its line, packed and read, and its way */

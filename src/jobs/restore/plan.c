@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 struct sl_view sl_plan_path(const struct plan *p, const struct plan_line *l)
 {

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Restores a roll, a few parts at a time. Their manifests determine what is wanted and what already
- * exists (plan.c, join.c, dest.c). Their packs then pass through a pipeline:
+ * exists (plan.c, plan_join.c, dest.c). Their packs then pass through a pipeline:
  *
- *   want     selects the next pack that holds wanted data (route.c)
- *   fetch    decodes and decrypts any k valid shards (fetch.c, swap.c)
+ *   want     selects the next pack that holds wanted data (plan_route.c)
+ *   fetch    decodes and decrypts any k valid shards (fetch.c, shard_search.c)
  *   write    writes large files to temporary files, in order (write.c)
- *   finish   checks the hash, sets mode and time, syncs, renames (finish.c, names.c)
+ *   finish   checks the hash, sets mode and time, syncs, renames (finish.c, dest_rename.c)
  */
 #include "restore/restore.h"
 
@@ -17,9 +17,9 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/say.h"
-#include "home/lost.h"
-#include "restore/inside.h"
+#include "base/message.h"
+#include "home/lost_keepers.h"
+#include "restore/internal.h"
 
 struct turn {
     const struct restore *r;

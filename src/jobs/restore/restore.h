@@ -7,8 +7,8 @@
 #pragma once
 
 #include "base/os.h"
-#include "base/roster.h"
-#include "base/voice.h"
+#include "base/name_index.h"
+#include "base/reporter.h"
 #include "transfer/inventory.h"
 #include "format/manifest.h"
 #include "home/home.h"

@@ -3,15 +3,15 @@
  * Shortens names that are too long for the destination. Cards allow 255 characters in a name, but
  * ext4, XFS and btrfs allow 255 bytes, which is 127 Persian letters. A shortened name keeps its
  * beginning, and gets a hash of the whole name before its extension. The result is the same every
- * time, and different names stay different. Called by beneath.c.
+ * time, and different names stay different. Called by dest_paths.c.
  */
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 #define EVERY_DISK  140u /* bytes that all have room for: eCryptfs takes 143 */
 #define DRAWN       16u  /* letters that tell shortened names apart */

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "restore/inside.h"
+#include "base/message.h"
+#include "restore/internal.h"
 
 /* However many extents it has: only one file can lie in two packs at each pack's end, so few are
  * ever open, whatever a manifest says. */

@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
-#include "card/reading.h"
-#include "reuse/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "card/read_first.h"
+#include "reuse/internal.h"
 
 #define PIECE_BYTES (1u << 20)
 

@@ -1,1 +1,7 @@
-sources = files('again.c', 'earlier.c', 'known.c', 'match.c', 'packs.c')
+sources = files(
+  'candidates.c',
+  'match.c',
+  'packs.c',
+  'reuse.c',
+  'reverify.c',
+)

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "audit/prove.h"
-#include "reuse/inside.h"
+#include "base/message.h"
+#include "audit/verify.h"
+#include "reuse/internal.h"
 #include "pack/pack.h"
 #include "restore/restore.h"
 

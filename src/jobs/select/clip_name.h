@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "select/mentions.h"
+#include "select/name_scanner.h"
 
 #define SL_ENDING_BYTES 8u
 

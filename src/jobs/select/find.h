@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 #include "restore/restore.h"
 
 /* A search term: the end of a path, in any letter case, optionally preceded by locker and roll.

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'clip_name.c',
-  'find.c',
-  'mentions.c',
+  'complete_roll.c',
+  'find_by_name.c',
+  'name_scanner.c',
   'proxies.c',
   'restore_setup.c',
-  'used_in.c',
-  'wanted.c',
-  'wanted_settle.c',
-  'whole_roll.c',
+  'selection.c',
+  'selection_totals.c',
+  'used_in_edit.c',
 )

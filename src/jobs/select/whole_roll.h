@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "context/vault.h"
+#include "context/production.h"
 #include "restore/restore.h"
 
 /* If `roll` is incomplete or lacks something that could not be read from its card, look for a roll

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
 #include "context/stream.h"
-#include "testimony/inside.h"
+#include "testimony/internal.h"
 
 #define USUAL "notes" /* the locker that most have for this */
 

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define TURN_MAX (UINT64_MAX - 1) /* the largest that sl_view_number() reads */
 

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "testimony/inside.h"
+#include "testimony/internal.h"
 
 /* as the value of the field `text`: every testimony with this id */
 #define SL_SORTED_EVERY_TEXT "all"

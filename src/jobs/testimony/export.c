@@ -7,14 +7,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
-#include "media/cage.h"
-#include "testimony/bundle.h"
+#include "media/sandbox.h"
+#include "testimony/export_output.h"
 #include "testimony/consent.h"
 #include "testimony/majority.h"
-#include "testimony/proof.h"
-#include "testimony/sheets.h"
+#include "testimony/export_proof.h"
+#include "testimony/export_views.h"
 
 #define SHEET_MAX ((size_t)256 << 20)
 

@@ -7,8 +7,8 @@
 
 #include <stdio.h>
 
-#include "base/say.h"
-#include "home/lost.h"
+#include "base/message.h"
+#include "home/lost_keepers.h"
 #include "journal/unsent.h"
 
 #define REASON_TEXT 512u

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "testimony/inside.h"
+#include "testimony/internal.h"
 
 struct sl_coverage { /* how much of the journal an export has read */
     unsigned keepers, answered;

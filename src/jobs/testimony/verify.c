@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
 
 #define ROOTS_MAX   ((size_t)4 << 20) /* a whole system's bundle fits */

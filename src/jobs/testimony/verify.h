@@ -8,9 +8,9 @@
 #include <safelight/record.h>
 
 #include "base/os.h"
-#include "crypto/stamp.h"
-#include "format/dated.h"
-#include "format/telling.h"
+#include "crypto/timestamp.h"
+#include "format/timestamps.h"
+#include "format/testimony.h"
 
 #define SL_EXPORT_ITEM_TEXT   24u  /* "123456.extension" with NUL */
 #define SL_EXPORT_PATH_TEXT   64u  /* any valid path with NUL */
@@ -96,7 +96,7 @@ sl_rc sl_verify_unproved(struct sl_verifying *v, const char *path, const char *r
 sl_rc sl_verify_follows(struct sl_verifying *v, unsigned *last, unsigned number, const char *path,
                         struct sl_err *err);
 
-/* ---- verify_dates.c: step 2 ---- */
+/* ---- verify_timestamps.c: step 2 ---- */
 
 /* Fill v->pages with each page's signers and their times. */
 sl_rc sl_verify_pages(struct sl_verifying *v, struct sl_err *err);

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "context/sl.h"
+#include "base/message.h"
+#include "context/library_state.h"
 #include "testimony/verify.h"
 
 #define PATH_TEXT   (SL_EXPORT_PATH_TEXT + SL_NAME_READ_MAX + 1)

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "format/record.h"
+#include "format/entry.h"
 #include "testimony/verify.h"
 
 #define NUMBER_DIGITS    6u

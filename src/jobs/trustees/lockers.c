@@ -3,13 +3,13 @@
  * Lists a production's lockers and which of them this home can read, and locks an unlocked locker
  * again.
  */
-#include "base/say.h"
-#include "home/opened.h"
-#include "journal/memory_parts.h"
-#include "journal/seen.h"
-#include "members/believed.h"
-#include "trustees/opening_answers.h"
-#include "members/people.h"
+#include "base/message.h"
+#include "home/locker_keys.h"
+#include "journal/cache_parts.h"
+#include "journal/rollback_check.h"
+#include "members/trusted_entries.h"
+#include "trustees/unlock_answers.h"
+#include "members/identity.h"
 
 /* Whether the journal grants it to this person. */
 static bool is_granted(const struct sl_vault *v, const struct sl_journal *j, int locker)

@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "context/texts.h"
-#include "trustees/askers.h"
+#include "context/testimony_keys.h"
+#include "trustees/requesters.h"
 #include "quorum/request.h"
 
 struct sl_subjects { /* where to look; only `statements` is owned */

@@ -5,7 +5,7 @@
  */
 #include "verdict/clearing.h"
 
-#include "base/say.h"
+#include "base/message.h"
 
 /* CLEAR-4 to CLEAR-7, CLEAR-9. */
 enum sl_clear_no sl_clear_judge_card(const struct sl_clear_facts *f)

@@ -6,8 +6,8 @@
 #include <inttypes.h>
 
 #include "base/amount.h"
-#include "base/say.h"
-#include "verdict/inside.h"
+#include "base/message.h"
+#include "verdict/internal.h"
 
 /* ---- who counts ---- */
 

@@ -1,2 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('clearing.c', 'keepers.c', 'verdict.c')
+sources = files(
+  'clearing.c',
+  'keepers.c',
+  'verdict.c',
+)

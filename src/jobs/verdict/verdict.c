@@ -11,9 +11,9 @@
 #include <string.h>
 
 #include "base/amount.h"
-#include "base/say.h"
-#include "format/founding.h"
-#include "verdict/inside.h"
+#include "base/message.h"
+#include "format/setup.h"
+#include "verdict/internal.h"
 
 /* ---- what is known of the card, and of its roll ---- */
 

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
 #include "cli/cli.h"
 
 enum {

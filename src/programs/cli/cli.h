@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The state of one run of the program, the table of commands, and argument parsing. Each command is
- * one file, cmd_<command>.c, and one row in verbs.c. It parses its arguments, calls the public API,
+ * one file, cmd_<command>.c, and one row in command_table.c. It parses its arguments, calls the public API,
  * writes its results through struct sl_cli_out, and returns.
  */
 #pragma once
@@ -11,7 +11,7 @@
 
 #include "base/limits.h"
 #include "base/own.h"
-#include "cli/out.h"
+#include "cli/output.h"
 
 struct sl_cli {
     struct sl *sl;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Declares each command's help page and entry point, as verbs.c lists them, and the helpers that
+ * Declares each command's help page and entry point, as command_table.c lists them, and the helpers that
  * several commands share. Each command has its own file.
  */
 #pragma once
@@ -40,7 +40,7 @@ SL_CLI_VERB(approve);
 SL_CLI_VERB(refuse);
 SL_CLI_VERB(entry);
 SL_CLI_VERB(record);
-SL_CLI_VERB(speak); /* the command `say`; out.h already has sl_cli_say() */
+SL_CLI_VERB(speak); /* the command `say`; output.h already has sl_cli_say() */
 SL_CLI_VERB(voice);
 SL_CLI_VERB(release);
 SL_CLI_VERB(letter);

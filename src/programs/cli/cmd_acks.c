@@ -5,7 +5,7 @@
  */
 #include <stdlib.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_acks_page(void)

@@ -2,7 +2,7 @@
  *
  * safelight alive: records a check-in, for trustees who count the days since the last one.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_alive_page(void)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight approve: a trustee approves a request, signs a text or votes for a motion. answer.c has
+ * safelight approve: a trustee approves a request, signs a text or votes for a motion. approve_refuse.c has
  * the implementation.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_approve_page(void)

@@ -7,7 +7,7 @@
 
 #include <stdio.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_cards_page(void)

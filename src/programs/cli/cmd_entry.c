@@ -3,7 +3,7 @@
  * safelight entry: lists journal entries, exports one as a self-contained text, and verifies such a
  * text.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_entry_page(void)

@@ -5,7 +5,7 @@
  */
 #include <safelight/page.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_hand_over_page(void)

@@ -4,7 +4,7 @@
  * abroad), or deletes this home's journal cache.
  */
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_home_page(void)

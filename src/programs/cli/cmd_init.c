@@ -4,10 +4,10 @@
  */
 #include <safelight/plugged.h>
 
-#include "base/say.h"
-#include "cli/carry.h"
+#include "base/message.h"
+#include "cli/init_key_copy.h"
 #include "cli/cmd.h"
-#include "cli/key_words.h"
+#include "cli/recovery_phrase.h"
 
 const char *sl_cli_init_page(void)
 {

@@ -4,7 +4,7 @@
  */
 #include <stdio.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_invite_page(void)

@@ -3,7 +3,7 @@
  * safelight letter: creates a joint letter. letter_names.c counts and reviews the names of the
  * people who signed it.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/letter.h"
 
 const char *sl_cli_letter_page(void)

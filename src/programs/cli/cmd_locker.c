@@ -3,7 +3,7 @@
  * safelight locker: lists the lockers and whether each is unlocked here, grants one to a person, or
  * locks one.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_locker_page(void)

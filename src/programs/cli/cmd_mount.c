@@ -3,7 +3,7 @@
  * safelight mount: shows the footage that this home can read as a read-only file system, until it
  * is stopped.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_mount_page(void)

@@ -6,7 +6,7 @@
 #include <limits.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/question.h"
 

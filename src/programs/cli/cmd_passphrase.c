@@ -2,7 +2,7 @@
  *
  * safelight passphrase: changes the passphrase of all keys in this home, or of one kit.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_passphrase_page(void)

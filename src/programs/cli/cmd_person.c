@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * safelight person: keys, invitations, revocation and recovery for members of a production. This
- * file has the help page; people.c has the implementation.
+ * file has the help page; person_trustee.c has the implementation.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_person_page(void)

@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/record.h"
 
 #define gettext_noop(text) text /* xgettext collects it; it is translated where it is used */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight refuse: a trustee refuses a request. answer.c has the implementation.
+ * safelight refuse: a trustee refuses a request. approve_refuse.c has the implementation.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_refuse_page(void)

@@ -2,7 +2,7 @@
  *
  * safelight rehearse: simulates a production and two raids on this machine, with sample footage.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 #define CLIP_MB_MAX 100000u

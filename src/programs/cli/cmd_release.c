@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 #define SILENT_MOST 3650u /* days */

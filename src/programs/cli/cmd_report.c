@@ -3,7 +3,7 @@
  * safelight report: fetches a roll's report on the contents of its card, as HTML, XLSX, CSV or
  * JSON.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_report_page(void)

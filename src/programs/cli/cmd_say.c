@@ -3,7 +3,7 @@
  * safelight say: signs a text, in the film-makers' name or in one person's, so that others can
  * verify who it is from.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_speak_page(void)

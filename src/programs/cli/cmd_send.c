@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_send_page(void)

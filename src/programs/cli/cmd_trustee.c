@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * safelight trustee: keys, share and offline page for a trustee. This file has the help page;
- * people.c has the implementation.
+ * person_trustee.c has the implementation.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_trustee_page(void)

@@ -2,7 +2,7 @@
  *
  * safelight decrypt (also named `unseal`): decrypts an age file, as `age -d` does.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_unseal_page(void)

@@ -3,7 +3,7 @@
  * safelight voice: exports or imports the signers file (VOICE.txt), with which others verify signed
  * texts.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_voice_page(void)

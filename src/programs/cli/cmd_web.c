@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 #define PORT_MAX    65535u

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "cli/elsewhere.h"
+#include "base/message.h"
+#include "cli/find_keys.h"
 
 #define FOLDERS_ROOM (1u << 20)
 #define LEFT_OUT     "-" /* no name begins so */

@@ -5,7 +5,7 @@
  */
 #include <stdio.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustees)

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/letter.h"
 #include "cli/question.h"
 

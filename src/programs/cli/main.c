@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
 #include "cli/cmd.h"
-#include "cli/elsewhere.h"
+#include "cli/find_keys.h"
 #include "cli/signals.h"
 
 /* A closed descriptor 0, 1 or 2 would become the next file that is opened. Each is filled so that

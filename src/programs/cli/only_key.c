@@ -3,7 +3,7 @@
  * The warning that `init`, `kit` and `status` print while the home in use is the only key to the
  * film.
  */
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 void sl_cli_only_key(struct sl_cli *c, enum sl_only_key key)

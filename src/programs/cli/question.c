@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/alike.h"
-#include "base/say.h"
+#include "base/confusables.h"
+#include "base/message.h"
 #include "base/utf8.h"
 #include "cli/signals.h"
 #include "cli/wrap.h"

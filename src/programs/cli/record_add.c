@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/question.h"
 #include "cli/record.h"
 

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/record.h"
 
 static void print(struct sl_cli *c, const char *out, const struct sl_tell_page_made *got)

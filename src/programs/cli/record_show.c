@@ -6,7 +6,7 @@
 #include <time.h>
 
 #include "base/amount.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/record.h"
 
 #define SHOWN_ID      12

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 #include "cli/question.h"
 #include "cli/record.h"

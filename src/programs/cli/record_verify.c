@@ -6,7 +6,7 @@
 #include <stdlib.h>
 
 #include "base/amount.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/record.h"
 
 static void print_timestamp(struct sl_cli_out *o, const struct sl_record_timestamp *by)

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "cli/cmd.h"
 
 #define REASON_ROOM 2416u /* SL_PLAIN_BYTES(600), and a little */

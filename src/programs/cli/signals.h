@@ -10,7 +10,7 @@
 #include <safelight.h>
 
 #include "base/os.h"
-#include "base/say.h"
+#include "base/message.h"
 
 enum sl_cli_ready {
     SL_CLI_READY_WHERE,    /* the reply to SIGUSR1 */

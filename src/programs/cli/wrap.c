@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "cli/line.h"
+#include "base/message.h"
+#include "cli/terminal_line.h"
 
 static struct sl_view behind(struct sl_view text, size_t bytes)
 {

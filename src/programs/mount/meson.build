@@ -1,2 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('folder.c', 'mount.c', 'serve.c')
+sources = files(
+  'fuse_handlers.c',
+  'mount.c',
+  'mount_point.c',
+)

@@ -11,10 +11,10 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/say.h"
-#include "context/sl.h"
-#include "pipeline/crew.h"
-#include "mount/inside.h"
+#include "base/message.h"
+#include "context/library_state.h"
+#include "pipeline/threads.h"
+#include "mount/internal.h"
 
 #define IDLE_THREADS 8u
 #define GLANCE_MS    200u

@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "card/card.h"
-#include "card/reading.h"
+#include "card/read_first.h"
 #include "rehearse/tree.h"
 
 #define DEPTH_MAX   (SL_PATH_MAX / 2u + 1u) /* names of one byte */

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "rehearse/facts.h"
+#include "rehearse/snapshot.h"
 
 struct sl_card;
 

@@ -9,11 +9,11 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/age.h"
 #include "crypto/derive.h"
 #include "crypto/sign.h"
-#include "rehearse/inside.h"
+#include "rehearse/internal.h"
 
 #define TEXT_MAX     1500u
 #define SUM_BYTES    6u

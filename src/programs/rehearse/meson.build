@@ -1,3 +1,17 @@
-sources = files('acts.c', 'card_copy.c', 'facts.c', 'false_answer.c', 'founding.c',
-  'keys.c', 'opening.c', 'place.c', 'raid.c', 'raids.c', 'release.c', 'rehearse.c', 'sample.c',
-  'table.c', 'tree.c')
+sources = files(
+  'before_raid.c',
+  'card_copy.c',
+  'false_answer.c',
+  'key_search.c',
+  'raid_rounds.c',
+  'raid_tools.c',
+  'rehearse.c',
+  'release.c',
+  'results.c',
+  'sample.c',
+  'setup.c',
+  'snapshot.c',
+  'tree.c',
+  'unlock.c',
+  'work_folder.c',
+)

@@ -6,8 +6,8 @@
  */
 #include <stdlib.h>
 
-#include "base/say.h"
-#include "rehearse/inside.h"
+#include "base/message.h"
+#include "rehearse/internal.h"
 
 /* People's programs talk of every six words and every keeper that is away: detail here. */
 static void overhear(void *who, enum sl_level level, const char *text)

@@ -10,9 +10,9 @@
 
 #include "base/err.h"
 #include "base/own.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "card/card.h"
-#include "rehearse/inside.h"
+#include "rehearse/internal.h"
 #include "rehearse/tree.h"
 
 #define FILM_BYTES (UINT64_C(64) << 20) /* read several times over: a larger clip takes too long */

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "rehearse/tree.h"
 
 #define SMALL_BYTES (64u << 20) /* everything but the big clip, rounded up generously */

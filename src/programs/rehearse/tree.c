@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define BENEATH       (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS)
 #define AS_FOLDER     (O_RDONLY | O_DIRECTORY | O_NOFOLLOW)

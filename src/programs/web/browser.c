@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define WORD_TEXT (WEB_PATH_TEXT + 32u)
 

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "web/place.h"
+#include "web/runtime_dir.h"
 
 struct web_browser {
     const struct web_place *place;

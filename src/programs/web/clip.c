@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define UNIT "bytes="
 

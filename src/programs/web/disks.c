@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/mounts.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define LIST_MAX         (1u << 20)
 #define VOLUMES_EVERY_NS UINT64_C(1000000000)

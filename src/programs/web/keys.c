@@ -9,10 +9,10 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "crypto/words.h"
+#include "crypto/verification_code.h"
 #include "home/home.h"
-#include "home/strength.h"
-#include "web/inside.h"
+#include "home/passphrase_strength.h"
+#include "web/internal.h"
 
 struct listing {
     struct sl_json_pen *pen;

@@ -2,5 +2,16 @@
 # The page is a script and no more: it needs none of what page/build needs.
 window_c = custom_target('web_page.c', output: 'web_page.c', build_always_stale: true,
   command: [find_program('../../tools/make_window.py'), '@OUTPUT@'])
-sources = files('browser.c', 'clip.c', 'disks.c', 'errands.c', 'keys.c', 'place.c', 'routes.c',
-                'runs.c', 'session.c', 'warnings.c', 'web.c') + [window_c]
+sources = files(
+  'browser.c',
+  'clip.c',
+  'disks.c',
+  'jobs.c',
+  'keys.c',
+  'routes.c',
+  'runs.c',
+  'runtime_dir.c',
+  'session.c',
+  'warnings.c',
+  'web.c',
+) + [window_c]

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define TICKET    "/ticket/"
 #define REPLY_MAX (8u << 20)

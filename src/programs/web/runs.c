@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define WORDS_MAX    64u
 #define WORDS_BYTES  (256u << 10)

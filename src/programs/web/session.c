@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define SECOND_NS  UINT64_C(1000000000)
 #define UNHEARD_NS (600 * SECOND_NS) /* a browser lets a hidden page speak once a minute */

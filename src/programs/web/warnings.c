@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define WARNING      "{\"say\":\"warning\""
 #define WARNINGS_MAX 32768u /* bytes; those of all runs together fit into one reply */

@@ -11,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "context/files.h"
 #include "web/browser.h"
-#include "web/inside.h"
+#include "web/internal.h"
 
 #define TICK_MS 100u
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encodes and decodes the small journal bodies: OPENED, CLOSED, AUTHOR, VERDICT, QUALIFICATION and
- * CHECKPOINT (docs/format/bodies.md). The body of the setup entry is in format/founding.c.
+ * CHECKPOINT (docs/format/bodies.md). The body of the setup entry is in format/setup.c.
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "format/founding.h"
-#include "format/inside.h"
+#include "base/message.h"
+#include "format/setup.h"
+#include "format/internal.h"
 
 #define OPENED_MAGIC     "SLOPEN\n\0"
 #define CLOSED_MAGIC     "SLCLOSE\n"

@@ -5,9 +5,9 @@
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "format/inside.h"
-#include "format/slip.h"
+#include "base/message.h"
+#include "format/internal.h"
+#include "format/stored_entry.h"
 
 #define HEAD_BYTES (SL_SESSION_BYTES + 8u + SL_SHA256_BYTES)
 

@@ -6,12 +6,12 @@
  */
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "format/deeds.h"
-#include "format/inside.h"
-#include "format/person.h"
-#include "format/slip.h"
+#include "format/control_bodies.h"
+#include "format/internal.h"
+#include "format/contact.h"
+#include "format/stored_entry.h"
 
 #define MAGIC         "SLINVIT\n"
 #define PURPOSE       "safelight/1 invitation"
@@ -217,7 +217,7 @@ static sl_rc judge_size(size_t bytes, struct sl_err *err)
 sl_rc sl_invitation_write(const struct sl_invitation *i, const struct sl_sign_key *writer,
                           struct sl_buf *out, struct sl_err *err)
 {
-    struct sl_founding founding = { 0 }; /* some 60 KiB, as in founding.c */
+    struct sl_founding founding = { 0 }; /* some 60 KiB, as in setup.c */
     uint8_t hash[SL_SHA256_BYTES], public[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
     struct sl_pen p = sl_pen_to(out, err);
 
@@ -275,7 +275,7 @@ sl_rc sl_invitation_read(struct sl_view in, struct sl_invitation *ret, struct sl
                          struct sl_err *err)
 {
     const char *what = _("an invitation");
-    struct sl_founding f = { 0 }; /* some 60 KiB, as in founding.c */
+    struct sl_founding f = { 0 }; /* some 60 KiB, as in setup.c */
     struct sl_cur c = sl_cur_over(in);
     struct sl_invitation i = { 0 };
     uint8_t hash[SL_SHA256_BYTES];

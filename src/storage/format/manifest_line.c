@@ -6,9 +6,9 @@
  */
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
-#include "format/inside.h"
+#include "format/internal.h"
 #include "format/manifest.h"
 #include "json/json.h"
 

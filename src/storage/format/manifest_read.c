@@ -9,10 +9,10 @@
 #include <string.h>
 #include <zstd.h>
 
-#include "base/say.h"
-#include "format/inside.h"
+#include "base/message.h"
+#include "format/internal.h"
 #include "format/manifest.h"
-#include "format/pack_head.h"
+#include "format/pack_header.h"
 
 #define PIECE_BYTES (64u << 10) /* unpacked bytes looked at in one go */
 

@@ -9,8 +9,8 @@
 #include <string.h>
 #include <zstd.h>
 
-#include "base/say.h"
-#include "format/inside.h"
+#include "base/message.h"
+#include "format/internal.h"
 #include "format/manifest.h"
 
 #define LEVEL       3u          /* cheap; hashes do not shrink, and the rest is alike */

@@ -8,10 +8,10 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
-#include "format/inside.h"
-#include "format/pack_head.h"
+#include "format/internal.h"
+#include "format/pack_header.h"
 
 #define MAGIC      "SLPART\n\0"
 #define CARE_MAGIC "SLPCARE\n"

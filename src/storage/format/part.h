@@ -10,7 +10,7 @@
 #include "base/limits.h"
 #include "crypto/age.h"
 #include "crypto/derive.h"
-#include "format/name.h"
+#include "format/object_name.h"
 
 /* maximum size of a pack's age header (hybrid headers are longer) */
 #define SL_PART_PACK_HEADER_MAX 8192u

@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/alike.h"
-#include "base/say.h"
-#include "format/inside.h"
+#include "base/confusables.h"
+#include "base/message.h"
+#include "format/internal.h"
 
 #define MAGIC   "SLSESS\n\0"
 #define PURPOSE "safelight/1 session"

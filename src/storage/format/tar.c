@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
 
 #define NAME_BYTES  100u

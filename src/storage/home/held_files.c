@@ -7,7 +7,7 @@
 #include <fcntl.h>
 
 #include "home/home.h"
-#include "durable/shelf.h"
+#include "durable/store.h"
 
 struct holding {
     struct sl_held_files *held;

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "home/inside.h"
+#include "base/message.h"
+#include "home/internal.h"
 #include "home/passphrase.h"
 
 const struct sl_os *sl_home_os(const struct sl_home *h)

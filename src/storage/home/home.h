@@ -7,8 +7,8 @@
  *   productions/ALIAS/vault.age   keys, recipients and keepers, under a passphrase (scrypt)
  *   productions/ALIAS/vault.txt   the same in plaintext, if the user gave --no-passphrase
  *   productions/ALIAS/share-*.age a trustee's share (keys.h)
- *   productions/ALIAS/open/       lockers that were unlocked, granted or locked (opened.h)
- *   productions/ALIAS/asked/      keys of requests; files exchanged offline (drawer.h)
+ *   productions/ALIAS/open/       lockers that were unlocked, granted or locked (locker_keys.h)
+ *   productions/ALIAS/asked/      keys of requests; files exchanged offline (secret_files.h)
  *   productions/ALIAS/state/      what an offload needs to resume after a kill (state.h)
  *   productions/ALIAS/spool/      encrypted objects that wait for a keeper (transfer/spool.h)
  *   kits/NAME/                    state and spool of a kit that was used here (keys.h)
@@ -27,8 +27,8 @@
 #include "base/own.h"
 #include "crypto/age.h"
 #include "crypto/secret.h"
-#include "format/founding.h"
-#include "keeper/access.h"
+#include "format/setup.h"
+#include "keeper/credentials.h"
 #include "net/net.h"
 
 #define SL_VAULT_FOLDER_ROOM (SL_ALIAS_MAX + 32u)
@@ -57,13 +57,13 @@ struct sl_vault {
     struct sl_age_identity *care_identity;
     size_t keeper_count, locker_count;
     struct sl_keeper_info keepers[SL_KEEPERS_MAX];
-    /* credentials (keeper/access.h); NULL: none are needed */
+    /* credentials (keeper/credentials.h); NULL: none are needed */
     struct sl_secret *access[SL_KEEPERS_MAX];
-    /* bit i: this home's user declared keeper i lost (lost.h); not in the vault file */
+    /* bit i: this home's user declared keeper i lost (lost_keepers.h); not in the vault file */
     uint32_t lost;
     struct sl_net_rules net; /* connection settings; only the network proxy is stored */
     struct sl_net_pace pace; /* counters for the limits in `net` */
-    /* keepers that were unreachable in this command (transfer/patience.h); borrowed, or NULL */
+    /* keepers that were unreachable in this command (transfer/timeouts.h); borrowed, or NULL */
     struct sl_fleet *fleet;
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     /* NULL for lockers that this home cannot read */
@@ -102,7 +102,7 @@ int sl_vault_locker(const struct sl_vault *v, const char *alias);
 int sl_vault_locker_of(const struct sl_vault *v, const struct sl_id *id, uint32_t epoch);
 /* Returns true if the vault file holds the lockers' identities. This applies only to the creator of
  * a production without trustees, and to copies of that home. Everybody else stores unlocked or
- * granted lockers in separate files (opened.h). */
+ * granted lockers in separate files (locker_keys.h). */
 bool sl_vault_holds_lockers(const struct sl_vault *v);
 /* Returns every identity that this home can decrypt with: those of its readable lockers, and its
  * owner's. They are borrowed. */
@@ -121,7 +121,7 @@ void sl_home_free(struct sl_home *h);
 SL_OWNED(home)
 
 /* Sets how many bytes of a journal loaded for this home stay in memory; the rest is spilled to a
- * temporary file (journal/weight.c). The default, SL_JOURNAL_HELD, is enough for the journal of 100
+ * temporary file (journal/memory_limit.c). The default, SL_JOURNAL_HELD, is enough for the journal of 100
  * TB. */
 #define SL_JOURNAL_HELD     (72u << 20)
 #define SL_JOURNAL_HELD_LOW (20u << 20)

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "home/inside.h"
+#include "home/internal.h"
 #include "home/keys.h"
 
 static const char SEALED[] = "age-encryption.org/v1\n", CLEAR[] = "safelight-home ";

@@ -10,9 +10,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/age.h"
-#include "format/pen.h"
+#include "format/field_writer.h"
 #include "text/text.h"
 
 #define ROOM (SL_AGE_PASSPHRASE_MAX + 2u) /* the line and its CR LF */

@@ -13,7 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/aead.h"
 
 #define CHUNK_BYTES (64u << 10) /* at most */

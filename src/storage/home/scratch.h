@@ -10,7 +10,7 @@
  */
 #pragma once
 
-#include "base/aside.h"
+#include "base/spill.h"
 #include "home/home.h"
 
 /* This much of the beginning, and all of the first piece, stays in memory. */

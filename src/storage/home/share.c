@@ -2,8 +2,8 @@
  *
  * Stores, loads and deletes a trustee's share: one file, protected by the home's passphrase.
  */
-#include "base/say.h"
-#include "home/inside.h"
+#include "base/message.h"
+#include "home/internal.h"
 #include "home/keys.h"
 
 #define SHARE_SEALED_MAX 4096u

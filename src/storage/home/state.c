@@ -15,9 +15,9 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/aead.h"
-#include "home/state_place.h"
+#include "home/state_slot.h"
 
 #define FRONT_BYTES (MARK_BYTES + STATE_PLAIN_BYTES + SL_AEAD_TAG_BYTES)
 #define FILE_ROOM   (FRONT_BYTES + SL_KEEPERS_MAX * SL_SLIP_BYTES)

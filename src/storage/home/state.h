@@ -9,7 +9,7 @@
 #pragma once
 
 #include "crypto/derive.h"
-#include "format/slip.h"
+#include "format/stored_entry.h"
 #include "home/home.h"
 
 #define SL_STATE_SLOTS_MAX    16u  /* concurrent offloads of one card under one roll name */

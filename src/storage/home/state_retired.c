@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "home/state_place.h"
+#include "base/message.h"
+#include "home/state_slot.h"
 
 static int rename_file(const struct sl_state_place *p, const char *from, const char *to)
 {

@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "format/deeds.h"
-#include "format/pen.h"
+#include "base/message.h"
+#include "format/control_bodies.h"
+#include "format/field_writer.h"
 #include "home/home.h"
 
 /* Earlier versions refuse the second: they would ask trustees who have no shares any more. */

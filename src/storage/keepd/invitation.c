@@ -15,8 +15,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "keepd/inside.h"
+#include "base/message.h"
+#include "keepd/internal.h"
 
 static const char *const FIELDS[] = { "name", "quota", "write", "read", "audit" };
 #define FIRST "safelight keep invitation 1\n"

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keepd/inside.h"
+#include "base/message.h"
+#include "keepd/internal.h"
 
 #define HEALTH    "health"
 #define LOOK_NS   UINT64_C(2000000000)

@@ -16,7 +16,7 @@
 #pragma once
 
 #include "crypto/derive.h"
-#include "format/keep.h"
+#include "format/keep_protocol.h"
 #include "httpd/httpd.h"
 
 #define SL_KEEPD_INVITED_MAX  256u /* invitations per root */

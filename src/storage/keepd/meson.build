@@ -1,3 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files('answer.c', 'door.c', 'entry.c', 'invitation.c', 'keepd.c', 'object.c', 'owner.c',
-  'page.c', 'root.c', 'tenant.c')
+sources = files(
+  'entry_token.c',
+  'invitation.c',
+  'keepd.c',
+  'object.c',
+  'owner_commands.c',
+  'page_url.c',
+  'requests.c',
+  'root.c',
+  'status_page.c',
+  'tenant.c',
+)

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keepd/inside.h"
+#include "base/message.h"
+#include "keepd/internal.h"
 
 #define DISK_ROOM (UINT64_C(2) * SL_FULL_BYTES) /* a disk with less is full */
 

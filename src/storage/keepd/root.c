@@ -9,9 +9,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/certificate.h"
-#include "keepd/inside.h"
+#include "keepd/internal.h"
 
 #define IDENTITY "identity.pem"
 #define LOCK     "lock"

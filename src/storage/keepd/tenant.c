@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keepd/inside.h"
+#include "base/message.h"
+#include "keepd/internal.h"
 
 void keepd_tenant_free(struct keepd_tenant *t)
 {

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "xml/xml.h"
 
 static struct dav_keeper *mine(struct sl_keeper *k)

@@ -3,17 +3,17 @@
  * Declarations shared by the files of the WebDAV keeper:
  *   - dav.c: connection and credentials
  *   - dav_objects.c: put, prove and get
- *   - dav_claim.c: one writer at a time for each name
+ *   - dav_lock.c: one writer at a time for each name
  *   - dav_list.c: listing
- *   - dav_try.c: tests of the server's suitability and of the credentials' permissions
- *   - multistatus.c: parser for the server's descriptions of files and folders
+ *   - dav_probe.c: tests of the server's suitability and of the credentials' permissions
+ *   - dav_multistatus.c: parser for the server's descriptions of files and folders
  */
 #pragma once
 
-#include "keeper/access.h"
-#include "keeper/inside.h"
-#include "keeper/multistatus.h"
-#include "keeper/trust.h"
+#include "keeper/credentials.h"
+#include "keeper/internal.h"
+#include "keeper/dav_multistatus.h"
+#include "keeper/tls_trust.h"
 
 #define SL_DAV_BASE_MAX 3600u /* bytes of the root URL, percent-encoded */
 #define SL_DAV_TEXT     128u /* bytes of a path below the root, at most "/<folder>/f/ab/<32 hex>" */

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "keeper/dav.h"
 
 #define DRAFT_AGE_S    86400 /* nobody writes at one draft for longer than a day */

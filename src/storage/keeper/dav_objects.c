@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "keeper/dav.h"
 
 static struct dav_keeper *mine(struct sl_keeper *k)

@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "keeper/internal.h"
 
 #define FAN           256u
 #define SHARDS_TO_FAN 32u

@@ -12,9 +12,9 @@
 #include <string.h>
 
 #include "base/mounts.h"
-#include "base/say.h"
-#include "format/founding.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "format/setup.h"
+#include "keeper/internal.h"
 
 #define SEEN_MAX 16u /* more copies are not told apart, and there are too many anyway */
 

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "keeper/internal.h"
 
 struct walk {
     struct dir_keeper *keeper;

@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "keeper/internal.h"
 
 #define TEST_PREFIX ".test-"
 #define TEST_FILE   "file"

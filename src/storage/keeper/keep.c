@@ -11,10 +11,10 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "format/keep.h"
-#include "keeper/access.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "format/keep_protocol.h"
+#include "keeper/credentials.h"
+#include "keeper/internal.h"
 #include "net/net.h"
 
 #define SCHEME       "keep://"

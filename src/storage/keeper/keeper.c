@@ -11,9 +11,9 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/pages.h"
-#include "base/say.h"
-#include "keeper/inside.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "keeper/internal.h"
 #include "net/net.h"
 
 /* Kinds that a URL names by its scheme, and NULL. */

@@ -12,8 +12,8 @@
 #include "base/bytes.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "base/pages.h"
-#include "format/name.h"
+#include "base/aligned_memory.h"
+#include "format/object_name.h"
 
 /* How a keeper's copy was verified. The verdict of an offload reports this. */
 enum sl_proof {
@@ -69,7 +69,7 @@ struct sl_keeper_at {
     const struct sl_os *os;
     const struct sl_net_rules *net; /* NULL: no network proxy, no limits */
     const char *url, *labels;       /* as in struct sl_keeper_info */
-    const struct sl_secret *access; /* credentials (keeper/access.h); NULL: none */
+    const struct sl_secret *access; /* credentials (keeper/credentials.h); NULL: none */
     const struct sl_id *folder;
     bool create; /* create the folder if it is missing; only when a keeper is added */
     /* All keepers of the production. Mount points change, so a folder is also searched for at the
@@ -221,7 +221,7 @@ struct sl_folder_id { /* as returned by fstat() */
 struct sl_keeper_place {
     /* The names of its disks, from os->disk(). For a server: its host name, its address, and the
      * key that it authenticated with ("key:", or "pub:" if other servers may share that key).
-     * Keepers that share a name can be lost together (disks.h). "" if unknown, as for a server on
+     * Keepers that share a name can be lost together (failure_domains.h). "" if unknown, as for a server on
      * this machine or one that has not responded yet. */
     char disk[SL_OS_DISK_TEXT];
     bool far;    /* remote: out of this machine's reach */

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "format/founding.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "format/setup.h"
+#include "keeper/internal.h"
 
 /* Whose it is and in which country: NAMING of them; on what it lies; then how it is spoken to. */
 #define NAMING 2u

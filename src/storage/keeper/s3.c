@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keeper/access.h"
+#include "base/message.h"
+#include "keeper/credentials.h"
 #include "net/net.h"
 
 static sl_rc no_place(struct sl_err *err)

@@ -3,17 +3,17 @@
  * Declarations shared by the files of the S3 keeper:
  *   - s3.c: the handle and its configuration
  *   - s3_sign.c: request signatures
- *   - s3_ask.c: one request, and the meaning of error responses
- *   - s3_send.c: one upload
+ *   - s3_request.c: one request, and the meaning of error responses
+ *   - s3_upload.c: one upload
  *   - s3_object.c: put, prove and get
  *   - s3_list.c: listing
- *   - s3_try.c: tests of the credentials' permissions
+ *   - s3_probe.c: tests of the credentials' permissions
  */
 #pragma once
 
-#include "keeper/inside.h"
+#include "keeper/internal.h"
 #include "keeper/s3_sign.h"
-#include "keeper/trust.h"
+#include "keeper/tls_trust.h"
 
 #define S3_KEY_TEXT      1025u        /* an object's key in its bucket, with NUL */
 #define S3_ERROR_MAX     65536u       /* most bytes read of an error response */

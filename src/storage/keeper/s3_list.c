@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "keeper/s3.h"
 #include "xml/xml.h"
 

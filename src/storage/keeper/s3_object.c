@@ -10,7 +10,7 @@
 
 #include "base/base64.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/md5.h"
 #include "keeper/s3.h"
 #include "net/net.h"

@@ -12,7 +12,7 @@
 
 #include "base/hex.h"
 #include "base/own.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "net/net.h"
 
 #define ALGORITHM     "AWS4-HMAC-SHA256"

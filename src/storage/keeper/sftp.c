@@ -11,9 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keeper/access.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "keeper/credentials.h"
+#include "keeper/internal.h"
 
 static struct sftp_keeper *mine(struct sl_keeper *k)
 {

@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "format/founding.h"
+#include "format/setup.h"
 #include "keeper/keeper.h"
 #include "net/net.h"
 #include "ssh/ssh.h"

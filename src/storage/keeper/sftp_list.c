@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "keeper/internal.h"
 #include "keeper/sftp.h"
 
 struct found {

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/base64.h"
-#include "base/say.h"
-#include "format/founding.h"
-#include "keeper/access.h"
+#include "base/message.h"
+#include "format/setup.h"
+#include "keeper/credentials.h"
 #include "keeper/sftp.h"
 
 /* Key and password go together: one part's, and never a mixture. */

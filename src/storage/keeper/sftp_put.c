@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "keeper/inside.h"
+#include "base/message.h"
+#include "keeper/internal.h"
 #include "keeper/sftp.h"
-#include "durable/shelf.h"
+#include "durable/store.h"
 
 #define OLD_S        3600u
 #define TEMP_OLD_MAX 256u /* removed at one time; more go next time */

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
 
 static uint8_t *place_of(const struct sl_pack *p, uint64_t plain)
 {

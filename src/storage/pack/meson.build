@@ -1,1 +1,4 @@
-sources = files('fill.c', 'open.c')
+sources = files(
+  'decrypt.c',
+  'fill.c',
+)

@@ -16,7 +16,7 @@
 #include "base/limits.h"
 #include "base/own.h"
 #include "crypto/age.h"
-#include "format/pack_head.h"
+#include "format/pack_header.h"
 
 #define SL_PACK_SLOTS_MAX 32u /* chunks one call of sl_pack_slots() spans: 2 MiB */
 

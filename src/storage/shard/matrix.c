@@ -5,13 +5,13 @@
  * between any two sets of shards: want = V[want] x inverse(V[have]) x have. Encoding, decoding and
  * rebuilding are therefore the same computation, with one inversion.
  */
-#include "shard/inside.h"
+#include "shard/internal.h"
 
 #include <assert.h>
 #include <isa-l/erasure_code.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 sl_rc sl_matrix_have(unsigned need, const uint8_t *have, uint8_t *ret, struct sl_err *err)
 {

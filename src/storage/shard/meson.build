@@ -1,1 +1,6 @@
-sources = files('code.c', 'head.c', 'matrix.c', 'slices.c')
+sources = files(
+  'erasure_code.c',
+  'header.c',
+  'matrix.c',
+  'slices.c',
+)

@@ -7,8 +7,8 @@
 #include <isa-l/erasure_code.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "shard/inside.h"
+#include "base/message.h"
+#include "shard/internal.h"
 
 #define MISSING SL_NEED_MAX
 

@@ -12,10 +12,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/digest.h"
 #include "home/scratch.h"
-#include "keeper/names.h"
+#include "keeper/object_names.h"
 
 #define MARK    SL_NAME_BYTES
 #define FIRSTS  256u            /* by one byte */

@@ -18,9 +18,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "crypto/derive.h"
-#include "transfer/inside.h"
+#include "transfer/internal.h"
 #include "transfer/ledger_rows.h"
 #include "home/scratch.h"
 

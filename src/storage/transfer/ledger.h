@@ -13,7 +13,7 @@
  */
 #pragma once
 
-#include "transfer/held.h"
+#include "transfer/copy_state.h"
 #include "home/home.h"
 
 enum sl_thing {

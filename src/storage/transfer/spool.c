@@ -13,12 +13,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "base/voice.h"
+#include "base/message.h"
+#include "base/reporter.h"
 #include "crypto/derive.h"
-#include "transfer/inside.h"
+#include "transfer/internal.h"
 #include "home/state.h"
-#include "durable/shelf.h"
+#include "durable/store.h"
 
 #define ANSWERED "answered/"
 #define TAIL     (SL_SHA256_BYTES + SL_ID_BYTES)

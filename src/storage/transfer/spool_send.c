@@ -7,10 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "transfer/ledger_proved.h"
-#include "transfer/parcel.h"
-#include "home/lost.h"
+#include "base/message.h"
+#include "transfer/ledger_verified.h"
+#include "transfer/upload_queue.h"
+#include "home/lost_keepers.h"
 
 #define NAMES_ONCE 64u
 #define SEND_ROOMS 10u

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Determines which keys are or were administrators. Fills the tables of offices.h with the motions
+ * Determines which keys are or were administrators. Fills the tables of succession.h with the motions
  * that count and no others (AUTH-5), and looks up keys in them.
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
-#include "journal/who.h"
-#include "signing/voice.h"
+#include "base/message.h"
+#include "journal/internal.h"
+#include "journal/roles.h"
+#include "signing/signers.h"
 
 /* ---- asked for ---- */
 

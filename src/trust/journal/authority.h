@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Internal declarations shared by orders.c, administrators.c, trustees.c and motions.c, and used by
- * the rest of the journal during loading. Other modules use orders.h and motions.h.
+ * Internal declarations shared by quorum_chain.c, administrators.c, trustees.c and motions.c, and used by
+ * the rest of the journal during loading. Other modules use quorum_chain.h and motions.h.
  */
 #pragma once
 
 #include "journal/ballots.h"
-#include "journal/orders.h"
+#include "journal/quorum_chain.h"
 
 struct authority {
     struct sl_ballots ballots;
@@ -21,7 +21,7 @@ struct authority {
 };
 void sl_authority_clear(struct authority *a);
 
-/* Determines the administrators and trustees from the entries read so far (orders.c). */
+/* Determines the administrators and trustees from the entries read so far (quorum_chain.c). */
 sl_rc sl_journal_hear_orders(struct sl_journal *j, struct sl_err *err);
 /* Call this once everything is read and the sessions are evaluated. Returns SL_E_BROKEN if a table
  * has overflowed (AUTH-5). */

@@ -2,15 +2,15 @@
  *
  * Holds every motion text and every vote ("approval") that was read, whoever wrote the entry, in
  * paged tables without a limit (AUTH-4). Bodies are saved while their entry is decrypted, so they
- * are never fetched twice. Nothing here has authority by itself: orders.c decides against which
+ * are never fetched twice. Nothing here has authority by itself: quorum_chain.c decides against which
  * quorums votes are verified.
  */
 #pragma once
 
 #include "base/table.h"
-#include "journal/offices.h"
-#include "quorum/order.h"
-#include "quorum/yes.h"
+#include "journal/succession.h"
+#include "quorum/motion.h"
+#include "quorum/vote.h"
 
 struct sl_ballot { /* the body of one entry */
     uint8_t motion[SL_SHA256_BYTES];

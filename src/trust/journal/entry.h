@@ -9,13 +9,13 @@
 
 #include <safelight.h>
 
-#include "format/founding.h"
+#include "format/setup.h"
 #include "format/part.h"
-#include "format/slip.h"
+#include "format/stored_entry.h"
 
 struct sl_journal;
 
-struct sl_remembered { /* position of a row in this home's journal cache (memory.h) */
+struct sl_remembered { /* position of a row in this home's journal cache (cache.h) */
     uint32_t sheet;    /* cache file number + 1; 0: the entry was read from a keeper */
     uint32_t chunk, at;
 };
@@ -75,9 +75,9 @@ struct sl_journal_entry {
     bool has_body : 1;
     bool malformed : 1; /* its author wrote invalid content; it has no effect */
     bool founds : 1;    /* the hash of its journal body is the production id */
-    bool unread : 1;    /* known only by its name: see people_only.c */
+    bool unread : 1;    /* known only by its name: see load_control.c */
     bool readable : 1;  /* a part whose body this home decrypted */
-    bool recalled : 1;  /* the body's fields came from the cache instead (memory_parts.h) */
+    bool recalled : 1;  /* the body's fields came from the cache instead (cache_parts.h) */
 };
 
 /* Reads the content of an SL_ENTRY_PART entry. */
@@ -87,7 +87,7 @@ sl_rc sl_journal_part_says(const struct sl_journal *j, const struct sl_journal_e
 sl_rc sl_journal_hash(const struct sl_journal *j, const struct sl_journal_entry *e,
                       uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
 
-/* ---- control entries (words.c) ---- */
+/* ---- control entries (control_entries.c) ---- */
 
 #define SL_KIND(kind) (1u << SL_ENTRY_##kind)
 /* Kinds whose number grows with every card, day or testimony. Entries of all other known kinds are

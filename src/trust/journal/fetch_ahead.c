@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "pipeline/crew.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "pipeline/threads.h"
+#include "journal/internal.h"
 
 #define WINDOW     64u                   /* slips under way and waiting for their turn: 4 MiB */
 #define HANDS_EACH (1u + SL_HANDS_READY) /* for one keeper, where that pays: it has MANY slips */

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 #define SHORT 256u /* entries: 16 MiB at each keeper */
 

@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 struct rank {
     size_t session;

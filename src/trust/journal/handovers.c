@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "journal/inside.h"
+#include "journal/internal.h"
 #include "journal/motions.h"
 
 static const struct sl_ballots *ballots_of(const struct sl_journal *j)

@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "format/pen.h"
-#include "journal/inside.h"
-#include "journal/who.h"
+#include "base/message.h"
+#include "format/field_writer.h"
+#include "journal/internal.h"
+#include "journal/roles.h"
 
 #define LISTS_LOOKED_AT 8u /* a session's entries have one list of heads, or few */
 

@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 static int by_seat(const void *a, const void *b)
 {

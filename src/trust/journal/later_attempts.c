@@ -4,7 +4,7 @@
  * can check it, so any reader of the journal could store a copy of the entry with another body. The
  * author's own copy has the earlier name, and is therefore processed first (SESSION-10).
  */
-#include "journal/inside.h"
+#include "journal/internal.h"
 
 sl_rc sl_journal_note_later(struct sl_journal *j, const struct errand *e, size_t session,
                             const struct opened_slip *s, uint32_t attempt, bool *waits,

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
+#include "base/message.h"
 
 #define ROW_BYTES  offsetof(struct listed, row)
 #define EACH_FRONT 4u   /* names, at most on the average */

@@ -7,16 +7,16 @@
 #pragma once
 
 #include "base/table.h"
-#include "keeper/names.h"
+#include "keeper/object_names.h"
 
 enum listed_state {
     LISTED_UNKNOWN, /* not yet matched to an entry */
     LISTED_PRESENT, /* the name of a known entry; not fetched from this keeper */
     LISTED_OPENED,  /* fetched from this keeper, and correct */
     LISTED_WRONG,   /* fetched from this keeper, and wrong */
-    LISTED_PUT_OFF, /* dropped by an earlier load: see flood_passed.c */
+    LISTED_PUT_OFF, /* dropped by an earlier load: see flood_skipped.c */
     LISTED_UNREAD,  /* unreadable, for example a bad sector; the keeper did not lie */
-    LISTED_NAMED,   /* the name of an entry that was not read: see people_only.c */
+    LISTED_NAMED,   /* the name of an entry that was not read: see load_control.c */
 };
 
 #define LISTED_ENTRY_MAX 0xffffffu
@@ -36,7 +36,7 @@ struct listed { /* kept small, because there is one per keeper and entry */
 
 struct listing {
     struct sl_table rows;
-    struct sl_table fronts; /* first row for each prefix of `bits` bits: see keeper/fronts.h */
+    struct sl_table fronts; /* first row for each prefix of `bits` bits: see keeper/prefix_index.h */
     unsigned bits;
     size_t listed;     /* original number of rows */
     size_t unknown;    /* number of LISTED_UNKNOWN rows */

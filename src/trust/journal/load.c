@@ -11,12 +11,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/pages.h"
-#include "base/say.h"
-#include "transfer/gather.h"
-#include "format/pen.h"
-#include "journal/inside.h"
-#include "journal/seen.h"
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "transfer/fetch.h"
+#include "format/field_writer.h"
+#include "journal/internal.h"
+#include "journal/rollback_check.h"
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {

@@ -19,11 +19,11 @@
 #include "base/os.h"
 #include "base/own.h"
 #include "base/table.h"
-#include "base/voice.h"
+#include "base/reporter.h"
 #include "crypto/keyring.h"
-#include "transfer/patience.h"
+#include "transfer/timeouts.h"
 #include "format/part.h"
-#include "format/slip.h"
+#include "format/stored_entry.h"
 #include "home/home.h"
 #include "journal/entry.h"
 #include "keeper/keeper.h"
@@ -45,7 +45,7 @@ struct sl_journal_session {
     struct sl_session_brief explained;
     struct sl_wrapped_key names, tags;
     uint8_t block[SL_SHA256_BYTES]; /* hash of the session block */
-    /* Links between sessions with the same key but different blocks (claims.c): the next one and,
+    /* Links between sessions with the same key but different blocks (session_claims.c): the next one and,
      * in the first of them, the one that the key alone refers to. Each is an index + 1, or 0. */
     uint32_t next_claim, preferred;
     const char *author;  /* alias; owned by the journal */
@@ -61,7 +61,7 @@ struct sl_journal_session {
     bool believed;  /* its author may write, and it never signed two entries with one number */
     bool convicted; /* it signed two entries with one number */
     bool revoked;   /* its author's key was revoked */
-    bool said;      /* by a member or trustee, with no entries of a roll: see carry.c */
+    bool said;      /* by a member or trustee, with no entries of a roll: see replicate.c */
     bool closed;    /* its CLOSED entry is present */
     bool outranked; /* its key alone refers to another session */
     bool left_out;  /* over a limit: its entries were counted and dropped */
@@ -124,7 +124,7 @@ struct sl_journal {
     const struct sl_vault *vault;
     size_t keeper_count, session_count, entry_count;
     /* Rolls are stored in three groups. First come those that this home can read, by locker and
-     * name. Next come those in lockers that it cannot read (roll_shut.c). Last come those, readable
+     * name. Next come those in lockers that it cannot read (roll_locked.c). Last come those, readable
      * or not, that end with an entry by a revoked key: their author either was told that the card
      * is safe to format, or is a thief. These are shown, but nothing else depends on them. */
     size_t roll_count, shut_count, revoked_count;
@@ -220,7 +220,7 @@ sl_rc sl_journal_sound(const struct sl_journal *j, struct sl_err *err);
  * otherwise. */
 sl_rc sl_journal_unless_lost(const struct sl_journal *j, sl_rc rc, struct sl_err *err);
 
-/* ---- memory use (weight.c) ---- */
+/* ---- memory use (memory_limit.c) ---- */
 
 /* Frees memory for packs. Afterwards, only a small portion of a long journal stays in memory. */
 void sl_journal_make_way(const struct sl_journal *j);
@@ -269,7 +269,7 @@ sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_table *rolls,
 
 /* ---- the packs that parts need ---- */
 
-/* Describes pack `number` of a session, for transfer/gather.h. */
+/* Describes pack `number` of a session, for transfer/fetch.h. */
 struct sl_pack_at;
 struct sl_pack_at sl_session_pack(const struct sl_journal_session *s, uint64_t number);
 
@@ -333,7 +333,7 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
                        struct sl_err *err);
 
 /* Reads the newest entries of those sessions if only their names are known. Call it before writing
- * to a journal that was loaded with only its control entries (people_only.c). */
+ * to a journal that was loaded with only its control entries (load_control.c). */
 sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice,
                              struct sl_err *err);
 

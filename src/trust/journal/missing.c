@@ -9,9 +9,9 @@
 
 #include <string.h>
 
-#include "base/say.h"
-#include "format/pen.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "format/field_writer.h"
+#include "journal/internal.h"
 
 /* ---- who says so, in words ---- */
 

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 /* ---- one ---- */
 

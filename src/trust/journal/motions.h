@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "journal/orders.h"
+#include "journal/quorum_chain.h"
 
 /* sl_motions_each() lists the motions that have passed, that a trusted entry proposes, or that a
  * current trustee has voted for (AUTH-6). The newest comes first, by claimed time. `motion` is

@@ -5,7 +5,7 @@
  */
 #include <string.h>
 
-#include "journal/inside.h"
+#include "journal/internal.h"
 
 void sl_journal_number(const struct sl_journal *j, size_t session, char ret[SL_ROLL_NUMBER_TEXT])
 {

@@ -7,9 +7,9 @@
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "transfer/gather.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "transfer/fetch.h"
+#include "journal/internal.h"
 
 /* ---- parts by the hash of their entry ---- */
 

@@ -6,7 +6,7 @@
  */
 #include <string.h>
 
-#include "journal/inside.h"
+#include "journal/internal.h"
 
 struct progress { /* of a roll, at the end of a run that did not finish it */
     struct {      /* compared as bytes; it has no padding */

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked)
 {

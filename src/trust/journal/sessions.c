@@ -8,8 +8,8 @@
 #include <stdalign.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 struct sl_journal_session sl_session_at(const struct sl_journal *j, size_t index)
 {

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "journal/inside.h"
-#include "journal/who.h"
+#include "journal/internal.h"
+#include "journal/roles.h"
 
 const struct sl_journal_quorum *sl_journal_trustees(const struct sl_journal *j)
 {

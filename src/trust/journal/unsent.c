@@ -6,7 +6,7 @@
 
 #include <stdlib.h>
 
-#include "keeper/names.h"
+#include "keeper/object_names.h"
 
 #define NAMES_AT_ONCE 64u
 

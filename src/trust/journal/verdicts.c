@@ -5,8 +5,8 @@
  */
 #include <string.h>
 
-#include "base/say.h"
-#include "journal/inside.h"
+#include "base/message.h"
+#include "journal/internal.h"
 
 static bool may_count(const struct sl_journal_entry *e)
 {

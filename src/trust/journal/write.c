@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "format/pen.h"
+#include "base/message.h"
+#include "format/field_writer.h"
 
 #define DAY_S 86400
 

@@ -9,7 +9,7 @@
 #include "base/bytes.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "format/slip.h"
+#include "format/stored_entry.h"
 #include "home/home.h"
 #include "keeper/keeper.h"
 

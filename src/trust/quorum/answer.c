@@ -8,9 +8,9 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/say.h"
-#include "format/pen.h"
-#include "quorum/inside.h"
+#include "base/message.h"
+#include "format/field_writer.h"
+#include "quorum/internal.h"
 
 #define MAGIC          "SLANSWR\n"
 #define PURPOSE        "safelight/1 answer"

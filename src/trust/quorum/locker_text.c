@@ -7,10 +7,10 @@
 
 #include <string.h>
 
-#include "base/say.h"
-#include "format/pen.h"
-#include "format/telling.h"
-#include "quorum/post.h"
+#include "base/message.h"
+#include "format/field_writer.h"
+#include "format/testimony.h"
+#include "quorum/armor.h"
 
 #define LENGTHS_AT 14u /* of recipient and identity, in a sealed locker */
 #define SALT_MAGIC "SLWROTE\n"

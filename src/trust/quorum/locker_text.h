@@ -8,7 +8,7 @@
 #pragma once
 
 #include "format/session.h"
-#include "quorum/locker.h"
+#include "quorum/locker_key.h"
 #include "quorum/request.h"
 
 struct sl_locker_text {

@@ -1,2 +1,14 @@
-sources = files('answer.c', 'block.c', 'deal.c', 'dealing.c', 'gathering.c', 'locker.c',
-  'locker_text.c', 'order.c', 'post.c', 'proof.c', 'request.c', 'yes.c')
+sources = files(
+  'answer.c',
+  'armor.c',
+  'combine.c',
+  'dleq.c',
+  'encoding.c',
+  'locker_key.c',
+  'locker_text.c',
+  'motion.c',
+  'request.c',
+  'reshare.c',
+  'shamir.c',
+  'vote.c',
+)

@@ -3,7 +3,7 @@
  * Threshold cryptography for t of m trustees, none of whom can unlock anything alone
  * (docs/format/quorum.md). A secret s is split into m Shamir shares and wiped. Only t Feldman
  * commitments to the polynomial, over ristretto255, are public. Locker keys are encrypted to Y = s
- * G (quorum/locker.h) and decrypted by combining answers (quorum/answer.h, quorum/gathering.h), so
+ * G (quorum/locker_key.h) and decrypted by combining answers (quorum/answer.h, quorum/combine.h), so
  * s is never reconstructed. Trustees are numbered 1 to m. The module does no I/O.
  */
 #pragma once
@@ -13,7 +13,7 @@
 #include "base/own.h"
 #include "crypto/group.h"
 #include "crypto/sign.h"
-#include "format/record.h"
+#include "format/entry.h"
 
 /* ristretto255, SHA-512; Feldman secret sharing, TDH2, RFC 9497 proofs */
 #define SL_QUORUM_SUITE 1u

@@ -7,10 +7,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "base/say.h"
+#include "base/message.h"
 #include "base/utf8.h"
-#include "format/pen.h"
-#include "quorum/inside.h"
+#include "format/field_writer.h"
+#include "quorum/internal.h"
 
 #define MAGIC   "SLASKED\n"
 #define PURPOSE "safelight/1 request"

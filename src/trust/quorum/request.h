@@ -10,8 +10,8 @@
 #include "base/bytes.h"
 #include "crypto/derive.h"
 #include "crypto/sign.h"
-#include "format/name.h"
-#include "quorum/locker.h"
+#include "format/object_name.h"
+#include "quorum/locker_key.h"
 
 #define SL_REQUEST_REASON_MAX 600u /* bytes of UTF-8 */
 #define SL_REQUEST_FIXED      132u /* bytes before recipient and reason */

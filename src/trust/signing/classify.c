@@ -7,10 +7,10 @@
 #include "signing/classify.h"
 
 #include "base/fields.h"
-#include "base/say.h"
+#include "base/message.h"
 #include "signing/letter.h"
 #include "signing/lookalike.h"
-#include "signing/voice.h"
+#include "signing/signers.h"
 
 #define MOTION "# SAFELIGHT ORDER 1\n"
 

@@ -6,7 +6,7 @@
  */
 #pragma once
 
-#include "signing/joint.h"
+#include "signing/joint_letter.h"
 #include "signing/withdrawal.h"
 
 enum sl_text_kind {

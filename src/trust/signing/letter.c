@@ -10,7 +10,7 @@
 
 #include "base/fields.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 
 #define OURS     "# SAFELIGHT"
 #define ORIGINAL "# original: "

@@ -9,8 +9,8 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "base/alike.h"
-#include "base/say.h"
+#include "base/confusables.h"
+#include "base/message.h"
 
 #define PATTERN_MAX 48u
 #define NO_MATCH    UINT8_MAX

@@ -3,5 +3,18 @@
 page_c = custom_target('voice_page.c', output: 'voice_page.c', build_always_stale: true,
   command: [find_program('../../tools/make_page.py'),
             meson.project_source_root() / 'build-page', '@OUTPUT@'])
-sources = files('classify.c', 'file.c', 'found.c', 'joint.c', 'key.c', 'letter.c', 'lookalike.c',
-                'page.c', 'release.c', 'twins.c', 'verdict.c', 'weigh.c', 'withdrawal.c') + [page_c]
+sources = files(
+  'browser_pages.c',
+  'classify.c',
+  'duplicate_names.c',
+  'joint_letter.c',
+  'letter.c',
+  'lookalike.c',
+  'release.c',
+  'release_verdict.c',
+  'signature_search.c',
+  'signers_file.c',
+  'signing_key.c',
+  'verify.c',
+  'withdrawal.c',
+) + [page_c]

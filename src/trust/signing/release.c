@@ -12,8 +12,8 @@
 #include "base/fields.h"
 #include "base/hex.h"
 #include "base/limits.h"
-#include "base/say.h"
-#include "base/systems.h"
+#include "base/message.h"
+#include "base/system_files.h"
 #include "signing/letter.h"
 
 #define FIRST "# SAFELIGHT RELEASE 1\n"

@@ -9,7 +9,7 @@
 
 #include "base/fields.h"
 #include "base/hex.h"
-#include "base/say.h"
+#include "base/message.h"
 
 #define WITHDRAWAL "# SAFELIGHT WITHDRAWAL 1\n"
 #define OBJECTION  "# SAFELIGHT OBJECTION 1\n"

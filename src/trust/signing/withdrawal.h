@@ -8,7 +8,7 @@
 #include "base/bytes.h"
 #include "crypto/derive.h"
 #include "signing/release.h"
-#include "signing/weigh.h"
+#include "signing/verify.h"
 
 struct sl_withdrawal {
     bool objection;                   /* an objection, which has no film and no reason */

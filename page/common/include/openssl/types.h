@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Declares the OpenSSL type names that crypto/inside.h mentions. A page has no OpenSSL:
+ * Declares the OpenSSL type names that crypto/internal.h mentions. A page has no OpenSSL:
  * page/common/crypto.c replaces it.
  */
 #pragma once

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The encrypted output of `safelight hand-over`: one clip (hand_over.c), or a roll or folder as tar
+ * archives (hand_over_folder.c).
+ */
+#pragma once
+
+#include <safelight/page.h>
+
+#include "api/command_helpers.h"
+#include "crypto/age_stream.h"
+#include "context/stream.h"
+
+struct sl_giving {
+    struct sl *sl;
+    const struct sl_hand_over *job;
+    struct sl_out *out; /* the current output file; borrowed */
+    struct sl_age_writer *writer;
+    struct sl_buf sealed; /* ciphertext waiting to be written */
+    size_t header_bytes;
+    struct sl_handed_over *ret;
+    uint64_t done, all;
+};
+void sl_giving_clear(struct sl_giving *h);
+
+/* Prepare the next output file's age header, encrypted to the recipient. */
+sl_rc sl_giving_seal(struct sl_giving *h, struct sl_err *err);
+/* The size of the encrypted file for `plain` bytes of input. */
+uint64_t sl_giving_bytes(const struct sl_giving *h, uint64_t plain);
+/* Open *h->out. SL_E_SYSTEM: its disk has less than `bytes` free. */
+sl_rc sl_giving_begin(struct sl_giving *h, uint64_t bytes, struct sl_err *err);
+sl_rc sl_giving_put(struct sl_giving *h, struct sl_view bytes, struct sl_err *err);
+/* Finish the encryption. The file has no name until sl_out_finish(). */
+sl_rc sl_giving_end(struct sl_giving *h, struct sl_err *err);
+
+/* Encrypt the folder at in->path, or the whole roll. `in` must be fully set up, except for its list
+ * of paths. */
+sl_rc sl_hand_over_folder(struct sl_giving *h, struct sl_restore_in *in, struct sl_err *err);

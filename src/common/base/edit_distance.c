@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Computes the Damerau-Levenshtein distance (optimal string alignment) between two words.
+ */
+#include "base/edit_distance.h"
+
+#include <string.h>
+
+static unsigned least(unsigned a, unsigned b)
+{
+    return a < b ? a : b;
+}
+
+unsigned sl_slips(const char *typed, const char *name)
+{
+    unsigned rows[3][SL_SLIPS_MAX + 1]; /* of the letters at hand, and of the two before them */
+    size_t len = strlen(typed), columns = strlen(name);
+
+    if (len > SL_SLIPS_MAX || columns > SL_SLIPS_MAX)
+        return (unsigned)(len > columns ? len : columns);
+    for (size_t i = 0; i <= len; i++) {
+        unsigned *now = rows[i % 3], *above = rows[(i + 2) % 3], *two_above = rows[(i + 1) % 3];
+        now[0] = (unsigned)i;
+        for (size_t k = 1; k <= columns; k++) {
+            if (i == 0) {
+                now[k] = (unsigned)k;
+                continue;
+            }
+            unsigned changed = typed[i - 1] != name[k - 1] ? 1 : 0;
+            now[k] = least(above[k - 1] + changed, least(above[k], now[k - 1]) + 1);
+            if (i > 1 && k > 1 && typed[i - 1] == name[k - 2] && typed[i - 2] == name[k - 1])
+                now[k] = least(now[k], two_above[k - 2] + 1);
+        }
+    }
+    return rows[len % 3][columns];
+}

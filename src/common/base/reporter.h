@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The reporter: callbacks through which a long operation (offload, restore) sends messages and
+ * progress to its caller, and checks for cancellation. Each member states which threads may call
+ * it.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "base/err.h"
+#include "base/message.h"
+
+struct sl_voice {
+    void *who;
+    bool (*stopped)(void *who);                                    /* any thread */
+    void (*say)(void *who, enum sl_level level, const char *text); /* one thread at a time */
+    void (*progress)(void *who, const struct sl_progress *p);      /* one thread at a time */
+};
+
+/* Returns SL_E_CANCELLED once a stop has been requested. */
+static inline sl_rc sl_voice_go_on(const struct sl_voice *v, struct sl_err *err)
+{
+    return v->stopped != NULL && v->stopped(v->who) ? sl_fail(err, SL_E_CANCELLED, _("stopped"))
+                                                    : SL_OK;
+}

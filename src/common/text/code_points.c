@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Detects whether a file is UTF-8 or UTF-16, and decodes it into code points.
+ */
+#include <utf8proc.h>
+
+#include "base/message.h"
+#include "crypto/secret.h"
+#include "text/internal.h"
+
+#define LOOK_BYTES 512u
+
+/* UTF-16 is known by its mark; without one by the zeroes of what is ASCII in it, every other byte
+ * for half of the text at least: no other text has them, and no key or certificate in bytes so
+ * many. */
+static enum text_how how_saved(struct sl_view file)
+{
+    size_t zeroes[2] = { 0 }, look = file.len < LOOK_BYTES ? file.len : LOOK_BYTES;
+
+    if (file.len >= 2 && file.at[0] == 0xff && file.at[1] == 0xfe)
+        return TEXT_UTF16_LITTLE;
+    if (file.len >= 2 && file.at[0] == 0xfe && file.at[1] == 0xff)
+        return TEXT_UTF16_BIG;
+    if (file.len % 2 != 0)
+        return TEXT_UTF8;
+    for (size_t i = 0; i < look; i++)
+        zeroes[i % 2] += file.at[i] == 0;
+    size_t sum = zeroes[0] + zeroes[1];
+    if (sum == 0 || 4 * sum < look || (zeroes[0] > 0 && zeroes[1] > 0))
+        return TEXT_UTF8;
+    return zeroes[1] > 0 ? TEXT_UTF16_LITTLE : TEXT_UTF16_BIG;
+}
+
+struct text_points text_points_over(struct sl_view file)
+{
+    return (struct text_points){ how_saved(file), sl_cur_over(file) };
+}
+
+static uint32_t unit(struct text_points *p)
+{
+    uint32_t first = sl_cur_u8(&p->in);
+
+    if (p->in.left == 0)
+        return 0; /* half of one */
+    uint32_t second = sl_cur_u8(&p->in);
+    return p->how == TEXT_UTF16_LITTLE ? first | second << 8 : first << 8 | second;
+}
+
+bool text_points_next(struct text_points *p, uint32_t *ret)
+{
+    size_t len = 0;
+
+    if (p->how == TEXT_UTF8) {
+        *ret = sl_utf8_point((struct sl_view){ p->in.at, p->in.left }, &len);
+        (void)sl_cur_take(&p->in, len > 0 ? len : 1);
+        return len > 0 && *ret != 0;
+    }
+    *ret = unit(p);
+    if (*ret >= 0xd800 && *ret < 0xdc00 && p->in.left > 0) { /* the first half of a pair */
+        uint32_t second = unit(p);
+        if (second < 0xdc00 || second > 0xdfff)
+            return false;
+        *ret = 0x10000 + ((*ret - 0xd800) << 10) + (second - 0xdc00);
+    }
+    return *ret != 0 && (*ret < 0xd800 || *ret > 0xdfff);
+}
+
+sl_rc text_put(uint32_t point, struct sl_buf *ret, struct sl_err *err)
+{
+    uint8_t bytes[4];
+    utf8proc_ssize_t len = utf8proc_encode_char((utf8proc_int32_t)point, bytes);
+    sl_rc rc = sl_buf_put(ret, (struct sl_view){ bytes, (size_t)len }, err);
+
+    sl_wipe(bytes, sizeof bytes); /* it may be a key's */
+    return rc;
+}

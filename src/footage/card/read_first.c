@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The first read of a file on a card: sequential, into the caller's buffers.
+ *
+ * Large files bypass the page cache in this read too. The second read must not find them there, and
+ * copying a card into the cache costs a quarter of an offload's work. The second read runs
+ * concurrently, so the card stays busy while we hash.
+ */
+#include "card/read_first.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "card/internal.h"
+
+#define PIECES_AT_ONCE 64         /* given to the kernel in one call */
+#define DIRECT_LEAST   (4u << 20) /* shorter files are better off with the kernel's reading ahead */
+
+struct sl_reading {
+    struct sl_card *card;
+    struct sl_fd file;
+    struct sl_card_stamp stamp;
+    uint64_t at;
+    uint8_t *window;      /* card->at_once bytes, aligned; NULL: read through the cache */
+    uint64_t from;        /* where in the file it starts */
+    size_t filled, dirty; /* dirty: bytes of it that hold content of the card */
+    size_t path_bytes;
+    uint8_t path[SL_PATH_MAX];
+};
+
+static struct sl_view path_of(const struct sl_reading *r)
+{
+    return (struct sl_view){ r->path, r->path_bytes };
+}
+
+static void drop_window(struct sl_reading *r)
+{
+    if (r->window != NULL)
+        sl_wipe(r->window, r->dirty);
+    free(r->window);
+    r->window = NULL;
+}
+
+/* Past the cache where that is worth it and can be had. */
+static sl_rc open_file(struct sl_reading *r, struct sl_view path, struct sl_err *err)
+{
+    if (r->stamp.size >= DIRECT_LEAST && !r->card->in_memory)
+        r->window = sl_pages_new(r->card->at_once);
+    if (r->window != NULL &&
+        sl_card_open_file(r->card, path, &r->stamp, O_DIRECT, &r->file.fd, NULL) == SL_OK)
+        return SL_OK;
+    drop_window(r);
+    struct sl_card_patience p = sl_card_patience(r->card);
+    sl_rc rc = SL_OK;
+    do
+        rc = sl_card_open_file(r->card, path, &r->stamp, 0, &r->file.fd, err);
+    while (rc != SL_OK && sl_card_gives_again(r->card, &p));
+    return rc;
+}
+
+sl_rc sl_reading_open(struct sl_card *card, struct sl_view path, const struct sl_card_stamp *stamp,
+                      struct sl_reading **ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(reading) *r = calloc(1, sizeof *r);
+
+    if (r == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
+    r->card = card;
+    r->file = (struct sl_fd){ .os = card->os, .fd = -1 };
+    r->stamp = *stamp;
+    SL_TRY(open_file(r, path, err));
+    r->path_bytes = path.len; /* what could be opened is not longer than SL_PATH_MAX */
+    memcpy(r->path, path.at, path.len);
+    *ret = SL_TAKE(r);
+    return SL_OK;
+}
+
+void sl_reading_free(struct sl_reading *r)
+{
+    if (r == NULL)
+        return;
+    sl_fd_clear(&r->file);
+    drop_window(r);
+    sl_wipe(r->path, sizeof r->path);
+    free(r);
+}
+
+/* Of the caller's pieces, those that come after `skip` bytes and hold no more than `most`. */
+static int pieces_after(const struct iovec *to, int count, size_t skip, uint64_t most,
+                        struct iovec out[PIECES_AT_ONCE])
+{
+    int used = 0;
+
+    for (int i = 0; i < count && used < PIECES_AT_ONCE && most > 0; i++) {
+        if (skip >= to[i].iov_len) {
+            skip -= to[i].iov_len;
+            continue;
+        }
+        size_t room = to[i].iov_len - skip;
+        out[used].iov_base = (uint8_t *)to[i].iov_base + skip;
+        out[used].iov_len = room < most ? room : (size_t)most;
+        most -= out[used++].iov_len;
+        skip = 0;
+    }
+    return used;
+}
+
+/* Read the window in which the next byte stands, so that it stands there. As preadv. */
+static ssize_t fill_window(struct sl_reading *r)
+{
+    const struct sl_os *os = r->card->os;
+    ssize_t n = 0;
+
+    r->from = r->at & ~(uint64_t)(SL_PAGE_BYTES - 1);
+    r->filled = 0;
+    do {
+        struct iovec rest = { r->window + r->filled, r->card->at_once - r->filled };
+        n = os->preadv(os->self, r->file.fd, &rest, 1, (off_t)(r->from + r->filled));
+        if (n < 0)
+            return n;
+        r->filled += (size_t)n;
+        r->dirty = r->filled > r->dirty ? r->filled : r->dirty;
+    } while (n > 0 && r->from + r->filled <= r->at);
+    return n;
+}
+
+/* As preadv from where it stands, out of the window. */
+static ssize_t copy_some(struct sl_reading *r, const struct iovec *to, int count)
+{
+    size_t done = 0;
+
+    if (r->at < r->from || r->at - r->from >= r->filled) {
+        ssize_t n = fill_window(r);
+        if (n < 0)
+            return n;
+    }
+    size_t start = (size_t)(r->at - r->from);
+    for (int i = 0; i < count && start + done < r->filled; i++) {
+        size_t left = r->filled - start - done;
+        size_t some = to[i].iov_len < left ? to[i].iov_len : left;
+        memcpy(to[i].iov_base, r->window + start + done, some);
+        done += some;
+    }
+    return (ssize_t)done;
+}
+
+static ssize_t read_some(struct sl_reading *r, const struct iovec *to, int count)
+{
+    const struct sl_os *os = r->card->os;
+
+    if (r->window != NULL) {
+        ssize_t n = copy_some(r, to, count);
+        if (n >= 0 || errno != EINVAL)
+            return n;
+        drop_window(r); /* some file systems refuse only here */
+        sl_fd_clear(&r->file);
+        if (sl_card_open_file(r->card, path_of(r), &r->stamp, 0, &r->file.fd, NULL) != SL_OK)
+            return -1;
+    }
+    return os->preadv(os->self, r->file.fd, to, count, (off_t)r->at);
+}
+
+sl_rc sl_reading_next(struct sl_reading *r, const struct iovec *to, int count, size_t *got,
+                      struct sl_err *err)
+{
+    struct iovec now[PIECES_AT_ONCE];
+    size_t done = 0;
+    int used = 0;
+
+    while ((used = pieces_after(to, count, done, r->stamp.size - r->at, now)) > 0) {
+        struct sl_card_patience p = sl_card_patience(r->card);
+        ssize_t n = read_some(r, now, used);
+        while (n < 0 && sl_card_gives_again(r->card, &p))
+            n = read_some(r, now, used);
+        if (n < 0)
+            return sl_card_trouble(path_of(r), err);
+        if (n == 0)
+            return sl_card_changed(path_of(r), _("it is shorter than expected"), err);
+        r->at += (uint64_t)n;
+        done += (size_t)n;
+    }
+    if (r->at == r->stamp.size)
+        SL_TRY(sl_card_still_same(r->card, r->file.fd, path_of(r), &r->stamp, err));
+    *got = done;
+    return SL_OK;
+}
+
+sl_rc sl_reading_skip(struct sl_reading *r, uint64_t to, struct sl_err *err)
+{
+    if (to > r->stamp.size)
+        return sl_fail(err, SL_E_USAGE,
+                       _("a file on the card is shorter than the data already sent from it"));
+    r->at = to;
+    return SL_OK;
+}

@@ -1,0 +1,164 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Checks the segments of a JPEG (ITU T.81, annex B), the chunks of a PNG and the boxes of an MP4
+ * against short allow-lists.
+ */
+#include "media/scrub_allowlist.h"
+
+#include "media/mp4_internal.h"
+
+#define DEPTH_MAX 12u
+
+static uint16_t u16(struct sl_cur *c)
+{
+    return __builtin_bswap16(sl_cur_u16(c));
+}
+
+/* ---- JPEG ---- */
+
+enum {
+    JPEG_BEGIN = 0xffd8,
+    JPEG_END = 0xffd9,
+    JPEG_SCAN = 0xffda,
+    JPEG_TABLES = 0xffdb,
+    JPEG_CODES = 0xffc4,
+    JPEG_FRAME = 0xffc0,
+    JPEG_PACE = 0xffdd,
+    JPEG_JFIF = 0xffe0,
+    JFIF_BYTES = 14, /* without a small picture */
+};
+
+/* The picture itself: up to the next marker that is not part of it. */
+static void pass_scan(struct sl_cur *c)
+{
+    while (c->left >= 2 && (c->at[0] != 0xff || c->at[1] == 0 || (c->at[1] & 0xf8) == 0xd0))
+        (void)sl_cur_take(c, 1);
+}
+
+bool media_bare_jpeg(struct sl_view in)
+{
+    struct sl_cur c = sl_cur_over(in);
+
+    if (u16(&c) != JPEG_BEGIN)
+        return false;
+    while (!c.spoilt) {
+        unsigned marker = u16(&c);
+        if (marker == JPEG_END)
+            return sl_cur_done(&c);
+        unsigned bytes = u16(&c);
+        struct sl_view body = sl_cur_take(&c, bytes >= 2 ? bytes - 2 : SIZE_MAX);
+        if (marker == JPEG_SCAN)
+            pass_scan(&c);
+        else if (marker == JPEG_JFIF ? body.len != JFIF_BYTES
+                                     : marker != JPEG_TABLES && marker != JPEG_CODES &&
+                                           marker != JPEG_FRAME && marker != JPEG_PACE)
+            return false;
+    }
+    return false;
+}
+
+/* ---- PNG ---- */
+
+bool media_bare_png(struct sl_view in)
+{
+    static const uint32_t known[] = {
+        BOX('I', 'H', 'D', 'R'), BOX('I', 'D', 'A', 'T'), BOX('p', 'H', 'Y', 's'),
+        BOX('s', 'R', 'G', 'B'), BOX('g', 'A', 'M', 'A'), BOX('c', 'H', 'R', 'M'),
+        BOX('c', 'I', 'C', 'P'),
+    };
+    struct sl_cur c = sl_cur_over(in);
+
+    uint32_t begin = mp4_u32(&c), rest = mp4_u32(&c);
+    if (begin != BOX(0x89, 'P', 'N', 'G') || rest != BOX('\r', '\n', 0x1a, '\n'))
+        return false;
+    while (!c.spoilt) {
+        uint32_t bytes = mp4_u32(&c), type = mp4_u32(&c);
+        bool fits = false;
+        (void)sl_cur_take(&c, (size_t)bytes + 4); /* and its check */
+        if (type == BOX('I', 'E', 'N', 'D'))
+            return bytes == 0 && sl_cur_done(&c);
+        for (size_t i = 0; i < sizeof known / sizeof *known; i++)
+            fits |= type == known[i];
+        if (!fits)
+            return false;
+    }
+    return false;
+}
+
+/* ---- MP4 ---- */
+
+enum holds {
+    HOLDS_VALUES,
+    HOLDS_BOXES, /* behind so many bytes of its own */
+    HOLDS_TIMES, /* when it was made and changed */
+    HOLDS_NOTHING,
+};
+
+static const struct box_kind {
+    uint32_t type;
+    enum holds holds;
+    unsigned own;
+} KINDS[] = {
+    { BOX('m', 'o', 'o', 'v'), HOLDS_BOXES, 0 },  { BOX('m', 'v', 'h', 'd'), HOLDS_TIMES, 0 },
+    { BOX('t', 'r', 'a', 'k'), HOLDS_BOXES, 0 },  { BOX('t', 'k', 'h', 'd'), HOLDS_TIMES, 0 },
+    { BOX('e', 'd', 't', 's'), HOLDS_BOXES, 0 },  { BOX('e', 'l', 's', 't'), HOLDS_VALUES, 0 },
+    { BOX('m', 'd', 'i', 'a'), HOLDS_BOXES, 0 },  { BOX('m', 'd', 'h', 'd'), HOLDS_TIMES, 0 },
+    { BOX('h', 'd', 'l', 'r'), HOLDS_VALUES, 0 }, { BOX('m', 'i', 'n', 'f'), HOLDS_BOXES, 0 },
+    { BOX('v', 'm', 'h', 'd'), HOLDS_VALUES, 0 }, { BOX('s', 'm', 'h', 'd'), HOLDS_VALUES, 0 },
+    { BOX('d', 'i', 'n', 'f'), HOLDS_BOXES, 0 },  { BOX('d', 'r', 'e', 'f'), HOLDS_BOXES, 8 },
+    { BOX('u', 'r', 'l', ' '), HOLDS_VALUES, 0 }, { BOX('s', 't', 'b', 'l'), HOLDS_BOXES, 0 },
+    { BOX('s', 't', 's', 'd'), HOLDS_BOXES, 8 },  { BOX('a', 'v', 'c', '1'), HOLDS_BOXES, 78 },
+    { BOX('a', 'v', 'c', 'C'), HOLDS_VALUES, 0 }, { BOX('c', 'o', 'l', 'r'), HOLDS_VALUES, 0 },
+    { BOX('p', 'a', 's', 'p'), HOLDS_VALUES, 0 }, { BOX('f', 'i', 'e', 'l'), HOLDS_VALUES, 0 },
+    { BOX('b', 't', 'r', 't'), HOLDS_VALUES, 0 }, { BOX('m', 'p', '4', 'a'), HOLDS_BOXES, 28 },
+    { BOX('e', 's', 'd', 's'), HOLDS_VALUES, 0 }, { BOX('s', 't', 't', 's'), HOLDS_VALUES, 0 },
+    { BOX('c', 't', 't', 's'), HOLDS_VALUES, 0 }, { BOX('s', 't', 's', 's'), HOLDS_VALUES, 0 },
+    { BOX('s', 't', 's', 'c'), HOLDS_VALUES, 0 }, { BOX('s', 't', 's', 'z'), HOLDS_VALUES, 0 },
+    { BOX('s', 't', 'c', 'o'), HOLDS_VALUES, 0 }, { BOX('u', 'd', 't', 'a'), HOLDS_BOXES, 0 },
+    { BOX('m', 'e', 't', 'a'), HOLDS_BOXES, 4 },  { BOX('i', 'l', 's', 't'), HOLDS_NOTHING, 0 },
+};
+
+static const struct box_kind *kind_of(uint32_t type)
+{
+    for (size_t i = 0; i < sizeof KINDS / sizeof *KINDS; i++)
+        if (KINDS[i].type == type)
+            return &KINDS[i];
+    return NULL;
+}
+
+/* Version 0, and both times are zero. */
+static bool has_no_time(struct sl_view body)
+{
+    struct sl_cur c = sl_cur_over(body);
+    uint8_t version = sl_cur_u8(&c);
+
+    (void)sl_cur_take(&c, 3);
+    uint32_t made = mp4_u32(&c), changed = mp4_u32(&c);
+    return !c.spoilt && version == 0 && made == 0 && changed == 0;
+}
+
+static bool are_bare(struct sl_view in, unsigned depth)
+{
+    struct sl_cur c = sl_cur_over(in);
+    struct mp4_box b;
+
+    while (mp4_next(&c, &b)) {
+        const struct box_kind *k = kind_of(b.type);
+        if (k == NULL || depth == DEPTH_MAX || (k->holds == HOLDS_NOTHING && b.body.len > 0) ||
+            (k->holds == HOLDS_TIMES && !has_no_time(b.body)))
+            return false;
+        if (k->holds != HOLDS_BOXES)
+            continue;
+        if (b.body.len < k->own)
+            return false;
+        const struct sl_view inner = { b.body.at + k->own, b.body.len - k->own };
+        if (!are_bare(inner, depth + 1))
+            return false;
+    }
+    return sl_cur_done(&c);
+}
+
+bool media_bare_mp4(struct sl_view in)
+{
+    return in.len > 0 && are_bare(in, 0);
+}

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Verifies journal entries at their keepers by reading each stored copy, bypassing caches. Keepers
+ * are asked in parallel, each for one entry at a time, because a remote keeper takes half a second
+ * per entry.
+ */
+
+#include "base/aligned_memory.h"
+#include "base/message.h"
+#include "audit/internal.h"
+#include "pipeline/threads.h"
+
+struct slips {
+    struct care *c;
+    const struct sl_table *entries;
+    slip_told *tell;
+};
+
+enum sl_held sl_care_prove_one(struct care *c, struct hands *h, size_t place,
+                               const struct sl_object *name, struct sl_view bytes,
+                               struct sl_err *why)
+{
+    enum sl_held held = SL_HELD_UNHEARD;
+    sl_rc rc = sl_care_reach(c, h, place, why);
+
+    if (c->scratch[place] == NULL)
+        c->scratch[place] = sl_pages_new(SL_SLIP_BYTES);
+    if (rc == SL_OK && c->scratch[place] == NULL)
+        rc = sl_fail(why, SL_E_RETRY, _("out of memory"));
+    if (rc == SL_OK) {
+        struct sl_pages scratch = { c->scratch[place], SL_SLIP_BYTES };
+        rc = sl_prove_held(h->keepers[place], name, bytes, scratch, &held, why);
+        held = rc == SL_OK ? held : sl_held_of(rc);
+    }
+    c->down[place] |= held == SL_HELD_UNHEARD;
+    return held;
+}
+
+static enum sl_held prove_slip(struct care *c, const struct sl_journal_entry *e, size_t place,
+                               struct sl_slip_room *room)
+{
+    struct sl_object name;
+    struct sl_view bytes;
+    struct sl_err why = { 0 };
+    enum sl_held held = SL_HELD_LACKS;
+
+    switch (sl_journal_slip_at(c->in->journal, place, e, room, &name, &bytes, &why)) {
+    case SL_OK:
+        held = c->where[place].far ? SL_HELD_PROVED
+                                   : sl_care_prove_one(c, &c->hands[0], place, &name, bytes, &why);
+        break;
+    case SL_E_BROKEN: held = SL_HELD_LIES; break;
+    case SL_E_SYSTEM: /* a want of memory here: nothing was learnt of the keeper */
+    case SL_E_RETRY: held = SL_HELD_UNHEARD; break;
+    default: break;
+    }
+    if (held > SL_HELD_MEMORY)
+        sl_first_line(c->trouble[place], sizeof c->trouble[place], why.text);
+    return held;
+}
+
+static void ask_keeper(void *job, size_t place)
+{
+    struct slips *s = job;
+    struct sl_slip_room room = { 0 };
+    const struct sl_journal *j = s->c->in->journal;
+
+    bool ready = sl_slip_room_make(&room, NULL) == SL_OK;
+    for (size_t i = 0; i < s->entries->count && sl_voice_go_on(s->c->in->voice, NULL) == SL_OK;
+         i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(s->entries, i));
+        s->tell(s->c, i, &e, place, ready ? prove_slip(s->c, &e, place, &room) : SL_HELD_UNHEARD);
+    }
+    sl_slip_room_clear(&room);
+}
+
+sl_rc sl_care_prove_slips(struct care *c, const struct sl_table *entries, slip_told *tell,
+                          struct sl_err *err)
+{
+    size_t n = c->in->vault->keeper_count, most = c->in->vault->net.connections;
+    struct slips s = { c, entries, tell };
+
+    sl_crew_each(n, c->in->one_thread ? 1 : most > 0 && most < n ? most : n, ask_keeper, &s);
+    SL_TRY(sl_journal_sound(c->in->journal, err));
+    return sl_voice_go_on(c->in->voice, err);
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The right to add entries at an append-only keeper, for participants who have no other write
+ * access there. An invitation includes it among its credentials, if it is known by then. Otherwise
+ * the participant finds it in a RIGHT entry, which the administrator's next command writes.
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Asks keeper `place`, connected as `k`, to enable that right, and adds the token to the vault.
+ * Returns true if the token was newly added. A keeper whose kind or version does not support it
+ * gives none, and is asked again next time. */
+bool sl_right_ask(struct sl_vault *v, size_t place, struct sl_keeper *k);
+
+/* Adds the tokens from RIGHT entries to the vault and saves them in the home. Sets *taken if there
+ * were any; this affects only handles opened afterwards. Returns SL_E_SYSTEM when memory runs
+ * out. */
+sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken,
+                     struct sl_err *err);
+
+/* In the administrator's home, asks the reachable keepers for the rights that are not known yet,
+ * and writes RIGHT entries. Failures are reported, and the next command tries again. */
+void sl_rights_give(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j);

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Reads, validates and passes on keeper credentials and the network proxy, pins SSH host keys, and
+ * warns about unsafe keeper locations.
+ */
+#include "context/credentials.h"
+
+#include <fcntl.h>
+#include <string.h>
+
+#include "base/file_system.h"
+#include "base/message.h"
+#include "context/files.h"
+#include "format/control_bodies.h"
+#include "format/field_writer.h"
+#include "keeper/keeper.h"
+
+#define KNOWN_HOSTS_MAX (1u << 20)
+
+/* ---- from a person ---- */
+
+/* A password between "://" and '@' would be seen by whoever lists the machine's programs. */
+static bool has_password(const char *proxy)
+{
+    const char *host = strstr(proxy, "://");
+    const char *at = strrchr(proxy, '@');
+
+    host = host != NULL ? host + 3 : proxy;
+    return at != NULL && at > host && memchr(host, ':', (size_t)(at - host)) != NULL;
+}
+
+sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *file = NULL;
+    struct sl_view line;
+
+    if (given == NULL)
+        return SL_OK;
+    if (given[0] == '@') {
+        SL_TRY(sl_file_secret(sl, given + 1, SL_NET_PROXY_MAX + 2, &file, err));
+        line = sl_secret_expose(file);
+        while (line.len > 0 && (line.at[line.len - 1] == '\n' || line.at[line.len - 1] == '\r'))
+            line.len--;
+    } else if (has_password(given)) {
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("do not put a proxy password on the command line\n"
+              "  write the proxy URL to a file that only you can read, and use: --proxy @FILE"));
+    } else {
+        line = sl_view_of(given);
+    }
+    if (line.len == 0 || line.len > SL_NET_PROXY_MAX || memchr(line.at, '\0', line.len) != NULL)
+        return sl_fail(err, SL_E_USAGE, _("the proxy URL must be one line of 1 to %u bytes"),
+                       SL_NET_PROXY_MAX);
+    memcpy(v->net.proxy, line.at, line.len);
+    v->net.proxy[line.len] = '\0';
+    sl_rc rc = sl_net_proxy_check(v->net.proxy, err);
+    if (rc != SL_OK)
+        sl_wipe(v->net.proxy, sizeof v->net.proxy);
+    return rc;
+}
+
+sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file, char *url,
+                     size_t room, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *given = NULL;
+    SL_AUTO_FREE(secret) *words = NULL;
+    char address[SL_KEEPER_URL_MAX + SL_KEEPER_LABELS_MAX + 2] = "";
+    const char *alias = v->keepers[place].alias;
+
+    if (v->access[place] != NULL)
+        return sl_fail(err, SL_E_USAGE, _("credentials for keeper '%s' were given twice"), alias);
+    sl_rc rc = sl_file_secret(sl, file, SL_ACCESS_GIVEN_MAX, &given, err);
+    if (rc == SL_OK)
+        rc = sl_access_read(sl_os_of(sl), sl_secret_expose(given), address, sizeof address, &words,
+                            err);
+    if (rc == SL_E_BROKEN) /* a person's file: to be written anew */
+        rc = SL_E_USAGE;
+    if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= room))
+        rc = sl_fail(err, SL_E_USAGE, _("the first line does not begin with a keeper's address"));
+    if (rc == SL_OK && url == NULL && address[0] != '\0')
+        rc = sl_fail(err, SL_E_USAGE,
+                     _("the file contains an address as well as credentials\n"
+                       "  give the file as the keeper's location: --keeper %s=@FILE"),
+                     alias);
+    SL_TRY(sl_note(err, rc, _("reading the credentials of keeper '%s'"), alias));
+    if (url != NULL)
+        memcpy(url, address, strlen(address) + 1);
+    v->access[place] = SL_TAKE(words);
+    return SL_OK;
+}
+
+sl_rc sl_access_pin(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v, size_t place,
+                    struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(KNOWN_HOSTS_MAX);
+    struct sl_keeper_info *k = &v->keepers[place];
+    char pin[SL_KEEPER_LABELS_MAX];
+
+    if (!sl_keeper_wants_pin(k))
+        return SL_OK;
+    if (at->known_hosts != NULL) {
+        sl_rc rc = sl_file_read(sl, at->known_hosts, _("list of known servers"), &text, err);
+        if (rc == SL_E_MISSING)
+            sl_buf_clear(&text);
+        else
+            SL_TRY(rc);
+    }
+    SL_TRY(sl_keeper_pin(k, v->access[place], sl_buf_view(&text), err));
+    sl_keeper_label(k->labels, "host-key", pin, sizeof pin);
+    sl_tell(sl, SL_SAY_INFO, _("keeper '%s': its server's key is pinned: %s"), k->alias, pin);
+    return SL_OK;
+}
+
+sl_rc sl_access_apart(struct sl *sl, const struct sl_home_at *at, const struct sl_keeper_info *k,
+                      struct sl_err *err)
+{
+    if (at->home == NULL || sl_keeper_is_dialled(k->url) ||
+        !sl_folder_within(sl_os_of(sl), k->url, at->home))
+        return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("keeper '%s' is inside the key folder: anyone who takes one has both\n"
+                     "  choose another folder, preferably on another disk"),
+                   k->alias);
+}
+
+void sl_access_warn_of_disk(struct sl *sl, const struct sl_keeper_info *k)
+{
+    const struct sl_os *os = sl_os_of(sl);
+    struct sl_os_space space = { 0 };
+
+    if (sl_keeper_is_dialled(k->url))
+        return;
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, k->url, O_RDONLY | O_DIRECTORY, 0, 0) };
+    if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
+        return; /* the caller reports that when it opens the keeper */
+    const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
+    if (warning.kind[0] != '\0')
+        sl_tell(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
+}
+
+/* ---- to others ---- */
+
+sl_rc sl_access_hand_on(const struct sl_vault *from, struct sl_vault *to, struct sl_err *err)
+{
+    bool narrower = false;
+
+    memcpy(to->net.proxy, from->net.proxy, sizeof to->net.proxy);
+    sl_keeper_labels_on_set(to->keepers, to->keeper_count);
+    for (size_t i = 0, k = 0; i < from->keeper_count && k < to->keeper_count; i++) {
+        if (!sl_id_same(&from->keepers[i].id, &to->keepers[k].id))
+            continue;
+        if (from->access[i] != NULL)
+            SL_TRY(
+                sl_access_narrow(from->access[i], SL_ACCESS_WRITE, &to->access[k], &narrower, err));
+        k++;
+    }
+    return SL_OK;
+}
+
+void sl_access_warn(struct sl *sl, const struct sl_vault *v)
+{
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        SL_AUTO_FREE(secret) *kit = NULL;
+        bool narrower = true;
+        if (v->access[i] == NULL ||
+            sl_access_narrow(v->access[i], SL_ACCESS_WRITE, &kit, &narrower, NULL) != SL_OK ||
+            narrower)
+            continue;
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("everyone uses the same credentials for keeper '%s': anyone who takes a machine on "
+              "set can read, and perhaps delete, the data there\n"
+              "  add a write-only account: use credentials that begin with 'write.' and 'read.'"),
+            v->keepers[i].alias);
+    }
+}
+
+/* ---- from the journal ---- */
+
+bool sl_access_is_readers(struct sl_view words)
+{
+    SL_AUTO_FREE(secret) *all = NULL;
+    SL_AUTO_FREE(secret) *theirs = NULL;
+
+    return sl_access_check(words, NULL) == SL_OK && sl_secret_copy(words, &all, NULL) == SL_OK &&
+           sl_access_for_reader(all, &theirs, NULL) == SL_OK && theirs != NULL &&
+           sl_secret_same(all, theirs);
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Keepers whose address has changed: a server moved, a disk is mounted at another path, or an onion
+ * address changed. The administrator writes a MOVED entry, and every home learns of it from the
+ * journal. A wrong address cannot cut off access: the new address is adopted only when the keeper
+ * is unreachable at the old one and has answered at the new one.
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Returns the administrator's latest MOVED entry for this keeper and stores its content in *to, or
+ * returns NULL if there is none. */
+const struct sl_journal_entry *sl_moved_last(struct sl_journal *j, const struct sl_id *keeper,
+                                             struct sl_keeper_info *to);
+
+/* Checks that the folder `whose` (a keeper's id) exists at the address of keeper `place` and
+ * contains entries. A disk is not searched for at other paths. Returns SL_E_MISSING if the folder
+ * is absent or empty. */
+sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
+                       const struct sl_id *whose, struct sl_err *err);
+
+/* Returns SL_E_USAGE if another keeper is also at the address of keeper `place`. They would count
+ * as two, but be lost together. */
+sl_rc sl_moved_apart(struct sl *sl, const struct sl_vault *v, size_t place, struct sl_err *err);
+
+/* Saves only the address and labels of keeper `place` in the home, because other commands may have
+ * changed the home since it was read. */
+sl_rc sl_moved_keep(struct sl_vault_open *o, size_t place, struct sl_err *err);
+
+/* Reports keepers that the administrator says have moved. If an earlier command already reported
+ * the move and the keeper is unreachable at its old address, the new address is tried. If the
+ * keeper answers there, the address is adopted and saved in the home, and *taken is set; this
+ * affects only handles opened afterwards. */
+void sl_moved_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken);

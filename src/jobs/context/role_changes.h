@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Applies passed motions to this home. Its owner may have become or ceased to be the administrator,
+ * or the trustees may have been replaced, so that a share must be wiped (docs/format/order.md).
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Called for every journal that is loaded. A newly appointed administrator is told once, and the
+ * home's role changes. A former administrator is warned every time. New trustees are saved in the
+ * vault, and an old share that is not needed any more is wiped. */
+void sl_office_take(struct sl *sl, struct sl_vault_open *o, const struct sl_journal *j);

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Creates further homes for a production: a write-only one for the set (only without trustees;
+ * otherwise a kit is used), and a full copy to keep abroad. Also erases what a home has cached, for
+ * example before a border crossing.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "context/credentials.h"
+#include "context/entry_writer.h"
+#include "context/production.h"
+#include "home/locker_keys.h"
+#include "journal/cache.h"
+#include "members/home_copies.h"
+#include "members/identity.h"
+
+static sl_rc fill_on_set(const struct sl_home_make *job, const struct sl_vault *from,
+                         struct sl_vault *to, struct sl_err *err)
+{
+    SL_TRY(sl_people_on_set(from, from->alias, job->lockers, job->locker_count, to, err));
+    for (size_t i = 0; job->locker_count == 0 && i < from->locker_count; i++)
+        to->lockers[to->locker_count++] = from->lockers[i];
+    SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
+    return sl_sign_key_new(&to->sign, err);
+}
+
+/* Lockers that were opened, granted or closed here are so there, and can be closed there. */
+static sl_rc copy_opened(struct sl_vault_open *from, struct sl_home *home,
+                         const struct sl_vault *to, struct sl_err *err)
+{
+    const struct sl_vault *v = from->vault;
+
+    for (int i = 0; i < (int)v->locker_count && !sl_vault_holds_lockers(v); i++) {
+        if (v->locker_identities[i] != NULL)
+            SL_TRY(sl_opened_keep(home, to, i, v->locker_identities[i], err));
+        else if (sl_opened_is_closed(from->home, v, i))
+            SL_TRY(sl_opened_close(home, to, i, err));
+    }
+    return SL_OK;
+}
+
+sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_FREE(vault) *to = NULL;
+    SL_AUTO_FREE(home) *home = NULL;
+    SL_AUTO_FREE(secret) *passphrase = NULL;
+    bool on_set = job->kind == SL_HOME_ON_SET;
+    const char *alias = job->alias != NULL ? job->alias : on_set ? "on-set" : "abroad";
+
+    if (job->out == NULL || job->out[0] == '\0')
+        return sl_fail(err, SL_E_USAGE, _("specify where to create the new key folder: --out DIR"));
+    SL_TRY(sl_alias_check(sl_view_of(alias), _("key folder"), err));
+    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
+    if (on_set)
+        SL_TRY(sl_vault_is_maker(open.vault, err));
+    if (on_set && open.vault->quorum_bytes > 0)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this production has trustees, so a capture machine needs a kit instead\n"
+                         "  make one with: safelight kit LOCKER... --out FILE"));
+    if (open.vault->role == SL_ROLE_TRUSTEE)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a trustee's key folder cannot be copied, because it holds a share"));
+    if (on_set) {
+        SL_TRY(sl_vault_new(&to, err));
+        SL_TRY(fill_on_set(job, open.vault, to, err));
+        sl_access_warn(sl, to);
+    } else {
+        SL_TRY(sl_copies_draw(open.vault, &to, err));
+    }
+    SL_TRY(sl_home_open(sl_os_of(sl), job->out, true, &home, err));
+    SL_TRY(sl_home_must_be_new(home, err));
+    SL_TRY(sl_people_new_passphrase(sl, &job->new_from, job->new_no_passphrase,
+                                    _("passphrase for the new key folder"), &passphrase, err));
+    if (on_set) /* first: a home that writes and was never named would be believed by nobody */
+        SL_TRY(sl_scribe_announce(sl, &open, NULL, to, alias, err));
+    else
+        SL_TRY(copy_opened(&open, home, to, err));
+    if (!on_set)
+        SL_TRY(sl_copies_tell(home, to, sl_copies_key_in_memory(open.home, open.vault), err));
+    SL_TRY(sl_home_store(home, to, passphrase, job->at.low_memory, err));
+    if (!on_set && sl_copies_counts(sl, home, to)) /* else it goes on saying it is the only one */
+        (void)sl_copies_note(open.home, open.vault, true, NULL);
+    sl_copies_warn(sl, open.home, open.vault);
+    return SL_OK;
+}
+
+/* ---- forgetting ---- */
+
+struct forgetting {
+    struct sl_home *home;
+    const char *only; /* NULL: all */
+    struct sl_home_forgotten *done;
+};
+
+static sl_rc forget_one(void *who, const char *alias, struct sl_err *err)
+{
+    struct forgetting *f = who;
+    struct sl_forgotten gone = { 0 };
+    SL_AUTO_FREE(vault) *v = NULL;
+
+    if (f->only != NULL && strcmp(f->only, alias) != 0)
+        return SL_OK;
+    SL_TRY(sl_vault_new(&v, err));
+    (void)snprintf(v->alias, sizeof v->alias, "%s", alias);
+    sl_rc rc = sl_memory_forget(f->home, v, &gone, err);
+    f->done->productions++;
+    f->done->files += gone.files;
+    f->done->bytes += gone.bytes;
+    return rc;
+}
+
+sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_forgotten *ret,
+                     struct sl_err *err)
+{
+    SL_AUTO_FREE(home) *home = NULL;
+
+    *ret = (struct sl_home_forgotten){ 0 };
+    if (at->kit != NULL)
+        return sl_fail(err, SL_E_USAGE,
+                       _("a kit cannot read the production, so it has nothing to forget"));
+    SL_TRY(sl_people_home(sl, at, false, &home, err));
+    struct forgetting f = { home, at->production, ret };
+    SL_TRY(sl_home_productions(home, forget_one, &f, err));
+    if (at->production != NULL && ret->productions == 0)
+        return sl_fail(err, SL_E_MISSING, _("this key folder has no production '%s'"),
+                       sl_show(at->production).text);
+    return SL_OK;
+}

@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Checks an invitation against the journal. Anybody can pass on an invitation, an administrator may
+ * have been replaced, and only the journal says who belongs to the production (docs/format/back.md,
+ * BACK-2).
+ */
+#pragma once
+
+#include "context/production.h"
+#include "format/contact.h"
+
+struct sl_vouched {
+    unsigned keepers, answered; /* counting the keepers named at setup */
+    bool named, revoked;        /* about the invited person */
+    bool believed;              /* the author is a participant and is not revoked */
+    /* The current trustees, if they have replaced the original ones. */
+    unsigned later_count;
+    char later[SL_TRUSTEES_MAX][SL_ALIAS_MAX + 1];
+};
+/* Reads the journal from the keepers of `v`, the vault built from the invitation, and from the
+ * original keepers at their original addresses. Returns SL_E_RETRY if no keeper answers. Encrypted
+ * locker keys that did not fit in the invitation are copied from the journal into `v`. */
+sl_rc sl_vouched_look(struct sl *sl, const struct sl_invitation *in,
+                      const struct sl_founding *founding, struct sl_vault *v,
+                      struct sl_vouched *ret, struct sl_err *err);
+/* For an invitation that was passed on: returns SL_E_REFUSED, with the reason, if the journal does
+ * not vouch for it. */
+sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err);
+/* Does the same for an invitation by the original administrator, with two exceptions. The entry
+ * that names the invited person may be at an unreachable keeper. An invitation with a valid share
+ * is accepted even if the administrator has been replaced. */
+sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
+                              const struct sl_vouched *vouched, struct sl_err *err);

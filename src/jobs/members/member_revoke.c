@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Revokes the key of a member whose home was seized, and lists the lockers that the key may still
+ * be able to read.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "journal/duplicate_names.h"
+#include "journal/roles.h"
+#include "members/trusted_entries.h"
+#include "members/revoke.h"
+
+/* Whose keys stand in the founding: DEED-11. */
+static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, struct sl_err *err)
+{
+    if (strcmp(name, _("maker")) == 0)
+        return sl_fail(err, SL_E_REFUSED, _("the administrator's key cannot be revoked"));
+    for (size_t i = 0; i < v->trustee_count; i++)
+        if (strcmp(v->trustees[i].alias, name) == 0)
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("'%s' is a trustee: their share and key were fixed at setup, and cannot be "
+                  "revoked\n"
+                  "  tell the other trustees: whoever has that share needs one approval fewer"),
+                v->trustees[i].alias);
+    return SL_OK;
+}
+
+static sl_rc not_a_later_trustee(const struct sl_vault *v, const struct sl_journal *j,
+                                 const char *name, struct sl_err *err)
+{
+    struct sl_namesake member;
+
+    for (size_t i = 0; i < v->heirs.count; i++)
+        if (strcmp(v->heirs.trustees[i].alias, name) == 0 &&
+            sl_journal_called(j, name, SL_ROLE_MEMBER, &member, 1) == 0)
+            return sl_fail(err, SL_E_REFUSED,
+                           _("'%s' is a trustee, and only the trustees can replace one\n"
+                             "  see: safelight help order"),
+                           v->heirs.trustees[i].alias);
+    return SL_OK;
+}
+
+/* What was granted to that key, and what it asked for: answers that went by hand stand nowhere, so
+ * whatever was asked for may be open. */
+static void list_lockers(const struct sl_vault *v, const struct sl_journal *j,
+                         const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_member_revoked *ret)
+{
+    bool granted[SL_LOCKERS_MAX] = { false }, asked[SL_LOCKERS_MAX] = { false };
+
+    sl_believed_lockers(j, key, granted, asked);
+    for (size_t i = 0; i < v->locker_count; i++)
+        if (granted[i] || asked[i])
+            (void)snprintf(ret->lockers[ret->locker_count++], sizeof ret->lockers[0], "%s",
+                           v->lockers[i].alias);
+}
+
+sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
+                       struct sl_member_revoked *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+    uint8_t key[SL_SIGN_PUBLIC_BYTES];
+    struct sl_kit_revoked wrote = { 0 };
+
+    *ret = (struct sl_member_revoked){ 0 };
+    SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_MAKER, &open, err));
+    SL_TRY(not_of_the_founding(open.vault, name, err));
+    SL_TRY(sl_vault_journal(sl, &open, true, &j, err));
+    SL_TRY(not_a_later_trustee(open.vault, j, name, err));
+    SL_TRY(sl_take_back(sl, &open, j, SL_ROLE_MEMBER, name, again, key, &wrote, err));
+    ret->sessions = wrote.sessions;
+    ret->parts = wrote.parts;
+    list_lockers(open.vault, j, key, ret);
+    return SL_OK;
+}

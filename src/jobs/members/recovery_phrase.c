@@ -1,0 +1,359 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Shows, reads, tests and corrects a person's recovery phrase (24 words). The typed text and the
+ * resulting key are held in guarded memory.
+ */
+#include "members/recovery_phrase.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "crypto/recovery_phrase.h"
+#include "context/files.h"
+#include "home/keys.h"
+#include "home/passphrase.h"
+#include "members/home_copies.h"
+#include "members/identity.h"
+#include "text/phrase_input.h"
+
+#define LINE_MAX     2048u
+#define SENTENCE_MAX 300u
+#define ON_A_LINE    (SL_PAPER_NUMBERS + 1u) /* one too many is noticed */
+
+static_assert(SL_KEY_WORDS == SL_PAPER_NUMBERS, "one number of words");
+
+struct typing { /* in guarded memory */
+    unsigned numbers[SL_PAPER_NUMBERS], count;
+    unsigned unknown; /* how many the person cannot read; these stand as `abandon` */
+    struct sl_typed_word line[ON_A_LINE];
+    uint8_t key[SL_AGE_X25519_BYTES];
+    char raw[LINE_MAX];
+};
+
+/* ---- one line ---- */
+
+/* "able, apple or maple" */
+static void list_near(const struct sl_typed_word *w, char *ret, size_t room)
+{
+    size_t used = 0;
+
+    ret[0] = '\0';
+    for (unsigned i = 0; i < w->near_count && used < room; i++)
+        used += (size_t)snprintf(ret + used, room - used, "%s%s",
+                                 i == 0                  ? ""
+                                 : i + 1 < w->near_count ? _(", ")
+                                                         : _(" or "),
+                                 sl_word(w->near[i] - 1));
+}
+
+/* WORDS-2. What is no slip of the finger is not repeated: it may be a passphrase. */
+static void say_wrong(const struct sl_typed_word *w, unsigned place, char ret[SENTENCE_MAX])
+{
+    char near[SENTENCE_MAX / 2];
+
+    list_near(w, near, sizeof near);
+    if (w->unknown)
+        (void)snprintf(
+            ret, SENTENCE_MAX,
+            _("word %u is missing: Safelight can find it with your contact file: --card CARD"),
+            place);
+    else if (w->near_count > 0)
+        (void)snprintf(ret, SENTENCE_MAX,
+                       _("word %u, '%s', is not in the word list. Did you mean %s?"), place,
+                       w->typed, near);
+    else
+        (void)snprintf(ret, SENTENCE_MAX,
+                       _("word %u is not in the word list: use English words of three to eight "
+                         "letters, or numbers from 1 to 2048"),
+                       place);
+}
+
+/* Take the words of a line, up to the first that is none: SL_E_USAGE, and `err` names it. */
+static sl_rc take_line(struct typing *t, size_t len, bool has_card, struct sl_err *err)
+{
+    char sentence[SENTENCE_MAX];
+    size_t count = 0;
+
+    SL_TRY(sl_typed_words((struct sl_view){ (const uint8_t *)t->raw, len }, ON_A_LINE, t->line,
+                          &count, err));
+    for (size_t i = 0; i < count; i++) {
+        const struct sl_typed_word *w = &t->line[i];
+        if (t->count == SL_PAPER_NUMBERS)
+            return sl_fail(err, SL_E_USAGE, _("you entered more than %u words"), SL_PAPER_NUMBERS);
+        if (w->number == 0 && !(w->unknown && has_card)) {
+            say_wrong(w, t->count + 1, sentence);
+            return sl_fail(err, SL_E_USAGE, "%s", sentence);
+        }
+        t->unknown += w->number == 0 ? 1 : 0;
+        t->numbers[t->count++] = w->number > 0 ? w->number : 1;
+    }
+    return SL_OK;
+}
+
+/* ---- where they come from ---- */
+
+/* Up to a line's end: what stands behind the words is left to others. */
+static sl_rc read_words(const struct sl_os *os, int fd, bool has_card, struct typing *t,
+                        struct sl_err *err)
+{
+    bool more = true;
+
+    while (more && t->count < SL_PAPER_NUMBERS) {
+        size_t len = 0;
+        for (;;) {
+            ssize_t got = os->read(os->self, fd, t->raw + len, 1);
+            if (got < 0)
+                return sl_fail_errno(
+                    err, _("cannot read the recovery phrase from file descriptor %d"), fd);
+            more = got > 0;
+            if (!more || t->raw[len] == '\n')
+                break;
+            if (++len == LINE_MAX)
+                return sl_fail(err, SL_E_USAGE, _("you entered more than %u words"),
+                               SL_PAPER_NUMBERS);
+        }
+        SL_TRY(take_line(t, len, has_card, err));
+    }
+    if (t->count < SL_PAPER_NUMBERS)
+        return sl_fail(err, SL_E_USAGE, _("you entered %u words, but %u are needed"), t->count,
+                       SL_PAPER_NUMBERS);
+    return SL_OK;
+}
+
+/* As many a line as people like. A wrong one is asked for again, and what stood before it holds. */
+static sl_rc ask_words(const struct sl_os *os, bool has_card, struct typing *t, struct sl_err *err)
+{
+    char prompt[SL_PASSPHRASE_PROMPT];
+    struct sl_err why = { 0 };
+
+    (void)snprintf(prompt, sizeof prompt,
+                   _("type the %u words of your recovery phrase, or their numbers, one or more per "
+                     "line; they are not shown\n"
+                     "word 1: "),
+                   SL_PAPER_NUMBERS);
+    while (t->count < SL_PAPER_NUMBERS) {
+        ssize_t len = os->ask(os->self, prompt, t->raw, sizeof t->raw);
+        if (len < 0 && errno == EINTR)
+            return sl_fail(err, SL_E_CANCELLED, _("interrupted"));
+        if (len < 0 && errno != EMSGSIZE)
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("the recovery phrase is needed, but there is no terminal to type it at\n"
+                  "  pass it through a file descriptor: --words-fd N"));
+        sl_rc rc = len < 0 ? SL_OK : take_line(t, (size_t)len, has_card, &why);
+        if (rc == SL_E_SYSTEM)
+            return sl_fail(err, rc, "%s", why.text);
+        (void)snprintf(prompt, sizeof prompt, _("%s%sword %u: "), rc == SL_OK ? "" : why.text,
+                       rc == SL_OK ? "" : "\n", t->count + 1);
+    }
+    return SL_OK;
+}
+
+static sl_rc typed(const struct sl *sl, const struct sl_words_from *from, struct typing *t,
+                   struct sl_err *err)
+{
+    bool has_card = from->card != NULL;
+
+    if (from->fd >= 0)
+        return read_words(sl_os_of(sl), from->fd, has_card, t, err);
+    return ask_words(sl_os_of(sl), has_card, t, err);
+}
+
+static sl_rc typing_new(struct sl_secret **room, struct typing **ret, struct sl_err *err)
+{
+    SL_TRY(sl_secret_blank(sizeof(struct typing), room, err));
+    *ret = (struct typing *)(void *)sl_secret_fill(*room);
+    return SL_OK;
+}
+
+/* ---- put right by a card ---- */
+
+static bool is_card(struct typing *t, const struct sl_person_card *card)
+{
+    SL_AUTO_FREE(age_identity) *person = NULL;
+    uint8_t sign[SL_SIGN_PUBLIC_BYTES];
+
+    if (!sl_paper_read(t->numbers, t->key) ||
+        sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, &person, NULL) != SL_OK ||
+        sl_person_sign_public(person, sign, NULL) != SL_OK)
+        return false;
+    return sl_same(sign, card->sign, sizeof sign); /* WORDS-4 */
+}
+
+static void swap(struct typing *t, unsigned a, unsigned b)
+{
+    unsigned was = t->numbers[a];
+
+    t->numbers[a] = t->numbers[b];
+    t->numbers[b] = was;
+}
+
+/* WORDS-3: 276 pairs, then 24 times 2047 words. The check passes over all but one in 256. */
+static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_card *card)
+{
+    for (unsigned a = 0; a < SL_PAPER_NUMBERS; a++) {
+        for (unsigned b = a + 1; b < SL_PAPER_NUMBERS; b++) {
+            swap(t, a, b);
+            if (is_card(t, card)) {
+                sl_tell(sl, SL_SAY_INFO, _("words %u and %u were swapped; this has been corrected"),
+                        a + 1, b + 1);
+                return true;
+            }
+            swap(t, a, b);
+        }
+    }
+    for (unsigned at = 0; at < SL_PAPER_NUMBERS; at++) {
+        unsigned was = t->numbers[at];
+        for (unsigned n = 1; n <= SL_WORD_COUNT; n++) {
+            t->numbers[at] = n;
+            if (is_card(t, card)) {
+                sl_tell(sl, SL_SAY_INFO,
+                        _("word %u was wrong: correct your paper copy with the word shown by "
+                          "safelight person words"),
+                        at + 1);
+                return true;
+            }
+        }
+        t->numbers[at] = was;
+    }
+    return false;
+}
+
+sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, struct sl_age_identity **ret,
+                      struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *room = NULL;
+    struct sl_card_file card;
+    struct typing *t = NULL;
+
+    if (from->card != NULL)
+        SL_TRY(sl_card_file_read(sl, from->card, &card, err));
+    SL_TRY(typing_new(&room, &t, err));
+    SL_TRY(typed(sl, from, t, err));
+    if (from->card != NULL && !is_card(t, &card.card) && !mend(sl, t, &card.card))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this recovery phrase does not match the contact file '%s': more than one "
+                         "word is wrong, or it is another person's phrase"),
+                       sl_show(card.path).text);
+    if (!sl_paper_read(t->numbers, t->key))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("one of these words is wrong, or two are swapped\n"
+                         "  Safelight can find the mistake with your contact file: --card CARD"));
+    return sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, ret, err);
+}
+
+/* ---- person words ---- */
+
+static sl_rc open_person(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
+                         struct sl_person_here *me, struct sl_err *err)
+{
+    SL_TRY(sl_people_home(sl, at, false, home, err));
+    if (sl->words != NULL && sl_home_person_with(*home, sl->words, &me->person, NULL) == SL_OK)
+        return SL_OK;
+    return sl_home_person(*home, &at->from, &me->words, &me->person, err);
+}
+
+static sl_rc numbers_of(const struct sl_person_here *me, unsigned ret[SL_PAPER_NUMBERS],
+                        struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *key = NULL;
+
+    SL_TRY(sl_age_identity_secret(me->person, &key, err));
+    sl_paper_write(sl_secret_expose(key).at, ret);
+    return SL_OK;
+}
+
+void sl_words_warn_trustee(struct sl *sl)
+{
+    if (sl->share_told)
+        return;
+    sl->share_told = true;
+    sl_tell(sl, SL_SAY_WARNING,
+            _("if a vote makes or made you a trustee (order trustees), your share can be rebuilt "
+              "from your recovery phrase and any one keeper, even after you are replaced\n"
+              "  guard the phrase like the share itself, and destroy it when you are replaced"));
+}
+
+struct roles { /* of one person, in the productions of their home */
+    struct sl_home *home;
+    const struct sl_secret *passphrase;
+    bool any, trustee;
+};
+
+static sl_rc note_role(void *who, const char *alias, struct sl_err *err)
+{
+    struct roles *r = who;
+    SL_AUTO_FREE(vault) *v = NULL;
+
+    (void)err;
+    r->any = true;
+    /* A production that does not open may be a trustee's. */
+    r->trustee = r->trustee ||
+                 sl_home_load_with(r->home, alias, r->passphrase, &v, NULL) != SL_OK ||
+                 v->role == SL_ROLE_TRUSTEE;
+    return SL_OK;
+}
+
+sl_rc sl_words_show(struct sl *sl, const struct sl_home_at *at, struct sl_key_words *ret,
+                    struct sl_err *err)
+{
+    SL_AUTO_FREE(home) *home = NULL;
+    SL_AUTO_CLEAR(person_here) me = { 0 };
+
+    SL_TRY(open_person(sl, at, &home, &me, err));
+    struct roles roles = { .home = home, .passphrase = me.words != NULL ? me.words : sl->words };
+    SL_TRY(sl_home_productions(home, note_role, &roles, err));
+    if (roles.trustee || !roles.any) /* a new trustee may write the phrase down before accepting */
+        sl_words_warn_trustee(sl);
+    SL_TRY(numbers_of(&me, ret->number, err));
+    for (unsigned i = 0; i < SL_PAPER_NUMBERS; i++)
+        (void)snprintf(ret->word[i], sizeof ret->word[i], "%s", sl_word(ret->number[i] - 1));
+    return SL_OK;
+}
+
+/* Which places differ, as somebody looks for them on paper. */
+static sl_rc compare(const unsigned *mine, const struct typing *t, struct sl_err *err)
+{
+    unsigned wrong[SL_PAPER_NUMBERS], count = 0;
+
+    for (unsigned i = 0; i < SL_PAPER_NUMBERS; i++)
+        if (mine[i] != t->numbers[i])
+            wrong[count++] = i;
+    if (count == 0)
+        return SL_OK;
+    if (count == 1)
+        return sl_fail(err, SL_E_REFUSED, _("word %u is wrong"), wrong[0] + 1);
+    if (count == 2 && mine[wrong[0]] == t->numbers[wrong[1]] &&
+        mine[wrong[1]] == t->numbers[wrong[0]])
+        return sl_fail(err, SL_E_REFUSED, _("words %u and %u are swapped"), wrong[0] + 1,
+                       wrong[1] + 1);
+    if (count < SL_PAPER_NUMBERS / 2)
+        return sl_fail(err, SL_E_REFUSED, _("%u words are wrong; the first is word %u"), count,
+                       wrong[0] + 1);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this recovery phrase belongs to another person or another key folder"));
+}
+
+sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_words_from *from,
+                    struct sl_err *err)
+{
+    SL_AUTO_FREE(home) *home = NULL;
+    SL_AUTO_CLEAR(person_here) me = { 0 };
+    SL_AUTO_FREE(secret) *room = NULL;
+    unsigned mine[SL_PAPER_NUMBERS];
+    struct typing *t = NULL;
+
+    SL_TRY(typing_new(&room, &t, err));
+    SL_TRY(open_person(sl, at, &home, &me, err));
+    SL_TRY(numbers_of(&me, mine, err));
+    sl_rc rc = typed(sl, from, t, err);
+    if (rc == SL_OK)
+        rc = compare(mine, t, err);
+    sl_wipe(mine, sizeof mine);
+    if (rc == SL_OK) /* a home on a disk that takes nothing is right, too */
+        (void)sl_copies_paper(home, me.person, NULL);
+    return rc;
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Recovery records. A recovery record is an invitation to oneself that is stored at every keeper
+ * and can be decrypted with the person's recovery phrase alone (docs/format/back.md). A person
+ * stores it while they have a home, and uses it after losing everything.
+ */
+#pragma once
+
+#include <safelight/words.h>
+
+#include "context/production.h"
+#include "format/recovery_keys.h"
+#include "members/invite.h"
+
+/* An invitation to the owner of a home, with everything that the home has except its share. */
+struct sl_own_invitation {
+    struct sl_card_file me;
+    int grants[SL_LOCKERS_MAX]; /* used if the home itself holds the lockers' keys */
+    struct sl_inviting in;      /* points into this struct */
+};
+sl_rc sl_own_invitation(const struct sl_vault_open *o, struct sl_view founding,
+                        struct sl_own_invitation *ret, struct sl_err *err);
+
+struct sl_found_back {       /* found in one keeper's folder; the receiver frees `plain` */
+    struct sl_secret *plain; /* an invitation */
+    struct sl_id keeper;
+    char root[SL_KEEPER_URL_MAX + 1]; /* the location of that folder */
+};
+typedef sl_rc sl_found_back_each(void *who, struct sl_found_back *found, struct sl_err *err);
+/* Searches `place` for recovery records of `me`. `place` is one keeper's folder, which is named by
+ * its id, or the parent of such folders. Calls `each` with the newest record in each folder.
+ * Returns SL_E_MISSING if there is none. */
+sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity *me,
+                       sl_found_back_each *each, void *who, struct sl_err *err);

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Notes that let the administrator's commands `init`, `invite` and `kit` resume when they are run
+ * again with the same arguments after a kill or a full disk. The home notes three things:
+ *   - for a command: that it started or finished;
+ *   - for a file written for others (an invitation, a kit): whom it is for and its verification
+ *     code, noted before the file gets its name;
+ *   - for a keeper: which folder is about to be created there.
+ *
+ * As a result, a leftover invitation can be distinguished from one that holds the only copy of a
+ * share, its verification code can be shown again, no empty folder is left behind, and a keeper's
+ * invitation, which is bound to one folder for ever, is not wasted.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "crypto/derive.h"
+#include "crypto/secret.h"
+#include "context/library_state.h"
+#include "home/home.h"
+
+struct sl_begun { /* one command */
+    struct sl *sl;
+    /* borrowed, like `vault`, which gives the alias and the person to encrypt to */
+    struct sl_home *home;
+    const struct sl_vault *vault;
+    uint8_t mark[SL_SHA256_BYTES]; /* hash of all the arguments */
+    bool again;                    /* the same command started here and did not finish */
+    bool ended;                    /* the same command finished */
+    struct sl_secret *keys;        /* keys saved with the note, or NULL */
+    struct sl_err taken;           /* why the output file cannot be created as a new file */
+};
+void sl_begun_clear(struct sl_begun *b);
+
+/* Adds one argument to the command's hash. The order must be the same in every run. */
+void sl_begun_says(struct sl_begun *b, struct sl_view word);
+void sl_begun_says_text(struct sl_begun *b, const char *word);
+/* Reads the note about this command and sets `again`, `ended` and `keys`. Returns SL_E_SYSTEM if
+ * the note cannot be read. */
+sl_rc sl_begun_look(struct sl_begun *b, struct sl_err *err);
+
+/* Notes that the command has started, with the `keys` (may be empty) that it needs to resume. */
+sl_rc sl_begun_start(struct sl_begun *b, struct sl_view keys, struct sl_err *err);
+/* Notes that the command has finished, and removes its saved keys. */
+sl_rc sl_begun_end(struct sl_begun *b, struct sl_err *err);
+
+/* Checks the output path before the home is opened. An existing file is not yet an error, because
+ * an earlier run may have written it. */
+sl_rc sl_begun_place(struct sl_begun *b, const char *path, struct sl_err *err);
+/* Call this after the home is opened. Sets *written, and the verification code in `words`, if an
+ * earlier run wrote the file but did not finish. Any other existing file causes SL_E_USAGE and is
+ * left alone. If a finished run of the same command wrote it, its verification code is printed
+ * again. */
+sl_rc sl_begun_found(const struct sl_begun *b, const char *path, bool *written,
+                     char words[SL_WORDS_TEXT], struct sl_err *err);
+
+/* Notes that a file is about to be written, with its verification code ("" if none). For an
+ * invitation, `whom` is the invited person's key. For a kit it is NULL. */
+sl_rc sl_begun_paper(const struct sl_begun *b, struct sl_view file, const char *words,
+                     const uint8_t *whom, struct sl_err *err);
+/* Returns true, and the verification code, if this command wrote the file at `path`. */
+bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WORDS_TEXT]);
+
+/* Prints that the file was written earlier, with its verification code. */
+void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words);
+/* Removes the file if any command in this home wrote it for others. This cleans up after a failed
+ * setup. Any other file is left alone. */
+sl_rc sl_begun_drop_paper(const struct sl_begun *b, const char *path, struct sl_err *err);
+
+/* The keepers from index `first` on are about to be added. If an earlier command was about to
+ * create a folder with the same address and credentials, the keeper gets that folder's id again. */
+sl_rc sl_begun_folders(struct sl_home *home, struct sl_vault *v, size_t first, struct sl_err *err);
+/* Notes that the folders of these keepers are about to be created. */
+sl_rc sl_begun_make_folders(struct sl_home *home, const struct sl_vault *v, size_t first,
+                            struct sl_err *err);
+
+/* The verification code of the last invitation that this home wrote for each person. People may
+ * call weeks later to compare it. */
+struct sl_begun_invited {
+    struct {
+        uint8_t whom[SL_SIGN_PUBLIC_BYTES];
+        uint64_t written_ns;
+        char words[SL_WORDS_TEXT];
+    } * at;
+    size_t count, room;
+};
+sl_rc sl_begun_invited(struct sl_home *home, const struct sl_vault *v, struct sl_begun_invited *ret,
+                       struct sl_err *err);
+void sl_begun_invited_clear(struct sl_begun_invited *all);
+/* Returns "" if this home wrote no invitation for that key, or if an earlier version wrote it. */
+const char *sl_begun_words_for(const struct sl_begun_invited *all,
+                               const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+
+/* Returns true if any command for the production `alias` was started in this home. Decrypts
+ * nothing. */
+bool sl_begun_any(struct sl_home *home, const char *alias);

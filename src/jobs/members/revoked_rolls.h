@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Rolls that were written with a key after it was revoked. Readers can list them and restore them
+ * explicitly, and are told how the administrator can trust one. See struct sl_revoked_roll.
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Returns SL_E_MISSING, with a message that says why an ordinary restore skips this roll and which
+ * commands to use. */
+sl_rc sl_revoked_refuse(const struct sl_journal *j, const struct sl_roll *roll, struct sl_err *err);
+/* Prints a warning if a roll that is being used was written with a revoked key. Does nothing for
+ * other rolls. */
+void sl_revoked_warn(struct sl *sl, const struct sl_roll *roll);
+/* Prints a warning if the locker has such rolls. */
+void sl_revoked_left_out(struct sl *sl, const struct sl_journal *j, int locker);
+/* Fills in a roll's fields for `status`, except what the keepers hold of it (api/holdings.c). */
+void sl_status_roll_fill(struct sl_status_roll *to, const struct sl_journal *j,
+                         const struct sl_roll *r);
+/* Does the same for a roll written with a revoked key. */
+void sl_revoked_fill(struct sl_revoked_roll *to, const struct sl_journal *j,
+                     const struct sl_roll *r);

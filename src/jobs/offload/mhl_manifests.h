@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Handles checksum manifests (ASC MHL, classic MHL) during an offload, without an extra read:
+ * checks the card against the manifests on it, and writes a new ASC MHL generation. A normal read
+ * and a resumed one make the same calls, so the result does not depend on where a run was
+ * interrupted. A card without manifests needs no extra hashes.
+ */
+#pragma once
+
+#include "card/card.h"
+#include "card/content_hash.h"
+#include "card/digests.h"
+#include "mhl/check.h"
+#include "mhl/write.h"
+#include "offload/generated.h"
+#include "verdict/verdict.h"
+
+#define SL_LISTS_SHOWN 5u /* findings reported in full; the rest are counted */
+
+struct lists {
+    struct sl_pager pager;
+    /* Collected by the walk before the card is read. */
+    struct sl_mhl_places places;
+    struct sl_err seeing; /* the error, if collecting `places` failed */
+    uint64_t bytes;       /* total size of the manifests on the card */
+    int64_t newest_s;     /* modification time of the newest manifest */
+    bool has_history;     /* the card's root has an ascmhl folder */
+    bool in_the_way;      /* the card's root has a file named ascmhl */
+    char chain_path[24];  /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
+    /* State of the current read. */
+    struct sl_mhl_check *check; /* NULL if the card has no manifests */
+    struct sl_digest_set *hashes;
+    unsigned running;        /* SL_HASH_BIT mask of the extra hashes for the current file */
+    struct sl_digests ended; /* digests of the last file read */
+    struct sl_mhl_counts counts;
+    const struct offload *of;    /* the owning offload */
+    uint64_t deleted, rewritten; /* harmless findings, reported as remarks */
+    uint64_t differing;          /* findings that prevent "safe to format" */
+    char shown[SL_LISTS_SHOWN][230];
+    /* The generation that this offload writes. */
+    bool writes;
+    struct sl_mhl_writer *writer; /* NULL if none is written */
+    struct made *manifest, *chain;
+    bool extends; /* it extends the card's history, whose chain file is replaced */
+    uint8_t chain_was[SL_SHA256_BYTES];
+};
+
+/* Call this for each item of the walk that precedes the read. */
+void sl_lists_see(struct offload *o, const struct sl_card_item *item);
+/* Call this when reading starts at the card's first item, also when a roll is resumed. If `writes`
+ * is set, a new generation is written. */
+sl_rc sl_lists_begin(struct offload *o, bool writes, struct sl_err *err);
+/* Call sl_lists_folder() for a folder. For a file, call sl_lists_file(), then sl_lists_bytes() for
+ * each piece, then sl_lists_file_ends(). Generated items are ignored. */
+sl_rc sl_lists_folder(struct offload *o, struct sl_err *err);
+/* Call this when the current item is skipped, so that an operating system file is not reported as
+ * missing from a manifest. */
+sl_rc sl_lists_closed(struct offload *o, struct sl_err *err);
+sl_rc sl_lists_file(struct offload *o, struct sl_err *err);
+void sl_lists_bytes(struct offload *o, struct sl_view bytes);
+sl_rc sl_lists_file_ends(struct offload *o, const struct sl_content_digest *d, struct sl_err *err);
+/* Returns whether the current item is the card's chain file, which our extended chain replaces. */
+bool sl_lists_replace(const struct offload *o);
+/* Call this at the end of the walk. Reports missing files and completes the new generation. */
+sl_rc sl_lists_end(struct offload *o, struct sl_err *err);
+/* Discards the state of the read, and keeps the results of the first walk. */
+void sl_lists_stop(struct offload *o);
+
+/* Checks that the paths that the user declared as deleted (sl_offload_in) are really absent. */
+sl_rc sl_excused_check(const struct offload *o, struct sl_err *err);
+/* sl_excused_deleted() returns whether the user declared a missing file as deleted.
+ * sl_excused_rewritten() returns whether the altered file being read is a camera's index file, not
+ * a clip, and is newer than every manifest. */
+bool sl_excused_deleted(const struct offload *o, struct sl_view path);
+bool sl_excused_rewritten(const struct offload *o, struct sl_view path);
+/* Returns whether an interrupted clearing explains this finding. */
+bool sl_excused_cleared(const struct offload *o, enum sl_mhl_finding what);
+
+/* Report the results of the check: as facts for the verdict, and as counts. */
+void sl_lists_tell(const struct offload *o, struct sl_facts *f);
+struct sl_verdict_mhl sl_lists_numbers(const struct offload *o);

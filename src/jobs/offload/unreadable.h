@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Handles unreadable areas of a failing card. The offload skips them (unreadable.c). After the rest of the
+ * card has been read, they are tried again, and the recoverable data of each file is added to the
+ * roll as a generated file (rescue.c).
+ */
+#pragma once
+
+#include "card/card.h"
+#include "offload/generated.h"
+
+#define SL_BAD_MOST   4096u /* items recorded by name; further ones are only counted */
+#define SL_BAD_WINDOW (1u << 20)
+
+struct sl_facts;
+
+enum sl_bad {
+    SL_BAD_FILE,    /* a file that cannot be read to its end */
+    SL_BAD_NOTHING, /* an item whose type cannot even be read */
+    SL_BAD_FOLDER,  /* a folder that can be listed only in part */
+    SL_BAD_LATE,    /* failed at first, but was read completely on a retry */
+    SL_BAD_SECOND,  /* the first read succeeded and the second failed */
+};
+
+struct bad_thing {
+    enum sl_bad how;
+    size_t path_at, path_bytes; /* position in `paths` */
+    struct sl_card_stamp stamp;
+    uint32_t mode;
+};
+
+struct bad_things { /* guarded by the offload's mutex: the check stage also adds to it */
+    struct bad_thing *at;
+    size_t count, room;
+    uint64_t more; /* items that did not fit */
+    struct sl_buf paths;
+};
+
+struct rescue { /* used by the reader only: recovers files one at a time, front to back */
+    struct offload *of;
+    size_t next;       /* index of the next bad item */
+    struct made clip;  /* the recovered data of the current file; has no `text` */
+    struct made list;  /* the list of missing ranges; stored last */
+    bool begun, ended; /* whether the list was started and finished */
+    struct bad_thing thing;
+    char path[SL_PATH_MAX + 1]; /* path on the card */
+    char kept[SL_PATH_MAX + 1]; /* path in the roll; "" if no file is being recovered */
+    uint8_t *window;            /* SL_BAD_WINDOW bytes, zero where unreadable */
+    uint64_t window_at;         /* file offset of `window`; UINT64_MAX if it is empty */
+    uint64_t pass_to;           /* skip up to this offset without trying */
+    unsigned in_row;            /* consecutive windows that were entirely unreadable */
+    unsigned failed;            /* failed reads in the current window */
+    bool gave;                  /* some of the current window was readable */
+    uint64_t lost_ns;           /* total time spent on failed reads */
+    uint64_t gap_from, gap_until, missing, gaps;
+    uint64_t seen_until; /* gaps before this offset are in the list */
+};
+
+/* Records that the reader's current item is wholly or partly unreadable. */
+sl_rc sl_bad_item(struct offload *o, enum sl_bad how, struct sl_err *err);
+/* Records that bad item `number` was read completely on a retry. */
+void sl_bad_late(struct offload *o, size_t number);
+/* Handles the failure *why to read the current file. Returns SL_OK if the file is skipped and the
+ * reader can continue; otherwise returns that failure, in *err. */
+sl_rc sl_bad_file(struct offload *o, const struct sl_err *why, struct sl_err *err);
+/* Like sl_bad_file(), for a failed second read of `path`. */
+sl_rc sl_bad_second(struct offload *o, struct sl_view path, const struct sl_err *why,
+                    struct sl_err *err);
+/* Returns whether the first or second read of this file is known to have failed. */
+bool sl_bad_is(struct offload *o, struct sl_view path);
+size_t sl_bad_count(const struct offload *o); /* items recorded by name */
+bool sl_bad_any(const struct offload *o);
+void sl_bad_tell(const struct offload *o, struct sl_facts *f);
+void sl_bad_clear(struct offload *o);
+
+/* Makes the recoverable data of the next bad file the reader's current item. The last item is the
+ * list of missing ranges; after it, *more is false. */
+sl_rc sl_rescue_next(struct offload *o, bool *more, struct sl_err *err);
+/* Like sl_made_read(), for `clip`. */
+sl_rc sl_rescue_read(struct rescue *r, uint64_t at, const struct iovec *to, int count, size_t *got,
+                     struct sl_err *err);
+void sl_rescue_clear(struct offload *o);

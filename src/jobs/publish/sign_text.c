@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The commands `say` and `voice`. With --mine they use the person's own signing key; otherwise they
+ * act for the film-makers.
+ */
+#include <errno.h>
+#include <stdio.h>
+
+#include "base/bytes.h"
+#include "base/message.h"
+#include "context/files.h"
+#include "context/library_state.h"
+#include "context/production.h"
+#include "home/issued_pages.h"
+#include "home/keys.h"
+#include "publish/letter_files.h"
+#include "members/identity.h"
+#include "publish/sign_text.h"
+#include "signing/browser_pages.h"
+#include "signing/signers.h"
+
+/* ---- one person's own word, who speaks for no film ---- */
+/* Who this home's person is, and their key: VOICE-7. The caller owns all three. */
+static sl_rc own_key(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
+                     struct sl_person_here *me, struct sl_sign_key *ret, struct sl_err *err)
+{
+    SL_TRY(sl_people_home(sl, at, false, home, err));
+    SL_TRY(sl_home_person(*home, &at->from, &me->words, &me->person, err));
+    return sl_voice_key(me->person, (struct sl_view){ 0 }, ret, err);
+}
+
+/* ---- say --mine ---- */
+
+/* Sign a letter at once. */
+static sl_rc say_mine(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
+                      struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_ROOM);
+    SL_AUTO_FREE(home) *home = NULL;
+    SL_AUTO_CLEAR(person_here) me = { 0 };
+    struct sl_sign_key key = { 0 };
+    struct sl_ssh_signature s;
+
+    SL_TRY(sl_letter_take(sl, job, &letter, ret->text, err));
+    sl_letter_hash(sl_buf_view(&letter), ret->sha256);
+    SL_TRY(own_key(sl, &job->at, &home, &me, &key, err));
+    sl_ssh_sign(&key, sl_buf_view(&letter), &s);
+    sl_secret_free(key.bytes);
+    SL_TRY(sl_letter_signature_path(ret->text, 1, ret->signature, err));
+    if (job->dry_run)
+        return SL_OK;
+    if (job->out != NULL)
+        SL_TRY(sl_letter_keep(sl, job->out, sl_buf_view(&letter), &ret->known, err));
+    return sl_letter_sign(sl, ret->signature, &s, &ret->known, err);
+}
+
+/* ---- voice --mine ---- */
+
+/* Append this person's VOICE.txt, and the page for it as sl_voice_page() does. */
+static sl_rc voice_mine(struct sl *sl, const struct sl_voice_get *job, struct sl_buf *ret,
+                        struct sl_buf *page, struct sl_err *err)
+{
+    SL_AUTO_FREE(home) *home = NULL;
+    SL_AUTO_CLEAR(person_here) me = { 0 };
+    struct sl_voice_file v = { .own = true, .need = 1, .count = 1, .has = 1u << 1 };
+    struct sl_sign_key key = { 0 };
+
+    SL_TRY(own_key(sl, &job->at, &home, &me, &key, err));
+    sl_sign_key_public(&key, v.keys[0]);
+    sl_secret_free(key.bytes);
+    SL_TRY(sl_voice_file_write(&v, ret, err));
+    return sl_voice_page(sl, job, home, me.person, sl_buf_view(ret), page, err);
+}
+
+sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
+                    struct sl_err *err)
+{
+    *ret = (struct sl_said_letter){ 0 };
+    return job->mine ? say_mine(sl, job, ret, err) : sl_makers_say(sl, job, ret, err);
+}
+
+static sl_rc judge_words(const struct sl_voice_get *job, struct sl_voice_got *ret,
+                         struct sl_err *err)
+{
+    if (job->mine && (job->in != NULL || job->without_count > 0))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--mine cannot be used with --in or --without: your own signers file has "
+                         "only your key"));
+    if (job->in != NULL && job->out == NULL)
+        return SL_OK;
+    if (job->in != NULL || job->out == NULL || job->out[0] == '\0')
+        return sl_fail(err, SL_E_USAGE, _("specify where to write the signers file: --out DIR"));
+    int len = snprintf(ret->path, sizeof ret->path, "%s/VOICE.txt", job->out);
+    if (len < 0 || (size_t)len >= sizeof ret->path)
+        return sl_fail(err, SL_E_USAGE, _("the path of the folder is too long"));
+    return SL_OK;
+}
+
+static void tell_digits(struct sl_view file, char digits[SL_DIGITS_TEXT], char sha256[65])
+{
+    sl_voice_digits(file, digits); /* VOICE-6 */
+    sl_letter_hash(file, sha256);
+}
+
+sl_rc sl_voice_page(struct sl *sl, const struct sl_voice_get *job, struct sl_home *home,
+                    struct sl_age_identity *person, struct sl_view voice, struct sl_buf *page,
+                    struct sl_err *err)
+{
+    struct sl_err why = { 0 };
+
+    if (job->out == NULL)
+        return SL_OK;
+    sl_rc rc = sl_handed_find(home, person, voice, page, &why);
+    if (rc == SL_OK)
+        return SL_OK;
+    if (rc == SL_E_SYSTEM)
+        return sl_fail(err, rc, "%s", why.text);
+    if (rc != SL_E_MISSING)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the stored copy of the page that you distributed is damaged, so a new page is "
+                  "written; compare its fingerprint again: %s"),
+                why.text);
+    rc = sl_voice_page_write(voice, page, &why);
+    if (rc == SL_E_MISSING) /* the command says so */
+        return SL_OK;
+    if (rc != SL_OK)
+        return sl_fail(err, rc, "%s", why.text);
+    return job->dry_run ? SL_OK : sl_handed_keep(home, person, voice, sl_buf_view(page), err);
+}
+
+/* VOICE-15: whoever has the voice before finds out by these signatures that it is theirs. */
+static sl_rc hand_on(struct sl_speaker *s, struct sl_voice_got *ret, struct sl_err *err)
+{
+    struct sl_signed_before before;
+
+    SL_TRY(sl_speaker_hand_on(s, ret->path, false, &before, err));
+    ret->before_need = before.need;
+    ret->before_signers = before.signers;
+    if (before.signers >= before.need)
+        return SL_OK;
+    return sl_fail(err, SL_E_RETRY,
+                   _("only %u of the %u previous trustees needed have signed it: people who have "
+                     "the old signers file cannot verify the new one yet\n"
+                     "  each runs: safelight approve %.*s; then run this again"),
+                   before.signers, before.need, SL_REQUEST_ID_SHOW, ret->sha256);
+}
+
+sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_voice_got *ret,
+                     struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_VOICE_FILE_MAX);
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
+    SL_AUTO_CLEAR(speaker) speaker = { .sl = sl };
+    const struct sl_os *os = sl_os_of(sl);
+    char path[SL_PATH_MAX + 16];
+    bool known = false;
+
+    *ret = (struct sl_voice_got){ 0 };
+    SL_TRY(judge_words(job, ret, err));
+    sl_rc rc = job->mine ? voice_mine(sl, job, &file, &page, err)
+                         : sl_makers_voice(&speaker, job, &file, &page, ret, err);
+    if (file.len > 0)
+        tell_digits(sl_buf_view(&file), ret->digits, ret->sha256);
+    if (rc != SL_OK || job->out == NULL)
+        return rc;
+    ret->page = page.len > 0;
+    if (ret->page)
+        tell_digits(sl_buf_view(&page), ret->page_digits, ret->page_sha256);
+    if (job->dry_run)
+        return SL_OK;
+
+    if (os->mkdirat(os->self, SL_OS_CWD, job->out, 0777) != 0 && errno != EEXIST)
+        return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_show(job->out).text);
+    SL_TRY(sl_letter_keep(sl, ret->path, sl_buf_view(&file), &ret->known, err));
+    (void)snprintf(path, sizeof path, "%s/voice.html", job->out);
+    if (ret->page)
+        SL_TRY(sl_letter_keep(sl, path, sl_buf_view(&page), &known, err));
+    return job->mine ? SL_OK : hand_on(&speaker, ret, err);
+}

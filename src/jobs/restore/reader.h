@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Random-access reading of any file directly from the keepers, without a destination. Only the
+ * leaves that hold the requested bytes are fetched, plus some read-ahead for sequential reads.
+ *
+ *   reader_names.c: manifests as a tree of files, each with its packs
+ *   reader_packs.c: finds the part that names a pack, and decrypts its payload
+ *   reader_cache.c: a cache of encrypted leaves, including those in transit
+ *   reader_fetch.c: fetches leaves from the slice's keeper, or else from any k others
+ *
+ * Memory use does not grow with the amount read. Many threads may share one reader; one mutex
+ * protects its table of packs, leaves and queues.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "base/spill.h"
+#include "home/home.h"
+#include "journal/load.h"
+
+struct sl_looking;
+struct sl_looking_in { /* everything here must outlive the reader */
+    const struct sl_os *os;
+    const struct sl_voice *voice;
+    const struct sl_vault *vault;
+    struct sl_journal *journal;   /* for the reader's exclusive use */
+    const struct sl_aside *aside; /* temporary storage for the names of large rolls; may be NULL */
+    uint64_t cache_bytes;
+    bool low_memory;
+};
+
+/* These follow the contracts in safelight/look.h. */
+sl_rc sl_looking_new(const struct sl_looking_in *in, struct sl_looking **ret, struct sl_err *err);
+void sl_looking_free(struct sl_looking *l);
+SL_OWNED(looking)
+
+sl_rc sl_looking_at(struct sl_looking *l, uint64_t id, struct sl_look_thing *ret,
+                    struct sl_err *err);
+sl_rc sl_looking_find(struct sl_looking *l, uint64_t folder, struct sl_view name,
+                      struct sl_look_thing *ret, struct sl_err *err);
+sl_rc sl_looking_names(struct sl_looking *l, uint64_t folder, uint64_t from, sl_look_each *each,
+                       void *who, struct sl_err *err);
+sl_rc sl_looking_read(struct sl_looking *l, uint64_t file, struct sl_look_pace *pace, uint64_t from,
+                      size_t count, uint8_t *to, size_t *got, struct sl_err *err);

@@ -1,0 +1,312 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds a clip by its name as written on a log sheet: without the camera's folders, in any letter
+ * case, without its extension, or with the wildcards * and ?. This is used when the path that the
+ * user gave does not exist.
+ */
+#include "select/find.h"
+
+#include <fnmatch.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "select/restore_setup.h"
+#include "base/message.h"
+#include "base/edit_distance.h"
+
+#define SHOWN_MOST 3u /* in an error */
+#define RESTS_MOST 4u
+
+bool sl_find_is_pattern(const char *word)
+{
+    return strpbrk(word, "*?[") != NULL;
+}
+
+/* ---- which roll a word begins with ---- */
+
+/* What stands in `word` behind a first name that fits this one; NULL: it does not. */
+static const char *behind(const char *word, const char *name)
+{
+    char first[SL_ALIAS_MAX + 16];
+    size_t len = word != NULL ? strcspn(word, "/") : 0;
+
+    if (len == 0 || len >= sizeof first)
+        return NULL;
+    (void)snprintf(first, sizeof first, "%.*s", (int)len, word);
+    if (strcasecmp(first, name) != 0 && fnmatch(first, name, FNM_CASEFOLD) != 0)
+        return NULL;
+    return word + len + strspn(word + len, "/");
+}
+
+bool sl_find_means(const struct sl_vault *v, const struct sl_roll *roll, const char *word,
+                   bool bare)
+{
+    const char *rest = behind(behind(word, v->lockers[roll->locker].alias), roll->name);
+
+    if (rest == NULL && bare)
+        rest = behind(word, roll->name);
+    return sl_find_is_pattern(word) && rest != NULL && *rest == '\0';
+}
+
+/* ---- a file ---- */
+
+struct rests { /* what a word may say of a file in the roll at hand; NULL: no more */
+    const char *at[RESTS_MOST];
+    bool pattern;
+};
+
+struct finding {
+    const struct sl_sought *words;
+    size_t count;
+    struct rests *rests;        /* of each word */
+    const struct sl_roll *roll; /* this one: */
+    struct sl_roll at_hand;
+    sl_find_each *each;
+    void *who;
+};
+
+static bool looks_in(const struct sl_sought *s, const struct sl_roll *roll)
+{
+    return s->roll != NULL ? s->roll->index == roll->index : !roll->revoked && roll->locker >= 0;
+}
+
+/* "camera/A00?/C0001.MP4" is "C0001.MP4" in these rolls. */
+static struct rests rests_of(const struct sl_sought *s, const struct sl_vault *v,
+                             const struct sl_roll *roll)
+{
+    struct rests r = { .pattern = sl_find_is_pattern(s->word) };
+    const char *locker = behind(s->word, v->lockers[roll->locker].alias);
+    const char *all[] = { s->word, locker, behind(locker, roll->name),
+                          behind(s->word, roll->name) };
+    size_t count = 0;
+
+    for (size_t i = 0; i < (s->roll != NULL ? 1 : RESTS_MOST); i++)
+        if (all[i] != NULL && all[i][0] != '\0')
+            r.at[count++] = all[i];
+    return r;
+}
+
+/* "100CANON/MVI_0002.MP4" has two names, and so has what it is compared with. */
+static const char *tail_of(const char *path, const char *word)
+{
+    const char *tail = path + strlen(path);
+    size_t names = 1;
+
+    for (const char *at = word; *at != '\0'; at++)
+        names += *at == '/' ? 1 : 0;
+    while (names > 0 && tail > path)
+        names -= *--tail == '/' ? 1 : 0;
+    return tail + (*tail == '/' ? 1 : 0);
+}
+
+/* Log sheets leave endings out. */
+static bool is_name(const char *word, const char *tail)
+{
+    size_t len = strlen(word);
+
+    return strncasecmp(word, tail, len) == 0 &&
+           (tail[len] == '\0' || (tail[len] == '.' && strchr(word, '.') == NULL));
+}
+
+static bool fits(const struct sl_sought *s, const struct rests *r, const char *path, bool folder,
+                 enum sl_fit *ret)
+{
+    bool found = false;
+
+    for (size_t i = 0; i < RESTS_MOST && r->at[i] != NULL && !found; i++) {
+        const char *tail = tail_of(path, r->at[i]);
+        bool named = !s->path && (folder ? strcmp(r->at[i], tail) == 0 : is_name(r->at[i], tail));
+        found = named || (r->pattern && fnmatch(r->at[i], tail, FNM_PATHNAME | FNM_CASEFOLD) == 0);
+        *ret = folder ? SL_FIT_FOLDER : named ? SL_FIT_NAME : SL_FIT_PATTERN;
+    }
+    return found;
+}
+
+static sl_rc look_at(void *who, const struct sl_manifest_line *l, struct sl_err *err)
+{
+    struct finding *f = who;
+    char path[SL_PATH_MAX + 1];
+
+    if (l->path_bytes > SL_PATH_MAX)
+        return SL_OK;
+    memcpy(path, l->path, l->path_bytes);
+    path[l->path_bytes] = '\0';
+    for (size_t i = 0; i < f->count; i++) {
+        const struct sl_sought *s = &f->words[i];
+        struct sl_found found = { .which = i, .roll = f->roll, .line = l, .fit = SL_FIT_PATH };
+        if (s->roll != NULL && s->roll->index != f->roll->index)
+            continue;
+        bool there = s->path && strcmp(s->word, path) == 0;
+        if (there || (l->made[0] == '\0' &&
+                      fits(s, &f->rests[i], path, l->type == SL_MANIFEST_FOLDER, &found.fit)))
+            SL_TRY(f->each(f->who, &found, err));
+    }
+    return SL_OK;
+}
+
+/* ---- roll after roll ---- */
+
+static bool is_wanted(const struct finding *f, const struct sl_roll *roll)
+{
+    for (size_t i = 0; i < f->count; i++)
+        if (looks_in(&f->words[i], roll))
+            return true;
+    return false;
+}
+
+/* A path may lie in what is missing of its roll. */
+static sl_rc tell_unsure(struct finding *f, struct sl_err *err)
+{
+    for (size_t i = 0; i < f->count; i++) {
+        const struct sl_found found = { .which = i, .fit = SL_FIT_PERHAPS, .roll = f->roll };
+        if (f->words[i].path && looks_in(&f->words[i], f->roll))
+            SL_TRY(f->each(f->who, &found, err));
+    }
+    return SL_OK;
+}
+
+static sl_rc look_through(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+                          struct finding *f, struct sl_err *err)
+{
+    for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
+        struct sl_err why = { 0 };
+        f->at_hand = sl_roll_at(j, i);
+        f->roll = &f->at_hand;
+        SL_TRY(sl_journal_sound(j, err));
+        if (!is_wanted(f, f->roll))
+            continue;
+        for (size_t k = 0; k < f->count; k++)
+            f->rests[k] = rests_of(&f->words[k], o->vault, f->roll);
+        struct sl_restore_in in = sl_restore_of(sl, o, j, f->roll);
+        sl_rc rc = sl_restore_walk(&in, look_at, f, &why);
+        if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
+            return sl_fail(err, rc, "%s", why.text);
+        if (rc != SL_OK || !f->roll->whole)
+            SL_TRY(tell_unsure(f, err));
+    }
+    return SL_OK;
+}
+
+sl_rc sl_find_named(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+                    const struct sl_sought *words, size_t count, sl_find_each *each, void *who,
+                    struct sl_err *err)
+{
+    struct finding f = { .words = words, .count = count, .each = each, .who = who };
+
+    if (count == 0)
+        return SL_OK;
+    f.rests = calloc(count, sizeof *f.rests);
+    SL_TRY(sl_have(f.rests, err));
+    sl_rc rc = look_through(sl, o, j, &f, err);
+    free(f.rests);
+    return rc;
+}
+
+/* ---- what to say instead ---- */
+
+struct near { /* what is shown in an error, the nearest first */
+    const struct sl_vault *vault;
+    const char *name; /* that nobody has; NULL: all that is found has it */
+    unsigned slips[SHOWN_MOST];
+    struct sl_shown path[SHOWN_MOST];
+    size_t count; /* that were found, as near as the last that is shown */
+};
+
+/* Of two names alike the first that was found. */
+static void note_near(struct near *n, const struct sl_found *found, unsigned slips)
+{
+    size_t shown = n->count < SHOWN_MOST ? n->count : SHOWN_MOST, at = shown;
+    char path[2 * SL_ALIAS_MAX + SL_PATH_MAX + 32];
+
+    n->count++;
+    while (at > 0 && n->slips[at - 1] > slips)
+        at--;
+    if (at == SHOWN_MOST)
+        return;
+    shown -= shown == SHOWN_MOST ? 1 : 0;
+    memmove(&n->slips[at + 1], &n->slips[at], (shown - at) * sizeof *n->slips);
+    memmove(&n->path[at + 1], &n->path[at], (shown - at) * sizeof *n->path);
+    (void)snprintf(path, sizeof path, "%s/%s/%.*s", n->vault->lockers[found->roll->locker].alias,
+                   found->roll->name, (int)found->line->path_bytes,
+                   (const char *)found->line->path);
+    n->slips[at] = slips;
+    n->path[at] = sl_show(path);
+}
+
+/* In small letters, as far as it may be compared; without its ending where `like` has none. */
+static void plain_name(struct sl_view path, const char *like, char ret[SL_SLIPS_MAX + 2])
+{
+    const uint8_t *slash = memrchr(path.at, '/', path.len);
+    size_t skip = slash != NULL ? (size_t)(slash - path.at) + 1 : 0;
+
+    (void)snprintf(ret, SL_SLIPS_MAX + 2, "%.*s", (int)(path.len - skip),
+                   (const char *)path.at + skip);
+    if (strchr(like, '.') == NULL)
+        ret[strcspn(ret, ".")] = '\0';
+    for (char *at = ret; *at != '\0'; at++)
+        *at = (char)(*at >= 'A' && *at <= 'Z' ? *at - 'A' + 'a' : *at);
+}
+
+static sl_rc look_how_near(void *who, const struct sl_found *found, struct sl_err *err)
+{
+    struct near *n = who;
+    char typed[SL_SLIPS_MAX + 2], name[SL_SLIPS_MAX + 2];
+
+    (void)err;
+    if (found->line == NULL || found->fit == SL_FIT_FOLDER)
+        return SL_OK;
+    if (n->name == NULL) {
+        note_near(n, found, 0);
+        return SL_OK;
+    }
+    plain_name(sl_view_of(n->name), n->name, typed);
+    plain_name((struct sl_view){ found->line->path, found->line->path_bytes }, n->name, name);
+    unsigned slips = sl_slips(typed, name);
+    if (slips <= (strlen(typed) < 6 ? 1u : 2u))
+        note_near(n, found, slips);
+    return SL_OK;
+}
+
+static void list_near(const struct near *n, char *ret, size_t room)
+{
+    size_t used = 0;
+
+    ret[0] = '\0';
+    for (size_t i = 0; i < SHOWN_MOST && i < n->count; i++, used = strlen(ret))
+        (void)snprintf(ret + used, room - used, "\n  %s", n->path[i].text);
+    if (n->count > SHOWN_MOST)
+        (void)snprintf(ret + used, room - used, "\n  ...");
+}
+
+sl_rc sl_find_instead(struct sl *sl, const struct sl_vault_open *o, struct sl_journal *j,
+                      const struct sl_roll *roll, const char *word, const struct sl_err *why,
+                      struct sl_err *err)
+{
+    const struct sl_sought named = { .word = word, .roll = roll }, any = { .word = "*" };
+    struct near n = { .vault = o->vault };
+    char list[360];
+
+    SL_TRY(sl_find_named(sl, o, j, &named, 1, look_how_near, &n, err));
+    list_near(&n, list, sizeof list);
+    if (n.count > 0)
+        return sl_fail(err, SL_E_MISSING,
+                       _("%s\n"
+                         "  files with that name:%s"),
+                       why->text, list);
+    n.name = word;
+    if (!sl_find_is_pattern(word))
+        SL_TRY(sl_find_named(sl, o, j, &any, 1, look_how_near, &n, err));
+    list_near(&n, list, sizeof list);
+    if (n.count > 0)
+        return sl_fail(err, SL_E_MISSING,
+                       _("%s\n"
+                         "  to search by part of a name: safelight ls '*0002*'\n"
+                         "  files with a similar name:%s"),
+                       why->text, list);
+    return sl_fail(err, SL_E_MISSING,
+                   _("%s\n"
+                     "  to search by part of a name: safelight ls '*0002*'"),
+                   why->text);
+}

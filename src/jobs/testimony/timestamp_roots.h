@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Saves the root certificate with which this home verified each timestamp reply, so that the reply
+ * stays valid here when the root leaves the system's store (docs/format/home.md, `roots/`).
+ *
+ * A root is saved for one reply and is not trusted for any other: it may have been removed because
+ * its key was stolen, and could then sign any past date.
+ */
+#pragma once
+
+#include "context/production.h"
+
+struct sl_kept_roots {
+    struct sl *sl;
+    const struct sl_vault_open *open;
+    struct sl_shelf *shelf; /* NULL until the folder is needed */
+    bool warned;
+};
+void sl_kept_roots_clear(struct sl_kept_roots *k);
+
+/* Append this reply's root certificate (PEM) to `root`. Returns false if this home has none, or
+ * cannot read it. */
+bool sl_kept_roots_find(struct sl_kept_roots *k, struct sl_view reply, struct sl_buf *root);
+/* Save a reply's root certificate. If the home cannot be written, this warns once; the reply is
+ * still valid today. */
+void sl_kept_roots_add(struct sl_kept_roots *k, struct sl_view reply, struct sl_view root);

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Buffers for testimony: allocated at their full size, and wiped when they are freed.
+ */
+#include <stdlib.h>
+
+#include "base/message.h"
+#include "testimony/internal.h"
+
+sl_rc sl_wiped_new(size_t bytes, struct sl_buf *ret, struct sl_err *err)
+{
+    struct sl_buf b = { .at = malloc(bytes), .cap = bytes, .limit = bytes };
+
+    SL_TRY(sl_have(b.at, err));
+    *ret = b;
+    return SL_OK;
+}
+
+void sl_wiped_clear(struct sl_buf *b)
+{
+    if (b->at != NULL)
+        sl_wipe(b->at, b->cap);
+    sl_buf_clear(b);
+}

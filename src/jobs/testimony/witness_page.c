@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight record page`: writes tell.html, the page with which a witness submits testimony, with
+ * a locker's public key in it. Anyone who has the page can write to that locker, but cannot read
+ * anything.
+ */
+#include <safelight/page.h>
+
+#include <stdio.h>
+
+#include "base/message.h"
+#include "context/files.h"
+#include "context/quorum.h"
+#include "publish/letter_files.h"
+#include "testimony/internal.h"
+#include "signing/browser_pages.h"
+#include "signing/signers.h"
+
+#define PAGE_BYTES_MAX (16u << 20)
+
+/* What people tell must not be sealed to a key that nobody can put together. */
+static void doubt_locker(struct sl *sl, struct sl_vault_open *o, int locker,
+                         char ret[SL_VAULT_DOUBT])
+{
+    const struct sl_vault *v = o->vault;
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    if (v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
+        return;
+    if (v->care_identity != NULL &&
+        sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &j, NULL) == SL_OK)
+        sl_vault_doubt(v, j, ret);
+    else
+        (void)snprintf(
+            ret, SL_VAULT_DOUBT, "%s",
+            _("cannot check that enough trustees can unlock the locker: no keeper answers"));
+}
+
+static sl_rc write_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
+                        struct sl_tell_page_made *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(PAGE_BYTES_MAX);
+    char recipient[SL_AGE_RECIPIENT_TEXT];
+
+    sl_age_recipient_text(to, recipient);
+    SL_TRY(sl_tell_page_write(sl_view_of(recipient), &page, err));
+    SL_TRY(sl_file_write(sl, out, sl_buf_view(&page), err));
+    sl_voice_digits(sl_buf_view(&page), ret->digits);
+    sl_letter_hash(sl_buf_view(&page), ret->sha256);
+    return SL_OK;
+}
+
+sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
+                        struct sl_tell_page_made *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    int locker = -1;
+
+    *ret = (struct sl_tell_page_made){ 0 };
+    if (job->out == NULL)
+        return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
+    SL_TRY(sl_file_must_be_new(sl, job->out, err));
+    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
+    SL_TRY(sl_record_locker(open.vault, job->locker, &locker, err));
+    doubt_locker(sl, &open, locker, ret->doubt);
+    SL_TRY(write_page(sl, &open.vault->lockers[locker].recipient, job->out, ret, err));
+    (void)snprintf(ret->locker, sizeof ret->locker, "%s", open.vault->lockers[locker].alias);
+    return SL_OK;
+}

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Identifies the people who ask the trustees to unlock a locker or to sign a text, with the same
+ * rules for both: whose key it is, whether it was revoked, whether another key has the same name,
+ * and how many requests it sent. An attacker who seized one home can send any number of requests,
+ * so each person's newest requests are listed first and cannot hide anybody else's.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "journal/duplicate_names.h"
+#include "quorum/request.h"
+
+struct sl_askers {
+    struct sl_journal *journal; /* borrowed; NULL if no keeper answered */
+    struct sl_namesake *namesakes;
+    size_t count;
+};
+sl_rc sl_askers_look(struct sl_journal *j, struct sl_askers *ret, struct sl_err *err);
+void sl_askers_clear(struct sl_askers *a);
+
+struct sl_asker {
+    char who[SL_ALIAS_MAX + 1]; /* "" if the key has no name */
+    bool revoked;               /* the administrator revoked the key */
+    unsigned namesakes;         /* other keys with this name or a similar one */
+    int64_t named;              /* if there are namesakes: when this key was named */
+};
+void sl_asker_of(const struct sl_askers *a, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                 struct sl_asker *ret);
+
+/* Writes the name of the request's signer, as far as this home knows it. Returns false if the
+ * signer is not a current member or administrator. `j` is NULL if no keeper answered. */
+bool sl_asker_is_member(const struct sl_journal *j, const struct sl_vault *v,
+                        const struct sl_request *r, char who[SL_ALIAS_MAX + 1]);
+/* Checks a request that came as a file. Returns SL_E_REFUSED if the journal knows its key and that
+ * key's requests must not be approved. */
+sl_rc sl_asker_may_ask(const struct sl_journal *j, const struct sl_vault *v,
+                       const struct sl_request *r, bool vouch, struct sl_err *err);
+
+struct sl_asked_row {
+    const struct sl_journal_entry *entry;
+    const uint8_t *author; /* borrowed from the journal */
+    unsigned rank;         /* 0 for its author's newest, by the claimed time */
+    unsigned sent;         /* total sent by its author */
+};
+/* Lists the trusted entries of that kind: each author's newest, then each author's next, and so on.
+ * An item that several people ask for appears once. With `all`, the list is not limited to
+ * SL_ASKED_NEWEST per author. The caller frees *ret. */
+sl_rc sl_asked_rows(const struct sl_journal *j, uint32_t kind, bool all, struct sl_asked_row **ret,
+                    size_t *count, struct sl_err *err);

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The table of all commands, each with its group in `safelight help`.
+ */
+#include <string.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+
+#define OF(name) sl_cli_##name##_page, sl_cli_##name
+
+/* In the order of `safelight help --json`. */
+static const struct sl_cli_verb VERBS[] = {
+    { "rehearse", SL_CLI_TOOLS, OF(rehearse) },
+    { "trustee", SL_CLI_PEOPLE, OF(trustee) },
+    { "init", SL_CLI_PEOPLE, OF(init) },
+    { "acks", SL_CLI_PEOPLE, OF(acks) },
+    { "person", SL_CLI_PEOPLE, OF(person) },
+    { "invite", SL_CLI_PEOPLE, OF(invite) },
+    { "kit", SL_CLI_PEOPLE, OF(kit) },
+    { "home", SL_CLI_PEOPLE, OF(home) },
+    { "web", SL_CLI_ON_SET, OF(web) },
+    { "cards", SL_CLI_ON_SET, OF(cards) },
+    { "offload", SL_CLI_ON_SET, OF(offload) },
+    { "send", SL_CLI_ON_SET, OF(send) },
+    { "ls", SL_CLI_FILM, OF(ls) },
+    { "restore", SL_CLI_FILM, OF(restore) },
+    { "mount", SL_CLI_FILM, OF(mount) },
+    { "hand-over", SL_CLI_FILM, OF(hand_over) },
+    { "report", SL_CLI_FILM, OF(report) },
+    { "check", SL_CLI_ON_SET, OF(check) },
+    { "keeper", SL_CLI_KEEPERS, OF(keeper) },
+    { "status", SL_CLI_ON_SET, OF(status) },
+    { "locker", SL_CLI_FILM, OF(locker) },
+    { "open", SL_CLI_FILM, OF(open) },
+    { "requests", SL_CLI_PEOPLE, OF(requests) },
+    { "approve", SL_CLI_PEOPLE, OF(approve) },
+    { "refuse", SL_CLI_PEOPLE, OF(refuse) },
+    { "order", SL_CLI_PEOPLE, OF(appoint) },
+    { "say", SL_CLI_WORDS, OF(speak) },
+    { "voice", SL_CLI_WORDS, OF(voice) },
+    { "release", SL_CLI_WORDS, OF(release) },
+    { "letter", SL_CLI_WORDS, OF(letter) },
+    { "alive", SL_CLI_WORDS, OF(alive) },
+    { "record", SL_CLI_WORDS, OF(record) },
+    { "scrub", SL_CLI_WORDS, OF(scrub) },
+    { "entry", SL_CLI_TOOLS, OF(entry) },
+    { "passphrase", SL_CLI_PEOPLE, OF(passphrase) },
+    { "keep", SL_CLI_KEEPERS, OF(keep) },
+    { "mhl", SL_CLI_TOOLS, OF(mhl) },
+    { "seal", SL_CLI_TOOLS, OF(seal) },
+    { "unseal", SL_CLI_TOOLS, OF(unseal) },
+    { "help", SL_CLI_TOOLS, OF(help) },
+    { "version", SL_CLI_TOOLS, OF(version) },
+};
+
+const char *sl_cli_group_title(enum sl_cli_group group)
+{
+    switch (group) {
+    case SL_CLI_ON_SET: return _("on set");
+    case SL_CLI_FILM: return _("footage");
+    case SL_CLI_PEOPLE: return _("people and keys");
+    case SL_CLI_WORDS: return _("publishing and testimony");
+    case SL_CLI_KEEPERS: return _("keepers");
+    case SL_CLI_TOOLS: return _("tools");
+    default: return NULL;
+    }
+}
+
+const struct sl_cli_verb *sl_cli_verb_at(size_t index)
+{
+    return index < sizeof VERBS / sizeof *VERBS ? &VERBS[index] : NULL;
+}
+
+sl_rc sl_cli_find_verb(const char *name, const struct sl_cli_verb **ret, struct sl_err *err)
+{
+    const char *names[sizeof VERBS / sizeof *VERBS + 1] = { NULL };
+
+    for (size_t i = 0; sl_cli_verb_at(i) != NULL; i++) {
+        names[i] = VERBS[i].name;
+        if (strcmp(names[i], name) == 0) {
+            *ret = &VERBS[i];
+            return SL_OK;
+        }
+    }
+    const char *meant = sl_cli_meant(name, names);
+    if (meant != NULL)
+        return sl_fail(err, SL_E_USAGE,
+                       _("unknown command '%s'; did you mean '%s'?\n"
+                         "  see: safelight help"),
+                       sl_cli_show(name).text, meant);
+    return sl_fail(err, SL_E_USAGE,
+                   _("unknown command '%s'\n"
+                     "  see: safelight help"),
+                   sl_cli_show(name).text);
+}

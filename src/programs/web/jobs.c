@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The table of all jobs that a window can request, each with its command line. A window supplies
+ * only the values in braces. No shell sees them, and none can become an option. Paths must lead to
+ * a connected disk or into the window's home.
+ */
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "home/home.h"
+#include "web/internal.h"
+
+#define TEXT_MAX 16384u /* a person's card, or a reason */
+
+static const struct web_errand ERRANDS[] = {
+    /* on set */
+    { "cards", WEB_KEYLESS, { "cards" } },
+    { "unlock", WEB_UNLOCKS, { "locker", "list" } },
+    { "status", 0, { "status" } },
+    { "offload", WEB_SHARED | WEB_CARD, { "offload", "--to={locker}", "--roll={roll}", "{disk}" } },
+    { "send", WEB_SHARED, { "send" } },
+    /* the first evening */
+    { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
+    { "init",
+      WEB_KEYLESS,
+      { "init", "--home={disk}/safelight", "{keepers}", "--need={need}", "--locker=camera", "--",
+        "{name}" } },
+    { "copy", 0, { "home", "abroad", "--out={disk}/safelight", "--new-passphrase-fd=0" } },
+    { "way-back", 0, { "person", "words", "--way-back" } },
+    { "words", 0, { "person", "words" } },
+    { "test-words", 0, { "person", "words", "--test", "--words-fd=0" } },
+    { "kit", 0, { "kit", "--out={home}/{name}.kit", "--new-passphrase-fd=0", "--", "{locker}" } },
+    /* the film */
+    { "rolls", 0, { "ls" } },
+    { "files", 0, { "ls", "-r", "--", "{what}" } },
+    { "mount", WEB_MOUNT, { "mount", "{folder}" } },
+    { "restore", WEB_SHARED, { "restore", "--", "{what}", "{disk}/{name}" } },
+    { "try-seal",
+      0,
+      { "hand-over", "--dry-run", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
+    { "seal", WEB_SHARED, { "hand-over", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
+    { "ask", 0, { "open", "--again", "--reason-file={text}", "--", "{locker}" } },
+    { "collect", 0, { "open", "--", "{locker}" } },
+    /* for others */
+    { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
+    { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
+};
+
+struct filling {
+    const struct web_asked *asked;
+    struct web_run *run;
+    struct sl_buf *words;
+};
+
+static bool put(const struct filling *f, const char *text)
+{
+    return sl_buf_put(f->words, sl_view_of(text), NULL) == SL_OK;
+}
+
+static bool end_word(const struct filling *f)
+{
+    return sl_buf_put(f->words, (struct sl_view){ (const uint8_t *)"", 1 }, NULL) == SL_OK;
+}
+
+static bool put_word(const struct filling *f, const char *option, const char *value)
+{
+    return put(f, option) && put(f, value) && end_word(f);
+}
+
+bool web_path_descends(const char *path)
+{
+    for (struct sl_view rest = sl_view_of(path); rest.len > 0;)
+        if (sl_view_is(sl_view_until(&rest, '/'), ".."))
+            return false;
+    return true;
+}
+
+/* ---- what stands in braces ---- */
+
+static bool put_keepers(const struct filling *f)
+{
+    const struct sl_json *fields = f->asked->fields;
+    char key[24], name[SL_PATH_MAX + 1], disk[SL_PATH_MAX + 1], device[SL_PATH_MAX + 1];
+    bool well = true;
+
+    for (unsigned i = 0; i < SL_KEEPERS_MAX && well; i++) {
+        (void)snprintf(key, sizeof key, "keeper%u", i);
+        if (!web_field(fields, key, name))
+            return i > 0;
+        (void)snprintf(key, sizeof key, "disk%u", i);
+        well = strpbrk(name, "=,") == NULL && web_field(fields, key, disk) &&
+               web_is_plugged(f->asked->web, disk) && (i == 0 || end_word(f)) &&
+               put(f, "--keeper=") && put(f, name) && put(f, "=") && put(f, disk);
+        (void)snprintf(key, sizeof key, "device%u", i);
+        if (well && web_field(fields, key, device))
+            well = strchr(device, ',') == NULL && put(f, ",device=") && put(f, device);
+    }
+    return well;
+}
+
+/* The run's own, in memory: a "folder" for its mount, a "file" that it writes, a "text" that it
+ * reads and that would stand in the list of processes as a word. */
+static bool put_own(const struct filling *f, const char *what)
+{
+    const struct web *w = f->asked->web;
+    char name[WEB_NAME_TEXT];
+    struct sl_view text;
+
+    web_run_name(f->run, name);
+    if (strcmp(what, "folder") == 0 &&
+        w->os->mkdirat(w->os->self, w->place->dir.fd, name, 0700) != 0)
+        return false;
+    if (strcmp(what, "text") == 0 &&
+        (sl_json_get_text(f->asked->fields, "text", &text, NULL) != SL_OK || text.len > TEXT_MAX ||
+         web_place_write(w->place, name, text, NULL) != SL_OK))
+        return false;
+    return put(f, w->place->path) && put(f, "/") && put(f, name);
+}
+
+/* A first kit is put into a home that is not there yet. What fails here, the command says. */
+static bool put_home(const struct filling *f)
+{
+    SL_AUTO_FREE(home) *home = NULL;
+
+    (void)sl_home_open(f->asked->web->os, f->asked->wish->home, true, &home, NULL);
+    return put(f, f->asked->wish->home);
+}
+
+static bool put_field(const struct filling *f, const char *key)
+{
+    const struct web *w = f->asked->web;
+    char value[SL_PATH_MAX + 1];
+
+    if (strcmp(key, "keepers") == 0)
+        return put_keepers(f);
+    if (strcmp(key, "home") == 0)
+        return put_home(f);
+    if (strcmp(key, "folder") == 0 || strcmp(key, "file") == 0 || strcmp(key, "text") == 0)
+        return put_own(f, key);
+    if (!web_field(f->asked->fields, key, value))
+        return false;
+    if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))
+        return false;
+    if (strcmp(key, "roll") == 0 || strcmp(key, "what") == 0)
+        memcpy(f->run->name, value, sizeof value);
+    if (strcmp(key, "place") == 0 && w->job->person != NULL && strcmp(value, w->job->person) == 0)
+        return put(f, value);
+    if (strcmp(key, "disk") != 0 && strcmp(key, "place") != 0)
+        return put(f, value);
+    memcpy(f->run->disk, value, sizeof value);
+    return web_is_plugged(w, value) && put(f, value);
+}
+
+static bool put_filled(const struct filling *f, const char *word)
+{
+    for (struct sl_view rest = sl_view_of(word); rest.len > 0;) {
+        struct sl_view before = sl_view_until(&rest, '{'), field = sl_view_until(&rest, '}');
+        char key[16];
+        if (sl_buf_put(f->words, before, NULL) != SL_OK)
+            return false;
+        if (field.len == 0)
+            break;
+        (void)snprintf(key, sizeof key, "%.*s", (int)field.len, field.at);
+        if (!put_field(f, key))
+            return false;
+    }
+    return end_word(f);
+}
+
+/* ---- with which kit or home ---- */
+
+static bool is_offered(const struct web_asked *a, const char *path)
+{
+    const struct web_wish *wish = a->wish;
+    size_t len = strlen(wish->home);
+
+    if (strcmp(path, wish->kit) == 0 || strcmp(path, wish->home) == 0)
+        return true;
+    if (strncmp(path, wish->home, len) == 0 && path[len] == '/')
+        return web_path_descends(path + len);
+    return web_path_descends(path) && web_lies_on_a_disk(a->web, path);
+}
+
+static bool put_key(const struct filling *f)
+{
+    const struct web_asked *a = f->asked;
+    char production[SL_PATH_MAX + 1], *key = f->run->key;
+
+    if (web_field(a->fields, "kit", key))
+        return is_offered(a, key) && put_word(f, "--home=", a->wish->home) &&
+               put_word(f, "--kit=", key);
+    return web_field(a->fields, "home", key) && is_offered(a, key) &&
+           web_field(a->fields, "production", production) && put_word(f, "--home=", key) &&
+           put_word(f, "--production=", production);
+}
+
+/* A passphrase is always named: else it would be asked for at a terminal that nobody looks at. */
+static bool put_options(const struct filling *f)
+{
+    const struct web_wish *wish = f->asked->wish;
+    bool typed = f->asked->input.len > 0 || wish->passphrase[0] == '\0';
+    bool well = put_word(f, "--json", "") && put_word(f, "--progress=json", "") &&
+                put_word(f, typed ? "--passphrase-fd=0" : wish->passphrase, "");
+
+    for (unsigned i = 0; i < WEB_MORE_MAX && well; i++)
+        well = wish->more[i][0] == '\0' || put_word(f, wish->more[i], "");
+    return well && ((f->run->errand->is & WEB_KEYLESS) != 0 || put_key(f));
+}
+
+bool web_errand_read(const struct web_asked *a, struct web_run *run, struct sl_buf *words)
+{
+    const struct filling f = { a, run, words };
+    struct sl_view name;
+
+    if (sl_json_get_text(a->fields, "errand", &name, NULL) != SL_OK)
+        return false;
+    for (size_t i = 0; i < sizeof ERRANDS / sizeof *ERRANDS; i++)
+        if (sl_view_is(name, ERRANDS[i].name))
+            run->errand = &ERRANDS[i];
+    if (run->errand == NULL)
+        return false;
+    const char *const *word = run->errand->words;
+    bool well =
+        put_word(&f, a->web->job->program, "") && put_word(&f, *word, "") && put_options(&f);
+    while (well && *++word != NULL)
+        well = put_filled(&f, *word);
+    return well;
+}

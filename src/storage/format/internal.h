@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Internal functions of the format module, also used by tests and fuzz targets. The field writer
+ * that all layouts use is in format/field_writer.h.
+ */
+#pragma once
+
+#include "base/bytes.h"
+#include "format/field_writer.h"
+
+/* ---- also used by tests and fuzz targets ---- */
+
+struct sl_age_recipient;
+struct sl_keeper_info;
+struct sl_slip;
+struct sl_part;
+struct sl_manifest_line;
+
+/* Splits the plaintext of a stored entry into its fields, as sl_slip_open() does after decrypting.
+ * The views point into `plain`. */
+sl_rc sl_slip_read(struct sl_view plain, struct sl_slip *ret, struct sl_err *err);
+
+/* Writes a keeper in the layout shared by setup entries, invitations and KEEPER entries
+ * (docs/format/bodies.md). */
+void sl_keeper_info_write(struct sl_pen *p, const struct sl_keeper_info *k);
+/* Checks that a home can store the keeper with one line per field (DEED-13, PEOPLE-20). */
+sl_rc sl_keeper_info_judge(const struct sl_keeper_info *k, struct sl_err *err);
+sl_rc sl_keeper_info_read(struct sl_cur *c, struct sl_keeper_info *k, struct sl_err *err);
+
+/* A recipient in age's text form. It is written with a length prefix, and read from the text alone.
+ * Reading returns SL_E_BROKEN for an unrecognised recipient, with `what` ("a contact file") in the
+ * message (BODY-5, PEOPLE-6). */
+void sl_recipient_write(struct sl_pen *p, const struct sl_age_recipient *r);
+sl_rc sl_recipient_read(struct sl_view text, const char *what, struct sl_age_recipient *ret,
+                        struct sl_err *err);
+
+/* Parses one manifest line, given without its newline, and validates it in isolation. After a
+ * failure, *ret must not be used. The writer does the reverse, and appends the newline. */
+sl_rc sl_manifest_line_read(struct sl_view text, struct sl_manifest_line *ret, struct sl_err *err);
+sl_rc sl_manifest_line_write(const struct sl_manifest_line *line, struct sl_buf *out,
+                             struct sl_err *err);

@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Formats and parses the messages of the keep:// protocol (docs/format/keep.md). Every message has
+ * exactly one valid encoding.
+ */
+#include "format/keep_protocol.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/hex.h"
+#include "base/message.h"
+
+#define PURPOSE       "safelight/1 keep proof"
+#define PURPOSE_BYTES (sizeof PURPOSE - 1)
+#define ENTRY_PURPOSE "safelight/1 keep entry"
+#define NAME_TEXT     SL_HEX_TEXT(SL_NAME_BYTES)
+#define OBJECT_TEXT   (SL_OBJECT_TEXT - 1)
+#define DIGITS_MAX    20u /* of a number below 2^64 */
+
+/* Is `text` next? It is taken then. */
+static bool take_text(struct sl_cur *c, const char *text)
+{
+    size_t len = strlen(text);
+
+    if (c->spoilt || c->left < len || memcmp(c->at, text, len) != 0)
+        return false;
+    (void)sl_cur_take(c, len);
+    return true;
+}
+
+/* A decimal number without leading zeroes, up to the first other byte. */
+static bool take_number(struct sl_cur *c, uint64_t *ret)
+{
+    uint64_t value = 0;
+    size_t digits = 0;
+
+    while (!c->spoilt && digits < c->left && c->at[digits] >= '0' && c->at[digits] <= '9') {
+        if (__builtin_mul_overflow(value, UINT64_C(10), &value) ||
+            __builtin_add_overflow(value, (uint64_t)(c->at[digits] - '0'), &value))
+            return false;
+        digits++;
+    }
+    if (digits == 0 || digits > DIGITS_MAX || (digits > 1 && c->at[0] == '0'))
+        return false;
+    (void)sl_cur_take(c, digits);
+    *ret = value;
+    return true;
+}
+
+static bool take_hex(struct sl_cur *c, uint8_t *ret, size_t count)
+{
+    return sl_hex_read(sl_cur_take(c, SL_HEX_TEXT(count)), ret, count);
+}
+
+static bool take_kind(struct sl_cur *c, enum sl_object_kind *ret)
+{
+    if (take_text(c, "f"))
+        *ret = SL_OBJECT_FULL;
+    else if (take_text(c, "s"))
+        *ret = SL_OBJECT_SLIP;
+    else
+        return false;
+    return true;
+}
+
+/* ---- targets ---- */
+
+static bool read_target(struct sl_cur *c, struct sl_keep_target *t)
+{
+    if (take_text(c, "/1/")) {
+        if (!take_hex(c, t->folder.bytes, sizeof t->folder.bytes))
+            return false;
+        t->what = SL_KEEP_FOLDER;
+        if (c->left == 0)
+            return true;
+        if (!take_text(c, "/"))
+            return false;
+        if (c->left == OBJECT_TEXT) {
+            t->what = SL_KEEP_OBJECT;
+            return sl_object_read(sl_cur_take(c, OBJECT_TEXT), &t->object, NULL) == SL_OK;
+        }
+        t->what = SL_KEEP_ENTRY;
+        if (take_text(c, "entry"))
+            return true;
+        t->what = SL_KEEP_LIST;
+        if (!take_kind(c, &t->object.kind))
+            return false;
+        t->after = take_text(c, "/after/");
+        return !t->after || take_hex(c, t->object.name, sizeof t->object.name);
+    }
+    t->what = SL_KEEP_OWNER;
+    return take_text(c, "/") && take_hex(c, t->page, sizeof t->page);
+}
+
+sl_rc sl_keep_target_read(struct sl_view text, struct sl_keep_target *ret, struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(text);
+    struct sl_keep_target t = { 0 };
+
+    if (!read_target(&c, &t) || !sl_cur_done(&c)) /* KEEP-3 */
+        return sl_fail(err, SL_E_BROKEN, _("no such path on this server"));
+    *ret = t;
+    return SL_OK;
+}
+
+void sl_keep_target_text(const struct sl_keep_target *t, char ret[SL_KEEP_TARGET_TEXT])
+{
+    char folder[SL_FOLDER_TEXT], object[SL_OBJECT_TEXT];
+
+    sl_id_text(&t->folder, folder);
+    if (t->what == SL_KEEP_OWNER) {
+        char page[SL_KEEP_TOKEN_TEXT] = "";
+        sl_hex_write((struct sl_view){ t->page, sizeof t->page }, page);
+        (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/%.*s", (int)sizeof page - 1, page);
+    } else if (t->what == SL_KEEP_FOLDER) {
+        (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s", folder);
+    } else if (t->what == SL_KEEP_ENTRY) {
+        (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s/entry", folder);
+    } else {
+        sl_object_text(&t->object, object);
+        if (t->what == SL_KEEP_OBJECT)
+            (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s/%s", folder, object);
+        else
+            (void)snprintf(ret, SL_KEEP_TARGET_TEXT, "/1/%s/%c%s%s", folder, (char)object[0],
+                           t->after ? "/after/" : "", t->after ? object + 5 : "");
+    }
+}
+
+sl_rc sl_keep_range_read(struct sl_view text, uint64_t size, uint64_t *from, uint64_t *count,
+                         struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(text);
+    uint64_t first = 0, last = 0;
+
+    if (!take_text(&c, "bytes=") || !take_number(&c, &first) || !take_text(&c, "-") ||
+        !take_number(&c, &last) || !sl_cur_done(&c) || first > last || last >= size) /* KEEP-9 */
+        return sl_fail(err, SL_E_BROKEN, _("invalid range: expected bytes=FIRST-LAST"));
+    *from = first;
+    *count = last - first + 1;
+    return SL_OK;
+}
+
+bool sl_keep_token_read(struct sl_view text, uint8_t ret[SL_KEEP_TOKEN_BYTES])
+{
+    return sl_hex_read(text, ret, SL_KEEP_TOKEN_BYTES);
+}
+
+void sl_keep_entry_token(const uint8_t write[SL_KEEP_TOKEN_BYTES],
+                         const uint8_t read[SL_KEEP_TOKEN_BYTES], uint8_t ret[SL_KEEP_TOKEN_BYTES])
+{
+    uint8_t both[2 * SL_KEEP_TOKEN_BYTES];
+
+    memcpy(both, write, SL_KEEP_TOKEN_BYTES);
+    memcpy(both + SL_KEEP_TOKEN_BYTES, read, SL_KEEP_TOKEN_BYTES);
+    sl_hkdf_sha256((struct sl_view){ both, sizeof both }, (struct sl_view){ 0 },
+                   sl_view_of(ENTRY_PURPOSE), ret, SL_KEEP_TOKEN_BYTES); /* KEEP-21 */
+    sl_wipe(both, sizeof both);
+}
+
+/* ---- lists ---- */
+
+sl_rc sl_keep_line_write(struct sl_buf *page, const uint8_t name[SL_NAME_BYTES], uint64_t bytes,
+                         struct sl_err *err)
+{
+    char line[SL_KEEP_LINE_MAX + 1];
+
+    sl_hex_write((struct sl_view){ name, SL_NAME_BYTES }, line);
+    (void)snprintf(line + NAME_TEXT, sizeof line - NAME_TEXT, " %" PRIu64 "\n", bytes);
+    return sl_buf_put(page, sl_view_of(line), err);
+}
+
+sl_rc sl_keep_page_end(struct sl_buf *page, size_t count, bool more, struct sl_err *err)
+{
+    char line[SL_KEEP_LINE_MAX + 1];
+
+    (void)snprintf(line, sizeof line, "= %zu %s\n", count, more ? "more" : "end");
+    return sl_buf_put(page, sl_view_of(line), err);
+}
+
+struct line {
+    struct sl_object name;
+    uint64_t bytes;
+};
+
+static bool take_line(struct sl_cur *c, enum sl_object_kind kind, struct line *ret)
+{
+    ret->name.kind = kind;
+    return take_hex(c, ret->name.name, SL_NAME_BYTES) && take_text(c, " ") &&
+           take_number(c, &ret->bytes) && take_text(c, "\n");
+}
+
+static bool take_end(struct sl_cur *c, uint64_t count, bool *more)
+{
+    uint64_t said = 0;
+
+    if (!take_number(c, &said) || said != count)
+        return false;
+    if (take_text(c, " more\n"))
+        *more = true;
+    else if (take_text(c, " end\n"))
+        *more = false;
+    else
+        return false;
+    return sl_cur_done(c) && !(*more && count == 0);
+}
+
+/* Judge a page: how many lines, the last name, whether more follow. */
+static bool judge_page(struct sl_view page, const struct sl_keep_target *asked, uint64_t *count,
+                       struct sl_object *last, bool *more)
+{
+    struct sl_cur c = sl_cur_over(page);
+    bool behind = asked->after;
+
+    *last = asked->object;
+    for (*count = 0; *count <= SL_KEEP_PAGE_NAMES; ++*count) {
+        struct line l = { 0 };
+        if (take_text(&c, "= "))
+            return take_end(&c, *count, more); /* KEEP-12 */
+        if (!take_line(&c, asked->object.kind, &l) ||
+            (behind && memcmp(l.name.name, last->name, SL_NAME_BYTES) <= 0)) /* KEEP-11 */
+            return false;
+        *last = l.name;
+        behind = true;
+    }
+    return false;
+}
+
+sl_rc sl_keep_page_read(struct sl_view page, const struct sl_keep_target *asked, sl_keep_each *each,
+                        void *who, struct sl_keep_target *next, bool *more, struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(page);
+    struct sl_keep_target then = *asked;
+    uint64_t count = 0;
+    bool follows = false;
+
+    if (!judge_page(page, asked, &count, &then.object, &follows))
+        return sl_fail(err, SL_E_BROKEN, _("the keeper's listing is incomplete or malformed"));
+    for (uint64_t i = 0; i < count; i++) {
+        struct line l = { 0 };
+        if (take_line(&c, asked->object.kind, &l))
+            SL_TRY(each(who, &l.name, l.bytes, err));
+    }
+    then.after = count > 0 || asked->after;
+    *next = then;
+    *more = follows;
+    return SL_OK;
+}
+
+/* ---- proofs ---- */
+
+void sl_keep_mac(const uint8_t nonce[SL_KEEP_NONCE_BYTES], const struct sl_keep_target *object,
+                 const struct sl_view *pieces, size_t count, uint8_t ret[SL_SHA256_BYTES])
+{
+    uint8_t head[PURPOSE_BYTES + SL_ID_BYTES + SL_OBJECT_TEXT];
+    char text[SL_OBJECT_TEXT];
+
+    sl_object_text(&object->object, text);
+    memcpy(head, PURPOSE, PURPOSE_BYTES);
+    memcpy(head + PURPOSE_BYTES, object->folder.bytes, SL_ID_BYTES);
+    memcpy(head + PURPOSE_BYTES + SL_ID_BYTES, text, OBJECT_TEXT);
+    sl_hmac_sha256_of_pieces((struct sl_view){ nonce, SL_KEEP_NONCE_BYTES },
+                             (struct sl_view){ head, sizeof head - 1 }, pieces, count,
+                             ret); /* KEEP-14 */
+}
+
+size_t sl_keep_proof_text(const uint8_t mac[SL_SHA256_BYTES], bool medium,
+                          char ret[SL_KEEP_ANSWER_MAX])
+{
+    size_t hex = SL_HEX_TEXT(SL_SHA256_BYTES);
+
+    sl_hex_write((struct sl_view){ mac, SL_SHA256_BYTES }, ret);
+    (void)snprintf(ret + hex, SL_KEEP_ANSWER_MAX - hex, " %s\n", medium ? "medium" : "memory");
+    return strlen(ret);
+}
+
+sl_rc sl_keep_proof_read(struct sl_view text, uint8_t ret[SL_SHA256_BYTES], bool *medium,
+                         struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(text);
+    uint8_t mac[SL_SHA256_BYTES];
+    bool past = false;
+
+    bool good = take_hex(&c, mac, sizeof mac);
+    if (good && take_text(&c, " medium\n"))
+        past = true;
+    else
+        good = good && take_text(&c, " memory\n");
+    if (!good || !sl_cur_done(&c))
+        return sl_fail(err, SL_E_BROKEN, _("the keeper's proof is malformed"));
+    memcpy(ret, mac, sizeof mac);
+    *medium = past;
+    return SL_OK;
+}
+
+/* ---- free space ---- */
+
+size_t sl_keep_space_text(uint64_t bytes, char ret[SL_KEEP_ANSWER_MAX])
+{
+    (void)snprintf(ret, SL_KEEP_ANSWER_MAX, "free %" PRIu64 "\n", bytes);
+    return strlen(ret);
+}
+
+sl_rc sl_keep_space_read(struct sl_view text, uint64_t *ret, struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(text);
+    uint64_t bytes = 0;
+
+    if (!take_text(&c, "free ") || !take_number(&c, &bytes) || !take_text(&c, "\n") ||
+        !sl_cur_done(&c))
+        return sl_fail(err, SL_E_BROKEN, _("the keeper did not report its free space as a number"));
+    *ret = bytes;
+    return SL_OK;
+}

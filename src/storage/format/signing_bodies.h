@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Bodies of the entries for jointly signed texts (docs/format/voice.md): a trustee's key for
+ * signing texts, a text to be signed, a trustee's signature or refusal, and a check-in.
+ *
+ * After a read, views point into the input.
+ */
+#pragma once
+
+#include "base/bytes.h"
+#include "crypto/derive.h"
+#include "crypto/sign.h"
+#include "format/entry.h"
+
+#define SL_SPEECH_MARK_BYTES 512u
+#define SL_ALIVE_MARK_BYTES  544u
+
+/* journal body of VOICE; signed by the trustee, even if another person wrote the entry */
+struct sl_voice_deed {
+    uint8_t number; /* of the trustee */
+    uint32_t epoch; /* of the quorum */
+    uint8_t key[SL_SIGN_PUBLIC_BYTES];
+    uint8_t signature[SL_SIGNATURE_BYTES];
+};
+/* Fills in the signature, using the trustee's long-term key. */
+void sl_voice_deed_sign(struct sl_voice_deed *d, const uint8_t production[SL_PRODUCTION_BYTES],
+                        const struct sl_sign_key *trustee);
+bool sl_voice_deed_signed(const struct sl_voice_deed *d,
+                          const uint8_t production[SL_PRODUCTION_BYTES],
+                          const uint8_t trustee[SL_SIGN_PUBLIC_BYTES]);
+sl_rc sl_voice_deed_write(const struct sl_voice_deed *d, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl_err *err);
+
+enum sl_text_purpose { /* texts with other purposes are kept, but this program never signs them */
+                       SL_TEXT_VOICE = 1,
+                       SL_TEXT_RELEASE = 2,
+                       SL_TEXT_WITHDRAWAL = 3, /* or an objection */
+                       SL_TEXT_LETTER = 4,
+};
+
+struct sl_text_body {   /* body of TEXT, encrypted to all trustees */
+    uint16_t purpose;   /* enum sl_text_purpose, or an unknown value */
+    uint16_t wait_days; /* days without a check-in to wait for; 0: none */
+    struct sl_view text;
+};
+sl_rc sl_text_body_write(const struct sl_text_body *t, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_text_body_read(struct sl_view in, struct sl_text_body *ret, struct sl_err *err);
+
+struct sl_text_care { /* journal body of TEXT */
+    uint8_t text[SL_SHA256_BYTES];
+    struct sl_view voice; /* the text itself if it is a signers file (VOICE.txt); otherwise empty */
+};
+sl_rc sl_text_care_write(const struct sl_text_care *t, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_err *err);
+
+/* journal body of SAID; without the text, a signature and a refusal look alike */
+struct sl_said_deed {
+    uint8_t number; /* of the trustee */
+    uint8_t text[SL_SHA256_BYTES];
+    /* by the trustee's signing key; in a refusal, by nobody's key */
+    uint8_t signature[SL_SIGNATURE_BYTES];
+    uint8_t mark[SL_SPEECH_MARK_BYTES]; /* reserved for a duress signal; random */
+};
+sl_rc sl_said_deed_write(const struct sl_said_deed *s, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_said_deed_read(struct sl_view in, struct sl_said_deed *ret, struct sl_err *err);
+
+struct sl_alive_deed {                 /* journal body of ALIVE */
+    uint8_t mark[SL_ALIVE_MARK_BYTES]; /* reserved for a duress signal; random */
+};
+sl_rc sl_alive_deed_write(const struct sl_alive_deed *a, struct sl_buf *out, struct sl_err *err);
+sl_rc sl_alive_deed_read(struct sl_view in, struct sl_alive_deed *ret, struct sl_err *err);

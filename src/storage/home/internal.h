@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Internal declarations of the home module: `struct sl_home`, and the encryption of its files.
+ */
+#pragma once
+
+#include "home/home.h"
+#include "home/keys.h"
+#include "durable/store.h"
+
+#define SL_HOME_PATH     4096u
+/* encrypted size, with header and tags */
+#define SL_HOME_FILE     (SL_VAULT_TEXT_MAX + (64u << 10))
+#define SL_HOME_WORK_LOW 15u                   /* scrypt work factor with --low-memory */
+#define SL_HOME_INSIDE   (SL_ALIAS_MAX + 128u) /* bytes of a path relative to the home */
+
+#define SL_PERSON_SEALED "identity.age"
+#define SL_PERSON_CLEAR  "identity.txt"
+
+struct sl_home {
+    const struct sl_os *os;
+    struct sl_shelf *shelf;
+    char shown[SL_HOME_PATH];
+    size_t journal_held; /* see sl_home_journal_held() */
+};
+
+bool sl_home_has(const struct sl_home *h, const char *path); /* whether a file exists */
+/* Builds the path of a production's file or folder, relative to the home. */
+void sl_home_inside(const struct sl_vault *v, const char *name, char path[SL_HOME_INSIDE]);
+
+/* Read a whole file of the home into guarded memory, either decrypting it with a passphrase or as
+ * plaintext. */
+sl_rc sl_home_open_sealed(struct sl_home *h, const char *path, const struct sl_secret *words,
+                          struct sl_secret **ret, struct sl_err *err);
+/* Like sl_home_open_sealed(), but first asks for the home's passphrase, which is returned in
+ * *words. */
+sl_rc sl_home_ask_sealed(struct sl_home *h, const char *path, const struct sl_passphrase_from *from,
+                         struct sl_secret **words, struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_home_open_clear(struct sl_home *h, const char *path, struct sl_secret **ret,
+                         struct sl_err *err);
+/* Encrypts with a passphrase, using the work factor for homes. This initialises *ret; the caller
+ * clears it. */
+sl_rc sl_home_seal(struct sl_view plain, const struct sl_secret *words, bool low_memory,
+                   struct sl_buf *ret, struct sl_err *err);
+/* Decrypts with a passphrase, trying each of its Unicode spellings. SL_E_REFUSED: wrong
+ * passphrase. */
+sl_rc sl_home_unseal(struct sl_view file, const struct sl_secret *words, struct sl_secret **ret,
+                     struct sl_err *err);
+
+/* Like sl_home_unseal(), but asks for the passphrase, and returns the correct one in *words. */
+sl_rc sl_home_ask(const struct sl_os *os, struct sl_view file,
+                  const struct sl_passphrase_from *from, const char *prompt,
+                  struct sl_secret **words, struct sl_secret **ret, struct sl_err *err);
+
+/* Write and parse a person's age identity file, in which the first line that is not a comment is
+ * the identity. */
+sl_rc sl_person_text(const char *name, const struct sl_age_identity *person, struct sl_secret **ret,
+                     struct sl_err *err);
+sl_rc sl_person_text_read(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err);
+
+/* Rewrites a share under the passphrase c->new. A decryptable file exists at every moment. */
+sl_rc sl_home_share_put(struct sl_home *h, const struct sl_vault *v, const struct sl_secret *share,
+                        const struct sl_words_change *c, struct sl_err *err);

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The keys of lockers that were unlocked in this home or granted to it. Each is in one file in the
+ * folder "open" (secret_files.h) and nowhere else, so that locking a locker leaves no key behind. The
+ * file of a locker that the owner locked remains as a marker, and no grant unlocks the locker until
+ * the owner asks for that.
+ */
+#pragma once
+
+#include "home/home.h"
+
+/* Stores the identity of locker number `locker`, unless the owner has locked it. SL_E_BROKEN: the
+ * identity belongs to another locker. */
+sl_rc sl_opened_keep(struct sl_home *h, const struct sl_vault *v, int locker,
+                     const struct sl_age_identity *identity, struct sl_err *err);
+/* Loads a locker's identity, which the caller owns. *ret stays NULL if the owner locked it.
+ * SL_E_MISSING: it was never unlocked or granted here. */
+sl_rc sl_opened_load(struct sl_home *h, const struct sl_vault *v, int locker,
+                     struct sl_age_identity **ret, struct sl_err *err);
+/* Returns true if a key is stored for this locker, which need not be in the vault. */
+bool sl_opened_has_key(struct sl_home *h, const struct sl_vault *v, const struct sl_id *locker,
+                       uint32_t epoch);
+
+/* Atomically deletes a locker's key and marks the locker as locked. */
+sl_rc sl_opened_close(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);
+bool sl_opened_is_closed(struct sl_home *h, const struct sl_vault *v, int locker);
+/* Returns true if this home, as currently on disk, can still read the locker. */
+bool sl_opened_is_open(struct sl_home *h, const struct sl_vault *v, int locker);
+/* Removes the locked mark at the owner's request. Nothing else removes it. */
+sl_rc sl_opened_want(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);
+
+/* Moves keys of unlocked lockers out of a vault file in the older format, and rewrites that file.
+ * Most homes have none, and then nothing is written. */
+sl_rc sl_opened_tidy(struct sl_home *h, struct sl_vault *v, const struct sl_secret *words,
+                     bool low_memory, struct sl_err *err);

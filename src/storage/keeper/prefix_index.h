@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Sorts a keeper's object names and finds one among millions. Names are keyed hashes, so their
+ * leading bits (the "front") select a bucket of a few rows. If a keeper invents names that share
+ * one prefix, the cost is at most that of an ordinary sort and binary search.
+ */
+#pragma once
+
+#include "format/object_name.h"
+
+struct sl_fronts {
+    uint32_t *first; /* first row of each bucket, then the row count; NULL: a single bucket */
+    unsigned bits;
+};
+
+/* Sorts `count` rows of `bytes` each (a multiple of 4), each beginning with a name. If memory is
+ * short it still works, more slowly. *f must be zero or previously used; the caller clears it. */
+void sl_fronts_sort(struct sl_fronts *f, void *rows, size_t count, size_t bytes);
+/* Builds the index for rows that are already sorted. */
+void sl_fronts_of_sorted(struct sl_fronts *f, const void *rows, size_t count, size_t bytes);
+/* Returns the sorted row with this name, or NULL. */
+void *sl_fronts_find(const struct sl_fronts *f, void *rows, size_t count, size_t bytes,
+                     const uint8_t name[SL_NAME_BYTES]);
+/* Prefetches the row for a name that will be looked up soon. Loading it from memory takes about as
+ * long as computing the next name. */
+void sl_fronts_foresee(const struct sl_fronts *f, const void *rows, size_t bytes,
+                       const uint8_t name[SL_NAME_BYTES]);
+void sl_fronts_clear(struct sl_fronts *f);

@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Parses a keeper's certificate pins, certificate authority and `tls` label for the HTTP client.
+ */
+#include "keeper/tls_trust.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/base64.h"
+#include "base/hex.h"
+#include "base/message.h"
+#include "keeper/keeper.h"
+
+#define LABEL_ROOM 128u /* more than a fingerprint with colons, so that a longer one is seen */
+
+/* 64 digits, with a colon between all pairs or between none. */
+static bool read_fingerprint(const char *text, uint8_t ret[SL_NET_FINGERPRINT])
+{
+    bool colons = strchr(text, ':') != NULL;
+
+    for (size_t i = 0; i < SL_NET_FINGERPRINT; i++) {
+        if (colons && i > 0 && *text++ != ':')
+            return false;
+        if (!sl_hex_read_any((struct sl_view){ (const uint8_t *)text, strnlen(text, 2) }, ret + i,
+                             1))
+            return false;
+        text += 2;
+    }
+    return *text == '\0';
+}
+
+static sl_rc read_pin(const char *labels, const char *label, bool *has,
+                      uint8_t ret[SL_NET_FINGERPRINT], struct sl_err *err)
+{
+    char text[LABEL_ROOM];
+
+    sl_keeper_label(labels, label, text, sizeof text);
+    if (text[0] == '\0')
+        return SL_OK;
+    if (!read_fingerprint(text, ret))
+        return sl_fail(err, SL_E_USAGE,
+                       _("the label '%s' must be a SHA-256 fingerprint of 64 hex digits"), label);
+    *has = true;
+    return SL_OK;
+}
+
+static bool has_text(struct sl_view in, const char *text)
+{
+    return memmem(in.at, in.len, text, strlen(text)) != NULL;
+}
+
+static sl_rc read_ca(const struct sl_secret *access, struct sl_keeper_trust *t, struct sl_err *err)
+{
+    struct sl_view text = { 0 };
+    size_t len = 0, room;
+
+    /* A certificate is public, and the same for every part. */
+    if (!sl_access_word(access, SL_ACCESS_WRITE, "ca", &text) &&
+        !sl_access_word(access, SL_ACCESS_READ, "ca", &text) &&
+        !sl_access_word(access, SL_ACCESS_AUDIT, "ca", &text))
+        return SL_OK;
+    room = text.len / 4 * 3 + 1; /* never none */
+    t->ca = malloc(room);
+    if (t->ca == NULL)
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), room);
+    if (!sl_base64_read_padded(text, t->ca, room, &len))
+        return sl_fail(err, SL_E_USAGE, _("the credential 'ca' is not base64: write ca=@FILE.pem"));
+    t->net.ca = (struct sl_view){ t->ca, len };
+    if (len > SL_NET_CA_MAX || !has_text(t->net.ca, "-----BEGIN CERTIFICATE-----"))
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the credential 'ca' must contain PEM certificates, at most %u bytes of them"),
+            SL_NET_CA_MAX);
+    return SL_OK;
+}
+
+sl_rc sl_keeper_trust_read(const char *labels, const struct sl_secret *access,
+                           struct sl_keeper_trust *ret, struct sl_err *err)
+{
+    struct sl_keeper_trust t = { 0 };
+
+    SL_TRY(read_pin(labels, "pin", &t.net.has_pin, t.net.pin, err));
+    SL_TRY(read_pin(labels, "key-pin", &t.net.has_key_pin, t.net.key_pin, err));
+    sl_rc rc = read_ca(access, &t, err);
+    if (rc != SL_OK) {
+        sl_keeper_trust_clear(&t);
+        return rc;
+    }
+    *ret = t;
+    return SL_OK;
+}
+
+void sl_keeper_trust_clear(struct sl_keeper_trust *t)
+{
+    free(t->ca);
+    *t = (struct sl_keeper_trust){ 0 };
+}
+
+sl_rc sl_keeper_tls_off(const char *labels, bool *ret, struct sl_err *err)
+{
+    char text[8];
+
+    sl_keeper_label(labels, "tls", text, sizeof text);
+    if (text[0] != '\0' && strcmp(text, "no") != 0 && strcmp(text, "yes") != 0)
+        return sl_fail(err, SL_E_USAGE, _("the label 'tls' must be 'yes' or 'no'"));
+    *ret = strcmp(text, "no") == 0;
+    return SL_OK;
+}

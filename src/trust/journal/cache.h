@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The journal cache, which saves a home from fetching an entry twice. Entries never change, and a
+ * stored entry takes 64 KiB whatever its content, so each decrypted entry is cached without its
+ * padding.
+ *
+ * A load consults the cache before the keepers, but only for names that a keeper currently lists.
+ * The cache is never evidence that a keeper holds an entry: an entry that no keeper lists is
+ * missing, and a name that had wrong bytes is fetched every time. A thorough load fetches
+ * everything and takes nothing from the cache.
+ *
+ * The bodies of parts and testimonies are cached, still encrypted to their recipient. No other body
+ * is, so grants, answers and the reasons for requests are always fetched from a keeper.
+ *
+ * The cache is in the home's folder seen/. Each run that read new entries adds a file ("sheet")
+ * named "read-HEX" (cache_file.h). Above SL_MEMORY_SHEETS files, the smaller ones are merged.
+ * "new-HEX" is a file being written, locked by its writer. Nothing is synced. A file that is lost,
+ * truncated, from another production or older than the home only causes entries to be fetched
+ * again.
+ */
+#pragma once
+
+#include "base/reporter.h"
+#include "home/home.h"
+#include "journal/load.h"
+#include "journal/cache_file.h"
+
+#define SL_MEMORY_SHEETS 16u
+
+struct sl_memory;
+struct opened_slip;
+
+/* Opens the cache. A damaged file is removed and reported through `voice`, which may be NULL and
+ * must stay valid until sl_memory_keep(). Returns SL_E_SYSTEM if memory runs out or the folder is
+ * unavailable. The caller owns *ret. */
+sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_voice *voice,
+                     struct sl_memory **ret, struct sl_err *err);
+void sl_memory_free(struct sl_memory *m);
+SL_OWNED(memory)
+/* Sets the pager for the cache's tables. Call it before loading a journal. The pager must outlive
+ * the cache. */
+void sl_memory_begin(struct sl_memory *m, struct sl_pager *pager);
+
+/* sl_memory_forget() durably removes the whole cache, and adds the totals to *ret. Only the alias
+ * of `v` is used. */
+struct sl_forgotten {
+    unsigned files;
+    uint64_t bytes;
+};
+sl_rc sl_memory_forget(struct sl_home *h, const struct sl_vault *v, struct sl_forgotten *ret,
+                       struct sl_err *err);
+
+/* Returns the first cache file at or after *number, and updates *number; NULL if there is none.
+ * Call sl_memory_give_up() for a file that turns out to be damaged; it is then skipped. */
+struct sl_sheet *sl_memory_sheet(struct sl_memory *m, uint32_t *number);
+void sl_memory_give_up(struct sl_memory *m, uint32_t number, const struct sl_err *why);
+/* Records that the entry with this hash is already cached, so it need not be added. */
+sl_rc sl_memory_has(struct sl_memory *m, const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
+
+/* Reads a row again, with its bytes; for an entry, these are the salted journal body. Returns
+ * SL_E_MISSING if the row is not cached. The bytes are borrowed until the next call, as is the
+ * encrypted body from sl_memory_body(). */
+sl_rc sl_memory_row(struct sl_memory *m, const struct sl_remembered *r, struct sl_row *ret,
+                    struct sl_err *err);
+sl_rc sl_memory_body(struct sl_memory *m, const struct sl_remembered *r,
+                     const struct sl_row_place *body, struct sl_view *ret, struct sl_err *err);
+
+/* Caches an entry that was read from a keeper. `session` is its session's index in the journal.
+ * Errors are reported once, by sl_memory_keep(). */
+void sl_memory_learn(struct sl_memory *m, size_t session, const struct opened_slip *s);
+/* Commits the newly cached entries, except those that the journal dropped. Call it once everything
+ * is read and evaluated. Returns false, after a warning, if they could not be saved. */
+bool sl_memory_keep(struct sl_memory *m, const struct sl_journal *j);

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Rows of the journal cache (cache.h). They are little-endian and consecutive, and a zero byte
+ * follows the last row of a chunk. Sizes are in bytes.
+ *
+ *   session   1, public key (32), length (2), session block (docs/format/session.md)
+ *   heads     2, hash (32), length (2), list of heads (docs/format/slip.md)
+ *   entry     3, number of its session's row in this file (4), number of its heads row + 1,
+ *             or 0 (4), entry number (8), hash of the previous entry (32), claimed time (8),
+ *             kind (4), hash (32), hash of the body (32), location of the encrypted body:
+ *             chunk (4), offset (4), length (4; 0: not cached); length of the journal
+ *             body (4), the journal body with its salt
+ *   part      4, hash of its entry (32), length (2), fields of its body (cache_parts.h):
+ *             roll id (16), hash of the previous part's entry (32), 1 if it is the last (1),
+ *             part number (8), files and bytes of the roll (8 each), roll name;
+ *             no fields if no unlocked locker can decrypt it
+ */
+#pragma once
+
+#include "base/bytes.h"
+#include "format/entry.h"
+
+enum sl_row_kind {
+    SL_ROW_END,
+    SL_ROW_SESSION,
+    SL_ROW_HEADS,
+    SL_ROW_ENTRY,
+    SL_ROW_PART,
+};
+
+struct sl_row_place { /* a byte range in a chunk of a file */
+    uint32_t chunk, at, bytes;
+};
+
+struct sl_row {
+    enum sl_row_kind kind;
+    /* the session key, the hash of the heads, or the hash of the entry */
+    uint8_t key[SL_SHA256_BYTES];
+    struct sl_view bytes; /* the session block, the list, or the journal body; borrowed */
+    /* Entries only: */
+    uint32_t session, heads;
+    /* without production, session, and the hashes of heads and journal body */
+    struct sl_record record;
+    struct sl_row_place body;
+};
+
+sl_rc sl_row_write(const struct sl_row *r, struct sl_buf *out, struct sl_err *err);
+/* Reads the next row, or SL_ROW_END. Returns SL_E_BROKEN if the row is malformed. */
+sl_rc sl_row_read(struct sl_cur *c, struct sl_row *ret, struct sl_err *err);
