@@ -479,7 +479,7 @@ static sl_rc is_here(struct accepting *a, struct looking *here, struct sl_err *e
 
 static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err *err)
 {
-    struct sl_vault_open o = { .voice = sl_vault_voice(a->sl) };
+    struct sl_vault_open o = { .voice = sl_vault_reporter(a->sl) };
     struct looking here = { .a = a };
     struct sl_quorum q = { 0 };
 

@@ -14,7 +14,7 @@
 
 /* ---- before an offload ---- */
 
-static struct sl_clear_in clear_in(struct sl *sl, const struct sl_voice *voice, const char *card,
+static struct sl_clear_in clear_in(struct sl *sl, const struct sl_reporter *voice, const char *card,
                                    const char *roll)
 {
     return (struct sl_clear_in){ .os = sl_os_of(sl), .voice = voice, .card = card, .roll = roll };
@@ -24,7 +24,7 @@ static struct sl_clear_in clear_in(struct sl *sl, const struct sl_voice *voice, 
 static sl_rc wish(struct sl *sl, const struct sl_offload *job, const struct sl_queued *card,
                   struct sl_clear_wish *ret, struct sl_err *err)
 {
-    const struct sl_voice voice = sl_vault_voice(sl);
+    const struct sl_reporter voice = sl_vault_reporter(sl);
     const struct sl_clear_in in = clear_in(sl, &voice, card->card, card->roll);
     bool yes = true;
 
@@ -110,7 +110,7 @@ static sl_rc clear_rest(const struct sl_clear_in *in, struct rest *r, sl_clear_a
 sl_rc sl_clear_rest(struct sl *sl, const char *card, sl_clear_ask *ask, void *who,
                     struct sl_cleared *ret, struct sl_err *err)
 {
-    const struct sl_voice voice = sl_vault_voice(sl);
+    const struct sl_reporter voice = sl_vault_reporter(sl);
     const struct sl_clear_in in = clear_in(sl, &voice, card, NULL);
     struct rest *r = calloc(1, sizeof *r);
 

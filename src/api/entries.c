@@ -187,7 +187,7 @@ static void put_proof(struct sl_json_pen *p, const struct sl_slip *slip,
     uint8_t block[SL_SHA256_BYTES];
 
     sl_session_block_hash(session, block);
-    put_base64(p, "record", (struct sl_view){ slip->record_bytes, SL_RECORD_BYTES }, room);
+    put_base64(p, "record", (struct sl_view){ slip->record_bytes, SL_ENTRY_RECORD_BYTES }, room);
     put_base64(p, "signature", (struct sl_view){ slip->signature, SL_SIGNATURE_BYTES }, room);
     sl_json_hex(p, "author", (struct sl_view){ session->author, sizeof session->author });
     sl_json_hex(p, "session_block", (struct sl_view){ block, sizeof block });
@@ -227,7 +227,7 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
     SL_AUTO_FREE(secret) *room = NULL;
     struct sl_journal_entry e = { 0 };
     struct sl_slip slip;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_session session;
 
     if (job->id == NULL)
@@ -251,7 +251,7 @@ sl_rc sl_entry_show_one(struct sl *sl, const struct sl_entry_show *job, struct s
 /* ---- entry verify ---- */
 
 struct sl_shown_entry {
-    uint8_t record[SL_RECORD_BYTES], signature[SL_SIGNATURE_BYTES];
+    uint8_t record[SL_ENTRY_RECORD_BYTES], signature[SL_SIGNATURE_BYTES];
     uint8_t block[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
     uint8_t author[SL_SIGN_PUBLIC_BYTES];
     struct sl_buf body, care; /* salted; empty where not disclosed */
@@ -325,10 +325,10 @@ static sl_rc check_body(const struct sl_buf *salted, const uint8_t hash[SL_SHA25
                    what);
 }
 
-static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_record *r, struct sl_err *err)
+static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_entry_record *r, struct sl_err *err)
 {
-    SL_TRY(sl_record_read((struct sl_view){ s->record, sizeof s->record }, r, err));
-    if (!sl_record_signed(s->record, s->signature))
+    SL_TRY(sl_entry_record_read((struct sl_view){ s->record, sizeof s->record }, r, err));
+    if (!sl_entry_record_signed(s->record, s->signature))
         return sl_fail(err, SL_E_REFUSED, _("the signature of this entry is wrong"));
     if (!sl_session_certified_by(r->production, r->session, s->author, s->block, s->certificate))
         return sl_fail(err, SL_E_REFUSED,
@@ -337,12 +337,12 @@ static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_record *r, st
     return check_body(&s->care, r->care_body, _("body for members"), err);
 }
 
-static void tell_verified(const struct sl_shown_entry *s, const struct sl_record *r,
+static void tell_verified(const struct sl_shown_entry *s, const struct sl_entry_record *r,
                           struct sl_entry_verified *ret)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
-    sl_record_hash(s->record, s->signature, hash);
+    sl_entry_record_hash(s->record, s->signature, hash);
     to_hex(hash, sizeof hash, ret->id);
     to_hex(r->production, sizeof r->production, ret->production);
     to_hex(s->author, sizeof s->author, ret->author);
@@ -381,7 +381,7 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SHOWN_MAX);
     SL_AUTO_CLEAR(shown_entry) s = { 0 };
-    struct sl_record r;
+    struct sl_entry_record r;
 
     *ret = (struct sl_entry_verified){ .kind_word = "unknown" };
     if (path == NULL)

@@ -306,11 +306,11 @@ static sl_rc tell_begun(struct sl_offload_in *in, const struct sl_offload *job,
 }
 
 /* Whoever shares a disk with a later card is told of when that is read; so is who comes after. */
-static sl_rc tell_ready(struct sl_turn *turns, size_t count, size_t read, size_t *told,
+static sl_rc tell_ready(struct sl_card_result *turns, size_t count, size_t read, size_t *told,
                         sl_queue_each *each, void *who, struct sl_err *err)
 {
     for (; *told < read && turns[*told].last < read; ++*told) {
-        struct sl_turn *t = &turns[*told];
+        struct sl_card_result *t = &turns[*told];
         sl_turn_end(turns, count, *told);
         SL_TRY(each(who, t->card, &t->verdict, &t->outcome, err));
     }
@@ -331,7 +331,7 @@ static sl_rc small_first(const struct sl_offload *job, struct sl_offload_in *in,
 }
 
 /* Every verdict is spoken, and nothing changes it any more. */
-static void small_last(struct sl_small **smalls, const struct sl_turn *turns, size_t count)
+static void small_last(struct sl_small **smalls, const struct sl_card_result *turns, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         const sl_rc rc = turns[i].outcome.rc;
@@ -343,7 +343,7 @@ static void small_last(struct sl_small **smalls, const struct sl_turn *turns, si
 }
 
 static sl_rc offload_all(struct sl *sl, const struct sl_offload *job, struct sl_offload_in *in,
-                         struct sl_turn *turns, struct sl_small **smalls, size_t count,
+                         struct sl_card_result *turns, struct sl_small **smalls, size_t count,
                          sl_queue_each *each, void *who, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
@@ -370,7 +370,7 @@ static sl_rc offload_all(struct sl *sl, const struct sl_offload *job, struct sl_
 }
 
 /* The gravest failure is the queue's. */
-static sl_rc sum_up(const struct sl_turn *turns, size_t count, struct sl_err *err)
+static sl_rc sum_up(const struct sl_card_result *turns, size_t count, struct sl_err *err)
 {
     const struct sl_err *gravest = &turns[0].outcome;
     size_t bad = 0;
@@ -406,7 +406,7 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
                        size_t count, sl_queue_each *each, void *who, struct sl_err *err)
 {
     SL_AUTO_FREE(unheard) *r = NULL;
-    struct sl_turn *turns = NULL;
+    struct sl_card_result *turns = NULL;
     struct sl_disk_card *places = NULL;
     struct sl_clear_wish *wishes = NULL;
     struct sl_offload_in in;

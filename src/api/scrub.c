@@ -25,7 +25,7 @@ struct scrubbing {
     struct sl *sl;
     const struct sl_scrub *job;
     struct sl_scrubbed *ret;
-    struct sl_voice voice;
+    struct sl_reporter voice;
     struct sl_progress progress;
     uint64_t done_bytes, file_bytes; /* of files before this one; of this one */
     uint64_t frames;                 /* that it has */
@@ -278,7 +278,7 @@ sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *e
 {
     struct scrubbing s = { .sl = sl, .job = job, .ret = ret, .out = { .fd = -1 } };
 
-    s.voice = (struct sl_voice){ .who = &s, .stopped = is_stopped };
+    s.voice = (struct sl_reporter){ .who = &s, .stopped = is_stopped };
     *ret = (struct sl_scrubbed){ 0 };
     sl_rc rc = begin(&s, err);
     if (rc == SL_OK)

@@ -13,7 +13,7 @@
 #include "home/state.h"
 
 /* What cannot be asked has no mates here; its offload tells why. */
-static sl_rc know_volumes(const struct sl_os *os, struct sl_turn *t, struct sl_err *err)
+static sl_rc know_volumes(const struct sl_os *os, struct sl_card_result *t, struct sl_err *err)
 {
     SL_AUTO_FD dir = { os,
                        os->open(os->self, SL_OS_CWD, t->card->card, O_PATH | O_DIRECTORY, 0, 0) };
@@ -29,7 +29,7 @@ static sl_rc know_volumes(const struct sl_os *os, struct sl_turn *t, struct sl_e
 
 /* The partition of `one` on which the other card lies, or NULL. Two folders of one partition are no
  * mates: one lies beside the other. */
-static const struct sl_os_volume *volume_of(const struct sl_turn *one, const struct sl_turn *other)
+static const struct sl_os_volume *volume_of(const struct sl_card_result *one, const struct sl_card_result *other)
 {
     for (size_t i = 0; i < one->volume_count; i++)
         for (size_t k = 0; k < other->volume_count; k++)
@@ -40,9 +40,9 @@ static const struct sl_os_volume *volume_of(const struct sl_turn *one, const str
 }
 
 sl_rc sl_turns_new(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                   struct sl_turn **ret, struct sl_err *err)
+                   struct sl_card_result **ret, struct sl_err *err)
 {
-    struct sl_turn *turns = *ret = calloc(count, sizeof *turns);
+    struct sl_card_result *turns = *ret = calloc(count, sizeof *turns);
 
     SL_TRY(sl_have(turns, err));
     for (size_t i = 0; i < count; i++) {
@@ -60,7 +60,7 @@ sl_rc sl_turns_new(const struct sl_os *os, const struct sl_queued *cards, size_t
     return SL_OK;
 }
 
-void sl_turns_free(struct sl_turn *turns, size_t count)
+void sl_turns_free(struct sl_card_result *turns, size_t count)
 {
     for (size_t i = 0; turns != NULL && i < count; i++) {
         sl_state_place_free(turns[i].left);
@@ -70,14 +70,14 @@ void sl_turns_free(struct sl_turn *turns, size_t count)
     free(turns);
 }
 
-static bool is_safe(const struct sl_turn *t)
+static bool is_safe(const struct sl_card_result *t)
 {
     return t->verdict.safe || (t->left != NULL && t->together.safe);
 }
 
-void sl_turn_begin(struct sl_turn *turns, size_t count, size_t at, struct sl_offload_in *in)
+void sl_turn_begin(struct sl_card_result *turns, size_t count, size_t at, struct sl_offload_in *in)
 {
-    struct sl_turn *t = &turns[at];
+    struct sl_card_result *t = &turns[at];
 
     t->mate_count = 0;
     for (size_t i = 0; i < count; i++) {
@@ -95,9 +95,9 @@ void sl_turn_begin(struct sl_turn *turns, size_t count, size_t at, struct sl_off
     in->kept = t->kept;
 }
 
-void sl_turn_end(struct sl_turn *turns, size_t count, size_t at)
+void sl_turn_end(struct sl_card_result *turns, size_t count, size_t at)
 {
-    struct sl_turn *t = &turns[at];
+    struct sl_card_result *t = &turns[at];
     bool all = t->left != NULL;
 
     for (size_t i = 0; i < count && all; i++)

@@ -7,7 +7,7 @@
 
 #include "offload/offload.h"
 
-struct sl_turn { /* one card of a queue, and its result */
+struct sl_card_result { /* one card of a queue, and its result */
     const struct sl_queued *card;
     size_t volume_count;
     struct sl_os_volume *volumes; /* the partitions of its disk */
@@ -23,11 +23,11 @@ struct sl_turn { /* one card of a queue, and its result */
 
 /* Allocate `count` turns in *ret. The caller frees them, even after a failure. */
 sl_rc sl_turns_new(const struct sl_os *os, const struct sl_queued *cards, size_t count,
-                   struct sl_turn **ret, struct sl_err *err);
-void sl_turns_free(struct sl_turn *turns, size_t count);
+                   struct sl_card_result **ret, struct sl_err *err);
+void sl_turns_free(struct sl_card_result *turns, size_t count);
 
 /* Before a card's offload, record in `in` which other partitions of its disk are already safe. */
-void sl_turn_begin(struct sl_turn *turns, size_t count, size_t at, struct sl_offload_in *in);
+void sl_turn_begin(struct sl_card_result *turns, size_t count, size_t at, struct sl_offload_in *in);
 /* Call this when all cards of the disk have been read. The card becomes safe if it was only waiting
  * for the others, and they are safe. */
-void sl_turn_end(struct sl_turn *turns, size_t count, size_t at);
+void sl_turn_end(struct sl_card_result *turns, size_t count, size_t at);

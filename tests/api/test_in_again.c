@@ -218,7 +218,7 @@ static size_t found_within(struct insider *in, size_t extents, uint64_t *bytes)
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(earlier) *e = NULL;
     static struct world_os os;
-    struct sl_voice voice = { .who = in->w, .say = world_hear };
+    struct sl_reporter voice = { .who = in->w, .say = world_hear };
     struct sl_earlier_in job = { .os = world_os_start(&os),
                                  .voice = &voice,
                                  .home = in->home,

@@ -222,7 +222,7 @@ static void check__proves_it_without_a_key_that_reads(void)
     struct world w;
     struct insider in;
     struct sl_verdict first, v;
-    struct sl_voice voice = { .who = &w, .say = world_hear };
+    struct sl_reporter voice = { .who = &w, .say = world_hear };
 
     first_roll(&w, 3, &first);
     again_offload(&w, "A001", &v);
@@ -264,7 +264,7 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
     struct world w;
     struct insider in;
     struct sl_verdict v;
-    struct sl_voice voice = { .who = &w, .say = world_hear };
+    struct sl_reporter voice = { .who = &w, .say = world_hear };
 
     again_new(&w, 3, 2);
     w.home = "on-set";
@@ -312,7 +312,7 @@ static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
     struct world w;
     struct insider in;
     struct sl_verdict v;
-    struct sl_voice voice = { .who = &w, .say = world_hear };
+    struct sl_reporter voice = { .who = &w, .say = world_hear };
 
     again_new(&w, 3, 2);
     for (unsigned i = 0; i < 3; i++)

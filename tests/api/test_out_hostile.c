@@ -447,7 +447,7 @@ static void be_quiet(void *who, enum sl_level level, const char *text)
 
 static sl_rc restore_roll(struct insider *in, const struct sl_roll *roll, struct sl_restored *ret)
 {
-    static const struct sl_voice voice = { .say = be_quiet };
+    static const struct sl_reporter voice = { .say = be_quiet };
     struct sl_restore_in job = { .os = sl_os_real(),
                                  .voice = &voice,
                                  .vault = in->vault,

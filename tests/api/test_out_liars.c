@@ -289,7 +289,7 @@ static void restore__names_a_keeper_that_is_caught_on_the_way(void)
     sl_object_by_wrapped(&COPY(sl_session_at(in.journal, e->session))->names, SL_OBJECT_SLIP,
                          &in.vault->keepers[0].id, e->number, 0, 0, &o);
     flip_at(insider_path(&in, 1, &o), 5000, 1);
-    const struct sl_voice voice = sl_vault_voice(in.sl);
+    const struct sl_reporter voice = sl_vault_reporter(in.sl);
     const struct sl_restore_in job = { .os = sl_os_real(),
                                        .voice = &voice,
                                        .vault = in.vault,

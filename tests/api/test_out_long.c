@@ -71,7 +71,7 @@ struct scene { /* a roll, and many behind it; the home lies on `disk` */
     struct world w;
     struct hostile h;
     struct sl_home *home;
-    struct sl_voice voice;
+    struct sl_reporter voice;
     uint8_t *bytes;
 };
 
@@ -79,7 +79,7 @@ static void scene_new(struct scene *s)
 {
     s->bytes = out_bytes(FILE_BYTES, 1);
     world_new(&s->w, 4, 3);
-    s->voice = (struct sl_voice){ .who = &s->w, .say = world_hear };
+    s->voice = (struct sl_reporter){ .who = &s->w, .say = world_hear };
     hostile_begin(&s->h, &s->w, 0);
     write_roll(&s->h, s->bytes);
     write_empty_rolls(&s->h, 0, ROLLS_ASIDE);

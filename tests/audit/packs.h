@@ -20,7 +20,7 @@ struct packs {
     struct world_os os; /* says of a folder in memory what would be true of a disk */
     struct sl_home *home;
     struct sl_journal *journal;
-    struct sl_voice voice;
+    struct sl_reporter voice;
 };
 
 /* Shard `number` of a pack into `to`, whole. */

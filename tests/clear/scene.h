@@ -10,7 +10,7 @@
 #include "fake/fat.h"
 
 static struct fat card;
-static struct sl_voice voice;
+static struct sl_reporter voice;
 static const char *named = FAT_CARD; /* what a person called the card */
 
 static const char *const NAMES[] = { "C0001",  "C0009",  "M4ROOT", "PRIVATE", "CLIP",

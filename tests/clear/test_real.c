@@ -180,7 +180,7 @@ static int fake_syncfs(void *self, int fd)
 
 static sl_rc clear(struct sl_clear_seen *seen, struct sl_err *err)
 {
-    static const struct sl_voice voice;
+    static const struct sl_reporter voice;
     struct sl_os os = *sl_os_real();
     bool begun = false;
 

@@ -359,8 +359,8 @@ static void order__is_the_last_that_is_said(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_cli_out o = begin();
         struct sl_err err = { .rc = rows[i].rc, .text = "disk full" };
-        struct sl_order card = { 0 };
-        sl_order_add(&card, "A001", true);
+        struct sl_verdict_line card = { 0 };
+        sl_verdict_line_add(&card, "A001", true);
         CHECK_EQ(sl_cli_order_give(&o, rows[i].rc), rows[i].rc); /* none is due */
         CHECK(caught.len[1] + caught.len[2] == 0);
         o.json = rows[i].json;
@@ -397,9 +397,9 @@ static void order__stands_out_at_a_terminal_and_nowhere_else(void)
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_cli_out o = begin();
-        struct sl_order card = { 0 };
-        sl_order_add(&card, "A001", rows[i].safe);
-        sl_order_rests_on(&card, rows[i].said_disks);
+        struct sl_verdict_line card = { 0 };
+        sl_verdict_line_add(&card, "A001", rows[i].safe);
+        sl_verdict_line_rests_on(&card, rows[i].said_disks);
         o.dumb = false;
         o.seen = rows[i].seen;
         o.colours = rows[i].colours;

@@ -22,7 +22,7 @@ static void fill_standard_error(void)
 
 _Noreturn static void be_stopped_twice(int number, bool unread)
 {
-    struct sl_order cards = { 0 };
+    struct sl_verdict_line cards = { 0 };
     struct sl_cli_out o;
     struct sl *sl = NULL;
 
@@ -31,7 +31,7 @@ _Noreturn static void be_stopped_twice(int number, bool unread)
         _exit(1);
     sl_cli_out_init(&o, sl_os_real(), false);
     sl_cli_signals(sl, sl_os_real());
-    sl_order_add(&cards, "A001", false);
+    sl_verdict_line_add(&cards, "A001", false);
     sl_cli_order(&o, &cards);
     (void)raise(number);
     sl_cli_warn(&o, "a warning that was under way");

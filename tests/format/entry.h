@@ -11,7 +11,7 @@
 /* An entry with everything on it: heads, a body for the locker, a body for care. */
 struct entry {
     struct sl_session session;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_buf session_block, heads, body, care_body;
     struct sl_slip slip;
 };

@@ -228,7 +228,7 @@ static inline void fixed_session(struct sl_session *s)
 }
 
 /* An entry of that session: number 5, kind PART, nothing hanging on it yet. */
-static inline void fixed_record(const struct sl_session *s, struct sl_record *r)
+static inline void fixed_record(const struct sl_session *s, struct sl_entry_record *r)
 {
     memset(r, 0, sizeof *r);
     memcpy(r->production, s->production, sizeof r->production);
@@ -240,11 +240,11 @@ static inline void fixed_record(const struct sl_session *s, struct sl_record *r)
 }
 
 /* Write and sign a record into a slip. */
-static inline void fixed_sign(const struct sl_record *r, struct sl_slip *s)
+static inline void fixed_sign(const struct sl_entry_record *r, struct sl_slip *s)
 {
     struct sl_sign_key key = fixed_sign_key(FIXED_SESSION);
 
-    sl_record_write(r, s->record_bytes);
-    sl_record_sign(&key, s->record_bytes, s->signature);
+    sl_entry_record_write(r, s->record_bytes);
+    sl_entry_record_sign(&key, s->record_bytes, s->signature);
     sl_secret_free(key.bytes);
 }

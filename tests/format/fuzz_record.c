@@ -13,13 +13,13 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_view in = { data, size };
-    uint8_t record_bytes[SL_RECORD_BYTES], head_bytes[SL_PACK_HEAD_BYTES];
-    struct sl_record record;
+    uint8_t record_bytes[SL_ENTRY_RECORD_BYTES], head_bytes[SL_PACK_HEAD_BYTES];
+    struct sl_entry_record record;
     struct sl_pack_head head;
     struct sl_err err;
 
-    if (sl_record_read(in, &record, &err) == SL_OK) {
-        sl_record_write(&record, record_bytes);
+    if (sl_entry_record_read(in, &record, &err) == SL_OK) {
+        sl_entry_record_write(&record, record_bytes);
         if (size != sizeof record_bytes || memcmp(record_bytes, data, size) != 0)
             abort();
     }

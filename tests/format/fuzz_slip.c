@@ -15,7 +15,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_head heads[SL_HEADS_MAX];
     struct sl_session session;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_slip s;
     struct sl_err err;
     size_t count = 0;
@@ -32,7 +32,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (!within(sl_slip_care_body(&s), data, size))
         abort();
     if (sl_slip_judge(&s, &record, &session, &err) == SL_OK &&
-        !sl_record_signed(s.record_bytes, s.signature))
+        !sl_entry_record_signed(s.record_bytes, s.signature))
         abort();
     return 0;
 }

@@ -115,10 +115,10 @@ static void example__entry(void)
 
     begin();
     make_entry(&e);
-    dump("record", view_of(e.slip.record_bytes, SL_RECORD_BYTES));
+    dump("record", view_of(e.slip.record_bytes, SL_ENTRY_RECORD_BYTES));
     say_hex("signature", view_of(e.slip.signature, 32));
     say_hex("", view_of(e.slip.signature + 32, 32));
-    sl_record_hash(e.slip.record_bytes, e.slip.signature, hash);
+    sl_entry_record_hash(e.slip.record_bytes, e.slip.signature, hash);
     say_hex("hash", view_of(hash, sizeof hash));
     page_holds_it("entry");
     clear_entry(&e);

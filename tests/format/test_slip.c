@@ -29,7 +29,7 @@ static void slip__opens_to_what_was_sealed(void)
     struct sl_age_identity *locker = fixed_identity(FIXED_LOCKER);
     static uint8_t sealed[SL_SLIP_BYTES];
     struct sl_session session;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_slip back;
     struct entry e;
 
@@ -71,7 +71,7 @@ static void slip__without_bodies_and_heads_is_whole(void)
     struct sl_age_identity *locker = fixed_identity(FIXED_LOCKER);
     static uint8_t sealed[SL_SLIP_BYTES];
     struct sl_session session;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_slip back;
     struct entry e;
 
@@ -224,7 +224,7 @@ static void slip__refuses_content_cut_short(void)
 
 static void judged(const struct entry *e, sl_rc want, const char *says)
 {
-    struct sl_record record = { .number = 77 };
+    struct sl_entry_record record = { .number = 77 };
     struct sl_session session = { .need = 77 };
     struct sl_err err = { 0 };
 

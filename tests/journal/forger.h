@@ -187,7 +187,7 @@ static inline void flood_blocks(const struct pen *p, struct sl_sign_key *author,
 struct copy { /* of an entry, opened */
     struct sl_buf plain;
     struct sl_slip slip;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_session session;
 };
 

@@ -116,7 +116,7 @@ static void again__shows_the_whole_of_an_entry(void)
     struct cast c;
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_slip slip;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_session session;
     uint8_t hash[SL_SHA256_BYTES];
 
@@ -126,7 +126,7 @@ static void again__shows_the_whole_of_an_entry(void)
     SL_AUTO_FREE(journal) *j = pen_read(&c.pen, false);
     const struct sl_journal_entry *e = cast_entry(j, c.pen.maker, 3);
     CHECK_EQ(sl_journal_whole(j, e, &plain, &slip, &record, &session, NULL), SL_OK);
-    sl_record_hash(slip.record_bytes, slip.signature, hash);
+    sl_entry_record_hash(slip.record_bytes, slip.signature, hash);
     CHECK(memcmp(hash, said_part(j, e).hash, sizeof hash) == 0 && record.kind == SL_ENTRY_PART);
     CHECK(sl_session_certified(&session) && slip.body.len > 0 && slip.care_body.len > 0);
     CHECK(memcmp(session.author, c.pen.vault->maker, sizeof session.author) == 0);

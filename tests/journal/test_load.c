@@ -466,7 +466,7 @@ static void journal__stops_when_asked(void)
 {
     struct pen p;
     struct sl_journal *none = NULL;
-    struct sl_voice voice = { .stopped = at_once };
+    struct sl_reporter voice = { .stopped = at_once };
 
     three_entries(&p);
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, &voice, &none, NULL), SL_E_CANCELLED);

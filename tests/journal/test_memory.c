@@ -52,7 +52,7 @@ static void scene_end(struct scene *s)
 
 static struct sl_journal *look(struct scene *s, bool thorough)
 {
-    struct sl_voice voice = { .who = s, .say = note };
+    struct sl_reporter voice = { .who = s, .say = note };
     struct sl_journal *j = NULL;
 
     s->said[0] = '\0';

@@ -52,7 +52,7 @@ static const char *memory_path(const struct scene *s, const char *name)
 static struct sl_journal *look(struct scene *s)
 {
     struct sl_journal *j = pen_read(&s->c.pen, true);
-    struct sl_voice voice = { .who = s, .say = note };
+    struct sl_reporter voice = { .who = s, .say = note };
 
     s->said[0] = '\0';
     CHECK_EQ(sl_journal_recall(j, s->home, &voice, NULL), SL_OK);
@@ -364,7 +364,7 @@ static void memory__waits_for_another_run(void)
     for (unsigned gives_up = 0; gives_up < 2; gives_up++) {
         struct scene s;
         struct sl_os os = *sl_os_real();
-        struct sl_voice voice = { .who = &s, .say = note };
+        struct sl_reporter voice = { .who = &s, .say = note };
         scene_new(&s);
         look_and_find(&s, 0, "");
         cast_writes(&s.c, s.c.pen.maker, SL_ENTRY_LOCKER);

@@ -10,7 +10,7 @@
 #include "clip.h"
 
 static const struct sl_os *os;
-static const struct sl_voice voice; /* nobody says stop */
+static const struct sl_reporter voice; /* nobody says stop */
 
 /* What a program says in the cage, and how it ended. */
 static int ask(const char *program, const char *const *args, int clip, char *to, size_t room)

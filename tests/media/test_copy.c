@@ -15,7 +15,7 @@ static bool is_stopped(void *who)
     return stops;
 }
 
-static const struct sl_voice voice = { .stopped = is_stopped };
+static const struct sl_reporter voice = { .stopped = is_stopped };
 
 struct taken {
     struct sl_buf bytes;

@@ -10,7 +10,7 @@
 #define PLANTED "PLANTED"
 
 static const struct sl_os *os;
-static const struct sl_voice voice; /* nobody says stop */
+static const struct sl_reporter voice; /* nobody says stop */
 
 static void run(const char *how)
 {

@@ -15,7 +15,7 @@
 struct scene {
     struct offload o;
     struct sl_offload_in in;
-    struct sl_voice voice;
+    struct sl_reporter voice;
     struct sl_vault *vault;
     char dir[FOLDER_TEXT];
     uint64_t number; /* of the pack, and so of the first seat that is decoded */

@@ -52,9 +52,9 @@ static void claim(struct sl_locker_text *t, uint8_t author)
 {
     struct sl_sign_key key = fixed_sign_key(author);
     struct sl_session session = { 0 };
-    struct sl_record r = { 0 };
+    struct sl_entry_record r = { 0 };
 
-    CHECK_EQ(sl_record_read(view_of(t->record, sizeof t->record), &r, NULL), SL_OK);
+    CHECK_EQ(sl_entry_record_read(view_of(t->record, sizeof t->record), &r, NULL), SL_OK);
     memcpy(session.production, r.production, sizeof r.production);
     memcpy(session.session, r.session, sizeof r.session);
     sl_session_certify(&session, &key);
@@ -70,7 +70,7 @@ static void statement(struct scene *s, uint8_t session, uint8_t author, const ch
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_POST_TEXT_MAX);
     struct sl_sign_key signer = fixed_sign_key(session), writer = fixed_sign_key(author);
-    struct sl_record r = { .kind = SL_ENTRY_TELLING, .claimed = 86400 };
+    struct sl_entry_record r = { .kind = SL_ENTRY_TELLING, .claimed = 86400 };
     struct sl_id id;
 
     *ret = (struct sl_locker_text){ .statement = true };
@@ -86,8 +86,8 @@ static void statement(struct scene *s, uint8_t session, uint8_t author, const ch
     CHECK_EQ(sl_buf_put(&care, view_of(ret->salt, sizeof ret->salt), NULL), SL_OK);
     CHECK_EQ(sl_locker_write(&ret->key, &care, NULL), SL_OK);
     sl_sha256_of(sl_buf_view(&care), r.care_body);
-    sl_record_write(&r, ret->record);
-    sl_record_sign(&signer, ret->record, ret->signature);
+    sl_entry_record_write(&r, ret->record);
+    sl_entry_record_sign(&signer, ret->record, ret->signature);
     claim(ret, author);
     sl_secret_free(signer.bytes);
     sl_secret_free(writer.bytes);

@@ -22,7 +22,7 @@ struct film {
     struct sl_vault *vault;
     struct sl_hands *hands;
     struct sl_gather *gather;
-    struct sl_voice voice;
+    struct sl_reporter voice;
     struct sl_session_brief session;
     struct sl_seat seats[SL_KEEPERS_MAX];
     struct sl_name_key names;

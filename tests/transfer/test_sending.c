@@ -174,7 +174,7 @@ static void hear(void *who, enum sl_level level, const char *text)
  * Ten seconds are ten seconds of the clock, and none of the test's. */
 static void lane__that_takes_nothing_is_named_and_not_waited_for(void)
 {
-    static const struct sl_voice voice = { .say = hear };
+    static const struct sl_reporter voice = { .say = hear };
     static const uint64_t second = UINT64_C(1000000000);
     static struct scene c;
     struct sl_keeper_info before = vault->keepers[1];
@@ -281,7 +281,7 @@ static void lane__that_is_stalled_is_awaited_only_if_needed_and_not_for_ever(voi
 
     scene_new(&c);
     struct lane *l = remote_lane(&c);
-    const struct sl_voice voice = { .who = l, .say = pass_a_while };
+    const struct sl_reporter voice = { .who = l, .say = pass_a_while };
     c.s.in.voice = &voice;
     c.s.in.needs_more = is_needed;
     c.s.in.who = &needed;

@@ -11,12 +11,12 @@ static unsigned least(unsigned a, unsigned b)
     return a < b ? a : b;
 }
 
-unsigned sl_slips(const char *typed, const char *name)
+unsigned sl_edit_distance(const char *typed, const char *name)
 {
-    unsigned rows[3][SL_SLIPS_MAX + 1]; /* of the letters at hand, and of the two before them */
+    unsigned rows[3][SL_EDIT_DISTANCE_WORD_MAX + 1]; /* of the letters at hand, and of the two before them */
     size_t len = strlen(typed), columns = strlen(name);
 
-    if (len > SL_SLIPS_MAX || columns > SL_SLIPS_MAX)
+    if (len > SL_EDIT_DISTANCE_WORD_MAX || columns > SL_EDIT_DISTANCE_WORD_MAX)
         return (unsigned)(len > columns ? len : columns);
     for (size_t i = 0; i <= len; i++) {
         unsigned *now = rows[i % 3], *above = rows[(i + 2) % 3], *two_above = rows[(i + 1) % 3];

@@ -4,8 +4,8 @@
  */
 #pragma once
 
-#define SL_SLIPS_MAX 64u /* maximum length of a word that is compared */
+#define SL_EDIT_DISTANCE_WORD_MAX 64u /* maximum length of a word that is compared */
 
 /* Returns the number of deletions, insertions, substitutions and adjacent transpositions between
- * the words. If either is longer than SL_SLIPS_MAX bytes, returns the length of the longer one. */
-unsigned sl_slips(const char *typed, const char *name);
+ * the words. If either is longer than SL_EDIT_DISTANCE_WORD_MAX bytes, returns the length of the longer one. */
+unsigned sl_edit_distance(const char *typed, const char *name);

@@ -11,7 +11,7 @@
 #include "base/err.h"
 #include "base/message.h"
 
-struct sl_voice {
+struct sl_reporter {
     void *who;
     bool (*stopped)(void *who);                                    /* any thread */
     void (*say)(void *who, enum sl_level level, const char *text); /* one thread at a time */
@@ -19,7 +19,7 @@ struct sl_voice {
 };
 
 /* Returns SL_E_CANCELLED once a stop has been requested. */
-static inline sl_rc sl_voice_go_on(const struct sl_voice *v, struct sl_err *err)
+static inline sl_rc sl_reporter_go_on(const struct sl_reporter *v, struct sl_err *err)
 {
     return v->stopped != NULL && v->stopped(v->who) ? sl_fail(err, SL_E_CANCELLED, _("stopped"))
                                                     : SL_OK;

@@ -12,7 +12,7 @@
 
 #define NAME_BYTES 160u
 
-static void add_name(struct sl_order_names *to, const char *name)
+static void add_name(struct sl_verdict_line_names *to, const char *name)
 {
     size_t used = strlen(to->text), room = sizeof to->text - used;
     char shown[NAME_BYTES];
@@ -25,7 +25,7 @@ static void add_name(struct sl_order_names *to, const char *name)
         (void)snprintf(to->text + used, room, "%s%s", used > 0 ? ", " : "", shown);
 }
 
-void sl_order_add(struct sl_order *o, const char *name, bool safe)
+void sl_verdict_line_add(struct sl_verdict_line *o, const char *name, bool safe)
 {
     add_name(&o->all, name);
     add_name(&o->cards, name);
@@ -33,7 +33,7 @@ void sl_order_add(struct sl_order *o, const char *name, bool safe)
         add_name(&o->unsafe, name);
 }
 
-void sl_order_keep(struct sl_order *o, const char *name, bool safe)
+void sl_verdict_line_keep(struct sl_verdict_line *o, const char *name, bool safe)
 {
     add_name(&o->all, name);
     add_name(&o->kept, name);
@@ -41,21 +41,21 @@ void sl_order_keep(struct sl_order *o, const char *name, bool safe)
         add_name(&o->unsafe, name);
 }
 
-void sl_order_rests_on(struct sl_order *o, unsigned said_disks)
+void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks)
 {
     o->said_disks = said_disks > o->said_disks ? said_disks : o->said_disks;
 }
 
-void sl_order_not_cleared(struct sl_order *o, const char *name)
+void sl_verdict_line_not_cleared(struct sl_verdict_line *o, const char *name)
 {
     add_name(&o->uncleared, name);
 }
 
 struct list {
-    char text[SL_ORDER_NAMES + 40];
+    char text[SL_VERDICT_LINE_NAMES + 40];
 };
 
-static struct list list_of(const struct sl_order_names *names)
+static struct list list_of(const struct sl_verdict_line_names *names)
 {
     struct list l;
 
@@ -67,7 +67,7 @@ static struct list list_of(const struct sl_order_names *names)
 }
 
 /* What it rests on stands behind it: whoever reads only this line may not know who said that. */
-static void say_safe(const struct sl_order *o, struct sl_order_line *ret)
+static void say_safe(const struct sl_verdict_line *o, struct sl_verdict_line_text *ret)
 {
     struct list cards = list_of(&o->cards), kept = list_of(&o->kept);
 
@@ -80,7 +80,7 @@ static void say_safe(const struct sl_order *o, struct sl_order_line *ret)
                        kept.text);
     size_t used = strlen(ret->text);
 
-    ret->says = o->said_disks == 0 ? SL_ORDER_SAFE : SL_ORDER_SAFE_IF;
+    ret->says = o->said_disks == 0 ? SL_VERDICT_LINE_SAFE : SL_VERDICT_LINE_SAFE_IF;
     if (o->said_disks > 0)
         (void)snprintf(
             ret->text + used, sizeof ret->text - used,
@@ -89,15 +89,15 @@ static void say_safe(const struct sl_order *o, struct sl_order_line *ret)
     if (o->uncleared.count == 0)
         return;
     used = strlen(ret->text);
-    ret->says = SL_ORDER_SAFE_IF;
+    ret->says = SL_VERDICT_LINE_SAFE_IF;
     (void)snprintf(ret->text + used, sizeof ret->text - used, _("; not overwritten: %s"),
                    list_of(&o->uncleared).text);
 }
 
-struct sl_order_line sl_order_line(const struct sl_order *o, bool ended_well)
+struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o, bool ended_well)
 {
     struct list all = list_of(&o->all), unsafe = list_of(&o->unsafe);
-    struct sl_order_line line = { .says = SL_ORDER_NOT };
+    struct sl_verdict_line_text line = { .says = SL_VERDICT_LINE_NOT };
 
     if (o->all.count == 0)
         (void)snprintf(line.text, sizeof line.text, "%s", _("do not format: no card was checked"));

@@ -8,35 +8,35 @@
 
 #include <stdbool.h>
 
-#define SL_ORDER_NAMES 320u /* bytes; names that do not fit are only counted */
+#define SL_VERDICT_LINE_NAMES 320u /* bytes; names that do not fit are only counted */
 
-struct sl_order_names {
-    char text[SL_ORDER_NAMES];
+struct sl_verdict_line_names {
+    char text[SL_VERDICT_LINE_NAMES];
     unsigned count, more; /* more: how many of them did not fit */
 };
-struct sl_order {                      /* initialise with { 0 } */
-    struct sl_order_names all, unsafe; /* both cards and kept folders */
-    struct sl_order_names cards, kept, uncleared;
+struct sl_verdict_line {                      /* initialise with { 0 } */
+    struct sl_verdict_line_names all, unsafe; /* both cards and kept folders */
+    struct sl_verdict_line_names cards, kept, uncleared;
     unsigned said_disks;
 };
-enum sl_order_says { SL_ORDER_NOT, SL_ORDER_SAFE_IF, SL_ORDER_SAFE };
-struct sl_order_line {
-    enum sl_order_says says;
-    char text[3 * SL_ORDER_NAMES];
+enum sl_verdict_line_says { SL_VERDICT_LINE_NOT, SL_VERDICT_LINE_SAFE_IF, SL_VERDICT_LINE_SAFE };
+struct sl_verdict_line_text {
+    enum sl_verdict_line_says says;
+    char text[3 * SL_VERDICT_LINE_NAMES];
 };
 
 /* Adds a card under a name that the user knows, such as its roll. */
-void sl_order_add(struct sl_order *o, const char *name, bool safe);
+void sl_verdict_line_add(struct sl_verdict_line *o, const char *name, bool safe);
 /* Adds a folder that is not a card. The verdict never tells the user to format its disk. */
-void sl_order_keep(struct sl_order *o, const char *name, bool safe);
+void sl_verdict_line_keep(struct sl_verdict_line *o, const char *name, bool safe);
 /* Records that a source is safe only if `said_disks` disks are what the user declared them to be.
  * The verdict states this condition. */
-void sl_order_rests_on(struct sl_order *o, unsigned said_disks);
+void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks);
 
 /* Records that this card should have been overwritten but was not, so footage can still be
  * recovered from it. */
-void sl_order_not_cleared(struct sl_order *o, const char *name);
+void sl_verdict_line_not_cleared(struct sl_verdict_line *o, const char *name);
 
 /* Returns the verdict. It is "safe" only if `ended_well` is set, at least one source was added, and
  * all are safe. */
-struct sl_order_line sl_order_line(const struct sl_order *o, bool ended_well);
+struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o, bool ended_well);

@@ -10,19 +10,19 @@
 
 /* Run a program on a clip in the sandbox, and collect its output, up to the limit of `ret`.
  * SL_E_BROKEN: it cannot read the clip. Returns SL_E_CANCELLED as soon as `voice` asks to stop. */
-sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char *program, int clip,
+sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program, int clip,
                 const char *const *args, struct sl_buf *ret, struct sl_err *err);
 /* The same, for a program that is already running. */
-sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct sl_child *child,
+sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, struct sl_child *child,
                     struct sl_buf *ret, struct sl_err *err);
 
 /* sl_media_look() for the stream with this index, or for all streams if `stream` is NULL. */
-sl_rc media_look_at(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc media_look_at(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const char *stream, struct sl_media_look *ret, struct sl_err *err);
 
 struct media_making {
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     int clip;
     const char *const *args; /* ffmpeg's arguments, without the output; NULL-terminated */
     const struct sl_media_look *look;

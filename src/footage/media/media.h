@@ -28,7 +28,7 @@ struct sl_media_look {
 /* Get a clip's properties. `clip` is an open file; O_PATH is enough. SL_E_BROKEN: it cannot be
  * read. A file that does not state its number of frames is read in full, so this returns
  * SL_E_CANCELLED as soon as `voice` asks to stop. */
-sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_look(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     struct sl_media_look *ret, struct sl_err *err);
 
 /* sl_media_read() parses the ffprobe output that sl_media_look() requests. */
@@ -51,6 +51,6 @@ struct sl_media_copying { /* progress callback for a copy */
 /* Make a proxy of a video clip, as an MP4 that every editing program opens, with the same frames,
  * sound tracks and timecode. SL_E_BROKEN: ffmpeg failed or a frame is missing; discard everything
  * that was written to the sink. Returns SL_E_CANCELLED as soon as `voice` asks to stop. */
-sl_rc sl_media_copy(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const struct sl_media_look *look, const struct sl_media_sink *to,
                     const struct sl_media_copying *watch, struct sl_err *err);

@@ -60,7 +60,7 @@ static sl_rc move(struct making *c, bool *over, struct sl_err *err)
     int ready = 0;
 
     while (ready == 0) {
-        SL_TRY(sl_voice_go_on(c->how->voice, err));
+        SL_TRY(sl_reporter_go_on(c->how->voice, err));
         ready = os->ready(os->self, c->ffmpeg.is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > QUIET_MS)

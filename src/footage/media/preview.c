@@ -132,7 +132,7 @@ sl_rc sl_still_read(struct sl_view jpeg, struct sl_buf *ret, struct sl_err *err)
 
 /* The whole picture that stands at `at_ms` or last before it, so that no others are decoded. One
  * thread: each further one holds frames of its own, and the cores are the offload's. */
-static sl_rc still_at(const struct sl_os *os, const struct sl_voice *voice, int clip,
+static sl_rc still_at(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                       uint64_t at_ms, struct sl_buf *ret, struct sl_err *err)
 {
     char when[32], fit[200];
@@ -157,13 +157,13 @@ static sl_rc still_at(const struct sl_os *os, const struct sl_voice *voice, int 
     return sl_still_read(sl_buf_view(&given), ret, err);
 }
 
-sl_rc sl_media_still(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_still(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                      const struct sl_media_look *look, struct sl_buf *ret, struct sl_err *err)
 {
     const uint64_t middle_ms = look->duration_ms >= 2000 ? look->duration_ms / 2 : 0;
 
     if (middle_ms > 0 && still_at(os, voice, clip, middle_ms, ret, NULL) == SL_OK)
         return SL_OK;
-    SL_TRY(sl_voice_go_on(voice, err));
+    SL_TRY(sl_reporter_go_on(voice, err));
     return still_at(os, voice, clip, 0, ret, err);
 }

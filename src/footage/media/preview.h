@@ -14,7 +14,7 @@
 bool sl_media_may_open(struct sl_view front);
 
 /* Like sl_media_look(), but also accepts a recorder's sound files, and does not count frames. */
-sl_rc sl_media_glance(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_glance(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                       struct sl_media_look *ret, struct sl_err *err);
 
 #define SL_STILL_WIDTH     320u /* maximum size of a thumbnail */
@@ -23,7 +23,7 @@ sl_rc sl_media_glance(const struct sl_os *os, const struct sl_voice *voice, int 
 
 /* Append a JPEG thumbnail from the middle of a video clip, or from its start if that fails.
  * SL_E_BROKEN: no frame can be decoded. Returns SL_E_CANCELLED as soon as `voice` asks to stop. */
-sl_rc sl_media_still(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_still(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                      const struct sl_media_look *look, struct sl_buf *ret, struct sl_err *err);
 
 /* Append the essential parts of `jpeg`: its tables, one baseline frame no larger than a thumbnail,

@@ -164,7 +164,7 @@ void sl_media_read(struct sl_view told, struct sl_media_look *ret)
 
 /* ---- asking ---- */
 
-sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct sl_child *child,
+sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, struct sl_child *child,
                     struct sl_buf *ret, struct sl_err *err)
 {
     uint8_t piece[4096];
@@ -172,7 +172,7 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct
     unsigned quiet = 0;
 
     while (got > 0) {
-        SL_TRY(sl_voice_go_on(voice, err));
+        SL_TRY(sl_reporter_go_on(voice, err));
         int ready = os->ready(os->self, child->is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > WAIT_MS)
@@ -188,7 +188,7 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_voice *voice, struct
                : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
 }
 
-sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char *program, int clip,
+sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program, int clip,
                 const char *const *args, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CHILD c = { 0 };
@@ -197,7 +197,7 @@ sl_rc media_ask(const struct sl_os *os, const struct sl_voice *voice, const char
     return media_collect(os, voice, &c, ret, err);
 }
 
-static sl_rc ask_what(const struct sl_os *os, const struct sl_voice *voice, int clip,
+static sl_rc ask_what(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                       const char *formats, const char *stream, struct sl_media_look *ret,
                       struct sl_err *err)
 {
@@ -226,13 +226,13 @@ static sl_rc ask_what(const struct sl_os *os, const struct sl_voice *voice, int 
     return SL_OK;
 }
 
-sl_rc sl_media_glance(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_glance(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                       struct sl_media_look *ret, struct sl_err *err)
 {
     return ask_what(os, voice, clip, SL_MEDIA_CAMERAS ",wav", NULL, ret, err);
 }
 
-sl_rc media_look_at(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc media_look_at(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const char *stream, struct sl_media_look *ret, struct sl_err *err)
 {
     const char *const count[] = {
@@ -265,7 +265,7 @@ sl_rc media_look_at(const struct sl_os *os, const struct sl_voice *voice, int cl
     return SL_OK;
 }
 
-sl_rc sl_media_look(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_look(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     struct sl_media_look *ret, struct sl_err *err)
 {
     return media_look_at(os, voice, clip, NULL, ret, err);

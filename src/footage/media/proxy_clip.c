@@ -19,7 +19,7 @@ static const char *const FILM[] = {
     "+frag_keyframe+delay_moov"
 };
 
-sl_rc sl_media_copy(const struct sl_os *os, const struct sl_voice *voice, int clip,
+sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int clip,
                     const struct sl_media_look *look, const struct sl_media_sink *to,
                     const struct sl_media_copying *watch, struct sl_err *err)
 {

@@ -112,7 +112,7 @@ static void add_rate(struct words *w, const struct sl_media_look *look)
     ADD(w, rate);
 }
 
-static sl_rc copy_picture(const struct sl_os *os, const struct sl_voice *voice, int file,
+static sl_rc copy_picture(const struct sl_os *os, const struct sl_reporter *voice, int file,
                           const struct sl_media_scrub *what, const struct sl_media_sink *to,
                           struct sl_err *err)
 {
@@ -169,7 +169,7 @@ static void add_sound(struct words *w, const struct sl_media_scrub *what)
     add_mix(w, what->channels);
 }
 
-sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *voice, int file,
                           const struct sl_media_scrub *what, const struct sl_media_sink *to,
                           const struct sl_media_copying *watch, struct sl_err *err)
 {

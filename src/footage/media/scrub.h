@@ -48,17 +48,17 @@ const char *sl_media_ending(enum sl_media_kind kind);
 
 /* Inspect `file`, which is open for reading, and plan its copy. SL_E_USAGE: it cannot be copied, or
  * a track must be chosen; the message says what to do. SL_E_BROKEN: ffmpeg cannot read it. */
-sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_reporter *voice, int file,
                           struct sl_media_choice choice, struct sl_media_scrub *ret,
                           struct sl_err *err);
 
 /* Write the copy to `to`, with its picture upright, one sound track, and no timestamps. `watch` may
  * be NULL. Fails like sl_media_copy(). */
-sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc sl_media_scrub_copy(const struct sl_os *os, const struct sl_reporter *voice, int file,
                           const struct sl_media_scrub *what, const struct sl_media_sink *to,
                           const struct sl_media_copying *watch, struct sl_err *err);
 
 /* Check that a copy, which is open for reading, holds nothing but what a player needs. SL_E_BROKEN:
  * it holds more, or that cannot be determined. */
-sl_rc sl_media_scrub_judge(const struct sl_os *os, const struct sl_voice *voice, int copy,
+sl_rc sl_media_scrub_judge(const struct sl_os *os, const struct sl_reporter *voice, int copy,
                            enum sl_media_kind kind, struct sl_err *err);

@@ -12,7 +12,7 @@
 
 #define INFO_MAX (1u << 20)
 
-static sl_rc run_script(const struct sl_os *os, const struct sl_voice *voice, int file,
+static sl_rc run_script(const struct sl_os *os, const struct sl_reporter *voice, int file,
                         const char *script, const char *const *args, struct sl_buf *ret,
                         struct sl_err *err)
 {
@@ -29,7 +29,7 @@ static sl_rc unreadable(struct sl_err *err)
         _("heif-convert cannot read this HEIC picture. Send it from the phone as a JPEG instead"));
 }
 
-sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
                          struct sl_media_scrub *ret, struct sl_err *err)
 {
     static const char script[] = "for p in /usr/bin/heif-convert /usr/bin/heif-info; do "
@@ -66,7 +66,7 @@ sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, i
     return SL_OK;
 }
 
-sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
                       const char *const *args, struct sl_buf *ret, struct sl_err *err)
 {
     static const char script[] = "/usr/bin/heif-convert " SL_CAGE_CLIP " " SL_CAGE_SCRATCH

@@ -36,7 +36,7 @@ struct scrub_streams {
 
 /* List the file's streams in *ret, which must start zeroed. SL_E_BROKEN: the file cannot be
  * read. */
-sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *voice, int file,
                          struct scrub_streams *ret, struct sl_err *err);
 
 /* The sound or picture track to copy, or NULL for none. `wanted` is as in sl_media_choice. Tracks
@@ -50,8 +50,8 @@ __attribute__((format(printf, 2, 3))) void scrub_note(struct sl_media_scrub *pla
 
 /* Both HEIC functions return SL_E_USAGE if heif-convert is not installed or cannot read the
  * file. */
-sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
                          struct sl_media_scrub *ret, struct sl_err *err);
 /* Decode the file, then run ffmpeg with `args`; its output goes to *ret. */
-sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc scrub_copy_heic(const struct sl_os *os, const struct sl_reporter *voice, int file,
                       const char *const *args, struct sl_buf *ret, struct sl_err *err);

@@ -203,7 +203,7 @@ struct packets {
     uint64_t all, hidden;
 };
 
-static sl_rc count_packets(const struct sl_os *os, const struct sl_voice *voice, int file,
+static sl_rc count_packets(const struct sl_os *os, const struct sl_reporter *voice, int file,
                            const char *stream, bool ignore_edits, struct packets *ret,
                            struct sl_err *err)
 {
@@ -235,7 +235,7 @@ static sl_rc count_packets(const struct sl_os *os, const struct sl_voice *voice,
 
 /* A phone shortens a film by an edit list, and the frames that it cuts stay in the file. They are
  * not in the copy, and do not count as missing. Frames that a truncated file lacks do. */
-static sl_rc count_shown_frames(const struct sl_os *os, const struct sl_voice *voice, int file,
+static sl_rc count_shown_frames(const struct sl_os *os, const struct sl_reporter *voice, int file,
                                 const char *stream, struct sl_media_look *look, struct sl_err *err)
 {
     struct packets edited, stored;
@@ -249,7 +249,7 @@ static sl_rc count_shown_frames(const struct sl_os *os, const struct sl_voice *v
     return SL_OK;
 }
 
-static sl_rc plan_film(const struct sl_os *os, const struct sl_voice *voice, int file,
+static sl_rc plan_film(const struct sl_os *os, const struct sl_reporter *voice, int file,
                        const struct scrub_streams *all, const struct scrub_stream *s,
                        struct sl_media_scrub *plan, struct sl_err *err)
 {
@@ -266,7 +266,7 @@ static sl_rc plan_film(const struct sl_os *os, const struct sl_voice *voice, int
     return all->mp4 ? count_shown_frames(os, voice, file, stream, &plan->look, err) : SL_OK;
 }
 
-static sl_rc plan_tracks(const struct sl_os *os, const struct sl_voice *voice, int file,
+static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *voice, int file,
                          const struct scrub_streams *all, struct sl_media_choice choice,
                          struct sl_media_scrub *plan, struct sl_err *err)
 {
@@ -296,7 +296,7 @@ static sl_rc plan_tracks(const struct sl_os *os, const struct sl_voice *voice, i
     return SL_OK;
 }
 
-sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_reporter *voice, int file,
                           struct sl_media_choice choice, struct sl_media_scrub *ret,
                           struct sl_err *err)
 {

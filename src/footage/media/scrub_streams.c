@@ -141,7 +141,7 @@ static sl_rc unreadable(struct sl_err *err)
                      "try saving it as JPEG, PNG, MP4 or WAV"));
 }
 
-sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_voice *voice, int file,
+sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *voice, int file,
                          struct scrub_streams *ret, struct sl_err *err)
 {
     static const char entries[] =

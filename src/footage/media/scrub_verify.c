@@ -111,7 +111,7 @@ static bool is_known(struct sl_view name, struct sl_view value)
     return false;
 }
 
-static sl_rc judge_tags(const struct sl_os *os, const struct sl_voice *voice, int copy,
+static sl_rc judge_tags(const struct sl_os *os, const struct sl_reporter *voice, int copy,
                         struct sl_err *err)
 {
     static const char *const what[] = {
@@ -140,7 +140,7 @@ static sl_rc judge_tags(const struct sl_os *os, const struct sl_voice *voice, in
 }
 
 /* Its messages alone, as a film of their own: there are none. */
-static sl_rc judge_messages(const struct sl_os *os, const struct sl_voice *voice, int copy,
+static sl_rc judge_messages(const struct sl_os *os, const struct sl_reporter *voice, int copy,
                             struct sl_err *err)
 {
     static const char *const what[] = { "-nostdin",  "-v",
@@ -158,7 +158,7 @@ static sl_rc judge_messages(const struct sl_os *os, const struct sl_voice *voice
     return messages.len == 0 ? SL_OK : too_much(err);
 }
 
-sl_rc sl_media_scrub_judge(const struct sl_os *os, const struct sl_voice *voice, int copy,
+sl_rc sl_media_scrub_judge(const struct sl_os *os, const struct sl_reporter *voice, int copy,
                            enum sl_media_kind kind, struct sl_err *err)
 {
     SL_TRY(judge_parts(os, copy, kind, err));

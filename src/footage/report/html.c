@@ -259,18 +259,18 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
                         const struct sl_report_verdict *said)
 {
     const struct sl_verdict *v = said->verdict;
-    struct sl_order card = { 0 };
+    struct sl_verdict_line card = { 0 };
     bool any = false;
 
     (void)head;
-    (v->kept ? sl_order_keep : sl_order_add)(&card, said->roll, v->safe);
-    sl_order_rests_on(&card, v->said_disks);
+    (v->kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, said->roll, v->safe);
+    sl_verdict_line_rests_on(&card, v->said_disks);
     /* A page from the vault may be in another language than who asks for a copy. */
     report_put(p, v->safe ? "<section class=\"said verdict safe\" lang=\""
                           : "<section class=\"said verdict\" lang=\"");
     report_html_between(p, "", _("en"), "\" dir=\"");
     report_html_between(p, "", _("ltr"), "\">\n");
-    report_html_between(p, "<h2>", sl_order_line(&card, true).text, "</h2>\n");
+    report_html_between(p, "<h2>", sl_verdict_line_text(&card, true).text, "</h2>\n");
     if (v->number[0] != '\0') {
         report_html_between(p, "<p>", _("Roll number"), ": <bdi>");
         report_html_between(p, "", v->number, "</bdi></p>\n");

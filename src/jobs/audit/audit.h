@@ -14,7 +14,7 @@
 
 struct sl_care_in {
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     struct sl_home *home;
     const struct sl_vault *vault;
     struct sl_journal *journal;

@@ -66,7 +66,7 @@ static void ask_keeper(void *job, size_t place)
     const struct sl_journal *j = s->c->in->journal;
 
     bool ready = sl_slip_room_make(&room, NULL) == SL_OK;
-    for (size_t i = 0; i < s->entries->count && sl_voice_go_on(s->c->in->voice, NULL) == SL_OK;
+    for (size_t i = 0; i < s->entries->count && sl_reporter_go_on(s->c->in->voice, NULL) == SL_OK;
          i++) {
         const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(s->entries, i));
         s->tell(s->c, i, &e, place, ready ? prove_slip(s->c, &e, place, &room) : SL_HELD_UNHEARD);
@@ -82,5 +82,5 @@ sl_rc sl_care_prove_slips(struct care *c, const struct sl_table *entries, slip_t
 
     sl_crew_each(n, c->in->one_thread ? 1 : most > 0 && most < n ? most : n, ask_keeper, &s);
     SL_TRY(sl_journal_sound(c->in->journal, err));
-    return sl_voice_go_on(c->in->voice, err);
+    return sl_reporter_go_on(c->in->voice, err);
 }

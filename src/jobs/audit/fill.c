@@ -136,7 +136,7 @@ static sl_rc fill_entry(struct care *c, const struct sl_journal_entry *e, struct
     struct sl_view bytes;
     struct sl_journal *j = c->in->journal;
 
-    SL_TRY(sl_voice_go_on(c->in->voice, err));
+    SL_TRY(sl_reporter_go_on(c->in->voice, err));
     sl_rc had = sl_journal_slip_at(j, c->fill_place, e, &j->room, &name, &bytes, &why);
     if (had == SL_E_RETRY || had == SL_E_SYSTEM) /* given now, it might lie there twice */
         return sl_fail(err, had, _("cannot find out what keeper '%s' already has: %s"),

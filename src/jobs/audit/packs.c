@@ -196,7 +196,7 @@ static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err 
         c->next_run++;
         c->next_pack = 0;
     }
-    return sl_voice_go_on(c->in->voice, err);
+    return sl_reporter_go_on(c->in->voice, err);
 }
 
 static void tell(struct care *c, const struct look *l)

@@ -21,7 +21,7 @@
 
 struct sl_clear_in {
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     const char *card; /* the card's root folder */
     const char *roll; /* shown in the confirmation; NULL if there is none */
 };

@@ -183,7 +183,7 @@ static sl_rc look_at_files(struct looking *l, struct sl_clear_seen *ret, struct 
     SL_TRY(sl_card_walk_new(l->card, &walk, err));
     l->facts->nobodys = l->facts->of_camera = true;
     while (more) {
-        SL_TRY(sl_voice_go_on(l->in->voice, err));
+        SL_TRY(sl_reporter_go_on(l->in->voice, err));
         SL_TRY(sl_card_next(walk, &item, &more, err));
         if (more)
             see(l, &item);

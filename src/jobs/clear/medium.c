@@ -32,7 +32,7 @@ sl_rc sl_clear_still_there(const struct clearing *c, struct sl_err *err)
 {
     struct sl_os_medium now;
 
-    SL_TRY(sl_voice_go_on(c->in->voice, err));
+    SL_TRY(sl_reporter_go_on(c->in->voice, err));
     return c->os->medium(c->os->self, c->top, &now) == 0 && now.number == c->judged->medium
                ? SL_OK
                : sl_clear_changed(err);

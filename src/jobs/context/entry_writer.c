@@ -302,7 +302,7 @@ static void send_all(struct sl_scribe *b)
 
 sl_rc sl_scribe_send(struct sl_scribe *b, struct sl_err *err)
 {
-    struct sl_voice voice = sl_vault_voice(b->sl);
+    struct sl_reporter voice = sl_vault_reporter(b->sl);
 
     SL_TRY(sl_spool_take(b->spool, err));
     sl_way_begin(&b->way, sl_os_of(b->sl), b->vault, SL_PATIENCE_ANSWER);

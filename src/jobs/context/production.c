@@ -57,9 +57,9 @@ static void progress(void *who, const struct sl_progress *p)
     sl_tell_progress(who, p);
 }
 
-struct sl_voice sl_vault_voice(struct sl *sl)
+struct sl_reporter sl_vault_reporter(struct sl *sl)
 {
-    return (struct sl_voice){ sl, stopped, say, progress };
+    return (struct sl_reporter){ sl, stopped, say, progress };
 }
 
 void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v)
@@ -157,7 +157,7 @@ sl_rc sl_vault_open_with(struct sl *sl, const struct sl_home_at *at, const struc
 {
     char path[PATH_ROOM];
 
-    *ret = (struct sl_vault_open){ .voice = sl_vault_voice(sl) };
+    *ret = (struct sl_vault_open){ .voice = sl_vault_reporter(sl) };
     warn_of_swap(sl);
     SL_TRY(sl_vault_home_path(at, path, sizeof path, err));
     if (at->kit != NULL && at->production != NULL)

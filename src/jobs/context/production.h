@@ -18,7 +18,7 @@ struct sl_vault_open { /* an unlocked production in its home */
     struct sl_vault *vault;
     struct sl_fleet *fleet;  /* tracks which keepers were unreachable */
     struct sl_secret *words; /* the passphrase; NULL if there is none */
-    struct sl_voice voice;
+    struct sl_reporter voice;
     bool low_memory;  /* the user's setting; applies when encrypting under the passphrase again */
     bool kit;         /* opened from a kit, not from a production in the home */
     bool people;      /* load only control entries: sl_journal_load_people() */
@@ -75,7 +75,7 @@ sl_rc sl_vault_home_path(const struct sl_home_at *at, char *ret, size_t room, st
 /* Sets the vault's network options for this run: the user's limits, and cancellation of waits by
  * Ctrl-C. The vault's network proxy is unchanged. `sl` must outlive the vault. */
 void sl_vault_net(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v);
-struct sl_voice sl_vault_voice(struct sl *sl);
+struct sl_reporter sl_vault_reporter(struct sl *sl);
 /* Warns that a keeper has stalled. It is the `quiet` callback of sl_net_rules, and `who` is the
  * vault. */
 void sl_vault_quiet(void *who, const char *where, unsigned seconds);

@@ -17,7 +17,7 @@ static sl_rc fetch(struct sl_journal *j, const struct sl_journal_entry *e,
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_session session;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_slip slip;
 
     *ret = (struct sl_locker_text){ .statement = true };

@@ -99,7 +99,7 @@ static sl_rc fill_sealed(struct vouching *w, struct sl_journal *j, struct sl_err
 static sl_rc ask(struct vouching *w, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_voice voice = sl_vault_voice(w->sl);
+    struct sl_reporter voice = sl_vault_reporter(w->sl);
 
     SL_TRY(sl_journal_load_first(sl_os_of(w->sl), w->v, &voice, &j, err));
     look_at_people(w, j);

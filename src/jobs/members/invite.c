@@ -231,7 +231,7 @@ sl_rc sl_invited_founding(struct sl_journal *j, struct sl_buf *plain, struct sl_
 {
     const struct sl_journal_entry *e = sl_believed(j, SL_ENTRY_FOUNDING, NULL);
     struct sl_slip slip;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_session session;
 
     if (e == NULL)

@@ -48,7 +48,7 @@ static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
     struct sl_invitation in;
     struct sl_founding *founding = NULL;
     struct sl_session session = { 0 };
-    struct sl_record record;
+    struct sl_entry_record record;
     uint8_t production[SL_PRODUCTION_BYTES];
 
     sl_rc rc = sl_slip_judge(slip, &record, &session, err);

@@ -171,7 +171,7 @@ sl_rc sl_offload_check(void *job, void *item, struct sl_line *line, struct sl_er
     struct flight *f = item;
     struct sl_second **second = &o->seconds[sl_line_worker(line)];
 
-    SL_TRY(sl_voice_go_on(o->in->voice, err));
+    SL_TRY(sl_reporter_go_on(o->in->voice, err));
     if (!f->bare) {
         if (*second == NULL)
             SL_TRY(sl_second_new(o->card, second, err));

@@ -214,7 +214,7 @@ static void take_over(struct sl_small *s, const struct sl_offload_in *in)
 {
     s->in = *in;
     s->voice = in->voice;
-    s->quiet = (struct sl_voice){ s, quiet_stopped, quiet_say, quiet_progress };
+    s->quiet = (struct sl_reporter){ s, quiet_stopped, quiet_say, quiet_progress };
     s->held_as = in->roll;
     s->in.voice = &s->quiet;
     s->in.roll = s->roll;

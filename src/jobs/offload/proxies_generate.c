@@ -39,7 +39,7 @@ struct making {
 
 static void show(const struct making *m, uint64_t of_clip)
 {
-    const struct sl_voice *v = m->small->voice;
+    const struct sl_reporter *v = m->small->voice;
     struct sl_progress p = { .task = "proxies",
                              .done_bytes = m->done_bytes + of_clip,
                              .all_bytes = m->all_bytes,
@@ -61,7 +61,7 @@ static void frame(void *who, uint64_t frames)
 
 static void say(const struct making *m, enum sl_level level, const char *text)
 {
-    const struct sl_voice *v = m->small->voice;
+    const struct sl_reporter *v = m->small->voice;
 
     v->say(v->who, level, text);
 }
@@ -226,7 +226,7 @@ void sl_small_make(struct sl_small *s)
     struct sl_err why = { 0 };
     char text[600];
 
-    if (!s->makes || s->missing == 0 || sl_voice_go_on(s->voice, NULL) != SL_OK)
+    if (!s->makes || s->missing == 0 || sl_reporter_go_on(s->voice, NULL) != SL_OK)
         return;
     if (sl_card_open(s->in.os, s->in.card, &s->card, NULL) != SL_OK) {
         say_taken_out(&m);

@@ -10,9 +10,9 @@
 
 struct sl_small {
     struct sl_offload_in in; /* offload settings for the proxy roll */
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     /* silent reporter for its runs; the card's own run reports keeper problems */
-    struct sl_voice quiet;
+    struct sl_reporter quiet;
     struct sl_card *card;
     uint8_t identity[SL_SHA256_BYTES];
     struct sl_clips clips;

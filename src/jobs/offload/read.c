@@ -374,7 +374,7 @@ sl_rc sl_offload_read(void *job, void *item, struct sl_line *line, struct sl_err
     (void)item;
     while (!passed && !o->reader.walked) {
         struct sl_err why = { 0 };
-        SL_TRY(sl_voice_go_on(o->in->voice, err));
+        SL_TRY(sl_reporter_go_on(o->in->voice, err));
         if (fill(o, line, &passed, &why) != SL_OK)
             SL_TRY(sl_bad_file(o, &why, err));
     }

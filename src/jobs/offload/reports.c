@@ -251,7 +251,7 @@ sl_rc sl_reports_end(struct offload *o, struct sl_err *err)
         if (sl_bad_any(o))
             sl_glances_spare_card(r->glances);
         sl_glances_end(r->glances);
-        SL_TRY(sl_voice_go_on(o->in->voice, err)); /* the next run looks at the rest */
+        SL_TRY(sl_reporter_go_on(o->in->voice, err)); /* the next run looks at the rest */
     }
     locale_t before = sl_words_of_source();
     sl_rc rc = r->later != NULL ? write_later(o, err) : SL_OK;

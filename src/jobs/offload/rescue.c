@@ -73,7 +73,7 @@ static sl_rc try_range(struct rescue *r, uint64_t at, size_t bytes, bool *there,
     struct sl_err why = { 0 };
     uint64_t began = o->os->monotonic_ns(o->os->self);
 
-    SL_TRY(sl_voice_go_on(o->in->voice, err));
+    SL_TRY(sl_reporter_go_on(o->in->voice, err));
     *there = false;
     for (size_t done = 0; done < bytes;) {
         const uint8_t *piece = NULL;

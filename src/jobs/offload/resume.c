@@ -51,7 +51,7 @@ static sl_rc read_again(struct offload *o, uint64_t bytes, struct sl_err *err)
     for (uint64_t at = 0; at < bytes;) {
         const uint8_t *piece = NULL;
         size_t got = 0;
-        SL_TRY(sl_voice_go_on(o->in->voice, err));
+        SL_TRY(sl_reporter_go_on(o->in->voice, err));
         SL_TRY(sl_second_read(second, sl_card_path(r->item), &r->item->stamp, at, bytes - at,
                               &piece, &got, err));
         sl_content_hash_put(r->hash, (struct sl_view){ piece, got });

@@ -61,7 +61,7 @@ sl_rc sl_offload_hand(void *job, void *item, struct sl_line *line, struct sl_err
     bool bare = f->bare;
 
     (void)line;
-    SL_TRY(sl_voice_go_on(o->in->voice, err));
+    SL_TRY(sl_reporter_go_on(o->in->voice, err));
     if (!bare)
         SL_TRY(describe_pack(p, f, err));
     line_up(o, f, p);

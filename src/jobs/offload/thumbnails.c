@@ -64,7 +64,7 @@ static bool is_over(struct sl_glances *g)
     uint64_t until_ns = g->until_ns;
     sl_gate_unlock(g->gate);
     return (until_ns != UINT64_MAX && now_ns(g) >= until_ns) ||
-           sl_voice_go_on(g->in->voice, NULL) != SL_OK;
+           sl_reporter_go_on(g->in->voice, NULL) != SL_OK;
 }
 
 static bool turn_is_over(void *who)
@@ -110,7 +110,7 @@ static enum sl_glance_end keep_picture(struct sl_glances *g, struct sl_glance *c
 static enum sl_glance_end look_into(struct sl_glances *g, struct sl_glance *c, int clip)
 {
     struct turn turn = { g, now_ns(g) + CLIP_NS };
-    const struct sl_voice voice = { .who = &turn, .stopped = turn_is_over };
+    const struct sl_reporter voice = { .who = &turn, .stopped = turn_is_over };
     SL_AUTO_CLEAR(buf) jpeg = sl_buf_upto(SL_STILL_BYTES_MAX);
 
     sl_rc rc = sl_media_glance(g->in->os, &voice, clip, &c->look, NULL);

@@ -75,7 +75,7 @@ static bool is_given(struct sl_journal *j, const struct sl_journal_entry *e)
 {
     SL_AUTO_CLEAR(buf) care = sl_buf_upto(SL_SLIP_BYTES);
     struct sl_slip slip;
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_session session;
 
     return sl_journal_whole(j, e, &care, &slip, &record, &session, NULL) == SL_OK;

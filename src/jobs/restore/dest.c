@@ -268,7 +268,7 @@ static sl_rc hash_on(struct restore *r, uint64_t until, struct sl_err *err)
             sl_sha256_put(r->existing, (struct sl_view){ piece, (size_t)got });
         r->existing_done += got > 0 ? (uint64_t)got : 0;
         if (rc == SL_OK)
-            rc = sl_voice_go_on(r->in->voice, err);
+            rc = sl_reporter_go_on(r->in->voice, err);
     }
     free(piece);
     return rc;

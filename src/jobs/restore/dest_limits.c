@@ -156,7 +156,7 @@ sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err)
     if (!r->strict && !r->folds_case)
         return SL_OK;
     for (size_t i = 0; rc == SL_OK && i < roll->part_count; i++) {
-        rc = sl_voice_go_on(r->in->voice, err);
+        rc = sl_reporter_go_on(r->in->voice, err);
         if (rc == SL_OK && /* one that cannot be read is told when its turn comes */
             sl_plan_part(r, i, NULL) == SL_OK)
             rc = look_at(r, &f, err);

@@ -313,7 +313,7 @@ sl_rc sl_restore_fetch(void *job, void *item, struct sl_line *line, struct sl_er
     struct restore *r = job;
     struct cargo *c = item;
     struct sl_err why = { 0 };
-    sl_rc rc = sl_voice_go_on(r->in->voice, err);
+    sl_rc rc = sl_reporter_go_on(r->in->voice, err);
 
     if (rc != SL_OK)
         return rc;

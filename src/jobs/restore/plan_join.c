@@ -130,7 +130,7 @@ sl_rc sl_plan_join(struct restore *r, size_t *part, struct sl_err *err)
     bool joined = true;
 
     while (joined && *part + 1 < roll->part_count) {
-        SL_TRY(sl_voice_go_on(r->in->voice, err));
+        SL_TRY(sl_reporter_go_on(r->in->voice, err));
         const struct sl_journal_entry next = sl_roll_part(r->in->journal, roll, *part + 1);
         SL_TRY(join(r, &next, &raw, &joined, err));
         *part += joined ? 1 : 0;

@@ -22,7 +22,7 @@
 struct sl_looking;
 struct sl_looking_in { /* everything here must outlive the reader */
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     const struct sl_vault *vault;
     struct sl_journal *journal;   /* for the reader's exclusive use */
     const struct sl_aside *aside; /* temporary storage for the names of large rolls; may be NULL */

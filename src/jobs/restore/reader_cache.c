@@ -160,7 +160,7 @@ static sl_rc copy(struct sl_looking *l, struct look_pack *p, uint64_t at, size_t
     else
         sl_look_leaves_want(l, p, slice, leaf, leaf);
     sl_gate_wait(l->gate, LOOK_TICK_MS);
-    return sl_voice_go_on(l->in.voice, err);
+    return sl_reporter_go_on(l->in.voice, err);
 }
 
 sl_rc sl_look_payload(struct sl_looking *l, struct look_pack *p, uint64_t at, size_t len,

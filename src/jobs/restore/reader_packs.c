@@ -154,7 +154,7 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
         return sl_fail(err, SL_E_BROKEN, _("the manifest refers to a part in another locker"));
     const size_t session = part->session.index + 1;
     while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
-        SL_TRY(sl_voice_go_on(l->in.voice, err));
+        SL_TRY(sl_reporter_go_on(l->in.voice, err));
         sl_gate_wait(l->gate, LOOK_TICK_MS);
         part = find_part(l, t->files->parts[p->part]);
         if (part == NULL)
@@ -267,7 +267,7 @@ static sl_rc search(struct sl_looking *l, struct look_pack *p, uint64_t offset, 
 
     for (size_t apart = 0; apart < count; apart++) { /* 0: one alone */
         for (size_t i = 0; i + apart < count; i++) {
-            SL_TRY(sl_voice_go_on(l->in.voice, err));
+            SL_TRY(sl_reporter_go_on(l->in.voice, err));
             avoid(l, p, 1u << i | 1u << (i + apart));
             if (open_chunks(l, p, offset, bytes, to, NULL) != SL_OK)
                 continue;

@@ -99,7 +99,7 @@ static sl_rc take_line(void *who, const struct sl_manifest_line *in, struct sl_e
 
     if (in->replaced && r->roll->whole) /* a made one stands in its place */
         return SL_OK;
-    SL_TRY(sl_voice_go_on(r->l->in.voice, err));
+    SL_TRY(sl_reporter_go_on(r->l->in.voice, err));
     for (size_t i = 0; i < in->path_bytes; i++)
         r->path[i] = as_sorted(in->path[i]);
     SL_TRY(sl_roster_add(&r->lines, 0, (struct sl_view){ (uint8_t *)r->path, in->path_bytes }, &l,

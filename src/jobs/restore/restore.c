@@ -51,7 +51,7 @@ sl_rc sl_restore_want(void *job, void *item, struct sl_line *line, struct sl_err
     struct restore *r = job;
 
     (void)item;
-    SL_TRY(sl_voice_go_on(r->in->voice, err));
+    SL_TRY(sl_reporter_go_on(r->in->voice, err));
     if (r->next_stop == r->plan->stop_count) {
         sl_line_end(line);
         return SL_OK;
@@ -147,7 +147,7 @@ static sl_rc decide(struct restore *r, struct sl_err *err)
 
     for (size_t i = 0; i < p->count; i++) {
         struct plan_line *l = &p->lines[i];
-        SL_TRY(sl_voice_go_on(r->in->voice, err));
+        SL_TRY(sl_reporter_go_on(r->in->voice, err));
         if (!sl_plan_matches(r, sl_plan_path(p, l)) || sl_plan_stays(r, l))
             continue;
         r->found = true;
@@ -171,7 +171,7 @@ static sl_rc count_wanted(struct restore *r, uint64_t *bytes, struct sl_err *err
     const struct sl_roll *roll = r->in->roll;
 
     for (size_t i = 0; i < roll->part_count; i++) {
-        SL_TRY(sl_voice_go_on(r->in->voice, err));
+        SL_TRY(sl_reporter_go_on(r->in->voice, err));
         if (sl_plan_part(r, i, NULL) != SL_OK)
             continue;
         for (size_t n = 0; n < r->plan->count; n++) {
@@ -250,7 +250,7 @@ static sl_rc look_for_gaps(struct restore *r, struct sl_err *err)
     if (!r->in->one_thread && most == 0)
         return sl_crew_start(count, look_at, NULL, r, &r->lookers, err);
     sl_crew_each(count, r->in->one_thread ? 1 : most, look_at, r);
-    return sl_voice_go_on(r->in->voice, err);
+    return sl_reporter_go_on(r->in->voice, err);
 }
 
 static void await_gaps(struct restore *r)
@@ -608,7 +608,7 @@ static sl_rc show_all(const struct sl_restore_in *in, struct showing *s, struct 
         rc = sl_fail_memory(err);
     for (size_t i = 0; rc == SL_OK && i < in->roll->part_count; i++) {
         const struct sl_journal_entry part = sl_roll_part(in->journal, in->roll, i);
-        rc = sl_voice_go_on(in->voice, err);
+        rc = sl_reporter_go_on(in->voice, err);
         if (rc == SL_OK)
             rc = sl_journal_hash(in->journal, &part, s->part, err);
         if (rc == SL_OK)

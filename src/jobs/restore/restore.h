@@ -16,7 +16,7 @@
 
 struct sl_restore_in {
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     struct sl_home *home; /* where long lists are spilled; NULL: keep them in memory */
     const struct sl_vault *vault;
     struct sl_journal *journal; /* loaded thoroughly */

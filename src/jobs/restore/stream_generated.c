@@ -58,7 +58,7 @@ static sl_rc read_line(struct reading *t, const struct plan_line *l, struct sl_e
         sl_sha256_restart(r->hash);
     for (size_t i = 0; i < l->extent_count; i++) {
         const struct plan_extent *e = &r->plan->extents[l->first_extent + i];
-        SL_TRY(sl_voice_go_on(r->in->voice, err));
+        SL_TRY(sl_reporter_go_on(r->in->voice, err));
         SL_TRY(open_pack(t, e, err));
         struct sl_view bytes = { r->cargoes[0].content + e->offset, e->bytes };
         sl_sha256_put(r->hash, bytes);

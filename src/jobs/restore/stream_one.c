@@ -55,7 +55,7 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
 
     for (size_t i = 0; i < roll->part_count && !over; i++) {
         struct sl_err why = { 0 };
-        SL_TRY(sl_voice_go_on(r->in->voice, err));
+        SL_TRY(sl_reporter_go_on(r->in->voice, err));
         sl_rc rc = sl_plan_part(r, i, &why);
         if (rc == SL_OK)
             SL_TRY(hand_part(r, &over, err));

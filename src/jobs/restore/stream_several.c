@@ -29,7 +29,7 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
 
     for (size_t i = 0; i < roll->part_count; i++) {
         struct sl_err why = { 0 };
-        SL_TRY(sl_voice_go_on(r->in->voice, err));
+        SL_TRY(sl_reporter_go_on(r->in->voice, err));
         sl_rc rc = sl_plan_part(r, i, &why);
         if (rc == SL_E_BROKEN || rc == SL_E_REFUSED)
             return sl_hand_lacks(r, why.text, err);

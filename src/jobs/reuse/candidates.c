@@ -62,7 +62,7 @@ sl_rc sl_earlier_walk(struct finding *f, sl_earlier_each *each, void *who, struc
     SL_TRY(sl_have(item, err));
     sl_rc rc = sl_card_walk_new(f->in->card, &walk, err);
     for (uint64_t i = 0; rc == SL_OK && more; i++) {
-        rc = sl_voice_go_on(f->in->voice, err);
+        rc = sl_reporter_go_on(f->in->voice, err);
         if (rc == SL_OK)
             rc = sl_card_next(walk, item, &more, err);
         if (rc == SL_OK && more && i >= f->in->first_item && item->type == SL_CARD_FILE &&
@@ -170,7 +170,7 @@ static sl_rc see_line(void *who, const struct sl_manifest_line *line, struct sl_
     struct building *b = who;
     struct finding *f = b->f;
 
-    SL_TRY(sl_voice_go_on(&f->voice, err));
+    SL_TRY(sl_reporter_go_on(&f->voice, err));
     if (line->type != SL_MANIFEST_FILE || line->made[0] != '\0')
         return SL_OK;
     if (line->from == 0 || !b->open || b->until != line->from || b->file.size != line->size)

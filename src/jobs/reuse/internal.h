@@ -29,7 +29,7 @@ struct wanted { /* a range of a card file that an old pack is expected to hold *
 
 struct finding {
     const struct sl_earlier_in *in;
-    struct sl_voice voice; /* reporter for reads from keepers; stops them at the deadline */
+    struct sl_reporter voice; /* reporter for reads from keepers; stops them at the deadline */
     uint64_t until_ns;
     struct sl_journal *journal;
     size_t files_max, extents_max;

@@ -40,7 +40,7 @@ static sl_rc hash_stretch(struct matching *m, struct sl_reading *reading, uint64
     while (bytes > 0) {
         struct iovec to = { m->piece, bytes < PIECE_BYTES ? (size_t)bytes : PIECE_BYTES };
         size_t got = 0;
-        SL_TRY(sl_voice_go_on(m->f->in->voice, err));
+        SL_TRY(sl_reporter_go_on(m->f->in->voice, err));
         SL_TRY(sl_reading_next(reading, &to, 1, &got, err));
         if (got == 0) /* cannot be: the extents have as many bytes as the file */
             return sl_fail(err, SL_E_BROKEN, _("a file on the card is shorter than expected"));

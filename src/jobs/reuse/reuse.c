@@ -74,7 +74,7 @@ static bool stopped(void *who)
 {
     const struct finding *f = who;
 
-    return sl_voice_go_on(f->in->voice, NULL) != SL_OK ||
+    return sl_reporter_go_on(f->in->voice, NULL) != SL_OK ||
            f->in->os->monotonic_ns(f->in->os->self) > f->until_ns;
 }
 
@@ -93,7 +93,7 @@ static void be_patient(struct finding *f)
         bytes += f->sizes[i].size * f->sizes[i].files;
     f->until_ns = f->in->os->monotonic_ns(f->in->os->self) +
                   (SL_EARLIER_LEAST_S + bytes / SL_EARLIER_LINE) * UINT64_C(1000000000);
-    f->voice = (struct sl_voice){ .who = f, .stopped = stopped, .say = sl_earlier_hush };
+    f->voice = (struct sl_reporter){ .who = f, .stopped = stopped, .say = sl_earlier_hush };
 }
 
 /* ---- the steps ---- */
@@ -114,7 +114,7 @@ static sl_rc say_unknown(const struct finding *f, struct sl_err *why, struct sl_
 {
     char text[600];
 
-    SL_TRY(sl_voice_go_on(f->in->voice, err));
+    SL_TRY(sl_reporter_go_on(f->in->voice, err));
     if (why->rc == SL_E_CANCELLED)
         (void)sl_fail(why, SL_E_RETRY, _("reading them could take longer than sending the card"));
     (void)snprintf(text, sizeof text,

@@ -37,7 +37,7 @@
 
 struct sl_earlier_in {
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     struct sl_home *home;
     const struct sl_vault *vault;
     /* A recently loaded journal, or NULL. The first function that needs a journal takes ownership

@@ -91,7 +91,7 @@ static sl_rc prove_roll(const struct sl_earlier_in *in, struct sl_journal *j,
 sl_rc sl_earlier_again(const struct sl_earlier_in *in, const struct sl_id *roll, uint64_t parts,
                        uint32_t *proved, struct sl_err *err)
 {
-    const struct sl_voice quiet = { .who = in->voice->who,
+    const struct sl_reporter quiet = { .who = in->voice->who,
                                     .stopped = in->voice->stopped,
                                     .say = sl_earlier_hush };
     SL_AUTO_FREE(journal) *j = NULL;

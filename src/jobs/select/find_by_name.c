@@ -236,12 +236,12 @@ static void note_near(struct near *n, const struct sl_found *found, unsigned sli
 }
 
 /* In small letters, as far as it may be compared; without its ending where `like` has none. */
-static void plain_name(struct sl_view path, const char *like, char ret[SL_SLIPS_MAX + 2])
+static void plain_name(struct sl_view path, const char *like, char ret[SL_EDIT_DISTANCE_WORD_MAX + 2])
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
     size_t skip = slash != NULL ? (size_t)(slash - path.at) + 1 : 0;
 
-    (void)snprintf(ret, SL_SLIPS_MAX + 2, "%.*s", (int)(path.len - skip),
+    (void)snprintf(ret, SL_EDIT_DISTANCE_WORD_MAX + 2, "%.*s", (int)(path.len - skip),
                    (const char *)path.at + skip);
     if (strchr(like, '.') == NULL)
         ret[strcspn(ret, ".")] = '\0';
@@ -252,7 +252,7 @@ static void plain_name(struct sl_view path, const char *like, char ret[SL_SLIPS_
 static sl_rc look_how_near(void *who, const struct sl_found *found, struct sl_err *err)
 {
     struct near *n = who;
-    char typed[SL_SLIPS_MAX + 2], name[SL_SLIPS_MAX + 2];
+    char typed[SL_EDIT_DISTANCE_WORD_MAX + 2], name[SL_EDIT_DISTANCE_WORD_MAX + 2];
 
     (void)err;
     if (found->line == NULL || found->fit == SL_FIT_FOLDER)
@@ -263,7 +263,7 @@ static sl_rc look_how_near(void *who, const struct sl_found *found, struct sl_er
     }
     plain_name(sl_view_of(n->name), n->name, typed);
     plain_name((struct sl_view){ found->line->path, found->line->path_bytes }, n->name, name);
-    unsigned slips = sl_slips(typed, name);
+    unsigned slips = sl_edit_distance(typed, name);
     if (slips <= (strlen(typed) < 6 ? 1u : 2u))
         note_near(n, found, slips);
     return SL_OK;

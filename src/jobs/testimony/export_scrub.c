@@ -73,7 +73,7 @@ static void patch(void *who, struct sl_view first)
         c->trouble = errno;
 }
 
-static sl_rc scrub(struct copying *c, const struct sl_voice *voice, struct sl_media_scrub *what,
+static sl_rc scrub(struct copying *c, const struct sl_reporter *voice, struct sl_media_scrub *what,
                    struct sl_err *err)
 {
     const struct sl_os *os = sl_os_of(c->sl);

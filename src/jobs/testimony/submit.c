@@ -118,7 +118,7 @@ static sl_rc say_all(struct sl_story *s, struct sl_scribe *b, const struct whom 
 /* ---- the files themselves ---- */
 
 struct ears { /* of a journey that speaks of cards: only its warnings are of use here */
-    const struct sl_voice *to;
+    const struct sl_reporter *to;
 };
 
 static void hear(void *who, enum sl_level level, const char *text)
@@ -163,7 +163,7 @@ static sl_rc send_files(struct sl_story *s, struct sl_vault_open *o, struct sl_e
     struct sl_card_given given[SL_STORY_FILES];
     char roll[SL_ALIAS_MAX + 1];
     struct ears ears = { &o->voice };
-    const struct sl_voice voice = { &ears, is_stopped, hear, see };
+    const struct sl_reporter voice = { &ears, is_stopped, hear, see };
     struct sl_verdict *v = calloc(1, sizeof *v); /* some 30 KiB */
     unsigned dropped = 0;
 

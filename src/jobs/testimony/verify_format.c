@@ -123,14 +123,14 @@ static bool read_entry(struct sl_view entry, struct sl_view body, uint8_t line[S
 
     const struct sl_view line_salt = sl_cur_take(&c, SL_SHA256_BYTES);
     const struct sl_view salted[] = { sl_cur_take(&c, SL_SALT_BYTES), body };
-    const struct sl_view record = sl_cur_take(&c, SL_RECORD_BYTES);
+    const struct sl_view record = sl_cur_take(&c, SL_ENTRY_RECORD_BYTES);
     const struct sl_view signature = sl_cur_take(&c, SL_SIGNATURE_BYTES);
     if (!sl_cur_done(&c))
         return false;
     sl_sha256_of_pieces(salted, 2, hash);
     if (memcmp(hash, record.at + BODY_HASH_OFFSET, sizeof hash) != 0)
         return false;
-    sl_record_hash(record.at, signature.at, hash);
+    sl_entry_record_hash(record.at, signature.at, hash);
     sl_dated_line(line_salt.at, (struct sl_view){ hash, sizeof hash }, line);
     return true;
 }

@@ -31,7 +31,7 @@ const char *sl_cli_check_page(void)
 struct showing {
     struct sl_cli_out *out;
     struct sl_json_pen *pen;
-    struct sl_order cards;
+    struct sl_verdict_line cards;
     bool all; /* every roll: the last line may have no room for all names */
 };
 
@@ -159,7 +159,7 @@ static void write_roll(struct sl_json_pen *p, const struct sl_checked *r)
 static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
 {
     struct showing *s = who;
-    struct sl_order one = { 0 };
+    struct sl_verdict_line one = { 0 };
     char name[sizeof roll->locker + 2 * sizeof roll->roll + 4];
     const char *known = roll->verdict.number[0] != '\0' ? roll->verdict.number : roll->roll;
 
@@ -170,14 +170,14 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
     else /* as whoever had the card knows it, too */
         (void)snprintf(name, sizeof name, "%s", known);
     const bool kept = roll->verdict.kept; /* no card: nobody formats anything for it */
-    (kept ? sl_order_keep : sl_order_add)(&one, name, kept || roll->verdict.safe);
-    (kept ? sl_order_keep : sl_order_add)(&s->cards, name, kept || roll->verdict.safe);
-    sl_order_rests_on(&one, roll->verdict.said_disks);
-    sl_order_rests_on(&s->cards, roll->verdict.said_disks);
+    (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&one, name, kept || roll->verdict.safe);
+    (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name, kept || roll->verdict.safe);
+    sl_verdict_line_rests_on(&one, roll->verdict.said_disks);
+    sl_verdict_line_rests_on(&s->cards, roll->verdict.said_disks);
     sl_cli_bar_off(s->out);
     sl_cli_order(s->out, &s->cards);
     warn_of_keepers(s->out, roll);
-    print_roll(s->out, roll, s->all ? sl_order_line(&one, true).text : sl_cli_show(name).text);
+    print_roll(s->out, roll, s->all ? sl_verdict_line_text(&one, true).text : sl_cli_show(name).text);
     write_roll(s->pen, roll);
     return sl_cli_drain(s->out, err);
 }
@@ -195,10 +195,10 @@ sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *ver
     struct showing s = { .out = &c->out,
                          .pen = sl_cli_pen(&c->out, verb),
                          .all = job->roll == NULL };
-    struct sl_order asked = { 0 };
+    struct sl_verdict_line asked = { 0 };
 
     if (job->roll != NULL)
-        sl_order_add(&asked, job->roll, false);
+        sl_verdict_line_add(&asked, job->roll, false);
     sl_cli_order(&c->out, &asked);
     job->at = c->at;
     sl_json_array(s.pen, "rolls");
@@ -213,7 +213,7 @@ sl_rc sl_cli_check(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_check job = { 0 };
 
-    sl_cli_order(&c->out, &(struct sl_order){ 0 });
+    sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(sl_cli_read(c, NULL, err));
     SL_TRY(sl_cli_words(c, 0, 1, "[ROLL]", &job.roll, err));
     return sl_cli_judge_rolls(c, &job, "check", err);

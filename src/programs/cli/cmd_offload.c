@@ -176,7 +176,7 @@ static void print(struct sl_cli_out *o, const struct sl_verdict *v)
 static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *roll,
                     struct sl_err *err)
 {
-    struct sl_order card = { 0 };
+    struct sl_verdict_line card = { 0 };
     unsigned dropped = 0;
 
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
@@ -187,7 +187,7 @@ static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *
     SL_TRY(sl_cli_fits(job->clear, false, "--clear", "--forget", err));
     SL_TRY(sl_cli_fits(job->proxies, false, "--proxies", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
-    sl_order_add(&card, roll, false); /* nobody will say that it is safe */
+    sl_verdict_line_add(&card, roll, false); /* nobody will say that it is safe */
     sl_cli_order(&c->out, &card);
     sl_cli_print(&c->out,
                  job->dry_run
@@ -218,7 +218,7 @@ struct queue {
 };
 
 /* Of a long path its end tells most. */
-static void add(struct sl_order *to, const struct queue *q, size_t i, bool with_place)
+static void add(struct sl_verdict_line *to, const struct queue *q, size_t i, bool with_place)
 {
     const struct sl_queued *card = &q->cards[i];
     const char *last = strrchr(card->card, '/'), *place = card->card;
@@ -227,11 +227,11 @@ static void add(struct sl_order *to, const struct queue *q, size_t i, bool with_
     if (strlen(place) > PLACE_LONG && last != NULL && last[1] != '\0')
         place = last + 1;
     (void)snprintf(name, sizeof name, _("%s (card '%s')"), card->roll, place);
-    (q->fates[i].kept ? sl_order_keep : sl_order_add)(to, with_place ? name : card->roll,
+    (q->fates[i].kept ? sl_verdict_line_keep : sl_verdict_line_add)(to, with_place ? name : card->roll,
                                                       q->fates[i].safe);
-    sl_order_rests_on(to, q->fates[i].said_disks);
+    sl_verdict_line_rests_on(to, q->fates[i].said_disks);
     if (q->fates[i].uncleared)
-        sl_order_not_cleared(to, card->roll);
+        sl_verdict_line_not_cleared(to, card->roll);
 }
 
 /* Whoever was not told of yet is not safe. Beside a card that is none of these a name alone does
@@ -239,7 +239,7 @@ static void add(struct sl_order *to, const struct queue *q, size_t i, bool with_
 static void order(const struct queue *q)
 {
     bool with_place = q->found != NULL && sl_cli_others_are_in(q->cli, q->found);
-    struct sl_order all = { 0 };
+    struct sl_verdict_line all = { 0 };
 
     for (size_t i = 0; i < q->count; i++)
         add(&all, q, i, with_place);
@@ -325,10 +325,10 @@ static sl_rc ask_clear(void *who, const struct sl_clear_about *a, bool *yes, str
 /* Several cards: each gets its order as soon as it is there, and once more at the end. */
 static void print_card(const struct queue *q, size_t i)
 {
-    struct sl_order one = { 0 };
+    struct sl_verdict_line one = { 0 };
 
     add(&one, q, i, true);
-    sl_cli_print(&q->cli->out, "%s\n", sl_order_line(&one, true).text);
+    sl_cli_print(&q->cli->out, "%s\n", sl_verdict_line_text(&one, true).text);
 }
 
 /* What there is to say of one card. Of a single one, main says what went wrong. */
@@ -581,10 +581,10 @@ static sl_rc offload_found(struct sl_cli *c, const struct sl_offload *how, const
 /* No clip is left on it, and so there is nothing to offload. */
 static sl_rc clear_rest(struct sl_cli *c, const char *card, struct sl_err *err)
 {
-    struct sl_order order = { 0 }, ended = { 0 };
+    struct sl_verdict_line order = { 0 }, ended = { 0 };
     struct sl_cleared cleared;
 
-    sl_order_add(&order, card, false);
+    sl_verdict_line_add(&order, card, false);
     sl_cli_order(&c->out, &order);
     sl_rc rc = sl_clear_rest(c->sl, card, ask_clear, c, &cleared, err);
     sl_cli_bar_off(&c->out);
@@ -593,7 +593,7 @@ static sl_rc clear_rest(struct sl_cli *c, const char *card, struct sl_err *err)
     write_cleared(pen, &cleared);
     SL_TRY(rc);
     print_cleared(&c->out, &cleared);
-    sl_order_add(&ended, card, true);
+    sl_verdict_line_add(&ended, card, true);
     sl_cli_order(&c->out, &ended);
     return SL_OK;
 }
@@ -603,7 +603,7 @@ sl_rc sl_cli_offload(struct sl_cli *c, struct sl_err *err)
     struct sl_offload job = { .remember = true, .clear_who = c };
     struct words w = { 0 };
 
-    sl_cli_order(&c->out, &(struct sl_order){ 0 });
+    sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(read_words(c, &job, &w, err));
     if (w.forgets != NULL) {
         SL_TRY(sl_cli_fits(w.roll_count > 0, false, "--roll", "--forget", err));

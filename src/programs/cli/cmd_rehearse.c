@@ -29,7 +29,7 @@ const char *sl_cli_rehearse_page(void)
 sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_rehearse job = { .tmp = c->tmp };
-    struct sl_order card = { 0 };
+    struct sl_verdict_line card = { 0 };
     const struct sl_cli_option own[] = {
         { "card", .word = &job.card },
         { "dir", .word = &job.dir },
@@ -41,7 +41,7 @@ sl_rc sl_cli_rehearse(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (job.card != NULL) { /* a real one, of which nothing was kept */
-        sl_order_add(&card, job.card, false);
+        sl_verdict_line_add(&card, job.card, false);
         sl_cli_order(&c->out, &card);
     }
     return sl_rehearse_all(c->sl, &job, err);

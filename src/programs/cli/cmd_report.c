@@ -46,7 +46,7 @@ sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_report_get job = { 0 };
     struct sl_report_got got = { 0 };
-    struct sl_order card = { 0 };
+    struct sl_verdict_line card = { 0 };
     const struct sl_cli_option own[] = {
         { "out", .word = &job.out },
         { "kind", .word = &job.kind },
@@ -61,8 +61,8 @@ sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     SL_TRY(sl_report_fetch(c->sl, &job, &got, err));
     sl_cli_bar_off(&c->out);
-    (got.verdict.kept ? sl_order_keep : sl_order_add)(&card, job.roll, got.verdict.safe);
-    sl_order_rests_on(&card, got.verdict.said_disks);
+    (got.verdict.kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, job.roll, got.verdict.safe);
+    sl_verdict_line_rests_on(&card, got.verdict.said_disks);
     c->out.order_is_optional = true;
     sl_cli_order(&c->out, &card);
     if (job.out != NULL)

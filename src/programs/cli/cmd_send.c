@@ -91,7 +91,7 @@ sl_rc sl_cli_send(struct sl_cli *c, struct sl_err *err)
         { 0 },
     };
 
-    sl_cli_order(&c->out, &(struct sl_order){ 0 });
+    sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (disk != NULL && (job.stay || job.newer != NULL))

@@ -50,7 +50,7 @@ struct sl_cli_out {
     struct sl_buf warned;   /* this run's warnings, each NUL-terminated */
     bool ordering;          /* this run concerns cards, and ends with a verdict */
     bool order_is_optional; /* no verdict was requested: omit it on failure */
-    struct sl_order order;
+    struct sl_verdict_line order;
     bool stands; /* the verdict is valid although another step of the run failed */
 };
 
@@ -125,7 +125,7 @@ void sl_cli_ready_to_stop(struct sl_cli_out *o, const char *off);
 
 /* Sets the cards that this run concerns. From here on, its last line is their verdict, even after
  * an error or a signal. Call it again when more is known; pass {0} if no card is known yet. */
-void sl_cli_order(struct sl_cli_out *o, const struct sl_order *cards);
+void sl_cli_order(struct sl_cli_out *o, const struct sl_verdict_line *cards);
 /* Prints the verdict as the last line, after the error if there is one. It goes to standard output,
  * or to standard error if standard output carries a file or cannot be written. Prints nothing with
  * --json. Returns rc, or SL_E_SYSTEM if writing this line was the only failure. */
@@ -134,7 +134,7 @@ sl_rc sl_cli_order_give(struct sl_cli_out *o, sl_rc rc);
  * that is not dumb, it is bold and coloured (unless NO_COLOR is set), and ends with a symbol for
  * readers who cannot see colour. It always begins with the verdict's text. */
 struct sl_cli_order_shown {
-    char text[sizeof(struct sl_order_line) + 32];
+    char text[sizeof(struct sl_verdict_line_text) + 32];
 };
 struct sl_cli_order_shown sl_cli_order_shown(const struct sl_cli_out *o, bool ended_well,
                                              bool to_stderr);

@@ -16,7 +16,7 @@ const char *sl_cli_meant(const char *typed, const char *const *names)
     unsigned most = len < 2 ? 0 : len < 6 ? 1 : 2;
 
     for (size_t i = 0; len <= WORD_MAX && names[i] != NULL; i++) {
-        unsigned count = sl_slips(typed, names[i]);
+        unsigned count = sl_edit_distance(typed, names[i]);
         if (count > most || (ret != NULL && count == most))
             continue;
         ret = names[i];

@@ -9,7 +9,7 @@
 #include "base/message.h"
 #include "cli/output.h"
 
-void sl_cli_order(struct sl_cli_out *o, const struct sl_order *cards)
+void sl_cli_order(struct sl_cli_out *o, const struct sl_verdict_line *cards)
 {
     o->ordering = true;
     o->order = *cards;
@@ -24,11 +24,11 @@ struct sl_cli_order_shown sl_cli_order_shown(const struct sl_cli_out *o, bool en
     static const struct {
         const char *colour, *sign;
     } looks[] = {
-        [SL_ORDER_NOT] = { "\033[1m\033[31m", "[!!]" },
-        [SL_ORDER_SAFE_IF] = { "\033[1m\033[33m", "[OK?]" },
-        [SL_ORDER_SAFE] = { "\033[1m\033[32m", "[OK]" },
+        [SL_VERDICT_LINE_NOT] = { "\033[1m\033[31m", "[!!]" },
+        [SL_VERDICT_LINE_SAFE_IF] = { "\033[1m\033[33m", "[OK?]" },
+        [SL_VERDICT_LINE_SAFE] = { "\033[1m\033[32m", "[OK]" },
     };
-    const struct sl_order_line line = sl_order_line(&o->order, ended_well);
+    const struct sl_verdict_line_text line = sl_verdict_line_text(&o->order, ended_well);
     struct sl_cli_order_shown ret;
 
     if ((to_stderr ? o->terminal : o->seen) && !o->dumb)
@@ -45,7 +45,7 @@ static void give_elsewhere(struct sl_cli_out *o, bool ended_well)
     if (o->order_is_optional && !ended_well)
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        sl_cli_say(o, SL_SAY_WARNING, sl_order_line(&o->order, ended_well).text);
+        sl_cli_say(o, SL_SAY_WARNING, sl_verdict_line_text(&o->order, ended_well).text);
     else
         sl_cli_tell(o, "%s\n", sl_cli_order_shown(o, ended_well, true).text);
 }

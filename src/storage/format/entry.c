@@ -19,9 +19,9 @@ bool sl_entry_kind_known(uint32_t kind)
     return kind >= SL_ENTRY_FOUNDING && kind <= SL_ENTRY_KIND_LAST && kind != SL_ENTRY_RESERVED;
 }
 
-void sl_record_write(const struct sl_record *r, uint8_t ret[SL_RECORD_BYTES])
+void sl_entry_record_write(const struct sl_entry_record *r, uint8_t ret[SL_ENTRY_RECORD_BYTES])
 {
-    struct sl_buf out = sl_buf_fixed(ret, SL_RECORD_BYTES);
+    struct sl_buf out = sl_buf_fixed(ret, SL_ENTRY_RECORD_BYTES);
     struct sl_pen p = sl_pen_to(&out, NULL);
     bool first = sl_all_zero((struct sl_view){ r->previous, sizeof r->previous });
 
@@ -37,14 +37,14 @@ void sl_record_write(const struct sl_record *r, uint8_t ret[SL_RECORD_BYTES])
     sl_pen_bytes(&p, r->body, sizeof r->body);
     sl_pen_bytes(&p, r->care_body, sizeof r->care_body);
     sl_pen_zeros(&p, REST);
-    assert(p.rc == SL_OK && out.len == SL_RECORD_BYTES);
+    assert(p.rc == SL_OK && out.len == SL_ENTRY_RECORD_BYTES);
 }
 
-sl_rc sl_record_read(struct sl_view in, struct sl_record *ret, struct sl_err *err)
+sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struct sl_err *err)
 {
     const char *what = _("an entry's record");
     struct sl_cur c = sl_cur_over(in);
-    struct sl_record r = { 0 };
+    struct sl_entry_record r = { 0 };
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* ENTRY-2 */
     r.kind = sl_cur_u32(&c);                     /* ENTRY-5: any */
@@ -67,27 +67,27 @@ sl_rc sl_record_read(struct sl_view in, struct sl_record *ret, struct sl_err *er
     return SL_OK;
 }
 
-void sl_record_sign(const struct sl_sign_key *session, const uint8_t record[SL_RECORD_BYTES],
+void sl_entry_record_sign(const struct sl_sign_key *session, const uint8_t record[SL_ENTRY_RECORD_BYTES],
                     uint8_t ret[SL_SIGNATURE_BYTES])
 {
-    sl_sign(session, PURPOSE, (struct sl_view){ record, SL_RECORD_BYTES }, ret); /* ENTRY-6 */
+    sl_sign(session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, ret); /* ENTRY-6 */
 }
 
-bool sl_record_signed(const uint8_t record[SL_RECORD_BYTES],
+bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                       const uint8_t signature[SL_SIGNATURE_BYTES])
 {
-    struct sl_record r;
+    struct sl_entry_record r;
 
-    if (sl_record_read((struct sl_view){ record, SL_RECORD_BYTES }, &r, NULL) != SL_OK)
+    if (sl_entry_record_read((struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, &r, NULL) != SL_OK)
         return false;
-    return sl_sign_check(r.session, PURPOSE, (struct sl_view){ record, SL_RECORD_BYTES },
+    return sl_sign_check(r.session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES },
                          signature); /* ENTRY-6 */
 }
 
-void sl_record_hash(const uint8_t record[SL_RECORD_BYTES],
+void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                     const uint8_t signature[SL_SIGNATURE_BYTES], uint8_t ret[SL_SHA256_BYTES])
 {
-    struct sl_view pieces[] = { { record, SL_RECORD_BYTES }, { signature, SL_SIGNATURE_BYTES } };
+    struct sl_view pieces[] = { { record, SL_ENTRY_RECORD_BYTES }, { signature, SL_SIGNATURE_BYTES } };
 
     sl_sha256_of_pieces(pieces, 2, ret); /* ENTRY-7 */
 }

@@ -9,7 +9,7 @@
 #include "crypto/derive.h"
 #include "crypto/sign.h"
 
-#define SL_RECORD_BYTES     256u
+#define SL_ENTRY_RECORD_BYTES     256u
 #define SL_SALT_BYTES       32u
 #define SL_SESSION_BYTES    SL_SIGN_PUBLIC_BYTES /* a session is identified by its public key */
 #define SL_PRODUCTION_BYTES 32u /* SHA-256 of the setup entry's body, including the salt */
@@ -52,7 +52,7 @@ enum sl_entry_kind {
 };
 bool sl_entry_kind_known(uint32_t kind); /* whether `kind` is one of the above */
 
-struct sl_record {
+struct sl_entry_record {
     uint8_t production[SL_PRODUCTION_BYTES];
     uint8_t session[SL_SESSION_BYTES];
     uint64_t number; /* counts from 0 within the session */
@@ -67,14 +67,14 @@ struct sl_record {
 
 /* Write and read the 256 bytes. An unknown version gives SL_E_BROKEN, and the message names the
  * version. */
-void sl_record_write(const struct sl_record *r, uint8_t ret[SL_RECORD_BYTES]);
-sl_rc sl_record_read(struct sl_view in, struct sl_record *ret, struct sl_err *err);
+void sl_entry_record_write(const struct sl_entry_record *r, uint8_t ret[SL_ENTRY_RECORD_BYTES]);
+sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struct sl_err *err);
 
 /* Sign the stored record with the session key, verify that signature, and compute the hash that the
  * next entry cites. */
-void sl_record_sign(const struct sl_sign_key *session, const uint8_t record[SL_RECORD_BYTES],
+void sl_entry_record_sign(const struct sl_sign_key *session, const uint8_t record[SL_ENTRY_RECORD_BYTES],
                     uint8_t ret[SL_SIGNATURE_BYTES]);
-bool sl_record_signed(const uint8_t record[SL_RECORD_BYTES],
+bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                       const uint8_t signature[SL_SIGNATURE_BYTES]);
-void sl_record_hash(const uint8_t record[SL_RECORD_BYTES],
+void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
                     const uint8_t signature[SL_SIGNATURE_BYTES], uint8_t ret[SL_SHA256_BYTES]);

@@ -24,7 +24,7 @@ struct sl_head { /* the newest entry seen of one session */
  * memory. `body` is an age file of salt and body. `care_body` is salt and journal body, with no
  * encryption beyond that to the journal key. Either may be empty. */
 struct sl_slip {
-    uint8_t record_bytes[SL_RECORD_BYTES];
+    uint8_t record_bytes[SL_ENTRY_RECORD_BYTES];
     uint8_t signature[SL_SIGNATURE_BYTES];
     struct sl_view session; /* see session.h */
     struct sl_view heads;   /* encoded list; its SHA-256 is in the record */
@@ -70,7 +70,7 @@ sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t 
  * signed by its session, the session block must be certified by the author that it names, and the
  * heads and journal body must match the record's hashes. The body's hash is checked when it is
  * decrypted (sl_slip_body()). */
-sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_record *record, struct sl_session *session,
+sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_entry_record *record, struct sl_session *session,
                     struct sl_err *err);
 
 struct sl_slip_known { /* signatures that were already verified over these exact bytes */
@@ -79,14 +79,14 @@ struct sl_slip_known { /* signatures that were already verified over these exact
 /* Does the same but skips the `known` signatures, for another copy of an entry or another entry of
  * a session. */
 sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
-                        struct sl_record *record, struct sl_session *session, struct sl_err *err);
+                        struct sl_entry_record *record, struct sl_session *session, struct sl_err *err);
 
 /* Salts a body and encrypts it to its recipients. Appends the age file to *sealed, and stores the
  * hash of salt and body in `hash`. */
 sl_rc sl_body_seal(struct sl_view body, const struct sl_age_recipient *to, size_t count,
                    struct sl_buf *sealed, uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
 /* Decrypts the body, checks it against the record's hash, and appends it without the salt. */
-sl_rc sl_slip_body(const struct sl_slip *s, const struct sl_record *record,
+sl_rc sl_slip_body(const struct sl_slip *s, const struct sl_entry_record *record,
                    struct sl_age_identity *const *with, size_t count, struct sl_buf *body,
                    struct sl_err *err);
 /* Appends a salt and the journal body, unencrypted, and stores their hash in `hash`. */

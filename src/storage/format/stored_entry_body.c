@@ -60,7 +60,7 @@ static bool salted_fits(struct sl_view salted, const uint8_t hash[SL_SHA256_BYTE
     return memcmp(made, hash, sizeof made) == 0;
 }
 
-sl_rc sl_slip_body(const struct sl_slip *s, const struct sl_record *record,
+sl_rc sl_slip_body(const struct sl_slip *s, const struct sl_entry_record *record,
                    struct sl_age_identity *const *with, size_t count, struct sl_buf *body,
                    struct sl_err *err)
 {
@@ -98,20 +98,20 @@ static sl_rc judge_heads(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES],
     return sl_heads_read(in, heads, &count, err);
 }
 
-sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_record *record, struct sl_session *session,
+sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_entry_record *record, struct sl_session *session,
                     struct sl_err *err)
 {
     return sl_slip_judge_but(s, (struct sl_slip_known){ 0 }, record, session, err);
 }
 
 sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
-                        struct sl_record *record, struct sl_session *session, struct sl_err *err)
+                        struct sl_entry_record *record, struct sl_session *session, struct sl_err *err)
 {
-    struct sl_record r;
+    struct sl_entry_record r;
     struct sl_session who;
 
-    SL_TRY(sl_record_read((struct sl_view){ s->record_bytes, SL_RECORD_BYTES }, &r, err));
-    if (!known.record && !sl_record_signed(s->record_bytes, s->signature)) /* SLIP-7 */
+    SL_TRY(sl_entry_record_read((struct sl_view){ s->record_bytes, SL_ENTRY_RECORD_BYTES }, &r, err));
+    if (!known.record && !sl_entry_record_signed(s->record_bytes, s->signature)) /* SLIP-7 */
         return sl_fail(err, SL_E_BROKEN, _("an entry is not signed by its session"));
     SL_TRY(judge_heads(s->heads, r.heads, err));
     if (!salted_fits(s->care_body, r.care_body)) /* SLIP-9 */

@@ -100,7 +100,7 @@ void sl_hand_clear(struct sl_gather *g, struct hand *h, unsigned place)
 }
 
 /* The head, and then what lies side by side in one request each. */
-static sl_rc fetch_leaves(struct hand *h, const struct errand *e, const struct sl_object *name,
+static sl_rc fetch_leaves(struct hand *h, const struct shard_request *e, const struct sl_object *name,
                           uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &h->key, e->pack.number, e->number };
@@ -126,7 +126,7 @@ static sl_rc fetch_leaves(struct hand *h, const struct errand *e, const struct s
     return SL_OK;
 }
 
-static sl_rc fetch_whole(struct hand *h, const struct errand *e, const struct sl_object *name,
+static sl_rc fetch_whole(struct hand *h, const struct shard_request *e, const struct sl_object *name,
                          uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &h->key, e->pack.number, e->number };
@@ -136,7 +136,7 @@ static sl_rc fetch_whole(struct hand *h, const struct errand *e, const struct sl
 }
 
 /* What is far was read past every cache that we know; what is at hand may come from memory. */
-static sl_rc fetch(struct hand *h, const struct errand *e, const struct sl_object *name,
+static sl_rc fetch(struct hand *h, const struct shard_request *e, const struct sl_object *name,
                    uint8_t *to, enum sl_held *ret, struct sl_err *err)
 {
     sl_keyring_unwrap(&e->pack.tags, sl_secret_fill(h->key.bytes));
@@ -146,7 +146,7 @@ static sl_rc fetch(struct hand *h, const struct errand *e, const struct sl_objec
 }
 
 /* Under whichever attempt's name. The first that is right counts, else the worst. */
-static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct errand *e, uint8_t *room,
+static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_request *e, uint8_t *room,
                      struct sl_said *ret)
 {
     struct sl_view bytes = { e->proves, SL_FULL_BYTES };
@@ -179,7 +179,7 @@ static uint64_t now(const struct sl_gather *g)
 /* Whoever is away is asked last for a shard, and proves nothing any more. Whoever was silent is not
  * asked at all, for as long again as that took; if it was so from the beginning, not in this
  * command. Unless nobody has answered since: then it may be our own line. */
-static bool is_given_up(const struct sl_gather *g, const struct errand *e)
+static bool is_given_up(const struct sl_gather *g, const struct shard_request *e)
 {
     uint64_t since = __atomic_load_n(&g->silent_ns[e->place], __ATOMIC_RELAXED);
 
@@ -202,7 +202,7 @@ static void note_away(struct sl_gather *g, unsigned place, uint64_t ns, const ch
     sl_way_heard_after(&g->in.hands->way, place, ns, SL_E_RETRY, &why);
 }
 
-void sl_errand_do(struct sl_gather *g, struct hand *h, const struct errand *e, uint8_t *room,
+void sl_errand_do(struct sl_gather *g, struct hand *h, const struct shard_request *e, uint8_t *room,
                   struct sl_said *ret)
 {
     struct sl_said s = { .asked = true, .over = true };
@@ -250,7 +250,7 @@ static unsigned standing_of(const struct sl_gather *g, size_t place)
 }
 
 /* Two that were given one number are one shard. */
-static bool has_number(const struct errand *at, unsigned count, uint8_t number)
+static bool has_number(const struct shard_request *at, unsigned count, uint8_t number)
 {
     for (unsigned i = 0; i < count; i++)
         if (at[i].number == number)
@@ -262,15 +262,15 @@ static bool has_number(const struct errand *at, unsigned count, uint8_t number)
  * those with a seat in the session before those that were added, and so on from another keeper with
  * every pack. */
 static unsigned candidates(const struct sl_gather *g, const struct sl_pack_at *p,
-                           const struct sl_said *said, struct errand ret[SL_KEEPERS_MAX])
+                           const struct sl_said *said, struct shard_request ret[SL_KEEPERS_MAX])
 {
-    struct errand all[SL_KEEPERS_MAX];
+    struct shard_request all[SL_KEEPERS_MAX];
     size_t n = g->vault->keeper_count;
     unsigned found = 0, count = 0;
 
     for (size_t i = 0; i < n; i++) {
         unsigned place = (unsigned)((p->number + i) % n);
-        struct errand e = { .pack = *p, .place = place, .standing = standing_of(g, place) };
+        struct shard_request e = { .pack = *p, .place = place, .standing = standing_of(g, place) };
         bool given = false;
         if (said[place].asked || (g->in.never >> place & 1) != 0 ||
             !sl_shard_of(&p->session, &g->vault->keepers[place], &e.number, &given))
@@ -302,14 +302,14 @@ static sl_rc begin(struct sl_gather *g, struct sl_err *err)
     return g->in.one_thread ? SL_OK : sl_gather_start(g, err);
 }
 
-void sl_gathered_add(struct sl_gathered *g, const struct errand *e, uint8_t *object)
+void sl_gathered_add(struct sl_gathered *g, const struct shard_request *e, uint8_t *object)
 {
     g->object[g->count] = object;
     g->number[g->count] = e->number;
     g->place[g->count++] = e->place;
 }
 
-static void do_alone(struct sl_gather *g, const struct errand *e, uint8_t *room,
+static void do_alone(struct sl_gather *g, const struct shard_request *e, uint8_t *room,
                      struct sl_said *ret)
 {
     struct hand h = { 0 };
@@ -318,7 +318,7 @@ static void do_alone(struct sl_gather *g, const struct errand *e, uint8_t *room,
     sl_hand_clear(g, &h, e->place);
 }
 
-static sl_rc gather(struct sl_gather *g, const struct errand *from, unsigned count, unsigned need,
+static sl_rc gather(struct sl_gather *g, const struct shard_request *from, unsigned count, unsigned need,
                     struct sl_gathered *ret, struct sl_err *err)
 {
     if (g->gate != NULL)
@@ -337,7 +337,7 @@ static sl_rc gather(struct sl_gather *g, const struct errand *from, unsigned cou
 sl_rc sl_gather_pack(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret,
                      struct sl_err *err)
 {
-    struct errand from[SL_KEEPERS_MAX];
+    struct shard_request from[SL_KEEPERS_MAX];
 
     *ret = (struct sl_gathered){ 0 };
     if (g->rooms == NULL)
@@ -350,7 +350,7 @@ sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
                        const uint64_t leaves[SL_NEED_MAX], struct sl_gathered *ret,
                        struct sl_err *err)
 {
-    struct errand all[SL_KEEPERS_MAX], from[SL_KEEPERS_MAX];
+    struct shard_request all[SL_KEEPERS_MAX], from[SL_KEEPERS_MAX];
     unsigned want = 0, found = 0;
 
     *ret = (struct sl_gathered){ 0 };
@@ -370,7 +370,7 @@ sl_rc sl_gather_leaves(struct sl_gather *g, const struct sl_pack_at *p,
 
 void sl_gather_rest(struct sl_gather *g, const struct sl_pack_at *p, struct sl_gathered *ret)
 {
-    struct errand from[SL_KEEPERS_MAX];
+    struct shard_request from[SL_KEEPERS_MAX];
     unsigned count = candidates(g, p, ret->said, from);
 
     for (unsigned i = 0; i < count; i++) {
@@ -413,11 +413,11 @@ sl_rc sl_gather_prove(struct sl_gather *g, const struct sl_pack_at *p,
                       const uint8_t *const bytes[SL_KEEPERS_MAX], struct sl_said *said,
                       struct sl_err *err)
 {
-    struct errand from[SL_KEEPERS_MAX];
+    struct shard_request from[SL_KEEPERS_MAX];
     unsigned count = 0;
 
     for (unsigned i = 0; i < g->vault->keeper_count; i++) {
-        struct errand e = { .pack = *p, .place = i, .proves = bytes[i] };
+        struct shard_request e = { .pack = *p, .place = i, .proves = bytes[i] };
         bool given = false;
         if (bytes[i] == NULL || !sl_shard_of(&p->session, &g->vault->keepers[i], &e.number, &given))
             continue;

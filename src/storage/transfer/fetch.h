@@ -39,7 +39,7 @@ enum sl_held sl_held_of(sl_rc rc);
 struct sl_gather;
 struct sl_gather_in {
     struct sl_hands *hands; /* must outlive the gatherer */
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     /* buffers of SL_FULL_BYTES: k per concurrent pack plus at least one, or fewer with `kept` */
     size_t rooms;
     size_t kept;    /* buffers (k) reserved for the pack whose turn it is */

@@ -9,7 +9,7 @@
 #include "transfer/fetch.h"
 #include "pipeline/threads.h"
 
-struct errand { /* a request to fetch or verify one shard of a pack */
+struct shard_request { /* a request to fetch or verify one shard of a pack */
     struct sl_pack_at pack;
     unsigned place; /* index of the keeper in the vault */
     uint8_t number;
@@ -56,17 +56,17 @@ struct sl_gather {
 
 /* fetch.c: callable from any thread. `room` has SL_FULL_BYTES, for the shard or as scratch space
  * to verify it. */
-void sl_errand_do(struct sl_gather *g, struct hand *h, const struct errand *e, uint8_t *room,
+void sl_errand_do(struct sl_gather *g, struct hand *h, const struct shard_request *e, uint8_t *room,
                   struct sl_said *ret);
 void sl_hand_clear(struct sl_gather *g, struct hand *h, unsigned place);
 sl_rc sl_hand_reach(struct sl_gather *g, struct hand *h, unsigned place, struct sl_err *err);
-void sl_gathered_add(struct sl_gathered *g, const struct errand *e, uint8_t *object);
+void sl_gathered_add(struct sl_gathered *g, const struct shard_request *e, uint8_t *object);
 
 /* fetch_workers.c */
 sl_rc sl_gather_start(struct sl_gather *g, struct sl_err *err);
 void sl_gather_end(struct sl_gather *g);
 /* Fetches `need` shards from whichever keepers respond. */
-sl_rc sl_gather_any(struct sl_gather *g, const struct errand *from, unsigned count, unsigned need,
+sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count, unsigned need,
                     struct sl_gathered *ret, struct sl_err *err);
-sl_rc sl_gather_each(struct sl_gather *g, const struct errand *from, unsigned count,
+sl_rc sl_gather_each(struct sl_gather *g, const struct shard_request *from, unsigned count,
                      struct sl_said *said, struct sl_err *err);

@@ -14,7 +14,7 @@
 
 struct wish { /* an errand that somebody waits for */
     struct wish *next;
-    struct errand what;
+    struct shard_request what;
     bool began, dropped; /* dropped: nobody waits for it any more */
     struct sl_said said;
     uint8_t *room; /* what was got, until somebody takes it */
@@ -84,7 +84,7 @@ static void settle(struct sl_gather *g, struct lane *lane, struct wish *w, uint8
 static void grant(struct sl_gather *g, struct hand *h, struct lane *lane, struct wish *w)
 {
     uint8_t *room = g->rooms[--g->room_count];
-    struct errand what = w->what;
+    struct shard_request what = w->what;
     struct sl_said said;
 
     take_out(lane, w);
@@ -151,7 +151,7 @@ static uint64_t since(const struct waiting *p)
     return p->g->os->monotonic_ns(p->g->os->self) - p->began_ns;
 }
 
-static sl_rc ask(struct waiting *p, const struct errand *e, struct sl_err *err)
+static sl_rc ask(struct waiting *p, const struct shard_request *e, struct sl_err *err)
 {
     struct lane *lane = &p->g->lanes[e->place];
     struct wish *w = calloc(1, sizeof *w), **end = &lane->head;
@@ -229,10 +229,10 @@ static uint64_t wait_at(const struct lane *lane)
 
 /* The one that answers soonest among those of the best standing; a keeper that left others waiting
  * is asked after those that did not. NULL: none is left. */
-static const struct errand *soonest(const struct waiting *p, const struct errand *from,
+static const struct shard_request *soonest(const struct waiting *p, const struct shard_request *from,
                                     unsigned count, const struct sl_said *said)
 {
-    const struct errand *best = NULL;
+    const struct shard_request *best = NULL;
     unsigned best_standing = 0;
 
     for (unsigned i = 0; i < count; i++) {
@@ -259,12 +259,12 @@ static bool is_late(const struct waiting *p)
 
 /* Who alone has some leaves as they are is not waited for as long as a line may be dead: others
  * have the whole pack. */
-static bool is_too_late(const struct waiting *p, const struct errand *from)
+static bool is_too_late(const struct waiting *p, const struct shard_request *from)
 {
     return from->leaves != 0 && since(p) > SL_ANSWER_MS * UINT64_C(1000000);
 }
 
-sl_rc sl_gather_any(struct sl_gather *g, const struct errand *from, unsigned count, unsigned need,
+sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count, unsigned need,
                     struct sl_gathered *ret, struct sl_err *err)
 {
     struct waiting p = { .g = g };
@@ -274,7 +274,7 @@ sl_rc sl_gather_any(struct sl_gather *g, const struct errand *from, unsigned cou
     p.began_ns = g->os->monotonic_ns(g->os->self);
     while (rc == SL_OK && ret->count < need) {
         unsigned most = need - ret->count + (is_late(&p) ? 1 : 0);
-        const struct errand *next = p.open < most ? soonest(&p, from, count, ret->said) : NULL;
+        const struct shard_request *next = p.open < most ? soonest(&p, from, count, ret->said) : NULL;
         if (next != NULL) {
             ret->said[next->place].asked = true;
             rc = ask(&p, next, err);
@@ -284,14 +284,14 @@ sl_rc sl_gather_any(struct sl_gather *g, const struct errand *from, unsigned cou
             break;
         sl_gate_await(g->gate, has_answer, &p, TICK_MS);
         collect(&p, need, ret, ret->said);
-        rc = sl_voice_go_on(g->in.voice, err);
+        rc = sl_reporter_go_on(g->in.voice, err);
     }
     drop_rest(&p);
     sl_gate_unlock(g->gate);
     return rc;
 }
 
-sl_rc sl_gather_each(struct sl_gather *g, const struct errand *from, unsigned count,
+sl_rc sl_gather_each(struct sl_gather *g, const struct shard_request *from, unsigned count,
                      struct sl_said *said, struct sl_err *err)
 {
     struct waiting p = { .g = g };
@@ -304,7 +304,7 @@ sl_rc sl_gather_each(struct sl_gather *g, const struct errand *from, unsigned co
         sl_gate_await(g->gate, has_answer, &p, TICK_MS);
         collect(&p, 0, NULL, said);
         if (rc == SL_OK)
-            rc = sl_voice_go_on(g->in.voice, err);
+            rc = sl_reporter_go_on(g->in.voice, err);
         if (rc != SL_OK)
             drop_rest(&p);
     }

@@ -89,7 +89,7 @@ size_t sl_hands_memory(const struct sl_vault *v, unsigned each)
     return bytes > 0 ? LIBRARY_BYTES + bytes : 0;
 }
 
-void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_voice *voice)
+void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_reporter *voice)
 {
     char text[300];
 

@@ -34,4 +34,4 @@ bool sl_hands_are_ready(const struct sl_hands *h, size_t place);
  * operation has that much less for packs. Returns 0 if all keepers are folders. */
 size_t sl_hands_memory(const struct sl_vault *v, unsigned each);
 /* Warns that this production's packs and keepers may exceed the limit of --low-memory. */
-void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_voice *voice);
+void sl_hands_tell_memory(const struct sl_vault *v, const struct sl_reporter *voice);

@@ -54,7 +54,7 @@ sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool
     return SL_OK;
 }
 
-void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v, const struct sl_voice *voice)
+void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *voice)
 {
     if (sl_home_in_memory(h, v, "spool"))
         voice->say(voice->who, SL_SAY_WARNING,

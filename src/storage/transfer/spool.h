@@ -11,7 +11,7 @@
 #include "transfer/ledger.h"
 
 struct sl_spool;
-struct sl_voice;
+struct sl_reporter;
 
 /* Opens a production's spool, creating it if necessary. A handle serves one thread; any number of
  * handles and processes may work concurrently. The caller owns *ret. */
@@ -22,7 +22,7 @@ SL_OWNED(spool)
 
 /* Call this when something waits in the spool: it warns if the spool is in memory. */
 void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v,
-                          const struct sl_voice *voice);
+                          const struct sl_reporter *voice);
 
 /* Assigns everything that this handle stores from here on to one roll, begun at `begun_s` (Unix
  * time). The roll's objects are queued together, after older rolls and before newer ones. */
@@ -122,7 +122,7 @@ sl_rc sl_spool_date(struct sl_spool *s, const struct sl_id *keeper, const struct
 /* Copies a keeper's waiting objects, oldest first, to a disk that somebody will carry to the
  * keeper. A disk that fills up is reported in *ret and is not an error. */
 struct sl_disk_loaded;
-sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_voice *voice,
+sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_reporter *voice,
                      const struct sl_keeper_info *keeper, const char *disk,
                      struct sl_disk_loaded *ret, struct sl_err *err);
 /* Marks that this keeper's waiting objects may arrive on a disk, so that the keeper is checked for

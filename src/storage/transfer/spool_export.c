@@ -41,7 +41,7 @@ static void loading_clear(struct loading *l)
 #define AUTO_LOADING __attribute__((cleanup(loading_clear))) struct loading
 
 /* Whoever takes such a disk has more of the film in hand than one keeper has. */
-static void warn_of_others(const struct loading *l, const struct sl_voice *voice, int disk)
+static void warn_of_others(const struct loading *l, const struct sl_reporter *voice, int disk)
 {
     const struct sl_vault *v = l->spool->vault;
     char id[SL_FOLDER_TEXT], folder[SL_FOLDER_TEXT + sizeof COPY], text[300];
@@ -62,7 +62,7 @@ static void warn_of_others(const struct loading *l, const struct sl_voice *voice
 }
 
 /* The folder is named after the keeper's own, so that nobody copies it into another's. */
-static sl_rc make_folder(struct loading *l, const struct sl_voice *voice, const char *to,
+static sl_rc make_folder(struct loading *l, const struct sl_reporter *voice, const char *to,
                          struct sl_disk_loaded *ret, struct sl_err *err)
 {
     char id[SL_FOLDER_TEXT];
@@ -150,7 +150,7 @@ static sl_rc load_one(struct loading *l, const struct sl_object *name, struct sl
     return SL_OK;
 }
 
-static sl_rc load_all(struct loading *l, const struct sl_voice *voice, struct sl_disk_loaded *ret,
+static sl_rc load_all(struct loading *l, const struct sl_reporter *voice, struct sl_disk_loaded *ret,
                       struct sl_err *err)
 {
     struct sl_progress shown = { .task = "send" };
@@ -169,7 +169,7 @@ static sl_rc load_all(struct loading *l, const struct sl_voice *voice, struct sl
         if (ret->full)
             break;
         if (rc == SL_OK)
-            rc = sl_voice_go_on(voice, err);
+            rc = sl_reporter_go_on(voice, err);
         shown.done_bytes = ret->bytes;
         shown.done_files = ret->objects;
         if (rc == SL_OK && voice->progress != NULL)
@@ -190,7 +190,7 @@ static sl_rc must_have_folders(const struct sl_keeper_info *keeper, struct sl_er
                          keeper->alias);
 }
 
-sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_voice *voice,
+sl_rc sl_spool_carry(struct sl_spool *spool, const struct sl_reporter *voice,
                      const struct sl_keeper_info *keeper, const char *disk,
                      struct sl_disk_loaded *ret, struct sl_err *err)
 {

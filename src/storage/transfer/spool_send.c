@@ -226,7 +226,7 @@ bool sl_sending_has_news(const struct sl_sending *s)
 
 void sl_sending_say(struct sl_sending *s)
 {
-    const struct sl_voice *voice = s->in.voice;
+    const struct sl_reporter *voice = s->in.voice;
     char text[600];
 
     for (size_t i = 0; i < s->in.lane_count; i++) {
@@ -312,7 +312,7 @@ static sl_rc wait_a_moment(struct sl_sending *s, const struct sl_sent *since, st
     sl_sending_say(s);
     if (s->in.stays)
         sl_sending_mind(s);
-    sl_rc rc = sl_voice_go_on(s->in.voice, err);
+    sl_rc rc = sl_reporter_go_on(s->in.voice, err);
     sl_gate_lock(s->in.gate);
     return rc;
 }

@@ -37,7 +37,7 @@ struct sl_way {
     const struct sl_vault *vault;
     enum sl_patience patience;
     struct sl_net_rules net; /* the vault's, with this timeout and our own cancellation callback */
-    const struct sl_voice *voice; /* can also cancel; NULL: none */
+    const struct sl_reporter *voice; /* can also cancel; NULL: none */
     bool anew;                    /* also try keepers that were unreachable in this command */
     bool hurry;                   /* atomic */
 };

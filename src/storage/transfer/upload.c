@@ -332,7 +332,7 @@ sl_rc sl_sending_give(struct sl_sending *s, const struct sl_load *in, struct sl_
 bool sl_sending_stopped(const struct sl_sending *s)
 {
     return __atomic_load_n(&s->quit, __ATOMIC_RELAXED) ||
-           sl_voice_go_on(s->in.voice, NULL) != SL_OK;
+           sl_reporter_go_on(s->in.voice, NULL) != SL_OK;
 }
 
 sl_rc sl_sending_settle(struct sl_sending *s, struct sl_err *err)
@@ -360,7 +360,7 @@ sl_rc sl_sending_wait(struct sl_sending *s, enum sl_wanted wanted, struct sl_err
     if (wanted != SL_WANTED_END)
         s->wanted &= ~(unsigned)wanted;
     SL_TRY(sl_sending_failed(s, err));
-    return sl_voice_go_on(s->in.voice, err);
+    return sl_reporter_go_on(s->in.voice, err);
 }
 
 void sl_sending_fail(struct sl_sending *s, const struct sl_err *why)
@@ -471,7 +471,7 @@ static sl_rc push_alone(struct sl_sending *s, struct sl_err *err)
         while (l->waits != NOTHING_WAITS && l->now.state != SL_LANE_AWAY && !sl_sending_stopped(s))
             sl_lane_push(s, l, s->rooms[0]);
         sl_gate_unlock(s->in.gate);
-        SL_TRY(sl_voice_go_on(s->in.voice, err));
+        SL_TRY(sl_reporter_go_on(s->in.voice, err));
     }
     sl_sending_say(s);
     return SL_OK;

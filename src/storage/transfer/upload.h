@@ -60,7 +60,7 @@ struct sl_load {
 
 struct sl_sending_in { /* must outlive the upload */
     const struct sl_os *os;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     struct sl_home *home;
     const struct sl_vault *vault;
     struct sl_gate *gate;

@@ -126,7 +126,7 @@ sl_rc sl_memory_look(struct sl_memory *m, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_voice *voice,
+sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *voice,
                      struct sl_memory **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(memory) *m = calloc(1, sizeof *m);

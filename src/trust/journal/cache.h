@@ -33,7 +33,7 @@ struct opened_slip;
 /* Opens the cache. A damaged file is removed and reported through `voice`, which may be NULL and
  * must stay valid until sl_memory_keep(). Returns SL_E_SYSTEM if memory runs out or the folder is
  * unavailable. The caller owns *ret. */
-sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_voice *voice,
+sl_rc sl_memory_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *voice,
                      struct sl_memory **ret, struct sl_err *err);
 void sl_memory_free(struct sl_memory *m);
 SL_OWNED(memory)

@@ -35,7 +35,7 @@ struct written { /* a session's rows in the file being written: row number + 1 *
 struct sl_memory {
     const struct sl_os *os;
     const struct sl_vault *vault;
-    const struct sl_voice *voice;
+    const struct sl_reporter *voice;
     struct sl_fd dir;
     struct held *held;
     size_t held_count, held_room;

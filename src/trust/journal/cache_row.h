@@ -40,7 +40,7 @@ struct sl_row {
     /* Entries only: */
     uint32_t session, heads;
     /* without production, session, and the hashes of heads and journal body */
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_row_place body;
 };
 

@@ -34,7 +34,7 @@ struct from {           /* a keeper that is asked */
 
 struct ahead {
     struct sl_journal *j;
-    const struct errand *errands;
+    const struct entry_request *errands;
     size_t count, turn; /* whose turn it is */
     struct from from[SL_KEEPERS_MAX];
     size_t from_count, hands, each; /* of the hands, for each keeper */
@@ -139,7 +139,7 @@ static void leave(void *job)
 
 /* ---- in turn ---- */
 
-static sl_rc await(struct ahead *a, const struct sl_voice *voice, struct sl_err *err)
+static sl_rc await(struct ahead *a, const struct sl_reporter *voice, struct sl_err *err)
 {
     struct slot *s = &a->slots[a->turn % WINDOW];
     sl_rc rc = SL_OK;
@@ -155,7 +155,7 @@ static sl_rc await(struct ahead *a, const struct sl_voice *voice, struct sl_err 
     sl_gate_lock(a->gate);
     while (rc == SL_OK && !s->here) {
         sl_gate_wait(a->gate, 100);
-        rc = voice != NULL ? sl_voice_go_on(voice, err) : SL_OK;
+        rc = voice != NULL ? sl_reporter_go_on(voice, err) : SL_OK;
     }
     sl_gate_unlock(a->gate);
     return rc;
@@ -170,7 +170,7 @@ static void next(struct ahead *a)
     sl_gate_unlock(a->gate);
 }
 
-static sl_rc run(struct ahead *a, slip_taken *take_in, const struct sl_voice *voice,
+static sl_rc run(struct ahead *a, slip_taken *take_in, const struct sl_reporter *voice,
                  struct sl_err *err)
 {
     SL_TRY(sl_gate_new(&a->gate, err));
@@ -183,7 +183,7 @@ static sl_rc run(struct ahead *a, slip_taken *take_in, const struct sl_voice *vo
     while (a->turn < a->count) {
         const struct slot *s = &a->slots[a->turn % WINDOW];
         if (voice != NULL)
-            SL_TRY(sl_voice_go_on(voice, err));
+            SL_TRY(sl_reporter_go_on(voice, err));
         SL_TRY(await(a, voice, err));
         if (s->why.rc == SL_E_RETRY)
             sl_journal_went_away(a->j, a->errands[a->turn].k, &s->why);
@@ -223,8 +223,8 @@ static void share_out(struct ahead *a)
     a->hands *= a->each;
 }
 
-sl_rc sl_journal_ahead(struct sl_journal *j, const struct errand *errands, size_t count,
-                       slip_taken *take_in, const struct sl_voice *voice, struct sl_err *err)
+sl_rc sl_journal_ahead(struct sl_journal *j, const struct entry_request *errands, size_t count,
+                       slip_taken *take_in, const struct sl_reporter *voice, struct sl_err *err)
 {
     struct ahead *a = calloc(1, sizeof *a);
 

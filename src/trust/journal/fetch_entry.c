@@ -13,7 +13,7 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
                         const struct sl_journal_entry *e, struct sl_object *name, uint8_t *slip,
                         struct sl_buf *plain, struct opened_slip *ret, struct sl_err *err)
 {
-    struct errand there;
+    struct entry_request there;
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_journal_hash(j, e, hash, err));
@@ -37,7 +37,7 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
 /* Until keepers were compared, whoever lists it may have it. */
 static bool may_hold(struct sl_journal *j, size_t place, const struct sl_journal_entry *e)
 {
-    struct errand there;
+    struct entry_request there;
 
     return j->compared ? (e->held >> place & 1) != 0
                        : !j->keepers[place].away &&
@@ -105,7 +105,7 @@ sl_rc sl_journal_body_with(struct sl_journal *j, const struct sl_journal_entry *
     return rc;
 }
 
-static sl_rc open_by(const struct sl_slip *slip, const struct sl_record *record,
+static sl_rc open_by(const struct sl_slip *slip, const struct sl_entry_record *record,
                      const struct openers *with, struct sl_buf *body,
                      const struct sl_age_identity **by, struct sl_err *err)
 {
@@ -204,7 +204,7 @@ sl_rc sl_journal_slip_at(struct sl_journal *j, size_t place, const struct sl_jou
 }
 
 sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *plain,
-                       struct sl_slip *slip, struct sl_record *record, struct sl_session *session,
+                       struct sl_slip *slip, struct sl_entry_record *record, struct sl_session *session,
                        struct sl_err *err)
 {
     AUTO_OPENED opened = { 0 };

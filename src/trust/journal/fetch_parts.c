@@ -47,7 +47,7 @@ static sl_rc choose(const struct sl_journal *j, const struct sl_roll *roll, stru
 
 /* The names of some from *next on at all keepers, one of each in turn. */
 static size_t list(struct sl_journal *j, const struct sl_table *chosen, size_t *next,
-                   struct errand *ret)
+                   struct entry_request *ret)
 {
     size_t count = 0;
 
@@ -61,7 +61,7 @@ static size_t list(struct sl_journal *j, const struct sl_table *chosen, size_t *
     return count;
 }
 
-static sl_rc is_known(const struct sl_journal *j, const struct errand *e,
+static sl_rc is_known(const struct sl_journal *j, const struct entry_request *e,
                       const struct opened_slip *s, bool *ret, struct sl_err *err)
 {
     const size_t session = sl_journal_claim(j, s->session.session, s->explains);
@@ -75,7 +75,7 @@ static sl_rc is_known(const struct sl_journal *j, const struct errand *e,
     return sl_journal_sound(j, err);
 }
 
-static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
+static sl_rc compare(struct sl_journal *j, const struct entry_request *e, const uint8_t *slip,
                      const struct sl_err *came, struct sl_err *err)
 {
     AUTO_OPENED opened = { 0 };
@@ -93,9 +93,9 @@ static sl_rc compare(struct sl_journal *j, const struct errand *e, const uint8_t
 }
 
 static sl_rc read_all(struct sl_journal *j, const struct sl_table *chosen,
-                      const struct sl_voice *voice, bool *same, struct sl_err *err)
+                      const struct sl_reporter *voice, bool *same, struct sl_err *err)
 {
-    struct errand *some = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *some);
+    struct entry_request *some = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *some);
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_have(some, err));
@@ -111,7 +111,7 @@ static sl_rc read_all(struct sl_journal *j, const struct sl_table *chosen,
 }
 
 sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *roll,
-                      const struct sl_voice *voice, bool *same, struct sl_err *err)
+                      const struct sl_reporter *voice, bool *same, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) rolls = sl_table_of_numbers(j->pager);
 
@@ -124,7 +124,7 @@ sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *ro
 }
 
 sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_table *rolls,
-                            const struct sl_voice *voice, bool *same, struct sl_err *err)
+                            const struct sl_reporter *voice, bool *same, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) chosen = sl_table_of_numbers(j->pager);
 

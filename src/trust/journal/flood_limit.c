@@ -176,7 +176,7 @@ static bool is_decision(const struct sl_journal_entry *e)
 static sl_rc hear_others(struct sieve *s, struct sl_err *err)
 {
     struct sl_journal *j = s->j;
-    const struct told *t = j->told;
+    const struct journal_tables *t = j->told;
 
     sl_journal_each_seen(j, note_seen, s);
     SL_TRY(sl_journal_sort_parts(j, err));

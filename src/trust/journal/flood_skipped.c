@@ -50,7 +50,7 @@ static bool is_listed(const struct sl_journal *j, const struct put_off *p, enum 
 
 sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struct sl_err *err)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     for (size_t i = 0; i < past->count; i++) {
         for (uint32_t k = 0; k < j->keeper_count; k++) {
@@ -73,7 +73,7 @@ sl_rc sl_journal_put_off(struct sl_journal *j, const struct sl_seen *past, struc
 }
 
 /* The first that was put off of that session; put_off_count: none was. */
-static size_t first_of(const struct told *t, const uint8_t session[SL_SESSION_BYTES])
+static size_t first_of(const struct journal_tables *t, const uint8_t session[SL_SESSION_BYTES])
 {
     size_t from = 0, to = t->put_off_count;
 
@@ -101,7 +101,7 @@ bool sl_journal_is_put_off(const struct sl_journal *j, const uint8_t session[SL_
 static void speak_for(void *who, const struct sl_journal *j,
                       const uint8_t session[SL_SESSION_BYTES], size_t by)
 {
-    struct told *t = who;
+    struct journal_tables *t = who;
 
     for (size_t i = first_of(t, session);
          i < t->put_off_count && memcmp(session_of(&t->put_off[i]), session, SESSION_PART) == 0;
@@ -125,7 +125,7 @@ static sl_rc lacks_earlier(struct sl_journal *j, bool *ret, struct sl_err *err)
 
 sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
     char alias[SL_ALIAS_MAX + 1];
     bool all = false;
 
@@ -151,7 +151,7 @@ sl_rc sl_journal_take_up(struct sl_journal *j, bool *more, struct sl_err *err)
 
 static void say_whose(struct sl_journal *j)
 {
-    const struct told *t = j->told;
+    const struct journal_tables *t = j->told;
     char alias[SL_ALIAS_MAX + 1], named[SL_ALIAS_MAX + 1] = "";
     size_t strangers = 0;
 
@@ -167,7 +167,7 @@ static void say_whose(struct sl_journal *j)
 /* Those that are still put off; once no more is read. */
 void sl_journal_count_put_off(struct sl_journal *j)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
     size_t kept = 0;
 
     for (size_t i = 0; i < t->put_off_count; i++)
@@ -199,10 +199,10 @@ void sl_journal_settle_put_off(struct sl_journal *j, size_t keeper)
 sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err)
 {
     const struct sl_session_brief s = sl_session_at(j, e->session).explained;
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     for (size_t i = 0; i < j->keeper_count && t->passed_count < SL_SEEN_SESSIONS_MAX; i++) {
-        struct errand there;
+        struct entry_request there;
         void *at = t->passed;
         if ((e->held >> i & 1) == 0 || e->number == UINT64_MAX ||
             !sl_journal_where(j, &j->keepers[i], e, NULL, &there))
@@ -221,7 +221,7 @@ sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, st
 /* All that is passed over from here on: what was put off, and what was left out this time. */
 sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct sl_err *err)
 {
-    const struct told *t = j->told;
+    const struct journal_tables *t = j->told;
     struct sl_seen s = { .rows = calloc(t->put_off_count + t->passed_count + 1, sizeof *s.rows) };
 
     SL_TRY(sl_have(s.rows, err));

@@ -15,7 +15,7 @@
 
 #define LISTS_LOOKED_AT 8u /* a session's entries have one list of heads, or few */
 
-static struct heads_list list_at(const struct told *t, size_t index)
+static struct heads_list list_at(const struct journal_tables *t, size_t index)
 {
     struct heads_list l;
 
@@ -23,7 +23,7 @@ static struct heads_list list_at(const struct told *t, size_t index)
     return l;
 }
 
-static struct seen_head head_at(const struct told *t, size_t index)
+static struct seen_head head_at(const struct journal_tables *t, size_t index)
 {
     struct seen_head h;
 
@@ -53,7 +53,7 @@ static bool has_list(struct sl_journal *j, const struct opened_slip *s,
 
 /* ---- each head once: sessions of one time have seen much the same ---- */
 
-static sl_rc add_head(struct told *t, const struct sl_head *head, struct sl_err *err)
+static sl_rc add_head(struct journal_tables *t, const struct sl_head *head, struct sl_err *err)
 {
     struct sl_places_key key = sl_places_key_of(head->hash);
     const size_t count = t->heads.count;
@@ -75,7 +75,7 @@ sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct hea
                            struct sl_err *err)
 {
     struct sl_head heads[SL_HEADS_MAX];
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
     size_t count = 0;
 
     SL_TRY(sl_heads_read(list, heads, &count, err));
@@ -144,7 +144,7 @@ static sl_rc name_seen(struct sl_journal *j, const struct seen_head *seen, struc
 
 sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     for (size_t i = 0; i < t->lists.count; i++) {
         const struct heads_list l = list_at(t, i);
@@ -168,7 +168,7 @@ sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
     return sl_journal_count_missing(j, err);
 }
 
-static struct sl_head head_in(const struct told *t, const struct heads_list *l, size_t number)
+static struct sl_head head_in(const struct journal_tables *t, const struct heads_list *l, size_t number)
 {
     return head_at(t, sl_table_number(&t->seen, l->from + number)).head;
 }
@@ -255,7 +255,7 @@ static int64_t time_of(const struct sl_journal *j, const struct heads_list *l,
 
 sl_rc sl_journal_seen_since(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
 {
-    const struct told *t = j->told;
+    const struct journal_tables *t = j->told;
     bool more = true;
 
     assert(!t->heads_forgotten);
@@ -279,7 +279,7 @@ sl_rc sl_journal_seen_since(const struct sl_journal *j, struct sl_table *ret, st
     return sl_journal_sound(j, err);
 }
 
-void sl_journal_forget_heads(struct told *t)
+void sl_journal_forget_heads(struct journal_tables *t)
 {
     sl_table_clear(&t->lists);
     sl_table_clear(&t->heads);

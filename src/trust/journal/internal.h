@@ -92,7 +92,7 @@ struct of_session { /* index row that locates an entry by session and number */
     uint64_t number;
 };
 
-struct told {
+struct journal_tables {
     /* memory_limit.c: the pager of the tables, its temporary file and its lock */
     struct sl_scratch_place place;
     struct sl_pager pager;
@@ -141,7 +141,7 @@ struct told {
  * sl_journal_share() has enabled it, because loading is single-threaded (memory_limit.c). */
 sl_rc sl_journal_make_told(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
 void sl_journal_share(struct sl_journal *j, bool shared);
-void sl_journal_free_told(struct told *t);
+void sl_journal_free_told(struct journal_tables *t);
 
 /* ---- one decrypted entry ---- */
 
@@ -152,7 +152,7 @@ struct heads_at { /* a list of heads, in told->seen */
 
 struct opened_slip { /* the views in `slip` point into the decryption buffer */
     struct sl_slip slip;
-    struct sl_record record;
+    struct sl_entry_record record;
     /* Wiped by sl_opened_slip_clear(). For a cached entry it has neither keys nor seats. */
     struct sl_session session;
     uint8_t hash[SL_SHA256_BYTES];
@@ -234,7 +234,7 @@ sl_rc sl_journal_take_entry(struct sl_journal *j, size_t session, const struct o
 /* Reads up to `most` unidentified stored entries from keepers `first` to `last` - 1, taking one
  * from each in turn. */
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
-                     const struct sl_voice *voice, struct sl_err *err);
+                     const struct sl_reporter *voice, struct sl_err *err);
 struct loading_session sl_session_loading(const struct sl_journal *j, size_t session);
 /* sl_journal_sort_entries() sorts newly added entries into told->by_session, and
  * sl_journal_sorted() returns one of its rows. */
@@ -257,15 +257,15 @@ void sl_journal_went_away(struct sl_journal *j, struct sl_journal_keeper *k,
 /* sl_journal_ahead() fetches these stored entries and passes them to `take` in order, with `why`
  * set if a fetch failed. Entries of a keeper that became unreachable are not passed on
  * (fetch_ahead.c). */
-struct errand { /* a stored entry that a keeper lists */
+struct entry_request { /* a stored entry that a keeper lists */
     struct sl_journal_keeper *k;
     struct listed at;
 };
 #define ERRANDS_ONCE 2048u /* batch size for longer lists */
-typedef sl_rc slip_taken(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
+typedef sl_rc slip_taken(struct sl_journal *j, const struct entry_request *e, const uint8_t *slip,
                          const struct sl_err *why, struct sl_err *err);
-sl_rc sl_journal_ahead(struct sl_journal *j, const struct errand *errands, size_t count,
-                       slip_taken *take, const struct sl_voice *voice, struct sl_err *err);
+sl_rc sl_journal_ahead(struct sl_journal *j, const struct entry_request *errands, size_t count,
+                       slip_taken *take, const struct sl_reporter *voice, struct sl_err *err);
 size_t sl_journal_hands(const struct sl_journal *j); /* number of keepers contacted at once */
 
 /* Decrypts a fetched entry with the journal key, overwriting *plain. */
@@ -345,7 +345,7 @@ sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct hea
 sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err);
 /* Frees the heads. After the comparison and the flood limit, only sl_journal_seen_since() needs
  * them. */
-void sl_journal_forget_heads(struct told *t);
+void sl_journal_forget_heads(struct journal_tables *t);
 /* Called for each session that a trusted author's entry has seen. `by` is that entry's session. */
 typedef void seen_session(void *who, const struct sl_journal *j,
                           const uint8_t session[SL_SESSION_BYTES], size_t by);
@@ -369,15 +369,15 @@ struct sl_past {              /* what a home knows from earlier loads */
  * absent. sl_past_keep() saves what the load found; a failure only means reading it again next time
  * (rollback_check.c). */
 void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_vault *v,
-                  bool thorough, const struct sl_voice *voice);
+                  bool thorough, const struct sl_reporter *voice);
 /* call once the journal has its pager */
 void sl_past_give(struct sl_past *past, struct sl_journal *j);
 void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_journal *j,
-                  const struct sl_voice *voice);
+                  const struct sl_reporter *voice);
 void sl_past_clear(struct sl_past *past);
 /* Works like sl_journal_load(), using the state saved by earlier loads. */
 sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, struct sl_past *past,
-                          bool thorough, enum sl_patience patience, const struct sl_voice *voice,
+                          bool thorough, enum sl_patience patience, const struct sl_reporter *voice,
                           struct sl_journal **ret, struct sl_err *err);
 /* In order: defer the entries that an earlier load dropped; reinstate those that there is reason to
  * trust; count the rest. sl_journal_pass() records a dropped entry, and sl_journal_passed() returns
@@ -398,7 +398,7 @@ sl_rc sl_journal_remember(struct sl_journal *j, bool thorough, struct sl_err *er
 /* sl_journal_ask_people() reads every possible control entry, and one entry of every other session.
  * When reading is finished, sl_journal_take_named() adds the entries known only by name
  * (load_control.c). */
-sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err);
+sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err);
 sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err);
 
 /* sl_journal_note_later() records an entry stored under a later attempt's name, and sets *waits if
@@ -407,10 +407,10 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err);
 struct later_slip {
     uint32_t keeper, row;
 };
-sl_rc sl_journal_note_later(struct sl_journal *j, const struct errand *e, size_t session,
+sl_rc sl_journal_note_later(struct sl_journal *j, const struct entry_request *e, size_t session,
                             const struct opened_slip *s, uint32_t attempt, bool *waits,
                             struct sl_err *err);
-sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err);
+sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err);
 
 /* sl_journal_doubt() marks names that must be read again even if their entry is known. After
  * keepers are compared, sl_journal_doubted() returns the names to mark next time, which the caller
@@ -431,12 +431,12 @@ void sl_journal_over_by(struct sl_journal *j, const char *alias); /* NULL: unaut
 /* Finds an entry in the listing of keeper `k`, under the name of any attempt. Returns false if it
  * is not listed. `names` is keyed with the session's name key, or is NULL (lookup.c). */
 bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                      const struct sl_journal_entry *e, struct sl_mac *names, struct errand *ret);
+                      const struct sl_journal_entry *e, struct sl_mac *names, struct entry_request *ret);
 /* Returns whether `errand` has the name under which its keeper lists this entry. */
-bool sl_journal_is_at(const struct sl_journal *j, const struct errand *errand,
+bool sl_journal_is_at(const struct sl_journal *j, const struct entry_request *errand,
                       const struct sl_journal_entry *e);
 /* Records that the keeper returned wrong bytes for this name. */
-void sl_journal_wrong_at(const struct errand *e);
+void sl_journal_wrong_at(const struct entry_request *e);
 
 /* Decides which entries are trusted. Call it after loading and before comparing keepers, so that a
  * stranger's entries cannot accuse a keeper (permissions.c). */

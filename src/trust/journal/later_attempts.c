@@ -6,7 +6,7 @@
  */
 #include "journal/internal.h"
 
-sl_rc sl_journal_note_later(struct sl_journal *j, const struct errand *e, size_t session,
+sl_rc sl_journal_note_later(struct sl_journal *j, const struct entry_request *e, size_t session,
                             const struct opened_slip *s, uint32_t attempt, bool *waits,
                             struct sl_err *err)
 {
@@ -20,9 +20,9 @@ sl_rc sl_journal_note_later(struct sl_journal *j, const struct errand *e, size_t
     return *waits ? sl_table_add(&j->told->later, &later, err) : SL_OK;
 }
 
-sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
+sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     while (t->later.count > 0) {
         for (size_t i = 0; i < t->later.count; i++) {

@@ -43,10 +43,10 @@ sl_rc sl_journal_fetch(struct sl_journal *j, struct sl_journal_keeper *k,
 static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
                       struct sl_slip_known *ret, struct sl_err *err)
 {
-    struct sl_record r;
+    struct sl_entry_record r;
 
     *ret = (struct sl_slip_known){ 0 };
-    if (sl_record_read((struct sl_view){ s->slip.record_bytes, SL_RECORD_BYTES }, &r, NULL) !=
+    if (sl_entry_record_read((struct sl_view){ s->slip.record_bytes, SL_ENTRY_RECORD_BYTES }, &r, NULL) !=
         SL_OK)
         return SL_OK;
     size_t session = sl_journal_claim(j, r.session, s->explains);
@@ -66,7 +66,7 @@ sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl
 
     plain->len = 0;
     SL_TRY(sl_slip_open(in, care, 1, plain, &ret->slip, err));
-    sl_record_hash(ret->slip.record_bytes, ret->slip.signature, ret->hash);
+    sl_entry_record_hash(ret->slip.record_bytes, ret->slip.signature, ret->hash);
     sl_sha256_of(ret->slip.session, ret->explains);
     SL_TRY(known_of(j, ret, &known, err));
     SL_TRY(sl_slip_judge_but(&ret->slip, known, &ret->record, &ret->session, err));
@@ -167,7 +167,7 @@ static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keepe
 /* ---- one keeper ---- */
 
 /* What an opened slip says, taken in. */
-static sl_rc take_in(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
+static sl_rc take_in(struct sl_journal *j, const struct entry_request *e, const struct opened_slip *s,
                      struct sl_err *err)
 {
     size_t session = sl_journal_claim(j, s->session.session, s->explains);
@@ -205,7 +205,7 @@ void sl_journal_went_away(struct sl_journal *j, struct sl_journal_keeper *k,
 /* Open the slip that came under a name that nobody explained. Trouble with one slip is the
  * keeper's, never the journal's: it is noted and passed over. Only a want of memory ends the
  * loading: that is ours, and no keeper may be called a liar for it. */
-static sl_rc learn(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
+static sl_rc learn(struct sl_journal *j, const struct entry_request *e, const uint8_t *slip,
                    const struct sl_err *came, struct sl_err *err)
 {
     AUTO_OPENED opened = { 0 };
@@ -230,7 +230,7 @@ static void explain_one(struct sl_journal *j, struct sl_journal_keeper *k, struc
                         struct sl_mac *names)
 {
     struct sl_object first;
-    struct errand there;
+    struct entry_request there;
 
     sl_object_by(names, SL_OBJECT_SLIP, &k->info->id, which.number, 0, 0, &first);
     if (sl_listing_find(k->listing, first.name, &there.at) && sl_listed_may_be_right(&there.at)) {
@@ -267,21 +267,21 @@ static sl_rc explain(struct sl_journal *j, struct sl_journal_keeper *k, struct s
 }
 
 /* Whether row `row` of that keeper's list is one that nobody explained; asked row after row. */
-static bool is_unknown(struct sl_journal_keeper *k, size_t row, struct errand *ret)
+static bool is_unknown(struct sl_journal_keeper *k, size_t row, struct entry_request *ret)
 {
     struct listing *l = k->listing;
 
     if (k->away || l->unknown == 0 || row < l->none_below || row >= l->rows.count)
         return false;
-    *ret = (struct errand){ k, sl_listing_at(l, row) };
+    *ret = (struct entry_request){ k, sl_listing_at(l, row) };
     l->none_below += row == l->none_below && ret->at.state != LISTED_UNKNOWN ? 1 : 0;
     return ret->at.state == LISTED_UNKNOWN;
 }
 
 sl_rc sl_journal_ask(struct sl_journal *j, size_t first, size_t last, size_t most,
-                     const struct sl_voice *voice, struct sl_err *err)
+                     const struct sl_reporter *voice, struct sl_err *err)
 {
-    struct errand *errands = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *errands);
+    struct entry_request *errands = calloc(ERRANDS_ONCE + SL_KEEPERS_MAX, sizeof *errands);
     size_t count = 0, from = SIZE_MAX, longest = 0;
     sl_rc rc = SL_OK;
 
@@ -402,7 +402,7 @@ static sl_rc compare_keeper(struct sl_journal *j, size_t place, struct sl_mac *n
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_journal_entry e = sl_entry_at(j, i);
         const uint32_t row = sl_table_number(&found, i);
-        struct errand there;
+        struct entry_request there;
         if (row > 0) {
             there.at = sl_listing_at(k->listing, row - 1);
         } else {
@@ -446,7 +446,7 @@ static sl_rc compare_keepers(struct sl_journal *j, struct sl_err *err)
 }
 
 /* Of each entry one copy. */
-static sl_rc ask_in_turn(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
+static sl_rc ask_in_turn(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
         if (!j->keepers[i].away)
@@ -457,7 +457,7 @@ static sl_rc ask_in_turn(struct sl_journal *j, const struct sl_voice *voice, str
 }
 
 /* Who is named, and what is seen, is known once the others were read. */
-static sl_rc ask_for_put_off(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
+static sl_rc ask_for_put_off(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
 {
     bool more = false;
 
@@ -466,7 +466,7 @@ static sl_rc ask_for_put_off(struct sl_journal *j, const struct sl_voice *voice,
 }
 
 /* What is passed over there may be missed here: nobody would look for the reason. */
-static void tell_shut(struct sl_journal *j, const struct sl_voice *voice)
+static void tell_shut(struct sl_journal *j, const struct sl_reporter *voice)
 {
     char text[400];
 
@@ -482,14 +482,14 @@ static void tell_shut(struct sl_journal *j, const struct sl_voice *voice)
 }
 
 static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thorough,
-                     const struct sl_voice *voice, struct sl_err *err)
+                     const struct sl_reporter *voice, struct sl_err *err)
 {
     size_t away = 0;
 
     SL_TRY(ask_for_lists(j, thorough, err));
     tell_shut(j, voice);
     if (voice != NULL)
-        SL_TRY(sl_voice_go_on(voice, err));
+        SL_TRY(sl_reporter_go_on(voice, err));
     SL_TRY(sl_journal_put_off(j, &past->passed, err));
     sl_journal_doubt(j, &past->doubted);
     SL_TRY(sl_journal_remember(j, thorough, err));
@@ -516,7 +516,7 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
 }
 
 static sl_rc read_and_compare(struct sl_journal *j, const struct sl_past *past, bool thorough,
-                              const struct sl_voice *voice, struct sl_err *err)
+                              const struct sl_reporter *voice, struct sl_err *err)
 {
     SL_TRY(ask_all(j, past, thorough, voice, err));
     sl_parts_free(SL_TAKE(j->parts));
@@ -527,7 +527,7 @@ static sl_rc read_and_compare(struct sl_journal *j, const struct sl_past *past, 
 }
 
 sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool thorough,
-                      const struct sl_voice *voice, struct sl_journal **ret, struct sl_err *err)
+                      const struct sl_reporter *voice, struct sl_journal **ret, struct sl_err *err)
 {
     struct sl_past nothing = { 0 };
 
@@ -550,7 +550,7 @@ static sl_rc put_together(struct sl_journal *j, bool thorough, struct sl_err *er
 }
 
 sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, struct sl_past *past,
-                          bool thorough, enum sl_patience patience, const struct sl_voice *voice,
+                          bool thorough, enum sl_patience patience, const struct sl_reporter *voice,
                           struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = calloc(1, sizeof *j);
@@ -582,7 +582,7 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
 }
 
 static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorough, bool people,
-                     enum sl_patience patience, const struct sl_voice *voice,
+                     enum sl_patience patience, const struct sl_reporter *voice,
                      struct sl_journal **ret, struct sl_err *err)
 {
     struct sl_past past = { .people = people };
@@ -600,21 +600,21 @@ static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorou
 }
 
 sl_rc sl_journal_load_at(struct sl_home *home, const struct sl_vault *v, bool thorough,
-                         enum sl_patience patience, const struct sl_voice *voice,
+                         enum sl_patience patience, const struct sl_reporter *voice,
                          struct sl_journal **ret, struct sl_err *err)
 {
     return load_at(home, v, thorough, false, patience, voice, ret, err);
 }
 
 sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
-                             enum sl_patience patience, const struct sl_voice *voice,
+                             enum sl_patience patience, const struct sl_reporter *voice,
                              struct sl_journal **ret, struct sl_err *err)
 {
     return load_at(home, v, false, true, patience, voice, ret, err);
 }
 
 sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
-                            const struct sl_voice *voice, struct sl_journal **ret,
+                            const struct sl_reporter *voice, struct sl_journal **ret,
                             struct sl_err *err)
 {
     struct sl_past nothing = { .people = true };

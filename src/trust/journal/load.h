@@ -151,7 +151,7 @@ struct sl_journal {
     struct sl_slip_room room;
 
     bool compared; /* `held` and `wrong` of the entries are filled in */
-    struct told *told;
+    struct journal_tables *told;
 
     /* Connections to the keepers, which the command can reuse. A thorough load opens extra ones to
      * remote keepers. */
@@ -170,23 +170,23 @@ struct sl_journal {
  * cancellation between entries. Returns SL_E_RETRY if no keeper answers, and SL_E_REFUSED if this
  * home has no journal key. The caller owns *ret. */
 sl_rc sl_journal_load(const struct sl_os *os, const struct sl_vault *v, bool thorough,
-                      const struct sl_voice *voice, struct sl_journal **ret, struct sl_err *err);
+                      const struct sl_reporter *voice, struct sl_journal **ret, struct sl_err *err);
 
 /* Works like sl_journal_load(), using the home's saved state. Entries dropped earlier as a flood
  * are skipped unless there is reason to trust them, or `thorough` is set. `patience` applies to
  * fetching listings and entries; later use of the connections has SL_PATIENCE_WORK. */
 sl_rc sl_journal_load_at(struct sl_home *home, const struct sl_vault *v, bool thorough,
-                         enum sl_patience patience, const struct sl_voice *voice,
+                         enum sl_patience patience, const struct sl_reporter *voice,
                          struct sl_journal **ret, struct sl_err *err);
 
 /* Does the same, not thoroughly, for a caller that needs control entries, such as requests, but no
  * rolls. One entry of each kit session is read; the others are only known to exist. */
 sl_rc sl_journal_load_people(struct sl_home *home, const struct sl_vault *v,
-                             enum sl_patience patience, const struct sl_voice *voice,
+                             enum sl_patience patience, const struct sl_reporter *voice,
                              struct sl_journal **ret, struct sl_err *err);
 /* Does the same for an invited person who has no home for the production yet. */
 sl_rc sl_journal_load_first(const struct sl_os *os, const struct sl_vault *v,
-                            const struct sl_voice *voice, struct sl_journal **ret,
+                            const struct sl_reporter *voice, struct sl_journal **ret,
                             struct sl_err *err);
 void sl_journal_free(struct sl_journal *j);
 SL_OWNED(journal)
@@ -254,7 +254,7 @@ sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, st
  * must be empty and have a limit of at least SL_SLIP_BYTES. The caller wipes *plain and *session,
  * because both hold the session's keys. */
 sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *plain,
-                       struct sl_slip *slip, struct sl_record *record, struct sl_session *session,
+                       struct sl_slip *slip, struct sl_entry_record *record, struct sl_session *session,
                        struct sl_err *err);
 
 /* Reads the parts of a roll (NULL: of every roll in the locker) and the parts that they refer to,
@@ -262,10 +262,10 @@ sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, s
  * copy matched the known entry. If not, a thorough load shows which keeper lied and what to trust
  * (fetch_parts.c). */
 sl_rc sl_journal_anew(struct sl_journal *j, int locker, const struct sl_roll *roll,
-                      const struct sl_voice *voice, bool *same, struct sl_err *err);
+                      const struct sl_reporter *voice, bool *same, struct sl_err *err);
 /* Does the same for several rolls, given as a table of their indices. */
 sl_rc sl_journal_anew_rolls(struct sl_journal *j, const struct sl_table *rolls,
-                            const struct sl_voice *voice, bool *same, struct sl_err *err);
+                            const struct sl_reporter *voice, bool *same, struct sl_err *err);
 
 /* ---- the packs that parts need ---- */
 
@@ -334,7 +334,7 @@ sl_rc sl_journal_heads(const struct sl_journal *j, struct sl_head ret[SL_HEADS_M
 
 /* Reads the newest entries of those sessions if only their names are known. Call it before writing
  * to a journal that was loaded with only its control entries (load_control.c). */
-sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice,
+sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_reporter *voice,
                              struct sl_err *err);
 
 /* Finds a roll, even a revoked one, by locker and name ("A001~2"). Returns false if there is

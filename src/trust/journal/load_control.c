@@ -113,7 +113,7 @@ static size_t how_many(const struct sl_journal *j)
 }
 
 /* The names around the first *named entries are explained already. */
-static sl_rc meet_sessions(struct sl_journal *j, size_t *named, const struct sl_voice *voice,
+static sl_rc meet_sessions(struct sl_journal *j, size_t *named, const struct sl_reporter *voice,
                            struct sl_err *err)
 {
     SL_AUTO_FREE(mac) *names = NULL;
@@ -163,7 +163,7 @@ static bool choose(struct sl_journal *j, size_t turn, bool all)
     return any;
 }
 
-static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_voice *voice, bool *more,
+static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_reporter *voice, bool *more,
                          struct sl_err *err)
 {
     for (size_t turn = 0; turn < j->keeper_count; turn++) {
@@ -176,7 +176,7 @@ static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_voice *
 }
 
 /* The maker's words say who the others are. */
-sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
+sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
 {
     size_t named = 0;
     bool more = true;
@@ -224,7 +224,7 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 
 /* ---- what others may be told ---- */
 
-static sl_rc note_newest(struct sl_journal *j, const struct errand *e, const struct opened_slip *s,
+static sl_rc note_newest(struct sl_journal *j, const struct entry_request *e, const struct opened_slip *s,
                          struct sl_err *err)
 {
     const size_t session = sl_journal_claim(j, s->session.session, s->explains);
@@ -246,7 +246,7 @@ static sl_rc note_newest(struct sl_journal *j, const struct errand *e, const str
     return SL_OK;
 }
 
-static sl_rc take_newest(struct sl_journal *j, const struct errand *e, const uint8_t *slip,
+static sl_rc take_newest(struct sl_journal *j, const struct entry_request *e, const uint8_t *slip,
                          const struct sl_err *came, struct sl_err *err)
 {
     AUTO_OPENED s = { 0 };
@@ -260,10 +260,10 @@ static sl_rc take_newest(struct sl_journal *j, const struct errand *e, const uin
 }
 
 /* Of the sessions that would be named, the newest entries that were not read. */
-static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl_voice *voice,
+static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl_reporter *voice,
                               struct sl_err *err)
 {
-    struct errand errands[SL_HEADS_MAX];
+    struct entry_request errands[SL_HEADS_MAX];
     struct sl_head heads[SL_HEADS_MAX];
     size_t count = 0, found = 0;
 
@@ -283,7 +283,7 @@ static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl
     return found > 0 ? sl_journal_ahead(j, errands, found, take_newest, voice, err) : SL_OK;
 }
 
-sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_voice *voice, struct sl_err *err)
+sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 

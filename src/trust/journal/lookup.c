@@ -17,12 +17,12 @@ uint64_t sl_journal_listed(const struct sl_journal *j, size_t place)
 
 /* The first that may be right; else the first that is there. */
 bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                      const struct sl_journal_entry *e, struct sl_mac *names, struct errand *ret)
+                      const struct sl_journal_entry *e, struct sl_mac *names, struct entry_request *ret)
 {
     const struct sl_wrapped_key key = sl_session_at(j, e->session).names;
     bool any = false;
 
-    *ret = (struct errand){ .k = k };
+    *ret = (struct entry_request){ .k = k };
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object o;
         struct listed at;
@@ -42,16 +42,16 @@ bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
     return any;
 }
 
-bool sl_journal_is_at(const struct sl_journal *j, const struct errand *errand,
+bool sl_journal_is_at(const struct sl_journal *j, const struct entry_request *errand,
                       const struct sl_journal_entry *e)
 {
-    struct errand its;
+    struct entry_request its;
 
     return sl_journal_where(j, errand->k, e, NULL, &its) &&
            memcmp(its.at.name, errand->at.name, SL_NAME_BYTES) == 0;
 }
 
-void sl_journal_wrong_at(const struct errand *e)
+void sl_journal_wrong_at(const struct entry_request *e)
 {
     sl_listing_mark(e->k->listing, &e->at, LISTED_WRONG);
 }

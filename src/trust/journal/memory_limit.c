@@ -22,7 +22,7 @@ static void end_turn(void *gate)
     sl_gate_unlock(gate);
 }
 
-static void make_tables(struct told *t, struct sl_pager *p)
+static void make_tables(struct journal_tables *t, struct sl_pager *p)
 {
     t->entries.pager = t->rows.pager = t->sessions.pager = p;
     t->session_places = sl_places_new(p);
@@ -49,7 +49,7 @@ static void make_tables(struct told *t, struct sl_pager *p)
 sl_rc sl_journal_make_told(struct sl_journal *j, struct sl_home *home, struct sl_err *err)
 {
     const size_t held = home != NULL ? sl_home_journal_room(home) : SL_JOURNAL_HELD_LOW;
-    struct told *t = j->told = calloc(1, sizeof *t);
+    struct journal_tables *t = j->told = calloc(1, sizeof *t);
     struct sl_gate *gate = NULL;
 
     SL_TRY(sl_have(t, err));
@@ -68,7 +68,7 @@ void sl_journal_share(struct sl_journal *j, bool shared)
     j->pager->turns = shared ? &j->told->turns : NULL;
 }
 
-void sl_journal_free_told(struct told *t)
+void sl_journal_free_told(struct journal_tables *t)
 {
     if (t == NULL)
         return;

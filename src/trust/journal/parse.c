@@ -104,7 +104,7 @@ static sl_rc wait_for_appointment(const struct reading *r, struct sl_err *err)
 static sl_rc read_author(struct reading *r, struct sl_err *err)
 {
     struct author a = { .word = word_of(r), .claimed = r->e->claimed };
-    struct told *t = r->j->told;
+    struct journal_tables *t = r->j->told;
     void *at = t->authors;
 
     SL_TRY(sl_author_read(r->care, &a.who, err));
@@ -270,7 +270,7 @@ static sl_rc read_accepted(struct reading *r, struct sl_err *err)
     return sl_accepted_deed_read(r->care, &a, err);
 }
 
-static sl_rc note_taken(struct told *t, const struct sl_revoked_deed *d, struct word word,
+static sl_rc note_taken(struct journal_tables *t, const struct sl_revoked_deed *d, struct word word,
                         struct sl_err *err)
 {
     void *taken = t->taken;
@@ -283,7 +283,7 @@ static sl_rc note_taken(struct told *t, const struct sl_revoked_deed *d, struct 
     return SL_OK;
 }
 
-static sl_rc note_kept(struct told *t, const struct sl_revoked_deed *d, struct word word,
+static sl_rc note_kept(struct journal_tables *t, const struct sl_revoked_deed *d, struct word word,
                        struct sl_err *err)
 {
     void *kept = t->kept;

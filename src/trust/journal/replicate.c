@@ -46,7 +46,7 @@ static bool was_given(size_t place, const struct sl_journal_entry *e, uint32_t f
 static void excuse(struct sl_journal *j, size_t place, struct sl_journal_entry *e, uint32_t folders)
 {
     struct sl_journal_keeper *k = &j->keepers[place];
-    struct errand there;
+    struct entry_request there;
     uint8_t number = 0;
     bool seat = false;
 
@@ -98,7 +98,7 @@ sl_rc sl_journal_reseal(struct sl_journal *j, const struct sl_journal_entry *e, 
     struct sl_age_key key = { 0 };
     SL_AUTO_FREE(secret) *room = NULL; /* an opened slip holds session keys */
     struct sl_session session = { 0 };
-    struct sl_record record;
+    struct sl_entry_record record;
     struct sl_slip slip;
 
     SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));

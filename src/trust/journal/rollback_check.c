@@ -358,7 +358,7 @@ static sl_rc take_rows(const struct sl_journal *j, struct sl_table *rows, struct
 
 /* ---- recalling ---- */
 
-static void warn(const struct sl_voice *voice, const char *what, const struct sl_err *why)
+static void warn(const struct sl_reporter *voice, const char *what, const struct sl_err *why)
 {
     char text[sizeof why->text + 256];
 
@@ -380,7 +380,7 @@ static sl_rc set_aside(const struct place *p, const char *name, struct sl_err *e
 
 /* What was remembered, or nothing. *keep: whatever stands there must not be replaced. */
 static void remember(const struct place *p, const char *name, const struct sl_vault *v,
-                     const struct sl_voice *voice, struct sl_seen *ret, bool *keep)
+                     const struct sl_reporter *voice, struct sl_seen *ret, bool *keep)
 {
     struct sl_err why = { 0 };
     sl_rc rc = load(p, name, v, ret, &why);
@@ -406,7 +406,7 @@ static sl_rc compare(struct sl_journal *j, const struct sl_seen *old, struct sl_
 
 /* `locked` says why the place is not. */
 static sl_rc recall_one(struct sl_journal *j, const struct place *p, const struct kept *kept,
-                        const struct sl_voice *voice, const struct sl_err *locked,
+                        const struct sl_reporter *voice, const struct sl_err *locked,
                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen) old = { 0 }, now = { 0 };
@@ -428,7 +428,7 @@ static sl_rc recall_one(struct sl_journal *j, const struct place *p, const struc
     return SL_OK;
 }
 
-sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_voice *voice,
+sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_reporter *voice,
                         struct sl_err *err)
 {
     AUTO_PLACE p = { 0 };
@@ -472,7 +472,7 @@ static bool remember_all(const struct place *p, struct sl_journal *j, const stru
 }
 
 void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_vault *v,
-                  bool thorough, const struct sl_voice *voice)
+                  bool thorough, const struct sl_reporter *voice)
 {
     AUTO_PLACE p = { 0 };
 
@@ -496,7 +496,7 @@ void sl_past_give(struct sl_past *past, struct sl_journal *j)
 }
 
 void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_journal *j,
-                  const struct sl_voice *voice)
+                  const struct sl_reporter *voice)
 {
     AUTO_PLACE p = { 0 };
     struct sl_err why = { 0 };

@@ -33,7 +33,7 @@
  * the limit. A damaged record is renamed to seen/damaged.age, and one that cannot be saved is lost.
  * Both are reported through `voice`, which may be NULL, and the journal remains valid. The only
  * failure is SL_E_SYSTEM, for a local error. */
-sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_voice *voice,
+sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_reporter *voice,
                         struct sl_err *err);
 
 /* ---- the decrypted file, for tests and the fuzz target ---- */

@@ -40,7 +40,7 @@ sl_rc sl_journal_keep_session(struct sl_journal *j, const struct sl_session *s,
                               struct sl_view block, struct session_kept *ret, struct sl_err *err)
 {
     const struct sl_view seats = { (const uint8_t *)s->seats, s->seat_count * sizeof *s->seats };
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
     const char *kept = NULL;
 
     static_assert(alignof(struct sl_seat) == 1, "seats are kept as bytes");
@@ -64,7 +64,7 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_kept *s,
                                       .index = j->session_count,
                                       .believed_below = UINT64_MAX,
                                       .newest = SIZE_MAX };
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     memcpy(new.block, s->block, sizeof new.block);
     SL_TRY(sl_paged_put(&t->sessions, &new, sizeof new, err));
@@ -95,7 +95,7 @@ static int by_number(const void *a, const void *b, void *nobody)
 
 sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     if (t->by_session.count == j->entry_count)
         return SL_OK;
@@ -109,7 +109,7 @@ sl_rc sl_journal_sort_entries(struct sl_journal *j, struct sl_err *err)
 
 sl_rc sl_journal_settle_entries(struct sl_journal *j, struct sl_err *err)
 {
-    struct told *t = j->told;
+    struct journal_tables *t = j->told;
 
     sl_places_clear(&t->entry_places);
     SL_TRY(sl_journal_sort_entries(j, err));

@@ -105,11 +105,11 @@ size_t sl_writing_room(const struct sl_writing *w)
 }
 
 static void fill_record(const struct sl_writing *w, const struct sl_entry_in *in,
-                        struct sl_record *r)
+                        struct sl_entry_record *r)
 {
     struct timespec now = { 0 };
 
-    *r = (struct sl_record){ .number = w->number, .kind = in->kind };
+    *r = (struct sl_entry_record){ .number = w->number, .kind = in->kind };
     memcpy(r->production, w->session.production, sizeof r->production);
     memcpy(r->session, w->session.session, sizeof r->session);
     memcpy(r->previous, w->previous, sizeof r->previous);
@@ -142,15 +142,15 @@ sl_rc sl_writing_entry(struct sl_writing *w, const struct sl_entry_in *in, struc
                             .heads = sl_buf_view(&w->heads),
                             .body = in->sealed_body,
                             .care_body = in->care_body };
-    struct sl_record record;
+    struct sl_entry_record record;
 
     out.slips = calloc(w->session.seat_count, SL_SLIP_BYTES);
     SL_TRY(sl_have(out.slips, err));
     fill_record(w, in, &record);
-    sl_record_write(&record, slip.record_bytes);
-    sl_record_sign(&w->sign, slip.record_bytes, slip.signature);
+    sl_entry_record_write(&record, slip.record_bytes);
+    sl_entry_record_sign(&w->sign, slip.record_bytes, slip.signature);
     SL_TRY(seal_all(w, &slip, in->file_key, &out, err));
-    sl_record_hash(slip.record_bytes, slip.signature, out.hash);
+    sl_entry_record_hash(slip.record_bytes, slip.signature, out.hash);
     memcpy(w->previous, out.hash, sizeof w->previous);
     w->number++;
     *ret = out;

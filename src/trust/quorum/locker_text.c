@@ -145,15 +145,15 @@ enum sl_statement_signs sl_statement_signs(const struct sl_locker_text *t)
 
 int64_t sl_statement_day(const struct sl_locker_text *t)
 {
-    struct sl_record r;
+    struct sl_entry_record r;
 
-    return sl_record_read((struct sl_view){ t->record, sizeof t->record }, &r, NULL) == SL_OK
+    return sl_entry_record_read((struct sl_view){ t->record, sizeof t->record }, &r, NULL) == SL_OK
                ? r.claimed
                : 0;
 }
 
 /* Whether the record's body for care is this salt and this key. */
-static bool record_has_key(const struct sl_record *r, const struct sl_locker_text *t)
+static bool record_has_key(const struct sl_entry_record *r, const struct sl_locker_text *t)
 {
     uint8_t bytes[SL_LOCKER_BYTES_MAX], hash[SL_SHA256_BYTES];
     struct sl_buf key = sl_buf_fixed(bytes, sizeof bytes);
@@ -168,15 +168,15 @@ static bool record_has_key(const struct sl_record *r, const struct sl_locker_tex
 static bool is_statement(const struct sl_locker_text *t)
 {
     const enum sl_statement_signs signs = sl_statement_signs(t);
-    struct sl_record r;
+    struct sl_entry_record r;
     struct sl_id id;
 
-    if (sl_record_read((struct sl_view){ t->record, sizeof t->record }, &r, NULL) != SL_OK)
+    if (sl_entry_record_read((struct sl_view){ t->record, sizeof t->record }, &r, NULL) != SL_OK)
         return false;
     sl_telling_key_id(r.session, &id);
     return r.kind == SL_ENTRY_TELLING && sl_id_same(&id, &t->key.locker) &&
            sl_same(r.production, t->key.production, sizeof r.production) &&
-           sl_record_signed(t->record, t->signature) && record_has_key(&r, t) &&
+           sl_entry_record_signed(t->record, t->signature) && record_has_key(&r, t) &&
            sl_session_certified_by(r.production, r.session, t->author, t->block, t->certificate) &&
            signs != SL_SIGNS_OTHER_KEY && (t->name[0] == '\0' || signs == SL_SIGNS_NAME);
 }

@@ -15,7 +15,7 @@ struct sl_locker_text {
     char name[SL_ALIAS_MAX + 1]; /* name of the locker; for a testimony, its author's name or "" */
     struct sl_sealed_locker key;
     bool statement; /* a testimony; the fields below then prove its entry, as in ENTRY-10 */
-    uint8_t record[SL_RECORD_BYTES], signature[SL_SIGNATURE_BYTES], salt[SL_SALT_BYTES];
+    uint8_t record[SL_ENTRY_RECORD_BYTES], signature[SL_SIGNATURE_BYTES], salt[SL_SALT_BYTES];
     uint8_t author[SL_SIGN_PUBLIC_BYTES], block[SL_SHA256_BYTES], certificate[SL_SIGNATURE_BYTES];
 };
 
