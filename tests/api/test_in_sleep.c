@@ -11,6 +11,7 @@ static struct world w;
 static atomic_uint_fast64_t now_ns, suspended_ns;
 static uint64_t back_at_ns; /* when keeper 1 returns; 0: it does not */
 static bool time_passes;
+static uint64_t step_ns; /* how far the clock moves at each report */
 
 static uint64_t read_clock(void *self)
 {
@@ -30,7 +31,7 @@ static void waits(void *who, const struct sl_progress *p)
     (void)who;
     if (!time_passes || strcmp(p->task, "send") != 0)
         return;
-    uint64_t now = atomic_fetch_add(&now_ns, 5 * SECOND / 2);
+    uint64_t now = atomic_fetch_add(&now_ns, step_ns);
     if (back_at_ns != 0 && now >= back_at_ns) {
         world_hide(&w, 1, false);
         back_at_ns = 0;
@@ -60,6 +61,7 @@ static void begin(unsigned keepers)
     world_file(&w, "card/a.bin", 1, 70000);
     w.threads = true;
     time_passes = true;
+    step_ns = 5 * SECOND / 2;
     world_hide(&w, 1, true);
 }
 
@@ -106,12 +108,22 @@ static void offload__does_not_wait_for_a_keeper_that_it_does_not_need(void)
     world_end(&w);
 }
 
+static void offload__ends_on_a_machine_that_freezes_again_and_again(void)
+{
+    begin(2);
+    step_ns = 10 * SECOND;
+    CHECK_EQ(offload(600), SL_E_UNSAFE); /* an endless wait would see the keeper return */
+    CHECK(atomic_load(&now_ns) < 600 * SECOND);
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(offload__waits_for_a_needed_keeper_after_a_sleep),
         CASE(offload__gives_up_a_keeper_that_is_gone_and_send_waits_too),
         CASE(offload__does_not_wait_for_a_keeper_that_it_does_not_need),
+        CASE(offload__ends_on_a_machine_that_freezes_again_and_again),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

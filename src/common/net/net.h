@@ -44,6 +44,7 @@ struct sl_net_pace {
 /* When this computer last woke up. Shared by all threads; see sl_net_woke_ns(). */
 struct sl_net_sleep {
     uint64_t woke_ns, suspended_ns; /* atomic */
+    unsigned repeats;               /* atomic: freezes in a row, each soon after the one before */
 };
 
 /* Network settings, common to all keepers of a production and to all commands. */

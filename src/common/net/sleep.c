@@ -9,6 +9,7 @@
 #define MS           UINT64_C(1000000)
 #define SUSPEND_NS   (500 * MS)  /* less is the jitter of reading two clocks */
 #define CLOCK_GAP_NS (3000 * MS) /* callers run at least once a second */
+#define REPEATS_MAX  8u          /* freezes in a row that each renew the time for retries */
 
 static struct sl_net_sleep *record_of(const struct sl_net_rules *rules)
 {
@@ -30,6 +31,7 @@ uint64_t sl_net_woke_ns(const struct sl_os *os, const struct sl_net_rules *rules
     uint64_t suspended = os->suspended_ns(os->self);
     if (suspended > known + SUSPEND_NS) {
         __atomic_store_n(&record->woke_ns, os->monotonic_ns(os->self), __ATOMIC_RELAXED);
+        __atomic_store_n(&record->repeats, 0, __ATOMIC_RELAXED);
         __atomic_store_n(&record->suspended_ns, suspended, __ATOMIC_RELEASE);
     }
     return __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
@@ -39,17 +41,26 @@ void sl_net_note_gap(const struct sl_net_rules *rules, uint64_t from_ns, uint64_
 {
     struct sl_net_sleep *record = record_of(rules);
 
-    /* Every waiting thread sees the same gap, and only the first one reports it. */
-    if (record != NULL && now_ns > from_ns + CLOCK_GAP_NS &&
-        __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED) < now_ns - CLOCK_GAP_NS)
-        __atomic_store_n(&record->woke_ns, now_ns, __ATOMIC_RELAXED);
+    if (record == NULL || now_ns <= from_ns + CLOCK_GAP_NS)
+        return;
+    uint64_t woke = __atomic_load_n(&record->woke_ns, __ATOMIC_RELAXED);
+    if (woke >= now_ns - CLOCK_GAP_NS) /* another waiting thread has reported the same gap */
+        return;
+    if (woke != 0 && from_ns < woke + SL_NET_WAKE_MS * MS)
+        __atomic_add_fetch(&record->repeats, 1, __ATOMIC_RELAXED);
+    else
+        __atomic_store_n(&record->repeats, 0, __ATOMIC_RELAXED);
+    __atomic_store_n(&record->woke_ns, now_ns, __ATOMIC_RELAXED);
 }
 
+/* An overloaded machine freezes again and again. If every freeze renewed the time for retries, a
+ * command would wait for ever for a keeper that is gone. */
 bool sl_net_just_woke(const struct sl_os *os, const struct sl_net_rules *rules)
 {
     uint64_t woke = sl_net_woke_ns(os, rules);
 
-    return woke != 0 && os->monotonic_ns(os->self) < woke + SL_NET_WAKE_MS * MS;
+    return woke != 0 && __atomic_load_n(&rules->sleep->repeats, __ATOMIC_RELAXED) < REPEATS_MAX &&
+           os->monotonic_ns(os->self) < woke + SL_NET_WAKE_MS * MS;
 }
 
 /* ---- one connection ---- */
