@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# One static library per room, in the order of tools/rooms.txt, which is also the law of who may
-# include whom. A room is built when src/<room>/meson.build names its sources; tests/<room>/
-# meson.build names its tests and fuzz targets.
+# Builds one static library for each module of tools/modules.txt, then the program and the tests.
+# A module's meson.build names its sources; tests/<module>/meson.build names its tests.
 project('safelight', 'c', license: 'GPL-3.0-or-later', meson_version: '>=1.0',
   default_options: ['c_std=gnu2x', 'warning_level=2', 'buildtype=debugoptimized',
                     'b_ndebug=false', 'b_pie=true'])
@@ -32,7 +31,7 @@ if get_option('b_sanitize') == 'none'           # UBSan cannot see an overflow t
   add_project_link_arguments('-Wl,-z,relro,-z,now,-z,noexecstack', language: 'c')
 endif
 
-outside = {                                     # room -> the outside libraries it alone gets
+outside = {                                     # module -> the outside libraries it alone gets
   'base': [],
   'crypto': [dependency('libsodium', version: '>=1.0.18'), dependency('libcrypto', version: '>=3.0'),
              dependency('libssl', version: '>=3.0'), dependency('libgcrypt', version: '>=1.10')],
@@ -43,38 +42,40 @@ outside = {                                     # room -> the outside libraries 
   'xml': [dependency('libxml-2.0')],
   'ssh': [dependency('libssh', version: '>=0.10')],
   'httpd': [dependency('libmicrohttpd')],
-  'flow': [dependency('threads')],
+  'pipeline': [dependency('threads')],
   'format': [dependency('libzstd')],
   'card': [dependency('libxxhash')],
   'report': [dependency('zlib')],
   'shard': [dependency('libisal')],
   'mount': [dependency('fuse3', version: '>=3.10', static: true)], # as text's: they changed its name
 }
-room_dep = {}                                   # one static library per room, deps from the table
-fuzz_targets = []                               # [room, name, source]
+module_dep = {}                                   # one static library per module, deps from the table
+fuzz_targets = []                               # [module, name, source]
 # What malloc gives is filled with this byte (else meson draws one), so that nobody relies on what
 # was in it. A whole journey would spend half its time on buffers that it never uses.
 heap_fill = '165'
 # A sanitizer's tests are compiled in a third of the time without optimization, and hardly slower.
-plain = get_option('b_sanitize') == 'none' ? [] : ['-O0']
-foreach line : fs.read('tools/rooms.txt').split('\n')
-  cols = line.split('|')
-  room = cols[0].strip()
-  if line.startswith('#') or cols.length() < 3 or not fs.exists('src' / room / 'meson.build')
+plain = ['-O0', '-U_FORTIFY_SOURCE']
+# An #include names "module/file.h", without the layer.
+headers = include_directories('include', 'src', 'src/common', 'src/footage', 'src/storage',
+  'src/trust', 'src/jobs', 'src/programs')
+foreach line : fs.read('tools/modules.txt').split('\n')
+  if line == '' or line.startswith('#')
     continue
   endif
-  below = outside.get(room, [])
+  cols = line.split('|')
+  folder = cols[0].strip()
+  module = fs.name(folder)
+  below = outside.get(module, [])
   foreach other : cols[1].split()
-    if other in room_dep
-      below += room_dep[other]
-    endif
+    below += module_dep[other]
   endforeach
-  subdir('src' / room)
-  lib = static_library('sl_' + room, sources, include_directories: ['src', 'include'],
+  subdir('src' / folder)
+  lib = static_library('sl_' + module, sources, include_directories: headers,
                        dependencies: below)
-  room_dep += { room: declare_dependency(link_with: lib,
-    include_directories: ['src', 'include'], dependencies: below) }
-  if fs.exists('tests' / room / 'meson.build')
+  module_dep += { module: declare_dependency(link_with: lib,
+    include_directories: headers, dependencies: below) }
+  if fs.exists('tests' / module / 'meson.build')
     unit_tests = []                             # set there: names of test_<name>.c
     slow_tests = []                             # likewise, but more than the half-minute loop has
     long_tests = []                             # likewise, and too slow under a sanitizer
@@ -82,11 +83,11 @@ foreach line : fs.read('tools/rooms.txt').split('\n')
     heavy_tests = []                            # likewise, with others' servers: ./check --all
     unfilled = []                               # of them, those with large buffers: see below
     fuzzers = []                                # set there: names of fuzz_<name>.c
-    subdir('tests' / room)
+    subdir('tests' / module)
     foreach name : unit_tests + slow_tests + long_tests + wide_tests + heavy_tests
-      exe = executable('test_' + room + '_' + name, 'tests' / room / 'test_' + name + '.c',
-        include_directories: ['tests'], dependencies: room_dep[room], c_args: plain)
-      kind = name in unit_tests ? ['room'] : ['journey']
+      exe = executable('test_' + module + '_' + name, 'tests' / module / 'test_' + name + '.c',
+        include_directories: ['tests'], dependencies: module_dep[module], c_args: plain)
+      kind = name in unit_tests ? ['unit'] : ['journey']
       if name in long_tests
         kind = ['slow']
       endif
@@ -96,23 +97,23 @@ foreach line : fs.read('tools/rooms.txt').split('\n')
       if name in heavy_tests
         kind = ['heavy', 'slow']
       endif
-      test(room + ' ' + name, exe, protocol: 'tap', timeout: 1200, suite: kind + [room],
-        priority: room == 'api' ? 50 : 0,       # the longest begin first: nobody waits for them alone
+      test(module + ' ' + name, exe, protocol: 'tap', timeout: 1200, suite: kind + [module],
+        priority: module == 'api' ? 50 : 0,       # the longest begin first: nobody waits for them alone
         env: {'SL_SOURCE': meson.current_source_dir(),
               'SAFELIGHT': meson.project_build_root() / 'safelight',
               'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill})
     endforeach
     foreach name : fuzzers
-      fuzz_targets += [[room, name]]
+      fuzz_targets += [[module, name]]
     endforeach
   endif
 endforeach
 
 # --- the program, and what is installed with it
 subdir('po')
-if 'cli' in room_dep
-  safelight = executable('safelight', 'src/programs/cli/main.c', include_directories: ['src', 'include'],
-    dependencies: room_dep['cli'], install: true)
+if 'cli' in module_dep
+  safelight = executable('safelight', 'src/programs/cli/main.c', include_directories: headers,
+    dependencies: module_dep['cli'], install: true)
   subdir('docs/man')
   install_data('data/desktop/safelight.desktop', install_dir: get_option('datadir') / 'applications')
   install_data('data/desktop/safelight.xml', install_dir: get_option('datadir') / 'mime/packages')
@@ -129,7 +130,7 @@ if 'cli' in room_dep
   subdir('tests/story')
 endif
 
-if 'keeper' in room_dep and 'card' in room_dep and 'shard' in room_dep
+if 'keeper' in module_dep and 'card' in module_dep and 'shard' in module_dep
   subdir('bench')                               # what an offload is measured against
 endif
 

@@ -47,24 +47,28 @@ PAGES = {
 }
 COMMON = ["common/crypto.c", "common/page.c"]  # in every page
 # What any page may need; the linker takes what it does need.
-ROOMS = [
-    "base/confusables.c", "base/amount.c", "base/base64.c", "base/bytes.c", "base/err.c", "base/fields.c",
-    "base/hex.c", "base/message.c", "base/system_files.c", "base/utf8.c", "crypto/age_header.c",
-    "crypto/age_keys.c", "crypto/age_parse.c", "crypto/age_payload.c", "crypto/age_reader.c",
-    "crypto/age_scrypt.c", "crypto/age_in_memory.c", "crypto/age_writer.c", "crypto/age_x25519.c",
-    "crypto/armor.c", "crypto/bech32.c", "crypto/group.c", "crypto/recovery_phrase.c", "crypto/secret.c",
-    "crypto/sign.c", "crypto/ssh_sign.c", "crypto/word_list.c", "crypto/verification_code.c", "context/quorum.c",
-    "format/bodies.c", "format/control_bodies.c", "format/setup.c", "format/invitation.c",
-    "format/object_name.c", "format/field_writer.c", "format/contact.c", "format/entry.c", "format/session.c",
-    "format/signing_bodies.c", "format/testimony.c", "home/identity.c", "home/passphrase_encryption.c", "home/passphrase_strength.c",
-    "home/vault.c", "members/trusted_entries.c", "members/invitation_check.c", "publish/joint_trustee.c",
-    "publish/letter_files.c", "members/signers_state.c", "members/identity.c", "members/trustee_signing_key.c",
-    "quorum/answer.c", "quorum/encoding.c", "quorum/shamir.c", "quorum/combine.c", "quorum/locker_key.c",
-    "quorum/locker_text.c", "quorum/motion.c", "quorum/armor.c", "quorum/dleq.c", "quorum/request.c",
-    "text/mail_cleanup.c", "text/code_points.c", "text/normalise.c", "text/find_signatures.c", "text/passphrase.c",
-    "text/phrase_input.c", "signing/classify.c", "signing/signers_file.c", "signing/signature_search.c", "signing/joint_letter.c",
-    "signing/signing_key.c", "signing/letter.c", "signing/lookalike.c", "signing/release.c", "signing/release_verdict.c",
-    "signing/verify.c", "signing/withdrawal.c",
+MODULES = [
+    "base/amount.c", "base/base64.c", "base/bytes.c", "base/confusables.c", "base/err.c",
+    "base/fields.c", "base/hex.c", "base/message.c", "base/system_files.c", "base/utf8.c",
+    "context/quorum.c", "crypto/age_header.c", "crypto/age_in_memory.c", "crypto/age_keys.c",
+    "crypto/age_parse.c", "crypto/age_payload.c", "crypto/age_reader.c", "crypto/age_scrypt.c",
+    "crypto/age_writer.c", "crypto/age_x25519.c", "crypto/armor.c", "crypto/bech32.c",
+    "crypto/group.c", "crypto/recovery_phrase.c", "crypto/secret.c", "crypto/sign.c",
+    "crypto/ssh_sign.c", "crypto/verification_code.c", "crypto/word_list.c", "format/bodies.c",
+    "format/contact.c", "format/control_bodies.c", "format/entry.c", "format/field_writer.c",
+    "format/invitation.c", "format/object_name.c", "format/session.c", "format/setup.c",
+    "format/signing_bodies.c", "format/testimony.c", "home/identity.c",
+    "home/passphrase_encryption.c", "home/passphrase_strength.c", "home/vault.c",
+    "members/identity.c", "members/invitation_check.c", "members/signers_state.c",
+    "members/trusted_entries.c", "members/trustee_signing_key.c", "publish/joint_trustee.c",
+    "publish/letter_files.c", "quorum/answer.c", "quorum/armor.c", "quorum/combine.c",
+    "quorum/dleq.c", "quorum/encoding.c", "quorum/locker_key.c", "quorum/locker_text.c",
+    "quorum/motion.c", "quorum/request.c", "quorum/shamir.c", "signing/classify.c",
+    "signing/joint_letter.c", "signing/letter.c", "signing/lookalike.c", "signing/release.c",
+    "signing/release_verdict.c", "signing/signature_search.c", "signing/signers_file.c",
+    "signing/signing_key.c", "signing/verify.c", "signing/withdrawal.c", "text/code_points.c",
+    "text/find_signatures.c", "text/mail_cleanup.c", "text/normalise.c", "text/passphrase.c",
+    "text/phrase_input.c",
 ]
 # Everything is made small; but films go through these, and passphrases through the last.
 FAST = [
@@ -126,13 +130,14 @@ class Compiler:
                           f"-I{utf8proc}", "-DSODIUM_STATIC", "-DUTF8PROC_STATIC"]
         self.ours = ["-std=gnu2x", "-D_GNU_SOURCE", "-Wall", "-Wextra", "-Werror",
                      "-Dstrerrordesc_np=strerror", f"-I{TOP}/page/common/include",
-                     f"-I{TOP}/page", f"-I{TOP}/src", f"-I{TOP}/include"]
+                     f"-I{TOP}/page", f"-I{TOP}/include",
+                     *(f"-I{layer}" for layer in sorted(TOP.glob("src/*")))]
         theirs = ["-w", "-DCONFIGURED=1", "-DNATIVE_LITTLE_ENDIAN=1", f"-I{work}/sodium"]
-        made = [*self.compile(self.ours, [TOP / "src" / file for file in ROOMS]),
+        made = [*self.compile(self.ours, [next(TOP.glob(f"src/*/{file}")) for file in MODULES]),
                 *self.compile(theirs, [*(sodium / file for file in SODIUM),
                                        utf8proc / "utf8proc.c"]),
                 *self.compile(["-O3", *theirs], [sodium / file for file in FAST])]
-        self.library = work / "rooms.a"
+        self.library = work / "modules.a"
         run("emar", "qcsD", self.library, *made)  # rooms may have files of one name
 
     def compile(self, flags: list[str], files: Iterable[pathlib.Path]) -> list[pathlib.Path]:

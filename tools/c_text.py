@@ -19,6 +19,16 @@ def sources(top, *folders, suffixes=(".c", ".h")):
     return sorted(p for p in found if p.suffix in suffixes)
 
 
+def include_path(top, path):
+    """A file under src/ as an #include names it: "module/file", without the layer."""
+    return "/".join(path.relative_to(top / "src").parts[-2:])
+
+
+def include_folders(top):
+    """The folders in which an #include looks for "module/file": src/ and each layer."""
+    return [top / "src", *sorted(path for path in top.glob("src/*") if path.is_dir())]
+
+
 def older(top):
     """Files that stood before there were linters, which are for new ones."""
     return set((top / "tools/older.txt").read_text("utf-8").split())

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""No call under src/ that tools/banned.txt names (the seam is kept this way), threads in flow/
+"""No call under src/ that tools/banned.txt names (the seam is kept this way), threads in pipeline/
 only, no goto, and every sentence that can reach a person passes _().
 
 usage: check_calls.py [SOURCE-FOLDER]
@@ -38,17 +38,17 @@ def main():
     files = c_text.sources(top, "src")
     for path in files:
         where, raw = path.relative_to(top), path.read_text()
-        inside = str(path.relative_to(top / "src"))
+        inside = c_text.include_path(top, path)
         text = c_text.without_comments(raw)
         for line, call in calls_in(text, rows):
             instead, allowed = rows[call]
             if not any(inside == a or (a[-1] == "/" and inside.startswith(a)) for a in allowed):
                 bad.append(f"{where}:{line}: {call}() is not called here; use {instead}")
         for match in re.finditer(r"\b(goto|pthread_\w+|thrd_\w+|mtx_\w+|cnd_\w+)\b", text):
-            if match[1] == "goto" or not inside.startswith("flow/"):
+            if match[1] == "goto" or not inside.startswith("pipeline/"):
                 line = text.count("\n", 0, match.start()) + 1
                 bad.append(f"{where}:{line}: {match[1]} "
-                           + ("is not used" if match[1] == "goto" else "is for flow/ only"))
+                           + ("is not used" if match[1] == "goto" else "is for pipeline/ only"))
         said = c_text.without_comments(raw, keep_strings=True)
         for match in UNSAID.finditer(said):
             line = said.count("\n", 0, match.start()) + 1

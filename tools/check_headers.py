@@ -10,13 +10,14 @@ import subprocess
 import c_text
 
 FLAGS = ["-std=gnu2x", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-Wall", "-Wextra", "-Werror",
-         "-Wno-unused-function", "-fsyntax-only", "-Isrc", "-Iinclude", "-xc", "/dev/null"]
+         "-Wno-unused-function", "-fsyntax-only", "-Iinclude", "-xc", "/dev/null"]
 
 
 def alone(top, compiler, header):
     """What the compiler says of a program that is this header, included twice."""
-    done = subprocess.run([compiler, *FLAGS, "-include", header, "-include", header], cwd=top,
-                          capture_output=True, text=True)
+    folders = [f"-I{folder}" for folder in c_text.include_folders(top)]
+    done = subprocess.run([compiler, *FLAGS, *folders, "-include", header, "-include", header],
+                          cwd=top, capture_output=True, text=True)
     if done.returncode == 0:
         return ""
     return f"{header}: does not compile alone ({compiler})\n{done.stderr}"

@@ -19,7 +19,7 @@ def main() -> None:
     files = c_text.sources(top, "src")
     for path in files:
         where = path.relative_to(top)
-        if where.parts[1] == "verdict":
+        if path.parent.name == "verdict":
             continue
         text = c_text.without_comments(path.read_text("utf-8"))
         for match in WRITES.finditer(text):

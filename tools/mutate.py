@@ -344,7 +344,7 @@ def plant(args: argparse.Namespace) -> None:
 
 def is_own(test: str, file: str) -> bool:
     """Of the file's own room: its tests, and the corpora that lie beside them."""
-    return test.removeprefix("replay ").split()[0] == file.split("/")[1]
+    return test.removeprefix("replay ").split()[0] == file.split("/")[-2]
 
 
 def save(args: argparse.Namespace, name: str, what: typing.Any) -> None:

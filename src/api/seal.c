@@ -19,6 +19,20 @@
 #define PROGRESS_STEP (4u << 20) /* bytes between two words on progress */
 
 /* Standard input can be only one thing. */
+/* Only these two commands have --force, so only they recommend it. */
+static sl_rc plan_output(const struct sl *sl, const char *path, bool force, struct sl_out *out,
+                         struct sl_err *err)
+{
+    sl_rc rc = sl_out_plan(sl, path, force, out, err);
+
+    if (rc != SL_E_USAGE || force || !out->exists)
+        return rc;
+    return sl_fail(err, rc,
+                   _("'%s' already exists and will not be overwritten\n"
+                     "  choose another file with -o, or use --force"),
+                   out->shown.text);
+}
+
 static sl_rc judge_stdin(const char *in, const char *const *files, size_t count,
                          const struct sl_passphrase_from *from, struct sl_err *err)
 {
@@ -142,7 +156,7 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
                        _("no recipient is given, so nobody could decrypt the file\n"
                          "  give one with -r or -R, or encrypt with a passphrase with -p"));
     SL_TRY(judge_stdin(job->in, job->recipient_files, job->recipient_file_count, &job->from, err));
-    SL_TRY(sl_out_plan(sl, job->out, job->force, &out, err));
+    SL_TRY(plan_output(sl, job->out, job->force, &out, err));
     SL_TRY(sl_in_open(sl, job->in, &in, err));
     SL_TRY(sl_out_apart(&out, &in, err));
     sl_rc rc = make_header(sl, job, &out, &header, &key, err);
@@ -274,7 +288,7 @@ sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *
     if (piece.at == NULL || made.at == NULL)
         return sl_fail_memory(err);
     SL_TRY(judge_stdin(job->in, job->identity_files, job->identity_file_count, &job->from, err));
-    SL_TRY(sl_out_plan(sl, job->out, job->force, &out, err));
+    SL_TRY(plan_output(sl, job->out, job->force, &out, err));
     SL_TRY(sl_in_open(sl, job->in, &in, err));
     SL_TRY(sl_out_apart(&out, &in, err));
     SL_TRY(sl_age_reader_new(&with, &reader, err));

@@ -4,7 +4,7 @@ slow_tests = ['http', 'limits', 'tls']
 fuzzers = ['address']
 
 # Whether anything passes beside a proxy: a network of its own, which takes root to make.
-dial = executable('dial', 'dial.c', include_directories: ['..'], dependencies: room_dep[room])
+dial = executable('dial', 'dial.c', include_directories: ['..'], dependencies: module_dep[module])
 test('net nothing-beside-the-proxy', find_program('nothing-beside-the-proxy.sh'),
   suite: ['root', 'net'], protocol: 'tap', timeout: 300, depends: dial,
   env: { 'SAFELIGHT': dial.full_path(), 'SL_SOURCE': meson.project_source_root() })

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pages for browsers, in a browser. They are skipped where page/build made none.
-if 'cli' in room_dep
+if 'cli' in module_dep
   foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter']
     test('page ' + page, find_program('test_' + page + '.py'), suite: ['page', 'heavy', 'once'],
       protocol: 'tap', timeout: 1200, depends: safelight,

@@ -2,17 +2,17 @@
 # Tests of the house itself: the checkers notice what they are there for, the public headers suit
 # any C and C++, what is installed can be taken away again.
 test('checkers', find_program('test_checkers.py'), args: [meson.project_source_root()],
-  suite: ['house', 'room'], protocol: 'tap', timeout: 120)
+  suite: ['repository', 'unit'], protocol: 'tap', timeout: 120)
 test('face', find_program('test_face.sh'), args: [meson.project_source_root()],
-  suite: ['house', 'once'], protocol: 'tap', timeout: 120)
-vectors = executable('vectors', 'vectors.c', dependencies: [room_dep['card'], room_dep['shard']])
+  suite: ['repository', 'once'], protocol: 'tap', timeout: 120)
+vectors = executable('vectors', 'vectors.c', dependencies: [module_dep['card'], module_dep['shard']])
 test('processors', find_program('test_processors.sh'), args: [vectors],
-  suite: ['house', 'once'], protocol: 'tap', timeout: 300)
+  suite: ['repository', 'once'], protocol: 'tap', timeout: 300)
 test('need', find_program('test_need.sh'), args: [meson.project_source_root()],
-  suite: ['house', 'once'], protocol: 'tap')
+  suite: ['repository', 'once'], protocol: 'tap')
 test('install', find_program('test_install.sh'), args: [meson.project_build_root()],
-  suite: ['house', 'once'], protocol: 'tap', timeout: 300, is_parallel: false)
+  suite: ['repository', 'once'], protocol: 'tap', timeout: 300, is_parallel: false)
 test('fields', find_program('test_fields.py'), args: [meson.project_source_root()],
-  suite: ['house', 'room'], protocol: 'tap')
+  suite: ['repository', 'unit'], protocol: 'tap')
 test('terminal', find_program('test_terminal.py'), args: [meson.project_source_root()],
-  suite: ['house', 'room'], protocol: 'tap')
+  suite: ['repository', 'unit'], protocol: 'tap')

@@ -26,13 +26,13 @@ CITED = {"docs/format/x.md": "**X-1** a\n", "tests/a/test_a.c": HEAD + "/* X-1 *
 
 # (checker, what it must notice: a part of what it says; None where it must be content, files)
 FAULTS = [
-    ("rooms", None, {"src/a/a.c": HEAD + '#include "a/a.h"\n'}),
-    ("rooms", 'a/ may not use "b/b.h"', {"src/a/a.c": HEAD + '#include "b/b.h"\n'}),
-    ("rooms", "may be included in b/ only", {"src/a/a.c": HEAD + "#include <outside.h>\n"}),
-    ("rooms", "is no room", {"src/nowhere/a.c": HEAD}),
-    ("rooms", "is for a/ only", {"src/b/b.c": HEAD + '#include "a/inside.h"\n'}),
-    ("rooms", "does not stand above", {"tools/rooms.txt": "a | b |\nb | |\n"}),
-    ("rooms", "ARCHITECTURE.md: its table", {"ARCHITECTURE.md": "| `b/` | x |\n| `a/` | x |\n"}),
+    ("modules", None, {"src/a/a.c": HEAD + '#include "a/a.h"\n'}),
+    ("modules", 'a/ may not use "b/b.h"', {"src/a/a.c": HEAD + '#include "b/b.h"\n'}),
+    ("modules", "may be included in b/ only", {"src/a/a.c": HEAD + "#include <outside.h>\n"}),
+    ("modules", "is not in tools/modules.txt", {"src/nowhere/a.c": HEAD}),
+    ("modules", "is for a/ only", {"src/b/b.c": HEAD + '#include "a/internal.h"\n'}),
+    ("modules", "is not above", {"tools/modules.txt": "a | b |\nb | |\n"}),
+    ("modules", "ARCHITECTURE.md: its table", {"ARCHITECTURE.md": "| `b/` | x |\n| `a/` | x |\n"}),
     ("shape", None, {"src/a/a.c": HEAD + '/* http://x */\nchar *a = "//";\n'}),
     ("shape", "sl_long() is 83 lines long", {"src/a/a.c": HEAD + LONG}),
     ("shape", "over 700", {"src/a/a.c": HEAD + ";\n" * 700}),
@@ -44,8 +44,8 @@ FAULTS = [
     ("shape", "blank at the end", {"src/a/a.c": HEAD + "int a; \n"}),
     ("calls", None, {"src/a/a.c": HEAD + 'os->open(x); /* open() */\nf("open(");\nreopen(x);\n'}),
     ("calls", "a.c:5: open()", {"src/a/a.c": HEAD + "int fd = open(x);\n"}),
-    ("calls", None, {"src/common/base/os_real.c": HEAD + "int fd = open(x);\n"}),
-    ("calls", "strcpy()", {"src/common/base/os_real.c": HEAD + "strcpy(a, b);\n"}),
+    ("calls", None, {"src/base/os_real.c": HEAD + "int fd = open(x);\n"}),
+    ("calls", "strcpy()", {"src/base/os_real.c": HEAD + "strcpy(a, b);\n"}),
     ("calls", "printf()", {"src/a/a.c": HEAD + "(void)printf (x);\n"}),
     ("calls", "goto", {"src/a/a.c": HEAD + "goto end;\n"}),
     ("calls", "pthread_create", {"src/a/a.c": HEAD + "pthread_create(x);\n"}),
@@ -82,12 +82,12 @@ FAULTS = [
     ("headers", None, {"src/a/a.h": HEAD + "#pragma once\nstruct sl_a;\n"}),
     ("headers", "does not compile alone", {"src/a/a.h": HEAD + "#pragma once\nuint8_t a;\n"}),
     ("headers", "does not compile alone", {"src/a/a.h": HEAD + "struct sl_a {\n    int a;\n};\n"}),
-    ("ways", None, WAYS),
-    ("ways", "sl_a() is not in a/a.c", WAYS | {"src/a/a.c": HEAD + "int b = sl_a(1, 2);\n"}),
-    ("ways", "names no way", {"ARCHITECTURE.md": "Read it all.\n"}),
-    ("ways", None, WAYS | {"src/a/b.h": HEAD + "/* a.c, a/a.c, src/a/a.c, linux/x.h, a.c.in */\n"}),
-    ("ways", "b.h:6: there is no a.c", WAYS | {"src/b/b.h": HEAD + "/* See\n * a.c. */\n"}),
-    ("ways", "there is no a/b.c", WAYS | {"tests/b.c": HEAD + "/* as a/b.c says */\n"}),
+    ("references", None, WAYS),
+    ("references", "sl_a() is not in a/a.c", WAYS | {"src/a/a.c": HEAD + "int b = sl_a(1, 2);\n"}),
+    ("references", "names no function", {"ARCHITECTURE.md": "Read it all.\n"}),
+    ("references", None, WAYS | {"src/a/b.h": HEAD + "/* a.c, a/a.c, src/a/a.c, linux/x.h, a.c.in */\n"}),
+    ("references", "b.h:6: there is no a.c", WAYS | {"src/b/b.h": HEAD + "/* See\n * a.c. */\n"}),
+    ("references", "there is no a/b.c", WAYS | {"tests/b.c": HEAD + "/* as a/b.c says */\n"}),
     ("fuzz", None, {"src/a/a.c": HEAD + READER, "tests/a/corpus_x/one": "1",
                     "tests/a/fuzz_x.c": HEAD + "sl_x_read(v);\n",
                     "tests/a/meson.build": "fuzzers = ['x']\n"}),
@@ -116,7 +116,7 @@ def faults(checker, files):
     with tempfile.TemporaryDirectory() as folder:
         top = pathlib.Path(folder)
         (top / "tools").mkdir()
-        (top / "tools/rooms.txt").write_text("a | |\nb | a | outside.h\nflow | |\nbase | |\n")
+        (top / "tools/modules.txt").write_text("a | |\nb | a | outside.h\npipeline | |\nbase | |\n")
         shutil.copy(SOURCE / "tools/banned.txt", top / "tools")
         shutil.copy(SOURCE / ".clang-format", top)
         for name, text in files.items():

@@ -13,28 +13,38 @@ import sys
 
 POT, SOURCE = sys.argv[1], pathlib.Path(sys.argv[2])
 # Who decides by them: whoever formats a card, a trustee, whoever shows a film.
-DECIDING = ("page/", "src/programs/web/", "src/programs/cli/cmd_web.c",
-            "src/api/clear.c", "src/api/kit_default.c", "src/api/offload.c", "src/api/send.c",
-            "src/common/base/amount.c", "src/common/base/fields.c", "src/common/base/verdict_line.c", "src/footage/card/", "src/jobs/clear/",
-            "src/programs/cli/approve_refuse.c", "src/programs/cli/args.c", "src/programs/cli/cmd_offload.c", "src/programs/cli/cmd_open.c",
-            "src/programs/cli/cmd_release.c", "src/programs/cli/cmd_requests.c", "src/programs/cli/recovery.c",
-            "src/programs/cli/find_keys.c", "src/programs/cli/find_card.c", "src/programs/cli/invitation.c", "src/programs/cli/main.c",
-            "src/jobs/publish/joint_trustee.c",
-            "src/programs/cli/only_key.c", "src/programs/cli/verdict.c", "src/programs/cli/release_film.c",
-            "src/programs/cli/request_text.c", "src/programs/cli/signals.c", "src/programs/cli/text_to_sign.c", "src/programs/cli/confirm.c",
-            "src/jobs/context/entry_writer.c", "src/jobs/reuse/", "src/storage/transfer/spool_send.c", "src/storage/transfer/spool.c",
-            "src/storage/transfer/spool_batch.c", "src/storage/transfer/timeouts.c", "src/storage/home/home.c",
-            "src/storage/home/kit.c", "src/storage/home/passphrase.c", "src/storage/home/state", "src/footage/mhl/check.c",
-            "src/footage/mhl/locations.c", "src/jobs/offload/", "src/programs/cli/record_add.c", "src/programs/cli/record_show.c",
-            "src/programs/cli/record_sort.c", "src/jobs/testimony/abuse_types.c", "src/jobs/testimony/add.c", "src/jobs/testimony/calendar.c",
-            "src/jobs/testimony/export.c", "src/jobs/testimony/export_html.c", "src/jobs/testimony/import_encrypted.c",
-            "src/jobs/testimony/review.c", "src/jobs/testimony/draft.c", "src/jobs/testimony/submit.c", "src/jobs/verdict/",
-            "src/trust/signing/", "src/api/scrub.c", "src/programs/cli/cmd_scrub.c", "src/footage/media/scrub")
+DECIDING = (
+    "page/", "src/api/clear.c", "src/api/kit_default.c", "src/api/offload.c", "src/api/scrub.c",
+    "src/api/send.c", "src/common/base/amount.c", "src/common/base/fields.c",
+    "src/common/base/verdict_line.c", "src/footage/card/", "src/footage/media/scrub",
+    "src/footage/mhl/check.c", "src/footage/mhl/locations.c", "src/jobs/clear/",
+    "src/jobs/context/entry_writer.c", "src/jobs/offload/", "src/jobs/publish/joint_trustee.c",
+    "src/jobs/reuse/", "src/jobs/testimony/abuse_types.c", "src/jobs/testimony/add.c",
+    "src/jobs/testimony/calendar.c", "src/jobs/testimony/draft.c", "src/jobs/testimony/export.c",
+    "src/jobs/testimony/export_html.c", "src/jobs/testimony/import_encrypted.c",
+    "src/jobs/testimony/review.c", "src/jobs/testimony/submit.c", "src/jobs/verdict/",
+    "src/programs/cli/approve_refuse.c", "src/programs/cli/args.c",
+    "src/programs/cli/cmd_offload.c", "src/programs/cli/cmd_open.c",
+    "src/programs/cli/cmd_release.c", "src/programs/cli/cmd_requests.c",
+    "src/programs/cli/cmd_scrub.c", "src/programs/cli/cmd_web.c", "src/programs/cli/confirm.c",
+    "src/programs/cli/find_card.c", "src/programs/cli/find_keys.c", "src/programs/cli/invitation.c",
+    "src/programs/cli/main.c", "src/programs/cli/only_key.c", "src/programs/cli/record_add.c",
+    "src/programs/cli/record_show.c", "src/programs/cli/record_sort.c",
+    "src/programs/cli/recovery.c", "src/programs/cli/release_film.c",
+    "src/programs/cli/request_text.c", "src/programs/cli/signals.c",
+    "src/programs/cli/text_to_sign.c", "src/programs/cli/verdict.c", "src/programs/web/",
+    "src/storage/home/home.c", "src/storage/home/kit.c", "src/storage/home/passphrase.c",
+    "src/storage/home/state", "src/storage/transfer/spool.c", "src/storage/transfer/spool_batch.c",
+    "src/storage/transfer/spool_send.c", "src/storage/transfer/timeouts.c", "src/trust/signing/",
+)
 # Sentences of these are cut at so many bytes; a name in one takes up to 64.
-ROOM = {"page/voice/voice.c": 511, "src/footage/card/": 479, "src/footage/card/camera_remarks.c": 255,
-        "src/jobs/clear/": 479, "src/storage/home/": 479, "src/footage/media/scrub": 479, "src/jobs/offload/resume_find.c": 299,
-        "src/jobs/offload/check.c": 479, "src/jobs/offload/facts.c": 511, "src/jobs/offload/offload.c": 479,
-        "src/jobs/offload/progress.c": 479, "src/jobs/verdict/": 511, "src/trust/signing/verify.c": 511}
+ROOM = {
+    "page/voice/voice.c": 511, "src/footage/card/": 479, "src/footage/card/camera_remarks.c": 255,
+    "src/footage/media/scrub": 479, "src/jobs/clear/": 479, "src/jobs/offload/check.c": 479,
+    "src/jobs/offload/facts.c": 511, "src/jobs/offload/offload.c": 479,
+    "src/jobs/offload/progress.c": 479, "src/jobs/offload/resume_find.c": 299,
+    "src/jobs/verdict/": 511, "src/storage/home/": 479, "src/trust/signing/verify.c": 511,
+}
 # What a dictionary gives for a card or a call, and people read as something else: a visiting card,
 # or that a recorded voice will do.
 MISREAD = {"fa": ("کارت ویزیت", "با صدای خودتان"), "ar": ("بصوتك",), "fr": ("carte de visite",)}

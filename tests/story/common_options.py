@@ -33,6 +33,8 @@ COMMANDS = {
     "entry show": (f"{ID} --out new", ALL),
     "entry verify": ("text.txt", NOTHING),
     "hand-over": ("camera/A --to ana.card --out new", ALL),
+    "encrypt": ("-p -o new text.txt", {PASSPHRASE}),
+    "decrypt": ("-o new sealed.age", {PASSPHRASE}),
     "help": ("", NOTHING),
     "home abroad": ("--out new", ALL),
     "home forget": ("", {HOME, PRODUCTION}),

@@ -130,6 +130,7 @@ sl_rc sl_shelf_read(const struct sl_shelf *s, const char *path, struct sl_buf *r
     if (all.at == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
                        (size_t)bytes);
+    all.cap = (size_t)bytes; /* so that clearing the buffer wipes it */
     SL_TRY(read_all(s, f.fd, path, all.at, (size_t)bytes, err));
     return sl_buf_put(ret, (struct sl_view){ all.at, (size_t)bytes }, err);
 }

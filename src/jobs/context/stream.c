@@ -112,7 +112,7 @@ static sl_rc judge_existing(const struct sl_out *out, const struct stat *st, str
     if (!out->force)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' already exists and will not be overwritten\n"
-                         "  choose another file with -o, or use --force"),
+                         "  choose another name, or move that file away"),
                        out->shown.text);
     return SL_OK;
 }

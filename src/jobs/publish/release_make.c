@@ -14,8 +14,8 @@
 #include "home/issued_pages.h"
 #include "journal/duplicate_names.h"
 #include "publish/letter_files.h"
-#include "publish/release_folder.h"
 #include "publish/release_extras.h"
+#include "publish/release_folder.h"
 #include "publish/release_name_search.h"
 #include "publish/sign_text.h"
 #include "signing/release.h"
@@ -375,7 +375,7 @@ static sl_rc take_up(struct making *m, struct sl_err *err)
     SL_TRY(sl_letter_read(m->package.sl, path, &m->text, err));
     sl_rc rc = sl_release_read(sl_buf_view(&m->text), m->list, err);
     if (rc != SL_OK)
-        return sl_note(err, rc, "%s", ANEW);
+        return sl_note(err, rc, _("reading RELEASE.txt; to start again, remove that file"));
     bool other = says_else(job->film, r->film) || says_else(job->cut, r->cut) ||
                  says_else(job->not_before, r->not_before) ||
                  (job->contact_count > 0 && job->contact_count != r->contact_count);

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What a court runs stands in a file of its own, which others can read and check.
 check_c = custom_target('record_check_sh.c', input: 'check.sh', output: 'record_check_sh.c',
-  command: [find_program('../../tools/make_text.py'), '@INPUT@', 'testimony/export_views.h',
+  command: [find_program('../../../tools/make_text.py'), '@INPUT@', 'testimony/export_views.h',
             'sl_record_check_sh', '@OUTPUT@'])
 sources = files(
   'abuse_types.c',

@@ -15,7 +15,8 @@
 
 struct sl_cli {
     struct sl *sl;
-    int argc; /* the command's arguments; its name is the first */
+    const char *command; /* the name by which the command was called */
+    int argc;            /* the command's arguments; its name is the first */
     char **argv;
     int before;         /* arguments before the command, from argv[-before] */
     const char **lists; /* storage for the values of repeatable options */
@@ -24,6 +25,7 @@ struct sl_cli {
     struct sl_passphrase_from env_from; /* from the environment; options override it */
     const char *tmp;                    /* $TMPDIR, or NULL if it is not set */
     const char *person;                 /* $HOME, or NULL if it is unusable */
+    bool takes_kit; /* the command, as it was called, accepts --kit */
     bool home_said;                     /* set by --home, not by the environment */
     char home[SL_PATH_MAX + 1], known_hosts[SL_PATH_MAX + 1];
     char production[SL_ALIAS_MAX + 1]; /* of a home found on a connected disk */
@@ -31,13 +33,15 @@ struct sl_cli {
 
 /* Groups of commands, by who uses them, in the order of `safelight help`. */
 enum sl_cli_group {
+    SL_CLI_EVERYDAY,
     SL_CLI_ON_SET,
     SL_CLI_FILM,
     SL_CLI_PEOPLE,
     SL_CLI_WORDS,
     SL_CLI_KEEPERS,
     SL_CLI_TOOLS,
-    SL_CLI_GROUPS, /* number of groups */
+    SL_CLI_GROUPS,   /* number of groups */
+    SL_CLI_UNLISTED, /* a second name of a listed command */
 };
 const char *sl_cli_group_title(enum sl_cli_group group);
 

@@ -85,7 +85,7 @@ static void list_verbs(struct sl_cli *c)
                    "usage: safelight [OPTION]... COMMAND [ARGUMENT]...\n"
                    "\n"
                    "commands:\n"));
-    for (enum sl_cli_group group = SL_CLI_ON_SET; group < SL_CLI_GROUPS; group++)
+    for (enum sl_cli_group group = SL_CLI_EVERYDAY; group < SL_CLI_GROUPS; group++)
         list_group(c, group);
     sl_cli_print(&c->out, "\n%s\n%s", common_page(),
                  _("For more, run `safelight COMMAND --help` or `man safelight-COMMAND`.\n"

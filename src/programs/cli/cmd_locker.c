@@ -151,7 +151,8 @@ sl_rc sl_cli_locker(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_which(c, WHAT, &what, err));
-    SL_TRY(sl_cli_fits(c->at.kit != NULL, what == WHAT_LIST, "--kit", WHAT[what], err));
+    c->takes_kit = what == WHAT_LIST;
+    SL_TRY(sl_cli_fits(c->at.kit != NULL, c->takes_kit, "--kit", WHAT[what], err));
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "locker", WHAT[what]);
     if (what == WHAT_GRANT) {
         SL_TRY(sl_cli_words(c, 2, 2, "LOCKER CARD", words, err));

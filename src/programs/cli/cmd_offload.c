@@ -545,6 +545,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
         { 0 },
     };
 
+    c->takes_kit = true;
     SL_TRY(sl_cli_read(c, own, err));
     if (hash != NULL)
         SL_TRY(read_hash(hash, &job->mhl, err));

@@ -36,6 +36,7 @@ sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
     struct sl_passphrase_changed got = { 0 };
     unsigned which = 0;
 
+    c->takes_kit = true;
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_fits_new(&job.new_from, job.new_no_passphrase, err));
     SL_TRY(sl_cli_which(c, what, &which, err));

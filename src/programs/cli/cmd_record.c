@@ -309,6 +309,7 @@ sl_rc sl_cli_record(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(read_words(c, &w, &what, err));
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "record", WHAT[what]);
+    c->takes_kit = what == WHAT_ADD;
     if (what == WHAT_ADD)
         return sl_cli_record_add(c, &w, err);
     if (what == WHAT_EXPORT)

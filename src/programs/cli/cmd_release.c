@@ -148,15 +148,15 @@ static sl_rc judge_words(const struct words *w, unsigned way, const char *name, 
     const struct sl_release_make *job = &w->make;
     bool make = way == MAKE;
 
-    SL_TRY(sl_cli_fits(w->voice != NULL, way == CHECK, "voice", name, err));
-    SL_TRY(sl_cli_fits(w->reason != NULL, way == WITHDRAW, "reason", name, err));
-    SL_TRY(sl_cli_fits(job->film != NULL, make, "film", name, err));
-    SL_TRY(sl_cli_fits(job->cut != NULL, make, "cut", name, err));
-    SL_TRY(sl_cli_fits(job->not_before != NULL, make, "not-before", name, err));
-    SL_TRY(sl_cli_fits(job->contact_count > 0, make, "contact", name, err));
-    SL_TRY(sl_cli_fits(w->if_silent != NULL, make, "if-silent", name, err));
-    SL_TRY(sl_cli_fits(job->although, make, "although", name, err));
-    return sl_cli_fits(job->dry_run, way != CHECK, "dry-run", name, err);
+    SL_TRY(sl_cli_fits(w->voice != NULL, way == CHECK, "--voice", name, err));
+    SL_TRY(sl_cli_fits(w->reason != NULL, way == WITHDRAW, "--reason", name, err));
+    SL_TRY(sl_cli_fits(job->film != NULL, make, "--film", name, err));
+    SL_TRY(sl_cli_fits(job->cut != NULL, make, "--cut", name, err));
+    SL_TRY(sl_cli_fits(job->not_before != NULL, make, "--not-before", name, err));
+    SL_TRY(sl_cli_fits(job->contact_count > 0, make, "--contact", name, err));
+    SL_TRY(sl_cli_fits(w->if_silent != NULL, make, "--if-silent", name, err));
+    SL_TRY(sl_cli_fits(job->although, make, "--although", name, err));
+    return sl_cli_fits(job->dry_run, way != CHECK, "--dry-run", name, err);
 }
 
 static sl_rc read_days(struct words *w, struct sl_err *err)

@@ -57,6 +57,6 @@ sl_rc sl_cli_seal(struct sl_cli *c, struct sl_err *err)
     job.from = c->at.from;
     SL_TRY(judge_terminal(&job, err));
     SL_TRY(sl_cli_take_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
-    sl_cli_pen_name(sl_cli_pen(&c->out, "seal"), "out", "out64", job.out);
+    sl_cli_pen_name(sl_cli_pen(&c->out, c->command), "out", "out64", job.out);
     return sl_seal_file(c->sl, &job, err);
 }

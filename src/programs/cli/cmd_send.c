@@ -92,6 +92,7 @@ sl_rc sl_cli_send(struct sl_cli *c, struct sl_err *err)
     };
 
     sl_cli_order(&c->out, &(struct sl_verdict_line){ 0 });
+    c->takes_kit = true;
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (disk != NULL && (job.stay || job.newer != NULL))

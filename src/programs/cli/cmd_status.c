@@ -450,6 +450,7 @@ sl_rc sl_cli_status(struct sl_cli *c, struct sl_err *err)
         { 0 },
     };
 
+    c->takes_kit = true;
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_words(c, 0, 1, "[ROLL]", &job.roll, err));
     if (job.roll != NULL && all)

@@ -50,8 +50,8 @@ const char *sl_cli_trustee_page(void)
              "                          do not ask\n"
              "      --way-back          accept: store a recovery record at every keeper; your\n"
              "                          recovery phrase and any one keeper then restore your\n"
-             "                          access, but not your share (see: safelight person\n"
-             "                          words)\n"
+             "                          access, and also your share if a vote made you a\n"
+             "                          trustee (see: safelight person words)\n"
              "      --no-passphrase     new: store the keys without a passphrase\n");
 }
 

@@ -41,6 +41,6 @@ sl_rc sl_cli_unseal(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_words(c, 0, 1, "[IN]", &job.in, err));
     job.from = c->at.from;
     SL_TRY(sl_cli_take_stdout(&c->out, job.out == NULL ? "-" : job.out, err));
-    sl_cli_pen_name(sl_cli_pen(&c->out, "unseal"), "out", "out64", job.out);
+    sl_cli_pen_name(sl_cli_pen(&c->out, c->command), "out", "out64", job.out);
     return sl_unseal_file(c->sl, &job, err);
 }

@@ -13,7 +13,7 @@
 static const struct sl_cli_verb VERBS[] = {
     { "rehearse", SL_CLI_TOOLS, OF(rehearse) },
     { "trustee", SL_CLI_PEOPLE, OF(trustee) },
-    { "init", SL_CLI_PEOPLE, OF(init) },
+    { "init", SL_CLI_EVERYDAY, OF(init) },
     { "acks", SL_CLI_PEOPLE, OF(acks) },
     { "person", SL_CLI_PEOPLE, OF(person) },
     { "invite", SL_CLI_PEOPLE, OF(invite) },
@@ -21,16 +21,16 @@ static const struct sl_cli_verb VERBS[] = {
     { "home", SL_CLI_PEOPLE, OF(home) },
     { "web", SL_CLI_ON_SET, OF(web) },
     { "cards", SL_CLI_ON_SET, OF(cards) },
-    { "offload", SL_CLI_ON_SET, OF(offload) },
+    { "offload", SL_CLI_EVERYDAY, OF(offload) },
     { "send", SL_CLI_ON_SET, OF(send) },
-    { "ls", SL_CLI_FILM, OF(ls) },
-    { "restore", SL_CLI_FILM, OF(restore) },
+    { "ls", SL_CLI_EVERYDAY, OF(ls) },
+    { "restore", SL_CLI_EVERYDAY, OF(restore) },
     { "mount", SL_CLI_FILM, OF(mount) },
     { "hand-over", SL_CLI_FILM, OF(hand_over) },
     { "report", SL_CLI_FILM, OF(report) },
     { "check", SL_CLI_ON_SET, OF(check) },
     { "keeper", SL_CLI_KEEPERS, OF(keeper) },
-    { "status", SL_CLI_ON_SET, OF(status) },
+    { "status", SL_CLI_EVERYDAY, OF(status) },
     { "locker", SL_CLI_FILM, OF(locker) },
     { "open", SL_CLI_FILM, OF(open) },
     { "requests", SL_CLI_PEOPLE, OF(requests) },
@@ -48,8 +48,10 @@ static const struct sl_cli_verb VERBS[] = {
     { "passphrase", SL_CLI_PEOPLE, OF(passphrase) },
     { "keep", SL_CLI_KEEPERS, OF(keep) },
     { "mhl", SL_CLI_TOOLS, OF(mhl) },
-    { "seal", SL_CLI_TOOLS, OF(seal) },
-    { "unseal", SL_CLI_TOOLS, OF(unseal) },
+    { "encrypt", SL_CLI_TOOLS, OF(seal) },
+    { "decrypt", SL_CLI_TOOLS, OF(unseal) },
+    { "seal", SL_CLI_UNLISTED, OF(seal) },
+    { "unseal", SL_CLI_UNLISTED, OF(unseal) },
     { "help", SL_CLI_TOOLS, OF(help) },
     { "version", SL_CLI_TOOLS, OF(version) },
 };
@@ -57,6 +59,7 @@ static const struct sl_cli_verb VERBS[] = {
 const char *sl_cli_group_title(enum sl_cli_group group)
 {
     switch (group) {
+    case SL_CLI_EVERYDAY: return _("everyday");
     case SL_CLI_ON_SET: return _("on set");
     case SL_CLI_FILM: return _("footage");
     case SL_CLI_PEOPLE: return _("people and keys");

@@ -96,9 +96,15 @@ static sl_rc run_verb(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_find_verb(c->argv[0], &verb, err));
     if (asks_for(c->argc, c->argv, "-h", "--help"))
         return sl_cli_show_page(c, verb->name, err);
+    c->command = verb->name;
     sl_rc rc = verb->run(c, err);
     if (rc == SL_E_MISSING && strcmp(err->kind, "no-home") == 0)
         rc = sl_cli_elsewhere(c, verb, err);
+    if (rc == SL_E_MISSING && strcmp(err->kind, "no-home") == 0 && c->takes_kit) {
+        size_t used = strlen(err->text);
+        (void)snprintf(err->text + used, sizeof err->text - used, "\n  %s",
+                       _("if you have a kit, add: --kit FILE"));
+    }
     (void)sl_cli_pen(&c->out, verb->name); /* also where the words were wrong */
     return point_to_help(rc, verb->name, err);
 }

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The page is a script and no more: it needs none of what page/build needs.
 window_c = custom_target('web_page.c', output: 'web_page.c', build_always_stale: true,
-  command: [find_program('../../tools/make_window.py'), '@OUTPUT@'])
+  command: [find_program('../../../tools/make_window.py'), '@OUTPUT@'])
 sources = files(
   'browser.c',
   'clip.c',

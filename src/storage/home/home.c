@@ -85,8 +85,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
     if (dir < 0 && errno == ENOENT) {
         (void)sl_fail(err, SL_E_MISSING,
                       _("there is no key folder at '%s'\n"
-                        "  to create one, run: safelight init\n"
-                        "  if you have a kit, add: --kit FILE"),
+                        "  to create one, run: safelight init"),
                       h->shown);
         return sl_fail_kind(err, SL_E_MISSING, "no-home");
     }
@@ -197,11 +196,9 @@ static sl_rc knows_none(struct sl_home *h, struct sl_err *err)
     (void)sl_fail(
         err, SL_E_MISSING,
         kit ? _("the key folder '%s' has only a kit, which cannot decrypt anything\n"
-                "  to write with the kit, add: --kit FILE\n"
                 "  to read, plug in the disk that holds the decryption key, or add: --home DIR")
             : _("the key folder '%s' has no production\n"
-                "  to create one, run: safelight init\n"
-                "  if you have a kit, add: --kit FILE"),
+                "  to create one, run: safelight init"),
         h->shown);
     return sl_fail_kind(err, SL_E_MISSING, "no-home");
 }

@@ -1,11 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whoever is sent to a file finds it. Each function that a table of ARCHITECTURE.md names is
-defined in the file beside it. Each file that a comment names is there: beside the comment, or by
-its path from the top, src/, include/ or tests/. Headers of other projects (linux/magic.h) are none
-of ours.
+"""References lead somewhere. Each function in a table of ARCHITECTURE.md is defined in the file
+named beside it. Each file that a comment names exists: in the same folder, or by its path from the
+top, a layer, include/ or tests/. Headers of other projects (linux/magic.h) are ignored.
 
-usage: check_ways.py [SOURCE-FOLDER]
+usage: check_references.py [SOURCE-FOLDER]
 """
 import pathlib
 import re
@@ -18,23 +17,24 @@ FILE = re.compile(r"(?<![\w./*<-])((?:[\w-]+/)*[\w-]+\.[ch])\b(?!\(|\.\w)")
 FOLDERS = ("src", "include", "tests", "page", "bench")
 
 
-def ways(top: pathlib.Path) -> tuple[int, list[str]]:
+def named_functions(top: pathlib.Path) -> tuple[int, list[str]]:
     """How many functions the page names, and those that are not where it says."""
     bad, page = [], top / "ARCHITECTURE.md"
     rows = ROW.findall(page.read_text("utf-8")) if page.exists() else []
     for name, path in rows:
-        file = top / "src" / path
-        text = c_text.without_comments(file.read_text("utf-8")) if file.exists() else ""
+        files = [folder / path for folder in c_text.include_folders(top)]
+        text = "".join(c_text.without_comments(file.read_text("utf-8"))
+                       for file in files if file.exists())
         if name not in [found for _, found, _ in c_text.functions(text)]:
             bad.append(f"ARCHITECTURE.md: {name}() is not in {path}")
     if not rows:
-        bad.append("ARCHITECTURE.md: it names no way through the house")
+        bad.append("ARCHITECTURE.md: it names no function")
     return len(rows), bad
 
 
 def is_there(top: pathlib.Path, name: str, beside: pathlib.Path) -> bool:
     """Whether a comment in the folder `beside` leads to a file."""
-    places = [beside, top, *(top / folder for folder in ("src", "include", "tests"))]
+    places = [beside, top, *c_text.include_folders(top), top / "include", top / "tests"]
     ours = "/" not in name or any((place / name.split("/")[0]).is_dir()
                                   for place in places)
     return not ours or any((place / name).is_file() for place in places)
@@ -54,11 +54,11 @@ def lost(top: pathlib.Path, path: pathlib.Path) -> list[str]:
 def main() -> None:
     """Follow every pointer."""
     top = c_text.root()
-    count, bad = ways(top)
+    count, bad = named_functions(top)
     files = c_text.sources(top, *FOLDERS)
     for path in files:
         bad += lost(top, path)
-    c_text.verdict(bad, f"{count} functions stand where the page says, and comments in "
+    c_text.verdict(bad, f"{count} functions are where the page says, and comments in "
                         f"{len(files)} files name no file that is not there")
 
 
