@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- SPDX-License-Identifier: GPL-3.0-or-later
-     What opens the window: a kit, and cards of film cameras. One with a folder DCIM every desktop
-     knows by itself (x-content/image-dcf). -->
+     The file and media types that open the window: kits and camera cards. Desktops already
+     recognise a card with a DCIM folder (x-content/image-dcf). -->
 <mime-info xmlns="http://www.freedesktop.org/standards/shared-mime-info">
   <mime-type type="application/x-safelight-kit">
     <comment>Safelight kit</comment>
@@ -12,7 +12,7 @@
     <glob pattern="*.kit"/>
   </mime-type>
   <mime-type type="x-content/x-safelight-card">
-    <comment>card of a film camera</comment>
+    <comment>camera card</comment>
     <comment xml:lang="ar">بطاقة كاميرا فيلم</comment>
     <comment xml:lang="fa">کارت دوربین فیلم‌برداری</comment>
     <comment xml:lang="fr">carte de caméra</comment>

@@ -57,7 +57,7 @@ awk '/^verbs:/ { on = 1; next } /^$/ { on = 0 } on { print /^ / ? $1 : $0 }' hel
 that "help__groups_the_verbs_by_who_types_them" is "$(grep : groups | tr -d '\n')" \
     "on set:the film:people:words in public:keepers:tools:"
 that "man__groups_the_verbs_as_help_does" sh -c '
-    awk "/^The verbs/ { on = 1; next } /^Options/ { on = 0 }
+    awk "/^.Sh COMMANDS/ { on = 1; next } /^.Sh OPTIONS/ { on = 0 }
         on && /^[A-Z].*:\$/ { print tolower(\$0) }
         on && /^.It Xr/ { sub(\"safelight-\", \"\", \$3); print \$3 }" "$0/safelight.1" |
         diff groups -' "$pages"
@@ -71,6 +71,7 @@ that "man__every_page_is_installed" sh -c '
     ls "$0" | grep "\.1\$" | sort | diff - installed' "$pages"
 if command -v man >/dev/null && command -v groff >/dev/null; then
     for page in "$pages"/*.1; do
+        grep -q '^\.so ' "$page" && continue # a link to another page, which resolves once installed
         quiet_page() {
             MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z "$page" 2>warned >/dev/null
             rc=$?
