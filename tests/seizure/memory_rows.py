@@ -73,12 +73,12 @@ def found(seen: watch.Watch, earlier: list[bytes], now: list[bytes],
 
 
 ROWS = {
-    "**the capture machine, mid-offload**": rows.Row(
+    "**the capture machine, during an offload**": rows.Row(
         lambda words: words,
-        {"The buffers in flight": {"content"},
-         "The keys of packs whose check has not passed": {"keys of packs under way"},
+        {"The buffers in use": {"content"},
+         "The keys of packs that are not yet verified": {"keys of packs under way"},
          "The session's keys in memory": {"keys of the session"}},
-        {"Packs of this run whose check has passed: their file keys are wiped":
+        {"Verified packs of this run: their file keys are wiped":
          {"keys of packs that had passed"},
          "Earlier runs and rolls": {"keys of earlier packs"}}),
 }

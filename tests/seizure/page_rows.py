@@ -106,25 +106,25 @@ ROWS: dict[str, rows.Row] = {
          "other people": {"name of a person"}}),
     "**the key file and its passphrase**, or the 24 numbers and a copy of the invitation": rows.Row(
         key_opened,
-        {"What one trustee's home gives, where a keeper can be reached":
+        {"The same as from one trustee's key folder, if a keeper is reachable":
          {"shares: 1", "reason of a request", "title of a film"} | rows.CARE | rows.PERSON,
-         "Without one: the share, and names of lockers, keepers and trustees":
+         "Otherwise: the share, and the names of lockers, keepers and trustees":
          {"without a keeper: " + what for what in (
              "shares: 1", "name of a locker", "name of a keeper", "name of a person")}},
         {"Any locker": rows.LOCKERS}),
     "**the 24 numbers alone**": rows.Row(
         numbers,
         {"they can sign in this person's name": {"a key that signs for them"} | rows.PERSON},
-        {"The share, before they have a copy of the invitation": {"shares: 1"}}),
+        {"The share, until they have a copy of the invitation": {"shares: 1"}}),
     "**the page, before it reaches the person**": rows.Row(
         lambda world: world.page,
-        {"it can send away key and passphrase": {"key and passphrase, and a way out"}},
-        {"Anything, where it came from a hand that the person knows":
+        {"it can send them the key and passphrase": {"key and passphrase, and a way out"}},
+        {"Anything, if the page came directly from somebody whom the person knows":
          {"a way out of the right page"}}),
-    "**the browser's profile**, also when the window is closed": rows.Row(
+    "**the browser's profile**, even after the browser is closed": rows.Row(
         profile,
-        {"where it lies": {"where the page lies"},
+        {"where it is stored": {"where the page lies"},
          "Names of the files that were saved": {"names of saved files"}},
         {"What was typed, pasted, shown or chosen": TEXTS | rows.PERSON | {"passphrase"},
-         "what files are called": {"name of a folder"}}),
+         "the names of chosen files": {"name of a folder"}}),
 }

@@ -89,33 +89,33 @@ def named(reader: str, things: rows.Words) -> rows.Words:
 
 
 ROWS: dict[str, rows.Row] = {
-    "**the phone of somebody who told with the page**": rows.Row(
+    "**the phone of a witness who used the page**": rows.Row(
         phone,
-        {"That such a page was opened, where it lies": {"where the page lies"},
-         "what it saved: a sealed file": {"a sealed file"},
-         "Photographs and recordings lie where they were": {"the place of its photograph"}},
+        {"That the page was opened, where it is stored": {"where the page lies"},
+         "what it saved: an encrypted file": {"a sealed file"},
+         "Photographs and recordings remain on the phone": {"the place of its photograph"}},
         {"What was written in the page": {PHONE}}),
-    "**the page itself** (`tell.html`)": rows.Row(
+    "**the testimony page itself** (`tell.html`)": rows.Row(
         page,
-        {"They can write to its locker, too": {"a way to write"}},
-        {"What others told": ALL,
-         "A place in an export, for what nobody has spoken about with its author":
+        {"They can submit testimony to its locker, too": {"a way to write"}},
+        {"Other people's testimony": ALL,
+         "A place in an export, unless a reviewer has spoken with the author":
          named("in an export", PLANTED)}),
-    "**a kit that told**, and its machine": rows.Row(
+    "**a kit that submitted testimony**, and its machine": rows.Row(
         kit,
-        {"What no keeper has yet, as sealed files": {"sealed files that wait"}},
-        {"What was told, also by this kit": ALL}),
+        {"Encrypted files that no keeper has yet": {"sealed files that wait"}},
+        {"Any testimony, including this kit's": ALL}),
     "**an export**": rows.Row(
         export,
-        {"What its authors allowed for that reader":
+        {"What its authors allowed that reader to see":
          named("court", {PHONE, "its summary", "its alias"}) |
          named("fund", {"its summary", "its alias"}),
-         "For a court also place, time and camera": {"court: the place of its photograph"}},
-        {"Any other text": named("court", ALL - ALLOWED - {"its summary"}) |
+         "For a court, also the place, time and camera": {"court: the place of its photograph"}},
+        {"Any other testimony": named("court", ALL - ALLOWED - {"its summary"}) |
          named("fund", OTHERS | STATEMENTS),
          "how many there are": {"how many"}, "who wrote it": {"who wrote it"}}),
-    "**a home in which the locker is open**": rows.Row(
+    "**a key folder in which the locker is unlocked**": rows.Row(
         locker,
-        {"Every text, file, alias and summary in it": ALL - STATEMENTS},
-        {"Statements that are for trustees, or for another person": STATEMENTS}),
+        {"Every text, file, alias and summary in the locker": ALL - STATEMENTS},
+        {"Statements that are encrypted to the trustees or to another person": STATEMENTS}),
 }

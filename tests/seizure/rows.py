@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What is looked for behind each row of the tables "they seize" (docs/security/threat-model.md), by the
-row's own first cell. table.py says how a row is judged. Two lockers were filled, and one of them
-was opened: what belongs to the other is called "other".
+"""What is looked for behind each row of the tables "they seize" (docs/security/threat-model.md),
+by the row's own first cell. table.py says how a row is judged. Two lockers were filled, and one of
+them was opened: what belongs to the other is called "other".
 """
 import contextlib
 import dataclasses
@@ -401,130 +401,135 @@ ROWS: list[tuple[str, Row | str]] = [
     ("**the card**, before it is formatted", Row(
         lambda world: world.found(None, "one/card"),
         {"Everything on it": CLIPS},
-        {"What was offloaded from other cards": OTHERS})),
-    ("**the card**, after it was cleared ([clearing.md](../crew/clearing.md))",
+        {"Footage offloaded from other cards": OTHERS})),
+    ("**the card**, after it was [overwritten with zeros](../crew/clearing.md)",
      NO_THING + "a story has no FAT; tests/clear/ searches the raw medium"),
-    ("**the capture machine, off** (kit)", Row(
+    ("**the capture machine, locked** (kit)", Row(
         capture_off,
         {"Ciphertext that waits in the spool": {"objects that wait"},
          "How many rolls are unfinished": {"an unfinished roll"}},
-        {"The kit itself": {"name of a locker", "name of a keeper"},
-         "Any clip that is sealed already, and any name in it": CLIPS})),
-    ("**the capture machine, on**", Row(
+        {"The contents of the kit": {"name of a locker", "name of a keeper"},
+         "Any clip that is already encrypted, or its name": CLIPS})),
+    ("**the capture machine, unlocked**", Row(
         capture_on,
         {"The kit, see below": {"name of a locker", "name of a keeper", "key: sign", "key: state"}},
-        {"no key that opens a pack, a body or a slip": LOCKERS | PERSON | {"key: care"} | CLIPS})),
-    ("**malware on it while it reads the card**", NO_THING + "it reads what the card has"),
+        {"no key that decrypts a pack or a journal entry":
+         LOCKERS | PERSON | {"key: care"} | CLIPS})),
+    ("**malware on the capture machine** while it reads the card",
+     NO_THING + "it reads what the card has"),
     ("**one keeper**", Row(
         one_keeper,
-        {"How many full objects and slips it has": {"objects to count"},
-         "That slips are age files": {"age files"}},
-        {"Content, names, sizes of files": CLIPS | OTHERS,
-         "How many people there are, and who": {"name of a person"},
-         "Anything equal to what another keeper holds": {"something equal"}})),
-    ("**n-k keepers**, silent, wiped, rolled back or lying", Row(
+        {"How many shards and stored entries it has": {"objects to count"},
+         "That stored entries are age files": {"age files"}},
+        {"Content, names or sizes of files": CLIPS | OTHERS,
+         "How many people take part, and who": {"name of a person"},
+         "Any data that matches another keeper's": {"something equal"}})),
+    ("**n-k keepers**, unreachable, wiped, rolled back or lying", Row(
         without_one,
         {"The same, n-k times": ONE_KEEPER},
         {"The loss of the film": {"a lost film"}})),
-    ("**any member's home, on, with one keeper's disk or log**", Row(
+    ("**any member's key folder, unlocked, with one keeper's disk or log**", Row(
         lambda world: world.found("lea", "one/homes/lea", "one/keepers/1"),
         {"Who wrote each entry and when": CARE | PERSON},
-        {"Content": CLIPS | OTHERS, "What was asked and answered": REASONS})),
+        {"Content": CLIPS | OTHERS, "The reasons for requests, and the answers": REASONS})),
     ("**k keepers**", Row(
         any_two,
         {"All ciphertext of the packs": ONE_KEEPER,
          "With a locker's key": {"with its key: content"}},
-        {"Content: they hold no key": CLIPS | OTHERS})),
-    ("**more than n-k keepers destroyed**", Row(
-        without_two, {"The film is lost to us": {"a lost film"}}, {"Content": CLIPS | OTHERS})),
+        {"Content: keepers hold no key": CLIPS | OTHERS})),
+    ("**more than n-k keepers, destroyed**", Row(
+        without_two, {"The loss of every pack": {"a lost film"}}, {"Content": CLIPS | OTHERS})),
 
-    ("**any home, off**", Row(
+    ("**any key folder, locked**", Row(
         homes_off,
-        {"Its sealed keys": {"sealed keys"}, "What else it tells stands below": {"name of a film"}},
+        {"Its encrypted keys": {"sealed keys"}, "The details listed below": {"name of a film"}},
         {"The keys": LOCKERS | PERSON | {"key: care", "shares: 1"}})),
-    ("**any home that reads, on, with no keeper in reach**", Row(
+    ("**any key folder that can read, unlocked, with no keeper reachable**", Row(
         no_keeper,
-        {"What care shows": CARE | PERSON,
-         "Names of rolls and files in lockers that are open in it": CLIPS - {"content"} |
+        {"Journal metadata": CARE | PERSON,
+         "Names of rolls and files in the lockers that are unlocked in it": CLIPS - {"content"} |
          {"name of a roll", "key: the locker", "key: a request"},
-         "The reason of a request that went by hand": {"other reason of a request"}},
+         "The reason for a request that was sent as a file": {"other reason of a request"}},
         {"footage": {"content"}, "other reasons": {"reason of a request"},
-         "Keys that were granted": {"key: the other locker"}})),
-    ("**the maker's home, on**", Row(
+         "Granted keys": {"key: the other locker"}})),
+    ("**the administrator's key folder, unlocked**", Row(
         lambda world: world.beyond("maker", "one/homes/maker", "one/keepers"),
-        {"What care shows": CARE | PERSON},
-        {"Any locker that was not granted to the maker": LOCKERS | CLIPS | OTHERS,
-         "The trustees' voices": {"shares: 1"}})),
-    ("**a member's home, on** (an editor, also abroad)", Row(
+        {"Journal metadata": CARE | PERSON},
+        {"Any locker that was not granted to or unlocked by the administrator":
+         LOCKERS | CLIPS | OTHERS,
+         "The trustees' shares and signing keys": {"shares: 1"}})),
+    ("**a member's key folder, unlocked** (such as an editor's, even abroad)", Row(
         editor,
-        {"What care shows": CARE | PERSON,
-         "Everything in the lockers that were granted to it or opened in it":
+        {"Journal metadata": CARE | PERSON,
+         "Everything in the lockers that were granted to it or unlocked in it":
          CLIPS | {"name of a roll", "key: the locker"},
          "The reasons that this person gave": REASONS,
-         "the key of each request that waits": {"key: a request"}},
+         "the key of each pending request": {"key: a request"}},
         {"Other lockers": OTHERS | {"key: the other locker"}})),
-    ("**the home abroad** of a production without trustees, on", Row(
+    ("**the key folder for abroad, unlocked**, in a production without trustees", Row(
         alone,
         {"**Everything** at any k keepers":
          OTHERS | PERSON | {"name of a keeper", "key: care", "key: the other locker"}})),
     ("**a person who knows a passphrase**", Row(
         one_passphrase,
-        {"What their home opens": {"their own key"}},
-        {"What other homes hold": LOCKERS | PERSON | {"key: care", "shares: 1"}})),
-    ("**somebody's 24 words**, with one keeper where they left a way back", Row(
+        {"What that person's key folder decrypts": {"their own key"}},
+        {"What other key folders hold": LOCKERS | PERSON | {"key: care", "shares: 1"}})),
+    ("**a recovery phrase**, with one keeper that has its owner's recovery record", Row(
         by_words,
-        {"What that person's home opens":
+        {"What that person's key folder decrypts":
          {"key: person", "key: care", "name of a keeper", "name of a locker",
           "name of a person"}},
-        {"A founding trustee's share": {"shares: 1"}})),
-    ("**one trustee's home, on**", Row(
+        {"An original trustee's share": {"shares: 1"}})),
+    ("**one trustee's key folder, unlocked**", Row(
         lambda world: world.found("t1", "one/homes/t1", "one/keepers"),
-        {"What care shows": CARE | PERSON, "One share": {"shares: 1"},
-         "Reasons of every request": REASONS,
-         "every text that trustees were asked to sign": {"title of a film"}},
-        {"Any locker": LOCKERS, "Film: none is here": CLIPS | OTHERS | {"name of a roll"}})),
-    ("**t-1 trustees' homes, on**", Row(
+        {"Journal metadata": CARE | PERSON, "One share": {"shares: 1"},
+         "The reason for every request": REASONS,
+         "every text that the trustees were asked to sign": {"title of a film"}},
+        {"Any locker": LOCKERS,
+         "Footage: none is stored here": CLIPS | OTHERS | {"name of a roll"}})),
+    ("**t-1 trustees' key folders, unlocked**", Row(
         two_trustees,
         {"That many shares": {"shares: 2"}},
-        {"Any locker without that yes": LOCKERS | {"other content"}})),
-    ("**t trustees' homes, on**", Row(
+        {"Any locker without that approval": LOCKERS | {"other content"}})),
+    ("**t trustees' key folders, unlocked**", Row(
         three_trustees,
         {"Every locker, at any k keepers": {"shares: 3", "other content"}})),
-    ("**m-t+1 trustees silenced**", Row(
+    ("**m-t+1 trustees, prevented from answering**", Row(
         two_are_left,
-        {"What was granted to nobody stays shut": {"a shut locker"}},
-        {"Lockers that were granted or opened before stay open": {"a locker that shut again"}})),
-    ("**the founding machine, before `init` ended**", Row(
+        {"A locker that was granted to nobody stays locked": {"a shut locker"}},
+        {"already granted or unlocked stay readable": {"a locker that shut again"}})),
+    ("**the machine that runs `init`, before `init` has ended**", Row(
         founded, {},
-        {"Once `init` has ended: more than the maker's home gives": LOCKERS | {"shares: 1"}})),
-    ("**a person's card** (`ana.card`)", Row(
+        {"After `init` has ended: more than the administrator's key folder reveals":
+         LOCKERS | {"shares: 1"}})),
+    ("**a contact file** (`ana.card`)", Row(
         lambda world: world.found(None, "one/cards/1.card"),
-        {"A name as its owner chose it": {"name of a person"}},
-        {"Any key that is secret": PERSON | {"key: a request"}})),
-    ("**an invitation**, in the post", Row(
+        {"The name that its owner chose": {"name of a person"}},
+        {"Any secret key": PERSON | {"key: a request"}})),
+    ("**an invitation**, in transit", Row(
         invitation,
-        {"what that person was given, a trustee's share too": {"shares: 1"}},
+        {"everything that person was given, including a trustee's share": {"shares: 1"}},
         {"Its content, without that person's key": {"in the post: " + what for what in CARE}})),
-    ("**a request by hand**", Row(
+    ("**a request sent as a file**", Row(
         lambda world: world.found(None, "one/request.txt"),
         {"**the reason**": {"other reason of a request"}},
         {"The name of the production": {"name of a film"},
          "Who the trustees are": {"name of a person"}})),
-    ("**an answer by hand**", Row(
+    ("**an answer sent as a file**", Row(
         by_hand,
         {"That it is an age file": {"age files"}},
-        {"Yes or no": {"a yes that is longer than a no"}})),
-    ("**a credential that reads** (an invitation to `safelight keep`, an S3 or WebDAV account)",
+        {"Whether it approves or refuses": {"a yes that is longer than a no"}})),
+    ("**a read credential** (an invitation to `safelight keep`, an S3 or WebDAV account)",
      Row(
         reading,
-        {"Every sealed object of this production at that one keeper": {"every object"}},
-        {"Content": CLIPS | OTHERS, "Who else stores there": {"who else stores there"}})),
-    ("**the right to add entries** (`keep://`), in the home of every member and trustee", Row(
+        {"Every encrypted object of this production at that keeper": {"every object"}},
+        {"Content": CLIPS | OTHERS, "Who else stores data there": {"who else stores there"}})),
+    ("**the right to add entries** (`keep://`), which every member and trustee has", Row(
         adding,
-        {"A little room at that keeper": {"room for an entry"}},
-        {"They cannot overwrite, remove, list or read anything with it":
+        {"A little space at that keeper": {"room for an entry"}},
+        {"They cannot overwrite, delete, list or read anything with it":
          {"a way to overwrite", "a way to remove", "a way to list", "a way to read"},
-         "There is no room for footage": {"room for footage"}})),
+         "There is no space for footage": {"room for footage"}})),
     ("**the port of `safelight keep`**, from anywhere", Row(
         port,
         {"That something answers there with TLS": {"an answer"}},
@@ -533,21 +538,21 @@ ROWS: list[tuple[str, Row | str]] = [
         server,
         {"The name that its owner gave each invitation": {"name of a person"},
          "Hashes of the tokens": {"hash of a token"}, "The server's TLS key": {"TLS key"}},
-        {"The tokens themselves": {"a token"}, "Addresses: it writes none down": {"an address"},
+        {"The tokens themselves": {"a token"}, "Network addresses: it logs none": {"an address"},
          "content": CLIPS | OTHERS})),
     ("**a provider's disks** (S3, SFTP, WebDAV), or the provider", Row(
         lambda world: one_keeper(world, "2"),
         {"As for one keeper": ONE_KEEPER}, {"Content": CLIPS | OTHERS})),
-    ("**the proxy's owner** (SOCKS, a Tor entry)", Row(
+    ("**the network proxy's operator** (SOCKS, a Tor entry node)", Row(
         proxy,
-        {"A SOCKS proxy also sees to which host and port": {"to which host and port"},
-         "Plain HTTP (`tls=no`) is seen whole": {"objects without TLS"}},
+        {"A SOCKS proxy also sees the destination host and port": {"to which host and port"},
+         "Plain HTTP (`tls=no`) is fully visible": {"objects without TLS"}},
         {"Content": CLIPS | OTHERS,
-         "Objects and credentials, where the keeper speaks TLS or SSH":
+         "Objects and credentials, if the keeper uses TLS or SSH":
          {"objects with TLS", "a credential"}})),
     ("**the network path**", Row(
         lambda world: world.found(None, "one/keepers"), {}, {"Content": CLIPS | OTHERS})),
-    ("**the build machine**, or the source on the way",
+    ("**the build machine**, or the source code in transit",
      NO_THING + "another program does other things"),
     ("**a copy of everything above, kept for later**", NO_THING + "there is no such computer"),
 ]

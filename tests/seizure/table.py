@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The tables of docs/security/threat-model.md, held against what a seizure finds. Every row of a table that
-begins with "they seize" is judged by its first cell:
+"""The tables of docs/security/threat-model.md, held against what a seizure finds. Every row of a
+table that begins with "they seize" is judged by its first cell:
 
   - What is found has to be given by a phrase of "they get".
   - What such a phrase gives has to be found.
