@@ -1,15 +1,15 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keepers over the network beside their peers, in one run. bench/far builds and calls this.
+"""Compares network keepers with other programs, in one run. bench/far builds and calls this.
 
-  offload   to four daemons on loopback and a folder, beside five folders
-  daemon    put and get of full objects, by curl, beside Debian's nginx serving the same
-  lines     restore over lines of 20 Mbit/s and 150 ms each way, one a keeper, beside restic over
-            SFTP on one such line; namespaces joined by bench_line; needs root
+  offload   to four `safelight keep` servers on loopback and a folder, compared with five folders
+  daemon    PUT and GET of shards by curl, compared with Debian's nginx
+  lines     restore over one connection per keeper (20 Mbit/s, 150 ms each way), compared with
+            restic over SFTP on one such connection; uses network namespaces and needs root
 
-Everything lies on a tmpfs, so that the disk of this machine is no part of it. Ratios are medians of
-the ratios within each round. What is printed are the lines of docs/reference/performance.md. All of it takes
-some six minutes, of which the lines have four and want no quiet machine.
+All data is on a tmpfs, so this machine's disk has no effect. A ratio is the median of the ratios
+within each round. The output is rows of docs/reference/performance.md. A full run takes about six
+minutes. `lines` takes four of them, and does not need an idle machine.
 """
 import argparse
 import contextlib
@@ -51,8 +51,8 @@ def run(argv, good=(0,), env=None):
     return cost.seconds, cost.said
 
 
-def say(name, value, wanted=""):
-    print(f"| {name} | {value} | {wanted} |", flush=True)
+def say(name, value):
+    print(f"| {name} | {value} |", flush=True)
 
 
 class Servers:
@@ -156,9 +156,8 @@ def bench_offload(args, at):
                 seconds[name] = p.offload(at / "card", f"R{number}")
             ratios.append(seconds["near"] / seconds["far"])
             rates.append(args.mib / seconds["far"])
-        say("offload to four daemons on loopback and a folder / to five folders",
-            f"{statistics.median(ratios):.2f} ({statistics.median(rates):.0f} MiB/s of footage)",
-            "at least 0.5")
+        say("offload to four `safelight keep` servers and a folder / to five folders",
+            f"{statistics.median(ratios):.2f} ({statistics.median(rates):.0f} MiB/s)")
     finally:
         servers.stop()
 
@@ -220,9 +219,9 @@ def bench_daemon(args, at):
                 ratios[verb].append(seconds["theirs", verb] / seconds["ours", verb])
                 seen[verb].append(args.objects * 4 / seconds["ours", verb])
         for verb in ("put", "get"):
-            say(f"our daemon, {verb} of full objects by curl / nginx with dav and TLS",
+            say(f"`safelight keep` / nginx with WebDAV and TLS, {verb.upper()} of shards by curl",
                 f"{statistics.median(ratios[verb]):.2f} "
-                f"({statistics.median(seen[verb]):.0f} MiB/s)", "at least 0.5")
+                f"({statistics.median(seen[verb]):.0f} MiB/s)")
     finally:
         servers.stop()
 
@@ -294,9 +293,9 @@ def bench_lines(args, at):
             restic.store(at / "less")
             lines.shape(KBIT, DELAY_MS)
             took = restic.fetch(at / "back-restic")
-            say(f"restic over SFTP on one line, {args.restic_mib} MiB of footage",
-                f"{args.restic_mib * MIB / took / (KBIT * 125):.2f} of the line ({took:.0f} s)")
-            say("restore / restic, footage a second",
+            say(f"restic over SFTP on one connection, {args.restic_mib} MiB of footage",
+                f"{args.restic_mib * MIB / took / (KBIT * 125):.2f} of its capacity ({took:.0f} s)")
+            say("restore / restic, footage per second",
                 f"{args.lines_mib * took / args.restic_mib / seconds:.1f}")
         return share
     finally:
@@ -308,9 +307,8 @@ def report_restore(seconds, told):
     gave = [k["gave_shards"] for k in told["keepers"]]
     used = sum(1 for g in gave if g > 0)
     share = sum(gave) * FULL / seconds / (used * KBIT * 125)
-    say(f"restore from {used} lines of 20 Mbit/s, 150 ms each way",
-        f"{share:.2f} of their sum ({seconds:.0f} s, {sum(gave) * FULL // MIB} MiB of objects)",
-        "at least 0.85, 60 s at least")
+    say(f"restore from {used} connections of 20 Mbit/s, 150 ms each way",
+        f"{share:.2f} of their capacity ({seconds:.0f} s, {sum(gave) * FULL // MIB} MiB of shards)")
     return share
 
 
@@ -349,8 +347,9 @@ class Restic:
 
 def main():
     args = words()
-    say(f"`bench/far`, load {os.getloadavg()[0]:.1f} at the start", "is", "wanted")
-    print("|---|---|---|")
+    print(f"`bench/far`, load {os.getloadavg()[0]:.1f} at the start\n")
+    say("job", "result")
+    print("|---|---|")
     benches = {"offload": bench_offload, "daemon": bench_daemon, "lines": bench_lines}
     for what in args.what:
         if what not in benches:

@@ -1,33 +1,34 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What answers, footage and memory cost, beside what is wanted, as a table in Markdown. Each line
-can be had alone. bench/table builds and calls this.
+"""Measures response times, throughput and memory, and prints the rows of
+docs/reference/performance.md as a Markdown table. Each row can be run alone. bench/table builds and
+calls this.
 
-  ls requests status   of a home that looked before: seconds of the processor, bytes read
-  restore   one file of 3 kB, among as many rolls
-  offload   by a member, a clip of 2 MiB: beyond the same without any roll
-  bare      `requests` from a machine that knows nothing, over one line of 20 Mbit/s; root
-  clip      one clip of 10 MB out of a large roll: bytes read
-  syncs     how often commands of people wait for disks
-  far       `status` with all keepers 300 ms away; root
-  own       an offload's own seconds beside the sum of its stages; root
-  peers     offload and restore beside restic and borg; root
-  memory    of an offload and a restore, and whether 512 MiB of addresses are enough
-  lines     how much of far lines a restore uses; root
+  ls requests status   with a journal cache: CPU seconds and bytes read
+  restore   one file of 3 kB, with as many rolls
+  offload   a clip of 2 MiB by a member: extra time compared with a production of one roll
+  bare      `requests` with no journal cache, over one connection of 20 Mbit/s; needs root
+  clip      one clip of 10 MB from a large roll: bytes read
+  syncs     how many disk syncs the commands for people need
+  far       `status` with all keepers at 300 ms; needs root
+  own       an offload's user CPU time, compared with the sum of its stages; needs root
+  peers     offload and restore, compared with restic and borg; needs root
+  memory    of an offload and a restore, and whether 512 MiB of address space is enough
+  lines     how much of the remote connections a restore uses; needs root
 
-Only where they are asked for:
+Only when named:
 
-  habits    an offload to five folders on a disk beside `cp` and `xxhsum` to two; root
-  back      a restore to a disk beside `cp` of the same clips; root
-  many      `ls` with ten times the usual entries, beside their lists; memory there; takes 12 GB
-  rolls     memory beside 100 TB in 15,000 rolls, and beside 50,000 rolls; takes 22 GB
+  habits    an offload to five folders on a disk, against `cp` and `xxhsum` to two; needs root
+  back      a restore to a disk, compared with `cp` of the same clips; needs root
+  many      `ls` with ten times the usual entries, and its memory; takes 12 GB
+  rolls     memory with 100 TB in 15,000 rolls, and with 50,000 rolls; takes 22 GB
   layouts   memory with many keepers, of which many are needed
-  frames    memory with 300,000 files in one folder, without lists of hashes and with them
+  frames    memory with 300,000 files in one folder, with and without checksum manifests
   names     `status --all` of 10 TB, which reads all entries and lists all shards; 4 million files
-  again     what a kit sends of a card that it has sent before
-  speed     all of these, peers and memory
+  again     how much a kit sends of a card that it has sent before
+  speed     all of these, plus peers and memory
 
-What is missed has a measure beside it that says why.
+The column "notes" has measurements that explain the result.
 """
 import argparse
 import contextlib
@@ -61,17 +62,13 @@ ROLLS = 15_000, 50_000  # eight cards on every day of five years; and of sevente
 
 class Row(NamedTuple):
     job: str
-    reached: str
-    goal: str
-    met: bool
-    why: str  # it is missed
+    result: str
+    notes: str = ""
 
 
-def peak_row(of: str, *peaks: float, low: bool = False, why: str = "") -> Row:
-    goal = 64 if low else 128
+def peak_row(of: str, *peaks: float, low: bool = False, notes: str = "") -> Row:
     return Row(f"memory of {of}" + (", `--low-memory`" if low else ""),
-               " and ".join(f"{peak:.0f}" for peak in peaks) + " MiB", f"{goal} MiB",
-               max(peaks) <= goal, why)
+               ", ".join(f"{peak:.0f}" for peak in peaks) + " MiB", notes)
 
 
 def found_at_daemons(film: answers.Film, servers: far.Servers, host: str, ports: Iterable[int],
@@ -145,9 +142,8 @@ class Table:
     def answer(self, who: str, verb: str) -> Iterator[Row]:
         cores, read = self.ask(self.film, who, verb)
         yield Row(f"`{verb}`, {self.said.rolls} rolls", f"{cores:.2f} s, {read:.1f} MB read",
-                  "0.1 s", cores <= 0.1,
-                  f"{self.ask(self.small, who, verb)[0]:.2f} s with one roll; `find` needs "
-                  f"{self.film.find().cores:.2f} s for the lists alone")
+                  f"{self.ask(self.small, who, verb)[0]:.2f} s with one roll; `find` takes "
+                  f"{self.film.find().cores:.2f} s for the listings alone")
 
     def ls(self) -> Iterator[Row]:
         return self.answer("ed", "ls")
@@ -185,14 +181,14 @@ class Table:
         more = statistics.median(ours.cores - theirs.cores for ours, theirs in pairs)
         clock = statistics.median(ours.seconds - theirs.seconds for ours, theirs in pairs)
         lists = statistics.median(theirs.cores for _, theirs in pairs)
-        yield Row(f"`ls` of {film.rolls * 44:,} entries, beside the lists themselves",
-                  f"{more:.1f} s; {clock:.1f} s on the clock", "0.5 s", more <= 0.5,
+        yield Row(f"`ls` of {film.rolls * 44:,} entries, excluding the keepers' listings",
+                  f"{more:.1f} s CPU; {clock:.1f} s elapsed",
                   f"{more / film.rolls / 44 * 1e6:.0f} µs for each entry with its "
-                  f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the lists")
+                  f"{answers.KEEPERS} names; `find` takes {lists:.1f} s for the listings")
         yield peak_row("the same", max(ours.peak for ours, _ in pairs))
         yield peak_row("the same", low.peak, low=True)
-        yield peak_row("offload, restore and check beside as many", *footage)
-        yield peak_row("offload, restore and check beside as many", *footage_low, low=True)
+        yield peak_row("offload, restore and check with as many entries", *footage)
+        yield peak_row("the same", *footage_low, low=True)
 
     def rolls(self) -> Iterator[Row]:
         """With keepers that take more memory than folders do. The member may not write to them:
@@ -210,13 +206,13 @@ class Table:
             film.grow(self.said.writer, most, True)
             further = film.look("ed", "--low-memory", "ls").peak
             more, more_low = peaks(), peaks("--low-memory")
-        yield peak_row(f"status, offload, restore and check beside {count * 12:,} entries in "
-                       f"{count:,} rolls, at five `safelight keep`", *usual)
+        yield peak_row(f"status, offload, restore and check with {count * 12:,} entries in "
+                       f"{count:,} rolls, at five `safelight keep` servers", *usual)
         yield peak_row("the same", *low, low=True)
-        yield peak_row(f"the four beside {count * 8 + most * 4:,} entries in {most:,} rolls", *more)
+        yield peak_row(f"the same four commands with {count * 8 + most * 4:,} entries in "
+                       f"{most:,} rolls", *more)
         yield peak_row("the same", *more_low, low=True)
-        yield peak_row("an `ls` that reads the first and the further ones for the first time",
-                       first, further, low=True)
+        yield peak_row("the first `ls` in each of these two productions", first, further, low=True)
 
     def layouts(self) -> Iterator[Row]:
         for need, keepers, low in (16, 32, False), (5, 22, True), (6, 14, True), (16, 32, True):
@@ -225,7 +221,7 @@ class Table:
                 film.found(need=need, count=keepers)
                 peaks = answers.peaks_beside_journal(film, *(["--low-memory"] if low else []))
             yield peak_row(f"offload, restore and check with any {need} of {keepers} folders",
-                           *peaks, low=low, why=f"one pack of this production has {4 * need} MiB")
+                           *peaks, low=low, notes=f"one pack of this production is {4 * need} MiB")
 
     def frames(self) -> Iterator[Row]:
         count = 300_000 // self.said.shrink
@@ -234,11 +230,11 @@ class Table:
         answers.make_frames(film.at / "frames", count)
         usual, low = answers.peaks_of_frames(film), answers.peaks_of_frames(film, "--low-memory")
         subprocess.run(["rm", "-rf", film.at], check=True)  # its names would count as our memory
-        yield peak_row(f"offload and restore, {count:,} files in one folder and clips", *usual[:2])
+        yield peak_row(f"offload and restore, {count:,} files in one folder plus clips", *usual[:2])
         yield peak_row("the same", *low[:2], low=True)
-        yield peak_row("offload and `mhl verify` of them with an MHL of their own", *usual[2:4])
+        yield peak_row("offload and `mhl verify` of these files, with their own MHL", *usual[2:4])
         yield peak_row("the same", *low[2:4], low=True)
-        yield peak_row("a restore of them by a pattern, and a hand-over", *usual[4:])
+        yield peak_row("a restore of these files by a pattern, and of a hand-over", *usual[4:])
         yield peak_row("the same", *low[4:], low=True)
 
     def names(self) -> Iterator[Row]:
@@ -250,10 +246,9 @@ class Table:
         lists, ours = (min(costs, key=lambda cost: cost.cores) for costs in zip(*pairs))
         opened = film.rolls * 44 * answers.KEEPERS
         yield Row(f"`status --all`, {film.rolls * 41 * 64:,} shards at each keeper",
-                  f"{ours.cores:.0f} s; {ours.seconds:.0f} s on the clock", "15 s",
-                  ours.cores <= 15,
-                  f"`find` takes {lists.cores:.0f} s for the lists; {opened:,} entries are read "
-                  f"({ours.read / 1e9:.1f} GB) and opened, too")
+                  f"{ours.cores:.0f} s CPU; {ours.seconds:.0f} s elapsed",
+                  f"`find` takes {lists.cores:.0f} s for the listings; {opened:,} entries are also "
+                  f"read ({ours.read / 1e9:.1f} GB) and decrypted")
         yield peak_row("the same", max(ours.peak for _, ours in pairs))
         yield peak_row("the same", low.peak, low=True)
 
@@ -261,16 +256,16 @@ class Table:
         known = self.film.look("ed", "ls").read / 1e6
         cores, read = answers.middle([self.film.restore() for _ in range(self.said.rounds)])
         yield Row(f"`restore` of one file of 3 kB, {self.said.rolls} rolls",
-                  f"{cores:.2f} s, {read:.1f} MB read", "0.3 s, 1 MB", cores <= 0.3 and read <= 1,
-                  f"{known:.1f} MB are what the home remembers, as for an `ls`")
+                  f"{cores:.2f} s, {read:.1f} MB read",
+                  f"{known:.1f} MB of this is the journal cache, as for `ls`")
 
     def offload(self) -> Iterator[Row]:
         with_all, with_one = (answers.middle([film.offload() for _ in range(self.said.rounds)])
                               for film in (self.film, self.small))
         more = with_all[0] - with_one[0]
-        yield Row(f"`offload` by a member, a clip of 2 MiB, {self.said.rolls} rolls",
-                  f"{more:.2f} s more than with one", "0.3 s more", more <= 0.3,
-                  f"{with_all[1] - with_one[1]:.1f} MB more are read")
+        yield Row(f"`offload` of a 2 MiB clip by a member, {self.said.rolls} rolls",
+                  f"{more:.2f} s more than with one roll",
+                  f"{with_all[1] - with_one[1]:.1f} MB more is read")
 
     def bare(self) -> Iterator[Row]:
         film, lines = self.away.film, self.away.lines
@@ -281,9 +276,9 @@ class Table:
         seconds = film.look("ana", "requests").seconds
         mib = (lines.received() - before) / common.MIB
         lines.shape(0, 0)
-        yield Row(f"`requests` from a bare machine, {film.rolls} rolls, 20 Mbit/s",
-                  f"{seconds:.0f} s", "15 s", seconds <= 15,
-                  f"{mib:.0f} MiB arrive, for which the line needs "
+        yield Row(f"`requests` with no journal cache, {film.rolls} rolls, 20 Mbit/s",
+                  f"{seconds:.0f} s",
+                  f"{mib:.0f} MiB arrive, for which the transfer needs "
                   f"{mib * common.MIB / far.KBIT / 125:.0f} s")
 
     def far(self) -> Iterator[Row]:
@@ -294,8 +289,8 @@ class Table:
         cost = film.look("ana", "status")
         lines.shape(0, 0)
         yield Row(f"`status`, 5 keepers at 300 ms, {(film.parts + 3) * film.rolls} entries",
-                  f"{cost.seconds:.1f} s", "2 s", cost.seconds <= 2,
-                  f"{cost.seconds / 0.3:.0f} times there and back; {cost.cores:.1f} s of cores")
+                  f"{cost.seconds:.1f} s",
+                  f"{cost.seconds / 0.3:.0f} round trips; {cost.cores:.1f} s CPU")
 
     # --- footage
 
@@ -309,9 +304,8 @@ class Table:
             ours.store(at / "card")
             look = ours.run(ours.abroad, "ls")
             cost = ours.run(ours.abroad, "restore", "camera/A001/ten.mov", at / "back")
-        yield Row(f"one clip of 10 MB out of a roll of {self.said.roll_mib} MiB",
-                  f"{cost.read / 1e6:.1f} MB read", "11 MB", cost.read <= 11e6,
-                  f"an `ls` reads {look.read / 1e6:.1f} MB")
+        yield Row(f"one clip of 10 MB from a roll of {self.said.roll_mib} MiB",
+                  f"{cost.read / 1e6:.1f} MB read", f"`ls` reads {look.read / 1e6:.1f} MB")
 
     def habits(self) -> Iterator[Row]:
         args = argparse.Namespace(safelight=self.said.safelight, bare=self.said.bare,
@@ -324,12 +318,12 @@ class Table:
         def to_cp(name: str) -> float:
             return float(statistics.median(seen[name][0] / seen["cp"][0] for seen in rounds))
 
-        for need, goal in (3, 1.15), (4, 1.0):
+        for need in 3, 4:
             ratio = to_cp(f"any {need}")
             yield Row(f"{args.mib / 1024:g} GiB to five folders on one disk, any {need} / `cp` and "
-                      "`xxhsum` to two", f"{ratio:.2f}", f"{goal:.2f}", ratio <= goal,
-                      f"what it asks of the disk takes {to_cp(f'busy {need}'):.2f} beside as busy "
-                      "cores" + (f", {to_cp('bare 3'):.2f} beside idle ones" if need == 3 else ""))
+                      "`xxhsum` to two", f"{ratio:.2f}",
+                      f"its disk I/O alone takes {to_cp(f'busy {need}'):.2f} with equally busy "
+                      "cores" + (f", {to_cp('bare 3'):.2f} with idle ones" if need == 3 else ""))
 
     def back(self) -> Iterator[Row]:
         """All begin with empty caches, and end with a sync."""
@@ -355,8 +349,8 @@ class Table:
                     shutil.rmtree(at / "back")
                 rounds.append([cost.seconds / seen[1].seconds for cost in seen])
         ratio, busy = (statistics.median(ratios[n] for ratios in rounds) for n in (0, 2))
-        yield Row("restore to a disk, two keepers gone / `cp`", f"{ratio:.2f}", "1.00", ratio <= 1,
-                  f"`cp` itself takes {busy:.2f} beside as busy cores")
+        yield Row("restore to a disk, two keepers missing / `cp`", f"{ratio:.2f}",
+                  f"`cp` itself takes {busy:.2f} when the cores are equally busy")
 
     def again(self) -> Iterator[Row]:
         film, shards = self.small, [0]
@@ -366,26 +360,23 @@ class Table:
             film.run("set", "offload", "twice", "--kit", "cam.kit", "--to", "camera", "--roll",
                      "TWICE", good=(0, 7))
             shards.append(len(list(film.at.glob("keeper-0/*/f/*/*"))) - before - sum(shards))
-        yield Row("a card that is offered again with a kit",
-                  f"{shards[2] / shards[1]:.0%} is sent", "nothing", shards[2] == 0,
-                  "on purpose: [cards.md](../crew/cards.md#the-same-card-again)")
+        yield Row("a card that is offloaded again with a kit",
+                  f"{shards[2] / shards[1]:.0%} is sent",
+                  "by design: [cards.md](../crew/cards.md#the-same-card-again)")
 
     def syncs(self) -> Iterator[Row]:
         text = subprocess.run([HERE / "syncs", self.said.safelight], check=True, text=True,
                               stdout=subprocess.PIPE).stdout
         for line in text.splitlines():
             what, count, keepers = line.rsplit(maxsplit=2)
-            goal = 130 if what == "init, 5 keepers" else 40
             if what != "init, 3 keepers":
-                yield Row(f"syncs of `{what}`", count, str(goal), int(count) <= goal,
-                          f"{keepers} are of keepers' disks")
+                yield Row(f"syncs of `{what}`", count, f"{keepers} are on keepers' disks")
 
     def ratios(self, *names: str) -> Iterator[Row]:
         for r in run.ratios(*self.speed):
             if r.name in names:
-                yield Row(r.name, f"{r.value:.2f}", f"{r.wanted:.2f}", r.value <= r.wanted,
-                          f"the stages alone take {r.least:.2f}"
-                          + ("" if r.name == run.OWN else f", all its work {r.work:.2f}"))
+                yield Row(r.name, f"{r.value:.2f}", f"stages alone {r.least:.2f}"
+                          + ("" if r.name == run.OWN else f", total CPU {r.work:.2f}"))
 
     def own(self) -> Iterator[Row]:
         return self.ratios(run.OWN)
@@ -406,15 +397,14 @@ class Table:
             said = ""
         except SystemExit as why:
             said = str(why).splitlines()[-1]
-        yield Row("both with `ulimit -v 524288`", said or "works", "works, or says why", True, "")
+        yield Row("offload and restore with `ulimit -v 524288`", said or "works")
 
     def lines(self) -> Iterator[Row]:
         at = self.at / "lines"
         at.mkdir()
         with contextlib.redirect_stdout(sys.stderr):
             share = far.bench_lines(self.said, at)
-        yield Row("far lines, used by a restore", f"{share:.2f} of what they carry", "0.85",
-                  share >= 0.85, "")
+        yield Row("use of remote connections by a restore", f"{share:.2f} of their capacity")
 
 
 def words() -> argparse.Namespace:
@@ -449,14 +439,13 @@ def words() -> argparse.Namespace:
 
 def main() -> None:
     said = words()
-    print("| job | reached | wanted | missed, because |\n|---|---|---|---|", flush=True)
+    print("| job | result | notes |\n|---|---|---|", flush=True)
     with (tempfile.TemporaryDirectory(prefix="safelight-table-", dir=said.disk) as folder,
           contextlib.ExitStack() as ends):
         table = Table(said, pathlib.Path(folder), ends)
         for line in said.lines:
             for row in getattr(table, line)():
-                print(f"| {row.job} | {row.reached} | {row.goal} | {'' if row.met else row.why} |",
-                      flush=True)
+                print(f"| {row.job} | {row.result} | {row.notes} |", flush=True)
 
 
 main()

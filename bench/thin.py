@@ -216,9 +216,8 @@ def main() -> None:
     programs = [args.safelight] + ([args.beside] if args.beside else [])
     rows = [list(KINDS) if kind == "all" else [kind] for kind in args.what or ["all"]]
     far.say(f"`bench/thin`, {args.kbit} kbit/s, {args.loss:g} % lost, {2 * args.delay_ms} ms, dead "
-            f"for {args.dead} s of every {args.cycle}", "used of what it carries while it is up",
-            "wanted")
-    print("|---|---|---|")
+            f"for {args.dead} s of every {args.cycle}", "capacity used")
+    print("|---|---|")
     with contextlib.ExitStack() as over:
         runs = []
         for number, (kinds, program) in enumerate((r, p) for r in rows for p in programs):
@@ -235,7 +234,7 @@ def main() -> None:
         while any([w.look() for _, w in watched]):
             time.sleep(0.1)
         for name, w in watched:
-            far.say(name, f"{w.result():.2f}", "0.85")
+            far.say(name, f"{w.result():.2f}")
 
 
 if __name__ == "__main__":
