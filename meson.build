@@ -55,7 +55,7 @@ fuzz_targets = []                               # [module, name, source]
 # was in it. A whole journey would spend half its time on buffers that it never uses.
 heap_fill = '165'
 # A sanitizer's tests are compiled in a third of the time without optimization, and hardly slower.
-plain = ['-O0', '-U_FORTIFY_SOURCE']
+plain = ['-O0', '-U_FORTIFY_SOURCE'] + cc.get_supported_arguments('-Wno-maybe-uninitialized')
 # An #include names "module/file.h", without the layer.
 headers = include_directories('include', 'src', 'src/common', 'src/footage', 'src/storage',
   'src/trust', 'src/jobs', 'src/programs')

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * What an offload to five folders asks of the disk, and nothing else: no hash, no seal, no code.
- * Five threads write as many files of 4 MiB as the offload has shards, each as src/common/durable does it
- * (temporary name, past the cache, sync, final name, sync of the folder), and read each of them
- * back; beside them the clips are read twice. bench/habits.py holds the offload against it.
+ * Five threads write as many files of 4 MiB as the offload has shards, each as src/common/durable
+ * does it (temporary name, past the cache, sync, final name, sync of the folder), and read each of
+ * them back; beside them the clips are read twice. bench/habits.py holds the offload against it.
  *
  * usage: bare NEED FOLDER CLIP...    FOLDER: new, on the disk that is measured
  */

@@ -16,8 +16,8 @@
 #include <unistd.h>
 
 #include "base/os.h"
-#include "format/setup.h"
 #include "format/manifest.h"
+#include "format/setup.h"
 #include "home/keys.h"
 #include "journal/write.h"
 

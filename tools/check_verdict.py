@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Only src/jobs/verdict/ says "safe to format": nobody else writes a member called `safe`, or fills in a
-verdict's sentence.
+"""Only src/jobs/verdict/ says "safe to format": nobody else writes a member called `safe`, or fills
+in a verdict's sentence.
 
 usage: check_verdict.py [SOURCE-FOLDER]
 """
@@ -24,9 +24,9 @@ def main() -> None:
         text = c_text.without_comments(path.read_text("utf-8"))
         for match in WRITES.finditer(text):
             line = text.count("\n", 0, match.start()) + 1
-            bad.append(f"{where}:{line}: '{match[1] or match[2]}' is written in src/jobs/verdict/ only: "
+            bad.append(f"{where}:{line}: '{match[1] or match[2]}' is written in verdict/ only: "
                        "fill struct sl_facts")
-    c_text.verdict(bad, f"{len(files)} files, and one room that says \"safe to format\"")
+    c_text.verdict(bad, f"{len(files)} files, and one module that says \"safe to format\"")
 
 
 main()

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the pages that page/build made as C, for src/trust/signing/browser_pages.c; empty texts where there are
-none. The output is written only when it changes.
+"""Write the pages that page/build made as C, for src/trust/signing/browser_pages.c; empty texts
+where there are none. The output is written only when it changes.
 
 usage: make_page.py FOLDER OUT.c
 """

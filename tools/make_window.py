@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Write the page of `safelight web` as C, for src/programs/web/: page/web/ in one text, with its sentences
-in every language, and the policy by which only this script and this style run. The output is
-written only when it changes.
+"""Write the page of `safelight web` as C, for src/programs/web/: page/web/ in one text, with its
+sentences in every language, and the policy by which only this script and this style run. The output
+is written only when it changes.
 
 usage: make_window.py OUT.c
 """

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Make src/common/crypto/word_list.c from the English word list of BIP-39, as it lies in Debian's package
-python3-mnemonic (wordlist/english.txt). To be run once in a life: the list does not change.
+"""Make src/common/crypto/word_list.c from the English word list of BIP-39, as it lies in Debian's
+package python3-mnemonic (wordlist/english.txt). To be run once in a life: the list does not change.
 
 usage: make_words.py english.txt > src/common/crypto/word_list.c
 """
@@ -46,7 +46,7 @@ def main():
     if hashlib.sha256(raw).hexdigest() != SHA256:
         sys.exit(f"{sys.argv[1]}: not the English list of BIP-39")
     text = HEAD + "".join(f'"{word}", ' for word in raw.decode("ascii").split()) + "};\n"
-    made = subprocess.run(["clang-format", "--assume-filename=src/common/crypto/word_list.c"], input=text,
+    made = subprocess.run(["clang-format", "--assume-filename=src/word_list.c"], input=text,
                           capture_output=True, text=True, check=True)
     sys.stdout.write(made.stdout)
 

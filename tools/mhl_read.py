@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A second reader of ASC MHL histories, from the specification and not from src/footage/mhl: one history
-(no nested ones) is held against its tree. Chain, manifests, every hash of every record, the hashes
-of folders and of the root are computed anew; XXH ones by Debian's xxhsum.
+"""A second reader of ASC MHL histories, from the specification and not from src/footage/mhl: one
+history (no nested ones) is held against its tree. Chain, manifests, every hash of every record, the
+hashes of folders and of the root are computed anew; XXH ones by Debian's xxhsum.
 
 usage: mhl_read.py FOLDER
 prints one line for each thing that is wrong, and exits 1 where there was one.

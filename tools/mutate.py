@@ -3,11 +3,10 @@
 """How good are the tests? Plants faults in a copy of the tree, and sees which no test notices.
 
     git clone . /tmp/copy && cd /tmp/copy && meson setup -Dwerror=false build
-    tools/mutate.py plant --build build src/jobs/verdict src/trust/quorum=100 'src/common/crypto/age_*.c'
-    ninja -C build
-    tools/mutate.py reach --build build 'verdict .*' 'quorum .*' 'crypto .*'
-    tools/mutate.py hunt --build build --minutes 20
-    tools/mutate.py table --build build
+    tools/mutate.py plant --build build src/jobs/verdict src/trust/quorum=100
+    'src/common/crypto/age_*.c' ninja -C build tools/mutate.py reach --build build 'verdict .*'
+    'quorum .*' 'crypto .*' tools/mutate.py hunt --build build --minutes 20 tools/mutate.py table
+    --build build
 
 A fault is small: a comparison turned round, an error path skipped, a call left out, two arguments
 swapped. Each is compiled into the one build as (PLANTED(7) ? changed : original), and PLANTED=7 in

@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "common/page.h"
-#include "text/text.h"
 #include "signing/classify.h"
 #include "signing/verify.h"
+#include "text/text.h"
 
 enum { VOICE, LETTER }; /* signature i lies i places behind the letter */
 enum { NAME, REACH };

@@ -9,9 +9,9 @@
 #include <stdlib.h>
 
 #include "crypto/verification_code.h"
+#include "signing/letter.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
-#include "signing/letter.h"
 
 /* ---- telling ---- */
 

@@ -14,8 +14,8 @@
 #include "home/internal.h"
 #include "home/passphrase_strength.h"
 #include "quorum/armor.h"
-#include "text/text.h"
 #include "text/phrase_input.h"
+#include "text/text.h"
 #include "trustee/trustee.h"
 
 #define KEY_FILE_MAX (1u << 20)

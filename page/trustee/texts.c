@@ -4,14 +4,14 @@
  * publish/trustee_texts.c for a text that came as a file.
  */
 #include "base/message.h"
+#include "members/signers_state.h"
 #include "publish/joint_trustee.h"
 #include "publish/letter_files.h"
-#include "members/signers_state.h"
 #include "quorum/armor.h"
-#include "text/text.h"
-#include "trustee/trustee.h"
 #include "signing/classify.h"
 #include "signing/signature_search.h"
+#include "text/text.h"
+#include "trustee/trustee.h"
 
 static struct {
     struct sl_buf text; /* as it will be signed */

@@ -12,13 +12,13 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/verification_code.h"
 #include "context/quorum.h"
+#include "crypto/verification_code.h"
 #include "format/contact.h"
 #include "members/invitation_check.h"
+#include "quorum/armor.h"
 #include "quorum/locker_text.h"
 #include "quorum/motion.h"
-#include "quorum/armor.h"
 #include "text/text.h"
 
 /* ---- an invitation ---- */

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "signing/release_verdict.h"
 #include "text/text.h"
 #include "voice/given.h"
-#include "signing/release_verdict.h"
 
 #define SHOWN SL_PLAIN_BYTES(SL_RELEASE_PATH_MAX)
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Checks successor signers files in voice.html. The trustees may have been replaced since this page
- * was made, and their new VOICE.txt may be among the chosen files. publish/signers_successor.c does the
- * same for the command.
+ * was made, and their new VOICE.txt may be among the chosen files. publish/signers_successor.c does
+ * the same for the command.
  */
 #include "voice/given.h"
 

@@ -10,8 +10,8 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "common/page.h"
-#include "text/text.h"
 #include "signing/classify.h"
+#include "text/text.h"
 #include "voice/given.h"
 
 /* ---- whose page this is ---- */

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Setup of a new production: the questions that `safelight init` asks at a terminal (src/programs/cli/init_questions.c
-// and carry.c), one per screen. Nothing is written before the final confirmation. Trustees and
-// remote keepers need the terminal.
+// Setup of a new production: the questions that `safelight init` asks at a terminal
+// (src/programs/cli/init_questions.c and carry.c), one per screen. Nothing is written before the
+// final confirmation. Trustees and remote keepers need the terminal.
 "use strict";
 
 /* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, diskWarnings, draw, field,

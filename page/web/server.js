@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The window's requests to its server (src/programs/web/), and the state that it has received. The window's
-// key is only in this script's memory. A path can hold any bytes, so it is a byte string here, and
-// is sent as base64.
+// The window's requests to its server (src/programs/web/), and the state that it has received. The
+// window's key is only in this script's memory. A path can hold any bytes, so it is a byte string
+// here, and is sent as base64.
 "use strict";
 
 /* global addWarning, draw, keyOf, leftAlone, noteRunWarnings, noteWarnings, stage, textOf,

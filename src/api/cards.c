@@ -14,8 +14,8 @@
 
 #include "base/file_system.h"
 #include "base/mounts.h"
-#include "card/card.h"
 #include "card/camera.h"
+#include "card/card.h"
 #include "context/library_state.h"
 #include "format/object_name.h"
 

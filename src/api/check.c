@@ -6,17 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/holdings.h"
 #include "api/command_helpers.h"
+#include "api/holdings.h"
+#include "audit/audit.h"
 #include "base/message.h"
 #include "card/card.h"
-#include "audit/audit.h"
 #include "context/quorum.h"
-#include "transfer/spool.h"
 #include "home/state.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
 #include "restore/restore.h"
+#include "transfer/spool.h"
 #include "verdict/verdict.h"
 
 /* "A001" means every roll of that name, "A001~2" too: whoever asks whether a card may be formatted

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/file_system.h"
-#include "base/mounts.h"
 #include "base/message.h"
+#include "base/mounts.h"
 #include "context/context.h"
 #include "context/library_state.h"
 #include "keeper/keeper.h"

@@ -10,9 +10,9 @@
 #include "base/base64.h"
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/verification_code.h"
 #include "context/files.h"
 #include "context/production.h"
+#include "crypto/verification_code.h"
 #include "format/field_writer.h"
 #include "format/session.h"
 #include "json/json.h"
@@ -325,7 +325,8 @@ static sl_rc check_body(const struct sl_buf *salted, const uint8_t hash[SL_SHA25
                    what);
 }
 
-static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_entry_record *r, struct sl_err *err)
+static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_entry_record *r,
+                         struct sl_err *err)
 {
     SL_TRY(sl_entry_record_read((struct sl_view){ s->record, sizeof s->record }, r, err));
     if (!sl_entry_record_signed(s->record, s->signature))

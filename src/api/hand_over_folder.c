@@ -9,11 +9,11 @@
 #include <string.h>
 
 #include "api/hand_over_output.h"
-#include "select/proxies.h"
 #include "base/amount.h"
 #include "base/message.h"
 #include "format/tar.h"
 #include "home/scratch.h"
+#include "select/proxies.h"
 
 #define HEAD_BYTES_MAX 16384u
 

@@ -8,8 +8,8 @@
 #include <safelight/page.h>
 
 #include "api/command_helpers.h"
-#include "crypto/age_stream.h"
 #include "context/stream.h"
+#include "crypto/age_stream.h"
 
 struct sl_giving {
     struct sl *sl;

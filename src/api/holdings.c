@@ -11,11 +11,11 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "restore/restore.h"
 #include "transfer/fetch.h"
 #include "transfer/handle_pool.h"
 #include "transfer/ledger.h"
 #include "transfer/ledger_verified.h"
-#include "restore/restore.h"
 
 #define MEMORY_BYTES      (96u << 20) /* of 128 MiB: journal, lists and connections; the first: */
 #define JOURNAL_BYTES     (32u << 20)

@@ -9,15 +9,15 @@
 
 #include "api/keepers.h"
 #include "base/message.h"
-#include "context/credentials.h"
 #include "context/added_keepers.h"
-#include "context/moved_keepers.h"
 #include "context/append_rights.h"
+#include "context/credentials.h"
 #include "context/entry_writer.h"
+#include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "keeper/keeper.h"
-#include "members/resume.h"
 #include "members/person_list.h"
+#include "members/resume.h"
 
 /* The lowest shard number that no keeper has, in the vault or in any session. Any key can name
  * every number in its sessions; then one that no trusted session has, or at last any that is free

@@ -8,10 +8,10 @@
 #include "api/keepers.h"
 #include "base/message.h"
 #include "context/credentials.h"
-#include "transfer/timeouts.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
 #include "members/stale_credentials.h"
+#include "transfer/timeouts.h"
 
 /* ---- taking them ---- */
 

@@ -10,11 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/message.h"
 #include "audit/audit.h"
-#include "transfer/ledger_verified.h"
+#include "base/message.h"
 #include "home/lost_keepers.h"
 #include "keeper/failure_domains.h"
+#include "transfer/ledger_verified.h"
 
 #define SAMPLES    5u     /* small requests, of which the median counts */
 #define FULL_TIMED 4u     /* whole shards read for the rate */

@@ -10,8 +10,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/mounts.h"
 #include "base/message.h"
+#include "base/mounts.h"
 #include "context/production.h"
 #include "members/identity.h"
 

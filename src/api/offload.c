@@ -9,17 +9,17 @@
 #include <string.h>
 
 #include "api/clear.h"
-#include "api/sibling_partitions.h"
 #include "api/report.h"
+#include "api/sibling_partitions.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
-#include "context/quorum.h"
 #include "context/production.h"
-#include "transfer/spool.h"
+#include "context/quorum.h"
 #include "home/state.h"
-#include "offload/proxies.h"
 #include "members/home_copies.h"
+#include "offload/proxies.h"
+#include "transfer/spool.h"
 
 /* ---- what an offload goes to ---- */
 

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/message.h"
-#include "crypto/verification_code.h"
-#include "context/files.h"
-#include "home/keys.h"
 #include "api/accept.h"
+#include "base/message.h"
+#include "context/files.h"
+#include "crypto/verification_code.h"
+#include "home/keys.h"
 #include "members/recovery_phrase.h"
 
 #define FOUND_MAX 64u /* productions of one person, in one place */

@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "api/command_helpers.h"
-#include "base/message.h"
 #include "audit/audit.h"
+#include "base/message.h"
 #include "crypto/derive.h"
 
 #define FILES_MAX (1u << 18) /* of all rolls of the name together */

@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight seal` and `safelight unseal`: encrypt and decrypt standard age files, like `age` and
- * `age -d`. Data is streamed in one pass through context/stream.h and crypto/age_stream.h, in constant
- * memory.
+ * `age -d`. Data is streamed in one pass through context/stream.h and crypto/age_stream.h, in
+ * constant memory.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "api/age_keys.h"
 #include "base/message.h"
-#include "crypto/age_stream.h"
 #include "context/stream.h"
+#include "crypto/age_stream.h"
 #include "home/passphrase.h"
 #include "members/identity.h"
 
@@ -18,7 +18,6 @@
 #define BUFFER_MAX    (2u * PIECE_BYTES + SL_AGE_STREAM_SLACK)
 #define PROGRESS_STEP (4u << 20) /* bytes between two words on progress */
 
-/* Standard input can be only one thing. */
 /* Only these two commands have --force, so only they recommend it. */
 static sl_rc plan_output(const struct sl *sl, const char *path, bool force, struct sl_out *out,
                          struct sl_err *err)
@@ -33,6 +32,7 @@ static sl_rc plan_output(const struct sl *sl, const char *path, bool force, stru
                    out->shown.text);
 }
 
+/* Standard input can be only one thing. */
 static sl_rc judge_stdin(const char *in, const char *const *files, size_t count,
                          const struct sl_passphrase_from *from, struct sl_err *err)
 {

@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "context/production.h"
-#include "transfer/upload.h"
 #include "home/lost_keepers.h"
+#include "transfer/upload.h"
 
 /* Who waits for how much: "'lab' 3, 'attic' 12". */
 static sl_rc name_waiting(const struct sl_vault_open *o, char *ret, size_t room, struct sl_err *err)

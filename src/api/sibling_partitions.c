@@ -29,7 +29,8 @@ static sl_rc know_volumes(const struct sl_os *os, struct sl_card_result *t, stru
 
 /* The partition of `one` on which the other card lies, or NULL. Two folders of one partition are no
  * mates: one lies beside the other. */
-static const struct sl_os_volume *volume_of(const struct sl_card_result *one, const struct sl_card_result *other)
+static const struct sl_os_volume *volume_of(const struct sl_card_result *one,
+                                            const struct sl_card_result *other)
 {
     for (size_t i = 0; i < one->volume_count; i++)
         for (size_t k = 0; k < other->volume_count; k++)

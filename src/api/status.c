@@ -7,19 +7,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/holdings.h"
 #include "api/command_helpers.h"
-#include "base/message.h"
+#include "api/holdings.h"
 #include "audit/audit.h"
+#include "base/message.h"
 #include "context/duplicate_names.h"
-#include "context/quorum.h"
 #include "context/production.h"
-#include "transfer/spool.h"
+#include "context/quorum.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/motions.h"
 #include "members/home_copies.h"
 #include "members/revoked_rolls.h"
+#include "transfer/spool.h"
 
 /* ---- every roll: how much it is, and whether it is safe; no locker is opened for it ---- */
 

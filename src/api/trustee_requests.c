@@ -9,22 +9,22 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/verification_code.h"
+#include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
 #include "context/quorum.h"
-#include "context/entry_writer.h"
+#include "crypto/verification_code.h"
 #include "format/control_bodies.h"
-#include "trustees/requesters.h"
+#include "members/identity.h"
+#include "members/signers_state.h"
 #include "members/trusted_entries.h"
 #include "publish/joint_trustee.h"
-#include "members/signers_state.h"
-#include "trustees/motions.h"
-#include "members/identity.h"
-#include "trustees/request_subject.h"
-#include "trustees/trustee_history.h"
 #include "publish/trustee_texts.h"
 #include "quorum/answer.h"
+#include "trustees/motions.h"
+#include "trustees/request_subject.h"
+#include "trustees/requesters.h"
+#include "trustees/trustee_history.h"
 
 #define ID_LEAST 6u
 
@@ -77,7 +77,8 @@ struct paper { /* a request at hand, and the locker it is about, as the trustee 
     struct sl_subject subject;
     struct sl_buf bytes;
     const struct sl_journal_entry *entry; /* NULL: it came by hand */
-    bool text; /* it is no request: `entry` asks for a text to be signed (publish/trustee_texts.h) */
+    /* it is no request: `entry` asks for a text to be signed (publish/trustee_texts.h) */
+    bool text;
 };
 
 /* Everything that a trustee's program checks before it computes anything with C: signature, locker,

@@ -6,10 +6,10 @@
 #pragma once
 
 #include "api/crew.h"
-#include "crypto/verification_code.h"
+#include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/quorum.h"
-#include "context/entry_writer.h"
+#include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"

@@ -5,12 +5,12 @@
  */
 #include "api/crew_inside.h"
 #include "format/signing_bodies.h"
-#include "home/secret_files.h"
 #include "home/notes.h"
+#include "home/secret_files.h"
 #include "members/signers_state.h"
 #include "publish/sign_text.h"
-#include "trustees/trustee_history.h"
 #include "signing/release.h"
+#include "trustees/trustee_history.h"
 
 #define LETTER "We show the film.\n"
 

@@ -6,8 +6,8 @@
  */
 #include "api/heirs.h"
 #include "journal/motions.h"
-#include "trustees/motion_handover.h"
 #include "quorum/reshare.h"
+#include "trustees/motion_handover.h"
 
 #define STRIDE 23u /* calls between two deaths */
 

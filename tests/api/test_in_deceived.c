@@ -9,8 +9,8 @@
 #include "api/again.h"
 #include "api/hostile.h"
 #include "base/limits.h"
-#include "transfer/spool.h"
 #include "format/object_name.h"
+#include "transfer/spool.h"
 
 static void deceived_new(struct world *w)
 {

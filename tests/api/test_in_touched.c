@@ -7,11 +7,11 @@
 
 #include "again.h"
 #include "card/card.h"
-#include "crypto/aead.h"
 #include "context/production.h"
+#include "crypto/aead.h"
 #include "fake/world.h"
-#include "transfer/spool.h"
 #include "home/state.h"
+#include "transfer/spool.h"
 
 #define NOON INT64_C(1781092800) /* 2026-06-10, 12:00 UTC */
 

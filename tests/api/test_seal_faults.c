@@ -4,8 +4,8 @@
  * that has its name is always whole, nothing that existed is lost, and another run ends well.
  */
 #include "check.h"
-#include "crypto/age.h"
 #include "context/library_state.h"
+#include "crypto/age.h"
 #include "fake/folder.h"
 #include "fake/os_fault.h"
 

@@ -73,7 +73,8 @@ static void order__says_of_no_folder_that_it_may_be_formatted(void)
     CHECK(strcmp(sl_verdict_line_text(&o, true).text, "kept: cut-12") == 0);
     CHECK(strcmp(sl_verdict_line_text(&o, false).text, "do not format: cut-12") == 0);
     sl_verdict_line_rests_on(&o, 2);
-    CHECK(strcmp(sl_verdict_line_text(&o, true).text, "kept: cut-12, if 2 disks are what you said") == 0);
+    CHECK(strcmp(sl_verdict_line_text(&o, true).text,
+                 "kept: cut-12, if 2 disks are what you said") == 0);
     sl_verdict_line_add(&o, "A001", true);
     sl_verdict_line_rests_on(&o, 0);
     CHECK(strcmp(sl_verdict_line_text(&o, true).text,
@@ -103,8 +104,8 @@ static void order__counts_the_cards_that_it_has_no_room_for(void)
     CHECK_EQ(sscanf(more - 9, "roll-%u and %u more", &shown, &rest), 2);
     CHECK_EQ(shown + 1 + rest, 1000);
     sl_verdict_line_add(&o, "last", false);
-    CHECK(strncmp(sl_verdict_line_text(&o, true).text, "do not format: last is not safe (cards: roll-0000",
-                  49) == 0);
+    CHECK(strncmp(sl_verdict_line_text(&o, true).text,
+                  "do not format: last is not safe (cards: roll-0000", 49) == 0);
 }
 
 /* The card may be formatted, and still gives its film to whoever finds it. */

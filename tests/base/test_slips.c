@@ -24,7 +24,8 @@ static void slips__are_counted(void)
         { "a001c030", "a001c003", 1 },
         { "c0001.mp4", "c0002.mxf", 3 },
     };
-    char longest[SL_EDIT_DISTANCE_WORD_MAX + 1] = { 0 }, longer[SL_EDIT_DISTANCE_WORD_MAX + 2] = { 0 };
+    char longest[SL_EDIT_DISTANCE_WORD_MAX + 1] = { 0 },
+                                             longer[SL_EDIT_DISTANCE_WORD_MAX + 2] = { 0 };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         CHECK_EQ(sl_edit_distance(rows[i].typed, rows[i].name), rows[i].slips);
@@ -33,7 +34,8 @@ static void slips__are_counted(void)
     memset(longest, 'a', SL_EDIT_DISTANCE_WORD_MAX);
     memset(longer, 'a', SL_EDIT_DISTANCE_WORD_MAX + 1);
     CHECK_EQ(sl_edit_distance(longest, longest), 0);
-    CHECK_EQ(sl_edit_distance(longer, longer), SL_EDIT_DISTANCE_WORD_MAX + 1); /* none is compared */
+    /* none is compared */
+    CHECK_EQ(sl_edit_distance(longer, longer), SL_EDIT_DISTANCE_WORD_MAX + 1);
 }
 
 int main(void)

@@ -4,9 +4,9 @@
  */
 #pragma once
 
+#include "durable/store.h"
 #include "fake/folder.h"
 #include "fake/os_fault.h"
-#include "durable/store.h"
 
 struct a_shelf {
     char folder[FOLDER_TEXT];

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "crypto/secret.h"
-#include "format/timestamps.h"
 #include "format/testimony.h"
+#include "format/timestamps.h"
 #include "fuzz/fuzz.h"
 
 static bool same(struct sl_view a, struct sl_view b)

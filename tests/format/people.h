@@ -11,8 +11,8 @@
 #pragma once
 
 #include "fixed.h"
-#include "format/internal.h"
 #include "format/contact.h"
+#include "format/internal.h"
 
 enum { FIXED_PERSON = 0x50, FIXED_SALT = 0x77 };
 

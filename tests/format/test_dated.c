@@ -5,8 +5,8 @@
  */
 #include "base/hex.h"
 #include "fixed.h"
-#include "format/timestamps.h"
 #include "format/testimony.h"
+#include "format/timestamps.h"
 
 #define AT_COUNT 12u
 #define AT_LINES 16u

@@ -137,8 +137,9 @@ static void record__every_flipped_bit_breaks_the_signature(void)
     fixed_sign(&r, &s);
     CHECK(sl_entry_record_signed(s.record_bytes, s.signature));
     for (size_t bit = 0; bit < 8u * (SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES); bit++) {
-        uint8_t *at = bit / 8 < SL_ENTRY_RECORD_BYTES ? s.record_bytes + bit / 8
-                                                : s.signature + (bit / 8 - SL_ENTRY_RECORD_BYTES);
+        uint8_t *at = bit / 8 < SL_ENTRY_RECORD_BYTES
+                          ? s.record_bytes + bit / 8
+                          : s.signature + (bit / 8 - SL_ENTRY_RECORD_BYTES);
         *at ^= (uint8_t)(1u << bit % 8);
         CHECK(!sl_entry_record_signed(s.record_bytes, s.signature));
         *at ^= (uint8_t)(1u << bit % 8);
@@ -156,7 +157,8 @@ static void record__refuses_another_key_and_another_purpose(void)
     sl_entry_record_write(&r, s.record_bytes);
     sl_entry_record_sign(&other, s.record_bytes, s.signature);
     CHECK(!sl_entry_record_signed(s.record_bytes, s.signature));
-    sl_sign(&own, "safelight/1 session", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES), s.signature);
+    sl_sign(&own, "safelight/1 session", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES),
+            s.signature);
     CHECK(!sl_entry_record_signed(s.record_bytes, s.signature));
     sl_sign(&own, "safelight/1 entry", view_of(s.record_bytes, SL_ENTRY_RECORD_BYTES), s.signature);
     CHECK(sl_entry_record_signed(s.record_bytes, s.signature));

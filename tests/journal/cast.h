@@ -5,11 +5,11 @@
  */
 #pragma once
 
-#include "format/timestamps.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
+#include "format/timestamps.h"
 #include "journal/copies.h"
 #include "journal/pen.h"
 #include "quorum/motion.h"

@@ -7,8 +7,8 @@
 #include "check.h"
 #include "fake/reach.h"
 #include "fake/vault.h"
-#include "format/setup.h"
 #include "format/part.h"
+#include "format/setup.h"
 #include "journal/load.h"
 #include "journal/write.h"
 

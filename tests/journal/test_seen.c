@@ -6,8 +6,8 @@
 #include "fake/os_fault.h"
 #include "format/field_writer.h"
 #include "journal/cast.h"
-#include "journal/said.h"
 #include "journal/rollback_check.h"
+#include "journal/said.h"
 
 struct scene {
     struct cast c;

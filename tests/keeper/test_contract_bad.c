@@ -142,7 +142,8 @@ static struct world world_of(enum kind kind, bool impatient)
 
 /* Each way, the first promise that it breaks, and how, of each kind; then what it breaks of PROVES,
  * which "safe to format" rests on. An S3 store proves by a checksum that it says itself: one that
- * lies about it proves what it does not hold, and only reading finds out (docs/security/threat-model.md). */
+ * lies about it proves what it does not hold, and only reading finds out
+ * (docs/security/threat-model.md). */
 static const struct bad {
     const char *how, *breaks, *broken[KINDS];
     bool proof_too;

@@ -9,8 +9,8 @@
 
 #include "check.h"
 #include "fake/folder.h"
-#include "media/sandbox.h"
 #include "media/media.h"
+#include "media/sandbox.h"
 
 static char clip_dir[FOLDER_TEXT];
 

@@ -4,8 +4,8 @@
  * upright; and a copy with something else in it is none.
  */
 #include "clip.h"
-#include "media/scrub_allowlist.h"
 #include "media/scrub.h"
+#include "media/scrub_allowlist.h"
 
 #define PLANTED "PLANTED"
 

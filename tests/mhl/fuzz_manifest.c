@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "fuzz/fuzz.h"
-#include "mhl/index.h"
 #include "mhl/ignore.h"
+#include "mhl/index.h"
 #include "mhl/text.h"
 
 struct heard {

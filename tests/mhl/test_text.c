@@ -7,8 +7,8 @@
 #include "check.h"
 #include "crypto/secret.h"
 #include "fake/aside.h"
-#include "mhl/index.h"
 #include "mhl/ignore.h"
+#include "mhl/index.h"
 #include "mhl/text.h"
 
 static struct sl_view view(const char *s)

@@ -1,10 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/supporters/keeper.md, its commands word for word, makes a keeper of a computer; a
-# maker on it stores with that keeper, who is killed and starts again; and the unit for systemd says
-# what the page says. Once the package is installed there is no network but loopback.
+# Goal of this test: docs/supporters/keeper.md, its commands word for word, makes a keeper of a
+# computer; a maker on it stores with that keeper, who is killed and starts again; and the unit for
+# systemd says what the page says. Once the package is installed there is no network but loopback.
 # As root, in a system that nobody needs afterwards.
-# usage: SL_SOURCE=FOLDER keeper.sh, with docs/supporters/keeper.md and the package there.        Prints TAP.
+# usage: SL_SOURCE=FOLDER keeper.sh, with docs/supporters/keeper.md and the package there.
+# Prints TAP.
 export SAFELIGHT=/bin/true # the one that is tried comes with the package
 . "$SL_SOURCE/tests/story/tap.sh"
 export DEBIAN_FRONTEND=noninteractive

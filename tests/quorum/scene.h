@@ -12,9 +12,9 @@
 
 #include "check.h"
 #include "format/fixed.h"
+#include "quorum/armor.h"
 #include "quorum/combine.h"
 #include "quorum/internal.h"
-#include "quorum/armor.h"
 
 struct scene {
     struct sl_quorum quorum;

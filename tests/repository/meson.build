@@ -5,7 +5,8 @@ test('checkers', find_program('test_checkers.py'), args: [meson.project_source_r
   suite: ['repository', 'unit'], protocol: 'tap', timeout: 120)
 test('face', find_program('test_face.sh'), args: [meson.project_source_root()],
   suite: ['repository', 'once'], protocol: 'tap', timeout: 120)
-vectors = executable('vectors', 'vectors.c', dependencies: [module_dep['card'], module_dep['shard']])
+vectors = executable('vectors', 'vectors.c',
+  dependencies: [module_dep['card'], module_dep['shard']])
 test('processors', find_program('test_processors.sh'), args: [vectors],
   suite: ['repository', 'once'], protocol: 'tap', timeout: 300)
 test('need', find_program('test_need.sh'), args: [meson.project_source_root()],

@@ -2,8 +2,8 @@
  *
  * Signatures in files whose names do not say whose they are.
  */
-#include "speakers.h"
 #include "signing/signature_search.h"
+#include "speakers.h"
 
 static struct sl_ssh_signature signed_by(const struct speakers *s, size_t who, const char *text)
 {

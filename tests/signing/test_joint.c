@@ -4,8 +4,8 @@
  */
 #include "signing/joint_letter.h"
 
-#include "signing/speakers.h"
 #include "signing/duplicate_names.h"
+#include "signing/speakers.h"
 
 #define ROOM (64u << 10)
 

@@ -1,9 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the page docs/editor/recover.md alone, without Safelight, brings the film back: two
-# data keepers missing, or one missing and one lying. Its commands and its script are taken from the
-# page as they stand; nothing else is run. As root with the program covered (page.sh). Its second
-# half is story 45.
+# Goal of this test: the page docs/editor/recover.md alone, without Safelight, brings the film back:
+# two data keepers missing, or one missing and one lying. Its commands and its script are taken from
+# the page as they stand; nothing else is run. As root with the program covered (page.sh). Its
+# second half is story 45.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/page.sh"

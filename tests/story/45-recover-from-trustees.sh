@@ -1,9 +1,10 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/editor/recover.md of a production with trustees, without Safelight. Its first
-# half for an editor who was granted a locker and for one for whom it was opened; its second half
-# from the homes of as many trustees as have to say yes: fewer open nothing, and who brings a wrong
-# share is named. As story 40 the page's own commands and scripts, where there is no safelight.
+# Goal of this test: docs/editor/recover.md of a production with trustees, without Safelight. Its
+# first half for an editor who was granted a locker and for one for whom it was opened; its second
+# half from the homes of as many trustees as have to say yes: fewer open nothing, and who brings a
+# wrong share is named. As story 40 the page's own commands and scripts, where there is no
+# safelight.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/page.sh"

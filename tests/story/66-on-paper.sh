@@ -1,8 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the two sheets that people print, docs/supporters/trustee.md and docs/crew/camera-assistant.md,
-# hold word for word. Every command on them is typed at a terminal as it stands there, by somebody
-# who has nothing but the sheet, and what the sheet says comes of it. None of them is left out.
+# Goal of this test: the two sheets that people print, docs/supporters/trustee.md and
+# docs/crew/camera-assistant.md, hold word for word. Every command on them is typed at a terminal as
+# it stands there, by somebody who has nothing but the sheet, and what the sheet says comes of it.
+# None of them is left out.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"

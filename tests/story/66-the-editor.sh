@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/editor/editor.md holds word for word. An editor abroad types each of its commands
-# as it stands there: small copies, a cut, its originals, the cut back; and somebody with a browser
-# alone gets a folder.
+# Goal of this test: docs/editor/editor.md holds word for word. An editor abroad types each of its
+# commands as it stands there: small copies, a cut, its originals, the cut back; and somebody with a
+# browser alone gets a folder.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"

@@ -1,8 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: docs/testimony/record.md works as written in a production with trustees. A friend abroad
-# and the trustees type its commands in the order of the page. Dates in the future and repeated
-# options are not taken silently.
+# Goal of this test: docs/testimony/record.md works as written in a production with trustees. A
+# friend abroad and the trustees type its commands in the order of the page. Dates in the future and
+# repeated options are not taken silently.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"

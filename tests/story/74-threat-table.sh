@@ -1,8 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the tables of docs/security/threat-model.md say what a seizure gives, no less and no
-# more. Each thing that a row names is taken as the row says, locked or with its passphrase, and
-# searched. A row without a check fails, as does a check without its row (tests/seizure/rows.py).
+# Goal of this test: the tables of docs/security/threat-model.md say what a seizure gives, no less
+# and no more. Each thing that a row names is taken as the row says, locked or with its passphrase,
+# and searched. A row without a check fails, as does a check without its row
+# (tests/seizure/rows.py).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Sourced after vault.sh by the stories of docs/editor/recover.md: its scripts and commands as they stand
-# on the page, run where there is no safelight.
+# Sourced after vault.sh by the stories of docs/editor/recover.md: its scripts and commands as they
+# stand on the page, run where there is no safelight.
 # shellcheck shell=sh disable=SC2154
 for tool in age age-keygen zstd sha256sum; do
     command -v $tool >/dev/null || no_story "no $tool here"

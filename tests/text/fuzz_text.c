@@ -12,8 +12,8 @@
 #include "crypto/secret.h"
 #include "crypto/ssh_sign.h"
 #include "fuzz/fuzz.h"
-#include "text/text.h"
 #include "text/phrase_input.h"
+#include "text/text.h"
 
 static sl_rc judge_word(void *who, const char *word, const char *written, unsigned gap,
                         struct sl_err *err)

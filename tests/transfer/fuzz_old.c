@@ -4,8 +4,8 @@
  */
 #include <stdlib.h>
 
-#include "transfer/internal.h"
 #include "fuzz/fuzz.h"
+#include "transfer/internal.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

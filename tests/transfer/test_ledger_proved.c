@@ -8,9 +8,9 @@
 #include <fcntl.h>
 #include <time.h>
 
+#include "home/a_home.h"
 #include "transfer/ledger.h"
 #include "transfer/timeouts.h"
-#include "home/a_home.h"
 
 static uint8_t roll[SL_SHA256_BYTES];
 

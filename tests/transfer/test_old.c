@@ -6,9 +6,9 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
+#include "home/a_home.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
-#include "home/a_home.h"
 
 static const uint8_t roll[SL_SHA256_BYTES] = { 1, 2, 3 }, other[SL_SHA256_BYTES] = { 4, 5 };
 static uint8_t slip[SL_SLIP_BYTES];

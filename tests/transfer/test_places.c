@@ -6,8 +6,8 @@
 #include <signal.h>
 
 #include "fake/vault.h"
-#include "transfer/upload_queue.h"
 #include "keeper/s3_server.h"
+#include "transfer/upload_queue.h"
 
 static char dir[FOLDER_TEXT];
 static unsigned slept;

@@ -4,8 +4,8 @@
  */
 #include <stdatomic.h>
 
-#include "transfer/upload_queue.h"
 #include "home/a_home.h"
+#include "transfer/upload_queue.h"
 
 #define SECOND  UINT64_C(1000000000)
 #define LOOK_NS (UINT64_C(4000000) * TICK_MS) /* the most that one look counts for */

@@ -6,12 +6,12 @@
  *
  *     FIRST=100001 RUNS=10000000 test_people_vigil     other worlds, and more of them
  */
-#include "journal/internal.h"
 #include "journal/check_in.h"
-#include "trustees/trustee_check_in.h"
+#include "journal/internal.h"
 #include "signing/release.h"
-#include "signing/speakers.h"
 #include "signing/release_verdict.h"
+#include "signing/speakers.h"
+#include "trustees/trustee_check_in.h"
 
 #define WORLDS   (100000u / CHECK_SPARSE)
 #define TRUSTEES 5u

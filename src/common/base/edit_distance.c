@@ -13,7 +13,8 @@ static unsigned least(unsigned a, unsigned b)
 
 unsigned sl_edit_distance(const char *typed, const char *name)
 {
-    unsigned rows[3][SL_EDIT_DISTANCE_WORD_MAX + 1]; /* of the letters at hand, and of the two before them */
+    /* of the letters at hand, and of the two before them */
+    unsigned rows[3][SL_EDIT_DISTANCE_WORD_MAX + 1];
     size_t len = strlen(typed), columns = strlen(name);
 
     if (len > SL_EDIT_DISTANCE_WORD_MAX || columns > SL_EDIT_DISTANCE_WORD_MAX)

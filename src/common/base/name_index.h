@@ -7,8 +7,8 @@
  */
 #pragma once
 
-#include "base/paged.h"
 #include "base/external_sort.h"
+#include "base/paged.h"
 
 #define SL_ROSTER_NAME_MAX (5u << 10) /* bytes; a name must not contain NUL */
 #define SL_ROSTER_NOTE_MAX 256u

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The OS abstraction. All access to files, folders, clocks, randomness, sleep, child processes and
- * process exit goes through this function table; src/common/base/os_real.c makes the actual system calls.
- * There are four implementations: the real one, a recorder, a fault injector and a simulator.
+ * process exit goes through this function table; src/common/base/os_real.c makes the actual system
+ * calls. There are four implementations: the real one, a recorder, a fault injector and a
+ * simulator.
  *
  * Each function behaves like the system call of the same name: on failure it returns -1 and sets
  * errno. Descriptors belong to the implementation and must not be passed to anything else. EINTR is

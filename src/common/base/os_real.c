@@ -27,8 +27,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "base/os_storage.h"
 #include "base/os_programs.h"
+#include "base/os_storage.h"
 #include "base/os_volumes.h"
 
 #define FAT_KIND   0x4d44 /* linux/magic.h: MSDOS_SUPER_MAGIC, EXFAT_SUPER_MAGIC */

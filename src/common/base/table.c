@@ -11,8 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 
 #define RUN_BYTES (128u << 10) /* qsort() takes as much again */
 #define WAYS      31u          /* runs that become one; each has its share of that memory */

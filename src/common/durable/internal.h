@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Internals of the durable file store: the handle, resolving a path to its parent folder (parent_folder.c),
- * and temporary files (temp.c).
+ * Internals of the durable file store: the handle, resolving a path to its parent folder
+ * (parent_folder.c), and temporary files (temp.c).
  */
 #pragma once
 

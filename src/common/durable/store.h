@@ -11,10 +11,10 @@
  */
 #pragma once
 
+#include "base/aligned_memory.h"
 #include "base/bytes.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "base/aligned_memory.h"
 
 struct sl_shelf;
 

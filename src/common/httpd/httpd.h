@@ -21,14 +21,13 @@
 #define SL_HTTPD_SILENCE_S   60u /* a connection with no traffic for this long is closed */
 /* for one request, from its headers to the end of its response */
 #define SL_HTTPD_WHOLE_MS    1200000u
-#define SL_HTTPD_DRAIN_MAX                                                                         \
 /* an unwanted body up to this size is drained, so that the response is sure to arrive; a longer
-     * one is not read */
-(4u << 20)
+ * one is not read */
+#define SL_HTTPD_DRAIN_MAX   (4u << 20)
 #define SL_HTTPD_BLOCK       65536u /* block size of a streamed response */
 #define SL_HTTPD_LISTEN_TEXT 64u    /* "[...]:65535" with NUL */
 
-    struct sl_httpd_request {
+struct sl_httpd_request {
     const char *method;
     struct sl_view target;       /* as received: not decoded, including the query */
     struct sl_view token;        /* the value after "Authorization: Bearer "; empty if absent */

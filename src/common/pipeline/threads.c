@@ -12,8 +12,8 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "base/os.h"
 #include "base/message.h"
+#include "base/os.h"
 
 /* The system's 8 MiB for each of thirty threads are not there where addresses are limited. */
 #define STACK_BYTES ((size_t)2 << 20)

@@ -2,8 +2,8 @@
  *
  * Worker threads and their synchronisation. A crew is a group of numbered threads that run one job.
  * A gate is a mutex with a wait, either for any change or for one condition. A pipeline has a crew
- * (pipeline.h), and so do the keepers' upload queues, which outlive the pipeline and must not block it.
- * No other module starts threads.
+ * (pipeline.h), and so do the keepers' upload queues, which outlive the pipeline and must not block
+ * it. No other module starts threads.
  */
 #pragma once
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Internals of the ssh module: the handle, bounded waiting (session.c), host key verification
- * (host_key.c), client authentication (login.c, key.c), and SFTP requests and responses (requests.c).
+ * (host_key.c), client authentication (login.c, key.c), and SFTP requests and responses
+ * (requests.c).
  */
 #pragma once
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Parses a recovery phrase (crypto/recovery_phrase.h) as people type it. A word may be given in full, by its
- * first four or more letters, or by its number in the digits of any script. Case, accents and
- * invisible marks are ignored. Spaces, line ends, commas and other punctuation separate words. Only
- * the results leave guarded memory.
+ * Parses a recovery phrase (crypto/recovery_phrase.h) as people type it. A word may be given in
+ * full, by its first four or more letters, or by its number in the digits of any script. Case,
+ * accents and invisible marks are ignored. Spaces, line ends, commas and other punctuation separate
+ * words. Only the results leave guarded memory.
  */
 #pragma once
 

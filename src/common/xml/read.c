@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "xml/decode.h"
 
 /* What libxml2 says goes to a person or a log; the excerpt it quotes is not trusted. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The statistics that camera.c collects about a card's names, and from which camera_remarks.c composes
- * its report. Internal to this module.
+ * The statistics that camera.c collects about a card's names, and from which camera_remarks.c
+ * composes its report. Internal to this module.
  */
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Read-only access to a camera card, which is a folder. The walk lists its content in a fixed
- * order, the identity recognises the same card later, and read_first.h and read_second.h read each file's
- * content twice.
+ * order, the identity recognises the same card later, and read_first.h and read_second.h read each
+ * file's content twice.
  *
  * Reading changes nothing on the card, not even access times (O_NOATIME; sl_card_remark() reports
  * if that is refused). Access never leaves the card: symbolic links are not followed, and file
@@ -16,10 +16,10 @@
 #pragma once
 
 #include "base/bytes.h"
+#include "base/external_sort.h"
 #include "base/limits.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "base/external_sort.h"
 #include "crypto/derive.h"
 
 /* Limit on the pending names (plus 5 bytes each) of the current folder and its ancestors. It allows

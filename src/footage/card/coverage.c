@@ -13,14 +13,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "card/internal.h"
 #include "card/camera_patterns.h"
+#include "card/internal.h"
 
 #define STAY_HERE     (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
 #define NAMES_AT_ONCE 32u
 
-/* What cameras make at the top of a card (docs/crew/cards.md), in the patterns of camera_patterns.h. People name
- * folders of their own VIDEO or PRIVATE: such a one counts only with what cameras put into it. */
+/* What cameras make at the top of a card (docs/crew/cards.md), in the patterns of
+ * camera_patterns.h. People name folders of their own VIDEO or PRIVATE: such a one counts only with
+ * what cameras put into it. */
 static const struct top {
     const char *name, *inside[5];
 } TOPS[] = {

@@ -5,13 +5,13 @@
  */
 #pragma once
 
-#include "media/sandbox.h"
 #include "media/media.h"
+#include "media/sandbox.h"
 
 /* Run a program on a clip in the sandbox, and collect its output, up to the limit of `ret`.
  * SL_E_BROKEN: it cannot read the clip. Returns SL_E_CANCELLED as soon as `voice` asks to stop. */
-sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program, int clip,
-                const char *const *args, struct sl_buf *ret, struct sl_err *err);
+sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program,
+                int clip, const char *const *args, struct sl_buf *ret, struct sl_err *err);
 /* The same, for a program that is already running. */
 sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, struct sl_child *child,
                     struct sl_buf *ret, struct sl_err *err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Inspects clips and makes proxy clips, in a sandbox (sandbox.h). A clip may come from anyone, so its
- * reported properties are untrusted, and are used only where a wrong value is harmless.
+ * Inspects clips and makes proxy clips, in a sandbox (sandbox.h). A clip may come from anyone, so
+ * its reported properties are untrusted, and are used only where a wrong value is harmless.
  */
 #pragma once
 

@@ -6,8 +6,8 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "crypto/secret.h"
 #include "media/internal.h"
 #include "media/mp4.h"

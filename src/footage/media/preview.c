@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "media/internal.h"
 
 /* ---- by its first bytes ---- */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A quick preview of a clip, made in the sandbox (sandbox.h): its properties and one thumbnail. Only
- * the clip's index and a few frames are read. A malicious clip may control the sandbox's output, so
- * a thumbnail is accepted only in the one simple form that was requested.
+ * A quick preview of a clip, made in the sandbox (sandbox.h): its properties and one thumbnail.
+ * Only the clip's index and a few frames are read. A malicious clip may control the sandbox's
+ * output, so a thumbnail is accepted only in the one simple form that was requested.
  */
 #pragma once
 

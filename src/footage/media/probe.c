@@ -6,12 +6,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
-#include "media/sandbox.h"
-#include "media/preview.h"
+#include "base/own.h"
 #include "media/internal.h"
 #include "media/media.h"
+#include "media/preview.h"
+#include "media/sandbox.h"
 
 #define LOOK_MS 200u
 #define WAIT_MS 3600000u /* without a word: whoever counts pictures reads all of the file */
@@ -188,8 +188,8 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, str
                : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
 }
 
-sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program, int clip,
-                const char *const *args, struct sl_buf *ret, struct sl_err *err)
+sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program,
+                int clip, const char *const *args, struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CHILD c = { 0 };
 

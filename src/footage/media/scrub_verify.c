@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Checks a scrubbed copy before it gets its final name: its structure (scrub_allowlist.c), its tags (ffprobe),
- * and that its video has no SEI messages, in which cameras store times and places.
+ * Checks a scrubbed copy before it gets its final name: its structure (scrub_allowlist.c), its tags
+ * (ffprobe), and that its video has no SEI messages, in which cameras store times and places.
  */
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
-#include "media/scrub_allowlist.h"
+#include "base/own.h"
 #include "media/internal.h"
 #include "media/mp4_internal.h"
 #include "media/scrub.h"
+#include "media/scrub_allowlist.h"
 #include "media/scrub_internal.h"
 
 /* NOLINTBEGIN(bugprone-suspicious-missing-comma): ffmpeg's words are long */

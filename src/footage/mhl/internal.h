@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "mhl/index.h"
 #include "mhl/check.h"
+#include "mhl/index.h"
 #include "mhl/write_internal.h"
 
 struct sl_mhl_teller { /* the destination of findings */

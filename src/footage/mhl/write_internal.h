@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The running hashes of open folders (folder_hash.c), used by both the writer (write.c) and the check
- * (folder_compare.c). Internal to this module.
+ * The running hashes of open folders (folder_hash.c), used by both the writer (write.c) and the
+ * check (folder_compare.c). Internal to this module.
  */
 #pragma once
 

@@ -13,8 +13,8 @@
 
 #include "base/amount.h"
 #include "base/base64.h"
-#include "base/verdict_line.h"
 #include "base/message.h"
+#include "base/verdict_line.h"
 #include "crypto/derive.h"
 #include "report/internal.h"
 

@@ -8,11 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/message.h"
 #include "audit/facts.h"
-#include "transfer/ledger_verified.h"
+#include "base/message.h"
 #include "home/lost_keepers.h"
 #include "journal/roles.h"
+#include "transfer/ledger_verified.h"
 
 /* ---- packs ---- */
 

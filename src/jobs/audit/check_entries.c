@@ -5,9 +5,9 @@
  * per entry.
  */
 
+#include "audit/internal.h"
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "audit/internal.h"
 #include "pipeline/threads.h"
 
 struct slips {

@@ -14,6 +14,6 @@ void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_c
 
 /* other_offloads.c: fills c->waits, on the first call only. */
 void sl_care_look_at_spool(struct care *c);
-/* other_offloads.c: adds what is known about other offloads of this name. A later one that did not arrive
- * withholds "safe to format". */
+/* other_offloads.c: adds what is known about other offloads of this name. A later one that did not
+ * arrive withholds "safe to format". */
 void sl_care_tell_others(const struct care *c, const struct sl_roll *roll, struct sl_facts *f);

@@ -7,9 +7,9 @@
  */
 #include <stdlib.h>
 
+#include "audit/internal.h"
 #include "base/amount.h"
 #include "base/message.h"
-#include "audit/internal.h"
 #include "transfer/inventory.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/put.h"

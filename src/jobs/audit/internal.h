@@ -7,9 +7,9 @@
 
 #include "audit/audit.h"
 #include "crypto/aead.h"
+#include "keeper/failure_domains.h"
 #include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
-#include "keeper/failure_domains.h"
 
 #define CARE_WORKERS_MAX 5u
 /* out of 128 MiB, for workers and journal; MEMORY_LOW_BYTES with --low-memory */
@@ -70,7 +70,8 @@ struct care { /* one run */
     struct sl_proved_roll known;
     struct {
         bool looked, any, unknown, begun;
-        /* other_offloads.c: what waits in this home: anything; an entry that no reachable keeper has; an offload
+        /* other_offloads.c: what waits in this home: anything; an entry that no reachable keeper
+         * has; an offload
      * unknown to the journal */
     } waits;
     struct sl_filled *filled; /* fill.c */
@@ -110,9 +111,9 @@ sl_rc sl_care_rebuild(struct hands *h, const struct look *l, uint8_t number, uin
                       struct sl_err *err);
 /* Fetches a pack and verifies every keeper's shard. */
 sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err);
-/* check_entries.c: reads these entries (a table of their indices) at every keeper, bypassing caches. `tell`
- * receives the state of `e`, entry number i of the table, at keeper `place`. It is called from
- * several threads, each with its own `place`. */
+/* check_entries.c: reads these entries (a table of their indices) at every keeper, bypassing
+ * caches. `tell` receives the state of `e`, entry number i of the table, at keeper `place`. It is
+ * called from several threads, each with its own `place`. */
 typedef void slip_told(struct care *c, size_t i, const struct sl_journal_entry *e, size_t place,
                        enum sl_held held);
 sl_rc sl_care_prove_slips(struct care *c, const struct sl_table *entries, slip_told *tell,

@@ -8,12 +8,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/message.h"
 #include "audit/facts.h"
-#include "transfer/spool.h"
+#include "base/message.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/unsent.h"
+#include "transfer/spool.h"
 
 /* ---- what waits in this home ---- */
 

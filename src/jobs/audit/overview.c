@@ -6,8 +6,8 @@
  */
 #include <stdlib.h>
 
-#include "base/message.h"
 #include "audit/internal.h"
+#include "base/message.h"
 
 static enum sl_held held_at(const struct sl_journal *j, const struct sl_journal_entry *e,
                             size_t place)

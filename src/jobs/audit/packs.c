@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "audit/internal.h"
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "audit/internal.h"
 #include "pipeline/threads.h"
 
 /* ---- keepers ---- */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Looks up earlier verifications of a roll's packs: by this home (transfer/ledger_verified.h), or by the
- * machine that offloaded it, as that machine reported in the journal. A keeper that was found to
- * lack data or to lie does not count until a check finds otherwise.
+ * Looks up earlier verifications of a roll's packs: by this home (transfer/ledger_verified.h), or
+ * by the machine that offloaded it, as that machine reported in the journal. A keeper that was
+ * found to lack data or to lie does not count until a check finds otherwise.
  */
 #include "audit/internal.h"
 #include "transfer/spool.h"

@@ -6,8 +6,8 @@
 
 #include <stdlib.h>
 
-#include "base/message.h"
 #include "audit/internal.h"
+#include "base/message.h"
 
 struct sl_prover {
     struct care care;

@@ -13,8 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/amount.h"
 #include "base/aligned_memory.h"
+#include "base/amount.h"
 #include "base/message.h"
 #include "clear/internal.h"
 

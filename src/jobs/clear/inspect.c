@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/mounts.h"
 #include "base/message.h"
+#include "base/mounts.h"
 #include "clear/internal.h"
 #include "format/object_name.h"
 

@@ -7,11 +7,11 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
-#include "transfer/handle_pool.h"
 #include "format/control_bodies.h"
-#include "format/keep_protocol.h"
 #include "format/field_writer.h"
+#include "format/keep_protocol.h"
 #include "keeper/credentials.h"
+#include "transfer/handle_pool.h"
 
 #define DEED_ROOM ((size_t)128) /* bytes of one right as it is said */
 

@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "transfer/timeouts.h"
-#include "transfer/put.h"
 #include "home/lost_keepers.h"
+#include "transfer/put.h"
+#include "transfer/timeouts.h"
 
 #define TOGETHER_MAX 256u /* slips in memory: 16 MiB; of more, only whole entries go together */
 

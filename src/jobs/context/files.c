@@ -10,9 +10,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/stream.h"
 #include "crypto/armor.h"
 #include "crypto/verification_code.h"
-#include "context/stream.h"
 #include "format/field_writer.h"
 #include "text/text.h"
 

@@ -7,9 +7,9 @@
 #pragma once
 
 #include "base/bytes.h"
+#include "context/library_state.h"
 #include "crypto/age.h"
 #include "crypto/secret.h"
-#include "context/library_state.h"
 #include "format/contact.h"
 #include "quorum/armor.h"
 

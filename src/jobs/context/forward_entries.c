@@ -10,9 +10,9 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "home/state.h"
 #include "transfer/handle_pool.h"
 #include "transfer/put.h"
-#include "home/state.h"
 
 #define NAMES_ONCE   64u
 #define CARRIED_ONCE 256u /* slips in one command: the next goes on */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The definition of `struct sl`, the library context. Only context/ and api/ may access its members.
- * Other code uses context.h to check for cancellation and to send messages to the calling program.
+ * The definition of `struct sl`, the library context. Only context/ and api/ may access its
+ * members. Other code uses context.h to check for cancellation and to send messages to the calling
+ * program.
  */
 #pragma once
 

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "transfer/timeouts.h"
 #include "format/control_bodies.h"
 #include "home/secret_files.h"
+#include "transfer/timeouts.h"
 
 #define SHOWN_NAME (SL_FOLDER_TEXT + 2u) /* "m-" and the keeper's id */
 

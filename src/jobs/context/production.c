@@ -9,23 +9,23 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/credentials.h"
 #include "context/added_keepers.h"
-#include "context/files.h"
-#include "context/moved_keepers.h"
-#include "context/duplicate_names.h"
-#include "context/role_changes.h"
-#include "context/forward_entries.h"
 #include "context/append_rights.h"
+#include "context/credentials.h"
+#include "context/duplicate_names.h"
+#include "context/files.h"
+#include "context/forward_entries.h"
+#include "context/moved_keepers.h"
+#include "context/role_changes.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
+#include "home/locker_keys.h"
 #include "home/lost_keepers.h"
 #include "home/notes.h"
-#include "home/locker_keys.h"
 #include "home/swap.h"
-#include "journal/rollback_check.h"
 #include "journal/roles.h"
+#include "journal/rollback_check.h"
 
 #define PATH_ROOM 4096u
 

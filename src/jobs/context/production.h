@@ -7,9 +7,9 @@
 
 #include "base/reporter.h"
 #include "context/library_state.h"
-#include "transfer/timeouts.h"
 #include "home/home.h"
 #include "journal/load.h"
+#include "transfer/timeouts.h"
 
 #define SL_VAULT_DOUBT 256u /* size of a warning about a locker (context/quorum.h), with NUL */
 

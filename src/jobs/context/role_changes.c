@@ -9,11 +9,11 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/quorum.h"
 #include "context/entry_writer.h"
+#include "context/quorum.h"
 #include "format/field_writer.h"
-#include "home/signers_files.h"
 #include "home/keys.h"
+#include "home/signers_files.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "signing/signers.h"

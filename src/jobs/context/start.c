@@ -12,8 +12,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/secret.h"
 #include "context/library_state.h"
+#include "crypto/secret.h"
 
 static_assert(ATOMIC_BOOL_LOCK_FREE == 2, "sl_stop() is called by signal handlers");
 

@@ -13,10 +13,10 @@
 
 #include "base/message.h"
 #include "context/production.h"
-#include "home/secret_files.h"
 #include "home/lost_keepers.h"
-#include "members/resume.h"
+#include "home/secret_files.h"
 #include "members/identity.h"
+#include "members/resume.h"
 
 #define FOLDERS_TRIED 9u
 

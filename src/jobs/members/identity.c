@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/verification_code.h"
 #include "context/files.h"
 #include "context/production.h"
+#include "crypto/verification_code.h"
 #include "home/keys.h"
 #include "home/passphrase.h"
 #include "home/passphrase_strength.h"

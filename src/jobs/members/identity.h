@@ -5,9 +5,9 @@
 #pragma once
 
 #include "base/own.h"
+#include "context/library_state.h"
 #include "crypto/age.h"
 #include "crypto/secret.h"
-#include "context/library_state.h"
 #include "format/contact.h"
 #include "home/home.h"
 

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/verification_code.h"
 #include "context/quorum.h"
+#include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "members/signers_state.h"
 

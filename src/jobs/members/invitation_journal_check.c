@@ -14,8 +14,8 @@
 #include "format/control_bodies.h"
 #include "journal/quorum_chain.h"
 #include "journal/roles.h"
-#include "members/trusted_entries.h"
 #include "members/invite.h"
+#include "members/trusted_entries.h"
 #include "quorum/locker_key.h"
 
 struct vouching {

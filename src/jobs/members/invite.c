@@ -10,17 +10,17 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/verification_code.h"
-#include "context/quorum.h"
 #include "context/entry_writer.h"
+#include "context/quorum.h"
+#include "crypto/verification_code.h"
+#include "format/contact.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
-#include "format/contact.h"
 #include "home/keys.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
-#include "members/trusted_entries.h"
 #include "members/recovery_record.h"
+#include "members/trusted_entries.h"
 #include "quorum/quorum.h"
 
 /* ---- one invitation ---- */

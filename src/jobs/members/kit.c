@@ -9,19 +9,19 @@
 
 #include "base/message.h"
 #include "context/credentials.h"
-#include "context/files.h"
 #include "context/duplicate_names.h"
-#include "context/quorum.h"
 #include "context/entry_writer.h"
-#include "transfer/spool.h"
+#include "context/files.h"
+#include "context/quorum.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/lost_keepers.h"
 #include "journal/roles.h"
-#include "members/resume.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
+#include "members/resume.h"
 #include "members/revoke.h"
+#include "transfer/spool.h"
 
 #define KIT_ALIAS    "kit" /* inside a kit: it knows no name of a film */
 #define MACHINES_MAX 1000u /* that have a kit of one name, with a number behind it */

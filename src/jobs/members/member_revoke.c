@@ -9,8 +9,8 @@
 #include "base/message.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
-#include "members/trusted_entries.h"
 #include "members/revoke.h"
+#include "members/trusted_entries.h"
 
 /* Whose keys stand in the founding: DEED-11. */
 static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, struct sl_err *err)

@@ -4,8 +4,8 @@
  */
 #include "base/message.h"
 #include "context/files.h"
-#include "context/stream.h"
 #include "context/production.h"
+#include "context/stream.h"
 #include "home/keys.h"
 #include "members/identity.h"
 

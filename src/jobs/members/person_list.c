@@ -9,8 +9,8 @@
 #include <stdlib.h>
 
 #include "base/hex.h"
-#include "crypto/verification_code.h"
 #include "context/quorum.h"
+#include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "journal/duplicate_names.h"
 #include "members/resume.h"

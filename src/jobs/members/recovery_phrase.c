@@ -11,8 +11,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/recovery_phrase.h"
 #include "context/files.h"
+#include "crypto/recovery_phrase.h"
 #include "home/keys.h"
 #include "home/passphrase.h"
 #include "members/home_copies.h"

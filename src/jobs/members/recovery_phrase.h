@@ -6,8 +6,8 @@
 
 #include <safelight/words.h>
 
-#include "crypto/age.h"
 #include "context/library_state.h"
+#include "crypto/age.h"
 
 /* Asks for the recovery phrase and derives the identity from it. Mistakes that the contact file
  * reveals are corrected and reported. Returns SL_E_REFUSED if the phrase is not a valid key, or not

@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/verification_code.h"
 #include "context/entry_writer.h"
-#include "format/field_writer.h"
+#include "crypto/verification_code.h"
 #include "format/contact.h"
+#include "format/field_writer.h"
 #include "members/home_copies.h"
 #include "members/recovery_phrase.h"
 

@@ -12,8 +12,8 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "format/field_writer.h"
-#include "home/secret_files.h"
 #include "home/keys.h"
+#include "home/secret_files.h"
 #include "keeper/keeper.h"
 
 #define COMMAND   "b-"

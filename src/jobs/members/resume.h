@@ -15,9 +15,9 @@
 
 #include <safelight.h>
 
+#include "context/library_state.h"
 #include "crypto/derive.h"
 #include "crypto/secret.h"
-#include "context/library_state.h"
 #include "home/home.h"
 
 struct sl_begun { /* one command */

@@ -13,12 +13,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "context/credentials.h"
 #include "context/append_rights.h"
+#include "context/credentials.h"
 #include "format/control_bodies.h"
-#include "members/setup.h"
 #include "members/home_copies.h"
 #include "members/invitation_check.h"
+#include "members/setup.h"
 #include "signing/signers.h"
 #include "signing/withdrawal.h"
 

@@ -5,12 +5,12 @@
  */
 #pragma once
 
-#include "context/files.h"
 #include "context/entry_writer.h"
+#include "context/files.h"
 #include "context/production.h"
-#include "members/resume.h"
-#include "members/invite.h"
 #include "members/identity.h"
+#include "members/invite.h"
+#include "members/resume.h"
 #include "quorum/quorum.h"
 
 struct granted { /* a person who is granted lockers at setup */

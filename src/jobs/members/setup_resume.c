@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "transfer/spool.h"
 #include "members/setup.h"
+#include "transfer/spool.h"
 
 static void says_person(struct sl_begun *b, const struct sl_card_file *c)
 {

@@ -11,8 +11,8 @@
 #include "format/signing_bodies.h"
 #include "home/signers_files.h"
 #include "journal/quorum_chain.h"
-#include "members/trusted_entries.h"
 #include "members/signers_state.h"
+#include "members/trusted_entries.h"
 #include "signing/letter.h"
 
 #define NEWEST UINT64_MAX /* above the epoch of every quorum */

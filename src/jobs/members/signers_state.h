@@ -7,9 +7,9 @@
  */
 #pragma once
 
-#include "crypto/ssh_sign.h"
-#include "context/quorum.h"
 #include "context/entry_writer.h"
+#include "context/quorum.h"
+#include "crypto/ssh_sign.h"
 #include "signing/signers.h"
 
 struct sl_makers {

@@ -9,8 +9,8 @@
 #include "context/files.h"
 #include "format/signing_bodies.h"
 #include "journal/quorum_chain.h"
-#include "members/trusted_entries.h"
 #include "members/signers_state.h"
+#include "members/trusted_entries.h"
 
 /* Number and epoch stand there. */
 static sl_rc fill_deed(const struct sl_vault *v, struct sl_voice_deed *ret, struct sl_err *err)

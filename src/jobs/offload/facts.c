@@ -247,9 +247,9 @@ static void remark_rest(const struct offload *o, struct sl_facts *f)
     if (o->of_system > 0)
         sl_facts_tell(f, SL_REMARK,
                       N_("%" PRIu64 " operating system file or folder on the card was skipped, "
-                                    "because you have no permission to read it: %s",
+                         "because you have no permission to read it: %s",
                          "%" PRIu64 " operating system files or folders on the card were skipped, "
-                                    "because you have no permission to read them: %s",
+                         "because you have no permission to read them: %s",
                          o->of_system),
                       o->of_system, o->of_system_shown);
 }

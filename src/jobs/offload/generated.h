@@ -6,10 +6,11 @@
  * only the card's own.
  *
  * A producer registers a file with sl_made_add() before the walk ends, appends to its text as
- * read.c and resume.c reach each item (at the points where they call mhl_manifests.h), and completes it
- * after the last item. The same card, start time and program version must give the same bytes, so
- * that an interrupted run can resume in the middle of such a file. A file that cannot guarantee
- * this sets `varies`: it is kept within one part, and a later run does not compare it.
+ * read.c and resume.c reach each item (at the points where they call mhl_manifests.h), and
+ * completes it after the last item. The same card, start time and program version must give the
+ * same bytes, so that an interrupted run can resume in the middle of such a file. A file that
+ * cannot guarantee this sets `varies`: it is kept within one part, and a later run does not compare
+ * it.
  */
 #pragma once
 

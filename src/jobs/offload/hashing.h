@@ -2,13 +2,13 @@
  *
  * Hashes file content in a worker thread while the reader continues, because reading and hashing in
  * one thread would be the slowest stage on two cores. The worker hashes in file order, directly
- * from the pack's memory, so code that needs a digest or modifies the pack (encrypt.c) must wait for
- * it first. The reader hashes short pieces itself, which is cheaper than queueing them.
+ * from the pack's memory, so code that needs a digest or modifies the pack (encrypt.c) must wait
+ * for it first. The reader hashes short pieces itself, which is cheaper than queueing them.
  */
 #pragma once
 
-#include "pipeline/threads.h"
 #include "pack/pack.h"
+#include "pipeline/threads.h"
 
 struct offload;
 

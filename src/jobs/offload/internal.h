@@ -11,33 +11,33 @@
  */
 #pragma once
 
+#include "card/camera.h"
 #include "card/card.h"
 #include "card/content_hash.h"
-#include "card/camera.h"
 #include "card/read_first.h"
 #include "card/read_second.h"
 #include "clear/clear.h"
 #include "crypto/aead.h"
-#include "reuse/reuse.h"
-#include "transfer/ledger.h"
-#include "transfer/ledger_verified.h"
-#include "transfer/timeouts.h"
-#include "transfer/upload.h"
-#include "transfer/spool.h"
-#include "pipeline/pipeline.h"
 #include "format/manifest.h"
 #include "home/state.h"
 #include "journal/write.h"
 #include "keeper/failure_domains.h"
 #include "keeper/keeper.h"
-#include "offload/unreadable.h"
+#include "offload/generated.h"
 #include "offload/hashing.h"
 #include "offload/mhl_manifests.h"
-#include "offload/generated.h"
 #include "offload/offload.h"
 #include "offload/reports.h"
+#include "offload/unreadable.h"
 #include "pack/pack.h"
+#include "pipeline/pipeline.h"
+#include "reuse/reuse.h"
 #include "shard/shard.h"
+#include "transfer/ledger.h"
+#include "transfer/ledger_verified.h"
+#include "transfer/spool.h"
+#include "transfer/timeouts.h"
+#include "transfer/upload.h"
 #include "verdict/verdict.h"
 
 #define FLIGHTS_MAX   3u /* one being read, one encrypted or checked, one sent */
@@ -214,8 +214,8 @@ struct offload {
     char other_name[SL_ALIAS_MAX + 1];
 };
 
-/* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space is
- * treated as unreachable. */
+/* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space
+ * is treated as unreachable. */
 sl_rc sl_looks_at_keepers(struct offload *o, bool goes_on, struct sl_err *err);
 /* estimated bytes that each keeper will receive */
 uint64_t sl_looks_bytes_each(const struct offload *o);
@@ -361,14 +361,15 @@ void sl_offload_say_verdict(struct offload *o);
 sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *err);
 void sl_offload_close_session(struct offload *o);
 
-/* resume_keepers.c: checks whether the keepers still hold what earlier runs sent. Asks every reachable
- * keeper that has not answered yet. A keeper that lacks anything is removed from state.kept. */
+/* resume_keepers.c: checks whether the keepers still hold what earlier runs sent. Asks every
+ * reachable keeper that has not answered yet. A keeper that lacks anything is removed from
+ * state.kept. */
 sl_rc sl_holds_ask(struct offload *o, struct sl_err *err);
 /* Returns whether it is still unknown if this keeper has the data of earlier runs. */
 bool sl_holds_silent(const struct offload *o, size_t seat);
 
-/* resume_find.c: the state that an earlier run saved for this card and roll, even if the card has been in
- * another computer since */
+/* resume_find.c: the state that an earlier run saved for this card and roll, even if the card has
+ * been in another computer since */
 struct left {
     enum sl_state_found found;
     struct sl_buf *bytes; /* memory of `slips` */

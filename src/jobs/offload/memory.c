@@ -4,8 +4,8 @@
  * that grows with the card's files and clips. The figures were measured with /proc/PID/smaps;
  * tests/story/49 checks the total.
  */
-#include "transfer/handle_pool.h"
 #include "offload/internal.h"
+#include "transfer/handle_pool.h"
 
 /* Of 128 MiB, and of 64. The rest is there for any card: libraries, and buffers for the second
  * reading and for proofs. */

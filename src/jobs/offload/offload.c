@@ -20,8 +20,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/amount.h"
 #include "base/aligned_memory.h"
+#include "base/amount.h"
 #include "base/message.h"
 #include "keeper/failure_domains.h"
 #include "mhl/index.h"

@@ -10,12 +10,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "transfer/spool.h"
 #include "home/proxy_state.h"
 #include "journal/load.h"
 #include "keeper/keeper.h"
 #include "net/net.h"
 #include "offload/proxies_internal.h"
+#include "transfer/spool.h"
 
 /* ---- what is remembered ---- */
 

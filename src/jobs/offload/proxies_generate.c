@@ -13,8 +13,8 @@
 
 #include "base/message.h"
 #include "home/scratch.h"
-#include "media/sandbox.h"
 #include "media/media.h"
+#include "media/sandbox.h"
 #include "offload/proxies_internal.h"
 
 #define TOGETHER_MAX   32u          /* copies that go into the vault at once, ... */

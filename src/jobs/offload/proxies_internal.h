@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * State shared by proxies.c (the roll of proxy clips) and proxies_generate.c (generating missing proxies).
+ * State shared by proxies.c (the roll of proxy clips) and proxies_generate.c (generating missing
+ * proxies).
  */
 #pragma once
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Produces a roll's report (report/report.h) during an offload. It is fed from the same read as
- * mhl_manifests.h, and stored with the roll as generated files in three formats. These do not contain the
- * verdict; it is added to the user's local copy afterwards.
+ * mhl_manifests.h, and stored with the roll as generated files in three formats. These do not
+ * contain the verdict; it is added to the user's local copy afterwards.
  *
  * The stored report is not translated, because a run that resumes in another language must produce
  * the same bytes. Only the information about clips (thumbnails.h) may differ between runs, so the
@@ -10,10 +10,10 @@
  */
 #pragma once
 
-#include "card/content_hash.h"
 #include "card/camera.h"
-#include "offload/thumbnails.h"
+#include "card/content_hash.h"
 #include "offload/generated.h"
+#include "offload/thumbnails.h"
 #include "report/report.h"
 #include "verdict/verdict.h"
 

@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Converts the clip metadata and thumbnails (thumbnails.h) into report items, and tells the user which
- * clips have no thumbnail and why.
+ * Converts the clip metadata and thumbnails (thumbnails.h) into report items, and tells the user
+ * which clips have no thumbnail and why.
  */
 #include <inttypes.h>
 #include <stdio.h>
 
 #include "base/message.h"
-#include "offload/thumbnails.h"
 #include "offload/internal.h"
+#include "offload/thumbnails.h"
 
 #define NAMED 5u
 

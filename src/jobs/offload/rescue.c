@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/amount.h"
 #include "base/aligned_memory.h"
+#include "base/amount.h"
 #include "base/message.h"
 #include "offload/internal.h"
 

@@ -11,8 +11,8 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "transfer/inventory.h"
 #include "offload/internal.h"
+#include "transfer/inventory.h"
 
 #define ASKED_AT_ONCE 3u /* keepers: each list takes memory, or room in the home */
 #define HANDS         8u /* for one that does not list: a far one takes a while for each answer */

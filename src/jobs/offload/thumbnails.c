@@ -12,8 +12,8 @@
 
 #include "base/message.h"
 #include "card/clips.h"
-#include "pipeline/threads.h"
 #include "home/scratch.h"
+#include "pipeline/threads.h"
 
 #define CLIPS_MAX      10000u
 #define PICTURES_BYTES (32u << 20) /* some 4,000: a page that a browser still opens */

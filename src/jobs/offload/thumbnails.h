@@ -10,8 +10,8 @@
 #pragma once
 
 #include "card/card.h"
-#include "media/sandbox.h"
 #include "media/preview.h"
+#include "media/sandbox.h"
 #include "offload/offload.h"
 
 enum sl_glance_end {

@@ -204,7 +204,7 @@ void sl_bad_tell(const struct offload *o, struct sl_facts *f)
     if (more > 0)
         sl_facts_tell(f, SL_WHY_LEFT_OUT,
                       _("%" PRIu64 " more items could not be read completely: they are listed in "
-                                   "partly.txt in the roll"),
+                        "partly.txt in the roll"),
                       more);
     if (sl_bad_any(o))
         sl_facts_tell(f, SL_REMARK_UNSAFE,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Handles unreadable areas of a failing card. The offload skips them (unreadable.c). After the rest of the
- * card has been read, they are tried again, and the recoverable data of each file is added to the
- * roll as a generated file (rescue.c).
+ * Handles unreadable areas of a failing card. The offload skips them (unreadable.c). After the rest
+ * of the card has been read, they are tried again, and the recoverable data of each file is added
+ * to the roll as a generated file (rescue.c).
  */
 #pragma once
 

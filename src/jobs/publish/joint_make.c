@@ -14,11 +14,11 @@
 #include "context/files.h"
 #include "context/quorum.h"
 #include "home/issued_pages.h"
-#include "publish/signature_files.h"
 #include "publish/joint_folder.h"
 #include "publish/joint_trustee.h"
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
+#include "publish/signature_files.h"
 #include "signing/browser_pages.h"
 
 #define PAGE_FILE "letter.html"

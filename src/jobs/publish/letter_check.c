@@ -13,9 +13,9 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "context/files.h"
+#include "publish/letter_files.h"
 #include "publish/signature_files.h"
 #include "publish/signers_successor.h"
-#include "publish/letter_files.h"
 
 _Static_assert(SL_DIGITS_TEXT == SL_VOICE_DIGITS_TEXT, "digits of a voice");
 _Static_assert(sizeof((struct sl_letter_checked *)0)->sentence == SL_WEIGHED_TEXT, "a sentence");

@@ -11,8 +11,8 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "context/files.h"
-#include "text/text.h"
 #include "signing/signers.h"
+#include "text/text.h"
 
 /* A file that people copy about: one that is too long is no sign of failing storage. */
 static sl_rc read_file(struct sl *sl, const char *path, const char *what, struct sl_buf *ret,

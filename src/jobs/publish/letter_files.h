@@ -6,8 +6,8 @@
 #pragma once
 
 #include "base/limits.h"
-#include "crypto/ssh_sign.h"
 #include "context/library_state.h"
+#include "crypto/ssh_sign.h"
 #include "signing/classify.h"
 #include "signing/letter.h"
 

@@ -9,12 +9,12 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "publish/letter_files.h"
+#include "publish/release_folder.h"
+#include "publish/release_renamed.h"
+#include "publish/release_withdrawal.h"
 #include "publish/signature_files.h"
 #include "publish/signers_successor.h"
-#include "publish/letter_files.h"
-#include "publish/release_renamed.h"
-#include "publish/release_folder.h"
-#include "publish/release_withdrawal.h"
 #include "signing/release.h"
 #include "signing/release_verdict.h"
 

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "publish/release_folder.h"
 #include "publish/release_extras.h"
+#include "publish/release_folder.h"
 #include "signing/release.h"
 
 struct watching {

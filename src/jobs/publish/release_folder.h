@@ -6,8 +6,8 @@
 #pragma once
 
 #include "base/limits.h"
-#include "crypto/derive.h"
 #include "context/library_state.h"
+#include "crypto/derive.h"
 #include "publish/release_name_search.h"
 
 #define SL_PACKAGE_LIST "RELEASE.txt"

@@ -11,11 +11,11 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/files.h"
-#include "publish/signature_files.h"
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
-#include "trustees/trustee_history.h"
+#include "publish/signature_files.h"
 #include "signing/withdrawal.h"
+#include "trustees/trustee_history.h"
 
 #define WITHDRAWAL "WITHDRAWAL.txt"
 #define OBJECTION  "OBJECTION.txt"

@@ -8,9 +8,9 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "format/signing_bodies.h"
+#include "members/signers_state.h"
 #include "members/trusted_entries.h"
 #include "publish/letter_files.h"
-#include "members/signers_state.h"
 #include "publish/sign_text.h"
 #include "signing/withdrawal.h"
 

@@ -14,8 +14,8 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "publish/letter_files.h"
-#include "text/text.h"
 #include "signing/signature_search.h"
+#include "text/text.h"
 
 #define SIGNATURE_FILE_MAX 4096u
 #define MAIL_FILE_MAX      65536u /* that may have one in it */

@@ -11,8 +11,8 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "format/signing_bodies.h"
-#include "publish/letter_files.h"
 #include "members/signers_state.h"
+#include "publish/letter_files.h"
 #include "publish/sign_text.h"
 
 /* ---- making it ---- */

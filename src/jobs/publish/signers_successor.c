@@ -5,8 +5,8 @@
  */
 #include "publish/signers_successor.h"
 
-#include "publish/signature_files.h"
 #include "publish/letter_files.h"
+#include "publish/signature_files.h"
 
 struct looking {
     struct sl *sl;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes safelight.html, the browser page for trustees (signing/browser_pages.h), to a file, and computes its
- * fingerprint.
+ * Writes safelight.html, the browser page for trustees (signing/browser_pages.h), to a file, and
+ * computes its fingerprint.
  */
 #include <safelight/page.h>
 

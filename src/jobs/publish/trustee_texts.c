@@ -17,11 +17,11 @@
 #include "members/trusted_entries.h"
 #include "publish/joint_trustee.h"
 #include "publish/letter_files.h"
-#include "publish/signers_handover.h"
 #include "publish/release_compare.h"
 #include "publish/release_withdrawal.h"
-#include "trustees/trustee_history.h"
+#include "publish/signers_handover.h"
 #include "trustees/trustee_check_in.h"
+#include "trustees/trustee_history.h"
 
 struct asked { /* a text at hand */
     const struct sl_voices *voices;

@@ -12,15 +12,15 @@
 
 #include "base/external_sort.h"
 #include "crypto/derive.h"
-#include "transfer/fetch.h"
-#include "pipeline/threads.h"
-#include "pipeline/pipeline.h"
 #include "format/manifest.h"
 #include "home/scratch.h"
 #include "keeper/keeper.h"
 #include "pack/pack.h"
+#include "pipeline/pipeline.h"
+#include "pipeline/threads.h"
 #include "restore/restore.h"
 #include "shard/shard.h"
+#include "transfer/fetch.h"
 
 #define CARGOES_MAX       8u /* enough to keep remote connections busy with 3 of 5 */
 #define CONTENTS_FAR      2u
@@ -174,8 +174,9 @@ struct restore {
     /* indexed by stop; packs in progress never share a slot */
     struct cargo *early_write[CARGOES_MAX];
     size_t next_write;
-    struct open_file *carry;              /* the file that continues in the next part */
-    const struct sl_restore_taker *taker; /* stream.c: receives the files instead of a destination */
+    struct open_file *carry; /* the file that continues in the next part */
+    /* stream.c: receives the files instead of a destination */
+    const struct sl_restore_taker *taker;
     /* finish stage */
     struct place_in_plan finishing;
     struct sl_sha256 *hash; /* of the current file; continues across parts */

@@ -6,8 +6,8 @@
  */
 #include <stdlib.h>
 
-#include "transfer/fetch.h"
 #include "restore/restore.h"
+#include "transfer/fetch.h"
 
 /* What one question costs, in names of a list. */
 #define COST_NEAR 4u

@@ -7,12 +7,12 @@
 #include "base/name_index.h"
 #include "crypto/aead.h"
 
-#include "transfer/fetch.h"
-#include "pipeline/threads.h"
 #include "format/manifest.h"
 #include "pack/pack.h"
+#include "pipeline/threads.h"
 #include "restore/reader.h"
 #include "shard/shard.h"
+#include "transfer/fetch.h"
 
 #define LOOK_PACKS     64u /* packs open at a time; LOOK_PACKS_LOW with low memory */
 #define LOOK_PACKS_LOW 16u

@@ -6,13 +6,13 @@
  */
 #pragma once
 
-#include "base/os.h"
 #include "base/name_index.h"
+#include "base/os.h"
 #include "base/reporter.h"
-#include "transfer/inventory.h"
 #include "format/manifest.h"
 #include "home/home.h"
 #include "journal/load.h"
+#include "transfer/inventory.h"
 
 struct sl_restore_in {
     const struct sl_os *os;

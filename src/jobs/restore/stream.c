@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Streams the files of one part to a callback, in order and pack by pack. Nothing is written here,
- * so no plaintext need reach a disk. stream_one.c streams one file, and stream_several.c streams many. The stages
- * are:
+ * so no plaintext need reach a disk. stream_one.c streams one file, and stream_several.c streams
+ * many. The stages are:
  *
  *   want -> fetch -> hand
  */

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "reuse/internal.h"
 #include "restore/restore.h"
+#include "reuse/internal.h"
 
 /* ---- what the card has ---- */
 

@@ -5,9 +5,9 @@
  */
 #pragma once
 
-#include "reuse/reuse.h"
 #include "journal/load.h"
 #include "journal/rollback_check.h"
+#include "reuse/reuse.h"
 
 struct card_size { /* a file size that occurs on the card */
     uint64_t size, files;

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/message.h"
 #include "audit/verify.h"
-#include "reuse/internal.h"
+#include "base/message.h"
 #include "pack/pack.h"
 #include "restore/restore.h"
+#include "reuse/internal.h"
 
 #define OFFLOAD_BYTES (12u << 20) /* at most, of who asks: clips, names and lists of the card */
 

@@ -92,8 +92,8 @@ sl_rc sl_earlier_again(const struct sl_earlier_in *in, const struct sl_id *roll,
                        uint32_t *proved, struct sl_err *err)
 {
     const struct sl_reporter quiet = { .who = in->voice->who,
-                                    .stopped = in->voice->stopped,
-                                    .say = sl_earlier_hush };
+                                       .stopped = in->voice->stopped,
+                                       .say = sl_earlier_hush };
     SL_AUTO_FREE(journal) *j = NULL;
 
     *proved = 0;

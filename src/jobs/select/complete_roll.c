@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "select/restore_setup.h"
 #include "base/message.h"
 #include "crypto/derive.h"
+#include "select/restore_setup.h"
 
 #define FILES_MAX (1u << 20)
 

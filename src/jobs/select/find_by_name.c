@@ -12,9 +12,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "select/restore_setup.h"
-#include "base/message.h"
 #include "base/edit_distance.h"
+#include "base/message.h"
+#include "select/restore_setup.h"
 
 #define SHOWN_MOST 3u /* in an error */
 #define RESTS_MOST 4u
@@ -236,7 +236,8 @@ static void note_near(struct near *n, const struct sl_found *found, unsigned sli
 }
 
 /* In small letters, as far as it may be compared; without its ending where `like` has none. */
-static void plain_name(struct sl_view path, const char *like, char ret[SL_EDIT_DISTANCE_WORD_MAX + 2])
+static void plain_name(struct sl_view path, const char *like,
+                       char ret[SL_EDIT_DISTANCE_WORD_MAX + 2])
 {
     const uint8_t *slash = memrchr(path.at, '/', path.len);
     size_t skip = slash != NULL ? (size_t)(slash - path.at) + 1 : 0;

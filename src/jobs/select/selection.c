@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/message.h"
+#include "members/revoked_rolls.h"
 #include "select/find.h"
 #include "select/proxies.h"
 #include "select/whole_roll.h"
-#include "base/message.h"
-#include "members/revoked_rolls.h"
 
 struct hit { /* its path stands behind it */
     size_t path_bytes;

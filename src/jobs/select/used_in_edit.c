@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `restore --used-in`: selects only the originals that an edit uses. The words of any text are
- * compared with clip names (name_scanner.c), so no format needs a parser. An edit is made from proxy
- * clips on another machine, so case, extension and most of the path differ. The rest of the path,
- * or the reel in an edit list, distinguishes clips with the same name. Proxy rolls show which
+ * compared with clip names (name_scanner.c), so no format needs a parser. An edit is made from
+ * proxy clips on another machine, so case, extension and most of the path differ. The rest of the
+ * path, or the reel in an edit list, distinguishes clips with the same name. Proxy rolls show which
  * originals have not been uploaded yet.
  */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/message.h"
+#include "context/files.h"
 #include "select/clip_name.h"
 #include "select/proxies.h"
 #include "select/selection.h"
-#include "base/message.h"
-#include "context/files.h"
 #include "text/text.h"
 
 #define TEXT_MAX     (256u << 20) /* bytes of a cut */

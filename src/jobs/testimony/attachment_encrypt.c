@@ -9,8 +9,8 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/age_stream.h"
 #include "context/stream.h"
+#include "crypto/age_stream.h"
 #include "testimony/internal.h"
 
 #define PIECE_BYTES ((size_t)1 << 20)

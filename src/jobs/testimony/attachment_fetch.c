@@ -11,9 +11,9 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "crypto/age_stream.h"
+#include "restore/restore.h"
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
-#include "restore/restore.h"
 
 #define PLAIN_MAX (SL_AGE_STREAM_SLACK + ((size_t)8 << 20)) /* more than keepers give at once */
 

@@ -93,8 +93,8 @@ static sl_rc add_file(struct sl_story *s, const char *path, const char *ending,
     return SL_OK;
 }
 
-/* The files of a statement lie in the home once more, sealed (attachment_encrypt.c): better said now than after
- * an hour of reading. Where the disk does not tell, writing will. */
+/* The files of a statement lie in the home once more, sealed (attachment_encrypt.c): better said
+ * now than after an hour of reading. Where the disk does not tell, writing will. */
 static sl_rc see_room(const struct sl_story *s, const struct sl_in *in, struct sl_err *err)
 {
     const struct sl_os *os = sl_os_of(s->sl);

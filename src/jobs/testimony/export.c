@@ -10,11 +10,11 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "media/sandbox.h"
-#include "testimony/export_output.h"
 #include "testimony/consent.h"
-#include "testimony/majority.h"
+#include "testimony/export_output.h"
 #include "testimony/export_proof.h"
 #include "testimony/export_views.h"
+#include "testimony/majority.h"
 
 #define SHEET_MAX ((size_t)256 << 20)
 

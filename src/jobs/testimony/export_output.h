@@ -6,8 +6,8 @@
 #pragma once
 
 #include "base/own.h"
-#include "crypto/age_stream.h"
 #include "context/stream.h"
+#include "crypto/age_stream.h"
 
 struct sl_bundle {
     struct sl *sl;

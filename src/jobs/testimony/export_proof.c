@@ -71,8 +71,8 @@ static sl_rc write_entry(struct sl_proofs *p, const struct sl_told *t,
     SL_TRY(sl_journal_whole(p->archive->journal, t->entry, &w.plain, &w.slip, &w.record, &w.session,
                             err));
     SL_TRY(sl_age_open(w.slip.body, &by, 1, &w.salted, err));
-    SL_TRY(sl_wiped_new((size_t)2 * SL_SALT_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES, &bytes,
-                        err));
+    SL_TRY(sl_wiped_new((size_t)2 * SL_SALT_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES,
+                        &bytes, err));
     SL_TRY(sl_buf_put(&bytes, (struct sl_view){ l->entry_salt, sizeof l->entry_salt }, err));
     SL_TRY(sl_buf_put(&bytes, (struct sl_view){ w.salted.at, SL_SALT_BYTES }, err));
     SL_TRY(sl_buf_put(&bytes, (struct sl_view){ w.slip.record_bytes, SL_ENTRY_RECORD_BYTES }, err));

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/age_stream.h"
 #include "context/files.h"
 #include "context/stream.h"
+#include "crypto/age_stream.h"
 #include "testimony/internal.h"
 #include "testimony/tar_reader.h"
 #include "text/text.h"

@@ -8,8 +8,8 @@
 #include <safelight/record.h>
 
 #include "base/own.h"
-#include "crypto/derive.h"
 #include "context/production.h"
+#include "crypto/derive.h"
 #include "format/testimony.h"
 #include "testimony/timestamps.h"
 

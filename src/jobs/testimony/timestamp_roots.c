@@ -8,8 +8,8 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "crypto/timestamp_root.h"
-#include "format/timestamps.h"
 #include "durable/store.h"
+#include "format/timestamps.h"
 
 #define FOLDER     "roots"
 #define NAME_BYTES 16u

@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "crypto/timestamp_root.h"
 #include "context/production.h"
+#include "crypto/timestamp_root.h"
 #include "format/timestamps.h"
 #include "testimony/timestamp_roots.h"
 

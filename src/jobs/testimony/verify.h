@@ -9,8 +9,8 @@
 
 #include "base/os.h"
 #include "crypto/timestamp.h"
-#include "format/timestamps.h"
 #include "format/testimony.h"
+#include "format/timestamps.h"
 
 #define SL_EXPORT_ITEM_TEXT   24u  /* "123456.extension" with NUL */
 #define SL_EXPORT_PATH_TEXT   64u  /* any valid path with NUL */

@@ -7,8 +7,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/timestamp_root.h"
 #include "context/library_state.h"
+#include "crypto/timestamp_root.h"
 #include "testimony/verify.h"
 
 struct signers { /* of one page: all that are trusted, counted or not */

@@ -12,9 +12,9 @@
 #include "context/files.h"
 #include "context/quorum.h"
 #include "publish/letter_files.h"
-#include "testimony/internal.h"
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
+#include "testimony/internal.h"
 
 #define PAGE_BYTES_MAX (16u << 20)
 

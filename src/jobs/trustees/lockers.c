@@ -7,9 +7,9 @@
 #include "home/locker_keys.h"
 #include "journal/cache_parts.h"
 #include "journal/rollback_check.h"
+#include "members/identity.h"
 #include "members/trusted_entries.h"
 #include "trustees/unlock_answers.h"
-#include "members/identity.h"
 
 /* Whether the journal grants it to this person. */
 static bool is_granted(const struct sl_vault *v, const struct sl_journal *j, int locker)

@@ -10,12 +10,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/verification_code.h"
-#include "context/quorum.h"
 #include "context/entry_writer.h"
+#include "context/quorum.h"
+#include "crypto/verification_code.h"
 #include "home/secret_files.h"
-#include "members/trusted_entries.h"
 #include "members/signers_state.h"
+#include "members/trusted_entries.h"
 #include "trustees/motion_checks.h"
 
 void sl_handing_clear(struct sl_handing *h)

@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "trustees/motions.h"
 #include "quorum/reshare.h"
+#include "trustees/motions.h"
 
 enum sl_handing_next {
     SL_HANDING_YES, /* the motion has not passed yet */

@@ -6,13 +6,13 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/entry_writer.h"
 #include "context/forward_entries.h"
 #include "context/quorum.h"
-#include "context/entry_writer.h"
 #include "home/keys.h"
+#include "members/recovery_phrase.h"
 #include "members/signers_state.h"
 #include "trustees/motion_handover.h"
-#include "members/recovery_phrase.h"
 
 /* The order that holds and names this home's card; a card is of one quorum. */
 static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,

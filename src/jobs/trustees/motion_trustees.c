@@ -8,9 +8,9 @@
 
 #include "base/message.h"
 #include "context/files.h"
+#include "members/identity.h"
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
-#include "members/identity.h"
 
 struct asking {
     const struct sl_order_trustees *job;

@@ -12,17 +12,17 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/verification_code.h"
+#include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
 #include "context/quorum.h"
-#include "context/entry_writer.h"
+#include "crypto/verification_code.h"
 #include "journal/roles.h"
+#include "members/identity.h"
 #include "members/signers_state.h"
+#include "signing/signers.h"
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
-#include "members/identity.h"
-#include "signing/signers.h"
 
 #define ID_LEAST 6u /* digits that people type */
 

@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "crypto/verification_code.h"
 #include "context/quorum.h"
 #include "context/testimony_author.h"
+#include "crypto/verification_code.h"
 
 /* LTEXT-5. `claims`: how many keys claim the statement in the journal; 0: it came as a text. */
 static void show_author(const struct sl_subjects *from, const struct sl_locker_text *t,

@@ -7,8 +7,8 @@
 #pragma once
 
 #include "context/testimony_keys.h"
-#include "trustees/requesters.h"
 #include "quorum/request.h"
+#include "trustees/requesters.h"
 
 struct sl_subjects { /* where to look; only `statements` is owned */
     const struct sl_vault *vault;

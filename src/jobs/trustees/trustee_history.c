@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "home/secret_files.h"
 #include "home/notes.h"
+#include "home/secret_files.h"
 
 /* The oldest homes named a note by the ID: one is taken for the first request that has it. */
 #define BY_ID "s-"

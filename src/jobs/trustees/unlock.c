@@ -8,15 +8,15 @@
 
 #include "base/message.h"
 #include "base/utf8.h"
-#include "crypto/verification_code.h"
 #include "context/files.h"
 #include "context/testimony_keys.h"
+#include "crypto/verification_code.h"
 #include "home/locker_keys.h"
 #include "journal/quorum_chain.h"
-#include "trustees/unlock_answers.h"
 #include "members/identity.h"
-#include "trustees/trustee_history.h"
 #include "text/text.h"
+#include "trustees/trustee_history.h"
+#include "trustees/unlock_answers.h"
 
 #define DAY             86400
 #define TEXT            "text-"

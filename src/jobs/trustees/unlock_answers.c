@@ -11,9 +11,9 @@
 
 #include "base/message.h"
 #include "base/utf8.h"
+#include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
-#include "context/entry_writer.h"
 #include "context/testimony_author.h"
 #include "format/control_bodies.h"
 #include "home/secret_files.h"

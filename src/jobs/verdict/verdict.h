@@ -9,8 +9,8 @@
 #include <safelight.h>
 
 #include "base/err.h"
-#include "transfer/copy_state.h"
 #include "keeper/failure_domains.h"
+#include "transfer/copy_state.h"
 
 enum sl_speaker {
     SL_SPEAKER_HAD_CARD, /* has just read the card, and can read it again */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The state of one run of the program, the table of commands, and argument parsing. Each command is
- * one file, cmd_<command>.c, and one row in command_table.c. It parses its arguments, calls the public API,
- * writes its results through struct sl_cli_out, and returns.
+ * one file, cmd_<command>.c, and one row in command_table.c. It parses its arguments, calls the
+ * public API, writes its results through struct sl_cli_out, and returns.
  */
 #pragma once
 
@@ -25,7 +25,7 @@ struct sl_cli {
     struct sl_passphrase_from env_from; /* from the environment; options override it */
     const char *tmp;                    /* $TMPDIR, or NULL if it is not set */
     const char *person;                 /* $HOME, or NULL if it is unusable */
-    bool takes_kit; /* the command, as it was called, accepts --kit */
+    bool takes_kit;                     /* the command, as it was called, accepts --kit */
     bool home_said;                     /* set by --home, not by the environment */
     char home[SL_PATH_MAX + 1], known_hosts[SL_PATH_MAX + 1];
     char production[SL_ALIAS_MAX + 1]; /* of a home found on a connected disk */

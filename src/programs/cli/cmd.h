@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Declares each command's help page and entry point, as command_table.c lists them, and the helpers that
- * several commands share. Each command has its own file.
+ * Declares each command's help page and entry point, as command_table.c lists them, and the helpers
+ * that several commands share. Each command has its own file.
  */
 #pragma once
 
 #include "cli/cli.h"
+
+#define gettext_noop(text) text /* xgettext collects it; it is translated where it is used */
 
 #define SL_CLI_VERB(name)                                                                          \
     const char *sl_cli_##name##_page(void);                                                        \

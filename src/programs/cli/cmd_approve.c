@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight approve: a trustee approves a request, signs a text or votes for a motion. approve_refuse.c has
- * the implementation.
+ * safelight approve: a trustee approves a request, signs a text or votes for a motion.
+ * approve_refuse.c has the implementation.
  */
 #include "base/message.h"
 #include "cli/cmd.h"

@@ -171,13 +171,15 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
         (void)snprintf(name, sizeof name, "%s", known);
     const bool kept = roll->verdict.kept; /* no card: nobody formats anything for it */
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&one, name, kept || roll->verdict.safe);
-    (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name, kept || roll->verdict.safe);
+    (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name,
+                                                        kept || roll->verdict.safe);
     sl_verdict_line_rests_on(&one, roll->verdict.said_disks);
     sl_verdict_line_rests_on(&s->cards, roll->verdict.said_disks);
     sl_cli_bar_off(s->out);
     sl_cli_order(s->out, &s->cards);
     warn_of_keepers(s->out, roll);
-    print_roll(s->out, roll, s->all ? sl_verdict_line_text(&one, true).text : sl_cli_show(name).text);
+    print_roll(s->out, roll,
+               s->all ? sl_verdict_line_text(&one, true).text : sl_cli_show(name).text);
     write_roll(s->pen, roll);
     return sl_cli_drain(s->out, err);
 }

@@ -5,8 +5,8 @@
 #include <safelight/plugged.h>
 
 #include "base/message.h"
-#include "cli/init_key_copy.h"
 #include "cli/cmd.h"
+#include "cli/init_key_copy.h"
 #include "cli/recovery_phrase.h"
 
 const char *sl_cli_init_page(void)

@@ -7,8 +7,6 @@
 #include "base/message.h"
 #include "cli/record.h"
 
-#define gettext_noop(text) text /* xgettext collects it; it is translated where it is used */
-
 static const char HELP[] = gettext_noop(
     "record testimony on set, and review it in a safe place\n"
     "\n"

@@ -9,8 +9,8 @@
 
 #include "base/bytes.h"
 #include "base/err.h"
-#include "base/verdict_line.h"
 #include "base/os.h"
+#include "base/verdict_line.h"
 #include "cli/progress_bar.h"
 #include "json/json.h"
 

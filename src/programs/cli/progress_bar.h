@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Formats the progress of a task as one line or one JSON object, and formats durations and dates
- * for people. These functions do no I/O. output_stderr.c uses them; progress_panel.h is the multi-line display.
+ * for people. These functions do no I/O. output_stderr.c uses them; progress_panel.h is the
+ * multi-line display.
  */
 #pragma once
 

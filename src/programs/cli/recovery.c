@@ -7,8 +7,8 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
-#include "cli/recovery_phrase.h"
 #include "cli/question.h"
+#include "cli/recovery_phrase.h"
 
 #define TYPED_ROOM 64u
 

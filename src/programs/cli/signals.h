@@ -9,8 +9,8 @@
 
 #include <safelight.h>
 
-#include "base/os.h"
 #include "base/message.h"
+#include "base/os.h"
 
 enum sl_cli_ready {
     SL_CLI_READY_WHERE,    /* the reply to SIGUSR1 */

@@ -11,8 +11,8 @@
 #include "base/err.h"
 #include "base/os.h"
 
-/* mount_point.c: checks that `dir` is an empty folder with nothing mounted on it. Unmounts anything that
- * a killed mount left there. */
+/* mount_point.c: checks that `dir` is an empty folder with nothing mounted on it. Unmounts anything
+ * that a killed mount left there. */
 sl_rc sl_mount_folder(const struct sl_os *os, const char *dir, struct sl_err *err);
 
 /* fuse_handlers.c: the handlers for the kernel's FUSE requests. */

@@ -13,8 +13,8 @@
 #include "base/limits.h"
 #include "base/message.h"
 #include "context/library_state.h"
-#include "pipeline/threads.h"
 #include "mount/internal.h"
+#include "pipeline/threads.h"
 
 #define IDLE_THREADS 8u
 #define GLANCE_MS    200u

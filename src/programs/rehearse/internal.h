@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The state of a running rehearsal, shared by its steps. In order: work_folder.c creates the folder,
- * before_raid.c the card, and setup.c the people and the production. before_raid.c offloads. raid_rounds.c restores
- * three times, once with nothing lost and once after each of two raids, while unlock.c asks the
- * trustees. results.c reports the results, and release.c releases the film.
+ * The state of a running rehearsal, shared by its steps. In order: work_folder.c creates the
+ * folder, before_raid.c the card, and setup.c the people and the production. before_raid.c
+ * offloads. raid_rounds.c restores three times, once with nothing lost and once after each of two
+ * raids, while unlock.c asks the trustees. results.c reports the results, and release.c releases
+ * the film.
  */
 #pragma once
 
@@ -11,8 +12,8 @@
 
 #include "base/limits.h"
 #include "context/context.h"
-#include "rehearse/snapshot.h"
 #include "rehearse/raid_tools.h"
+#include "rehearse/snapshot.h"
 
 #define SL_PRETEND_KEEPERS 5u
 #define SL_PRETEND_NEED    3u
@@ -92,8 +93,8 @@ struct sl_rehearsal {
     struct sl_progress progress;
 };
 
-/* work_folder.c: create the rehearsal's folder, and test what its file system supports. SL_E_USAGE: the
- * folder exists and is not empty. */
+/* work_folder.c: create the rehearsal's folder, and test what its file system supports. SL_E_USAGE:
+ * the folder exists and is not empty. */
 sl_rc sl_place_make(struct sl_rehearsal *r, struct sl_err *err);
 /* Check that there is enough free space to rehearse with such a card. SL_E_SYSTEM: there is not,
  * and the message says how much is needed. */
@@ -136,8 +137,8 @@ sl_rc sl_false_answer(struct sl_rehearsal *r, enum sl_who trustee, const char *f
  * r->rounds. */
 sl_rc sl_act_raids(struct sl_rehearsal *r, struct sl_err *err);
 
-/* results.c: report the results. Returns SL_OK if everything matches, otherwise SL_E_BROKEN with the
- * differences. */
+/* results.c: report the results. Returns SL_OK if everything matches, otherwise SL_E_BROKEN with
+ * the differences. */
 sl_rc sl_act_table(const struct sl_rehearsal *r, struct sl_err *err);
 /* Format a size such as "412.3 MB", in decimal units, as on camera cards. */
 const char *sl_bytes_words(uint64_t bytes, char ret[32]);

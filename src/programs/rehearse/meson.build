@@ -1,3 +1,4 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'before_raid.c',
   'card_copy.c',

@@ -9,8 +9,8 @@
 #include <safelight/voice.h>
 
 #include "base/err.h"
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "card/card.h"
 #include "rehearse/internal.h"
 #include "rehearse/tree.h"

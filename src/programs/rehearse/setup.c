@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/err.h"
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "rehearse/internal.h"
 #include "rehearse/tree.h"
 

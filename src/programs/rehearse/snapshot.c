@@ -12,9 +12,9 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/message.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "base/message.h"
 #include "card/card.h"
 #include "card/read_first.h"
 #include "crypto/derive.h"

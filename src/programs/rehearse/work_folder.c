@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "rehearse/internal.h"
 #include "rehearse/tree.h"
 

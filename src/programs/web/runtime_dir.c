@@ -13,8 +13,8 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "crypto/secret.h"
 #include "context/context.h"
+#include "crypto/secret.h"
 #include "rehearse/tree.h"
 
 #define TOKEN_BYTES   ((WEB_TOKEN_TEXT - 1) / 2)

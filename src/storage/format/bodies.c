@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "format/setup.h"
 #include "format/internal.h"
+#include "format/setup.h"
 
 #define OPENED_MAGIC     "SLOPEN\n\0"
 #define CLOSED_MAGIC     "SLCLOSE\n"

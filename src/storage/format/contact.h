@@ -12,8 +12,8 @@
 #include "crypto/age.h"
 #include "crypto/secret.h"
 #include "crypto/sign.h"
-#include "format/setup.h"
 #include "format/object_name.h"
+#include "format/setup.h"
 
 #define SL_PERSON_NAME_MAX    64u /* bytes of UTF-8 without control characters */
 #define SL_CARD_BYTES_MAX     256u

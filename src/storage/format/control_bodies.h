@@ -13,9 +13,9 @@
 #include "base/bytes.h"
 #include "crypto/derive.h"
 #include "crypto/sign.h"
-#include "format/setup.h"
-#include "format/object_name.h"
 #include "format/entry.h"
+#include "format/object_name.h"
+#include "format/setup.h"
 
 /* maximum size of an encrypted locker key, request or answer in a body */
 #define SL_CARRIED_MAX       8192u
@@ -104,8 +104,8 @@ sl_rc sl_believed_deed_read(struct sl_view in, struct sl_revoked_deed *ret, stru
 
 struct sl_keeper_deed { /* journal body of KEEPER: the administrator added a keeper after setup */
     struct sl_keeper_info keeper;
-    /* credentials for reading and auditing (keeper/credentials.h); secret, may be empty; the reader must
-     * validate them with sl_access_check() */
+    /* credentials for reading and auditing (keeper/credentials.h); secret, may be empty; the reader
+     * must validate them with sl_access_check() */
     struct sl_view access;
 };
 sl_rc sl_keeper_deed_write(const struct sl_keeper_deed *k, struct sl_buf *out, struct sl_err *err);

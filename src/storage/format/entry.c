@@ -67,14 +67,15 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
     return SL_OK;
 }
 
-void sl_entry_record_sign(const struct sl_sign_key *session, const uint8_t record[SL_ENTRY_RECORD_BYTES],
-                    uint8_t ret[SL_SIGNATURE_BYTES])
+void sl_entry_record_sign(const struct sl_sign_key *session,
+                          const uint8_t record[SL_ENTRY_RECORD_BYTES],
+                          uint8_t ret[SL_SIGNATURE_BYTES])
 {
     sl_sign(session, PURPOSE, (struct sl_view){ record, SL_ENTRY_RECORD_BYTES }, ret); /* ENTRY-6 */
 }
 
 bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
-                      const uint8_t signature[SL_SIGNATURE_BYTES])
+                            const uint8_t signature[SL_SIGNATURE_BYTES])
 {
     struct sl_entry_record r;
 
@@ -85,9 +86,10 @@ bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
 }
 
 void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
-                    const uint8_t signature[SL_SIGNATURE_BYTES], uint8_t ret[SL_SHA256_BYTES])
+                          const uint8_t signature[SL_SIGNATURE_BYTES], uint8_t ret[SL_SHA256_BYTES])
 {
-    struct sl_view pieces[] = { { record, SL_ENTRY_RECORD_BYTES }, { signature, SL_SIGNATURE_BYTES } };
+    struct sl_view pieces[] = { { record, SL_ENTRY_RECORD_BYTES },
+                                { signature, SL_SIGNATURE_BYTES } };
 
     sl_sha256_of_pieces(pieces, 2, ret); /* ENTRY-7 */
 }

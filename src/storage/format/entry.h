@@ -9,10 +9,10 @@
 #include "crypto/derive.h"
 #include "crypto/sign.h"
 
-#define SL_ENTRY_RECORD_BYTES     256u
-#define SL_SALT_BYTES       32u
-#define SL_SESSION_BYTES    SL_SIGN_PUBLIC_BYTES /* a session is identified by its public key */
-#define SL_PRODUCTION_BYTES 32u /* SHA-256 of the setup entry's body, including the salt */
+#define SL_ENTRY_RECORD_BYTES 256u
+#define SL_SALT_BYTES         32u
+#define SL_SESSION_BYTES      SL_SIGN_PUBLIC_BYTES /* a session is identified by its public key */
+#define SL_PRODUCTION_BYTES   32u /* SHA-256 of the setup entry's body, including the salt */
 
 /* Entries of an unknown kind are kept, counted and shown. */
 enum sl_entry_kind {
@@ -72,9 +72,11 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
 
 /* Sign the stored record with the session key, verify that signature, and compute the hash that the
  * next entry cites. */
-void sl_entry_record_sign(const struct sl_sign_key *session, const uint8_t record[SL_ENTRY_RECORD_BYTES],
-                    uint8_t ret[SL_SIGNATURE_BYTES]);
+void sl_entry_record_sign(const struct sl_sign_key *session,
+                          const uint8_t record[SL_ENTRY_RECORD_BYTES],
+                          uint8_t ret[SL_SIGNATURE_BYTES]);
 bool sl_entry_record_signed(const uint8_t record[SL_ENTRY_RECORD_BYTES],
-                      const uint8_t signature[SL_SIGNATURE_BYTES]);
+                            const uint8_t signature[SL_SIGNATURE_BYTES]);
 void sl_entry_record_hash(const uint8_t record[SL_ENTRY_RECORD_BYTES],
-                    const uint8_t signature[SL_SIGNATURE_BYTES], uint8_t ret[SL_SHA256_BYTES]);
+                          const uint8_t signature[SL_SIGNATURE_BYTES],
+                          uint8_t ret[SL_SHA256_BYTES]);

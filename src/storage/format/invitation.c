@@ -8,9 +8,9 @@
 
 #include "base/message.h"
 #include "crypto/derive.h"
+#include "format/contact.h"
 #include "format/control_bodies.h"
 #include "format/internal.h"
-#include "format/contact.h"
 #include "format/stored_entry.h"
 
 #define MAGIC         "SLINVIT\n"

@@ -7,8 +7,8 @@
 #pragma once
 
 #include "base/bytes.h"
-#include "format/object_name.h"
 #include "format/entry.h"
+#include "format/object_name.h"
 
 #define SL_PACK_HEAD_BYTES 128u
 

@@ -10,8 +10,8 @@
 #include "base/limits.h"
 #include "crypto/secret.h"
 #include "crypto/sign.h"
-#include "format/object_name.h"
 #include "format/entry.h"
+#include "format/object_name.h"
 
 #define SL_SESSION_KEY_BYTES 32u
 #define SL_SESSION_BLOCK_MAX 1024u

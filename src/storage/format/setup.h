@@ -11,8 +11,8 @@
 #include "base/limits.h"
 #include "crypto/age.h"
 #include "crypto/sign.h"
-#include "format/object_name.h"
 #include "format/entry.h"
+#include "format/object_name.h"
 
 #define SL_KEEPER_URL_MAX    1024u
 #define SL_KEEPER_LABELS_MAX 256u

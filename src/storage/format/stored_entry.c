@@ -11,11 +11,13 @@
 #include "base/message.h"
 #include "format/internal.h"
 
-#define MAGIC               "SLSLIP\n\0"
-#define PIECES              4u
-#define START_BYTES         16u           /* stamp, four zero bytes */
-#define LENGTHS_BYTES       (PIECES * 4u) /* one before each piece */
-#define FIXED_BYTES         (START_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES + LENGTHS_BYTES)
+#define MAGIC         "SLSLIP\n\0"
+#define PIECES        4u
+#define START_BYTES   16u           /* stamp, four zero bytes */
+#define LENGTHS_BYTES (PIECES * 4u) /* one before each piece */
+
+#define FIXED_BYTES (START_BYTES + SL_ENTRY_RECORD_BYTES + SL_SIGNATURE_BYTES + LENGTHS_BYTES)
+
 /* The header for one X25519 recipient, and what sealing adds; only sl_slip_room() assumes it. */
 #define X25519_HEADER_BYTES 168u
 #define SEALING_BYTES       (SL_AGE_NONCE_BYTES + SL_AGE_TAG_BYTES)

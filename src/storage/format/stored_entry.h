@@ -70,8 +70,8 @@ sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t 
  * signed by its session, the session block must be certified by the author that it names, and the
  * heads and journal body must match the record's hashes. The body's hash is checked when it is
  * decrypted (sl_slip_body()). */
-sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_entry_record *record, struct sl_session *session,
-                    struct sl_err *err);
+sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_entry_record *record,
+                    struct sl_session *session, struct sl_err *err);
 
 struct sl_slip_known { /* signatures that were already verified over these exact bytes */
     bool record, session;
@@ -79,7 +79,8 @@ struct sl_slip_known { /* signatures that were already verified over these exact
 /* Does the same but skips the `known` signatures, for another copy of an entry or another entry of
  * a session. */
 sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
-                        struct sl_entry_record *record, struct sl_session *session, struct sl_err *err);
+                        struct sl_entry_record *record, struct sl_session *session,
+                        struct sl_err *err);
 
 /* Salts a body and encrypts it to its recipients. Appends the age file to *sealed, and stores the
  * hash of salt and body in `hash`. */

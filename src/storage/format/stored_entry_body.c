@@ -98,19 +98,21 @@ static sl_rc judge_heads(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES],
     return sl_heads_read(in, heads, &count, err);
 }
 
-sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_entry_record *record, struct sl_session *session,
-                    struct sl_err *err)
+sl_rc sl_slip_judge(const struct sl_slip *s, struct sl_entry_record *record,
+                    struct sl_session *session, struct sl_err *err)
 {
     return sl_slip_judge_but(s, (struct sl_slip_known){ 0 }, record, session, err);
 }
 
 sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
-                        struct sl_entry_record *record, struct sl_session *session, struct sl_err *err)
+                        struct sl_entry_record *record, struct sl_session *session,
+                        struct sl_err *err)
 {
     struct sl_entry_record r;
     struct sl_session who;
 
-    SL_TRY(sl_entry_record_read((struct sl_view){ s->record_bytes, SL_ENTRY_RECORD_BYTES }, &r, err));
+    SL_TRY(
+        sl_entry_record_read((struct sl_view){ s->record_bytes, SL_ENTRY_RECORD_BYTES }, &r, err));
     if (!known.record && !sl_entry_record_signed(s->record_bytes, s->signature)) /* SLIP-7 */
         return sl_fail(err, SL_E_BROKEN, _("an entry is not signed by its session"));
     SL_TRY(judge_heads(s->heads, r.heads, err));

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "format/entry.h"
 #include "format/internal.h"
 #include "format/object_name.h"
-#include "format/entry.h"
 
 #define MAGIC      "SLRECRD\n"
 #define STEP       4096u /* salt and body together take whole steps */

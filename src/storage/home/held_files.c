@@ -6,8 +6,8 @@
 
 #include <fcntl.h>
 
-#include "home/home.h"
 #include "durable/store.h"
+#include "home/home.h"
 
 struct holding {
     struct sl_held_files *held;

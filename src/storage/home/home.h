@@ -121,8 +121,8 @@ void sl_home_free(struct sl_home *h);
 SL_OWNED(home)
 
 /* Sets how many bytes of a journal loaded for this home stay in memory; the rest is spilled to a
- * temporary file (journal/memory_limit.c). The default, SL_JOURNAL_HELD, is enough for the journal of 100
- * TB. */
+ * temporary file (journal/memory_limit.c). The default, SL_JOURNAL_HELD, is enough for the journal
+ * of 100 TB. */
 #define SL_JOURNAL_HELD     (72u << 20)
 #define SL_JOURNAL_HELD_LOW (20u << 20)
 void sl_home_journal_held(struct sl_home *h, size_t bytes);

@@ -4,9 +4,9 @@
  */
 #pragma once
 
+#include "durable/store.h"
 #include "home/home.h"
 #include "home/keys.h"
-#include "durable/store.h"
 
 #define SL_HOME_PATH     4096u
 /* encrypted size, with header and tags */

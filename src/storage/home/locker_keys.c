@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "home/secret_files.h"
 #include "home/keys.h"
+#include "home/secret_files.h"
 
 #define NAME_ROOM (SL_DRAWER_NAME_MAX + 1)
 

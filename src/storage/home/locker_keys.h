@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The keys of lockers that were unlocked in this home or granted to it. Each is in one file in the
- * folder "open" (secret_files.h) and nowhere else, so that locking a locker leaves no key behind. The
- * file of a locker that the owner locked remains as a marker, and no grant unlocks the locker until
- * the owner asks for that.
+ * folder "open" (secret_files.h) and nowhere else, so that locking a locker leaves no key behind.
+ * The file of a locker that the owner locked remains as a marker, and no grant unlocks the locker
+ * until the owner asks for that.
  */
 #pragma once
 

@@ -14,8 +14,8 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "crypto/aead.h"
-#include "home/state_internal.h"
 #include "durable/store.h"
+#include "home/state_internal.h"
 
 #define MAGIC       "SLGROWN1"
 #define MAGIC_BYTES 8u

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The film-makers' signers files that this home has accepted: one VOICE.txt for each quorum that
- * issued one, indexed by the quorum's epoch. They are stored in the folder "asked" (secret_files.h).
+ * issued one, indexed by the quorum's epoch. They are stored in the folder "asked"
+ * (secret_files.h).
  */
 #pragma once
 

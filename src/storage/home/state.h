@@ -47,8 +47,9 @@ struct sl_roll_state {
     bool steady;
     int64_t clock_s;
     uint8_t systems[SL_SHA256_BYTES];
-    char name[SL_ALIAS_MAX + 1];   /* of the roll */
-    uint32_t noted_from, noted_to; /* the range of ledger rows that it relies on (transfer/ledger.h) */
+    char name[SL_ALIAS_MAX + 1]; /* of the roll */
+    /* the range of ledger rows that it relies on (transfer/ledger.h) */
+    uint32_t noted_from, noted_to;
     /* the sessions that wrote its parts (see below), or NULL; the state's owner frees it */
     struct sl_secret *sessions;
     /* The session in which the roll was begun. Zero in states of release 0.1. */

@@ -4,8 +4,8 @@
  */
 #pragma once
 
-#include "home/state_internal.h"
 #include "durable/store.h"
+#include "home/state_internal.h"
 
 #define MAGIC_BYTES 8u
 #define FRESH_BYTES 32u /* the last OWN_BYTES of these identify the roll */

@@ -196,7 +196,6 @@ sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl
             put_hex(&p, "\nsealed ", sl_buf_view(&v->sealed[i]));
     }
 
-    /* The keepers. */
     for (size_t i = 0; i < v->keeper_count; i++) {
         const struct sl_keeper_info *k = &v->keepers[i];
         put_hex(&p, "\nkeeper ", (struct sl_view){ k->id.bytes, sizeof k->id.bytes });

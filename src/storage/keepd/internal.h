@@ -7,9 +7,9 @@
 
 #include <stdatomic.h>
 
+#include "durable/store.h"
 #include "httpd/spinlock.h"
 #include "keepd/keepd.h"
-#include "durable/store.h"
 
 #define KEEPD_INVITED  "invited"
 #define KEEPD_PATH     96u  /* "invited/<id>/invitation" with NUL */
@@ -17,7 +17,8 @@
 #define KEEPD_SHELVES  SL_HTTPD_CONNECTIONS
 
 enum keepd_right { KEEPD_WRITE, KEEPD_READ, KEEPD_AUDIT, KEEPD_ENTRY, KEEPD_RIGHTS };
-#define KEEPD_SAID KEEPD_ENTRY /* number of rights stored in an invitation's file; see entry_token.c */
+/* number of rights stored in an invitation's file; see entry_token.c */
+#define KEEPD_SAID KEEPD_ENTRY
 
 struct keepd_invitation { /* the content of an invitation's file */
     char name[SL_ALIAS_MAX + 1];
@@ -121,8 +122,8 @@ bool keepd_reserve(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes);
 void keepd_release(struct sl_keepd *k, struct keepd_tenant *t, uint64_t bytes);
 uint64_t keepd_space(struct sl_keepd *k, const struct keepd_tenant *t);
 
-/* entry_token.c: the entry token. Derives it from the write and read tokens, and stores its hash once.
- * Returns SL_E_REFUSED if a different hash is already stored. The caller wipes `token`. */
+/* entry_token.c: the entry token. Derives it from the write and read tokens, and stores its hash
+ * once. Returns SL_E_REFUSED if a different hash is already stored. The caller wipes `token`. */
 sl_rc keepd_entry_keep(struct keepd_root *r, const char *id,
                        const uint8_t write[SL_KEEP_TOKEN_BYTES],
                        const uint8_t read[SL_KEEP_TOKEN_BYTES], uint8_t token[SL_KEEP_TOKEN_BYTES],

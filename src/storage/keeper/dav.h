@@ -11,8 +11,8 @@
 #pragma once
 
 #include "keeper/credentials.h"
-#include "keeper/internal.h"
 #include "keeper/dav_multistatus.h"
+#include "keeper/internal.h"
 #include "keeper/tls_trust.h"
 
 #define SL_DAV_BASE_MAX 3600u /* bytes of the root URL, percent-encoded */

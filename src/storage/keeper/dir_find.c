@@ -11,8 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/mounts.h"
 #include "base/message.h"
+#include "base/mounts.h"
 #include "format/setup.h"
 #include "keeper/internal.h"
 

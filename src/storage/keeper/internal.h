@@ -5,10 +5,10 @@
  */
 #pragma once
 
+#include "durable/store.h"
 #include "format/setup.h"
 #include "keeper/keeper.h"
 #include "net/net.h"
-#include "durable/store.h"
 
 extern const struct sl_keeper_kind sl_keeper_dir;
 extern const struct sl_keeper_kind sl_keeper_sftp;

@@ -10,8 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/hex.h"
 #include "base/aligned_memory.h"
+#include "base/hex.h"
 #include "base/message.h"
 #include "keeper/internal.h"
 #include "net/net.h"

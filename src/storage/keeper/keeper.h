@@ -9,10 +9,10 @@
  */
 #pragma once
 
+#include "base/aligned_memory.h"
 #include "base/bytes.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "base/aligned_memory.h"
 #include "format/object_name.h"
 
 /* How a keeper's copy was verified. The verdict of an offload reports this. */
@@ -221,8 +221,8 @@ struct sl_folder_id { /* as returned by fstat() */
 struct sl_keeper_place {
     /* The names of its disks, from os->disk(). For a server: its host name, its address, and the
      * key that it authenticated with ("key:", or "pub:" if other servers may share that key).
-     * Keepers that share a name can be lost together (failure_domains.h). "" if unknown, as for a server on
-     * this machine or one that has not responded yet. */
+     * Keepers that share a name can be lost together (failure_domains.h). "" if unknown, as for a
+     * server on this machine or one that has not responded yet. */
     char disk[SL_OS_DISK_TEXT];
     bool far;    /* remote: out of this machine's reach */
     bool silent; /* the server has not responded; ask again once it has */

@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "keeper/prefix_index.h"
 #include "keeper/keeper.h"
+#include "keeper/prefix_index.h"
 
 struct sl_names {
     uint8_t (*at)[SL_NAME_BYTES];

@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "keeper/credentials.h"
-#include "keeper/internal.h"
 #include "keeper/dav_multistatus.h"
+#include "keeper/internal.h"
 #include "keeper/s3.h"
 #include "net/net.h"
 #include "xml/xml.h"

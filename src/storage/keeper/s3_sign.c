@@ -11,8 +11,8 @@
 #include <time.h>
 
 #include "base/hex.h"
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "net/net.h"
 
 #define ALGORITHM     "AWS4-HMAC-SHA256"

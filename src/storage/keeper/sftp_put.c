@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "durable/store.h"
 #include "keeper/internal.h"
 #include "keeper/sftp.h"
-#include "durable/store.h"
 
 #define OLD_S        3600u
 #define TEMP_OLD_MAX 256u /* removed at one time; more go next time */

@@ -100,8 +100,8 @@ void sl_hand_clear(struct sl_gather *g, struct hand *h, unsigned place)
 }
 
 /* The head, and then what lies side by side in one request each. */
-static sl_rc fetch_leaves(struct hand *h, const struct shard_request *e, const struct sl_object *name,
-                          uint8_t *to, struct sl_err *err)
+static sl_rc fetch_leaves(struct hand *h, const struct shard_request *e,
+                          const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &h->key, e->pack.number, e->number };
     struct sl_shard_head head;
@@ -126,8 +126,8 @@ static sl_rc fetch_leaves(struct hand *h, const struct shard_request *e, const s
     return SL_OK;
 }
 
-static sl_rc fetch_whole(struct hand *h, const struct shard_request *e, const struct sl_object *name,
-                         uint8_t *to, struct sl_err *err)
+static sl_rc fetch_whole(struct hand *h, const struct shard_request *e,
+                         const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &h->key, e->pack.number, e->number };
 
@@ -146,8 +146,8 @@ static sl_rc fetch(struct hand *h, const struct shard_request *e, const struct s
 }
 
 /* Under whichever attempt's name. The first that is right counts, else the worst. */
-static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_request *e, uint8_t *room,
-                     struct sl_said *ret)
+static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_request *e,
+                     uint8_t *room, struct sl_said *ret)
 {
     struct sl_view bytes = { e->proves, SL_FULL_BYTES };
     struct sl_pages scratch = { room, SL_FULL_BYTES };
@@ -318,8 +318,8 @@ static void do_alone(struct sl_gather *g, const struct shard_request *e, uint8_t
     sl_hand_clear(g, &h, e->place);
 }
 
-static sl_rc gather(struct sl_gather *g, const struct shard_request *from, unsigned count, unsigned need,
-                    struct sl_gathered *ret, struct sl_err *err)
+static sl_rc gather(struct sl_gather *g, const struct shard_request *from, unsigned count,
+                    unsigned need, struct sl_gathered *ret, struct sl_err *err)
 {
     if (g->gate != NULL)
         return sl_gather_any(g, from, count, need, ret, err);

@@ -12,10 +12,10 @@
 #pragma once
 
 #include "crypto/keyring.h"
-#include "transfer/handle_pool.h"
-#include "transfer/copy_state.h"
 #include "format/session.h"
 #include "shard/shard.h"
+#include "transfer/copy_state.h"
+#include "transfer/handle_pool.h"
 
 #define SL_GATHER_HANDS 3u /* workers per keeper; there may be fewer with --low-memory */
 

@@ -6,8 +6,8 @@
 #pragma once
 
 #include "crypto/aead.h"
-#include "transfer/fetch.h"
 #include "pipeline/threads.h"
+#include "transfer/fetch.h"
 
 struct shard_request { /* a request to fetch or verify one shard of a pack */
     struct sl_pack_at pack;
@@ -66,7 +66,7 @@ void sl_gathered_add(struct sl_gathered *g, const struct shard_request *e, uint8
 sl_rc sl_gather_start(struct sl_gather *g, struct sl_err *err);
 void sl_gather_end(struct sl_gather *g);
 /* Fetches `need` shards from whichever keepers respond. */
-sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count, unsigned need,
-                    struct sl_gathered *ret, struct sl_err *err);
+sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count,
+                    unsigned need, struct sl_gathered *ret, struct sl_err *err);
 sl_rc sl_gather_each(struct sl_gather *g, const struct shard_request *from, unsigned count,
                      struct sl_said *said, struct sl_err *err);

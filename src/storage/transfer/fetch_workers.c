@@ -229,8 +229,9 @@ static uint64_t wait_at(const struct lane *lane)
 
 /* The one that answers soonest among those of the best standing; a keeper that left others waiting
  * is asked after those that did not. NULL: none is left. */
-static const struct shard_request *soonest(const struct waiting *p, const struct shard_request *from,
-                                    unsigned count, const struct sl_said *said)
+static const struct shard_request *soonest(const struct waiting *p,
+                                           const struct shard_request *from, unsigned count,
+                                           const struct sl_said *said)
 {
     const struct shard_request *best = NULL;
     unsigned best_standing = 0;
@@ -264,8 +265,8 @@ static bool is_too_late(const struct waiting *p, const struct shard_request *fro
     return from->leaves != 0 && since(p) > SL_ANSWER_MS * UINT64_C(1000000);
 }
 
-sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count, unsigned need,
-                    struct sl_gathered *ret, struct sl_err *err)
+sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsigned count,
+                    unsigned need, struct sl_gathered *ret, struct sl_err *err)
 {
     struct waiting p = { .g = g };
     sl_rc rc = SL_OK;
@@ -274,7 +275,8 @@ sl_rc sl_gather_any(struct sl_gather *g, const struct shard_request *from, unsig
     p.began_ns = g->os->monotonic_ns(g->os->self);
     while (rc == SL_OK && ret->count < need) {
         unsigned most = need - ret->count + (is_late(&p) ? 1 : 0);
-        const struct shard_request *next = p.open < most ? soonest(&p, from, count, ret->said) : NULL;
+        const struct shard_request *next =
+            p.open < most ? soonest(&p, from, count, ret->said) : NULL;
         if (next != NULL) {
             ret->said[next->place].asked = true;
             rc = ask(&p, next, err);

@@ -5,9 +5,9 @@
  */
 #pragma once
 
+#include "pipeline/threads.h"
 #include "transfer/ledger.h"
 #include "transfer/timeouts.h"
-#include "pipeline/threads.h"
 
 struct away { /* a keeper that did not respond */
     bool is, silent;

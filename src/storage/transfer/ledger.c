@@ -20,9 +20,9 @@
 
 #include "base/message.h"
 #include "crypto/derive.h"
+#include "home/scratch.h"
 #include "transfer/internal.h"
 #include "transfer/ledger_rows.h"
-#include "home/scratch.h"
 
 #define HELD_BYTES  (4u << 20) /* of rows: those of 100 GB in the spool; with --low-memory half */
 #define CHECK_BYTES 8u

@@ -13,8 +13,8 @@
  */
 #pragma once
 
-#include "transfer/copy_state.h"
 #include "home/home.h"
+#include "transfer/copy_state.h"
 
 enum sl_thing {
     /* Kept only while rolls are unfinished: */

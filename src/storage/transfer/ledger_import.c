@@ -18,8 +18,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "transfer/internal.h"
 #include "durable/store.h"
+#include "transfer/internal.h"
 
 #define HEX        ((size_t)2u * SL_ID_BYTES)
 #define FILE_TEXT  80u

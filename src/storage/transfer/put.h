@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "transfer/spool.h"
 #include "keeper/keeper.h"
+#include "transfer/spool.h"
 
 struct sl_putting {
     struct sl_object name;        /* in: the first attempt's name; out: the name last used */

@@ -16,9 +16,9 @@
 #include "base/message.h"
 #include "base/reporter.h"
 #include "crypto/derive.h"
-#include "transfer/internal.h"
-#include "home/state.h"
 #include "durable/store.h"
+#include "home/state.h"
+#include "transfer/internal.h"
 
 #define ANSWERED "answered/"
 #define TAIL     (SL_SHA256_BYTES + SL_ID_BYTES)
@@ -54,7 +54,8 @@ sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool
     return SL_OK;
 }
 
-void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *voice)
+void sl_spool_warn_memory(struct sl_home *h, const struct sl_vault *v,
+                          const struct sl_reporter *voice)
 {
     if (sl_home_in_memory(h, v, "spool"))
         voice->say(voice->who, SL_SAY_WARNING,

@@ -13,9 +13,9 @@
 
 #include "base/message.h"
 #include "crypto/derive.h"
+#include "durable/store.h"
 #include "transfer/internal.h"
 #include "transfer/spool.h"
-#include "durable/store.h"
 
 #define LOCK_WAIT_MS 20u
 #define LOCK_TRIES   500u /* whoever lays out syncs every slip */

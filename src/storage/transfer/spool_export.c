@@ -14,9 +14,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "durable/store.h"
 #include "transfer/internal.h"
 #include "transfer/spool.h"
-#include "durable/store.h"
 
 #define ROOM_LEFT (UINT64_C(8) << 20) /* of the disk, for its folders */
 #define COPY      ".copy"             /* what is copied is no keeper's folder itself */
@@ -150,8 +150,8 @@ static sl_rc load_one(struct loading *l, const struct sl_object *name, struct sl
     return SL_OK;
 }
 
-static sl_rc load_all(struct loading *l, const struct sl_reporter *voice, struct sl_disk_loaded *ret,
-                      struct sl_err *err)
+static sl_rc load_all(struct loading *l, const struct sl_reporter *voice,
+                      struct sl_disk_loaded *ret, struct sl_err *err)
 {
     struct sl_progress shown = { .task = "send" };
     struct sl_spool_line line = { 0 };

@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "durable/store.h"
 #include "transfer/internal.h"
 #include "transfer/spool.h"
-#include "durable/store.h"
 
 #define YEAR_2000_S 946684800
 #define AT_ONCE     16384u /* 64 GiB of film; then all that waits is looked at again */

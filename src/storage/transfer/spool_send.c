@@ -8,9 +8,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "home/lost_keepers.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/upload_queue.h"
-#include "home/lost_keepers.h"
 
 #define NAMES_ONCE 64u
 #define SEND_ROOMS 10u

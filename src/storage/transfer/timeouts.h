@@ -38,8 +38,8 @@ struct sl_way {
     enum sl_patience patience;
     struct sl_net_rules net; /* the vault's, with this timeout and our own cancellation callback */
     const struct sl_reporter *voice; /* can also cancel; NULL: none */
-    bool anew;                    /* also try keepers that were unreachable in this command */
-    bool hurry;                   /* atomic */
+    bool anew;                       /* also try keepers that were unreachable in this command */
+    bool hurry;                      /* atomic */
 };
 
 void sl_way_begin(struct sl_way *w, const struct sl_os *os, const struct sl_vault *v,

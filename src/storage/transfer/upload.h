@@ -11,9 +11,9 @@
 #pragma once
 
 #include "base/reporter.h"
-#include "transfer/spool.h"
-#include "pipeline/threads.h"
 #include "keeper/failure_domains.h"
+#include "pipeline/threads.h"
+#include "transfer/spool.h"
 
 #define SL_SHOW_MS      200u /* between progress updates */
 /* extra wait for a stalled keeper that is needed: one minute in total */

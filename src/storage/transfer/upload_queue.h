@@ -6,8 +6,8 @@
  */
 #pragma once
 
-#include "transfer/timeouts.h"
 #include "transfer/put.h"
+#include "transfer/timeouts.h"
 #include "transfer/upload.h"
 #include "transfer/upload_scheduler.h"
 
@@ -165,8 +165,8 @@ void sl_sending_mind(struct sl_sending *s);
 /* Returns true if no data reaches any keeper, in which case no single keeper is at fault. */
 bool sl_line_is_silent(const struct sl_sending *s);
 
-/* upload_retry.c: returns the lanes that are still worth waiting for, one bit each. Call it with the mutex
- * held. */
+/* upload_retry.c: returns the lanes that are still worth waiting for, one bit each. Call it with
+ * the mutex held. */
 uint32_t sl_lanes_to_retry(const struct sl_sending *s);
 
 /* upload_spill.c */

@@ -6,8 +6,8 @@
  * behind until they catch up.
  *
  * Some networks pass small requests but drop large ones, so that a keeper responds but accepts
- * nothing. Such a keeper is reported and its objects are spooled. upload_retry.c decides whether the
- * command waits for it at the end.
+ * nothing. Such a keeper is reported and its objects are spooled. upload_retry.c decides whether
+ * the command waits for it at the end.
  */
 #include "base/message.h"
 #include "transfer/upload_queue.h"

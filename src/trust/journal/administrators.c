@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Determines which keys are or were administrators. Fills the tables of succession.h with the motions
- * that count and no others (AUTH-5), and looks up keys in them.
+ * Determines which keys are or were administrators. Fills the tables of succession.h with the
+ * motions that count and no others (AUTH-5), and looks up keys in them.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Internal declarations shared by quorum_chain.c, administrators.c, trustees.c and motions.c, and used by
- * the rest of the journal during loading. Other modules use quorum_chain.h and motions.h.
+ * Internal declarations shared by quorum_chain.c, administrators.c, trustees.c and motions.c, and
+ * used by the rest of the journal during loading. Other modules use quorum_chain.h and motions.h.
  */
 #pragma once
 

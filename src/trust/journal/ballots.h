@@ -2,8 +2,8 @@
  *
  * Holds every motion text and every vote ("approval") that was read, whoever wrote the entry, in
  * paged tables without a limit (AUTH-4). Bodies are saved while their entry is decrypted, so they
- * are never fetched twice. Nothing here has authority by itself: quorum_chain.c decides against which
- * quorums votes are verified.
+ * are never fetched twice. Nothing here has authority by itself: quorum_chain.c decides against
+ * which quorums votes are verified.
  */
 #pragma once
 

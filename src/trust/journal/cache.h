@@ -22,8 +22,8 @@
 
 #include "base/reporter.h"
 #include "home/home.h"
-#include "journal/load.h"
 #include "journal/cache_file.h"
+#include "journal/load.h"
 
 #define SL_MEMORY_SHEETS 16u
 

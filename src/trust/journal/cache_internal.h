@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-#include "journal/internal.h"
 #include "journal/cache.h"
+#include "journal/internal.h"
 
 #define READ_FRONT  "read-"
 #define NEW_FRONT   "new-"

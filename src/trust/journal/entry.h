@@ -9,8 +9,8 @@
 
 #include <safelight.h>
 
-#include "format/setup.h"
 #include "format/part.h"
+#include "format/setup.h"
 #include "format/stored_entry.h"
 
 struct sl_journal;

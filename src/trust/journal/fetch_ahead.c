@@ -10,8 +10,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "pipeline/threads.h"
 #include "journal/internal.h"
+#include "pipeline/threads.h"
 
 #define WINDOW     64u                   /* slips under way and waiting for their turn: 4 MiB */
 #define HANDS_EACH (1u + SL_HANDS_READY) /* for one keeper, where that pays: it has MANY slips */

@@ -204,8 +204,8 @@ sl_rc sl_journal_slip_at(struct sl_journal *j, size_t place, const struct sl_jou
 }
 
 sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *plain,
-                       struct sl_slip *slip, struct sl_entry_record *record, struct sl_session *session,
-                       struct sl_err *err)
+                       struct sl_slip *slip, struct sl_entry_record *record,
+                       struct sl_session *session, struct sl_err *err)
 {
     AUTO_OPENED opened = { 0 };
 

@@ -4,8 +4,8 @@
  * read them. Normally a known entry is not read at every keeper. These names are read again on
  * every load, so the keeper is reported for exactly as long as the fault lasts.
  *
- * They are stored in seen/doubted.age, in the layout of rollback_check.h. Each row has the name, zero padding
- * and the number 1.
+ * They are stored in seen/doubted.age, in the layout of rollback_check.h. Each row has the name,
+ * zero padding and the number 1.
  */
 #include <stdlib.h>
 #include <string.h>

@@ -5,8 +5,8 @@
  * until all others are read. It then reads them only if their author has been authorised, or a
  * trusted author has seen them.
  *
- * The file has the layout of rollback_check.h. Each row has the stored entry's name and the first 16 bytes of
- * its session, the entry's number + 1, and its author's key.
+ * The file has the layout of rollback_check.h. Each row has the stored entry's name and the first
+ * 16 bytes of its session, the entry's number + 1, and its author's key.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,8 +14,8 @@
 
 #include "base/message.h"
 #include "journal/internal.h"
-#include "journal/rollback_check.h"
 #include "journal/roles.h"
+#include "journal/rollback_check.h"
 
 #define SESSION_PART 16u /* bytes of a session that a row has, behind the name */
 

@@ -8,8 +8,8 @@
 
 #include <string.h>
 
-#include "base/own.h"
 #include "base/message.h"
+#include "base/own.h"
 #include "crypto/secret.h"
 
 #define SLOTS_FIRST 512u /* one page */

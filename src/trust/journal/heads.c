@@ -168,7 +168,8 @@ sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err)
     return sl_journal_count_missing(j, err);
 }
 
-static struct sl_head head_in(const struct journal_tables *t, const struct heads_list *l, size_t number)
+static struct sl_head head_in(const struct journal_tables *t, const struct heads_list *l,
+                              size_t number)
 {
     return head_at(t, sl_table_number(&t->seen, l->from + number)).head;
 }

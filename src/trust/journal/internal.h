@@ -5,17 +5,17 @@
  */
 #pragma once
 
-#include "transfer/handle_pool.h"
 #include "home/scratch.h"
 #include "journal/authority.h"
-#include "journal/listing.h"
-#include "journal/load.h"
 #include "journal/cache.h"
 #include "journal/cache_parts.h"
-#include "journal/intern.h"
-#include "journal/quorum_chain.h"
 #include "journal/hash_index.h"
+#include "journal/intern.h"
+#include "journal/listing.h"
+#include "journal/load.h"
+#include "journal/quorum_chain.h"
 #include "journal/rollback_check.h"
+#include "transfer/handle_pool.h"
 
 struct put_off {         /* a deferred stored entry, read only if there is reason to trust it */
     struct sl_head row;  /* see flood_skipped.c */
@@ -336,10 +336,10 @@ sl_rc sl_journal_link_proxies(const struct sl_journal *j, bool revoked, struct s
 
 /* Record the heads that each entry has seen. Once everything is evaluated, compare the heads of
  * trusted entries with what the keepers returned (heads.c). */
-#define HEADS_KEPT_MAX                                                                             \
 /* distinct heads, about 400 MiB of temporary file; the excess is counted in heads_over */
-(1u << 22) sl_rc sl_journal_note_heads(struct sl_journal *j, const struct opened_slip *s,
-                                       const struct sl_journal_entry *e, struct sl_err *err);
+#define HEADS_KEPT_MAX (1u << 22)
+sl_rc sl_journal_note_heads(struct sl_journal *j, const struct opened_slip *s,
+                            const struct sl_journal_entry *e, struct sl_err *err);
 sl_rc sl_journal_add_heads(struct sl_journal *j, struct sl_view list, struct heads_at *ret,
                            struct sl_err *err);
 sl_rc sl_journal_compare_heads(struct sl_journal *j, struct sl_err *err);
@@ -398,7 +398,8 @@ sl_rc sl_journal_remember(struct sl_journal *j, bool thorough, struct sl_err *er
 /* sl_journal_ask_people() reads every possible control entry, and one entry of every other session.
  * When reading is finished, sl_journal_take_named() adds the entries known only by name
  * (load_control.c). */
-sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err);
+sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice,
+                            struct sl_err *err);
 sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err);
 
 /* sl_journal_note_later() records an entry stored under a later attempt's name, and sets *waits if
@@ -410,7 +411,8 @@ struct later_slip {
 sl_rc sl_journal_note_later(struct sl_journal *j, const struct entry_request *e, size_t session,
                             const struct opened_slip *s, uint32_t attempt, bool *waits,
                             struct sl_err *err);
-sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err);
+sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice,
+                           struct sl_err *err);
 
 /* sl_journal_doubt() marks names that must be read again even if their entry is known. After
  * keepers are compared, sl_journal_doubted() returns the names to mark next time, which the caller
@@ -431,7 +433,8 @@ void sl_journal_over_by(struct sl_journal *j, const char *alias); /* NULL: unaut
 /* Finds an entry in the listing of keeper `k`, under the name of any attempt. Returns false if it
  * is not listed. `names` is keyed with the session's name key, or is NULL (lookup.c). */
 bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                      const struct sl_journal_entry *e, struct sl_mac *names, struct entry_request *ret);
+                      const struct sl_journal_entry *e, struct sl_mac *names,
+                      struct entry_request *ret);
 /* Returns whether `errand` has the name under which its keeper lists this entry. */
 bool sl_journal_is_at(const struct sl_journal *j, const struct entry_request *errand,
                       const struct sl_journal_entry *e);

@@ -20,7 +20,8 @@ sl_rc sl_journal_note_later(struct sl_journal *j, const struct entry_request *e,
     return *waits ? sl_table_add(&j->told->later, &later, err) : SL_OK;
 }
 
-sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
+sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice,
+                           struct sl_err *err)
 {
     struct journal_tables *t = j->told;
 

@@ -36,7 +36,8 @@ struct listed { /* kept small, because there is one per keeper and entry */
 
 struct listing {
     struct sl_table rows;
-    struct sl_table fronts; /* first row for each prefix of `bits` bits: see keeper/prefix_index.h */
+    /* first row for each prefix of `bits` bits: see keeper/prefix_index.h */
+    struct sl_table fronts;
     unsigned bits;
     size_t listed;     /* original number of rows */
     size_t unknown;    /* number of LISTED_UNKNOWN rows */

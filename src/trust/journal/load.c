@@ -13,10 +13,10 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "transfer/fetch.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
 #include "journal/rollback_check.h"
+#include "transfer/fetch.h"
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -46,8 +46,8 @@ static sl_rc known_of(const struct sl_journal *j, const struct opened_slip *s,
     struct sl_entry_record r;
 
     *ret = (struct sl_slip_known){ 0 };
-    if (sl_entry_record_read((struct sl_view){ s->slip.record_bytes, SL_ENTRY_RECORD_BYTES }, &r, NULL) !=
-        SL_OK)
+    if (sl_entry_record_read((struct sl_view){ s->slip.record_bytes, SL_ENTRY_RECORD_BYTES }, &r,
+                             NULL) != SL_OK)
         return SL_OK;
     size_t session = sl_journal_claim(j, r.session, s->explains);
     if (session == j->session_count)
@@ -167,8 +167,8 @@ static bool has_seat(const struct sl_session_brief *s, const struct sl_id *keepe
 /* ---- one keeper ---- */
 
 /* What an opened slip says, taken in. */
-static sl_rc take_in(struct sl_journal *j, const struct entry_request *e, const struct opened_slip *s,
-                     struct sl_err *err)
+static sl_rc take_in(struct sl_journal *j, const struct entry_request *e,
+                     const struct opened_slip *s, struct sl_err *err)
 {
     size_t session = sl_journal_claim(j, s->session.session, s->explains);
     bool waits = false;
@@ -457,7 +457,8 @@ static sl_rc ask_in_turn(struct sl_journal *j, const struct sl_reporter *voice, 
 }
 
 /* Who is named, and what is seen, is known once the others were read. */
-static sl_rc ask_for_put_off(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
+static sl_rc ask_for_put_off(struct sl_journal *j, const struct sl_reporter *voice,
+                             struct sl_err *err)
 {
     bool more = false;
 

@@ -18,15 +18,15 @@
 #include "base/bytes.h"
 #include "base/os.h"
 #include "base/own.h"
-#include "base/table.h"
 #include "base/reporter.h"
+#include "base/table.h"
 #include "crypto/keyring.h"
-#include "transfer/timeouts.h"
 #include "format/part.h"
 #include "format/stored_entry.h"
 #include "home/home.h"
 #include "journal/entry.h"
 #include "keeper/keeper.h"
+#include "transfer/timeouts.h"
 
 /* Limits on the sessions kept after loading. The first applies to each authorised author, who can
  * flood the journal that far until the administrator revokes the key; thirty cards a day for ten
@@ -45,8 +45,9 @@ struct sl_journal_session {
     struct sl_session_brief explained;
     struct sl_wrapped_key names, tags;
     uint8_t block[SL_SHA256_BYTES]; /* hash of the session block */
-    /* Links between sessions with the same key but different blocks (session_claims.c): the next one and,
-     * in the first of them, the one that the key alone refers to. Each is an index + 1, or 0. */
+    /* Links between sessions with the same key but different blocks (session_claims.c): the next
+     * one and, in the first of them, the one that the key alone refers to. Each is an index + 1, or
+     * 0. */
     uint32_t next_claim, preferred;
     const char *author;  /* alias; owned by the journal */
     struct sl_left left; /* valid if `goes_on` */
@@ -124,9 +125,10 @@ struct sl_journal {
     const struct sl_vault *vault;
     size_t keeper_count, session_count, entry_count;
     /* Rolls are stored in three groups. First come those that this home can read, by locker and
-     * name. Next come those in lockers that it cannot read (roll_locked.c). Last come those, readable
-     * or not, that end with an entry by a revoked key: their author either was told that the card
-     * is safe to format, or is a thief. These are shown, but nothing else depends on them. */
+     * name. Next come those in lockers that it cannot read (roll_locked.c). Last come those,
+     * readable or not, that end with an entry by a revoked key: their author either was told that
+     * the card is safe to format, or is a thief. These are shown, but nothing else depends on
+     * them. */
     size_t roll_count, shut_count, revoked_count;
     struct sl_journal_keeper keepers[SL_KEEPERS_MAX];
     struct sl_words words; /* control entries: all kinds except SL_KINDS_MANY */
@@ -254,8 +256,8 @@ sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, st
  * must be empty and have a limit of at least SL_SLIP_BYTES. The caller wipes *plain and *session,
  * because both hold the session's keys. */
 sl_rc sl_journal_whole(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_buf *plain,
-                       struct sl_slip *slip, struct sl_entry_record *record, struct sl_session *session,
-                       struct sl_err *err);
+                       struct sl_slip *slip, struct sl_entry_record *record,
+                       struct sl_session *session, struct sl_err *err);
 
 /* Reads the parts of a roll (NULL: of every roll in the locker) and the parts that they refer to,
  * at every keeper that lists them. In a short journal it reads all entries. *same is set if every

@@ -2,9 +2,9 @@
  *
  * Loads the control entries while fetching few others. One stored entry reveals its session block,
  * and so the names of all that session's entries in a keeper's listing. A kit writes no control
- * entries (permissions.c), so at most two entries of each kit session are read: an arbitrary one and the
- * first. The first is needed because any reader of the journal can put another session's name key
- * into a session of their own (SESSION-9).
+ * entries (permissions.c), so at most two entries of each kit session are read: an arbitrary one
+ * and the first. The first is needed because any reader of the journal can put another session's
+ * name key into a session of their own (SESSION-9).
  *
  * The unread entries count as listed, so hiding and rollback are still detected. Their content, and
  * whether a kit contradicts itself, is checked only by a load with rolls.
@@ -163,8 +163,8 @@ static bool choose(struct sl_journal *j, size_t turn, bool all)
     return any;
 }
 
-static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_reporter *voice, bool *more,
-                         struct sl_err *err)
+static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_reporter *voice,
+                         bool *more, struct sl_err *err)
 {
     for (size_t turn = 0; turn < j->keeper_count; turn++) {
         if (!choose(j, turn, all))
@@ -176,7 +176,8 @@ static sl_rc read_wanted(struct sl_journal *j, bool all, const struct sl_reporte
 }
 
 /* The maker's words say who the others are. */
-sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
+sl_rc sl_journal_ask_people(struct sl_journal *j, const struct sl_reporter *voice,
+                            struct sl_err *err)
 {
     size_t named = 0;
     bool more = true;
@@ -224,8 +225,8 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err)
 
 /* ---- what others may be told ---- */
 
-static sl_rc note_newest(struct sl_journal *j, const struct entry_request *e, const struct opened_slip *s,
-                         struct sl_err *err)
+static sl_rc note_newest(struct sl_journal *j, const struct entry_request *e,
+                         const struct opened_slip *s, struct sl_err *err)
 {
     const size_t session = sl_journal_claim(j, s->session.session, s->explains);
     size_t at = sl_journal_find(j, session, s->record.number);
@@ -283,7 +284,8 @@ static sl_rc read_some_newest(struct sl_journal *j, size_t turn, const struct sl
     return found > 0 ? sl_journal_ahead(j, errands, found, take_newest, voice, err) : SL_OK;
 }
 
-sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_reporter *voice, struct sl_err *err)
+sl_rc sl_journal_read_newest(struct sl_journal *j, const struct sl_reporter *voice,
+                             struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 

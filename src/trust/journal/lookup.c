@@ -17,7 +17,8 @@ uint64_t sl_journal_listed(const struct sl_journal *j, size_t place)
 
 /* The first that may be right; else the first that is there. */
 bool sl_journal_where(const struct sl_journal *j, struct sl_journal_keeper *k,
-                      const struct sl_journal_entry *e, struct sl_mac *names, struct entry_request *ret)
+                      const struct sl_journal_entry *e, struct sl_mac *names,
+                      struct entry_request *ret)
 {
     const struct sl_wrapped_key key = sl_session_at(j, e->session).names;
     bool any = false;

@@ -7,8 +7,8 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "pipeline/threads.h"
 #include "journal/internal.h"
+#include "pipeline/threads.h"
 
 #define BESIDE_PACKS (8u << 20) /* all of a journal of 10 TB */
 

@@ -9,13 +9,13 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "format/timestamps.h"
 #include "format/control_bodies.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
+#include "format/timestamps.h"
 #include "journal/internal.h"
-#include "quorum/reshare.h"
 #include "quorum/locker_key.h"
+#include "quorum/reshare.h"
 
 struct reading {
     struct sl_journal *j;
@@ -83,7 +83,8 @@ static struct word word_of(const struct reading *r)
     return (struct word){ r->e->session, r->e->number };
 }
 
-/* For quorum_chain.c, which looks at it once more is read. Without trustees nothing can come of it. */
+/* For quorum_chain.c, which looks at it once more is read. Without trustees nothing can come of
+ * it. */
 static sl_rc put_aside(const struct reading *r, struct sl_table *to, struct sl_ballot row,
                        struct sl_err *err)
 {
@@ -318,7 +319,8 @@ static sl_rc read_revoked(struct reading *r, struct sl_err *err)
     return rc;
 }
 
-/* Only judged: whoever may take it up asks for the body again (context/credentials.h, context/moved_keepers.h). */
+/* Only judged: whoever may take it up asks for the body again (context/credentials.h,
+ * context/moved_keepers.h). */
 static sl_rc read_keeper(struct reading *r, struct sl_err *err)
 {
     struct sl_keeper_deed k;

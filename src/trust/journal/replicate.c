@@ -6,9 +6,9 @@
  * as missing the entry.
  */
 #include "base/message.h"
-#include "transfer/fetch.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
+#include "transfer/fetch.h"
 
 /* Sessions of members and trustees without a roll: a roll's entries go where its shards go.
  * False: there are no such people. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Looks up the role, name and revocation status of keys in a loaded journal. permissions.c defines what
- * each role may write.
+ * Looks up the role, name and revocation status of keys in a loaded journal. permissions.c defines
+ * what each role may write.
  */
 #include "journal/roles.h"
 
@@ -9,8 +9,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "journal/internal.h"
 #include "journal/duplicate_names.h"
+#include "journal/internal.h"
 
 bool sl_journal_same_key(const uint8_t a[SL_SIGN_PUBLIC_BYTES],
                          const uint8_t b[SL_SIGN_PUBLIC_BYTES])

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "transfer/fetch.h"
 #include "journal/internal.h"
+#include "transfer/fetch.h"
 
 /* ---- parts by the hash of their entry ---- */
 

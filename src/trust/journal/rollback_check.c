@@ -13,9 +13,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "durable/store.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
-#include "durable/store.h"
 
 #define MAGIC        "SLSEEN\n\0"
 #define FILE_NAME    "seen.age"

@@ -14,15 +14,15 @@
  * An older copy, as on a machine restored from a snapshot, knows less and makes no false
  * accusation.
  *
- * For sessions whose newest entries are known only by name (load_control.c), seen/listed.age records
- * the number of entries. It has the same layout, with zero hashes.
+ * For sessions whose newest entries are known only by name (load_control.c), seen/listed.age
+ * records the number of entries. It has the same layout, with zero hashes.
  */
 #pragma once
 
 #include "base/reporter.h"
-#include "transfer/timeouts.h"
 #include "home/home.h"
 #include "journal/load.h"
+#include "transfer/timeouts.h"
 
 /* Beyond this limit, the oldest sessions of the authors with the most sessions are forgotten. */
 #define SL_SEEN_SESSIONS_MAX 65536u

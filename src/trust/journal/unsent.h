@@ -5,8 +5,8 @@
  */
 #pragma once
 
-#include "transfer/spool.h"
 #include "journal/load.h"
+#include "transfer/spool.h"
 
 /* Sets *ret to whether there is such an entry. */
 sl_rc sl_journal_unsent(const struct sl_journal *j, struct sl_spool *spool, bool *ret,

@@ -3,8 +3,8 @@
  * Threshold cryptography for t of m trustees, none of whom can unlock anything alone
  * (docs/format/quorum.md). A secret s is split into m Shamir shares and wiped. Only t Feldman
  * commitments to the polynomial, over ristretto255, are public. Locker keys are encrypted to Y = s
- * G (quorum/locker_key.h) and decrypted by combining answers (quorum/answer.h, quorum/combine.h), so
- * s is never reconstructed. Trustees are numbered 1 to m. The module does no I/O.
+ * G (quorum/locker_key.h) and decrypted by combining answers (quorum/answer.h, quorum/combine.h),
+ * so s is never reconstructed. Trustees are numbered 1 to m. The module does no I/O.
  */
 #pragma once
 
