@@ -309,7 +309,7 @@ def export__names_what_it_leaves_out() -> None:
     safelight(f"record sort {told['id']} --date 2020-01-01 --act threat-family --who A "
               "--heard self --summary summary.txt --may fund,files")
     warnings = " ".join(safelight("record export --for fund --files --out fund").stderr.split())
-    assert re.search(r"'1.m4a' of \w+ has no copy.*which sound track", warnings), warnings
+    assert re.search(r"'1.m4a' of \w+ is not exported.*which sound track", warnings), warnings
     assert re.search(r"'2.m4a' of \w+: only sound track 2", warnings), warnings
     assert [tones(copy) for copy in pathlib.Path("fund").rglob("*.m4a")] == [{"high"}]
 
@@ -325,7 +325,7 @@ def main() -> int:
                                capture_output=True, text=True, check=False)
         for number, case in enumerate(cases, 1):
             try:
-                if "nothing can be copied here" in tried.stderr:
+                if "cannot make copies on this machine" in tried.stderr:
                     raise Skip("no ffmpeg or no sandbox here")
                 case()
                 print(f"ok {number} - {case.__name__}")

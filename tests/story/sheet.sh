@@ -15,7 +15,7 @@ proc say {text} { sleep 0.3; send -- "$text\r" }
 proc known {} { global words; set f [open $words]; set text [gets $f]; close $f; return $text }
 spawn -noecho sh -c [lindex $argv 0]
 expect {
-    -re {guesses them:\s+([a-z]+( [a-z]+){5})\s} {
+    -re {can\s+guess:\s+([a-z]+( [a-z]+){5})\s} {
         set f [open $words w]; puts $f $expect_out(1,string); close $f; exp_continue }
     -re {(passphrase[^\n]*|once more): $} { say [known]; exp_continue }
     -re {Type\s+yes[^:]*: $} { say yes; exp_continue }

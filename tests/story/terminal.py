@@ -175,7 +175,7 @@ def main():
             break
         screen.feed(text.decode("utf-8", "replace"))
         # The panel comes in pieces where the machine is busy; between two panels there is a pause.
-        if not resized and any("  held " in line for line in screen.lines) and \
+        if not resized and any("  stored " in line for line in screen.lines) and \
                 not select.select([terminal], [], [], 0.05)[0]:
             for line in screen.lines:
                 print("first:", line)
