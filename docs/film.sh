@@ -1,12 +1,13 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A film's whole story, in the commands that people type: trustees, a card, two raids, a liar, and
-# the film back after each. It takes half a minute.
+# A demonstration with real commands: it creates a production with trustees, backs up a card,
+# simulates two raids, and restores the footage after each. It takes half a minute.
 #
 #   docs/film.sh [SAFELIGHT] [CARD]
 #
-# SAFELIGHT is the program, where it is not installed. CARD is a folder with footage: it is only
-# read. Without one a small card is made. All else lies in a folder that goes away at the end.
+# SAFELIGHT is the path of the program, if it is not installed. CARD is a folder with footage, and
+# is never changed; without it, the script makes a small sample card. All other files are in a
+# temporary folder that is deleted at the end.
 set -eu
 
 fail() {
@@ -26,9 +27,9 @@ for word in "$@"; do
     fi
 done
 [ -n "$safelight" ] || safelight=$(command -v safelight) || fail "safelight is not installed
-  install the package, or name the program: film.sh build/safelight"
+  install the package, or give the path of the program: film.sh build/safelight"
 
-disk=${TMPDIR:-/var/tmp} # not in memory: what lies there is never safe to format
+disk=${TMPDIR:-/var/tmp} # on a disk: copies in memory never make a card safe to format
 stage=$(mktemp -d "$disk/film-XXXXXX")
 tidy() {
     chmod -R u+rwX "$stage"
@@ -41,9 +42,9 @@ cd "$stage"
 unset SAFELIGHT_HOME SAFELIGHT_PASSPHRASE_FILE SAFELIGHT_PASSPHRASE_COMMAND
 export LC_ALL=C.UTF-8 LANGUAGE=
 
-# ---- who types, and what is compared ----
+# ---- running commands and comparing files ----
 
-types() { # WHO VERB...: shown as typed. Each person has a machine, which is a home here.
+types() { # WHO COMMAND...: print the command, and run it with that person's key folder
     who=$1
     shift
     line="$who\$ safelight"
@@ -57,48 +58,48 @@ types() { # WHO VERB...: shown as typed. Each person has a machine, which is a h
     printf '%s\n' "$line" | fold -s -w 74 | sed '1s/^/  /; 2,$s/^/      /'
     "$safelight" --progress none --home "$stage/$who" "$@" </dev/null >said 2>&1
 }
-as() { # WHO VERB...: and it is done
+as() { # WHO COMMAND...: the command must succeed
     ends 0 "$@"
 }
-ends() { # CODE WHO VERB...: and it leaves with that exit code
+ends() { # CODE WHO COMMAND...: the command must end with that exit code
     want=$1 have=0
     shift
     types "$@" || have=$?
     [ "$have" = "$want" ] || {
         cat said
-        echo "film.sh: this left with $have, not with $want" >&2
+        echo "film.sh: the exit code was $have, expected $want" >&2
         exit 1
     }
 }
-tree() { # DIR: every byte, name, mode and time
+tree() { # DIR: list the name, permissions, time and checksum of every file
     (cd "$1" && find . -printf '%y %m %T@ %P\n' && find . -type f -exec sha256sum {} +) | sort
 }
-same() { # what is back is the card; Safelight adds a list of its hashes
+same() { # compare the restored files with the card; ignore the added manifests and report
     tree back | diff was - | sed -n '/^> .*ascmhl/d; /^> .*safelight-report/d; /^[<>]/p' >differs
     [ ! -s differs ] || {
-        echo "the film came back otherwise:"
+        echo "the restored files differ from the card:"
         cat differs
         exit 1
     }
 }
 
 film_comes_back() { # TRUSTEE TRUSTEE
-    as editor open camera --reason "the cut"
-    request=$(sed -n 's/^asked: request //p' said)
+    as editor open camera --reason "editing"
+    request=$(sed -n 's/^created request //p' said)
     as "$1" approve "$request" --yes
     ends 6 editor open camera
-    echo "    one yes is not enough"
+    echo "    one approval is not enough"
     as "$2" approve "$request" --yes
     as editor open camera
     as editor restore camera/A001 back
-    sed -n "s/^safelight: \(keeper '[^']*' \(is away\|lied\)\).*/    \1/p" said
+    sed -n "s/^safelight: \(keeper '[^']*' \(is unreachable\|lied\)\).*/    \1/p" said
     same
-    echo "    the film is back: every byte, name, mode and time"
+    echo "    restored: every byte, name, permission and time matches the card"
     rm -rf back
     as editor locker close camera
 }
 
-# ---- the story ----
+# ---- the demonstration ----
 
 if [ -z "$card" ]; then
     card=$stage/card
@@ -109,35 +110,35 @@ if [ -z "$card" ]; then
 fi
 tree "$card" >was
 
-echo "Ana, Bo and Cy are trustees: any two open the film. The editor works abroad."
+echo "Ana, Bo and Cy are trustees: any two can approve access. The editor is abroad."
 for who in ana bo cy; do as $who trustee new --name $who --out $who.card --no-passphrase; done
 as editor person new --name editor --out editor.card --no-passphrase
 
-echo "The maker founds the film: any two of five keepers give it back."
+echo "The administrator creates the production: any 2 of 5 keepers can restore it."
 set --
 for n in 1 2 3 4 5; do
     mkdir -p keepers/$n
     set -- "$@" --keeper "k$n=$stage/keepers/$n,device=$n"
 done
-as maker init film --need 2 "$@" --locker camera \
+as admin init film --need 2 "$@" --locker camera \
     --quorum 2 --trustee ana.card --trustee bo.card --trustee cy.card --no-passphrase
 for who in ana bo cy; do as $who trustee accept $who.invite; done
-as maker invite editor.card
+as admin invite editor.card
 as editor person accept editor.invite
-as maker kit camera --out cam.kit --new-no-passphrase
+as admin kit camera --out cam.kit --new-no-passphrase
 
-echo "On set a machine has the kit alone: it can only write. It brings the card in."
+echo "On set, a laptop with only a write-only key (a kit) backs up the card."
 types set offload "$card" --kit cam.kit --to camera --roll A001 || [ $? = 7 ] || {
     cat said
     exit 1
 }
 sed -n 's/^\(safe to\|do not\) format/    &/p' said
 
-echo "First raid: the set, the maker's home and a keeper are gone."
-rm -rf set cam.kit maker keepers/1
+echo "First raid: the laptop, the administrator's key and one keeper are lost."
+rm -rf set cam.kit admin keepers/1
 film_comes_back ana bo
 
-echo "Second raid: another keeper is gone, and a third gives altered bytes."
+echo "Second raid: another keeper is lost, and a third returns altered data."
 rm -rf keepers/2
 find keepers/3 -path '*/f/*' -type f | while read -r shard; do
     chmod u+w "$shard"

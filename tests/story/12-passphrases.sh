@@ -139,7 +139,7 @@ typed() {
 
 typed_twice() {
     typed log "'$SAFELIGHT' seal -p -o t plain" \
-        "seal with:" "green apples" "once more:" "green apples" &&
+        "encrypt with:" "green apples" "once more:" "green apples" &&
         "$SAFELIGHT" unseal --passphrase-file lf t | cmp - plain &&
         grep -q "passphrase" log && ! grep -q apples log
 }
@@ -152,15 +152,15 @@ typed_once() {
 that "passphrase__typed_once_to_open" typed_once
 typed_differently() {
     rm -f t
-    typed log "'$SAFELIGHT' seal -p -o t plain" "seal with:" one "once more:" two \
-        "seal with:" "green apples" "once more:" "green apples" &&
+    typed log "'$SAFELIGHT' seal -p -o t plain" "encrypt with:" one "once more:" two \
+        "encrypt with:" "green apples" "once more:" "green apples" &&
         "$SAFELIGHT" unseal --passphrase-file lf t | cmp - plain
 }
 that "passphrase__typed_differently_is_asked_again" typed_differently
 typed_differently_for_ever() {
     rm -f t
-    typed log "'$SAFELIGHT' seal -p -o t plain" "seal with:" a "once more:" b \
-        "seal with:" a "once more:" b "seal with:" a "once more:" b
+    typed log "'$SAFELIGHT' seal -p -o t plain" "encrypt with:" a "once more:" b \
+        "encrypt with:" a "once more:" b "encrypt with:" a "once more:" b
     is $? 2 && [ ! -e t ]
 }
 that "passphrase__typed_differently_three_times_is_given_up" typed_differently_for_ever
@@ -168,12 +168,12 @@ weak_typed() { # refused with the reason; the six words that are offered are tak
     rm -f t
     expect -c "log_user 0; log_file -a -noappend log; set timeout 60
         spawn $SAFELIGHT seal -p -o t plain
-        foreach q {{seal with:} {once more:}} { expect \$q {sleep 0.2; send \"password1\\r\"} \
-            timeout {exit 99} eof {exit 98} }
-        expect -re {fewer than 10.*guesses them:\\s+([a-z]+( [a-z]+){5})\\s} {} \
+        foreach q {{encrypt with:} {once more:}} { expect \$q \
+            {sleep 0.2; send \"password1\\r\"} timeout {exit 99} eof {exit 98} }
+        expect -re {fewer than 10.*can\\s+guess:\\s+([a-z]+( [a-z]+){5})\\s} {} \
             timeout {exit 97} eof {exit 96}
         set six \$expect_out(1,string)
-        foreach q {{seal with:} {once more:}} { expect \$q {sleep 0.2; send \"\$six\\r\"} \
+        foreach q {{encrypt with:} {once more:}} { expect \$q {sleep 0.2; send \"\$six\\r\"} \
             timeout {exit 95} eof {exit 94} }
         set f [open six w]; puts \$f \$six; close \$f
         expect eof; catch wait result; exit [lindex \$result 3]" || return 1
@@ -198,7 +198,7 @@ that "weak__typed_instead_of_another_is_not_for_want_of_a_terminal" weak_instead
 interrupted_prompt() {
     rm -f t
     typed_script="log_user 0; set timeout 60; spawn $SAFELIGHT seal -p -o t plain;
-        expect {seal with:} {sleep 0.3; send \"\\003\"} timeout {exit 99};
+        expect {encrypt with:} {sleep 0.3; send \"\\003\"} timeout {exit 99};
         expect eof; catch wait result; exit [lindex \$result 3]"
     expect -c "$typed_script"
     is $? 130 && [ ! -e t ]

@@ -6,8 +6,8 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 
 "$SAFELIGHT" help >help.txt
-verbs=$(sed -n '/^verbs:/,/^$/s/^  \([a-z-]*\) .*/\1/p' help.txt)
-that "help__lists_verbs" sh -c 'grep -q -w "$1" help.txt && [ -n "$0" ]' "$verbs" seal
+verbs=$(sed -n '/^commands:/,/^$/s/^  \([a-z-]*\) .*/\1/p' help.txt)
+that "help__lists_verbs" sh -c 'grep -q -w "$1" help.txt && [ -n "$0" ]' "$verbs" encrypt
 
 within() { # FILE: 80 columns, no tab
     awk 'length($0) > 80 || /\t/ { print "too long: " $0; bad = 1 } END { exit bad }' "$1"
@@ -49,13 +49,17 @@ that "man__names_every_option_that_every_verb_takes" sh -c '
         while read -r option; do
             grep -q -w -e "$option" man.txt || { echo "missing: $option"; exit 1; }
         done'
-sed -n '/^verbs:/,/^$/s/^  \([a-z-]*\)  *\(.*\)/\1 \2/p' help.txt >verbs
+sed -n '/^commands:/,/^$/s/^  \([a-z-]*\)  *\(.*\)/\1 \2/p' help.txt >verbs
 that "man__lists_the_verbs_as_help_does" sh -c '
     sed -n "/^\.It Xr safelight-/{s/.*safelight-\([a-z-]*\) 1\$/\1/;N;s/\n/ /;p}" "$0/safelight.1" |
         diff verbs -' "$pages"
-awk '/^verbs:/ { on = 1; next } /^$/ { on = 0 } on { print /^ / ? $1 : $0 }' help.txt >groups
+awk '/^commands:/ { on = 1; next } /^$/ { on = 0 } on { print /^ / ? $1 : $0 }' help.txt >groups
 that "help__groups_the_verbs_by_who_types_them" is "$(grep : groups | tr -d '\n')" \
-    "on set:the film:people:words in public:keepers:tools:"
+    "everyday:on set:footage:people and keys:publishing and testimony:keepers:tools:"
+that "help__begins_with_the_everyday_commands" is "$(head -n 7 groups | tr '\n' ' ')" \
+    "everyday: init offload ls restore status on set: "
+that "help__lists_encrypt_and_decrypt_under_one_name_each" \
+    is "$(grep -e crypt -e seal groups | tr '\n' ' ')" "encrypt decrypt "
 that "man__groups_the_verbs_as_help_does" sh -c '
     awk "/^.Sh COMMANDS/ { on = 1; next } /^.Sh OPTIONS/ { on = 0 }
         on && /^[A-Z].*:\$/ { print tolower(\$0) }
@@ -133,7 +137,7 @@ locker clos close
 END' "$SAFELIGHT"
 that "words__one_keeper_is_counted_as_one" sh -c '
     "$0" --home h init film --keeper a=/a --need 1 --locker l --no-passphrase 2>e
-    [ $? = 2 ] && grep -q "keepers named: 1; where any 1 must suffice, 2 to" e || { cat e; exit 1; }
+    [ $? = 2 ] && grep -q "keepers: 1 named, but --need 1 requires 2 to" e || { cat e; exit 1; }
 ' "$SAFELIGHT"
 exits 2 "words__only_trustees_verify_a_share" "$SAFELIGHT" person verify
 exits 2 "words__new_wants_a_name" "$SAFELIGHT" trustee new --out x.card
@@ -217,6 +221,36 @@ that "json__of_an_entry_that_would_go_to_standard_output_too" json_of j entry sh
 that "json__of_a_word_that_is_none" json_of j locker fly
 that "json__of_a_file_that_would_go_to_standard_output_too" json_of j seal -p pw
 
+round_trip() { # ENCRYPT DECRYPT: --json gives each the name that was typed
+    rm -f there back
+    json_of j "$1" -p --passphrase-file pw -o there help.txt && grep "\"verb\":\"$1\"" j &&
+        json_of j "$2" --passphrase-file pw -o back there && grep "\"verb\":\"$2\"" j &&
+        cmp help.txt back
+}
+for first in encrypt seal; do
+    for second in decrypt unseal; do
+        that "names__${second}_undoes_$first" round_trip $first $second
+    done
+done
+
+kit_mentions() { # COUNT COMMAND...: without a key folder, so many lines recommend --kit
+    count=$1
+    shift
+    "$SAFELIGHT" --home nowhere "$@" 2>e
+    is $? 3 && grep "there is no key folder" e && is "$(grep -c -e --kit e)" "$count"
+}
+that "advice__of_ls_names_no_kit" kit_mentions 0 ls
+that "advice__of_restore_names_no_kit" kit_mentions 0 restore camera/A001 restored
+that "advice__of_approve_names_no_kit" kit_mentions 0 approve 0123456789ab --yes
+that "advice__of_status_names_the_kit" kit_mentions 1 status
+if command -v xgettext >/dev/null; then
+    that "advice__names_only_options_that_the_command_has" sh -c '
+        "$0/tools/make_pot.py" "$0" 0 messages.pot &&
+            "$0/tests/story/recommended_options.py" "$1" messages.pot' "$SL_SOURCE" "$SAFELIGHT"
+else
+    skip "advice__names_only_options_that_the_command_has" "no xgettext on this machine"
+fi
+
 head -c 30000000 /dev/zero >large
 that "progress__as_json_lines_on_standard_error" sh -c '
     "$0" --progress json seal -p --passphrase-file pw -o l large 2>p && [ -s p ] &&
@@ -230,8 +264,8 @@ that "progress__a_bar_where_it_is_asked_for" sh -c '
     "$0" --progress bar unseal --force --passphrase-file pw -o m l 2>p && grep -q "100%" p &&
         ! grep -q "$(printf "\\033")" p' "$SAFELIGHT"
 narrow() { # lines are broken between words, and never within a name
-    printf '%s\n' "safelight: there is no home at" "  'a home that is nowhere to be found'" \
-        "  make one with: safelight init" "  where there is a kit, say: --kit FILE" "" >want
+    printf '%s\n' "safelight: there is no key folder at" "  'a home that is nowhere to be found'" \
+        "  to create one, run: safelight init" "  if you have a kit, add: --kit FILE" "" >want
     NO_COLOR=1 python3 "$SL_SOURCE/tests/story/terminal.py" answers 60 -- \
         "$SAFELIGHT" --home "a home that is nowhere to be found" status | diff want -
 }

@@ -18,15 +18,15 @@ offers() { # WANT WORD...: the last word is the one to complete
 offers_not() { ! offers "$@" >/dev/null; }
 
 : >footage.mov
-that "completion__of_verbs" offers unseal un
-that "completion__of_all_verbs" offers seal ""
-that "completion__of_verbs_after_options" offers seal --home /x se
+that "completion__of_verbs" offers decrypt de
+that "completion__of_all_verbs" offers encrypt ""
+that "completion__of_verbs_after_options" offers encrypt --home /x en
 that "completion__of_a_verbs_options" offers --armor seal --a
 that "completion__of_common_options" offers --passphrase-file seal --pass
 that "completion__of_options_before_the_verb" offers --progress --pr
 that "completion__of_progress" offers json seal --progress ""
 that "completion__of_files" offers footage.mov seal foot
-that "completion__of_help" offers seal help s
+that "completion__of_help" offers encrypt help e
 that "completion__of_what_stands_behind_a_verb" offers accept trustee ""
 that "completion__of_what_stands_behind_a_verb_and_files" offers footage.mov kit foo
 that "completion__of_the_one_word_that_is_no_locker" offers revoke kit re

@@ -21,20 +21,22 @@ if command -v ffmpeg >/dev/null; then
     that "rehearse__brings_a_sample_card_back_each_time" rehearse --dir "$work/stage" --clip-mb 8 ||
         cat .heard
     cp .heard .first
-    for text in 'bit for bit, three times' 'safe to format' 'pretend-1' 'a pretence' \
-        'asked for a kit before they had accepted and was refused' 'it can only write' \
-        'keys of the other homes: none is there' "first raid: the card, the capture machine" \
-        'the maker tried, and the editor; both were refused' "maker's home and two keepers" \
-        'ana says yes, which is not enough' "'sound' stays shut" 'still shut   sound' \
-        'opened by    ana and bo' 'opened by    bo and cy' 'opened by    cy and ana' \
-        'false answer bo: named, not counted' 'liar named   pretend-2' \
-        'objects of exactly 4 MiB' 'second raid' 'memory' \
-        "These are the makers' words: 2 of 3 signed. All $(files 3) files are whole." \
+    for text in 'bit for bit three times' 'safe to format' 'pretend-1' 'act as separate disks' \
+        'asked for the kit early, and was refused until' 'but cannot decrypt it' \
+        'private keys: none is there' "first raid: the card, the laptop on set" \
+        'the administrator and the editor each try, and both are refused' \
+        "administrator's key folder and two keepers" \
+        'ana approves, which is not enough' "'sound', stays locked" 'still locked sound' \
+        'unlocked by  ana and bo' 'unlocked by  bo and cy' 'unlocked by  cy and ana' \
+        'false answer bo: detected, not counted' 'tampering    detected at pretend-2' \
+        'of exactly 4 MiB' 'second raid' 'memory' \
+        "Signed by the film-makers: 2 of 3 signed. All $(files 3) files are intact." \
         'Not withdrawn: 1 valid signature, 0 objections, 2 needed.' 'the festival answers'; do
         that "rehearse__says__$(echo "$text" | tr ' ' _)" heard "$text"
     done
     that "rehearse__of_a_sample_speaks_of_no_card_at_its_end" is "$(tail -n 1 .first)" \
-        "safelight: all agrees: the film came back bit for bit, three times, and is not taken back"
+        "safelight: rehearsal passed: the footage was restored bit for bit three times, and the \
+forced withdrawal had no effect"
     that "rehearse__removes_its_folder" test ! -e stage
     mkdir mine
     that "rehearse__works_in_an_empty_folder" rehearse --dir mine --clip-mb 3
@@ -65,7 +67,7 @@ tree card >before
 find card -printf '%P %A@ %C@\n' | LC_ALL=C sort >times-before
 that "rehearse__takes_the_persons_own_card" rehearse --dir own --card card
 that "rehearse__calls_no_real_card_safe" is "$(tail -n 1 .heard)" "do not format: card"
-that "rehearse__says_that_the_card_is_only_read" heard "it is only read"
+that "rehearse__says_that_the_card_is_only_read" heard "never changes your card"
 that "rehearse__tells_of_a_link_that_was_left_out" heard "1 link or special file"
 find card -printf '%P %A@ %C@\n' | LC_ALL=C sort >times-after
 that "rehearse__changes_no_time_on_the_card" cmp times-before times-after

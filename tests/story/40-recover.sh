@@ -35,7 +35,7 @@ that "the_story__has_a_roll" offload card
 that "the_story__has_a_roll_of_many_files" offload many B002
 cp -a keepers all-keepers
 that "the_story__has_a_card_that_was_offered_again" says \
-    "in earlier rolls already, and not sent again" abroad offload card --to camera --roll C003
+    "already in earlier rolls, so not sent again" abroad offload card --to camera --roll C003
 
 rm -rf keepers/1 keepers/3 # shards 0 and 2: slices of the footage as it is
 that "recover__does_without_two_data_keepers" back_to back-1

@@ -20,16 +20,16 @@ that "check__reads_them_and_names_the_liar" says "keeper 'k1' lied" abroad check
 exits 3 "restore__rests_on_what_keepers_give_now" abroad restore camera/A001 "$work/back"
 
 forget() {
-    leaves 0 "$SAFELIGHT" --home abroad home forget && heard "forgotten: " &&
+    leaves 0 "$SAFELIGHT" --home abroad home forget && heard "of journal cache from" &&
         [ -z "$(find "$seen" -name 'read-*' -o -name 'new-*')" ] && [ -e "$seen/seen.age" ]
 }
 that "home_forget__removes_what_was_read" forget
 leaves 0 abroad ls camera
-that "ls__reads_again_after_that_and_finds_noise" heard "known to exist and no keeper"
+that "ls__reads_again_after_that_and_finds_noise" heard "known to exist, but no reachable"
 rm -rf keepers && mv whole keepers
 that "ls__reads_again_what_is_right" says A001 abroad ls camera
 that "home_forget__of_one_production" leaves 0 abroad --production film home forget
-that "home_forget__has_nothing_left" says "nothing to forget" abroad home forget
+that "home_forget__has_nothing_left" says "nothing to delete" abroad home forget
 exits 3 "home_forget__of_an_unknown_production" abroad --production other home forget
 exits 2 "home_forget__makes_no_home" abroad home forget --out "$work/new"
 exits 2 "home__of_another_word" abroad home remember

@@ -27,15 +27,15 @@ seen() { # TEXT...: stood on the first panel
 }
 left() { grep -qF -- "left: $1" .watched || { cat .watched; return 1; }; }
 nothing_left() { # of any panel: no stage, no bar
-    ! grep "^left:" .watched | grep -e "  checked " -e "  held  " -e "\[[#.-]"
+    ! grep "^left:" .watched | grep -e "  checked " -e "  stored  " -e "\[[#.-]"
 }
 that "terminal__is_watched_while_it_shrinks" watched 24 80 12 44 card T1
 last() { is "$(tail -n 1 "$1")" "$2"; }
-that "terminal__says_the_margin" left "  any 2 of the 5 keepers that proved may be"
-that "terminal__says_what_one_raid_takes" left "  all copies are on this table: one raid"
+that "terminal__says_the_margin" left "  the footage survives the loss of any 2"
+that "terminal__says_what_one_raid_takes" left "  all copies are on this machine or its"
 that "terminal__ends_with_the_order" left "safe to format: T1, if 5 disks are what you"
 that "terminal__shows_stages_files_and_each_keeper" seen "  files " "  read  " "  checked  " \
-    "  held  " "  k1 " "  k2 " "  k3 " "  k4 " "  k5 "
+    "  stored  " "  k1 " "  k2 " "  k3 " "  k4 " "  k5 "
 that "terminal__answers_a_signal_between_panels" left "safelight: offload T1"
 that "terminal__has_nothing_left_on_it" nothing_left
 that "terminal__is_watched_while_it_grows" watched 9 40 30 120 short T2
@@ -101,8 +101,9 @@ stopped() {
 }
 that "offload__leaves_with_130_when_it_is_interrupted" stopped
 that "offload__says_what_is_kept_and_how_to_go_on" \
-    sh -c 'grep -q "is kept\|kept:" .err && grep -q "run again\|run the same offload again" .err'
-that "queue__says_that_the_next_card_was_not_begun" grep -q "'small' was not begun" .err
+    sh -c 'grep -q "has been saved yet\|is saved at" .err &&
+        grep -q "run the same offload again" .err'
+that "queue__says_that_the_next_card_was_not_begun" grep -q "'small' was not started" .err
 that "queue__calls_no_interrupted_card_safe" \
     sh -c '! grep -q "safe to format" .out'
 that "queue__ends_with_the_order_when_it_is_interrupted" last .out "do not format: S1, S2"
@@ -154,7 +155,7 @@ ends() { # CODE LAST-LINE VERB...: also where nothing was judged, or went wrong
     shift 2
     leaves "$want" abroad "$@" && last .heard "$line"
 }
-nothing="do not format: no card was judged"
+nothing="do not format: no card was checked"
 that "offload__with_wrong_words_ends_with_the_order" ends 2 "$nothing" offload small
 that "offload__of_no_card_ends_with_the_order" \
     ends 3 "do not format: N1" offload nowhere --to camera --roll N1
@@ -185,7 +186,7 @@ that "queue__has_a_verdict_for_each_card_in_json_and_one_card_is_as_ever" json
 # --- the verdict, later
 that "status__repeats_it" leaves 0 abroad status camera/Q1
 that "status__repeats_its_margin" \
-    heard "any 2 of the 5 keepers that proved may be lost"
+    heard "survives the loss of any 2 of the 5 verified keepers"
 that "status__knows_no_such_roll" leaves 3 abroad status camera/Q9
 mv keepers/1 keepers/one
 mv keepers/2 keepers/two
@@ -194,7 +195,7 @@ mv keepers/one keepers/1
 that "status__is_not_safe_with_three_of_five" leaves 7 abroad status L1
 that "send__gives_the_fourth_what_waited" leaves 6 abroad send
 that "status__is_safe_once_the_fourth_of_five_has_proved" leaves 0 abroad status L1
-that "status__says_what_that_leaves" heard "any 1 of the 4 keepers that proved"
+that "status__says_what_that_leaves" heard "any 1 of the 4 verified keepers"
 mv keepers/two keepers/2
 that "send__empties_the_spool" leaves 0 abroad send
 that "status__is_safe_when_the_spool_has_emptied" leaves 0 abroad status L1
@@ -209,7 +210,7 @@ that "status__repeats_that" leaves 0 abroad status L1
 
 that "offload__by_a_machine_that_only_writes" offload small K1
 that "status__takes_that_machines_word_and_says_so" leaves 0 abroad status K1
-that "status__names_whose_word_it_is" heard "by that machine's word"
+that "status__names_whose_word_it_is" heard "machine that did the offload reported so"
 that "status__there_speaks_no_verdict" leaves 7 on_set status K1
-that "status__there_says_who_can" heard "or by a member: safelight check"
+that "status__there_says_who_can" heard "ask a member to run: safelight check"
 the_end

@@ -49,7 +49,7 @@ that "any_16_of_32__offload_and_check_below_128" largest
 that "any_16_of_32__restore_below_128" below 128 restore camera/L001 back
 that "any_16_of_32__give_back_what_they_got" cmp two/packs.bin back/packs.bin
 that "any_16_of_32__are_said_to_take_more_than_64" \
-    says 'one pack has 64 MiB' abroad --low-memory restore camera/L001 again
+    says 'one pack takes 64 MiB' abroad --low-memory restore camera/L001 again
 rm -rf two again
 
 # Thousands of clips fill a manifest and a report while all packs are under way. No program knows
@@ -62,13 +62,13 @@ clips() { # clips KEEPERS NEED MIB [OPTION]
     below "$@" offload clips --to camera --roll C001 2>said
     left=$?
     cat said
-    [ "$left" = 0 ] && ! grep 'may take more' said
+    [ "$left" = 0 ] && ! grep 'may use more' said
 }
 that "clips__are_offloaded_below_128" clips 5 3 128
 that "clips__go_to_seven_folders_below_64" clips 7 5 64 --low-memory
 that "clips__go_to_fourteen_folders_below_64" clips 14 6 64 --low-memory
 too_many() {
-    says 'more than 64 MiB here: one pack has 32 MiB, and each of 9 keepers' \
+    says 'more than 64 MiB here: one pack takes 32 MiB, and each of the 9 keepers' \
         abroad --low-memory offload clips --to camera --roll C001 "$@"
 }
 rm -rf abroad on-set keepers clips/A.bin
@@ -112,7 +112,7 @@ listed() { # listed ROLL MOVED
     below 64 --low-memory offload back --to camera --roll "$1" --send-all >said 2>&1
     left=$?
     cat said
-    [ "$left" = 0 ] && grep -q "with the same bytes: $2\$" said
+    [ "$left" = 0 ] && grep -q "unchanged under another path: $2\$" said
 }
 mv back/frames/Z.bin back/takes/Z.bin
 that "lists__are_compared_below_64" listed F002 1

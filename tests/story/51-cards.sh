@@ -93,7 +93,7 @@ known unknown 0 "unknown" ""
 shut() {
     lay android.mp4 shut/DCIM/100CANON/MVI_0001.MP4 &&
         mkdir -m 000 shut/lost+found shut/.Spotlight-V100 "shut/System Volume Information" &&
-        says "3 things that a system keeps on the card for itself" offload shut S001 &&
+        says "3 operating system files or folders on the card were skipped" offload shut S001 &&
         grep -qF "safe to format:" .heard
 }
 names_all() {

@@ -51,7 +51,7 @@ that "offload__takes_an_exfat_card" sees
 half_seen() {
     setpriv --bounding-set -sys_admin "$SAFELIGHT" --home "$work/on-set" offload card.on \
         --to camera --roll A009 >.heard 2>&1
-    is $? 7 && grep -qF "may have come from memory: a program mounts it." .heard &&
+    is $? 7 && grep -qF "from a cache, because the card is mounted by a program" .heard &&
         ! grep -qF "safe to format:" .heard
 }
 that "offload__does_not_believe_a_cache_that_it_cannot_empty" half_seen
@@ -72,10 +72,10 @@ that "offload__remarks_names_that_differ_by_case" two_cases
 collide() {
     abroad restore camera/A002 disk.on/two >.heard 2>&1 && return 1
     cat .heard
-    grep -qF "this disk has no room for 3 names or files of roll 'A002'" .heard &&
-        grep -qF "'a.txt': a name that differs by case only" .heard &&
-        grep -qF "'b': a name that differs by case only" .heard &&
-        grep -qF "'sub': a name that differs by case only" .heard
+    grep -qF "this disk cannot store 3 names or files of roll 'A002'" .heard &&
+        grep -qF "'a.txt': a name that differs only in upper or lower case" .heard &&
+        grep -qF "'b': a name that differs only in upper or lower case" .heard &&
+        grep -qF "'sub': a name that differs only in upper or lower case" .heard
 }
 kept() { # the first of each is whole, and no other took its place
     is "$(cat disk.on/two/A.TXT)" one && is "$(cat disk.on/two/B)" same &&
@@ -94,7 +94,7 @@ strange() {
         echo three >strange/good.txt && says "safe to format: A004" offload strange A004 || return 1
     abroad restore camera/A004 disk.on/strange >.heard 2>&1 && return 1
     cat .heard
-    grep -qF "this disk has no room for 2 names or files of roll 'A004'" .heard &&
+    grep -qF "this disk cannot store 2 names or files of roll 'A004'" .heard &&
         is "$(cat disk.on/strange/good.txt)" three && ! [ -e disk.on/strange/end ]
 }
 that "restore__says_first_which_names_exfat_does_not_take" strange
@@ -110,7 +110,7 @@ sums() { find "$1" -name '*.MOV' -exec sha256sum {} + | cut -c1-64 | sort; }
 shortened() {
     for _ in 1 2; do
         abroad restore camera/A003 short >.heard 2>&1 || return 1
-        grep -qF "has a name that this disk has no room for" .heard || return 1
+        grep -qF "is too long for this disk" .heard || return 1
         is "$(find short -name '*~*.MOV' | wc -l)" 2 || return 1
     done
     is "$(sums short)" "$(sums card.on)"

@@ -44,7 +44,7 @@ says() { # TEXT COMMAND...
 
 that "a_foreign_history__agrees" verify roll
 that "a_foreign_history__has_hashes_of_folders_that_agree" \
-    says "agree 2, altered 0, not compared 0" verify roll
+    says "matching 2, altered 0, not compared 0" verify roll
 that "a_foreign_history__agrees_with_the_second_reader" second
 that "a_foreign_history__is_left_alone" count 2
 that "a_new_generation__is_written_when_asked" verify --write roll
@@ -70,8 +70,9 @@ if [ "$(id -u)" = 0 ]; then
     skip "a_disk_that_takes_nothing__gets_its_verdict" "root writes everywhere"
 else
     exits 1 "a_disk_that_takes_nothing__ends_with_1" verify --write roll
-    that "a_disk_that_takes_nothing__gets_its_verdict" says "files 3: agree 3" verify --write roll
-    that "a_disk_that_takes_nothing__says_why" says "gets no new generation" verify --write roll
+    that "a_disk_that_takes_nothing__gets_its_verdict" \
+        says "files 3: matching 3" verify --write roll
+    that "a_disk_that_takes_nothing__says_why" says "no generation was added" verify --write roll
 fi
 chmod u+w roll/ascmhl
 chmod a-r roll/Sidecar.txt
@@ -79,7 +80,7 @@ if [ "$(id -u)" = 0 ]; then
     skip "an_unreadable_file__holds_up_no_other" "root reads everything"
 else
     exits 4 "an_unreadable_file__is_told" verify roll
-    that "an_unreadable_file__holds_up_no_other" says "files 3: agree 2" verify roll
+    that "an_unreadable_file__holds_up_no_other" says "files 3: matching 2" verify roll
 fi
 chmod a+r roll/Sidecar.txt
 exits 2 "mhl_hash__goes_with_write" verify --mhl-hash c4 roll
@@ -98,14 +99,14 @@ if [ "$(id -u)" = 0 ]; then
     skip "a_folder_that_is_closed__is_told_and_left_out" "root goes into every folder"
 else
     that "a_folder_that_is_closed__is_told_and_left_out" \
-        says "'lost+found' was left out: a folder that you may not read" verify disk
+        says "'lost+found' was left out: a folder that you have no permission to read" verify disk
     that "a_folder_that_is_closed__holds_up_nothing" verify disk
 fi
 exits 1 "a_list_alone__gets_no_generation" verify --write disk
-that "a_list_alone__says_so" says "there is no ASC MHL history" verify --write disk
+that "a_list_alone__says_so" says "has no ASC MHL history" verify --write disk
 exits 2 "the_folder_ascmhl__is_no_footage" verify roll/ascmhl
 that "the_folder_ascmhl__says_what_to_give" \
-    says "give the folder that it lies in" verify roll/ascmhl
+    says "give its parent folder" verify roll/ascmhl
 list a.mov 5 "<md5>00000000000000000000000000000000</md5>" >disk/2.mhl
 exits 4 "a_second_list__disagrees" verify disk
 that "a_second_list__is_named" says "(md5 in '2.mhl')" verify disk

@@ -20,7 +20,8 @@ clip large/CLIP/C0001.MP4 300
 clip card/CLIP/C0001.MP4 120
 
 too_small() {
-    leaves 1 offload large LARGE && heard "keeper 'k3' has room for" && heard "make room, or leave"
+    leaves 1 offload large LARGE && grep "keeper 'k3' has .* free, but this card needs" .heard &&
+        heard "free some space, or leave"
 }
 that "offload__says_beforehand_that_a_disk_is_too_small" too_small
 
@@ -35,10 +36,10 @@ filled_meanwhile() {
     dd if=/dev/zero of=keepers/3/else bs=1M 2>/dev/null
     kill -CONT $pid
     wait $pid
-    is $? 7 && heard "held by 2 of 3 keepers, not yet safe" && heard "keeper 'k3'"
+    is $? 7 && heard "verified at 2 of 3 keepers, not yet safe" && heard "keeper 'k3'"
 }
 that "offload__outlives_a_disk_that_fills_up_in_the_middle" filled_meanwhile
 rm -f keepers/3/else
-that "offload__completes_when_there_is_room" says "any 1 of the 3 keepers that proved" offload card
+that "offload__completes_when_there_is_room" says "any 1 of the 3 verified keepers" offload card
 that "restore__brings_every_byte_back" comes_back card back
 the_end

@@ -35,7 +35,7 @@ that "card__has_three_bad_clips" dying
 names_all() {
     "$SAFELIGHT" --home on-set offload dying.on --to camera --roll A001 >.heard 2>&1
     is $? 7 && for i in 1 3 5; do
-        grep -qF "C000$i.MP4' cannot be read whole" .heard || return 1
+        grep -qF "C000$i.MP4' cannot be read completely" .heard || return 1
     done
 }
 that "offload__names_all_of_them_in_one_run" names_all

@@ -21,7 +21,7 @@ set_up() { # HOME [OPTION...]
 }
 shoot() { as "$1" offload card --to camera --roll "${2:-A001}"; }
 withheld() {
-    leaves 7 "$@" && heard "the only key to this film is in memory" &&
+    leaves 7 "$@" && heard "the only key to this footage is in memory" &&
         tail -n 1 .heard | grep '^do not format'
 }
 no_warning() { leaves "$@" && ! grep 'in memory' .heard; }
@@ -42,7 +42,7 @@ that "a_copy_in_memory__does_not_help_the_original" withheld as live check A001
 that "a_copy_in_memory__gives_no_verdict_itself" withheld as second check A001
 
 that "a_copy_on_a_disk__is_made" no_warning 0 as live home abroad --out abroad --new-no-passphrase
-that "the_copy__will_be_the_only_key" says "This home is the only key" abroad status
+that "the_copy__will_be_the_only_key" says "This key folder is the only key" abroad status
 shards() { find keepers -type f -size +1024k | wc -l; }
 before=$(shards)
 that "offload__gives_the_verdict_then" no_warning 0 shoot live
@@ -51,7 +51,8 @@ that "check__gives_it_too" no_warning 0 as live check
 that "a_home_on_a_disk__is_copied_to_memory" \
     abroad home abroad --out "$memory/third" --new-no-passphrase
 that "that_copy__gives_the_verdict" no_warning 0 as third check
-that "the_home_on_the_disk__is_still_the_only_key" says "This home is the only key" abroad status
+that "the_home_on_the_disk__is_still_the_only_key" \
+    says "This key folder is the only key" abroad status
 
 # --- the recovery phrase
 that "init__stores_a_recovery_record" set_up writer --way-back

@@ -23,7 +23,7 @@ set_up() {
         --keeper "a=$work/$1/a,device=a" --keeper "b=$work/$1/b,device=b"
 }
 shoot() { "$SAFELIGHT" --home "$work/$1/root/home" offload card --to camera --roll A001; }
-withheld() { leaves 7 shoot "$1" && heard "the only key to this film is in memory"; }
+withheld() { leaves 7 shoot "$1" && heard "the only key to this footage is in memory"; }
 
 overlay live tmpfs 2>/dev/null || no_story "no overlay can be mounted here"
 that "init__warns_on_an_overlay" says "is in memory" set_up live

@@ -89,19 +89,20 @@ fi
 # --- a root leaves the store (DATED-7)
 two_suffice() {
     asks one down north south && echo "gone http://127.0.0.1:1/ gone.pem" >>homes/one/authorities &&
-        submit A && fails 0 "'down' has not signed" as one record date && asks one north south &&
+        submit A && fails 0 "'down' did not sign" as one record date && asks one north south &&
         since=$(field one A dated) && [ "$since" -gt 0 ]
 }
 that "failing_authorities_and_a_missing_root_file__do_not_stop_two_others" two_suffice
 stays() {
-    store south && is "$(field one A dated)" "$since" && says "has a date" as one record date &&
+    store south && is "$(field one A dated)" "$since" &&
+        says "already timestamped" as one record date &&
         exported one A && is "$(count '*.tsr')" 2 && cmp out/dates/1/root-1.pem tsa/north/ca.crt &&
         cmp out/dates/1/root-2.pem tsa/south/ca.crt && verifies
 }
 that "a_root_is_removed__the_date_stays_checked" stays
 second_home() {
     is "$(field two A dated) $(field two A dated_unchecked)" "0 $since" &&
-        says "not checked" as two record list &&
+        says "timestamp not verified" as two record list &&
         fails 0 "the signer 'north', whose root certificate is not trusted" exported two A &&
         is "$(count '*.tsr')" 2 && cmp out/dates/1/root-1.pem tsa/north/ca.crt && verifies &&
         grep -q "could not be checked" out/index.html && grep -q "not checked" out/table.csv
@@ -129,7 +130,7 @@ invented() {
 }
 that "roots_in_the_journal__do_not_make_a_date_checked" invented
 dated_again() {
-    sleep 1 && fails 0 "they keep that date" as one record date &&
+    sleep 1 && fails 0 "they keep that timestamp" as one record date &&
         [ "$(field one C dated)" -gt "$claimed" ] &&
         is "$(field one C dated_unchecked)" "$claimed" &&
         exported one C && is "$(count page.txt)" 2 &&

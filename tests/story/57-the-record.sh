@@ -30,18 +30,18 @@ for line in json.load(sys.stdin)["told"]:
 }
 
 # --- told
-typed() { printf 'They called my mother in.\n' | kit add >.said && grep -q "is told" .said; }
+typed() { printf 'They called my mother in.\n' | kit add >.said && grep -q "was submitted" .said; }
 that "with_a_kit__what_is_typed" typed
 head -c 5000 /dev/urandom >"Ana's summons.JPG"
 head -c 7000 /dev/urandom >memo.ogg
-with_files() { kit add "Ana's summons.JPG" memo.ogg >.said && grep -q "remove it yourself" .said; }
+with_files() { kit add "Ana's summons.JPG" memo.ogg >.said && grep -q "delete it yourself" .said; }
 that "with_a_kit__a_photograph_and_a_voice_memo" with_files
 no_word_stays() {
     # shellcheck disable=SC2251 # none of these may be found
     ! grep -rqaE "my mother|Ana's|summons|memo\.ogg" set keepers spare.kit
 }
 that "  and_no_word_of_it_stays" no_word_stays
-that "  nor_can_the_kit_read_it" fails 5 "cannot read what was told" kit list
+that "  nor_can_the_kit_read_it" fails 5 "cannot read testimony" kit list
 
 recipient=$(abroad --json locker list | python3 -c '
 import json, sys
@@ -78,7 +78,7 @@ pasted() { # from a chat, with a mark that turns a line around, and saved by Not
 that "a_pasted_text__loses_what_cannot_be_seen" pasted
 "$SAFELIGHT" seal -r "$(as eve --json person new --name Eve --out eve.card --no-passphrase |
     sed 's/.*"recipient":"\([^"]*\)".*/\1/')" page.tar -o other.age
-that "what_is_for_others__is_said" fails 5 "sealed for another locker" abroad record add other.age
+that "what_is_for_others__is_said" fails 5 "encrypted to another locker" abroad record add other.age
 nothing_lies_in_memory() { ! grep -rqaF آمدند /dev/shm 2>/dev/null; }
 that "  and_nothing_lies_in_memory" nothing_lies_in_memory
 
@@ -95,7 +95,7 @@ with_its_files() {
         is "$(known may چه)" court,fund,files
 }
 that "  and_of_files_their_author_is_asked_besides" with_its_files
-that "not_asked__not_shown" fails 5 "has not said that a fund may see it" \
+that "not_asked__not_shown" fails 5 "has not allowed a fund to see it" \
     abroad record export "$id" --for fund --out fund
 
 # --- dated
@@ -112,9 +112,9 @@ authorities() { # NAME[=FAULT]...
 }
 that "authorities__that_lie_in_every_way" authorities liar=imprint odd=stranger off=status \
     huge=large old=nonce mute=silent
-that "  date_nothing" fails 6 "nothing is dated" abroad record date
+that "  date_nothing" fails 6 "nothing was timestamped" abroad record date
 that "one_authority__alone" authorities berg liar=imprint
-that "  counts_with_a_second" fails 6 "counts with a second" abroad record date # DATED-5
+that "  counts_with_a_second" fails 6 "needs a second timestamp" abroad record date # DATED-5
 that "  and_is_no_date" test "$(known dated They)" = 0
 that "two_authorities" authorities berg tal
 # as Notepad saves it
@@ -126,13 +126,13 @@ in_days() { # DAYS HOME WORD...: on a machine whose clock is so far ahead
     DAY=$days LD_PRELOAD=$work/later.so "$SAFELIGHT" --home "$work/$home" "$@"
 }
 echo 400 >tsa/tal/day # DATED-6
-that "one_that_is_a_year_ahead__does_not_count" fails 6 "'tal' does not count" abroad record date
-that "  nor_one_that_is_behind" fails 6 "'berg' does not count" in_days 400 abroad record date
+that "one_that_is_a_year_ahead__does_not_count" fails 6 "'tal' is ignored" abroad record date
+that "  nor_one_that_is_behind" fails 6 "'berg' is ignored" in_days 400 abroad record date
 rm tsa/tal/day
 printf 'Last year.' >last.txt
 that "a_kit_whose_clock_is_set_back__tells" in_days -365 set/home record add last.txt \
     --kit spare.kit
-that "where_this_machine_is_wrong__they_date_all_of_it" fails 0 "set its clock" \
+that "where_this_machine_is_wrong__they_date_all_of_it" fails 0 "set the clock" \
     in_days 30 abroad record date
 by_their_clock() {
     dated=$(known dated Last) now=$(date +%s)
@@ -140,7 +140,7 @@ by_their_clock() {
         [ "$(known day Last)" != "$(known day They)" ]
 }
 that "  by_their_clock,_whatever_a_text_claims" by_their_clock
-that "  once" says "has a date" abroad record date
+that "  once" says "already timestamped" abroad record date
 that "  and_it_is_shown" test "$(known dated They)" -gt 1700000000
 exec 9>&-
 
@@ -193,7 +193,7 @@ that "for_a_lawyer__one_sealed_file_has_the_same" for_a_lawyer
 undated() {
     printf 'Today.' >today.txt && abroad record add today.txt &&
         abroad record sort "$(known id Today)" --heard self --may court &&
-        fails 0 "1 in it without a date" abroad record export --for court --out early
+        fails 0 "1 exported without a timestamp" abroad record export --for court --out early
 }
 that "what_has_no_date__is_said_by_the_export" undated
 
@@ -231,9 +231,9 @@ said_before() { # by whom the film has trustees; nobody but them opens it
         at_terminal yes -- maker record add said.txt --for trustees --to sound
 }
 that "a_statement_for_trustees__in_march,_after_a_yes" said_before
-that "  dated_while_nobody_reads_it" says "dated: 1" as maker record date
+that "  dated_while_nobody_reads_it" says "testimonies timestamped: 1" as maker record date
 exec 9>&-
-that "  nor_does_the_editor" says "can be opened by its trustees" as ed record list
+that "  nor_does_the_editor" says "can be unlocked by its trustees" as ed record list
 statement=$(as ed record list 2>&1 | sed -n 's/.*safelight open \(text-[0-9a-f]*\).*/\1/p')
 opened() {
     as ed open "$statement" --reason "she denies it on television" &&

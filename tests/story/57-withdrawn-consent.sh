@@ -81,7 +81,7 @@ only abcd
 that "consent__is_given_a_third_time" allow "$id"
 only none
 that "without_any_keeper__a_withdrawal_is_written" \
-    fails 6 "the id was not checked" as friend record sort "$id" --may nobody
+    fails 6 "the id could not be checked" as friend record sort "$id" --may nobody
 only abcd
 that "  and_goes_out_with_the_next_command" as friend send
 that "  and_counts_in_another_home" lacks maker "at night"
@@ -94,13 +94,13 @@ new=$(add "They took my passport.")
 that "a_new_text__is_allowed" allow "$new"
 only cd
 that "where_it_is_not_seen__a_withdrawal_is_written" \
-    fails 6 "the id was not checked" as friend record sort "$new" --may nobody
+    fails 6 "the id could not be checked" as friend record sort "$new" --may nobody
 only abcd
 that "  and_counts" lacks maker passport
 that "  and_reaches_the_other_keepers" as friend send
 unsorted=$(add "They asked for names.")
 only none
-that "what_is_written_unseen" fails 6 "was not checked" allow "$unsorted"
+that "what_is_written_unseen" fails 6 "could not be checked" allow "$unsorted"
 only abcd
 that "  allows_nothing" lacks maker "for names"
 

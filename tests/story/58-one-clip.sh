@@ -18,10 +18,10 @@ that "ls__finds_it_by_a_part_of_its_name" says "$clip" abroad ls '*0002*'
 that "ls__finds_it_in_its_locker" says "$clip" abroad ls camera/MVI_0002.MP4
 that "ls__shows_no_other_then" sh -c '! grep -q MVI_0001 .heard'
 that "ls__says_where_there_is_none" leaves 3 abroad ls MVI_0003.MP4
-that "  and_how_to_look" heard "by its name, or a part of it"
+that "  and_how_to_look" heard "to search by part of a name"
 that "restore__says_where_it_lies" leaves 3 abroad restore camera/A002/MVI_0002.MP4 out
 that "  by_its_path" heard "$clip"
 that "restore__knows_a_roll_in_other_letters" leaves 3 abroad restore camera/a002 out
-that "  and_asks" heard "is it 'A002'?"
+that "  and_asks" heard "did you mean 'A002'?"
 that "restore__takes_that_path" abroad restore "$clip" out
 the_end

@@ -27,7 +27,7 @@ look_at() {
     "$SAFELIGHT" --home "$work/abroad" "$@" mount "$work/look" >.look 2>&1 </dev/null &
     mounted=$!
     for _ in $(seq 300); do
-        ! grep -q shows .look || return 0 # a dead mount still has its folders, for a while
+        ! grep -q "is mounted (" .look || return 0 # a dead mount has its folders for a while
         kill -0 "$mounted" 2>/dev/null || break
         sleep 0.1
     done
@@ -105,7 +105,7 @@ names card >.names
 names look/camera/A001 | grep -avE ' (ascmhl|safelight-report)(/|$)' >.seen
 that "  names_sizes_and_dates_are_the_card_s" diff .names .seen
 that "mount__takes_no_writing" sh -c "! echo >look/camera/A001/notes.txt"
-that "mount__is_there_once" says "something is mounted at" abroad mount "$work/look"
+that "mount__is_there_once" says "something is already mounted at" abroad mount "$work/look"
 that "fusermount3__ends_it" sh -c 'fusermount3 -u look 2>/dev/null || umount look'
 wait "$mounted"
 that "  and_that_is_a_good_end" is $? 0

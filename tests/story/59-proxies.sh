@@ -48,10 +48,10 @@ film gopro/DCIM/100GOPRO/GL010001.LRV.mp4 1
 mv gopro/DCIM/100GOPRO/GL010001.LRV.mp4 gopro/DCIM/100GOPRO/GL010001.LRV
 film plain/DCIM/100GOPRO/GX010009.MP4 1
 
-that "offload__sends_the_cameras_own_by_itself" says "the camera wrote 1, for 1 clips" \
+that "offload__sends_the_cameras_own_by_itself" says "the camera wrote 1 for 1 clips" \
     offload gopro B001
 silent() {
-    offload plain C001 >.heard 2>&1 && ! grep -q 'small cop' .heard &&
+    offload plain C001 >.heard 2>&1 && ! grep -qi 'proxy clip' .heard &&
         ! abroad ls camera | grep -q C001-proxies
 }
 that "offload__of_a_card_without_them_says_and_makes_nothing" silent
@@ -78,7 +78,7 @@ making() {
     on_set offload sony --to camera --roll A001 --proxies >.heard 2>&1 </dev/null &
     pid=$!
     left=400
-    until grep -q 'is held. Making' .heard; do
+    until grep -q 'has been read. Proxy clips to generate' .heard; do
         left=$((left - 1))
         [ "$left" -gt 0 ] && kill -0 "$pid" || return 1
         sleep 0.05
@@ -88,7 +88,7 @@ making() {
     [ $? = 137 ]
 }
 that "offload__is_killed_while_it_makes_one" making
-that "offload__goes_on_with_it" says "small copies made: 1" \
+that "offload__goes_on_with_it" says "proxy clips generated: 1" \
     on_set offload sony --to camera --roll A001 --proxies
 both() {
     abroad restore camera/A001-proxies a-small &&
@@ -102,7 +102,7 @@ that "the_card__comes_back_as_it_was" comes_back sony a-back
 mkdir bare
 bare() { PATH="$work/bare" "$SAFELIGHT" --home "$work/on-set" "$@"; }
 that "offload__names_what_it_cannot_make" \
-    says "no small copy of 'DCIM/100GOPRO/GX010009.MP4': bwrap" \
+    says "no proxy clip for 'DCIM/100GOPRO/GX010009.MP4': bwrap" \
     bare offload plain --to camera --roll C002 --proxies
 that "... and judges the card" bare offload plain --to camera --roll C003 --proxies
 exits 2 "offload__refuses_a_name_without_room_for_theirs" on_set offload plain --to camera \

@@ -56,7 +56,7 @@ both="320 180 g
 
 that "the_story__has_a_production" found 2 1
 that "offload__looks_into_the_clips" with "$PATH" card A001 --report hand --report-all-clips
-that "offload__names_the_broken_one" heard "no picture of 'CLIP/C0002.MP4' in the report: ffmpeg"
+that "offload__names_the_broken_one" heard "report has no picture of 'CLIP/C0002.MP4': ffmpeg"
 that "report__says_what_each_is" is "$(looks hand/A001)" \
     " نما.MXF picture 400 01:00:00:00 mpeg2video 720 576
 0001.MP4 picture 4000 10:20:30:04 mpeg4 640 360
@@ -88,6 +88,13 @@ copies() {
         abroad report A001 --report-pictures >with.html && is "$(pictures with.html)" "$both"
 }
 that "report__has_them_only_where_asked" copies
+no_force() { # hand-over has no such option
+    "$SAFELIGHT" --home ed person new --name Ed --out ed.card --no-passphrase &&
+        echo precious >taken &&
+        leaves 2 abroad hand-over camera/A001 --to ed.card --out taken && heard "'taken'" &&
+        ! grep -e --force .heard && is "$(cat taken)" precious
+}
+that "hand_over__onto_a_file_does_not_recommend_force" no_force
 again() {
     with "$PATH" card A001 --report asked --report-pictures --report-all-clips &&
         is "$(pictures asked/A001.html)" "$both"
@@ -104,7 +111,7 @@ that "... and says so" heard "2 of 2: with --low-memory no clip is looked into"
 two_each() { with "$work/watch:$PATH" two B003 --report-all-clips && is "$(wc -l <started)" 4; }
 that "a_clip__starts_two" two_each
 that "a_clip_that_hangs__does_not_keep_the_verdict" with "$work/hang:$PATH" two C001
-that "... and that is said" heard "of 2: the card was read first"
+that "... and that is said" heard "of 2: the offload finished first"
 that "without_bwrap__the_card_is_safe" with "$work/bare" two C002 --report-all-clips
 that "... and that is said" heard "2 of 2: bwrap is not installed"
 that "without_a_cage__the_card_is_safe" with "$work/shut:$PATH" two C003 --report hand \

@@ -51,7 +51,7 @@ that "restore_proxies__takes_the_path_of_an_original" \
 that "restore_proxies__takes_the_name_of_an_original" \
     comes "$(echo "$copies" | grep C0002)" C0002.MXF --proxies
 that "restore_proxies__says_where_there_are_none" leaves 3 abroad restore sound --proxies none
-that "  by_name" heard "no small copies"
+that "  by_name" heard "no proxy clips"
 listed() {
     is "$(abroad ls -0 --proxies camera | tr '\0' ' ')" "camera/A001-proxies camera/B001-proxies "
 }
@@ -78,14 +78,14 @@ that "restore_used_in__puts_the_original_beside_its_folder" originals
 # --- the next day: a third roll, whose originals are on their way
 that "the_next_day__brings_a_roll" shoot C001 C0001 C0002
 again() {
-    says "new of that: " abroad restore camera --proxies disk &&
+    says "still to write: " abroad restore camera --proxies disk &&
         is "$(files disk | grep -c MP4)" 6
 }
 that "restore_proxies__brings_what_is_new" again
 cut_of C001 >next.xml
 that "restore_used_in__says_which_originals_are_not_there_yet" \
     leaves 4 abroad restore --used-in cut.xml --used-in next.xml disk
-that "  by_name" heard "not there yet: the originals of C0002.MP4"
+that "  by_name" heard "not uploaded yet: the originals of C0002.MP4"
 that "  and_takes_no_other_clip_of_that_name" test ! -e disk/C001/CLIP/C0002.MXF
 slow() { # entries are there, and of the packs what one keeper has, which is nothing to read from
     mkdir -p away && mv keepers/1 keepers/2 away && leaves 7 offload card C001
@@ -93,7 +93,7 @@ slow() { # entries are there, and of the packs what one keeper has, which is not
 }
 that "a_slow_line__brings_them_to_one_keeper" slow
 that "restore__says_how_much_has_arrived" leaves 4 abroad restore --used-in next.xml disk
-that "  in_percent" heard "roll 'C001' is not there yet: 0 % has arrived"
+that "  in_percent" heard "roll 'C001' is not fully uploaded yet: 0 % has arrived"
 that "the_line__goes_on" on_set send
 arrived() {
     abroad restore --used-in next.xml disk && cmp disk/C001/CLIP/C0002.MXF card/CLIP/C0002.MXF
