@@ -17,11 +17,15 @@ add_project_arguments(cc.get_supported_arguments(
   '-fstack-protector-strong', '-fstack-clash-protection', '-fcf-protection',
   '-fno-delete-null-pointer-checks', '-ftrivial-auto-var-init=zero'),
   language: 'c')
-if get_option('fuzz')                           # the rooms too, so that libFuzzer sees their branches
+if get_option('fuzz') # instrument the modules too, so that libFuzzer sees their branches
   if cc.get_id() != 'clang'
     error('-Dfuzz=true needs clang: CC=clang meson setup ...')
   endif
   add_project_arguments('-fsanitize=fuzzer-no-link', language: 'c')
+  if not get_option('fuzz_compares')
+    add_project_arguments('-fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth',
+      language: 'c')
+  endif
 endif
 if get_option('optimization') != '0' and get_option('b_sanitize') == 'none'
   add_project_arguments('-U_FORTIFY_SOURCE', '-D_FORTIFY_SOURCE=3', language: 'c')
@@ -49,13 +53,13 @@ outside = {                                     # module -> the outside librarie
   'shard': [dependency('libisal')],
   'mount': [dependency('fuse3', version: '>=3.10', static: true)], # as text's: they changed its name
 }
-module_dep = {}                                   # one static library per module, deps from the table
-fuzz_targets = []                               # [module, name, source]
-# What malloc gives is filled with this byte (else meson draws one), so that nobody relies on what
-# was in it. A whole journey would spend half its time on buffers that it never uses.
+module_dep = {}
+test_programs = {}
+fuzz_targets = [] # [module, name]
+# malloc fills its memory with this byte, so that no test passes on leftover content.
 heap_fill = '165'
-# A sanitizer's tests are compiled in a third of the time without optimization, and hardly slower.
-plain = ['-O0', '-U_FORTIFY_SOURCE'] + cc.get_supported_arguments('-Wno-maybe-uninitialized')
+# Most tests spend their time in the modules. Unoptimised, they compile in a third of the time.
+unoptimised = ['-O0', '-U_FORTIFY_SOURCE'] + cc.get_supported_arguments('-Wno-maybe-uninitialized')
 # An #include names "module/file.h", without the layer.
 headers = include_directories('include', 'src', 'src/common', 'src/footage', 'src/storage',
   'src/trust', 'src/jobs', 'src/programs')
@@ -76,29 +80,30 @@ foreach line : fs.read('tools/modules.txt').split('\n')
   module_dep += { module: declare_dependency(link_with: lib,
     include_directories: headers, dependencies: below) }
   if fs.exists('tests' / module / 'meson.build')
-    unit_tests = []                             # set there: names of test_<name>.c
-    slow_tests = []                             # likewise, but more than the half-minute loop has
-    long_tests = []                             # likewise, and too slow under a sanitizer
-    wide_tests = []                             # likewise: there they try fewer cases
-    heavy_tests = []                            # likewise, with others' servers: ./check --all
-    unfilled = []                               # of them, those with large buffers: see below
-    fuzzers = []                                # set there: names of fuzz_<name>.c
+    # That file sets these lists of test_<name>.c. CONTRIBUTING.md describes the suites.
+    unit_tests = [] # fast: in ./check --quick, in ./check, and again under ASan
+    main_tests = [] # in ./check
+    long_tests = [] # in ./check --all
+    asan_tests = [] # in ./check --all, under ASan
+    tsan_tests = [] # in ./check --all, under TSan; may be in another list too
+    unfilled = []   # of all these, the ones whose buffers are too large for heap_fill
+    fuzzers = []    # fuzz_<name>.c
     subdir('tests' / module)
-    foreach name : unit_tests + slow_tests + long_tests + wide_tests + heavy_tests
+    suites_of = {}
+    foreach row : [[unit_tests, ['unit', 'main', 'asan']], [main_tests, ['main']],
+                   [long_tests, ['long']], [asan_tests, ['asan']], [tsan_tests, ['tsan']]]
+      foreach name : row[0]
+        suites_of += { name: suites_of.get(name, []) + row[1] }
+      endforeach
+    endforeach
+    foreach name, suites : suites_of
+      simulator = module == 'api' and name in long_tests and name in unfilled
       exe = executable('test_' + module + '_' + name, 'tests' / module / 'test_' + name + '.c',
-        include_directories: ['tests'], dependencies: module_dep[module], c_args: plain)
-      kind = name in unit_tests ? ['unit'] : ['journey']
-      if name in long_tests
-        kind = ['slow']
-      endif
-      if name in wide_tests
-        kind = ['wide']
-      endif
-      if name in heavy_tests
-        kind = ['heavy', 'slow']
-      endif
-      test(module + ' ' + name, exe, protocol: 'tap', timeout: 1200, suite: kind + [module],
-        priority: module == 'api' ? 50 : 0,       # the longest begin first: nobody waits for them alone
+        include_directories: ['tests'], dependencies: module_dep[module],
+        c_args: simulator ? [] : unoptimised)
+      test_programs += { module + ' ' + name: exe }
+      test(module + ' ' + name, exe, protocol: 'tap', timeout: 1200, suite: suites,
+        priority: simulator ? 100 : 0, # the longest start first
         env: {'SL_SOURCE': meson.current_source_dir(),
               'SAFELIGHT': meson.project_build_root() / 'safelight',
               'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill})
@@ -130,11 +135,12 @@ if 'cli' in module_dep
   subdir('tests/story')
 endif
 
-if 'keeper' in module_dep and 'card' in module_dep and 'shard' in module_dep
-  subdir('bench')                               # what an offload is measured against
-endif
+subdir('bench')
 
-# --- the gate: fuzz targets, tests of the house itself
+# The first tenth of the fault simulator's worlds.
+test('api in_hunt, short', test_programs['api in_hunt'], protocol: 'tap', timeout: 600,
+  suite: 'main', priority: 100,
+  env: {'SL_SOURCE': meson.current_source_dir(), 'MALLOC_PERTURB_': '0', 'RUNS': '200'})
 subdir('tests/fuzz')
 subdir('tests/repository')
 subdir('tests/page')

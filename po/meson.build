@@ -7,6 +7,6 @@ pot = custom_target('safelight.pot', output: 'safelight.pot', build_by_default: 
             version, '@OUTPUT@'])
 translations = import('i18n').gettext('safelight', languages: ['ar', 'fa', 'fr'])[0]
 test('pot', find_program('../tests/repository/test_pot.py'), args: [pot, meson.project_source_root()],
-  suite: ['repository'], protocol: 'tap', depends: pot, timeout: 60)
+  suite: ['unit', 'main'], protocol: 'tap', depends: pot, timeout: 60)
 test('po', find_program('../tests/repository/test_po.py'), args: [pot, meson.project_source_root()],
-  suite: ['repository'], protocol: 'tap', depends: pot, timeout: 60)
+  suite: ['unit', 'main'], protocol: 'tap', depends: pot, timeout: 60)

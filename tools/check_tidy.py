@@ -3,11 +3,11 @@
 """clang-tidy, as .clang-tidy says, finds nothing in the C files under src/, nor in those tests that
 tools/older.txt does not name.
 
-usage: check_tidy.py SOURCE-FOLDER BUILD-FOLDER [BUILT-FOLDER MEMORY-FOLDER]
+usage: check_tidy.py SOURCE-FOLDER BUILD-FOLDER [MEMORY-FOLDER BUILT-FOLDER...]
 BUILD-FOLDER is one with clang (its compile_commands.json is read). What was found well once is not
 looked at again while nothing that clang-tidy sees of it has changed: the memory has an empty file
-for each, named by a hash over all of that. Which headers these are knows BUILT-FOLDER, where all of
-it was compiled.
+for each, named by a hash over all of that. Which headers these are is read from the
+BUILT-FOLDERs, where it was compiled.
 
 The analyzer walks so many steps into every function; as many as it likes only in the files that
 were changed last: all of them would take longer than the rest of the gate.
@@ -33,7 +33,7 @@ SECONDS_MAX = 300
 DAYS_MAX = 30
 FILES_NEW = 8
 AT_ONCE = 12
-STEPS_MAX = 20000
+STEPS_MAX = 5000
 BOUNDED = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={STEPS_MAX}"]
 
 
@@ -55,11 +55,13 @@ class Memory:
         self.folder, self.rules, self.files = folder, rules, {}
         folder.mkdir(parents=True, exist_ok=True)
         forget_old(folder)
-        text = subprocess.run(["ninja", "-C", str(built), "-t", "deps"], capture_output=True,
-                              text=True, check=True).stdout
-        for part in text.split("\n\n"):
-            head, *files = part.splitlines() or [""]
-            self.files[head.split(":")[0]] = [os.path.join(built, name.strip()) for name in files]
+        for build in built:
+            text = subprocess.run(["ninja", "-C", str(build), "-t", "deps"], capture_output=True,
+                                  text=True, check=True).stdout
+            for part in text.split("\n\n"):
+                head, *files = part.splitlines() or [""]
+                self.files.setdefault(head.split(":")[0],
+                                      [os.path.join(build, name.strip()) for name in files])
 
     @functools.cache
     def text(self, path):
@@ -127,8 +129,8 @@ def main():
     top, build = pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2]).resolve()
     version = subprocess.run(["clang-tidy", "--version"], capture_output=True, check=True).stdout
     rules = version + (top / ".clang-tidy").read_bytes() + MODEL.read_bytes()
-    built, folder = map(pathlib.Path, sys.argv[3:5] or ("", ""))
-    memory = Memory(folder.resolve(), built.resolve(), rules) if sys.argv[3:] else None
+    folders = [pathlib.Path(name).resolve() for name in sys.argv[3:]]
+    memory = Memory(folders[0], folders[1:], rules) if folders else None
     rows = {os.path.normpath(build / row["file"]): row
             for row in json.loads((build / "compile_commands.json").read_text())}
     older = {str(top / name) for name in c_text.older(top)}

@@ -7,6 +7,7 @@ import pathlib
 import re
 
 LINES_SHOWN = 60
+SLOWEST_SHOWN = 10
 _CASE = re.compile(r"^(not )?ok\b\s*\d*\s*(?:- )?(.*)$")
 _PLAN = re.compile(r"^1\.\.(\d+)\s*(?:#\s*skip\S*\s*(.*))?$", re.I)
 _FOUND = re.compile(r"^#> (.*)$", re.M)  # numbers worth a reader's time, of a test that passed
@@ -43,10 +44,22 @@ class Tally:
     def __init__(self):
         self.rows = {}
         self.found = []
+        self.durations = []
+        self.unshown = []
 
     def add(self, program, case, where, outcome, text=""):
         """One case ended as "pass", "fail" or "skip" in the build `where`."""
         self.rows.setdefault((program, case), []).append((where, outcome, text))
+        if outcome == "fail":
+            lines = text.rstrip().splitlines()
+            cut = [f"... {len(lines) - LINES_SHOWN} lines before ..."] * (len(lines) > LINES_SHOWN)
+            self.unshown.append("\n    ".join([f"FAILED [{where}] {program}: {case}", *cut,
+                                               *lines[-LINES_SHOWN:]]))
+
+    def new_failures(self):
+        """Each failure that has not been returned before, with its output."""
+        shown, self.unshown = self.unshown, []
+        return shown
 
     def add_log(self, path, where):
         """Add all that one `meson test` run logged; returns the outcomes as a list."""
@@ -54,6 +67,7 @@ class Tally:
         log = pathlib.Path(path)
         lines = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
         for run in map(json.loads, lines):
+            self.durations.append((run.get("duration", 0), run["name"].split(" / ")[-1], where))
             self.found += [f"{run['name'].split(' / ')[-1]} [{where}]: {line}"
                            for line in _FOUND.findall(run.get("stdout") or "")]
             for case, outcome, text in self._cases_of_run(run):
@@ -92,8 +106,8 @@ class Tally:
         return ends.count("pass"), ends.count("fail"), ends.count("skip")
 
     def report(self):
-        """What a person must know: what was found, why cases were skipped, then each failure with
-        its output."""
+        """Print the figures that tests found, the skipped cases, the slowest tests, and the names
+        of the failed cases."""
         for line in self.found:
             print(line)
         whys = {}
@@ -103,11 +117,11 @@ class Tally:
         for why, names in whys.items():
             more = f" and {len(names) - 1} more" if len(names) > 1 else ""
             print(f"skipped: {names[0]}{more}: {why}")
-        for (program, case), ends in sorted(self.rows.items()):
-            for where, outcome, text in ends:
-                if outcome == "fail":
-                    lines = text.rstrip().splitlines()
-                    print(f"\nFAILED [{where}] {program}: {case}")
-                    if len(lines) > LINES_SHOWN:
-                        print(f"    ... {len(lines) - LINES_SHOWN} lines before ...")
-                    print("\n".join("    " + line for line in lines[-LINES_SHOWN:]))
+        print("slowest tests:")
+        for seconds, name, where in sorted(self.durations, reverse=True)[:SLOWEST_SHOWN]:
+            print(f"{seconds:6.0f} s  {name} [{where}]")
+        for text in self.new_failures():
+            print(text)
+        for key in sorted(self.rows):
+            if self.outcome(key) == "fail":
+                print("failed:", ": ".join(key))

@@ -1,23 +1,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['seal_faults', 'journey', 'in_lanes', 'in_hunt_lanes', 'keepers_added', 'keep',
-  'number', 'send', 'keepers_tried', 'plugged', 'holdings', 'in_queue', 'quiet',
-  'statement', 'in_sleep',
-  'scrub', 'tell_page']
-slow_tests = ['in_bad', 'in_hidden', 'in_lists', 'in_reports', 'in_verdict', 'in_twice', 'in_again',
-              'in_again_safe', 'in_deceived', 'in_part', 'in_room', 'in_on_card', 'in_card',
-              'in_touched', 'out_short', 'out_subsets', 'out_strange', 'out_earlier', 'out_files',
-              'out_flood', 'in_small', 'out_keys', 'out_hand_over', 'out_named', 'look',
-              'junk_votes', 'keeper_conflicts', 'consent',
-              'record', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer', 'revoked',
-              'voice', 'vigil', 'release', 'asked', 'back', 'heirs', 'heirs_voice', 'in_clear',
-              'words_typed', 'out_cut', 'out_long', 'makers', 'one_key', 'statement_author']
-unfilled = ['in_clips', 'in_last',
-            'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes', 'in_kill', 'in_killed',
-            'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',
-            'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks', 'homes',
-            'people', 'one_key']
-long_tests = ['in_clips', 'in_last',
-              'buffers', 'in_faults', 'in_again_faults', 'in_hunt', 'in_kill', 'out_kill',
-              'out_memory', 'quorum_faults', 'homes']
-wide_tests = ['out_hostile', 'out_liars']
-heavy_tests = ['in_killed', 'in_many', 'in_again_many']
+unit_tests = ['seal_faults', 'journey', 'keepers_added', 'keep', 'number', 'send', 'keepers_tried',
+  'plugged', 'holdings', 'in_queue', 'quiet', 'statement', 'in_sleep', 'scrub', 'tell_page']
+main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'in_clear', 'out_files',
+  'out_subsets', 'keeper_conflicts', 'record', 'heirs']
+asan_tests = ['in_bad', 'in_hidden', 'in_reports', 'in_twice', 'in_part', 'in_room', 'in_on_card',
+  'out_short', 'out_strange', 'out_earlier', 'out_flood', 'in_small', 'out_keys', 'out_named',
+  'look', 'junk_votes', 'consent', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer',
+  'revoked', 'voice', 'vigil', 'release', 'asked', 'back', 'words_typed', 'out_cut', 'makers',
+  'statement_author', 'out_hostile']
+tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send', 'holdings',
+  'in_queue', 'quiet', 'in_sleep']
+long_tests = ['in_deceived', 'in_again_safe', 'in_card', 'out_hand_over', 'heirs_voice', 'out_long',
+  'one_key', 'out_liars', 'in_clips', 'in_last', 'buffers', 'in_faults', 'in_again_faults',
+  'in_hunt', 'in_kill', 'out_kill', 'out_memory', 'quorum_faults', 'homes', 'in_killed', 'in_many',
+  'in_again_many', 'in_hunt_lanes']
+unfilled = ['in_clips', 'in_last', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes',
+  'in_kill', 'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill',
+  'out_subsets', 'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks',
+  'homes', 'people', 'one_key']

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How care is asked for, and what a raid leaves it: tests/story/9*.sh.
 unit_tests = ['check', 'fill', 'qualification']
+tsan_tests = unit_tests
 unfilled = ['check', 'fill', 'qualification']

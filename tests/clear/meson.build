@@ -3,6 +3,6 @@ unit_tests = ['look', 'run']
 # Real file systems are mounted for it.
 real = executable('test_clear_real', 'test_real.c', include_directories: '..',
   dependencies: module_dep[module])
-test('clear real', real, protocol: 'tap', suite: ['root', 'clear'], timeout: 600)
+test('clear real', real, protocol: 'tap', suite: 'root', timeout: 600)
 test('clear fat', find_program('test_fat.sh'), args: real, protocol: 'tap',
-  suite: ['root', 'clear'], timeout: 600)
+  suite: 'root', timeout: 600)

@@ -7,13 +7,13 @@ foreach target : fuzz_targets
   source = '..' / module / 'fuzz_' + name + '.c'
   corpus = meson.project_source_root() / 'tests' / module / 'corpus_' + name
   exe = executable('replay_' + module + '_' + name, source, 'replay.c',
-    include_directories: ['..'], dependencies: module_dep[module])
-  test('replay ' + module + ' ' + name, exe, args: [corpus], suite: ['unit', 'fuzz', module],
+    include_directories: ['..'], dependencies: module_dep[module], c_args: unoptimised)
+  test('replay ' + module + ' ' + name, exe, args: [corpus], suite: 'asan',
     protocol: 'tap', timeout: 120)
   if get_option('fuzz')
     exe = executable('fuzz_' + module + '_' + name, source, include_directories: ['..'],
       dependencies: module_dep[module], link_args: ['-fsanitize=fuzzer'])
-    test('libfuzzer ' + module + ' ' + name, exe, suite: ['fuzz', module], timeout: 120,
+    test('libfuzzer ' + module + ' ' + name, exe, suite: 'libfuzzer', timeout: 120,
       args: ['-runs=0', '-rss_limit_mb=2048', '-timeout=20', corpus])
   endif
 endforeach

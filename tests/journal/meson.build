@@ -2,5 +2,5 @@
 unit_tests = ['carry', 'copies', 'entry', 'fetch_again', 'fetch_doubted', 'fetch_parts',
   'flood_limit', 'flood_passed', 'places', 'heads', 'listing', 'load', 'memory', 'offices', 'once',
   'people_only', 'rolls', 'seen', 'taken', 'want', 'who']
-slow_tests = ['far', 'authority'] # three servers; thousands of entries
+asan_tests = ['far', 'authority'] # three servers; thousands of entries
 fuzzers = ['seen', 'sheet', 'silence']

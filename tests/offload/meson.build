@@ -1,2 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['check', 'facts', 'hashing', 'memory']
+tsan_tests = unit_tests

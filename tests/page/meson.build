@@ -2,13 +2,13 @@
 # Pages for browsers, in a browser. They are skipped where page/build made none.
 if 'cli' in module_dep
   foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter']
-    test('page ' + page, find_program('test_' + page + '.py'), suite: ['page', 'heavy', 'once'],
+    test('page ' + page, find_program('test_' + page + '.py'), suite: 'long',
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
-  foreach part, more : {'server': [], 'disks': [], 'set': ['heavy'], 'film': ['heavy']}
-    test('window ' + part, find_program('test_web_' + part + '.py'), suite: ['root'] + more,
+  foreach part : ['server', 'disks', 'set', 'film']
+    test('window ' + part, find_program('test_web_' + part + '.py'), suite: 'root',
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach

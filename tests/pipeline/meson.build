@@ -1,1 +1,2 @@
 unit_tests = ['crew', 'line']
+tsan_tests = unit_tests

@@ -1,19 +1,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Tests of the house itself: the checkers notice what they are there for, the public headers suit
-# any C and C++, what is installed can be taken away again.
+# Tests of the repository itself: the checkers find their faults, the public headers suit any C and
+# C++ compiler, and an installation can be removed again.
 test('checkers', find_program('test_checkers.py'), args: [meson.project_source_root()],
-  suite: ['repository', 'unit'], protocol: 'tap', timeout: 120)
+  suite: 'long', protocol: 'tap', timeout: 120)
 test('face', find_program('test_face.sh'), args: [meson.project_source_root()],
-  suite: ['repository', 'once'], protocol: 'tap', timeout: 120)
+  suite: 'long', protocol: 'tap', timeout: 120)
 vectors = executable('vectors', 'vectors.c',
   dependencies: [module_dep['card'], module_dep['shard']])
 test('processors', find_program('test_processors.sh'), args: [vectors],
-  suite: ['repository', 'once'], protocol: 'tap', timeout: 300)
+  suite: 'long', protocol: 'tap', timeout: 300)
 test('need', find_program('test_need.sh'), args: [meson.project_source_root()],
-  suite: ['repository', 'once'], protocol: 'tap')
+  suite: 'main', protocol: 'tap')
 test('install', find_program('test_install.sh'), args: [meson.project_build_root()],
-  suite: ['repository', 'once'], protocol: 'tap', timeout: 300, is_parallel: false)
+  suite: 'main', protocol: 'tap', timeout: 300, is_parallel: false)
 test('fields', find_program('test_fields.py'), args: [meson.project_source_root()],
-  suite: ['repository', 'unit'], protocol: 'tap')
+  suite: ['unit', 'main'], protocol: 'tap')
 test('terminal', find_program('test_terminal.py'), args: [meson.project_source_root()],
-  suite: ['repository', 'unit'], protocol: 'tap')
+  suite: ['unit', 'main'], protocol: 'tap')

@@ -20,8 +20,9 @@ used = {str(p.relative_to(source))
 named = set(re.findall(r"((?:src|page)/\S+\.\w+):\d+", text))
 missing = sorted(used - named)
 
-# Words of the computer trade, which tell a film crew nothing.
-UNSAID = r"\b(imports?|imported|sync|backups?|wallets?|users?|admins?|military-grade)\b"
+# Private terms that the glossary replaces with standard ones.
+UNSAID = (r"\b(unseal(ed|ing)|sealed|slips?|founding|founded|believed|small cop(y|ies)|way back|"
+          r"care key|milliards?|errands?|cage|verbs?|(take|took|taken) back)\b")
 sentences = re.findall(r'^msgid ((?:".*"\n?)+)', text, re.M)
 unsaid = [s for s in sentences if re.search(UNSAID, s, re.I)]
 
@@ -33,6 +34,6 @@ for name in missing:
     print(f"# {name} has sentences, and the list has none of them")
 print("not ok" if missing else "ok", "2 - pot__names_every_file_with_a_sentence")
 for sentence in unsaid:
-    print("# says a word we do not say:", sentence.strip().replace("\n", " "))
-print("not ok" if unsaid else "ok", "3 - pot__says_none_of_the_words_we_do_not_say")
+    print("# uses a withdrawn term:", sentence.strip().replace("\n", " "))
+print("not ok" if unsaid else "ok", "3 - pot__uses_no_withdrawn_term")
 sys.exit(bool(checked.returncode or missing or unsaid))

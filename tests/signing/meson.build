@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['classify', 'file', 'found', 'joint', 'letter', 'page', 'release', 'withdrawal']
-slow_tests = ['stock'] # ssh-keygen, some 400 times
+asan_tests = ['stock'] # ssh-keygen, some 400 times
 fuzzers = ['file', 'joint', 'letter', 'release', 'withdrawal']

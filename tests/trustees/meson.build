@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-wide_tests = ['trustee_vigil'] # 100,000 worlds
+main_tests = ['trustee_vigil'] # 100,000 worlds
