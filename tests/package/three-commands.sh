@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: the three commands that README.md begins with, word for word, lead from the
+# Goal of this test: the README's three commands for the set, word for word, lead from the
 # package to "safe to format" on a bare Debian, and the film comes back from the disks. They are
 # folders here, mounted where disks would be, so whoever answers says which disk each stands for.
 # The machine has three ports: the first stick is pulled out for the second.
@@ -12,7 +12,8 @@ export SAFELIGHT=/bin/true # the one that is tried comes with the package
 export DEBIAN_FRONTEND=noninteractive # but for apt's own question
 "$SL_SOURCE/tools/need.sh" installed || exit 1
 
-awk -v fence='```' '$0 == fence { if (on) exit; on = 1; next } on' "$SL_SOURCE/README.md" >commands
+grep -x -e 'apt install .*' -e 'safelight init' -e 'safelight offload' "$SL_SOURCE/README.md" \
+    >commands
 line() { sed -n "$1p" "$work/commands"; }
 person() { expect "$SL_SOURCE/tests/package/person.exp" "$@"; }
 ana() { # COMMAND: typed by an ordinary user
@@ -23,7 +24,7 @@ plug() {
     install -d -o ana "$work/$1" "/media/ana/$1" && mount --bind "$work/$1" "/media/ana/$1"
 }
 
-that "readme__begins_with_three_commands" is "$(wc -l <commands)" 3
+that "readme__has_the_three_commands" is "$(wc -l <commands)" 3
 installed() { (cd "$SL_SOURCE" && person "$(line 1)") && [ -x /usr/bin/safelight ]; }
 that "first__installs_the_package" installed
 useradd --create-home ana
@@ -34,8 +35,9 @@ hands() { # one port is enough
 }
 founded() {
     hands &
-    leaves 0 ana "$(line 2)" && heard "type what stands on that disk, not yes" &&
-        heard "production 'night' is founded" && heard "Carry both sticks away"
+    leaves 0 ana "$(line 2)" && heard "type the label written on that disk, not yes" &&
+        heard "production 'night' was created" &&
+        heard "Take the two USB sticks to two different places"
 }
 that "second__founds_a_production" founded
 clip card/XDROOT/Clip/A004C001_260308AB.MXF 3

@@ -15,8 +15,8 @@ def shows_an_order(person: Person, film: Film) -> Iterator[str]:
     """Who is to be maker, or trustee, with the words that people compare. It does nothing more."""
     for who in ("di", "eva", "finn"):
         film.run(who, "trustee", "new", "--name", who, "--out", f"{who}.card", "--no-passphrase")
-    for what, says, *words in (("maker", "di is to be the maker", "di.card"),
-                               ("trustees", "any 2 of these 2", "eva.card", "finn.card",
+    for what, says, *words in (("maker", "di replaces all current administrators", "di.card"),
+                               ("trustees", "Any 2 of these 2", "eva.card", "finn.card",
                                 "--quorum", "2")):
         order = json.loads(film.run("ed", "--json", "order", what, *words, code=6))
         text = film.top / f"order-{what}.txt"

@@ -60,10 +60,10 @@ def what_was_given_last_counts(person: Person, film: Film) -> Iterator[str]:
 
 def warnings_come_first(person: Person) -> Iterator[str]:
     """What has to be known before a button is pressed stands above it."""
-    late = person.browser.run("""[["start", "Take it from a hand you know", "[data-go]"],
-        ["ask", "cannot be taken back", "[data-answer]"], ["ask", "Not answering", "[data-answer]"],
-        ["watch", "no longer encrypted", "#save-clip"],
-        ["read", "cannot be taken back", "[data-answer]"],
+    late = person.browser.run("""[["start", "Get it from a person you know", "[data-go]"],
+        ["ask", "cannot be revoked", "[data-answer]"], ["ask", "Not answering", "[data-answer]"],
+        ["watch", "is not encrypted", "#save-clip"],
+        ["read", "cannot be revoked", "[data-answer]"],
     ].filter(([id, words, button]) => {
         const all = [...part(id).querySelectorAll("p, li")];
         const warning = all.find((one) => one.textContent.includes(words));

@@ -140,7 +140,8 @@ def answers_for_a_later_locker(person: Person, film: Film) -> Iterator[str]:
                      request + named("camera-2", later[:72] + first[72:104] + later[104:]),
                      asking_for(first, model) + named("camera-2", first))
     shown, answer = says_yes(person, request + named("camera-2", later))
-    if not re.search("camera-2.*created after the founding", shown, re.S) or "ANSWER" not in answer:
+    warned = re.search("camera-2.*added after the production was set up", shown, re.S)
+    if not warned or "ANSWER" not in answer:
         yield shown
     (film.top / "later.txt").write_text(request + named("camera-2", later))
     said = json.loads(film.run("bo", "--json", "approve", "--in", "later.txt", "--out",
@@ -153,7 +154,7 @@ def greets_a_lawyer_as_no_trustee(person: Person) -> Iterator[str]:
     """Nothing before the button for files, or on the way to a card, makes her one."""
     person.browser.run("part('again').click()")
     person.shown("start")
-    seen = person.read("start").split("Open a clip or a folder")[0]
+    seen = person.read("start").split("Decrypt a clip or a folder")[0]
     person.go("receive")
     person.shown("name")
     seen += person.read("name")
@@ -165,4 +166,5 @@ def greets_a_lawyer_as_no_trustee(person: Person) -> Iterator[str]:
     seen += person.read("paper")
     person.press("[data-answer=no]")
     person.shown("card")
-    yield from re.findall("part of the key|trustee|invitation|maker", seen + person.read("card"))
+    yield from re.findall("share of the key|trustee|invitation|administrator|maker",
+                          seen + person.read("card"))

@@ -58,10 +58,13 @@ class Director:
     def shoot(self) -> None:
         """A card, offloaded; each of its clips handed over."""
         card, keepers = self.top / "card", []
-        card.mkdir()
-        for name, words in CLIPS.items():
-            subprocess.run(["ffmpeg", "-v", "error", *words, card / name], check=True,
-                           stdin=subprocess.DEVNULL)
+        clips = self.top.with_name("clips")  # encoded once, for all browsers
+        if not clips.exists():
+            clips.mkdir()
+            for name, words in CLIPS.items():
+                subprocess.run(["ffmpeg", "-v", "error", *words, clips / name], check=True,
+                               stdin=subprocess.DEVNULL)
+        shutil.copytree(clips, card)
         for n in range(3):
             (self.top / f"k{n}").mkdir()
             keepers += ["--keeper", f"k{n}={self.top}/k{n},device=d{n}"]

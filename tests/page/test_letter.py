@@ -150,17 +150,18 @@ def shows_the_letter_and_says_what_follows(person: Person, _: Appeal) -> Iterato
         yield person.read("text", "textContent")
     said = person.read("sign")
     yield from (words for words in (
-        "Your name is printed only if at least 50 people have signed.",
-        "We ask you once more before that.", "Later nobody is taken off, forced or not.",
-        "Whoever publishes this letter could read the names: you trust them.",
-    ) if not 0 <= said.find(words) < said.find("Your name, as it is to be printed"))
+        "Your name will be published only if at least 50 people have signed.",
+        "We will ask you to confirm before we publish it.",
+        "After that, no name is removed, even if somebody is forced to ask for it.",
+        "The publishers of this letter could read the names. You have to trust them.",
+    ) if not 0 <= said.find(words) < said.find("Your name, as you want it published"))
 
 
 def says_what_is_wrong_with_a_name(person: Person, _: Appeal) -> Iterator[str]:
     """And keeps what was typed."""
     for name, reach, words in ((" \u200f ", "x", "Write your name"), ("Ana", " ", "how we can"),
                                ("ش" * 501, "x", "too long"), ("Ana", "x" * 20000, "too long"),
-                               ("# names: 9", "x", "cannot be printed")):
+                               ("# names: 9", "x", "cannot be published")):
         person.go()
         person.browser.write("#name", name)
         person.browser.write("#reach", reach)

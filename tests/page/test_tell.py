@@ -159,7 +159,7 @@ def stays_while_something_is_wrong(person: Person, keys: Keys) -> Iterator[str]:
             yield f"{words}: {said}"
 
     person.go()
-    yield from refused("nothing yet")
+    yield from refused("nothing to send yet")
     person.browser.write("#told", SHORT)
     away, large = keys.top / "away.jpg", keys.top / "large.mp4"
     away.write_bytes(PHOTO)

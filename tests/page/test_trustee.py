@@ -291,7 +291,7 @@ def opens_a_locker(person: Person, film: Film) -> Iterator[str]:
     film.run("ed", "open", "camera", "--in", "ana.txt", code=6)
     film.run("bo", "approve", "--in", "req.txt", "--out", "bo.txt", "--vouch", "--yes")
     said = film.run("ed", "open", "camera", "--in", "bo.txt")
-    if "is open here" not in said:
+    if "is unlocked here" not in said:
         yield said
     film.run("ed", "open", "sound", "--reason", "the mix", "--out", "sound.txt")
     no = person.answer(key, (film.top / "sound.txt").read_text(), yes=False)
@@ -341,7 +341,7 @@ def key_file_opens_with_the_program(film: Film) -> Iterator[str]:
     if (film.top / "homes/wrong").exists():
         yield "a wrong passphrase leaves a home"
     said = film.run("ana", "trustee", "accept", "ana.key", *words)
-    if "share 1 of 3 is right" not in film.run("ana", "trustee", "verify", *words):
+    if "share 1 of 3 is valid" not in film.run("ana", "trustee", "verify", *words):
         yield said
     film.run("ana", "trustee", "accept", "ana.key", *words)  # once more, as any invitation
 

@@ -51,15 +51,21 @@ msgstr "Content-Type: text/plain; charset=UTF-8\n"
 msgid "Yes."
 msgstr "Aye."
 
-msgid "These are the makers' words: %u of %u signed this text."
+msgid "Signed by the film-makers: %u of %u signed this text."
 msgstr "Makers: %u, %u."
 
-msgid "Is this theirs?"
+msgid "Did they sign this?"
 msgstr "Theirs, or </script>?"
 """
+# The steps that are repeated in the JavaScript build of the C code. The others add nothing there.
+WITHOUT_WASM = ("says_what_the_command_says", "says_the_same_of_films",
+                "notices_every_changed_byte", "draws_while_it_reads_a_film",
+                "tells_of_a_later_voice", "speaks_the_language_that_was_chosen",
+                "does_not_judge_when_it_was_altered", "asks_nobody")
 SHOWN = """[...document.querySelectorAll('#found section')].map((card) => ({
     code: card.dataset.code, why: card.querySelector('.why').textContent,
-    undone: [...card.querySelectorAll('.note')].some((note) => /^Mail had/.test(note.textContent)),
+    undone: [...card.querySelectorAll('.note')].some((note) =>
+        /^A mail program had changed/.test(note.textContent)),
     letter: [...card.querySelectorAll('.letter')].map((letter) => letter.textContent).join() }))"""
 
 
@@ -305,7 +311,7 @@ class Test:
         run(0, "maker", "release", "make", film)
         self.browser.open(given / "voice.html")
         self.browser.wait("!document.getElementById('page').hidden")
-        yield from self.agree(film, given / "VOICE.txt", "2 of 3 signed. All 4 files are whole.")
+        yield from self.agree(film, given / "VOICE.txt", "2 of 3 signed. All 4 files are intact.")
         run(6, "maker", "release", "withdraw", film, "--reason", "a mistake")
         sign(film / "WITHDRAWAL.txt", "t1")
         run(6, "maker", "release", "withdraw", film)
@@ -454,8 +460,8 @@ class Test:
         put(top / "letter", "letter", LETTER.encode(), strangers, (1, 2))
         others = self.makers.keys[1:]
         for name, keys, code, wanted in (
-                ("VOICE", others, "unsafe", "They have handed their word on. Telephone"),
-                ("VOICE (1)", others[::-1], "refused", "on to two")):
+                ("VOICE", others, "unsafe", "The film-makers have new signing keys. Call"),
+                ("VOICE (1)", others[::-1], "refused", "Two different sets of new signing keys")):
             text = (MAKERS + self.makers.lines(keys)).encode()
             for folder in (film, top / "letter"):
                 put(folder, name, text, self.makers.sign, (1, 3, 5))
@@ -465,7 +471,7 @@ class Test:
             if {(one["code"], one["why"], one["undone"]) for one in shown} != said or any(
                     one["code"] != code or wanted not in one["why"] for one in shown):
                 yield f"{name}: {shown}, the command: {said}"
-            if ("Telephone first." in self.browser.run("part('found').innerText")) != (
+            if ("Call them first." in self.browser.run("part('found').innerText")) != (
                     code == "unsafe"):
                 yield f"{name}: another heading"
 
@@ -649,7 +655,7 @@ class Test:
 
 
 def main() -> int:
-    """Run everything twice: as WebAssembly, and in a browser that has none."""
+    """Run everything as WebAssembly, and some steps again in a browser that has none."""
     if not PAGE.exists() or not shutil.which("chromium") or not shutil.which("ssh-keygen"):
         print("1..0 # SKIP no page was built (page/build), or no chromium or ssh-keygen is here")
         return 0
@@ -682,9 +688,7 @@ def main() -> int:
                     "asks_nobody": test.silence,
                 }
                 if way != "wasm":
-                    del steps["is_built_alike_and_learns_languages"]
-                    del steps["is_started_by_the_build"]
-                    del steps["notices_every_changed_byte_of_a_film"]
+                    steps = {what: steps[what] for what in WITHOUT_WASM}
                 for what, step in steps.items():
                     bad = list(step())
                     number += 1

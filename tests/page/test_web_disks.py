@@ -67,7 +67,7 @@ def a_disk_that_is_not_mounted_is_listed(laptop: Laptop) -> None:
     assert (one["device"], one["reason_kind"], one["bytes"]) == (device, "ntfs", 2_000_000_000)
     shown = guided_init(laptop)
     assert f"{device} (2.0 GB) is plugged in, but not mounted: it is NTFS" in shown, shown
-    assert "dirty" in shown
+    assert "unplugged during a write or left hibernated" in shown
     laptop.mount("-t", "tmpfs", "none", "/run")
     os.makedirs("/run/udev/data")
     number = os.stat(device).st_rdev

@@ -251,19 +251,19 @@ def says_why_it_cannot_begin(laptop: Laptop) -> None:
     told = laptop.top / "bin/notify-send"
     told.write_text(f'#!/bin/sh\necho "$@" >{laptop.top}/told\n')
     told.chmod(0o755)
-    fails(3, "there is no screen", "safelight offload", DISPLAY="")
+    fails(3, "there is no display", "safelight offload", DISPLAY="")
     fails(3, "there is no browser", "apt install chromium", PATH=str(told.parent))
     assert "there is no browser" in (laptop.top / "told").read_text()
     (told.parent / "chromium").symlink_to("/bin/false")
-    fails(1, "ended before it showed the window", "--print")
+    fails(1, "exited before it showed the window", "--print")
     with socket.create_server(("127.0.0.1", 0)) as taken:
-        fails(1, "is taken", "leave out --port", "--port", str(taken.getsockname()[1]))
-    fails(5, "is no folder in memory", "XDG_RUNTIME_DIR", XDG_RUNTIME_DIR=str(laptop.top))
+        fails(1, "is in use", "omit --port", "--port", str(taken.getsockname()[1]))
+    fails(5, "is not an in-memory folder", "XDG_RUNTIME_DIR", XDG_RUNTIME_DIR=str(laptop.top))
     fails(3, "'no.kit' is neither a kit nor a card", "", "no.kit")
     fails(2, "--print", "--json", "--print", "--json")
     assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
     laptop.place.chmod(0o755)
-    fails(5, "is not yours alone", "remove it")
+    fails(5, "is not private to your account", "remove it")
 
 
 def ends_in_order(laptop: Laptop) -> None:

@@ -28,7 +28,7 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     clips = [laptop.card("CARD", "A001"), laptop.card("CARD1", "B001")]
     window = Window(laptop)
     window.answer("passphrase", passphrase="lantern oboe")
-    window.reads("does not open it")
+    window.reads("That passphrase is wrong.")
     window.look("passphrase")
     window.answer("passphrase", passphrase="lantern oboe quiver")
     window.reads("Put a card into the reader", "h1")
@@ -57,9 +57,9 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     laptop.card("CARD", "A002")
     laptop.plug("CARD")
     window.reads("Clips: 2")
-    window.reads("What was shot since is not")  # the list of cards may come a moment before
+    window.reads("Anything shot since then is not")  # the list of cards may come a moment before
     assert window.count(".safe") == 0
-    assert window.text().count("Only if the production confirms") == 2
+    assert window.text().count("Only if the production team confirms") == 2
     window.look("next-card")
     assert all(one.startswith(("http://127.0.0.1:", "data:")) for one in window.requests)
     window.close()
@@ -78,9 +78,9 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     window = Window(laptop)
     window.watch()
     window.click(GO)
-    window.reads("Out of reach: Berlin, Lisbon.")
-    window.reads("Not yet safe: 3 of 5 keepers have it, and 4 must.")
-    window.reads("Cards begun here and not yet safe: 1.")
+    window.reads("Not connected or unreachable: Berlin, Lisbon.")
+    window.reads("Not yet safe: 3 of 5 keepers have it, and 4 are needed.")
+    window.reads("Cards started here and not yet safe: 1.")
     seen = window.seen()
     assert "A001: red tape stays on" in seen
     assert "green" not in seen and not any("safe to format" in one for one in seen), seen
@@ -104,10 +104,10 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     window = Window(laptop)
     window.click(GO)
     window.reads("A001: safe to format, if 5 disks are what you said", "h1")
-    assert window.filled() == {"amber"} and "take it off" not in window.text()
-    assert "this machine sees 5 of these keepers on a disk that they share" in window.text()
+    assert window.filled() == {"amber"} and "take the tape off" not in window.text()
+    assert "this machine detects that 5 of these keepers share a disk" in window.text()
     window.click("confirm")
-    window.shows("Then take it off", ".banner")
+    window.shows("Then take the tape off", ".banner")
     assert window.filled() == {"amber"} and "if 5 disks are what you said" in window.text("h1")
     assert re.search("what you said.*confirmed by the production", window.text(".paper"))
     window.click("unconfirm")
@@ -124,7 +124,7 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
                    "reason_kinds: ['new']"):
         assert "safe to format" not in answered(fields) and window.count(".safe") == 0, fields
     for kind, words in {"card-read": "Do not let the camera repair it", "disk-full": "is full",
-                        "card-changed": "Something wrote on the card", "memory": "from memory",
+                        "card-changed": "The card was changed or removed", "memory": "from memory",
                         "cannot-prove": "Read this number to the production",
                         "revoked": "Ask them for a new kit", "new": "as it was said"}.items():
         assert words in answered(f"safe: false, exit: 7, reason_kinds: ['{kind}'], "
@@ -237,7 +237,7 @@ def a_keeper_sleeps(laptop: Laptop) -> None:
     with socket.create_server(("127.0.0.1", 0)) as free:
         address = f"127.0.0.1:{free.getsockname()[1]}"
     keeper = laptop.start("keep", "--root", "far", "--listen", address)
-    assert keeper.stderr is not None and "keeping for others" in keeper.stderr.readline()
+    assert keeper.stderr is not None and "keeper server running" in keeper.stderr.readline()
     invite = laptop.start("--quiet", "keep", "invite", "--root", "far", "--address", address)
     (laptop.top / "far.access").write_text(invite.communicate()[0])
     laptop.found("maker", "--keeper", "Tromso=@far.access,device=far")
@@ -250,7 +250,7 @@ def a_keeper_sleeps(laptop: Laptop) -> None:
     keeper.send_signal(signal.SIGSTOP)
     window.watch()
     window.click(GO)
-    until(lambda: "It may be asleep." in window.text() or window.count("[data-does=again]"))
+    until(lambda: "may be in sleep mode" in window.text() or window.count("[data-does=again]"))
     window.look("asleep")
     assert "green" not in window.seen()
     keeper.send_signal(signal.SIGCONT)
@@ -270,8 +270,8 @@ def the_window_is_closed_in_the_middle_of_a_card(laptop: Laptop) -> None:
     first.has(GO)
     (laptop.top / "shut").touch()
     first.click(GO)
-    first.reads("Leave the card and the laptop alone.")
-    first.reads("It may be asleep.")
+    first.reads("Do not touch the card or the laptop.")
+    first.reads("It may be in sleep mode.")
     first.close()
     until(lambda: not list(laptop.place.glob("window-*")))
     windows = [Window(laptop), Window(laptop, *laptop.gate())]
@@ -320,7 +320,7 @@ def a_card_is_stopped_and_pulled(laptop: Laptop) -> None:
     window.run("setTimeout(() => location.reload())")
     until(lambda: "only once" in window.text() if settled(window) else False)
     window.verb.terminate()
-    second.reads("The program behind this window has ended.")
+    second.reads("Safelight has stopped running.")
     second.look("ended")
 
 
@@ -346,7 +346,7 @@ def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
     window.click("#at-set " + GO)
     window.reads("A001: safe to format", "h1")
     window.run("clearInterval(hand)")
-    window.reads("Nobody was here")
+    window.reads("Locked after a period without activity")
     assert "A001" not in window.run("document.title + part('screen').textContent")
     assert window.run("held.size === 0 && !writing.key && world.answers.size === 0")
     window.look("alone")
@@ -372,7 +372,7 @@ def names_from_a_card_are_text(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("A001: safe to format", "h1")
     assert "<img src=x onerror=alert(1)>\\u{202e}\ufffd" in window.text()
-    assert "Sealed for: <b>.kit" in window.text() and window.count("main img") == 0
+    assert "Encrypted for: <b>.kit" in window.text() and window.count("main img") == 0
     assert "TrustedHTML" in window.run(
         "try { document.body.innerHTML = '<i>'; } catch (refused) { String(refused); }")
 
@@ -390,7 +390,7 @@ def of_two_kits_and_two_lockers_one_is_chosen(laptop: Laptop) -> None:
     window.has("#at-which-key")
     window.look("which-key")
     window.click("key-0")
-    window.reads("a.kit cannot be opened", "h1")
+    window.reads("a.kit cannot be unlocked", "h1")
     window.look("trouble")
     for does in ("again", "key-1", "#at-set summary", "card-ODD"):
         window.click(does)
@@ -415,7 +415,7 @@ def a_revoked_key_is_told(laptop: Laptop) -> None:
     window = Window(laptop)
     window.watch()
     window.click(GO)
-    window.reads("The production has revoked the key of this laptop.")
+    window.reads("The production team has revoked this laptop's key.")
     assert "green" not in window.seen()
 
 
@@ -449,7 +449,7 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     laptop.plug("BLUE")
     window = Window(laptop, "--low-memory")
     window.click("found")
-    window.reads("Plug in one more.")
+    window.reads("Plug in one more disk.")
     laptop.plug("OLD")
     window.reads("just plugged in")
     window.look("disks")
@@ -458,14 +458,14 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     window.look("stick")
     window.click("disk-OLD")
     window.answer("names", keeper_0="red", keeper_1="red")
-    window.reads("a name of its own")
+    window.reads("Give each disk a different name.")
     window.look("names")
     window.answer("names", keeper_0="red one", keeper_1="blue")
     window.has("#at-name")
     window.look("name")
     window.answer("name")
     window.answer("film-passphrase", first="password123", twice="password123")
-    window.reads("would be guessed")
+    window.reads("too easy to guess")
     window.look("film-passphrase")
     film = choose_passphrase(window, "film-passphrase")
     window.answer("laptop-passphrase", first=film, twice=film)
@@ -477,7 +477,7 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     assert not [one for name in ("RED", "BLUE", "OLD") for one in os.listdir(laptop.top / name)]
     window.click("yes")
     window.has("#at-copy")
-    assert "Plug in a second stick" in window.text("h1") and window.count(".disk") == 0
+    assert "Plug in a second USB stick" in window.text("h1") and window.count(".disk") == 0
     window.look("copy")
     window.click("paper")
     window.has("#at-words")

@@ -142,7 +142,7 @@ def a_court_finds_it_older_than_the_denial(year: Year) -> Iterator[str]:
     if table != [(FREELY["mina"], f"{YEAR}-03"), (SUMMONS, f"{YEAR}-05"), ("", f"{YEAR}-05"),
                  (DENIAL, f"{YEAR}-06")]:
         yield str(table)
-    if f"exists since {YEAR}-03" not in (year.top / "court/index.html").read_text("utf-8"):
+    if f"existed by {YEAR}-03" not in (year.top / "court/index.html").read_text("utf-8"):
         yield "the page has no date"
 
 
@@ -158,7 +158,8 @@ def a_fund_gets_summaries_and_copies(year: Year) -> Iterator[str]:
         yield str(copies)
     yield from (f"it has: {words}" for words in (PLACE, SUMMONS, RAID, "raid")
                 if any(words.encode() in data for data in files.values()))
-    yield from (f"not said: {words}" for words in ("a PDF keeps more", "stay here", "Faces")
+    yield from (f"not said: {words}"
+                for words in ("a PDF can contain hidden data", "are not exported", "Faces")
                 if words not in " ".join((done.stdout + done.stderr).split()))
     year.write("IMG_0001.HEIC", "\0\0\0\x18ftypheic\0\0\0\0mif1heic")
     done = year.says("ed", "scrub", "IMG_0001.HEIC", "--out", "heic", code=2)

@@ -19,6 +19,7 @@ from laptop import Laptop, Skip, until
 AXE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "axe.min.js")  # tools/axe.sh
 LOOKED: dict[str, list[str]] = {}  # by screen: what is wrong with it
 AXED: dict[str, list[str]] = {}  # ... and what axe-core has found
+AXE_VIEWS = (("fa", 390), ("en", 1300))  # both directions and both widths; each run is slow
 # Sentences of ours that have stayed English: names, and what the command said, are marked.
 ENGLISH = r"""[...document.querySelectorAll("body *:not(script, option)")]
     .filter((one) => !one.closest("bdi, [lang=en]")).flatMap((one) => [...one.childNodes])
@@ -155,7 +156,7 @@ class Window(Browser):
                 if self.run("((page) => page.scrollWidth > page.clientWidth)"
                             "(document.documentElement)"):
                     wrong.append(f"{language}: wider than {width}")
-                if AXE.exists():
+                if AXE.exists() and (language, width) in AXE_VIEWS:
                     AXED.setdefault(screen, []).extend(self.run(
                         "axe.run({ resultTypes: ['violations'], preload: false }).then((got) => "
                         f"got.violations.map((one) => '{language} {width} ' + one.id + ' ' + "
@@ -175,7 +176,7 @@ def every_screen_fits_and_speaks_every_language(_: Laptop) -> None:
 
 
 def axe_finds_nothing_on_any_screen(_: Laptop) -> None:
-    """At 390 and 1300 pixels, in four languages."""
+    """In Persian at 390 pixels, and in English at 1300."""
     if not AXED:
         raise Skip("no axe-core is here (tools/axe.sh), or no screen was shown")
     assert not any(AXED.values()), {name: what[:4] for name, what in AXED.items() if what}
