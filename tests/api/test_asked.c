@@ -101,7 +101,7 @@ static void second_voice__silences_no_trustee(void)
     write_voice_without_t3(&c);
     ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     CHECK_EQ(sign(&c, "t3", LETTER, &(struct sl_answer_job){ 0 }), SL_OK);
-    CHECK(world_said(&c.w, "no line of yours"));
+    CHECK(world_said(&c.w, "it does not include your key"));
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_OK); /* her line is in both */
 
     CHECK_EQ(voice(&c, "maker", NULL, &mine), SL_OK);
@@ -110,7 +110,7 @@ static void second_voice__silences_no_trustee(void)
 
     /* A home for which both would do keeps none, until somebody compared the digits. */
     CHECK_EQ(voice(&c, CREW_EDITOR, NULL, &got), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "several voices of the makers"));
+    CHECK(world_said(&c.w, "several signers files"));
     CHECK_EQ(voice(&c, CREW_EDITOR, world_path(&c.w, "voice-maker/VOICE.txt"), &got), SL_OK);
     CHECK_EQ(voice(&c, CREW_EDITOR, NULL, &got), SL_OK);
     CHECK(strcmp(got.sha256, mine.sha256) == 0);
@@ -187,7 +187,7 @@ static void wait_of_a_trustee__holds_for_their_own_text(void)
     begin(&c);
     ask(&c, "t2", LETTER, SL_TEXT_LETTER, 30);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "waits for 30 days"));
+    CHECK(world_said(&c.w, "only after 30 days"));
     ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_OK);
     crew_end(&c);
@@ -311,13 +311,13 @@ static void watched_film__may_lack_what_is_laid_beside_it(void)
     make_list(&c, text, sizeof text);
     CHECK(strstr(text, "READ-ME.txt") != NULL && strstr(text, "VOICE.txt") != NULL);
     CHECK_EQ(sign(&c, "t1", text, &how), SL_OK);
-    CHECK(world_said(&c.w, "this is the film in"));
+    CHECK(world_said(&c.w, "the release is the film in"));
 
     CHECK_EQ(unlink(world_path(&c.w, "cut/RELEASE.txt")), 0);
     put(&c, "cut/READ-ME.txt", "Their own words, which nobody has read.\n");
     make_list(&c, text, sizeof text);
     CHECK_EQ(sign(&c, "t2", text, &how), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "'READ-ME.txt' is not there"));
+    CHECK(world_said(&c.w, "it includes 'READ-ME.txt', which is not in that folder"));
     crew_end(&c);
 }
 
@@ -330,7 +330,7 @@ static void watched_film__is_the_one_that_is_signed(void)
     put(&c, "seen/night.mp4", "another film\n");
     const struct sl_answer_job how = { .watched = world_path(&c.w, "seen") };
     CHECK_EQ(sign(&c, "t1", release_text(), &how), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "is another file"));
+    CHECK(world_said(&c.w, "differs from the file that would be released"));
     put(&c, "seen/night.mp4", "film\n");
     put(&c, "seen/second.mp4", "film\n");
     CHECK_EQ(sign(&c, "t1", release_text(), &how), SL_E_REFUSED);
@@ -338,7 +338,7 @@ static void watched_film__is_the_one_that_is_signed(void)
     CHECK_EQ(unlink(world_path(&c.w, "seen/second.mp4")), 0);
     put(&c, "seen/.DS_Store", "a Mac's\n");
     CHECK_EQ(sign(&c, "t1", release_text(), &how), SL_OK);
-    CHECK(world_said(&c.w, "this is the film in"));
+    CHECK(world_said(&c.w, "the release is the film in"));
     crew_end(&c);
 }
 

@@ -89,7 +89,7 @@ static void director__is_back_with_24_words_and_one_folder(void)
     folder_remove(world_path(&c.w, "abroad"));
     CHECK_EQ(back_from(&c, NULL, "new", &words, "copy", &came), SL_OK);
     CHECK(came.films == 1 && !came.film.again && came.film.granted == 2 && came.film.trustees == 0);
-    CHECK(world_said(&c.w, "is read where you found it"));
+    CHECK(world_said(&c.w, "will be read from where you found it"));
     CHECK(reads(&c, "new", "camera/A001"));
 
     /* The home is the maker's: it goes on. And the same words twice change nothing. */
@@ -138,11 +138,11 @@ static void words__that_left_no_way_back_there_keep_nothing(void)
     struct sl_key_words ana = words_of(&c, CREW_EDITOR), t1 = words_of(&c, "t1");
     CHECK_EQ(leave_as(&c, NULL, "t1"), SL_OK);
     CHECK_EQ(back_from(&c, NULL, "new", &ana, "keepers/1", &came), SL_E_MISSING);
-    CHECK(world_said(&c.w, "no way back of yours"));
+    CHECK(world_said(&c.w, "no recovery record of yours"));
     CHECK_EQ(back_from(&c, NULL, "new", &t1, "people", &came), SL_E_MISSING);
     CHECK(world_said(&c.w, "no keeper's folder"));
     CHECK_EQ(back_from(&c, NULL, CREW_EDITOR, &t1, "keepers/1", &came), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "another person's"));
+    CHECK(world_said(&c.w, "belongs to another person"));
     CHECK(!world_is_there(&c.w, "new") && came.films == 0);
     crew_end(&c);
 }
@@ -327,12 +327,12 @@ static void anybody_who_takes_part__hands_on_what_all_have(void)
     }
     CHECK_EQ(crew_person(&c, NULL, "gus"), SL_OK);
     CHECK_EQ(invite(&c, CREW_EDITOR, "gus", &made), SL_E_REFUSED); /* a newcomer is the maker's */
-    CHECK(world_said(&c.w, "only the maker"));
+    CHECK(world_said(&c.w, "only the administrator"));
     CHECK_EQ(take_back(&c, CREW_EDITOR), SL_OK);
     CHECK_EQ(invite(&c, "t1", CREW_EDITOR, &made), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "took back the key on this card"));
+    CHECK(world_said(&c.w, "revoked the key in this contact file"));
     CHECK_EQ(invite(&c, CREW_EDITOR, "t1", &made), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "the key of this home"));
+    CHECK(world_said(&c.w, "the key of this key folder"));
     crew_end(&c);
 }
 
@@ -391,7 +391,7 @@ static void stranger__is_let_in_by_nobody_but_the_maker(void)
         "file");
     inside_leave(&ana);
     CHECK_EQ(crew_accept(&c, NULL, "gus"), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "does not name your key") && world_said(&c.w, "2 of 2"));
+    CHECK(world_said(&c.w, "your key is not in the journal") && world_said(&c.w, "2 of 2"));
     CHECK(!world_is_there(&c.w, "gus/productions/film"));
     crew_end(&c);
 }
@@ -426,7 +426,7 @@ static void maker__invites_nobody_whom_the_journal_does_not_name(void) /* BACK-2
         "file");
     inside_leave(&maker);
     CHECK_EQ(crew_accept(&c, NULL, "gus"), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "does not name your key") && world_said(&c.w, "2 of 2"));
+    CHECK(world_said(&c.w, "your key is not in the journal") && world_said(&c.w, "2 of 2"));
     CHECK(!world_is_there(&c.w, "gus/productions/film"));
     world_hide(&c.w, 1, true); /* which may have it */
     CHECK_EQ(crew_accept(&c, NULL, "gus"), SL_OK);
@@ -444,7 +444,7 @@ static void invitation__of_before_lets_nobody_in_who_was_taken_back(void)
     CHECK_EQ(take_back(&c, CREW_EDITOR), SL_OK);
     folder_remove(world_path(&c.w, "ana/productions"));
     CHECK_EQ(crew_accept(&c, NULL, CREW_EDITOR), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "took back your key"));
+    CHECK(world_said(&c.w, "revoked your key"));
     CHECK_EQ(crew_accept_as(&c, NULL, "t1", "invite", NULL, &got), SL_OK);
     CHECK(got.again && got.number == 1);
     crew_end(&c);

@@ -80,7 +80,7 @@ static unsigned exported(struct scene *s, const char *home)
                                           .court = true,
                                           .out = world_path(w, "out") };
     sl_rc rc = world_finish(w, sl, sl_record_hand_out(sl, &job, &got, &w->err));
-    CHECK(rc == SL_OK || (rc == SL_E_REFUSED && world_said(w, "nothing may be shown")));
+    CHECK(rc == SL_OK || (rc == SL_E_REFUSED && world_said(w, "nothing can be exported")));
     if (rc == SL_OK)
         CHECK(world_same_bytes(world_path(w, "me.jpg"), world_path(w, "out/1/1.jpg")));
     return got.texts;
@@ -281,7 +281,8 @@ static void revoked_key__shadows_nothing(void)
     CHECK(show(&s, s.id, text) == SL_OK && strcmp(text, TRUE_TEXT) == 0);
     CHECK(strstr(w->heard, "which is not trusted") != NULL);
     CHECK_EQ(exported(&s, RESTORED), 1);
-    CHECK(strstr(w->heard, "the revoked key of 'bob' withdrew consent") != NULL);
+    CHECK(strstr(w->heard, "'bob' withdrew consent for") != NULL);
+    CHECK(strstr(w->heard, "does not count because their key is revoked") != NULL);
     CHECK_EQ(allow(&s, RESTORED, s.id, ""), SL_OK);
     plant_sorting(&s, "bob", "3", "court");
     check_exported_in_any_order(&s, 0);
@@ -393,7 +394,7 @@ static void short_name__of_two_statements_opens_neither(void)
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&s.c, &s.words, order);
         CHECK_EQ(crew_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_E_USAGE);
-        CHECK(world_said(w, "2 statements are called"));
+        CHECK(world_said(w, "2 testimonies are called"));
     }
     open.locker = "text-2e032df9d9a6bd5b633936b645e2b255";
     CHECK_EQ(crew_open_as(&s.c, NULL, RESTORED, &open, NULL), SL_OK);

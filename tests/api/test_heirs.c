@@ -106,7 +106,8 @@ static void want_maker(struct heirs *h, const char *who)
 /* DEAL-7: a yes to a maker binds nobody for ever, but who leaves that one out is told. */
 static void trustee__who_wants_another_maker_is_told_before_both_yeses(void)
 {
-    static const char told[] = "you said yes to 't7' as maker, whom this order leaves out";
+    static const char told[] =
+        "you voted for 't7' as administrator, but this motion leaves them out";
     struct sl_order_shown line;
     struct heirs h = { 0 };
 
@@ -225,7 +226,8 @@ static void dealer__who_cheats_one_is_named_and_nothing_is_accepted(void)
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
         CHECK_EQ(invite(&h, crew_trustee(i)), SL_OK);
     CHECK_EQ(crew_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "'t2' dealt falsely") && world_said(&h.c.w, "nothing was accepted"));
+    CHECK(world_said(&h.c.w, "'t2' sent invalid share pieces") &&
+          world_said(&h.c.w, "nothing was accepted"));
     CHECK(!has_share(&h, "t4"));
     CHECK_EQ(crew_accept(&h.c, NULL, "t5"), SL_OK); /* t5's value is right */
     CHECK_EQ(crew_accept(&h.c, NULL, "t6"), SL_OK);

@@ -65,7 +65,7 @@ static void heirs_speak(struct heirs *h, struct sl_voice_got *ret)
 {
     CHECK_EQ(voice(h, "maker", "new", ret), SL_E_RETRY);
     CHECK_EQ(sign(h, "t1", ret->sha256), SL_E_REFUSED); /* VOICE-16 */
-    CHECK(world_said(&h->c.w, "enough of them have to sign it first"));
+    CHECK(world_said(&h->c.w, "enough of them must sign it first"));
     CHECK_EQ(sign(h, "t4", ret->sha256), SL_OK);
     CHECK_EQ(voice(h, "maker", "new", ret), SL_E_RETRY);
     CHECK(!world_is_there(&h->c.w, "voice-new/VOICE.txt"));
@@ -110,7 +110,7 @@ static void heirs__have_a_voice_that_the_one_before_leads_to(void)
     CHECK_EQ(check(&h, given(&h, "new", "VOICE.txt"), given(&h, "old", "VOICE.txt"), &is),
              SL_E_UNSAFE);
     CHECK(strcmp(is.next_digits, got.digits) == 0 && strstr(is.sentence, got.digits) != NULL);
-    CHECK(strstr(is.sentence, "Telephone somebody you knew before") != NULL);
+    CHECK(strstr(is.sentence, "Call somebody whom you already know") != NULL);
     CHECK_EQ(check(&h, given(&h, "new", "VOICE.txt"), NULL, &is), SL_E_USAGE);
 
     /* Another home has the same one; what came by hand lies in one folder only. */
@@ -151,7 +151,7 @@ static void letter__is_signed_by_new_trustees_and_judged_once_their_voice_is_fil
                                            .out = given(&h, "new", "letter.1.sig"),
                                            .yes = true };
     CHECK_EQ(crew_answer_as(&h.c, NULL, "t1", &by_hand), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "others speak for the film's makers now"));
+    CHECK(world_said(&h.c.w, "new trustees sign for the film-makers now, so your signature"));
     CHECK_EQ(sign(&h, "t5", said.sha256), SL_OK);
     CHECK_EQ(sign(&h, "t6", said.sha256), SL_OK);
     CHECK_EQ(say(&h, &said), SL_OK);
@@ -223,7 +223,8 @@ static void film__of_new_trustees_leads_to_their_voice(void)
     hand_over(&h);
     heirs_speak(&h, &got);
     CHECK_EQ(release(&h, &made), SL_E_REFUSED); /* begun in the voice before */
-    CHECK(world_said(&h.c.w, "others speak for the film's makers by now, and 1 of 2 had signed"));
+    CHECK(world_said(&h.c.w, "new trustees sign for the film-makers now, and only 1 of the 2 "
+                             "previous trustees needed had signed"));
     folder_remove(world_path(&h.c.w, "night"));
     CHECK(sign(&h, "t1", got.sha256) == SL_OK && sign(&h, "t3", got.sha256) == SL_OK);
     released(&h, "t4", "t6");
@@ -271,7 +272,7 @@ static void film__is_taken_back_by_those_who_released_it(void) /* WITHDRAW-2 */
     CHECK_EQ(sign(&h, "t1", back.sha256), SL_OK);
     CHECK_EQ(against(&h, "t2", sl_object_release, &back), SL_OK);
     CHECK_EQ(against(&h, CREW_EDITOR, sl_withdraw_release, &back), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "can no longer be taken back"));
+    CHECK(world_said(&h.c.w, "can no longer be withdrawn"));
     CHECK_EQ(check_film(&h, "old", &is), SL_OK);
     CHECK(is.asked_back && !is.withdrawn && is.objections == 1);
     crew_end(&h.c);
@@ -296,7 +297,7 @@ static void past_trustee__signs_no_second_voice(void)
         "another that was signed");
     inside_leave(&t1);
     CHECK_EQ(sign(&h, "t1", got.sha256), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "nobody does that twice"));
+    CHECK(world_said(&h.c.w, "cannot sign a second one"));
     crew_end(&h.c);
 }
 
@@ -335,7 +336,7 @@ static void heirs__hand_their_word_on_in_their_turn(void)
     CHECK_EQ(voice(&h, CREW_EDITOR, "third", &third), SL_E_RETRY);
     CHECK(sign(&h, "t7", third.sha256) == SL_OK && sign(&h, "t8", third.sha256) == SL_OK);
     CHECK_EQ(sign(&h, "t1", third.sha256), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "others have spoken for the makers after you"));
+    CHECK(world_said(&h.c.w, "other trustees came after you"));
     CHECK_EQ(sign(&h, "t4", third.sha256), SL_OK);
     CHECK(!world_is_there(&h.c.w, "t4/identity.txt"));
     CHECK_EQ(sign(&h, "t5", third.sha256), SL_OK);
@@ -398,7 +399,7 @@ static void past_trustee__killed_while_their_card_is_wiped_loses_no_voice(void)
         CHECK(world_is_there(&h.c.w, "t4/identity.txt"));
         ended = world_apart(t4_looks, NULL);
         CHECK_EQ(sign(&h, "t4", third.sha256), SL_E_REFUSED);
-        CHECK(world_said(&h.c.w, "nobody does that twice"));
+        CHECK(world_said(&h.c.w, "cannot sign a second one"));
         CHECK(!world_is_there(&h.c.w, "t4/identity.txt"));
         if (check_failures != 0)
             printf("# that was with the kill at write %ju: %s\n", (uintmax_t)dies_at,

@@ -145,7 +145,7 @@ static void copy__lies_on_another_disk_than_the_home(void)
     world_folder(&w, "first"); /* it was put in once more */
     CHECK_EQ(symlink("../abroad", world_path(&w, "first/safelight")), 0);
     CHECK_EQ(copy_to(&w, NULL, "first", out), SL_E_USAGE);
-    CHECK(world_said(&w, "it wants another disk"));
+    CHECK(world_said(&w, "choose another disk for the copy"));
     world_end(&w);
 }
 
@@ -159,7 +159,7 @@ static void home__is_made_only_in_a_folder_of_its_own(void)
     CHECK(world_said(&w, "is not empty"));
     CHECK(!world_is_there(&w, "taken/productions"));
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_E_USAGE); /* there is one */
-    CHECK(world_said(&w, "is already a home of production"));
+    CHECK(world_said(&w, "is already a key folder of production"));
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "abroad"), SL_E_USAGE);
     world_folder(&w, "empty");
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ABROAD, "empty"), SL_OK);
@@ -201,7 +201,7 @@ static void home__on_set_reads_nothing_and_makes_no_home(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     w.reader = "on-set";
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_E_REFUSED);
-    CHECK(world_said(&w, "can only write"));
+    CHECK(world_said(&w, "is write-only"));
     (void)snprintf(in, sizeof in, "grep -rqa AGE-SECRET-KEY %.80s", world_path(&w, "on-set"));
     int found = 0;
     pid_t pid = fork();

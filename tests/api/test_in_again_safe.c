@@ -64,7 +64,7 @@ static void offload__does_not_count_who_lacks_an_old_pack(void)
     CHECK_EQ(v.referred_files, 2);
     CHECK_EQ(v.proved, 3);
     CHECK_EQ(v.may_be_lost, 1);
-    CHECK(world_said(&w, "keeper 'k1' has not proved what earlier rolls hold"));
+    CHECK(world_said(&w, "in earlier rolls, and that part is not verified at keeper 'k1'"));
     world_hide(&w, 2, true);
     again_comes_back(&w, "camera/A001~2", "card");
     world_end(&w);
@@ -86,7 +86,7 @@ static void offload__sends_all_while_keepers_are_away(void)
     for (unsigned gone = 1; gone <= 3; gone++)
         world_hide(&w, gone, true);
     CHECK(world_offload(&w, NULL, "B001", &v) != SL_OK);
-    CHECK(world_said(&w, "what earlier rolls hold cannot be known now"));
+    CHECK(world_said(&w, "cannot search the earlier rolls"));
     world_end(&w);
 }
 
@@ -178,7 +178,7 @@ static void offload__notices_a_reader_that_lies_about_a_known_clip(void)
             CHECK_EQ(v.referred_files, 1);
         } else {
             CHECK_EQ(rc, SL_E_BROKEN);
-            CHECK(world_said(&w, "two readings of 'CLIP/C0001.MXF' differ"));
+            CHECK(world_said(&w, "two reads of 'CLIP/C0001.MXF' differ"));
             again_offload(&w, "A001", &v);
         }
         again_comes_back(&w, "camera/A001~2", "card");
@@ -480,7 +480,7 @@ static void offload__asks_again_for_what_it_refers_to(void)
     spoil_first(&w, 1, AGAIN_LOSES);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(v.proved, 2);
-    CHECK(world_said(&w, "keeper 'k1' has not proved what earlier rolls hold"));
+    CHECK(world_said(&w, "in earlier rolls, and that part is not verified at keeper 'k1'"));
     world_end(&w);
 }
 
@@ -550,8 +550,8 @@ static void check__names_the_last_offload_of_a_name(void)
     static const struct {
         const char *roll, *later;
     } asked[] = { { "A", NULL },
-                  { "A001~1", "'A001~3' is a later offload" },
-                  { "A001~2", "'A001~3' is a later offload" },
+                  { "A001~1", "'A001~3' is a later, complete offload" },
+                  { "A001~2", "'A001~3' is a later, complete offload" },
                   { "A001~3", NULL },
                   { "A0010", NULL } };
     struct sl_verdict v;
@@ -570,7 +570,7 @@ static void check__names_the_last_offload_of_a_name(void)
         const char *said = NULL;
         CHECK_EQ(again_check(&w, asked[i].roll, false, &c), SL_E_UNSAFE);
         for (unsigned n = 0; n < c.verdict.remark_count; n++)
-            if (strstr(c.verdict.remarks[n], "is a later offload") != NULL)
+            if (strstr(c.verdict.remarks[n], "is a later, complete offload") != NULL)
                 said = c.verdict.remarks[n];
         CHECK_EQ(said != NULL, asked[i].later != NULL);
         CHECK(said == NULL || asked[i].later == NULL || strstr(said, asked[i].later) == said);

@@ -170,7 +170,7 @@ static void offers_the_whole_one(struct world *w)
     CHECK(strncmp(named, "A001~", 5) == 0);
     CHECK(world_same(w, "card", "whole"));
     CHECK_EQ(world_restore(w, NULL, "camera/A001", "first", NULL), SL_OK);
-    CHECK(world_said(w, "all of it, and the rest, is in: camera/A001~"));
+    CHECK(world_said(w, "the complete roll is: camera/A001~"));
     CHECK(world_is_there(w, "first/CLIP/C0002.partly.MP4"));
 }
 
@@ -203,7 +203,7 @@ static void offload__goes_past_a_folder_that_cannot_be_read(void)
     world_file(&w, "card/LOST/C0009.MP4", 9, 5000);
     folder = "LOST";
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'LOST' was left out: the card does not give it"));
+    CHECK(world_said(&w, "'LOST' was left out: it cannot be read from the card"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(has_gap(&w, "card/CLIP/C0005.MP4", "back/CLIP/C0005.MP4", 0, 0));
     CHECK(holds(&w, "back/partly.txt", "LOST\n  nothing of it\n"));
@@ -225,8 +225,8 @@ static void offload__names_what_a_folder_does_not_give_any_more(void)
     inside = "CLIP/ALL";
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(v.reason_count, 5);
-    CHECK(world_said(&w, "C0001.MP4' was left out: the card does not give it"));
-    CHECK(world_said(&w, "C0005.MP4' was left out: the card does not give it"));
+    CHECK(world_said(&w, "C0001.MP4' was left out: it cannot be read from the card"));
+    CHECK(world_said(&w, "C0005.MP4' was left out: it cannot be read from the card"));
     CHECK(strstr(w.heard, "C0009") == NULL);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_is_there(&w, "back/CLIP/ALL/C0009.MP4"));
@@ -259,7 +259,7 @@ static void offload__calls_no_clip_cut_that_is_whole(void)
     begin(&w, &os);
     places[0] = (struct bad){ .file = "C0002.MP4", .from = 700000, .until = 700001, .fails = 4 };
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_E_UNSAFE);
-    CHECK(world_said(&w, "C0002.MP4' was read whole only at a later try"));
+    CHECK(world_said(&w, "C0002.MP4' could be read completely only on a retry"));
     CHECK(strstr(w.heard, "0 B") == NULL);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(has_gap(&w, "card/CLIP/C0002.MP4", "back/CLIP/C0002.partly.MP4", 0, 0));
@@ -297,7 +297,7 @@ static void offload__knows_a_card_that_is_gone(void)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     gone = true;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_SYSTEM);
-    CHECK(world_said(&w, "the card was pulled out, or it"));
+    CHECK(world_said(&w, "it was removed, or the card, reader or cable is faulty"));
     world_end(&w);
 }
 
@@ -314,7 +314,7 @@ static void offload__of_a_slow_dying_card_comes_to_an_end(void)
     slow_s = 30;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     CHECK(reads < 60);
-    CHECK(world_said(&w, "trying the card's bad places again"));
+    CHECK(world_said(&w, "retrying the unreadable areas of the card"));
     world_end(&w);
 }
 

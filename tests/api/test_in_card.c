@@ -69,7 +69,7 @@ static void offload__refuses_a_card_that_reads_differently(void)
         os.saw = lying;
         os.who = &lie;
         CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_E_BROKEN);
-        CHECK(world_said(&w, "two readings of 'CLIP/a.bin' differ"));
+        CHECK(world_said(&w, "two reads of 'CLIP/a.bin' differ"));
         CHECK(strcmp(w.err.kind, "card-read") == 0);
         (void)snprintf(words, sizeof words, "at byte %jd", (intmax_t)rows[i].at);
         CHECK(world_said(&w, words));
@@ -96,7 +96,7 @@ static void offload__sends_afresh_what_reads_differently_later(void)
     os.saw = lying;
     os.who = &lie;
     CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_OK);
-    CHECK(world_said(&w, "not what the card holds now"));
+    CHECK(world_said(&w, "the card differs from the data that an earlier run sent"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001~2", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));
     world_end(&w);
@@ -198,10 +198,14 @@ static void offload__says_that_the_card_fails(void)
         bool ever;
         const char *said, *kind;
     } rows[] = {
-        { "a bad sector", 0, EIO, false, "or try another reader; do not format it", "card-read" },
-        { "pulled out at once", 1, ENODEV, true, "put it in again", "card-changed" },
-        { "pulled out at the first reading", 4, ENODEV, true, "put it in again", "card-changed" },
-        { "pulled out at the second", 6, ENOMEDIUM, true, "the card went away", "card-changed" },
+        { "a bad sector", 0, EIO, false,
+          "do not format the card; it was removed, or the card, reader or cable is faulty: insert "
+          "it again, or try another reader",
+          "card-read" },
+        { "pulled out at once", 1, ENODEV, true, "insert it again", "card-changed" },
+        { "pulled out at the first reading", 4, ENODEV, true, "insert it again", "card-changed" },
+        { "pulled out at the second", 6, ENOMEDIUM, true, "the card was disconnected",
+          "card-changed" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -266,7 +270,7 @@ static void offload__saves_the_rest_without_a_bad_file(void)
     f.ever = false;
     f.sector = 2500000;
     CHECK_EQ(world_offload(&w, &f.os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'BAD/bad.bin' cannot be read whole"));
+    CHECK(world_said(&w, "'BAD/bad.bin' cannot be read completely"));
     struct sl_offload job = world_offload_job(&w, "A002"); /* nor is it asked for again */
     job.leave_out = none;
     job.leave_out_count = 1;
@@ -274,7 +278,7 @@ static void offload__saves_the_rest_without_a_bad_file(void)
     job.leave_out = bad;
     CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, &v), SL_E_UNSAFE);
     CHECK_EQ(v.proved, 3);
-    CHECK(world_said(&w, "'BAD' was left out: by your own word"));
+    CHECK(world_said(&w, "'BAD' was left out: you excluded it"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A002", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card/CLIP", "back/CLIP"));
     CHECK(access(world_path(&w, "back/BAD"), F_OK) != 0);
@@ -333,7 +337,7 @@ static void offload__says_that_the_home_cannot_be_written(void)
     const struct sl_os *with = world_os_start(&os);
     os.full[0] = "on-set";
     CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_E_SYSTEM);
-    CHECK(world_said(&w, "writing what is needed to go on"));
+    CHECK(world_said(&w, "saving the state needed to resume"));
     completes(&w);
     world_end(&w);
 }
@@ -385,7 +389,7 @@ static void offload__says_which_card_locker_or_roll_is_not_there(void)
     CHECK_EQ(world_offload(&w, NULL, "", NULL), SL_E_USAGE);
     w.home = "nowhere";
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_E_MISSING);
-    CHECK(world_said(&w, "make one with: safelight init"));
+    CHECK(world_said(&w, "to create one, run: safelight init"));
     world_end(&w);
 }
 
@@ -503,8 +507,8 @@ static void offload__sends_no_finished_part_twice(void)
     world_file(&w, "card/CLIP/a.bin", 1, 30000000);
     CHECK_EQ(offload_until(&w, 16000000, &v), SL_E_CANCELLED);
     CHECK_EQ(sscanf(w.err.text, /* NOLINT(cert-err34-c): our own words */
-                    "stopped; kept: %lf MB of %lf MB, with the keepers or in the spool; lost, and "
-                    "to be read again: %lf MB",
+                    "stopped; %lf MB of %lf MB is saved at the keepers or in the spool; %lf MB of "
+                    "the unfinished part must be read again",
                     &kept, &all, &lost),
              3);
     CHECK(kept >= 12 && kept + lost <= 30 && all >= 30 && all < 31);
@@ -564,7 +568,7 @@ static void offload__says_that_its_state_is_damaged(void)
     byte ^= 1;
     world_must(pwrite(fd, &byte, 1, 100) == 1 && close(fd) == 0, name);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-    CHECK(world_said(&w, "is damaged: the card is offloaded afresh"));
+    CHECK(world_said(&w, "is damaged: the offload starts again"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001~2", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));
     world_end(&w);

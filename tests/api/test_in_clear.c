@@ -433,7 +433,7 @@ static void offload__says_what_is_left_when_it_is_stopped(void)
     sl_end(SL_TAKE(running));
     CHECK(strncmp(world.err.text, "stopped\n", 8) == 0); /* and not what is lost of the offload */
     CHECK(v.cleared.end == SL_CLEARED_HALF && !v.safe && v.reason_count == 1);
-    CHECK(strstr(v.reasons[0], "film can still be found on this card") != NULL);
+    CHECK(strstr(v.reasons[0], "footage can still be recovered from this card") != NULL);
     world_end(&world);
 }
 

@@ -27,7 +27,7 @@ static void offload__of_an_empty_folder_asks_for_the_card(void)
     world_new(&w, 3, 2);
     world_folder(&w, "card/DCIM");
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_MISSING);
-    CHECK(strstr(w.err.text, "no file on it") != NULL);
+    CHECK(strstr(w.err.text, "the folder has no files") != NULL);
     CHECK_EQ(world_count(&w, "on-set", "state"), 0);
     CHECK_EQ(world_count(&w, "keepers", "f"), 0);
     world_end(&w);
@@ -43,7 +43,7 @@ static void offload__of_a_part_of_the_card_is_not_safe(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* nothing else is there */
     world_file(&w, "card/PRIVATE/AVCHD/BDMV/STREAM/00000.MTS", 2, 5000);
     CHECK_EQ(world_offload(&w, NULL, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "a part of the card"));
+    CHECK(world_said(&w, "only part of the card"));
     w.card = "card";
     CHECK_EQ(world_offload(&w, NULL, "A003", &v), SL_OK);
     w.card = "card/DCIM/100CANON";
@@ -71,10 +71,10 @@ static void offload__says_that_more_is_on_the_card_than_names_lead_to(void)
     again_astray(&os);
     os.fault.os.fstat = world_os_fstat;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE); /* a folder of a disk */
-    CHECK(strstr(w.heard, "belong to no file") == NULL);
+    CHECK(strstr(w.heard, "belongs to no readable file") == NULL);
     again_astray(&os);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "104.5 MB on the card belong to no file"));
+    CHECK(world_said(&w, "104.5 MB of data on the card belongs to no readable file"));
     CHECK_EQ(again_check(&w, "A002", true, &c), SL_E_UNSAFE); /* nor to who never saw the card */
     os.fault.os.space = world_os_space;                       /* the camera closed the clip */
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_OK);
@@ -124,7 +124,7 @@ static void offload__asks_keepers_whether_they_are_what_they_were(void)
     }
     world_hide(&w, 3, false);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-    CHECK(world_said(&w, "offloaded afresh"));
+    CHECK(world_said(&w, "starts again from the beginning"));
     again_comes_back(&w, "camera/A001~2", "card");
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "none", NULL), SL_E_BROKEN);
     CHECK(world_said(&w, "'A001~2' is another offload"));
@@ -143,11 +143,11 @@ static void offload__believes_keepers_that_stayed(void)
     size_t shards = world_count(&w, "keepers/1", "f");
     world_hide(&w, 1, true); /* not plugged in: that says nothing of what it holds */
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK(strstr(w.heard, "afresh") == NULL);
+    CHECK(strstr(w.heard, "starts again") == NULL);
     world_hide(&w, 1, false);
     world_hide(&w, 3, false);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-    CHECK(strstr(w.heard, "afresh") == NULL);
+    CHECK(strstr(w.heard, "starts again") == NULL);
     CHECK_EQ(world_count(&w, "keepers/1", "f"), shards);
     world_end(&w);
 }
@@ -170,7 +170,7 @@ static void goes_afresh(struct world *w, const char *roll)
     struct sl_verdict v;
 
     CHECK_EQ(world_offload(w, NULL, "A001", &v), SL_OK);
-    CHECK(world_said(w, "offloaded afresh"));
+    CHECK(world_said(w, "starts again from the beginning"));
     again_comes_back(w, roll, "card");
     world_end(w);
 }
@@ -253,7 +253,7 @@ static void send__goes_on_behind_what_a_keeper_spoilt(void)
     world_file(&w, to, 77, SL_FULL_BYTES);
     out_forget(&waits);
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
-    CHECK(world_said(&w, "other bytes than it was given: safelight keeper fill k3"));
+    CHECK(world_said(&w, "differs from the data that was sent; run: safelight keeper fill k3"));
     world_file(&w, "card/DCIM/100CANON/MVI_0002.MP4", 2, 300000);
     CHECK_EQ(world_offload(&w, NULL, "A002", &v), SL_OK);
     CHECK_EQ(v.proved, 3);
@@ -310,7 +310,7 @@ static void status__knows_of_an_offload_that_was_not_finished(void)
     begin_and_die(&w);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_E_UNSAFE);
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_E_UNSAFE);
-    CHECK(strstr(c.verdict.reasons[0], "was begun here") != NULL);
+    CHECK(strstr(c.verdict.reasons[0], "was started on this machine") != NULL);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_OK);
     world_end(&w);

@@ -106,11 +106,11 @@ static void offload__of_a_folder_sees_what_udf_counts_beside_it(void)
     w.card = "card/CLIP";
     card.names = 5000;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "more files and folders lie beside this folder"));
+    CHECK(world_said(&w, "files and folders outside this folder"));
     card.names = 0;
     card.bound = true;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "only a folder of /dev/sdx1 is mounted here"));
+    CHECK(world_said(&w, "only one folder of /dev/sdx1 is mounted here"));
     world_end(&w);
 }
 
@@ -136,7 +136,7 @@ static void offload__is_not_safe_before_every_partition_was_read(void)
         volume_count = 2;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), rows[i].safe ? SL_OK : SL_E_UNSAFE);
         CHECK(rows[i].safe || strcmp(v.reason_kinds[0], "partition") == 0);
-        CHECK(rows[i].safe || world_said(&w, "another partition, sdx2 of"));
+        CHECK(rows[i].safe || world_said(&w, "another partition, sdx2 ("));
         world_end(&w);
     }
 }

@@ -65,7 +65,7 @@ static void goes_on(struct world *w)
     size_t before = world_count(w, "keepers", "f");
 
     CHECK_EQ(world_offload(w, NULL, "A001", &v), SL_OK);
-    CHECK(strstr(w->heard, "not what the card holds") == NULL); /* it is what it holds */
+    CHECK(strstr(w->heard, "the card differs from the data") == NULL); /* it is what it holds */
     /* Each pack is a part here: what is done twice is the one that was under way. */
     bool was_done = v.resumed_bytes == 0 && before >= v.packs * w->keepers; /* but for its end */
     CHECK(was_done || world_count(w, "keepers", "f") <= (v.packs + 1) * w->keepers);

@@ -40,7 +40,7 @@ static void goes_on(struct world *w)
     struct sl_verdict v;
 
     if (world_offload(w, NULL, "A001", &v) != SL_OK) /* which the killed run knew, and noted */
-        CHECK(w->rc == SL_E_UNSAFE && world_said(w, "for it lay in memory"));
+        CHECK(w->rc == SL_E_UNSAFE && world_said(w, "because it was on a RAM disk"));
     size_t after = world_count(w, "keepers", "f");
     CHECK_EQ(v.packs, PACKS);
     /* The part is an entry, and nothing goes again; or it is not, and all of it does. */

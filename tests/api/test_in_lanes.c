@@ -204,8 +204,8 @@ static void offload__is_not_held_back_by_a_slow_keeper(void)
     CHECK(v.safe);
     CHECK_EQ(v.proved, 4);
     CHECK_EQ(v.may_be_lost, 2);
-    CHECK(world_said(&w, "until keeper 'k3' has proved"));
-    CHECK(world_said(&w, "'safelight send' goes on with it"));
+    CHECK(world_said(&w, "at keeper 'k3' are verified"));
+    CHECK(world_said(&w, "to send it, run 'safelight send'"));
     CHECK(world_count(&w, "on-set", "spool") > 0);
     CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
     CHECK_EQ(sent.waiting, 0);
@@ -229,7 +229,7 @@ static void offload__stopped_while_it_pushes_speaks_its_verdict(void)
     CHECK_EQ(offload_until_pushing(&w, &s, &watch, &v), SL_E_CANCELLED);
     CHECK(watch.seen && !v.safe);
     CHECK_EQ(v.proved, 2);
-    CHECK(world_said(&w, "held by 2 of 3 keepers, not yet safe"));
+    CHECK(world_said(&w, "verified at 2 of 3 keepers, not yet safe"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     CHECK_EQ(v.proved, 3);
     same_again(&w);
@@ -250,7 +250,7 @@ static void offload__looks_at_the_card_again_after_pushing(void)
     (void)slow_start(&s, "keepers/3", 0);
     CHECK_EQ(offload_until_pushing(&w, &s, &watch, &v), SL_E_BROKEN);
     CHECK(watch.seen && !v.safe);
-    CHECK(strstr(w.err.text, "changed while it was offloaded") != NULL);
+    CHECK(strstr(w.err.text, "changed during the offload") != NULL);
     world_end(&w);
 }
 
@@ -393,7 +393,7 @@ static void offload__asks_a_late_keeper_for_its_disk(void)
         late_world = NULL;
         CHECK_EQ(v.proved, 2);
         CHECK_EQ(v.may_be_lost, same ? 0 : 1);
-        CHECK(same == 0 || world_said(&w, "1 keeper on a disk of its own"));
+        CHECK(same == 0 || world_said(&w, "verified on only 1 disk"));
         world_end(&w);
     }
 }

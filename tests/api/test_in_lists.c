@@ -197,33 +197,33 @@ static void offload__holds_the_card_against_its_lists(void)
         const char *says;
         bool safe, written; /* written: a generation of ours */
     } rows[] = {
-        { "a history that agrees", one_generation, "the MHL on the card agrees: files 2", true,
+        { "a history that agrees", one_generation,
+          "match the checksum manifest (MHL) on the card: 2", true, true },
+        { "a file that is new", new_file, "not in any checksum manifest (MHL) on the card: 1", true,
           true },
-        { "a file that is new", new_file, "no MHL on the card names these files: 1", true, true },
         { "an altered file", altered,
-          "agreement with the MHL on the card: 'b': it is not what was "
-          "written down (md5 in '0001_",
-          false, true },
-        { "a missing file", missing, "'b': it was written down, and is not there", false, true },
-        { "a file that was sorted", sorted, "lie elsewhere on it, with the same bytes: 1", true,
+          "the card's MHL check failed: 'b': it differs from the manifest (md5 in '0001_", false,
           true },
-        { "a book of the camera's", rewritten_later, "of its own anew after the MHL", true, true },
-        { "a damaged one", damaged, "'MEDIAPRO.XML': it is not what was", false, true },
+        { "a missing file", missing, "'b': it is listed, but missing", false, true },
+        { "a file that was sorted", sorted, "found unchanged under another path: 1", true, true },
+        { "a book of the camera's", rewritten_later, "that the camera rewrote after", true, true },
+        { "a damaged one", damaged, "'MEDIAPRO.XML': it differs from the manifest", false, true },
         { "a list that was changed", changed_list, "was changed after it was written", false,
           false },
-        { "a gap in the chain", gap, "the chain leaves out a generation (1)", false, false },
+        { "a gap in the chain", gap, "the chain skips a generation (1)", false, false },
         { "no chain", no_chain, "the history has no chain file", false, false },
-        { "an altered file of a nested history", nested, "'CLIP/a.bin': it is not what", false,
+        { "an altered file of a nested history", nested, "'CLIP/a.bin': it differs from", false,
           true },
-        { "a classic list", classic, "'b': it is not what was written down (md5 in 'A001.mhl')",
-          false, true },
-        { "a list written on Windows", of_windows, "the MHL on the card agrees: files 2", true,
+        { "a classic list", classic, "'b': it differs from the manifest (md5 in 'A001.mhl')", false,
           true },
-        { "a list of SHA-256 alone", of_sha256, "the MHL on the card agrees: files 1", true, true },
+        { "a list written on Windows", of_windows,
+          "match the checksum manifest (MHL) on the card: 2", true, true },
+        { "a list of SHA-256 alone", of_sha256, "match the checksum manifest (MHL) on the card: 1",
+          true, true },
         { "an altered file in one", altered_since_sha256, "(sha256 in 'A001.mhl')", false, true },
-        { "a list without hashes", without_hashes,
-          "has no hash of them, so nothing was compared: 1", true, true },
-        { "a file called ascmhl", in_the_way, "the roll has no MHL of its own", true, false },
+        { "a list without hashes", without_hashes, "lists them without a checksum: 1", true, true },
+        { "a file called ascmhl", in_the_way, "no checksum manifest (MHL) was written for the roll",
+          true, false },
     };
     struct world w;
 
@@ -271,8 +271,8 @@ static void offload__keeps_to_what_a_history_leaves_out(void)
     sl_mhl_ignore_clear(&tmp);
     world_file(&w, "card/CLIP/later.tmp", 5, 100);
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
-    CHECK(world_said(&w, "the MHL on the card agrees: files 2"));
-    CHECK(!world_said(&w, "no MHL on the card names"));
+    CHECK(world_said(&w, "match the checksum manifest (MHL) on the card: 2"));
+    CHECK(!world_said(&w, "not in any checksum manifest"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     (void)snprintf(all, sizeof all,
                    "cd '%s' && cmp CLIP/later.tmp '%s' && cd ascmhl && "
@@ -303,7 +303,7 @@ static void offload__takes_the_word_for_what_was_deleted(void)
     CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE);
     said[0] = "./CLIP//a.bin";
     CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
-    CHECK(v.safe && v.mhl.missing == 1 && world_said(&w, "by your word these were deleted"));
+    CHECK(v.safe && v.mhl.missing == 1 && world_said(&w, "you declared as deleted on purpose"));
     world_end(&w);
 }
 
@@ -612,7 +612,7 @@ static void offload__killed_within_its_list_goes_on_there(void)
         CHECK_EQ(world_apart(dying, &a), WORLD_KILLED);
         sl_rc rc = world_restore(&w, NULL, "camera/A001", "back", NULL);
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-        CHECK(strstr(w.heard, "afresh") == NULL);
+        CHECK(strstr(w.heard, "starts again") == NULL);
         CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
         CHECK_EQ(verify(&w, "back", "camera/A001", &m), SL_OK);
         CHECK(m.generations == 2 && m.agreed == 420);

@@ -51,7 +51,7 @@ static void nobody__counts_a_keeper_in_the_cards_folder(void)
         w.card = rows[i].given;
         w.home = rows[i].home;
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-        CHECK(world_said(&w, "'k1' lies on the card's own disk"));
+        CHECK(world_said(&w, "'k1' does not count: it is on the same disk as the card"));
         CHECK_EQ(v.proved, 1);
         for (unsigned recall = 0; recall < 2; recall++) {
             CHECK_EQ(again_check(&w, "A001", recall != 0, &told), SL_E_UNSAFE);
@@ -124,9 +124,9 @@ static void offload__believes_labels_on_a_disk_that_stays_and_says_so(void)
         unplugs = out != 0;
         w.home = "abroad";
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), unplugs ? SL_E_UNSAFE : SL_OK);
-        CHECK(world_said(&w, unplugs ? "'k2' lies on the card's own disk"
-                                     : "this machine sees 2 keepers on the card's disk"));
-        CHECK(unplugs || world_said(&w, "sees 2 of these keepers on a disk that they share"));
+        CHECK(world_said(&w, unplugs ? "'k2' does not count: it is on the same disk as the card"
+                                     : "this machine detects 2 keepers on the card's own disk"));
+        CHECK(unplugs || world_said(&w, "detects that 2 of these keepers share a disk"));
         CHECK_EQ(v.proved, unplugs ? 1 : 3);
         CHECK_EQ(again_check(&w, "A001", false, &told), unplugs ? SL_E_UNSAFE : SL_OK);
         CHECK_EQ(again_check(&w, "A001", true, &told), unplugs ? SL_E_UNSAFE : SL_OK);
@@ -170,7 +170,7 @@ static void offload__believes_zfs_only_on_the_persons_word(void)
         os.fault.os.forget = zfs_forget;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), word != 0 ? SL_OK : SL_E_UNSAFE);
         CHECK_EQ(v.proved, word != 0 ? 2 : 0);
-        CHECK(world_said(&w, word != 0 ? "that ZFS keeps no file of these 2 keepers in memory"
+        CHECK(world_said(&w, word != 0 ? "ZFS really does not cache the files of 2 keepers"
                                        : "'zfs set primarycache=metadata'"));
         world_end(&w);
     }

@@ -13,7 +13,7 @@ static void offload__of_a_part_says_what_was_not_read(void)
     } rows[] = {
         { { "DCIM/100MSDCF/DSC00001.JPG", "PRIVATE/M4ROOT/CLIP/C0001.MP4" },
           "PRIVATE/M4ROOT",
-          "a part of the card, and 'DCIM' was not read: offload the folder that holds both" },
+          "only part of the card, and 'DCIM' was not read: offload the folder that contains both" },
         { { "CONTENTS/CLIPS001/INDEX.MIF", "CONTENTS/CLIPS002/INDEX.MIF" },
           "CONTENTS/CLIPS001",
           "'CLIPS002' was not read" },
@@ -62,8 +62,8 @@ static void offload__of_one_day_of_a_recorder_is_not_safe(void)
     (void)world_os_start(&os);
     os.fault.os.space = fat_space;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "104.8 MB more lie beside this folder"));
-    CHECK(world_said(&w, "offload its top folder"));
+    CHECK(world_said(&w, "104.8 MB of data outside this folder"));
+    CHECK(world_said(&w, "offload the top folder of the card or disk"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* no card: other file systems */
     world_end(&w);
 }
@@ -93,7 +93,7 @@ static void offload__is_not_safe_where_the_card_cannot_be_listed(void)
     (void)world_os_start(&os);
     os.fault.os.list = failing_list;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "may be a part of the card"));
+    CHECK(world_said(&w, "may be only part of the card"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     world_end(&w);
 }
@@ -120,12 +120,12 @@ static void offload__leaves_out_what_people_write(void)
     job.leave_out = lower;
     job.leave_out_count = 1;
     CHECK_EQ(world_offload_as(&w, &os.fault.os, &job, &v), SL_E_USAGE);
-    CHECK(world_said(&w, "write it as the card does"));
+    CHECK(world_said(&w, "spell it as the card does"));
     CHECK(world_said(&w, "--leave-out 'DCIM/BAD'"));
     CHECK_EQ(world_count(&w, "keepers", "f"), 0);
     job.leave_out = completed;
     CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'DCIM/BAD' was left out: by your own word"));
+    CHECK(world_said(&w, "'DCIM/BAD' was left out: you excluded it"));
     world_end(&w);
 }
 

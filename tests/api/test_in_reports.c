@@ -167,7 +167,7 @@ static void report__writes_over_nothing_and_not_onto_the_card(void)
     hostile_card(&w);
     world_folder(&w, "hand");
     CHECK_EQ(offload(&w, "A001", "card/CLIP"), SL_E_USAGE);
-    CHECK(world_said(&w, "that is on the card"));
+    CHECK(world_said(&w, "it is on the card, which must not be changed"));
     CHECK_EQ(offload(&w, "A001", "nowhere"), SL_E_USAGE);
     world_hide(&w, 1, true);
     world_hide(&w, 2, true);

@@ -32,7 +32,7 @@ static void offload__looks_for_room_first(void)
     (void)world_os_start(&os);
     os.fault.os.space = little_space;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_E_SYSTEM);
-    CHECK(world_said(&w, "keeper 'k2' has room for"));
+    CHECK(world_said(&w, "keeper 'k2' has 1.0 MB free, but this card needs"));
     CHECK_EQ(world_count(&w, "keepers", NULL), before);
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     world_end(&w);
@@ -53,7 +53,7 @@ static void offload__does_not_end_for_one_keeper_that_is_full(void)
     os.fault.os.space = little_space;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
     CHECK_EQ(v.proved, 3);
-    CHECK(world_said(&w, "what it should hold waits here"));
+    CHECK(world_said(&w, "its data will wait in the spool"));
     CHECK_EQ(world_count(&w, "keepers/2", NULL), before);
     CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
     CHECK(sent.objects > 0 && world_count(&w, "keepers/2", NULL) > before);

@@ -137,7 +137,7 @@ static void small__lie_nowhere_in_the_clear(void)
         return;
     begin(&w);
     CHECK_EQ(offload(&w, see_all(), NOTHING, &safe), SL_OK);
-    CHECK(safe && world_said(&w, "small copies made: 1"));
+    CHECK(safe && world_said(&w, "proxy clips generated: 1"));
     CHECK(atomic_load(&seeing.bytes) > 1u << 20);
     CHECK_EQ(atomic_load(&seeing.seen), 0);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001-proxies", "back", NULL), SL_OK);
@@ -165,7 +165,7 @@ static void small__that_were_stopped_are_made_later(void)
     CHECK(world_is_there(&w, "first/M4ROOT/CLIP/Proxy/C0001.MP4"));
     CHECK(!world_is_there(&w, "first/M4ROOT/CLIP/Proxy/C0002.MP4"));
     CHECK_EQ(offload(&w, NULL, NOTHING, &safe), SL_OK);
-    CHECK(safe && world_said(&w, "small copies made: 1"));
+    CHECK(safe && world_said(&w, "proxy clips generated: 1"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001-proxies~2", "second", NULL), SL_OK);
     CHECK(!world_is_there(&w, "second/M4ROOT/CLIP/Proxy/C0001.MP4"));
     CHECK(world_is_there(&w, "second/M4ROOT/CLIP/Proxy/C0002.MP4"));
@@ -183,7 +183,7 @@ static void small__end_their_roll_without_the_card(void)
         return;
     begin(&w);
     CHECK_EQ(offload(&w, NULL, PULLED, &safe), SL_OK);
-    CHECK(safe && world_said(&w, "the card was taken out"));
+    CHECK(safe && world_said(&w, "the card was removed"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001-proxies", "back", &back), SL_OK);
     CHECK(world_is_there(&w, "back/M4ROOT/CLIP/Proxy/C0001.MP4"));
     world_end(&w);

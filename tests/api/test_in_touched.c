@@ -90,7 +90,8 @@ static void goes_on(struct world *w, bool systems_came)
     again_offload(w, "A001", &v);
     CHECK(v.resumed_bytes > 0);
     if (systems_came)
-        CHECK(world_said(w, "came or changed after this roll was begun"));
+        CHECK(
+            world_said(w, "changed its own system files on the card after this roll was started"));
     CHECK_EQ(rolls(w), 1);
     again_comes_back(w, "camera/A001", "was");
 }
@@ -158,7 +159,7 @@ static void offload__is_safe_once_the_kernel_mounts_the_card(void)
         filling.fault.os.space = served_space;
         filling.fault.os.disk = phone ? no_disk : its_disk;
         CHECK_EQ(world_offload(&w, served, "A001", &v), SL_E_UNSAFE);
-        CHECK(world_said(&w, phone ? "put the card itself into a reader"
+        CHECK(world_said(&w, phone ? "put the card itself into a card reader"
                                    : "mount it with the kernel's driver (exFAT: udisksctl mount"));
     }
     for (size_t i = 0; i < 2; i++) {
@@ -413,12 +414,12 @@ static void offload__remarks_a_card_with_two_names(void)
     world_hide(&w, 1, false);
     in_tehran(&w);
     CHECK_EQ(world_offload(&w, NULL, "A002", NULL), SL_OK);
-    CHECK(world_said(&w, "this card was begun here as 'A001'"));
-    CHECK(world_said(&w, "which name does its tape say?"));
+    CHECK(world_said(&w, "this card was also started here as 'A001'"));
+    CHECK(world_said(&w, "check the name on the card's label"));
     world_file(&w, "card/CLIP/C0003.MXF", 9, 5000);
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK); /* another card, by an old name */
     CHECK(world_said(&w, "another card was offloaded here as 'A001'"));
-    CHECK(!strstr(w.heard, "this card was begun here as"));
+    CHECK(!strstr(w.heard, "started here as"));
     world_end(&w);
 }
 
@@ -431,16 +432,16 @@ static void offload__remarks_names_of_finished_rolls(void)
     card_of(&w, 1200000);
     w.home = "abroad";
     again_offload(&w, "A001", &v);
-    CHECK(!strstr(w.heard, "tape"));
+    CHECK(!strstr(w.heard, "card's label"));
     again_offload(&w, "A001", &v); /* the same card by the same name is no news */
-    CHECK(!strstr(w.heard, "tape"));
+    CHECK(!strstr(w.heard, "card's label"));
     again_offload(&w, "A002", &v);
-    CHECK(world_said(&w, "files of this card were offloaded before as 'A001'"));
-    CHECK(!strstr(w.heard, "is called"));
+    CHECK(world_said(&w, "files on this card were offloaded before as 'A001'"));
+    CHECK(!strstr(w.heard, "is also called"));
     world_file(&w, ITEMS[0], 7, 1300000);
     world_file(&w, ITEMS[1], 8, 1300000);
     again_offload(&w, "A001", &v);
-    CHECK(world_said(&w, "an earlier roll is called 'A001' as well"));
+    CHECK(world_said(&w, "an earlier roll is also called 'A001'"));
     CHECK(!strstr(w.heard, "were offloaded before"));
     world_end(&w);
 }

@@ -113,14 +113,14 @@ static void offload__says_safe_only_when_each_condition_holds(void)
           false },
         { "a clock in 1980", clock_in_1980, NULL, 4, NULL, true },
         { "a link on the card", link_on_card, "'shortcut' was left out", 4, NULL, false },
-        { "many links", many_links, "more were left out", 4, NULL, false },
+        { "many links", many_links, "more items were left out", 4, NULL, false },
         { "a fifo on the card", fifo_on_card, "'pipe' was left out", 4, NULL, false },
-        { "a card in memory", card_in_memory, "may have come from memory", 4, NULL, true },
-        { "a cache that sticks", cache_that_sticks, "may have come from memory", 0, NULL, false },
-        { "a keeper in memory", keeper_in_memory, NULL, 3, "'k2' lies in memory", true },
-        { "a keeper away", keeper_away, NULL, 3, "until keeper 'k4' has proved", true },
-        { "only k have proved", two_away, "2 keepers on different disks", 2, NULL, true },
-        { "a full keeper", keeper_full, NULL, 3, "until keeper 'k1' has proved", true },
+        { "a card in memory", card_in_memory, "may have come from a cache", 4, NULL, true },
+        { "a cache that sticks", cache_that_sticks, "may have come from a cache", 0, NULL, false },
+        { "a keeper in memory", keeper_in_memory, NULL, 3, "'k2' is on a RAM disk", true },
+        { "a keeper away", keeper_away, NULL, 3, "at keeper 'k4' are verified", true },
+        { "only k have proved", two_away, "verified on only 2 different disks", 2, NULL, true },
+        { "a full keeper", keeper_full, NULL, 3, "at keeper 'k1' are verified", true },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -136,17 +136,19 @@ static void offload__says_safe_only_when_each_condition_holds(void)
         CHECK_EQ(world_offload(&w, with, "A001", &v), rows[i].reason == NULL ? SL_OK : SL_E_UNSAFE);
         CHECK(rows[i].reason == NULL || world_said(&w, rows[i].reason));
         CHECK(rows[i].remark == NULL || world_said(&w, rows[i].remark));
-        CHECK(rows[i].make != clock_in_1980 || world_said(&w, "clock stands before 2024"));
+        CHECK(rows[i].make != clock_in_1980 || world_said(&w, "clock shows a date before 2024"));
         CHECK((world_count(&w, "on-set", "spool") > 0) >= waits);
         CHECK(rows[i].reason != NULL || v.may_be_lost == rows[i].proved - 2);
         CHECK_EQ(v.proved, rows[i].proved);
         CHECK_EQ(v.need, 2);
         CHECK_EQ(v.keepers, 4);
         CHECK_EQ(v.far, 0);
-        CHECK(strstr(v.sentence, rows[i].reason != NULL ? "do not format"
-                                 : rows[i].remark != NULL
-                                     ? "safe to format: any 1 of the 3"
-                                     : "safe to format: any 2 of the 4") != NULL);
+        CHECK(strstr(v.sentence,
+                     rows[i].reason != NULL ? "do not format"
+                     : rows[i].remark != NULL
+                         ? "safe to format: the footage survives the loss of any 1 of the 3"
+                         : "safe to format: the footage survives the loss of any 2 of the 4") !=
+              NULL);
         for (unsigned k = 3; k <= 4; k++)
             if (access(world_path(&w, k == 3 ? "keepers/away-3" : "keepers/away-4"), F_OK) == 0)
                 world_hide(&w, k, false);
@@ -180,7 +182,7 @@ static void offload__says_copied_here_only_of_what_waits_here(void)
     for (unsigned i = 1; i <= 4; i++)
         world_hide(&w, i, true);
     CHECK_EQ(world_offload(&w, NULL, "A002", &v), SL_E_UNSAFE);
-    CHECK(strcmp(v.sentence, "copied here, not yet safe: do not format this card") == 0);
+    CHECK(strcmp(v.sentence, "copied to this machine, not yet safe: do not format this card") == 0);
     world_end(&w);
 }
 
@@ -196,7 +198,7 @@ static void offload__counts_the_reasons_without_room(void)
         world_hide(&w, i, true);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(v.reason_count, SL_REASON_MAX);
-    CHECK(strstr(v.reasons[0], "1 keeper on a disk of its own") != NULL);
+    CHECK(strstr(v.reasons[0], "verified on only 1 disk") != NULL);
     CHECK(strcmp(v.reasons[SL_REASON_MAX - 1], "and 9 more") == 0); /* 31 keepers and the first */
     world_end(&w);
 }
@@ -214,9 +216,9 @@ static void offload__counts_two_keepers_of_one_device_once(void)
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "2 keepers on different disks have proved"));
+    CHECK(world_said(&w, "verified on only 2 different disks"));
     CHECK(world_said(&w, "shares a disk"));
-    CHECK(world_said(&w, "device= on each of them says otherwise"));
+    CHECK(world_said(&w, "if they are separate, declare device= for each"));
     CHECK_EQ(v.proved, 3);
     CHECK_EQ(v.may_be_lost, 0);
     world_end(&w);
@@ -272,12 +274,12 @@ static void offload__does_not_count_a_keeper_on_the_cards_disk(void)
     (void)world_os_start(&os);
     os.fault.os.disk = by_path;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
-    CHECK(world_said(&w, "'k3' lies on the card's own disk"));
+    CHECK(world_said(&w, "'k3' does not count: it is on the same disk as the card"));
     CHECK_EQ(v.proved, 2);
     CHECK_EQ(v.may_be_lost, 1);
     world_hide(&w, 2, true);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "1 keeper on a disk of its own"));
+    CHECK(world_said(&w, "verified on only 1 disk"));
     world_end(&w);
 }
 
@@ -297,17 +299,18 @@ static void offload__counts_unlabelled_keepers_by_their_disk(void)
     (void)world_os_start(&os);
     os.fault.os.disk = one_disk;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "1 keeper on a disk of its own"));
+    CHECK(world_said(&w, "verified on only 1 disk"));
     (void)world_os_start(&os);
     os.fault.os.disk = no_disk;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "1 keeper on a disk of its own"));
-    CHECK(strstr(w.heard, "not checked: that") == NULL && strstr(w.heard, "your word") == NULL);
+    CHECK(world_said(&w, "verified on only 1 disk"));
+    CHECK(strstr(w.heard, "not checked: whether") == NULL &&
+          strstr(w.heard, "you declared") == NULL);
     (void)world_os_start(&os); /* one is known, and the others may lie on it too */
     os.fault.os.disk = first_is_known;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A003", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "1 keeper on a disk of its own"));
-    CHECK(world_said(&w, "a keeper added with device= says which"));
+    CHECK(world_said(&w, "verified on only 1 disk"));
+    CHECK(world_said(&w, "declare the disk with device= when you add a keeper"));
     world_end(&w);
 }
 
@@ -391,7 +394,7 @@ static void offload__without_a_keeper_is_safe_by_the_persons_word(void)
     world_hide(&w, 4, true);
     CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_OK);
     world_hide(&w, 4, false);
-    CHECK(world_said(&w, "'k4' was left out by your own word"));
+    CHECK(world_said(&w, "'k4' was left out, as you requested"));
     CHECK_EQ(v.keepers, 3);
     CHECK_EQ(v.may_be_lost, 1);
     job.without = two;
@@ -423,7 +426,7 @@ static void send__proves_nothing_of_what_lies_in_memory(void)
     const struct sl_os *with = world_os_start(&os);
     os.in_memory = "keepers/3";
     CHECK_EQ(world_send(&w, with, &sent), SL_OK);
-    CHECK(world_said(&w, "cannot be read past the cache"));
+    CHECK(world_said(&w, "cannot be bypassed"));
     CHECK_EQ(sent.waiting, 0);
     CHECK_EQ(world_count(&w, "on-set", "spool"), 0);
     CHECK_EQ(world_offload(&w, with, "A001", NULL), SL_E_UNSAFE);
@@ -453,7 +456,7 @@ static void offload__makes_good_what_the_spool_lost(const char *how, unsigned ru
     for (unsigned i = 1; i < runs; i++)
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
-    CHECK(world_said(&w, "offloaded afresh"));
+    CHECK(world_said(&w, "starts again from the beginning"));
     CHECK_EQ(v.proved, 3);
     CHECK_EQ(world_count(&w, "on-set", "sent"), 0);
     world_hide(&w, 1, true);
@@ -524,14 +527,15 @@ static void offload__stops_where_nothing_has_room_and_goes_on(size_t most_bytes)
     os.full_bytes = most_bytes;
     os.jump_ns = UINT64_C(61000000000);
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_E_SYSTEM);
-    CHECK(world_said(&w, "what keeper 'k3' should hold can neither be given to it nor wait"));
+    CHECK(world_said(
+        &w, "the data for keeper 'k3' can be stored neither at the keeper nor in the spool"));
     CHECK(world_said(&w, "the spool: "));
     CHECK(world_said(&w, "No space left on device"));
     CHECK(world_said(&w, "do not format"));
     world_hide(&w, 3, true);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* by the two others */
-    CHECK(strstr(w.heard, "afresh") == NULL);
-    CHECK(world_said(&w, "until keeper 'k3' has proved"));
+    CHECK(strstr(w.heard, "starts again") == NULL);
+    CHECK(world_said(&w, "at keeper 'k3' are verified"));
     CHECK_EQ(v.proved, 2);
     world_hide(&w, 3, false);
     CHECK_EQ(world_send(&w, NULL, &sent), SL_OK);
@@ -571,7 +575,7 @@ static void offload__does_not_mix_with_and_without(void)
     CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE); /* k1 is away */
     world_hide(&w, 1, false);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* k3 as well, this time */
-    CHECK(world_said(&w, "offloaded afresh"));
+    CHECK(world_said(&w, "starts again from the beginning"));
     CHECK_EQ(v.proved, 4);
     world_end(&w);
 }
@@ -588,10 +592,10 @@ static void offload__remembers_a_weak_proof(void)
     const struct sl_os *with = world_os_start(&os);
     os.in_memory = "keepers/3";
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'k3' lies in memory"));
+    CHECK(world_said(&w, "'k3' is on a RAM disk"));
     CHECK(world_said(&w, "losetup --direct-io=on")); /* a way out, where it is no memory */
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'k3' proved nothing to an earlier run"));
+    CHECK(world_said(&w, "an earlier run could not verify the copy at keeper 'k3'"));
     world_end(&w);
 }
 

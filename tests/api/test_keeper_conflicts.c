@@ -131,7 +131,7 @@ static void true_keepers__are_found_among_forged_ones(void)
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&c, &words, order);
         read_journal(&c, RESTORED, order == 1);
-        CHECK(strstr(c.w.heard, "38 added keepers are left out in all") != NULL);
+        CHECK(strstr(c.w.heard, "in total, 38 added keepers are not used") != NULL);
         CHECK(strcmp(keeper_in(&c, RESTORED, "attic", &sets[order]).alias, "attic") == 0);
         CHECK(has(&c, RESTORED, "cellar") && has(&c, RESTORED, "keepers/2"));
         CHECK(sets[order] == sets[0]);
@@ -226,7 +226,7 @@ static void ended_key_blocks_nothing(unsigned undone)
     use_every_number(&c);
     CHECK_EQ(rename(world_path(&c.w, "attic"), world_path(&c.w, "unplugged")), 0);
     CHECK_EQ(add_keeper(&c, HEIR, "barn"), SL_OK);
-    CHECK(strstr(c.w.heard, "this home drops keeper 'junk-") != NULL);
+    CHECK(strstr(c.w.heard, "this key folder stops using keeper 'junk-") != NULL);
     read_journal(&c, HEIR, false);
     read_journal(&c, "t3", true);
     CHECK(has(&c, HEIR, "barn") && has(&c, HEIR, "attic") && has(&c, HEIR, "keepers/2"));

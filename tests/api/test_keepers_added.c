@@ -84,7 +84,7 @@ static void keeper__that_was_added_is_taken_up_and_kept(void)
         CHECK_EQ(n, before);
         CHECK_EQ(open.met_keepers, i == 0);
         if (i == 0) {
-            CHECK(strstr(w.heard, "the maker added keeper 'barn': /nowhere/barn") != NULL);
+            CHECK(strstr(w.heard, "the administrator added keeper 'barn': /nowhere/barn") != NULL);
             CHECK_EQ(n, 2);
             continue;
         }
@@ -191,9 +191,9 @@ static void keeper__that_moved_is_shown_and_then_taken_up(void)
     CHECK(lies_at(&w, sl, "abroad", after));
     CHECK_EQ(sl_keeper_move_one(sl, &job, &err), SL_OK); /* the same words again */
     CHECK(!lies_at(&w, sl, "reader", after));
-    CHECK(strstr(w.heard, "the maker says that keeper 'k1' has moved") != NULL);
+    CHECK(strstr(w.heard, "the administrator says that keeper 'k1' has moved") != NULL);
     CHECK(lies_at(&w, sl, "reader", after));
-    CHECK(strstr(w.heard, "keeper 'k1' answers where it moved to") != NULL);
+    CHECK(strstr(w.heard, "keeper 'k1' answers at its new address") != NULL);
     w.heard[0] = '\0';
     CHECK(lies_at(&w, sl, "reader", after));
     CHECK(strstr(w.heard, "moved") == NULL); /* it stands in the home */
@@ -215,10 +215,10 @@ static void keeper__moves_to_no_place_of_another(void)
         const char *alias, *place, *says;
         sl_rc rc;
     } wrong[] = {
-        { "k1", second, "keeper 'k2' lies in", SL_E_MISSING },
-        { "k1", world_path(&w, "bare"), "nothing of keeper 'k1' lies in", SL_E_MISSING },
+        { "k1", second, "found keeper 'k2' in", SL_E_MISSING },
+        { "k1", world_path(&w, "bare"), "found no data of keeper 'k1' in", SL_E_MISSING },
         { "k9", second, "there is: k1 k2 k3", SL_E_MISSING },
-        { "k1", "@file", "wants to be shown", SL_E_MISSING },
+        { "k1", "@file", "reading the credentials of keeper 'k1'", SL_E_MISSING },
         { "k1", world_path(&w, "nowhere"), "nothing was changed", SL_E_RETRY },
     };
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {

@@ -33,9 +33,9 @@ static void init__says_which_keeper_takes_no_film(void)
 
     world_bare(&w, 3, 1);
     CHECK_EQ(world_found(&w, with_a_small_one()), SL_OK); /* the disk can be emptied */
-    CHECK(world_said(&w, "keeper 'k3' was tried out, and takes no film: "));
+    CHECK(world_said(&w, "keeper 'k3' failed a test write and cannot store footage: "));
     CHECK(world_said(&w, "No space left"));
-    CHECK(strstr(w.heard, "'k2' was tried out") == NULL);
+    CHECK(strstr(w.heard, "'k2' failed a test write") == NULL);
     CHECK(world_tidy(&w)); /* what was tried is gone */
     world_end(&w);
 }
@@ -71,7 +71,7 @@ static void add__refuses_a_keeper_that_takes_no_film(void)
     world_new(&w, 2, 1);
     world_folder(&w, "keepers/3");
     CHECK_EQ(add(&w, with_a_small_one()), SL_E_SYSTEM);
-    CHECK(world_said(&w, "trying the new keeper 'k3'"));
+    CHECK(world_said(&w, "testing the new keeper 'k3'"));
     CHECK_EQ(known(&w), 2);
     CHECK_EQ(add(&w, NULL), SL_OK); /* there is room again */
     CHECK_EQ(known(&w), 3);

@@ -138,7 +138,7 @@ static void look__names_who_lies(void)
     CHECK_EQ(count_wrong(&l, "camera/A001/a.mxf", is), 0);
     look_end(&l);
     CHECK(world_said(&w, "keeper 'k1' lied"));
-    CHECK(world_said(&w, "a shard with right tags is not part of its pack"));
+    CHECK(world_said(&w, "a shard passes authentication but does not belong to its pack"));
     int fd = open(insider_shard(&in, 2, 1), O_WRONLY | O_CLOEXEC);
     world_must(fd >= 0 && pwrite(fd, "lie", 3, 2000000) == 3 && close(fd) == 0, "lie");
     look_begin(&l, &w);

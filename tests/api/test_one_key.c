@@ -176,7 +176,7 @@ static void hand_over_and_wipe(struct heirs *h, const char *one, const char *oth
     CHECK_EQ(approve(h, NULL, other), SL_OK);
     for (unsigned i = 1; i <= 3; i++) {
         CHECK_EQ(approve(h, NULL, crew_trustee(i)), SL_OK);
-        CHECK(world_said(&h->c.w, "your share is wiped"));
+        CHECK(world_said(&h->c.w, "your share was erased here"));
     }
 }
 
@@ -348,7 +348,7 @@ static void sessions__that_are_backdated_displace_no_answer(void)
     }
     thief_end(&t);
     CHECK(is_open(&c));
-    CHECK(world_said(&c.w, "left out"));
+    CHECK(world_said(&c.w, "ignored"));
     crew_end(&c);
 }
 
@@ -368,10 +368,10 @@ static void overflow__is_refused_by_a_trustee_and_fails_a_reader(void)
     CHECK(list(&c, "t3", &seen) == SL_OK && seen.held == SL_MAKERS_MAX - 1);
     CHECK_EQ(propose(&c, "t3", CREW_EDITOR, &line), SL_E_RETRY);
     CHECK_EQ(say_yes(&c, "t3", line.id), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "one too many"));
+    CHECK(world_said(&c.w, "this motion could exceed that"));
     flood_motions(&t.pen, t.key, &now, 2, 1);
     CHECK_EQ(list(&c, "t3", &seen), SL_E_BROKEN);
-    CHECK(seen.listed == 0 && world_said(&c.w, "cannot tell who is in charge"));
+    CHECK(seen.listed == 0 && world_said(&c.w, "cannot determine who is in charge"));
     thief_end(&t);
     trustees_clear(&now);
     crew_end(&c);
@@ -449,7 +449,7 @@ static void administrator__cannot_prevent_being_replaced(void)
     forge_revocation(&t, t.pen.vault->maker);
     thief_end(&t);
     CHECK_EQ(say_yes(&c, "t1", line.id), SL_OK);
-    CHECK(world_said(&c.w, "was taken back"));
+    CHECK(world_said(&c.w, "was revoked"));
     CHECK_EQ(say_yes(&c, "t2", line.id), SL_OK);
     restore_editor(&c);
     CHECK_EQ(settle(&c, BACK), 1);
@@ -508,7 +508,7 @@ static void handover__outlives_the_entry_that_completed_it(void)
     SL_AUTO_FREE(writing) *w = pen_author(&t.pen, &stranger);
     forge_approval(&t.pen, w, &old, 1, motion.hash, &block);
     CHECK_EQ(approve(&h, NULL, "t3"), SL_OK);
-    CHECK(world_said(&h.c.w, "your share is wiped"));
+    CHECK(world_said(&h.c.w, "your share was erased here"));
     pen_lose(&t.pen, w, 0, 1);
     thief_end(&t);
     new_trustees_open_the_film(&h.c);

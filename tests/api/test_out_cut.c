@@ -101,7 +101,7 @@ static void restore__refuses_cuts_in_the_middle(void)
     cut_line(&h, bytes, 9000, 100, 9000, 0, 200);
     hostile_part(&h, "SECOND", 0, true, true);
     CHECK_EQ(world_restore(&w, NULL, "camera/FIRST", "back", NULL), SL_E_BROKEN);
-    CHECK(world_said(&w, "a file stands behind one that goes on elsewhere"));
+    CHECK(world_said(&w, "a file follows one that continues in the next part"));
     CHECK_EQ(world_restore(&w, NULL, "camera/SECOND", "back", NULL), SL_E_BROKEN);
     CHECK_EQ(folder_names(world_path(&w, "back")), 0);
     hostile_end(&h);
@@ -236,7 +236,8 @@ static void restore__loses_only_the_file_of_a_wrong_part(void)
         spoiler *spoil;
         const char *said;
     } cases[] = {
-        { wrong_hash, "'cut' was not restored: its content is not what the manifest's hash says" },
+        { wrong_hash, "'cut' was not restored: the file's content does not match its checksum in "
+                      "the manifest" },
         { other_name, "'cat' was not restored: the beginning of this file could not be restored" },
         { no_manifest, "a part of roll 'LONG' could not be restored" },
     };

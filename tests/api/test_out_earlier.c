@@ -90,7 +90,7 @@ static void restore__refuses_what_cannot_be_referred_to(void)
         CHECK_EQ(r.files, 3);
         CHECK(came_back(&w, "good") && came_back(&w, "also-good") && came_back(&w, "own"));
         CHECK(!world_is_there(&w, "back/gone") && !world_is_there(&w, "back/larger"));
-        CHECK(world_said(&w, "no keeper gives the entry"));
+        CHECK(world_said(&w, "no keeper returns that roll's journal entry"));
         CHECK(world_said(&w, "in another locker"));
     }
     hostile_end(&h);

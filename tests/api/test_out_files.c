@@ -290,7 +290,7 @@ static void restore__looks_for_room_first(void)
     const uint64_t all = 9000000 + 13000001 + 700 + 65536 + 3 + 1 + 65535 + 0 + 10;
 
     CHECK_EQ(with_room(&w, all - 1, "camera/A001"), SL_E_SYSTEM);
-    CHECK(world_said(&w, "the destination has room for 22.1 MB, and 22.1 MB are to be restored"));
+    CHECK(world_said(&w, "the destination has only 22.1 MB free, but the restore needs 22.1 MB"));
     CHECK_EQ(folder_names(world_path(&w, "back")), 0);
     /* a part of it may fit, and what is there already needs no room */
     CHECK_EQ(with_room(&w, 9000000, "camera/A001/CLIP/C0001.MXF"), SL_OK);

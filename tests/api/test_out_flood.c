@@ -53,10 +53,10 @@ static void flood__leaves_every_roll_and_is_counted(void)
         struct sl *sl = world_start(&w, NULL);
         struct sl_status s;
         CHECK_EQ(world_finish(&w, sl, sl_status_of(sl, &at, &s, &w.err)), SL_OK);
-        CHECK(world_said(&w, "5 sessions are over the limit for one author"));
+        CHECK(world_said(&w, "5 sessions are ignored because they exceed the limit per author"));
         CHECK_EQ(s.over_sessions, OVER);
         CHECK_EQ(s.over_entries, OVER);
-        CHECK(strcmp(s.over_by, "keys that nobody named") == 0);
+        CHECK(strcmp(s.over_by, "unauthorised keys") == 0);
         CHECK_EQ(s.unbelieved, SL_DOUBTED_SESSIONS_MAX + OVER);
         CHECK_EQ(s.roll_count, 1);
         CHECK_EQ(s.keepers[0].lied_slips + s.keepers[0].lacks_slips, 0);

@@ -317,7 +317,7 @@ static void hand_over__looks_for_room_first(void)
     struct sl_os small = *world_os_start(&os);
     small.space = no_space;
     CHECK_EQ(hand_over(&w, &small, "camera/A001/CLIP/C0001.MXF"), SL_E_SYSTEM); /* by its header */
-    CHECK(world_said(&w, "there is room for 9.0 MB"));
+    CHECK(world_said(&w, "only 9.0 MB is free"));
     CHECK(left_nothing(&w));
     CHECK_EQ(hand_over(&w, &small, "camera/A001/CLIP/C0003.XML"), SL_OK);
     out_end(&w);
@@ -335,7 +335,7 @@ static void hand_over__takes_no_more_than_a_roll(void)
     CHECK(left_nothing(&w));
     world_file(&w, "out.age", 1, 5);
     CHECK_EQ(hand_over(&w, NULL, "camera/A001/" BIG), SL_E_USAGE);
-    CHECK(world_said(&w, "not overwritten"));
+    CHECK(world_said(&w, "will not be overwritten"));
     out_end(&w);
 }
 
@@ -387,7 +387,7 @@ static void hand_over__cuts_a_roll_between_its_files(void)
     CHECK(left_nothing(&w));
     job.most = largest; /* and its header */
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_USAGE);
-    CHECK(world_said(&w, "a page in a browser opens"));
+    CHECK(world_said(&w, "the browser page can decrypt at most"));
     job.most = largest + 4096;
     job.dry_run = false;
     for (unsigned threads = 0; threads < 2; threads++) {
@@ -419,7 +419,7 @@ static void hand_over__leaves_all_of_a_roll_or_nothing(void)
     job.most = (uint64_t)st.st_size + 4096;
     world_file(&w, "out-2.age", 1, 5);
     CHECK_EQ(hand_over_as(&w, NULL, &job, &ret), SL_E_USAGE);
-    CHECK(world_said(&w, "not overwritten"));
+    CHECK(world_said(&w, "will not be overwritten"));
     CHECK(left_nothing(&w));
     CHECK_EQ(unlink(world_path(&w, "out-2.age")), 0);
     forget_shards(&w, 1);

@@ -429,7 +429,7 @@ static bool judge_folder(int dir, const char *manifest, unsigned depth)
             good = judge_folder(openat(dir, d->d_name, O_RDONLY | O_DIRECTORY | O_CLOEXEC),
                                 manifest, depth + 1);
         if (depth == 0 && strncmp(d->d_name, ".safelight-restore-", 19) == 0)
-            good = world_differ(d->d_name, "was left behind");
+            good = world_differ(d->d_name, "cannot remove the temporary folder");
     }
     if (at != NULL)
         (void)closedir(at);

@@ -27,7 +27,7 @@ static void restore__needs_the_care_key(void)
     struct world w = scene();
 
     w.reader = "on-set";
-    nothing_comes(&w, SL_E_REFUSED, "this home can only write");
+    nothing_comes(&w, SL_E_REFUSED, "this key folder is write-only");
     out_end(&w);
 }
 
@@ -51,9 +51,9 @@ static void restore__needs_the_lockers_key(void)
 
     w.reader = "poor";
     CHECK_EQ(world_restore(&w, NULL, "camera", "back", NULL), SL_E_REFUSED);
-    CHECK(world_said(&w, "this home does not hold the key of locker 'camera'"));
+    CHECK(world_said(&w, "this key folder does not have the key of locker 'camera'"));
     CHECK(world_restore(&w, NULL, "camera/A001", "back", NULL) != SL_OK);
-    CHECK(world_said(&w, "this home does not hold the key of locker 'camera'"));
+    CHECK(world_said(&w, "this key folder does not have the key of locker 'camera'"));
     CHECK(!world_is_there(&w, "back"));
     CHECK_EQ(world_restore(&w, NULL, "sound/S001", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));
@@ -70,7 +70,7 @@ static void restore__finds_no_keeper_folders_of_another_production(void)
         out_drop(&w, name);
         world_copy(world_path(&other, name), world_path(&w, "keepers"));
     }
-    nothing_comes(&w, SL_E_RETRY, "none of the 3 keepers answers");
+    nothing_comes(&w, SL_E_RETRY, "none of the 3 keepers is reachable");
     out_end(&other);
     out_end(&w);
 }

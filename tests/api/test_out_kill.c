@@ -278,7 +278,7 @@ static void fail_everywhere(uint64_t chosen, enum fault_how how, int why, uint64
         (void)world_os_trouble(&os, chosen, how, at, why);
         sl_rc rc = world_restore(&w, &os.fault.os, "camera/A001", "back", NULL);
         bool hit = os_fault_hit(&os.fault);
-        if (rc == SL_OK && strstr(w.heard, "was left behind") == NULL)
+        if (rc == SL_OK && strstr(w.heard, "cannot remove the temporary folder") == NULL)
             CHECK(world_same(&w, "card", "back"));
         if (!hit)
             break;

@@ -386,7 +386,7 @@ static void finds(struct world *w, unsigned mask, uint64_t pack, size_t at)
         blamed |= r.keepers[i].lied_shards > 0 ? 1u << i : 0;
     CHECK_EQ(blamed & ~mask, 0); /* nobody else, ever */
     if (blamed != 0)
-        CHECK(world_said(w, "a shard with right tags is not part of its pack"));
+        CHECK(world_said(w, "a shard passes authentication but does not belong to its pack"));
     /* who was asked for a forged shard was found; the others had no say */
     for (unsigned i = 0; i < w->keepers; i++)
         if ((mask >> i & 1) != 0 && r.keepers[i].lied_shards == 0)
@@ -438,7 +438,8 @@ static void lean_restore__finds_a_shard_with_forged_tags(void)
     comes_back(&w, "not at all", 0);
     for (unsigned i = 0; i < 2; i++) {
         finds(&w, 1u << (6 * i), 0, 3000000);
-        found += world_said(&w, "a shard with right tags is not part of its pack") ? 1 : 0;
+        found +=
+            world_said(&w, "a shard passes authentication but does not belong to its pack") ? 1 : 0;
     }
     CHECK_EQ(found, 2);
     world_end(&w);
@@ -451,7 +452,7 @@ static void restore__says_so_when_no_choice_of_shards_opens(void)
 
     forge(&w, 3, 0, 5);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", &r), SL_E_BROKEN);
-    CHECK(world_said(&w, "does not open from any choice of its shards"));
+    CHECK(world_said(&w, "cannot be decrypted from any combination of its shards"));
     out_drop(&w, "back/ascmhl"); /* made of the card */
     CHECK(out_nothing_wrong(world_path(&w, "back"), world_path(&w, "card")));
     CHECK(r.failed_files > 0 && r.files > 0);

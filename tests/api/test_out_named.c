@@ -112,7 +112,7 @@ static void restore__takes_patterns_and_bare_names(void)
         CHECK(came(rows[i].words, rows[i].files));
     }
     CHECK_EQ(bring("C0001.MP4", NULL, &r), SL_OK);
-    CHECK(world_said(&w, "more than one roll has 'C0001.MP4'"));
+    CHECK(world_said(&w, "several rolls contain 'C0001.MP4'"));
     CHECK(world_said(&w, "to restore: files 2, 3.0 kB; '"));
     CHECK_EQ(bring("camera/A00? camera/B001/a1x.mov", NULL, &r), SL_OK);
     CHECK(world_same(&w, "one", "back/A001"));
@@ -125,7 +125,7 @@ static void restore__begins_nothing_where_a_word_fits_nothing(void)
     static const struct {
         const char *words, *says;
     } rows[] = {
-        { "C0001.MP4 C0009.MP4", "there is no locker 'C0009.MP4'" },
+        { "C0001.MP4 C0009.MP4", "there is no locker or roll called 'C0009.MP4'" },
         { "C0009.MP4", "camera/A001/PRIVATE/CLIP/C0001.MP4" }, /* is near */
         { "camera/A001/C0002.MP4", "camera/A001/PRIVATE/CLIP/C0002.MP4" },
         { "camera/A001 camera/A009", "there is no roll 'camera/A009'" },
@@ -201,9 +201,9 @@ static void used_in__says_what_no_roll_has(void)
     struct sl_restored r = { 0 };
 
     CHECK_EQ(bring("", &cut, &r), SL_OK);
-    CHECK(world_said(&w, "the cut names clips that no roll here has: C0077.MP4\n"));
+    CHECK(world_said(&w, "the edit uses clips that are in none of these rolls: C0077.MP4\n"));
     CHECK_EQ(bring("", &none, &r), SL_E_MISSING);
-    CHECK(world_said(&w, "names no clip that these rolls have"));
+    CHECK(world_said(&w, "does not name any clip in these rolls"));
     CHECK(!world_is_there(&w, "back"));
     CHECK_EQ(bring("camera/A002", &cut, &r), SL_E_MISSING);
 }
@@ -218,10 +218,11 @@ static void used_in__says_where_it_cannot_tell_two_clips_apart(void)
 
     CHECK_EQ(bring("camera", &both, &r), SL_OK);
     CHECK(came("both are named", files));
-    CHECK(strstr(w.heard, "the cut does not say") == NULL);
+    CHECK(strstr(w.heard, "the edit does not say") == NULL);
     CHECK_EQ(bring("camera", &either, &r), SL_OK);
     CHECK(came("one is meant", files));
-    CHECK(world_said(&w, "rolls that have a clip 'c0001': 2; the cut does not say which is meant"));
+    CHECK(world_said(
+        &w, "rolls with a clip named 'c0001': 2; the edit does not say which one it uses"));
 }
 
 /* A path that is not found because its page is lost must not look like one that nobody wanted. */
@@ -297,12 +298,12 @@ static void restore__brings_a_clip_once_of_a_card_offloaded_twice(void)
     world_must(world_offload(&w, NULL, "A001", NULL) == SL_OK, "again");
     CHECK_EQ(bring("C0002.MP4", NULL, &r), SL_OK);
     CHECK(came("by its name", files));
-    CHECK(strstr(w.heard, "more than one roll") == NULL);
+    CHECK(strstr(w.heard, "several rolls") == NULL);
     CHECK_EQ(bring("camera", &cut, &r), SL_OK);
     CHECK(world_same_bytes(world_path(&w, "back/A001~2/PRIVATE/CLIP/C0002.MP4"),
                            world_path(&w, ONE "C0002.MP4")));
     CHECK_EQ(world_count(&w, "back", NULL), 1);
-    CHECK(strstr(w.heard, "the cut does not say") == NULL);
+    CHECK(strstr(w.heard, "the edit does not say") == NULL);
 }
 
 int main(void)

@@ -48,7 +48,7 @@ static void restore__shortens_names_and_keeps_them_apart(void)
     os.fault.os.renameat = small_renameat;
     for (int again = 0; again < 2; again++) { /* the second time everything is there */
         CHECK_EQ(world_restore(&w, &os.fault.os, "camera/A001", "back", &r), SL_OK);
-        CHECK(world_said(&w, "has a name that this disk has no room for"));
+        CHECK(world_said(&w, "is too long for this disk"));
         CHECK_EQ(r.files, 2);
         CHECK_EQ(r.kept_files, again == 0 ? 0 : 2);
     }

@@ -93,7 +93,7 @@ static void restore__gives_nobody_its_own_temporary_names(void)
     hostile_part(&h, "OURS", 0, true, false);
     hostile_end(&h);
     CHECK_EQ(world_restore(&w, NULL, "camera/OURS", "back", &r), SL_E_BROKEN);
-    CHECK(world_said(&w, "are kept for what is half written"));
+    CHECK(world_said(&w, "are reserved for temporary files"));
     CHECK(!world_is_there(&w, "back/" OURS));
     CHECK(out_holds(&w, "back/b", bytes + 50, 50));
     CHECK_EQ(world_restore(&w, NULL, "camera", "all", &r), SL_OK); /* not at the top there */
@@ -125,7 +125,7 @@ static void restore__goes_on_after_a_roll_with_nothing_in_it(void)
     CHECK_EQ(world_restore(&w, NULL, "camera/A-NOTHING", "nothing", &r), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A-NOTHING/x", "nothing", &r), SL_E_MISSING);
     CHECK_EQ(world_restore(&w, NULL, "camera/C-LATE", "late", &r), SL_E_BROKEN);
-    CHECK(world_said(&w, "roll 'C-LATE' is not whole"));
+    CHECK(world_said(&w, "roll 'C-LATE' is incomplete"));
     CHECK_EQ(world_restore(&w, NULL, "camera", "back", &r), SL_E_BROKEN);
     CHECK(world_is_there(&w, "back/B-FOLDER/x") && world_is_there(&w, "back/D-FOLDER/z"));
     world_end(&w);

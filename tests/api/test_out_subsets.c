@@ -87,7 +87,7 @@ static void restore__says_try_again_when_no_keeper_is_there(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     hide_all(&w, 3, true);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_E_RETRY);
-    CHECK(world_said(&w, "none of the 2 keepers answers"));
+    CHECK(world_said(&w, "none of the 2 keepers is reachable"));
     CHECK(!world_is_there(&w, "back"));
     world_end(&w);
 }

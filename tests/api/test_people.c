@@ -81,18 +81,19 @@ static void stranger__called_as_the_editor_is_told_to_whoever_decides(void)
         crew_whole(&c, 2, 3);
         CHECK_EQ(sl_sign_key_new(&stranger, NULL), SL_OK);
         CHECK_EQ(requests(&c, "t1").count, 0);
-        CHECK(strstr(c.w.heard, "ANOTHER KEY") == NULL);
+        CHECK(strstr(c.w.heard, "MORE THAN ONE KEY") == NULL);
         name(&c, &stranger, names[i]);
         ask_as(&c, &stranger);
         struct lines l = requests(&c, "t1");
         CHECK(l.count == 1 && strcmp(l.last.who, names[i]) == 0);
         CHECK(l.last.namesakes == 1 && l.last.named > 0);
-        CHECK(world_said(&c.w, "ANOTHER KEY IS CALLED") && world_said(&c.w, "named on 20"));
+        CHECK(world_said(&c.w, "MORE THAN ONE KEY HAS THE NAME") &&
+              world_said(&c.w, "added on 20"));
         CHECK_EQ(crew_status(&c, &s), SL_OK);
         CHECK_EQ(s.namesakes, 2);
-        CHECK(world_said(&c.w, "ANOTHER KEY IS CALLED"));
+        CHECK(world_said(&c.w, "MORE THAN ONE KEY HAS THE NAME"));
         CHECK_EQ(crew_open(&c, NULL, "the cut", NULL), SL_OK);
-        CHECK(world_said(&c.w, "ANOTHER KEY IS CALLED"));
+        CHECK(world_said(&c.w, "MORE THAN ONE KEY HAS THE NAME"));
         sl_secret_free(stranger.bytes);
         crew_end(&c);
     }
@@ -112,7 +113,7 @@ static void invite__gives_no_name_that_looks_like_anothers(void)
         (void)snprintf(card, sizeof card, "%s=%.280s", taken[i], crew_paper(&c, "gus", "card"));
         struct sl_invite job = { .at = world_at(&c.w, "maker"), .card = card };
         CHECK_EQ(world_finish(&c.w, sl, sl_invite_person(sl, &job, &made, &c.w.err)), SL_E_REFUSED);
-        CHECK(world_said(&c.w, "or nearly so"));
+        CHECK(world_said(&c.w, "very similar name"));
     }
     crew_end(&c);
 }
@@ -207,17 +208,17 @@ static void member__taken_back_asks_for_nothing_and_is_granted_nothing(void)
     struct lines l = requests(&c, "t1");
     CHECK(l.count == 1 && l.last.revoked);
     CHECK_EQ(crew_answer(&c, NULL, "t1", true), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "gets no yes"));
+    CHECK(world_said(&c.w, "cannot be approved"));
     CHECK_EQ(crew_open_as(&c, NULL, CREW_EDITOR, &(struct sl_open){ .reason = "x", .again = true },
                           NULL),
              SL_E_REFUSED);
-    CHECK(world_said(&c.w, "took back the key of this home"));
+    CHECK(world_said(&c.w, "revoked the key of this key folder"));
     ask_as(&c, NULL);
     CHECK_EQ(requests(&c, "t1").count, 1);
     CHECK_EQ(crew_status(&c, &s), SL_OK);
     CHECK_EQ(s.requests, 0);
     CHECK_EQ(grant(&c, CREW_EDITOR, "sound", crew_paper(&c, CREW_EDITOR, "card")), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "was taken back"));
+    CHECK(world_said(&c.w, "was revoked"));
     crew_end(&c);
 }
 
@@ -242,7 +243,7 @@ static void member__taken_back_is_told_that_its_card_is_not_safe(void)
         c.w.locker = lockers[i];
         CHECK_EQ(world_offload(&c.w, NULL, "A002", &v), SL_E_UNSAFE);
         CHECK(!v.safe && v.reason_count == 1);
-        CHECK(strstr(v.reasons[0], "took back the key of this home") != NULL);
+        CHECK(strstr(v.reasons[0], "the key of this key folder is revoked") != NULL);
     }
     crew_end(&c);
 }

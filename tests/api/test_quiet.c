@@ -62,7 +62,7 @@ static void keeper__is_named_where_nothing_gets_through(void)
     add("left", "sftp://film@arc.example:22/a");
     add("right", "sftp://film@arc.example:22/b");
     sl_vault_net(sl, &at, vault);
-    CHECK(says("cloud.example:443", 10, "keeper 'cloud': nothing has got through for 10 s"));
+    CHECK(says("cloud.example:443", 10, "keeper 'cloud': no data has been transferred for 10 s"));
     clock_ns += 30 * SECOND;
     CHECK(says("cloud.example:443", 40, NULL)); /* said a moment ago */
     CHECK(says("night.s3.example:443", 10, "keeper 'bucket'"));

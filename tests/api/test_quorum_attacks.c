@@ -117,9 +117,9 @@ static void trustee_refuses(struct crew *c, const char *who)
     CHECK_EQ(world_finish(&c->w, sl, sl_request_list(sl, &at, never_listed, &listed, &c->w.err)),
              SL_OK);
     CHECK_EQ(listed, 0);
-    CHECK(world_said(&c->w, "cannot be answered") && world_said(&c->w, "nobody should give one"));
+    CHECK(world_said(&c->w, "cannot be answered") && world_said(&c->w, "nobody should approve it"));
     CHECK_EQ(crew_answer_as(c, NULL, who, &by_hand), SL_E_REFUSED);
-    CHECK(world_said(&c->w, "nobody should give one"));
+    CHECK(world_said(&c->w, "nobody should approve it"));
     CHECK(access(crew_paper(c, who, "answer"), F_OK) != 0);
 }
 
@@ -324,13 +324,13 @@ static void answer__replayed_elsewhere_is_refused_by_the_programs(void)
     CHECK(world_said(&c.w, "somebody else"));
     readdress(&c, crew_paper(&c, "t1", CREW_EDITOR), crew_paper(&c, "t1", "readdressed"));
     CHECK_EQ(by_hand(&c, "maker", "camera", crew_paper(&c, "t1", "readdressed")), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "another request"));
+    CHECK(world_said(&c.w, "does not match any request"));
     /* For another locker. */
     CHECK_EQ(crew_open_as(&c, NULL, "maker",
                           &(struct sl_open){ .locker = "sound", .reason = "the cut" }, NULL),
              SL_OK);
     CHECK_EQ(by_hand(&c, "maker", "sound", crew_paper(&c, "t1", "readdressed")), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "another request"));
+    CHECK(world_said(&c.w, "does not match any request"));
     /* Where it belongs it counts: once, however often it comes. */
     CHECK_EQ(by_hand(&c, CREW_EDITOR, "camera", crew_paper(&c, "t1", CREW_EDITOR)), SL_E_RETRY);
     CHECK_EQ(by_hand(&c, CREW_EDITOR, "camera", crew_paper(&c, "t1", CREW_EDITOR)), SL_E_RETRY);
@@ -470,10 +470,10 @@ static void request__of_who_may_not_ask_is_refused_whoever_vouches(void)
     CHECK_EQ(sl_kit_read(sl_os_real(), sl_buf_view(&file), &none, NULL, &kit, NULL), SL_OK);
     request_by(&c, &kit->sign);
     CHECK_EQ(say_by_hand(&c, NULL, "t1", "stranger", true), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "may not ask"));
+    CHECK(world_said(&c.w, "may not make requests"));
     request_by(&c, &t2.o.vault->sign);
     CHECK_EQ(say_by_hand(&c, NULL, "t1", "stranger", true), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "may not ask"));
+    CHECK(world_said(&c.w, "may not make requests"));
     CHECK(access(crew_paper(&c, "t1", "stranger"), F_OK) != 0);
     inside_leave(&t2);
     crew_end(&c);
@@ -488,7 +488,7 @@ static void camera__opens_for_no_trustee_and_not_for_the_maker_alone(void)
 
     crew_whole(&c, 2, 3);
     CHECK_EQ(crew_open_as(&c, NULL, "t1", &(struct sl_open){ .reason = "mine" }, &o), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "opens nothing"));
+    CHECK(world_said(&c.w, "a trustee cannot unlock lockers"));
     inside_enter(&maker, &c, "maker");
     CHECK(maker.o.vault->locker_identities[0] == NULL);
     CHECK(maker.o.vault->locker_identities[1] == NULL);
@@ -559,7 +559,7 @@ static void request__in_the_place_of_one_that_was_shown_gets_no_yes(void)
     world_copy(before, world_path(&c.w, "keepers"));
     ask_under(&c, &id, "camera", camera);
     CHECK_EQ(answer_to(&c, "abcdef12"), SL_E_USAGE);
-    CHECK(world_said(&c.w, "more than one request begins with 'abcdef12'"));
+    CHECK(world_said(&c.w, "more than one current or earlier request begins with 'abcdef12'"));
     CHECK_EQ(answer_to(&c, sound), SL_E_MISSING);
     CHECK_EQ(answers(&c), 0);
     list(&c, &line);

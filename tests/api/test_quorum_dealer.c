@@ -61,7 +61,8 @@ static void dealer__of_an_inconsistent_share_is_named_by_who_got_it(void)
     }
     inside_leave(&maker);
     for (unsigned number = 1; number <= 3; number++) {
-        refused(&c, crew_trustee(number), "dealt you a share that does not fit");
+        refused(&c, crew_trustee(number),
+                "gave you does not match what the administrator published");
         CHECK(world_said(&c.w, words));
     }
     nobody_accepted(&c);
@@ -85,7 +86,7 @@ static void dealer__of_another_ones_share_is_named(void)
     letter_close(&one);
     letter_close(&two);
     inside_leave(&maker);
-    refused(&c, "t1", "number 2's, not number 1's");
+    refused(&c, "t1", "trustee number 2, not number 1");
     nobody_accepted(&c);
     crew_end(&c);
 }
@@ -125,7 +126,8 @@ static void dealer__of_one_degree_too_many_is_refused_by_everybody(void)
     }
     inside_leave(&maker);
     for (unsigned number = 1; number <= 3; number++)
-        refused(&c, crew_trustee(number), "dealt you a share that does not fit");
+        refused(&c, crew_trustee(number),
+                "gave you does not match what the administrator published");
     nobody_accepted(&c);
     crew_end(&c);
 }
@@ -184,17 +186,17 @@ static void the_other_locker(struct inside *maker, struct sl_sealed_locker *l)
 
 static void dealer__of_a_locker_with_c_plus_x_g_is_refused(void)
 {
-    sealed_otherwise(plus_x_g, "nobody should give one");
+    sealed_otherwise(plus_x_g, "nobody should approve it");
 }
 
 static void dealer__of_a_locker_to_another_key_is_refused(void)
 {
-    sealed_otherwise(another_recipient, "not the one of the founding");
+    sealed_otherwise(another_recipient, "does not match the one created at setup");
 }
 
 static void dealer__of_one_locker_in_the_place_of_another_is_refused(void)
 {
-    sealed_otherwise(the_other_locker, "not the one of the founding");
+    sealed_otherwise(the_other_locker, "does not match the one created at setup");
 }
 
 /* ---- who signs, for whom, and which keys ---- */
@@ -235,10 +237,10 @@ static void invitation__that_names_another_person_is_refused(void)
     letter_close(&other);
     inside_leave(&maker);
     CHECK_EQ(crew_accept_as(&c, NULL, "t1", "forged", NULL, NULL), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "another person"));
+    CHECK(world_said(&c.w, "not for the owner of this key folder"));
     CHECK_EQ(rename(crew_paper(&c, "t2", "invite"), crew_paper(&c, "t1", "forged")), 0);
     CHECK_EQ(crew_accept_as(&c, NULL, "t1", "forged", NULL, NULL), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "sealed to somebody else"));
+    CHECK(world_said(&c.w, "encrypted for somebody else"));
     CHECK(kept_nothing(&c, "t1"));
     crew_end(&c);
 }
@@ -305,7 +307,7 @@ static void dealer__is_caught_by_the_test_opening(void)
     CHECK_EQ(s.accepted, 3);
     CHECK(!s.test_opened);
     CHECK_EQ(crew_kit(&c, NULL, false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "does not open"));
+    CHECK(world_said(&c.w, "the test locker does not unlock"));
     CHECK_EQ(crew_kit(&c, NULL, true), SL_E_REFUSED); /* it is too late to wait for anything */
     CHECK(!world_is_there(&c.w, "people/set.kit"));
     crew_end(&c);
@@ -348,7 +350,7 @@ static void dealer__whose_test_is_a_real_locker_gets_no_acceptance(void)
         letter_write(&l, "t1", NULL);
         letter_close(&l);
         inside_leave(&maker);
-        refused(&c, "t1", "is locker 'camera' itself");
+        refused(&c, "t1", "is really locker 'camera'");
     }
     nobody_accepted(&c);
     crew_end(&c);
@@ -374,7 +376,7 @@ static void kit__is_refused_until_t_have_accepted(void)
     CHECK_EQ(s.accepted, 2);
     CHECK(s.test_opened && s.trustees[0].accepted && !s.trustees[1].accepted);
     CHECK_EQ(crew_kit(&c, NULL, false), SL_OK);
-    CHECK(strstr(c.w.heard, "too few keepers know of the kit") == NULL);
+    CHECK(strstr(c.w.heard, "too few keepers have a record of kit") == NULL);
     CHECK(world_is_there(&c.w, "people/set.kit"));
     crew_end(&c);
 }
@@ -385,7 +387,7 @@ static void kit__before_acceptance_is_made_with_a_warning_only(void)
 
     crew_new(&c, 2, 3);
     CHECK_EQ(crew_kit(&c, NULL, true), SL_OK);
-    CHECK(world_said(&c.w, "nobody will ever open"));
+    CHECK(world_said(&c.w, "nobody will ever decrypt"));
     crew_end(&c);
 }
 
@@ -401,7 +403,7 @@ static void kit__that_a_lost_margin_makes_unknown_is_made_with_a_warning(void)
     CHECK_EQ(crew_found(&c, NULL), SL_OK);
     world_hide(&c.w, 3, true);
     CHECK_EQ(crew_kit(&c, NULL, true), SL_OK);
-    CHECK(world_said(&c.w, "too few keepers know of the kit"));
+    CHECK(world_said(&c.w, "too few keepers have a record of kit"));
     crew_end(&c);
 }
 

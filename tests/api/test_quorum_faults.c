@@ -146,7 +146,7 @@ static void cards_only(struct crew *c)
 }
 
 /* A run that came to its end, and was killed before it could say so: the words are said again. */
-#define BEFORE "written by the same command before"
+#define BEFORE "already written by the same command"
 
 /* What was founded is whole: everybody accepts, reads the words that the maker read, and the test
  * locker opens. */
@@ -178,7 +178,7 @@ static void found_again(struct crew *c, bool done)
     sl_rc rc = crew_found_as(c, NULL, &shown);
 
     if (rc == SL_E_REFUSED)
-        CHECK(world_said(&c->w, "has a production 'film' already") && world_said(&c->w, BEFORE));
+        CHECK(world_said(&c->w, "already has a production 'film'") && world_said(&c->w, BEFORE));
     else
         CHECK(rc == SL_OK && !done);
     memcpy(heard, c->w.heard, sizeof heard);
@@ -290,7 +290,7 @@ static void asked_again(struct crew *c, bool done)
     nothing_waits(c, CREW_EDITOR);
     sl_rc rc = crew_open(c, NULL, NULL, &o);
     if (rc == SL_E_USAGE) {
-        CHECK(!done && world_said(&c->w, "nothing was asked"));
+        CHECK(!done && world_said(&c->w, "there is no request for locker"));
         rc = crew_open(c, NULL, "the cut", &o);
         CHECK_EQ(rc, SL_OK);
     } else {
@@ -402,7 +402,8 @@ static void invited_again(struct crew *c, bool done)
     sl_rc rc = invites_ben_as(c, NULL, &shown);
 
     if (rc == SL_E_USAGE)
-        CHECK(world_said(&c->w, "exists and is not overwritten") && world_said(&c->w, BEFORE));
+        CHECK(world_said(&c->w, "already exists and will not be overwritten") &&
+              world_said(&c->w, BEFORE));
     else
         CHECK(rc == SL_OK && !done);
     memcpy(heard, c->w.heard, sizeof heard);
@@ -474,7 +475,8 @@ static void made_again(struct crew *c, bool done)
     sl_rc rc = crew_kit(c, NULL, false);
 
     if (rc == SL_E_USAGE)
-        CHECK(world_said(&c->w, "exists and is not overwritten") && world_said(&c->w, BEFORE));
+        CHECK(world_said(&c->w, "already exists and will not be overwritten") &&
+              world_said(&c->w, BEFORE));
     else
         CHECK(rc == SL_OK && !done);
     nothing_waits(c, "maker");
@@ -499,7 +501,7 @@ static void revoked_again(struct crew *c, bool done)
     nothing_waits(c, "maker");
     sl_rc rc = revokes_kit(c, NULL);
     CHECK(rc == SL_E_REFUSED || (rc == SL_OK && !done));
-    CHECK(rc == SL_OK || world_said(&c->w, "revoked already"));
+    CHECK(rc == SL_OK || world_said(&c->w, "is already revoked"));
     CHECK_EQ(revokes_kit(c, NULL), SL_E_REFUSED);
     CHECK(crew_tidy(c));
 }

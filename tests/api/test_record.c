@@ -212,7 +212,7 @@ static void a_text_that_is_none__goes_as_a_file(void)
         write_text(&w, "other.txt", texts[i]);
         const char *const files[] = { world_path(&w, "told.txt"), world_path(&w, "other.txt") };
         CHECK_EQ(tell(&w, "on-set", files, 2, &told), SL_OK);
-        CHECK(told.files == 1 && world_said(&w, "goes as a file"));
+        CHECK(told.files == 1 && world_said(&w, "is attached unchanged as a file"));
         CHECK_EQ(list(&w, "abroad", &h), SL_OK);
         CHECK_EQ(h.count, i + 1);
     }
@@ -248,7 +248,7 @@ static void without_a_line__it_waits_and_is_sent_later(void)
     for (unsigned i = 1; i <= 3; i++)
         world_hide(&w, i, true);
     CHECK_EQ(tell(&w, "on-set", files, 1, &told), SL_E_UNSAFE);
-    CHECK(told.waits && world_said(&w, "waiting here"));
+    CHECK(told.waits && world_said(&w, "waiting on this machine"));
     CHECK(!has_words(&w, "on-set", "my mother"));
     for (unsigned i = 1; i <= 3; i++)
         world_hide(&w, i, false);

@@ -80,7 +80,7 @@ static void release__goes_out_with_the_page_that_was_handed_out(void) /* VOICE-6
     put(&c, "night/night.mp4", "the film");
     put(&c, "night/voice.html", "another page");
     CHECK_EQ(make(&c, false, &made), SL_E_USAGE);
-    CHECK(world_said(&c.w, "'voice.html' is not the page that this home hands out"));
+    CHECK(world_said(&c.w, "'voice.html' is not the page that this key folder distributes"));
     CHECK_EQ(unlink(world_path(&c.w, "night/voice.html")), 0);
     CHECK_EQ(make(&c, false, &made), SL_E_RETRY);
     CHECK_EQ(made.files, 4); /* the film, the page, VOICE.txt and READ-ME.txt */
@@ -98,10 +98,10 @@ static void release__names_this_machine_to_nobody(void) /* RELEASE-2 */
     speak(&c);
     put(&c, "night/night.mp4", "encoded on " HOST " by somebody");
     CHECK_EQ(make(&c, false, &made), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "'night.mp4' holds '" HOST "' at byte 11: the name of this machine"));
+    CHECK(world_said(&c.w, "'night.mp4' contains '" HOST "' at byte 11: the name of this machine"));
     CHECK(!world_is_there(&c.w, "night/RELEASE.txt"));
     CHECK_EQ(make(&c, true, &made), SL_E_RETRY);
-    CHECK(world_said(&c.w, "holds '" HOST "'"));
+    CHECK(world_said(&c.w, "contains '" HOST "'"));
     crew_end(&c);
 }
 

@@ -115,8 +115,8 @@ static void revoke__does_not_lead_to_believing_everything(void)
     world_new(&w, 3, 2);
     world_hide(&w, 3, true);
     CHECK_EQ(world_revoke(&w, NULL), SL_OK);
-    CHECK(world_said(&w, "'k3' is away: what only it has of 'on-set' will not be believed\n"
-                         "  when it is back, see: safelight status"));
+    CHECK(world_said(&w, "'k3' is unreachable: anything from 'on-set' that only this keeper has "
+                         "will be untrusted\n  when it is back, safelight status"));
     world_end(&w);
 }
 

@@ -116,7 +116,8 @@ static void trustee__signs_on_the_day_and_not_before(void)
 
     begin(&c);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "waits for 30 days of silence, and this home has counted 0"));
+    CHECK(world_said(&c.w,
+                     "only after 30 days without a check-in, and this key folder has counted 0"));
     for (unsigned week = 1; week <= 4; week++) {
         today += 7;
         struct sl_text_line line = look(&c, "t1");
@@ -125,7 +126,7 @@ static void trustee__signs_on_the_day_and_not_before(void)
     }
     today++;
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED); /* 29 */
-    CHECK(world_said(&c.w, "this home has counted 29"));
+    CHECK(world_said(&c.w, "this key folder has counted 29"));
     CHECK_EQ(sign(&c, "t2", false), SL_E_REFUSED); /* who has not looked is late */
     CHECK_EQ(sign(&c, "t2", true), SL_OK);         /* and may know more */
     today++;
@@ -320,7 +321,7 @@ static void wait__is_known_where_no_keeper_shows_it(void)
     CHECK(look(&c, "t1").early);
     lose_the_entry(&c);
     CHECK_EQ(sign_by_hand(&c), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "waits for 30 days of silence"));
+    CHECK(world_said(&c.w, "only after 30 days without a check-in"));
     ask(&c, CREW_EDITOR, 0); /* who only collects */
     CHECK_EQ(look(&c, "t1").wait_days, 30);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
@@ -329,7 +330,7 @@ static void wait__is_known_where_no_keeper_shows_it(void)
     lose_the_entry(&c);
     damage_what_is_known(&c);
     CHECK_EQ(sign_by_hand(&c), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "silence is counted from today again"));
+    CHECK(world_said(&c.w, "the days without a check-in are counted again from today"));
     crew_end(&c);
 }
 
@@ -363,7 +364,7 @@ static void wait__is_feared_where_an_entry_cannot_be_read(void)
     damage_new(world_path(&c.w, "keepers"), world_path(&c.w, "earlier"));
     ask(&c, CREW_EDITOR, 0);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "an entry that asks for this cannot be read now"));
+    CHECK(world_said(&c.w, "an entry that requests this signature cannot be read now"));
     CHECK_EQ(sign(&c, "t1", true), SL_OK);
     crew_end(&c);
 }
@@ -378,7 +379,7 @@ static void wait_of_a_trustee__is_feared_for_their_own_text_alone(void)
     damage_new(world_path(&c.w, "keepers"), world_path(&c.w, "earlier"));
     ask(&c, "t2", 0);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "an entry that asks for this cannot be read now"));
+    CHECK(world_said(&c.w, "an entry that requests this signature cannot be read now"));
     ask(&c, CREW_EDITOR, 0);
     CHECK_EQ(sign(&c, "t1", false), SL_OK);
     crew_end(&c);
@@ -468,11 +469,11 @@ static void list__lies_there_once_a_keeper_knows_that_it_waits(void)
     os = world_with_calendar();
     disk->full[0] = "/keepers/";
     CHECK_EQ(make_on(&c, os, "final", 30), SL_E_RETRY);
-    CHECK(world_said(&c.w, "this has reached nobody yet"));
+    CHECK(world_said(&c.w, "this has not reached any keeper yet"));
     CHECK(!world_is_there(&c.w, "night/RELEASE.txt"));
     os = world_with_calendar();
     CHECK_EQ(make_on(&c, os, "final", 30), SL_E_USAGE);
-    CHECK(world_said(&c.w, "without --if-silent this collects what they signed"));
+    CHECK(world_said(&c.w, "to collect their signatures, run this without --if-silent"));
     CHECK_EQ(make_on(&c, os, "final", 0), SL_E_RETRY);
     CHECK(world_is_there(&c.w, "night/RELEASE.txt"));
     look_at_all(&c, &texts);

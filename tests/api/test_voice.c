@@ -82,7 +82,7 @@ static void seized_maker__makes_no_voice_of_strange_keys(void)
     write_voice(&c, "maker", &v);
     CHECK_EQ(voice(&c, CREW_EDITOR, &got), SL_E_RETRY); /* its own proposal waits for signatures */
     CHECK(world_said(&c.w, "trustee 't2' never announced"));
-    CHECK(world_said(&c.w, "wants 1 of 3 keys"));
+    CHECK(world_said(&c.w, "requires 1 of 3 keys"));
     CHECK_EQ(voice(&c, "maker", &got), SL_OK);
     CHECK(got.keys == 3 && got.need == 2);
     sl_secret_free(thief.bytes);
@@ -104,7 +104,7 @@ static void seized_maker__changes_no_voice_that_was_seen(void)
     write_voice(&c, "maker", &v);
     CHECK_EQ(voice(&c, "t3", &got), SL_OK);
     CHECK(strcmp(got.sha256, first.sha256) == 0 && got.known);
-    CHECK(world_said(&c.w, "another voice of the makers"));
+    CHECK(world_said(&c.w, "a signers file that differs from the first one"));
     crew_end(&c);
 }
 
@@ -268,9 +268,10 @@ static void trustee__signs_nothing_while_their_own_line_is_wrong_or_missing(void
     CHECK_EQ(folder_write(world_path(&c.w, "people/film.txt"), THE_FILM.at, THE_FILM.len), 0);
     CHECK_EQ(sign_by_hand(&c, 1), SL_OK);
     CHECK_EQ(sign_by_hand(&c, 2), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "line 2 of the makers' voice is yours, and has another key"));
+    CHECK(world_said(&c.w,
+                     "line 2 of the signers file should have your key, but has a different one"));
     CHECK_EQ(sign_by_hand(&c, 3), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "the makers' voice has no line 3, which would be yours"));
+    CHECK(world_said(&c.w, "your key (line 3) is missing from the signers file"));
     sl_secret_free(thief.bytes);
     crew_end(&c);
 }

@@ -26,17 +26,19 @@ static void words__that_are_wrong_are_named_by_their_place(void)
     struct sl_key_words ana = words_of(&c, CREW_EDITOR), other = words_of(&c, "t1");
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 0, ""), NULL), SL_OK);
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 7, "aple"), NULL), SL_E_USAGE);
-    CHECK(world_said(&c.w, "word 7, 'aple', is none. Was it able, apple or maple?"));
+    CHECK(world_said(
+        &c.w, "word 7, 'aple', is not in the word list. Did you mean able, apple or maple?"));
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 7, "open-sesame"), NULL), SL_E_USAGE);
-    CHECK(world_said(&c.w, "word 8 is none") && strstr(c.w.err.text, "sesame") == NULL);
+    CHECK(world_said(&c.w, "word 8 is not in the word list") &&
+          strstr(c.w.err.text, "sesame") == NULL);
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 9, ""), NULL), SL_E_USAGE);
-    CHECK(world_said(&c.w, "these are 23 words"));
+    CHECK(world_said(&c.w, "you entered 23 words"));
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 24, "fly fly"), NULL), SL_E_USAGE);
     CHECK(world_said(&c.w, "more than 24"));
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&ana, 3, strcmp(ana.word[2], "fly") ? "fly" : "fox"),
                         NULL),
              SL_E_REFUSED);
-    CHECK(world_said(&c.w, "word 3 is another one"));
+    CHECK(world_said(&c.w, "word 3 is wrong"));
     CHECK_EQ(test_words(&c, CREW_EDITOR, said(&other, 0, ""), NULL), SL_E_REFUSED);
     CHECK(world_said(&c.w, "another person"));
     crew_end(&c);
@@ -78,7 +80,7 @@ static void words__at_a_terminal_are_asked_for_until_each_is_one(void)
     struct sl_home_at at = world_at(&c.w, CREW_EDITOR);
     const struct sl_words_from from = { .fd = -1 };
     CHECK_EQ(world_finish(&c.w, sl, sl_words_test(sl, &at, &from, &c.w.err)), SL_OK);
-    CHECK(strstr(prompts, "Was it able, apple or maple?\nword 3: \nword 3: \n") != NULL);
+    CHECK(strstr(prompts, "Did you mean able, apple or maple?\nword 3: \nword 3: \n") != NULL);
     crew_end(&c);
 }
 
@@ -97,12 +99,12 @@ static void words__that_a_card_knows_are_put_right(void)
     memcpy(swapped.word[9], ana.word[2], sizeof ana.word[0]);
     if (strcmp(ana.word[2], ana.word[9]) != 0) {
         CHECK_EQ(come_back(&c, "one", said(&swapped, 0, ""), card), SL_OK);
-        CHECK(world_said(&c.w, "words 3 and 10 had changed places"));
+        CHECK(world_said(&c.w, "words 3 and 10 were swapped"));
     }
     CHECK_EQ(
         come_back(&c, "two", said(&ana, 17, strcmp(ana.word[16], "fly") ? "fly" : "fox"), card),
         SL_OK);
-    CHECK(world_said(&c.w, "word 17 was another one"));
+    CHECK(world_said(&c.w, "word 17 was wrong"));
     CHECK_EQ(come_back(&c, "three", said(&ana, 1, "?"), card), SL_OK);
     CHECK_EQ(test_words(&c, "three", said(&ana, 0, ""), NULL), SL_OK);
     CHECK_EQ(come_back(&c, "four", said(&ana, 1, "?"), NULL), SL_E_USAGE);
@@ -111,7 +113,7 @@ static void words__that_a_card_knows_are_put_right(void)
     CHECK_EQ(come_back(&c, "t1", said(&ana, 0, ""), NULL), SL_E_USAGE); /* that card is there */
     crew_forget(&c, "t1", "card");
     CHECK_EQ(come_back(&c, "t1", said(&ana, 0, ""), NULL), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "another person's"));
+    CHECK(world_said(&c.w, "belongs to another person"));
     crew_end(&c);
 }
 

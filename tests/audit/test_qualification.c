@@ -136,7 +136,7 @@ static void declarations__are_repeated(void)
     qualify(p.pen.maker, SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED, 1, PEN_ALL);
     judge(p.pen.maker, SL_VERDICT_ALL);
     CHECK(check() == SL_OK && checked.verdict.said_disks > 0);
-    CHECK(has_remark("--deleted") && has_remark("on the card's disk (1)"));
+    CHECK(has_remark("--deleted") && has_remark("on the card's own disk (1)"));
     packs_end(&p);
 }
 

@@ -16,7 +16,7 @@ static void order__is_safe_only_when_every_card_is(void)
         bool failed;
         const char *says;
     } rows[] = {
-        { { NULL }, 0, false, "do not format: no card was judged" },
+        { { NULL }, 0, false, "do not format: no card was checked" },
         { { "A001" }, 1, false, "safe to format: A001" },
         { { "A001" }, 0, false, "do not format: A001" },
         { { "A001" }, 1, true, "do not format: A001" },
@@ -117,7 +117,7 @@ static void order__names_what_was_to_be_cleared_and_was_not(void)
     sl_verdict_line_add(&o, "B001", true);
     sl_verdict_line_not_cleared(&o, "B001");
     struct sl_verdict_line_text line = sl_verdict_line_text(&o, true);
-    CHECK(strcmp(line.text, "safe to format: A001, B001; not cleared: B001") == 0);
+    CHECK(strcmp(line.text, "safe to format: A001, B001; not overwritten: B001") == 0);
     CHECK_EQ(line.says, SL_VERDICT_LINE_SAFE_IF);
     CHECK(strcmp(sl_verdict_line_text(&o, false).text, "do not format: A001, B001") == 0);
 }

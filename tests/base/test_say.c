@@ -170,7 +170,7 @@ static void alias_check__takes_plain_names_only(void)
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         struct sl_err err = { 0 };
         CHECK_EQ(sl_alias_check(view(names[i].name, names[i].len), "roll", &err), names[i].rc);
-        CHECK((strstr(err.text, "the name of a roll") != NULL) == (names[i].rc != SL_OK));
+        CHECK((strstr(err.text, "roll name") != NULL) == (names[i].rc != SL_OK));
     }
     memset(longest, 'a', sizeof longest);
     CHECK_EQ(sl_alias_check(view(longest, SL_ALIAS_MAX), "roll", NULL), SL_OK);

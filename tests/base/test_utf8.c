@@ -49,13 +49,13 @@ static void fits__says_how_many_letters_are_too_many(void)
     } cases[] = {
         { "", 0, NULL },
         { "Ana", 3, NULL },
-        { "Anna", 3, "a name is 1 letter too long: the first 3 fit" },
+        { "Anna", 3, "a name is 1 character too long: only the first 3 fit" },
         { "\xe1\x83\x90\xe1\x83\x91\xe1\x83\x92", 9, NULL }, /* Georgian, 3 bytes each */
         { "\xe1\x83\x90\xe1\x83\x91\xe1\x83\x92", 8,
-          "a name is 1 letter too long: the first 2 fit" },
+          "a name is 1 character too long: only the first 2 fit" },
         { "\xe1\x83\x90\xe1\x83\x91\xe1\x83\x92", 4,
-          "a name is 2 letters too long: the first 1 fit" },
-        { "\xff\xff\xff", 2, "a name is 1 letter too long: the first 2 fit" },
+          "a name is 2 characters too long: only the first 1 fit" },
+        { "\xff\xff\xff", 2, "a name is 1 character too long: only the first 2 fit" },
     };
 
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -463,7 +463,7 @@ static void identity__fails_where_a_file_shrinks_under_it(void)
     s.on_read = shrink_large;
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
     CHECK_EQ(sl_card_identify(card, NULL, &id, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "'clips/large' changed while the card was read") != NULL);
+    CHECK(strstr(err.text, "'clips/large' changed while the card was being read") != NULL);
     scene_end();
 }
 

@@ -221,8 +221,8 @@ static void walk__names_what_it_cannot_open(void)
         { EACCES, SL_E_SYSTEM, "cannot read 'deep/folder' on the card: permission denied" },
         { EIO, SL_E_SYSTEM, "cannot read 'deep/folder' on the card: Input/output error" },
         { EMFILE, SL_E_SYSTEM, "cannot read 'deep/folder' on the card: Too many open files" },
-        { ENOENT, SL_E_BROKEN, "'deep/folder' changed while the card was read" },
-        { ELOOP, SL_E_BROKEN, "'deep/folder' changed while the card was read" },
+        { ENOENT, SL_E_BROKEN, "'deep/folder' changed while the card was being read" },
+        { ELOOP, SL_E_BROKEN, "'deep/folder' changed while the card was being read" },
     };
 
     scene_new();

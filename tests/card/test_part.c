@@ -323,7 +323,7 @@ static void left__says_how_the_card_spells_it(void)
     CHECK_EQ(identify_without(lower, 1, &id, &err), SL_E_USAGE);
     CHECK(strstr(err.text, "--leave-out 'DCIM/BAD'") != NULL);
     CHECK_EQ(identify_without(linked, 1, &id, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "write it as the card does") != NULL);
+    CHECK(strstr(err.text, "spell it as the card does") != NULL);
     CHECK_EQ(id.totals.files, 77);
     scene_end();
 }

@@ -260,9 +260,9 @@ static void reading__refuses_a_file_that_changes_while_it_is_read(void)
         void (*change)(void);
         const char *says;
     } changes[] = {
-        { append_to_clip, "its size is another" },
-        { cut_clip, "it ends early" },
-        { touch_clip, "its time is another" },
+        { append_to_clip, "its size is different" },
+        { cut_clip, "it is shorter than expected" },
+        { touch_clip, "its modification time is different" },
     };
 
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
@@ -282,7 +282,7 @@ static void reading__refuses_a_file_that_changes_while_it_is_read(void)
         CHECK_EQ(sl_reading_open(card, scene_view("clip"), &stamp, &r, &err), SL_OK);
         s.on_read = changes[i].change;
         CHECK_EQ(sl_reading_next(r, &to, 1, &got, &err), SL_E_BROKEN);
-        CHECK(strstr(err.text, "'clip' changed while the card was read") != NULL);
+        CHECK(strstr(err.text, "'clip' changed while the card was being read") != NULL);
         CHECK(strstr(err.text, changes[i].says) != NULL);
         CHECK_EQ(got, 77);
         CHECK_EQ(space[CLIP_BYTES], 0xee); /* what grew is never given */
@@ -296,9 +296,12 @@ static void reading__refuses_a_file_that_is_not_the_one_walked(void)
         void (*change)(void);
         const char *says;
     } changes[] = {
-        { append_to_clip, "its size is another" },     { touch_clip, "its time is another" },
-        { remove_clip, "it is not there any more" },   { folder_for_clip, "not a file any more" },
-        { link_for_clip, "it is not there any more" }, { pipe_for_clip, "not a file any more" },
+        { append_to_clip, "its size is different" },
+        { touch_clip, "its modification time is different" },
+        { remove_clip, "it has disappeared" },
+        { folder_for_clip, "not a file any more" },
+        { link_for_clip, "it has disappeared" },
+        { pipe_for_clip, "not a file any more" },
     };
 
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {

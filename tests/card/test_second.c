@@ -333,7 +333,7 @@ static void second__refuses_a_file_that_changes(void)
         CHECK_EQ(sl_second_read(second, scene_view("clip"), &stamp, CLIP_BYTES - 50, 50, &piece,
                                 &got, &err),
                  SL_E_BROKEN);
-        CHECK(strstr(err.text, "'clip' changed while the card was read") != NULL);
+        CHECK(strstr(err.text, "'clip' changed while the card was being read") != NULL);
         CHECK_EQ(got, 77);
         scene_end();
     }

@@ -42,7 +42,7 @@ static void span__has_hours_only_where_there_are_some(void)
     CHECK(strcmp(sl_cli_span(59).text, "0:59") == 0);
     CHECK(strcmp(sl_cli_span(3599).text, "59:59") == 0);
     CHECK(strcmp(sl_cli_span(3600 + 61).text, "1:01:01") == 0);
-    CHECK(strcmp(sl_cli_span(UINT64_MAX).text, "long") == 0);
+    CHECK(strcmp(sl_cli_span(UINT64_MAX).text, "over 999 h") == 0);
 }
 
 static void date__is_local_and_says_how_far_from_utc(void)
@@ -199,7 +199,8 @@ static void words__have_files_and_who_is_away(void)
 
     CHECK(sl_cli_bar_due(&b, &p, SECOND, 100));
     sl_cli_bar_words(&b, &p, SECOND, &l);
-    CHECK(strcmp(l.text, "offload A001  25%  1 B of 4 B  files 2 of 7  keepers away: 1") == 0);
+    CHECK(strcmp(l.text, "offload A001  25%  1 B of 4 B  files 2 of 7  unreachable keepers: 1") ==
+          0);
 }
 
 static void bar__is_drawn_first_last_and_now_and_then(void)

@@ -306,7 +306,7 @@ static void json__does_not_share_standard_output_with_a_file(void)
 
     o.json = true;
     CHECK_EQ(sl_cli_take_stdout(&o, "-", &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "--json") != NULL);
+    CHECK(strstr(err.text, "the JSON output and the file cannot both") != NULL);
     sl_cli_out_clear(&o);
 }
 
@@ -430,7 +430,7 @@ static void words__the_first_says_what_is_meant(void)
     CHECK(strcmp(err.text, "'fly' is not one of: new, accept") == 0);
     optind = 2;
     CHECK_EQ(sl_cli_which(&b, names, &what, &err), SL_E_USAGE);
-    CHECK(strcmp(err.text, "trustee what? one of: new, accept") == 0);
+    CHECK(strcmp(err.text, "trustee needs one of these subcommands: new, accept") == 0);
     CHECK_EQ(what, 1);
 }
 
@@ -464,7 +464,7 @@ static void words__go_where_the_table_says(void)
     c.argv = bad;
     CHECK_EQ(sl_cli_read(&c, own, &err), SL_E_USAGE);
     free(c.lists);
-    CHECK(strcmp(err.text, "--need wants a whole number from 0 to 3, not '4'") == 0);
+    CHECK(strcmp(err.text, "--need needs a whole number from 0 to 3, not '4'") == 0);
 }
 
 static sl_rc read_new(char *first, char *second, struct sl_passphrase_new *job)

@@ -182,7 +182,7 @@ static void want_yes__asks_again_for_the_whole_word(void)
     os.ask = type_secretly;
     c.out.os = &os;
     CHECK_EQ(sl_cli_want_yes(&c, "Open it?", "left", NULL), SL_OK);
-    CHECK(strstr(said, "whole word") != NULL);
+    CHECK(strstr(said, "full word") != NULL);
     CHECK_EQ(sl_cli_want_yes(&c, "Open it?", "left", NULL), SL_E_CANCELLED);
 }
 

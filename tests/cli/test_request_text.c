@@ -30,13 +30,13 @@ static void request_text__says_who_asks_for_what_and_why(void)
 {
     struct sl_request_line line = plain();
 
-    CHECK(says(&line, "'Editor' asks to open locker 'camera'\n"));
+    CHECK(says(&line, "'Editor' asks to unlock locker 'camera'\n"));
     CHECK(says(&line, "why: the cut\n"));
-    CHECK(says(&line, "six words of the request: abandon ability able about above zoo\n"));
+    CHECK(says(&line, "verification code (request): abandon ability able about above zoo\n"));
     CHECK(says(&line, "in numbers: 1 2 3 4 5 2048\n"));
-    CHECK(says(&line, "when it was asked is not said; it does not expire\n"));
+    CHECK(says(&line, "the request has no date; it does not expire\n"));
     line.claimed = 1700000000;
-    CHECK(says(&line, "asked 2023-11-1"));
+    CHECK(says(&line, "requested on 2023-11-1"));
     line.expires = 1800000000;
     CHECK(says(&line, "; expires 2027-01-1"));
     CHECK(!says(&line, "has expired"));
@@ -48,23 +48,23 @@ static void request_text__says_that_a_yes_adds_up(void)
 {
     struct sl_request_line line = plain();
 
-    CHECK(says(&line, "a yes adds up with other yeses to the same locker and epoch"));
-    CHECK(says(&line, "once 2 of 3 said yes to any of them, this epoch (7)"));
+    CHECK(says(&line, "all approvals for the same locker and epoch (key version) add up"));
+    CHECK(says(&line, "once 2 of 3 trustees have approved any such request,\n  epoch 7 "));
     CHECK(!says(&line, "other request"));
     line.others = 2;
-    CHECK(says(&line, "there are 2 other requests to it\n"));
+    CHECK(says(&line, "there are 2 other requests for this locker\n"));
 }
 
 static void request_text__says_what_was_answered(void)
 {
     struct sl_request_line line = plain();
 
-    CHECK(!says(&line, "you have said"));
+    CHECK(!says(&line, "you have approved") && !says(&line, "you have refused"));
     line.said_yes = true;
-    CHECK(says(&line, "you have said yes to this one\n"));
+    CHECK(says(&line, "you have approved this one\n"));
     line.said_yes = false;
     line.said_no = true;
-    CHECK(says(&line, "you have said no to this one\n"));
+    CHECK(says(&line, "you have refused this one\n"));
 }
 
 static void request_text__names_nobody_whom_the_home_does_not_know(void)
@@ -72,7 +72,7 @@ static void request_text__names_nobody_whom_the_home_does_not_know(void)
     struct sl_request_line line = plain();
 
     line.who[0] = '\0';
-    CHECK(says(&line, "somebody whose key this home does not know asks"));
+    CHECK(says(&line, "someone whose key is unknown here asks"));
 }
 
 static void request_text__begins_with_a_second_key_of_that_name(void)
@@ -84,17 +84,17 @@ static void request_text__begins_with_a_second_key_of_that_name(void)
     line.namesakes = 1;
     line.named = 1700000000;
     sl_cli_request_text(&line, &(struct sl_request_subject){ 0 }, &text);
-    CHECK(strncmp(text.text, "ANOTHER KEY IS CALLED 'Editor', TOO", 35) == 0);
-    CHECK(says(&line, "WAS NAMED ON 2023-11-1"));
+    CHECK(strncmp(text.text, "ANOTHER KEY IS ALSO CALLED 'Editor'", 35) == 0);
+    CHECK(says(&line, "WAS ADDED ON 2023-11-1"));
 }
 
 static void request_text__says_that_the_key_was_taken_back(void)
 {
     struct sl_request_line line = plain();
 
-    CHECK(!says(&line, "TAKEN BACK"));
+    CHECK(!says(&line, "REVOKED"));
     line.revoked = true;
-    CHECK(says(&line, "THE MAKER HAS TAKEN BACK THEIR KEY"));
+    CHECK(says(&line, "THE ADMINISTRATOR HAS SINCE REVOKED THEIR KEY"));
     CHECK(!says(&line, "'Editor' asks"));
 }
 
@@ -129,7 +129,7 @@ static void request_text__the_longest_reason_pushes_nothing_out(void)
     line.others = UINT32_MAX;
     line.expired = line.said_yes = line.said_no = true;
     line.claimed = line.expires = INT64_MAX;
-    CHECK(says(&line, "you have said no to this one\n"));
+    CHECK(says(&line, "you have refused this one\n"));
     reason[599] = 'z';
     CHECK(says(&line, "\\x01z\n"));
 }

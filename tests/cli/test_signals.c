@@ -67,7 +67,7 @@ static void second_signal__leaves_the_order_last_also_behind_a_warning(void)
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
         int status = stopped_twice(numbers[i], false, said, sizeof said);
         CHECK(WIFSIGNALED(status) && WTERMSIG(status) == numbers[i]);
-        CHECK(strcmp(said, "safelight: stopping; a second time ends at once\n"
+        CHECK(strcmp(said, "safelight: stopping; interrupt again to quit at once\n"
                            "do not format: A001\n"
                            "safelight: a warning that was under way\n"
                            "do not format: A001\n") == 0);

@@ -75,7 +75,7 @@ static void keys__of_another_form_are_refused_and_never_repeated(void)
     CHECK_EQ(sl_age_recipient_read(text_view(text), &r, &err), SL_E_USAGE);
     (void)sl_bech32_write("age", zero, text); /* a point of low order */
     CHECK_EQ(sl_age_recipient_read(text_view(text), &r, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "everybody could open for") != NULL);
+    CHECK(strstr(err.text, "anyone could decrypt") != NULL);
     CHECK(i == NULL && r.point[0] == 9);
 }
 
@@ -85,7 +85,7 @@ static void recipient__that_is_none_is_told_why(void)
     static const struct {
         const char *text, *says;
     } rows[] = {
-        { "ana", "it begins otherwise" },
+        { "ana", "it does not begin with that prefix" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwJ",
           "it mixes upper and lower case" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujw",
@@ -93,7 +93,7 @@ static void recipient__that_is_none_is_told_why(void)
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwb",
           "it has a character that keys do not use" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwz",
-          "its checksum does not fit: it was mistyped or cut" },
+          "its checksum is wrong: it was mistyped or is incomplete" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

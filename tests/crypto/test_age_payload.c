@@ -201,7 +201,7 @@ static void whole__to_a_key_opens_into_a_secret(void)
     file.len = 0;
     CHECK_EQ(sl_age_seal(&to, 1, (struct sl_view){ 0 }, &file, NULL), SL_OK);
     CHECK_EQ(sl_age_open_secret(sl_buf_view(&file), with, 2, &none, &err), SL_E_BROKEN);
-    CHECK(none == NULL && strstr(err.text, "what is secret has 1 to 16777216 bytes") != NULL);
+    CHECK(none == NULL && strstr(err.text, "a secret must be 1 to 16777216 bytes") != NULL);
 }
 
 /* ---- single chunks ---- */
@@ -356,10 +356,11 @@ static void stream__in_armor_says_what_is_wrong(void)
 
     make(&s, 10, true);
     CHECK_EQ(kit_open(&others, sl_buf_view(&s.file), SIZE_MAX, &out, &err), SL_E_REFUSED);
-    CHECK(strcmp(err.text, "sealed to somebody else: no key at hand fits") == 0);
+    CHECK(strcmp(err.text, "the file is encrypted to somebody else: "
+                           "none of the available keys can decrypt it") == 0);
     s.file.at[strlen("-----BEGIN AGE ENCRYPTED FILE-----\n") + 70] = '*'; /* in its second line */
     CHECK_EQ(kit_open(&s.keys, sl_buf_view(&s.file), SIZE_MAX, &out, &err), SL_E_BROKEN);
-    CHECK(strncmp(err.text, "armor, line 3: ", 15) == 0);
+    CHECK(strncmp(err.text, "age file in text form (armor), line 3: ", 39) == 0);
     CHECK_EQ(kit_open(&s.keys, sl_buf_view(&s.file), SIZE_MAX, &out, NULL), SL_E_BROKEN);
     CHECK_EQ(out.len, 0);
     kit_clear(&others);

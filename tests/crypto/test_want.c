@@ -17,7 +17,7 @@ static void scrypt__that_gets_no_memory_says_so(void)
 
     CHECK_EQ(sl_scrypt(text_view("red lamp"), text_view("salt"), cost, key, sizeof key, &err),
              SL_E_SYSTEM);
-    CHECK(strstr(err.text, "a passphrase needs 1073741824 MiB of memory") != NULL);
+    CHECK(strstr(err.text, "the passphrase briefly needs 1073741824 MiB") != NULL);
 }
 
 static void file__for_which_there_is_no_memory_is_neither_sealed_nor_opened(void)

@@ -19,7 +19,7 @@ static void read__gives_the_whole_file_up_to_its_limit(void)
     CHECK_EQ(sl_shelf_read(a.shelf, "x", &five, NULL), SL_E_BROKEN); /* no room for it twice */
     CHECK_EQ(five.len, 5);
     CHECK_EQ(sl_shelf_read(a.shelf, "x", &four, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "more than the 4 it may have") != NULL);
+    CHECK(strstr(err.text, "more than the limit of 4") != NULL);
     CHECK_EQ(four.len, 0);
     sl_buf_clear(&five);
     sl_buf_clear(&four);

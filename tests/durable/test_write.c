@@ -40,7 +40,7 @@ static void put__accepts_the_same_bytes_again_and_refuses_others(void)
     CHECK_EQ(sl_shelf_put(a.shelf, "f/x", ABC, 3, NULL), SL_OK);
     CHECK_EQ(sl_shelf_put(a.shelf, "f/x", &same, 1, NULL), SL_OK);
     CHECK_EQ(sl_shelf_put(a.shelf, "f/x", &other, 1, &err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "other bytes stand under the name 'f/x'") != NULL);
+    CHECK(strstr(err.text, "'f/x' already exists with different content") != NULL);
     CHECK_EQ(sl_shelf_put(a.shelf, "f/x", &longer, 1, NULL), SL_E_REFUSED);
     CHECK_EQ(sl_shelf_put(a.shelf, "f/x", ABC, 1, NULL), SL_E_REFUSED);
     CHECK(file_is(a.folder, "f/x", "abc"));
@@ -246,7 +246,7 @@ static void put__says_so_where_neither_link_nor_rename_is_offered(void)
     os_fault_start(&f, FAULT_BIT(CALL_RENAMEAT) | FAULT_BIT(CALL_LINKAT), FAULT_EVER, 1, EINVAL);
     struct sl_shelf *s = shelf_in(&f.os, a.folder);
     CHECK_EQ(sl_shelf_put(s, "f/x", ABC, 3, &err), SL_E_SYSTEM);
-    CHECK(strstr(err.text, "can neither link a file nor rename it") != NULL);
+    CHECK(strstr(err.text, "it has no hard links, and cannot rename") != NULL);
     CHECK_EQ(folder_names(folder_path(a.folder, "t")), 0);
     CHECK_EQ(folder_names(folder_path(a.folder, "f")), 0);
     sl_shelf_free(s);

@@ -8,11 +8,11 @@
 
 #include "base/hex.h"
 #include "deed.h"
-#include "entry.h"
 #include "format/internal.h"
 #include "format/manifest.h"
 #include "format/pack_header.h"
 #include "format/part.h"
+#include "whole_entry.h"
 
 #define PAGE_MAX 65536
 

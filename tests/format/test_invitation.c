@@ -132,7 +132,9 @@ static void invitation__has_keepers_enough_and_none_twice(void)
 {
     struct people s;
     static uint8_t words[SL_ACCESS_MAX + 1];
-    static const char *const says[] = { "any 2 suffice", "twice", "twice", "twice", "odd", "over" };
+    static const char *const says[] = {
+        "it must have more than 2", "twice", "twice", "twice", "are invalid", "over"
+    };
 
     for (size_t i = 0; i < sizeof says / sizeof *says; i++) {
         SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
@@ -268,15 +270,15 @@ static void invitation__holds_a_founding(void)
 
     people_new(&s, true);
     s.invitation.founding = (struct sl_view){ 0 };
-    check_refused(&s, "0 bytes of a founding");
+    check_refused(&s, "setup entry in the invitation has an invalid size: 0 bytes");
     s.invitation.founding = view_of(s.salted.at, SL_SALT_BYTES);
-    check_refused(&s, "32 bytes of a founding");
+    check_refused(&s, "setup entry in the invitation has an invalid size: 32 bytes");
     s.invitation.founding = view_of(s.salted.at, SL_SALT_BYTES + 1);
-    check_refused(&s, "founding does not begin");
+    check_refused(&s, "setup entry does not begin");
     s.invitation.founding = view_of(s.salted.at, s.salted.len - 1);
-    check_refused(&s, "founding");
+    check_refused(&s, "setup entry");
     s.invitation.founding = view_of(huge, sizeof huge);
-    check_refused(&s, "65537 bytes of a founding");
+    check_refused(&s, "setup entry in the invitation has an invalid size: 65537 bytes");
     people_end(&s);
 }
 
@@ -288,13 +290,14 @@ static void invitation__holds_the_care_key_of_the_founding(void)
     people_new(&s, true);
     struct sl_view good = s.invitation.care_identity;
     s.invitation.care_identity = s.invitation.grants[0].identity;
-    check_refused(&s, "the care key in an invitation is not the founding's");
+    check_refused(&s,
+                  "the journal key in the invitation does not match the production's setup entry");
     s.invitation.care_identity = view_of(good.at, good.len - 1);
-    check_refused(&s, "the care key in an invitation is not one of age's");
+    check_refused(&s, "the journal key in the invitation is not a valid age key");
     s.invitation.care_identity = view_of(good.at, good.len + 1); /* with its NUL */
-    check_refused(&s, "the care key in an invitation is not one of age's");
+    check_refused(&s, "the journal key in the invitation is not a valid age key");
     s.invitation.care_identity = (struct sl_view){ 0 };
-    check_refused(&s, "the care key in an invitation is not one of age's");
+    check_refused(&s, "the journal key in the invitation is not a valid age key");
     people_end(&s);
 }
 
@@ -306,24 +309,24 @@ static void invitation__holds_a_share_exactly_for_trustees(void)
 
     people_new(&s, true);
     s.invitation.share = (struct sl_view){ 0 };
-    check_refused(&s, "0 bytes of a share, not 88");
+    check_refused(&s, "a share of 0 bytes; expected 88");
     s.invitation.share = view_of(share, 87);
-    check_refused(&s, "87 bytes of a share");
+    check_refused(&s, "a share of 87 bytes");
     s.invitation.share = view_of(share, 89);
-    check_refused(&s, "89 bytes of a share");
+    check_refused(&s, "a share of 89 bytes");
     s.invitation.share = view_of(share, 88);
     people_person_public(FIXED_PERSON + 2, s.invitation.to); /* trustee 3 */
     check_journey(&s);
     people_person_public(FIXED_PERSON + 3, s.invitation.to);
-    check_refused(&s, "not among the founding's trustees");
+    check_refused(&s, "a trustee whose key is not in the production's setup entry");
     s.invitation.as = SL_INVITED_MEMBER;
-    check_refused(&s, "88 bytes of a share, not 0");
+    check_refused(&s, "a share of 88 bytes; expected 0");
     people_end(&s);
     people_new(&s, false);
     s.invitation.as = SL_INVITED_TRUSTEE;
-    check_refused(&s, "not among the founding's trustees");
+    check_refused(&s, "a trustee whose key is not in the production's setup entry");
     s.invitation.share = view_of(share, 88);
-    check_refused(&s, "not among the founding's trustees");
+    check_refused(&s, "a trustee whose key is not in the production's setup entry");
     people_end(&s);
 }
 
@@ -336,21 +339,21 @@ static void invitation__holds_a_test_exactly_with_a_quorum(void)
     people_new(&s, true);
     struct sl_view test_locker = s.invitation.test_locker;
     s.invitation.test_locker = (struct sl_view){ 0 };
-    check_refused(&s, "no test locker");
+    check_refused(&s, "must have a test locker");
     s.invitation.test_locker = view_of(huge, sizeof huge);
-    check_refused(&s, "no test locker");
+    check_refused(&s, "must have a test locker");
     s.invitation.test_locker = test_locker;
     s.invitation.test_request = (struct sl_view){ 0 };
-    check_refused(&s, "no test locker");
+    check_refused(&s, "must have a test locker");
     s.invitation.test_request = view_of(huge, sizeof huge);
-    check_refused(&s, "no test locker");
+    check_refused(&s, "must have a test locker");
     people_end(&s);
     people_new(&s, false);
     s.invitation.test_locker = test_locker;
-    check_refused(&s, "where there is none");
+    check_refused(&s, "and neither otherwise");
     s.invitation.test_locker = (struct sl_view){ 0 };
     s.invitation.test_request = test_locker;
-    check_refused(&s, "where there is none");
+    check_refused(&s, "and neither otherwise");
     people_end(&s);
 }
 
@@ -363,21 +366,21 @@ static void invitation__holds_one_sealed_locker_for_each(void)
     people_new(&s, true);
     s.invitation.sealed[1] = s.invitation.sealed[0];
     s.invitation.sealed_count = 2;
-    check_refused(&s, "2 sealed lockers, not 1");
+    check_refused(&s, "2 encrypted locker keys; expected 1");
     s.invitation.sealed_count = 0;
-    check_refused(&s, "0 sealed lockers, not 1");
+    check_refused(&s, "0 encrypted locker keys; expected 1");
     s.invitation.sealed_count = SL_LOCKERS_MAX + 1;
-    check_refused(&s, "65 sealed lockers, over 64");
+    check_refused(&s, "65 encrypted locker keys; the limit is 64");
     s.invitation.sealed_count = 1;
     s.invitation.sealed[0] = (struct sl_view){ 0 };
-    check_refused(&s, "sealed locker of 0 bytes");
+    check_refused(&s, "encrypted locker key is 0 bytes");
     s.invitation.sealed[0] = view_of(huge, sizeof huge);
-    check_refused(&s, "sealed locker of 8193 bytes");
+    check_refused(&s, "encrypted locker key is 8193 bytes");
     people_end(&s);
     people_new(&s, false);
     s.invitation.sealed[0] = view_of(huge, 1);
     s.invitation.sealed_count = 1;
-    check_refused(&s, "1 sealed lockers, not 0");
+    check_refused(&s, "1 encrypted locker keys; expected 0");
     people_end(&s);
 }
 
@@ -390,19 +393,20 @@ static void invitation__grants_lockers_of_the_founding_once(void)
     struct sl_invited_grant good = s.invitation.grants[0];
     s.invitation.grants[1] = good;
     s.invitation.grant_count = 2;
-    check_refused(&s, "one locker twice");
+    check_refused(&s, "the same locker twice");
     s.invitation.grants[1].epoch = 1;
-    check_refused(&s, "does not have");
+    check_refused(&s, "a locker that is not in the production's setup entry");
     s.invitation.grant_count = SL_INVITED_GRANTS_MAX + 1;
-    check_refused(&s, "65 grants, over 64");
+    check_refused(&s, "65 grants; the limit is 64");
     s.invitation.grant_count = 1;
     s.invitation.grants[0].locker = fixed_id(FIXED_ROLL);
-    check_refused(&s, "does not have");
+    check_refused(&s, "a locker that is not in the production's setup entry");
     s.invitation.grants[0] = good;
     s.invitation.grants[0].identity = s.invitation.care_identity;
-    check_refused(&s, "a locker's key in an invitation is not the founding's");
+    check_refused(&s,
+                  "a locker's key in the invitation does not match the production's setup entry");
     s.invitation.grants[0].identity = (struct sl_view){ 0 };
-    check_refused(&s, "a locker's key in an invitation is not one of age's");
+    check_refused(&s, "a locker's key in the invitation is not a valid age key");
     people_end(&s);
 }
 
@@ -421,7 +425,8 @@ static void invitation__grants_each_locker_its_own_key(void)
     s.invitation.grants[1] = s.invitation.grants[0];
     s.invitation.grants[1].locker = fixed_id(FIXED_ROLL);
     s.invitation.grant_count = 2;
-    check_refused(&s, "not the founding's"); /* the key of the other locker */
+    check_refused(&s,
+                  "does not match the production's setup entry"); /* the key of the other locker */
     s.founding.lockers[1].recipient = s.founding.lockers[0].recipient;
     people_found(&s);
     check_journey(&s);
@@ -440,12 +445,12 @@ static void invitation__is_signed_by_the_foundings_maker_for_this(void)
 
     people_new(&s, true);
     CHECK_EQ(sl_invitation_write(&s.invitation, &other, &b, &err), SL_E_REFUSED);
-    CHECK(people_says(&err, "only the maker") && b.len == 0);
+    CHECK(people_says(&err, "only the administrator") && b.len == 0);
     people_bytes(&s, &b);
     b.len -= SL_SIGNATURE_BYTES;
     people_sign(&other, "safelight/1 invitation", &b);
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, &err), SL_E_REFUSED);
-    CHECK(people_says(&err, "not signed by the maker"));
+    CHECK(people_says(&err, "not signed by the production's administrator"));
     b.len -= SL_SIGNATURE_BYTES;
     people_sign(&s.maker, "safelight/1 card", &b);
     CHECK_EQ(sl_invitation_read(sl_buf_view(&b), &back, &founding, &err), SL_E_REFUSED);

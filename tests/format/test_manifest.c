@@ -503,7 +503,7 @@ static void walk__stops_a_bomb_at_the_length_it_was_named(void)
     CHECK(packed.len < 65536); /* 40 MiB out of a few KiB */
     name_manifest(sl_buf_view(&packed), count);
     CHECK_EQ(walk(sl_buf_view(&packed), &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "unpacked") != NULL);
+    CHECK(strstr(err.text, "when uncompressed") != NULL);
     uint32_t claim = SL_MANIFEST_RAW_MAX; /* make the frame claim less than it holds */
     CHECK_EQ(packed.at[4] >> 6, 2);       /* four bytes of length ... */
     CHECK_EQ(packed.at[4] >> 5 & 1, 0);   /* ... behind a byte for the window */

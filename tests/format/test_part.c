@@ -136,7 +136,7 @@ static void part__refuses_each_damaged_field(void)
     } damage[] = {
         { "PART-1 magic", 1, 0, "begin" },
         { "PART-1 version", 8, 2, "version 2" },
-        { "PART-3 a flag not known", AT_FLAGS, 5, "flags 0x5" },
+        { "PART-3 a flag not known", AT_FLAGS, 5, "unknown flags: 0x5" },
         { "PART-3 a flag not known, far up", AT_FLAGS + 3, 0x80, "flags" },
         { "PART-10 counts without being last", AT_FLAGS, 0, "not the last" },
         { "PART-8 manifest said to be here", AT_FLAGS, 3, "missing" },
@@ -144,8 +144,8 @@ static void part__refuses_each_damaged_field(void)
         { "PART-4 name too long", AT_NAME_BYTES + 1, 1, "" },
         { "PART-4 name with NUL", AT_NAME + 1, 0, "name" },
         { "PART-4 name not UTF-8", AT_NAME, 0xff, "name" },
-        { "PART-5 a pack more", AT_PACK_COUNT, 4, "cut short" },
-        { "PART-5 a pack fewer", AT_PACK_COUNT, 2, "left over" },
+        { "PART-5 a pack more", AT_PACK_COUNT, 4, "is incomplete" },
+        { "PART-5 a pack fewer", AT_PACK_COUNT, 2, "extra bytes at the end" },
         { "PART-6 packs that fall", AT_NAME + 4, 103, "rise" },
         { "PART-6 packs too far apart", AT_NAME + 4 + 1, 1, "rise" },
         { "PART-7 header a byte shorter", AT_NAME + 4 + 24, 167, "" },
@@ -155,7 +155,7 @@ static void part__refuses_each_damaged_field(void)
         { "PART-8 manifest reaches past it", AT_BYTES + 3, 1, "outside" },
         { "PART-8 manifest's end wraps", AT_BYTES + 7, 0xff, "outside" },
         { "PART-8 no manifest", AT_BYTES, 0, "no manifest" },
-        { "PART-9 manifest over 16 MiB", AT_RAW + 3, 1, "unpacked" },
+        { "PART-9 manifest over 16 MiB", AT_RAW + 3, 1, "when uncompressed" },
         { "PART-13 first part with one before", AT_NUMBER, 0, "before" },
     };
     struct sl_part p, back = { .epoch = 77 };

@@ -150,9 +150,9 @@ static void card__refuses_names_that_act_on_a_terminal(void)
         bad.name = view_text(names[i]);
         SL_AUTO_CLEAR(buf) by_page = card_bytes(&bad);
         CHECK_EQ(write_named(names[i], &b, &err), SL_E_USAGE);
-        CHECK(people_says(&err, "name on a card") && b.len == 0);
+        CHECK(people_says(&err, "name in a contact file") && b.len == 0);
         CHECK_EQ(sl_card_read(sl_buf_view(&by_page), &card, &err), SL_E_BROKEN);
-        CHECK(people_says(&err, "name on a card") && strcmp(card.name, "as it was") == 0);
+        CHECK(people_says(&err, "name in a contact file") && strcmp(card.name, "as it was") == 0);
     }
 }
 
@@ -190,7 +190,7 @@ static void card__says_what_is_wrong_with_it(void)
         "age1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqq5cu47z";
     char capitals[SL_AGE_RECIPIENT_TEXT];
     struct said good = true_card(), bad[8];
-    const char *says[] = { "begin",  "version 2", "suite 2",   "begins otherwise",
+    const char *says[] = { "begin",  "version 2", "suite 2",   "does not begin with that prefix",
                            "secret", "too short", "everybody", "age1" };
 
     (void)snprintf(capitals, sizeof capitals, "%s", ana_recipient);

@@ -3,8 +3,8 @@
  * Slips: exactly 64 KiB, opened by care only, and everything they say of themselves held against
  * the signed record.
  */
-#include "entry.h"
 #include "format/internal.h"
+#include "whole_entry.h"
 
 #define PLAIN_BYTES (SL_SLIP_BYTES - HEADER_BYTES - 32u)
 
@@ -181,8 +181,8 @@ static void slip__refuses_each_damaged_field_of_its_content(void)
         { "SLIP-3 magic", 0, 0, "begin" },
         { "SLIP-3 version", 8, 2, "version 2" },
         { "SLIP-5 reserved", AT_RESERVED, 1, "zero" },
-        { "SLIP-4 a piece past the end", AT_PIECES + 2, 1, "cut short" },
-        { "SLIP-4 a piece far past the end", AT_PIECES + 3, 0xff, "cut short" },
+        { "SLIP-4 a piece past the end", AT_PIECES + 2, 1, "is incomplete" },
+        { "SLIP-4 a piece far past the end", AT_PIECES + 3, 0xff, "is incomplete" },
         { "SLIP-5 padding not zero at the end", PLAIN_BYTES - 1, 1, "zero" },
         { "SLIP-5 padding not zero in the middle", 40000, 0x80, "zero" },
     };
@@ -297,14 +297,14 @@ static void judge__refuses_a_care_body_that_was_not_signed(void)
 
     make_entry(&e);
     e.care_body.at[e.care_body.len - 1] ^= 1;
-    judged(&e, SL_E_BROKEN, "for care");
+    judged(&e, SL_E_BROKEN, "journal body");
     e.care_body.at[e.care_body.len - 1] ^= 1;
     e.care_body.at[0] ^= 1; /* the salt */
-    judged(&e, SL_E_BROKEN, "for care");
+    judged(&e, SL_E_BROKEN, "journal body");
     e.slip.care_body.len = SL_SALT_BYTES - 1;
-    judged(&e, SL_E_BROKEN, "for care");
+    judged(&e, SL_E_BROKEN, "journal body");
     e.slip.care_body.len = 0;
-    judged(&e, SL_E_BROKEN, "for care");
+    judged(&e, SL_E_BROKEN, "journal body");
     clear_entry(&e);
 }
 

@@ -3,7 +3,7 @@
  * Every single bit of one slip, flipped. A program of its own: half a million openings take some
  * seconds.
  */
-#include "entry.h"
+#include "whole_entry.h"
 
 /* Every single bit of one slip. Those of header and nonce through the whole opening; those of the
  * payload, half a million, against its key, since all else is the same each time. */

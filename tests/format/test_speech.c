@@ -63,13 +63,13 @@ static void speech__refuses_each_damaged_field(void)
         uint8_t byte;
         const char *says;
     } damage[] = {
-        { "VOICE-8 trustee 0", SPEECH_VOICE, 14, 0, "trustee 0" },
-        { "VOICE-8 trustee 17", SPEECH_VOICE, 14, 17, "trustee 17" },
+        { "VOICE-8 trustee 0", SPEECH_VOICE, 14, 0, "invalid trustee number: 0" },
+        { "VOICE-8 trustee 17", SPEECH_VOICE, 14, 17, "invalid trustee number: 17" },
         { "VOICE-8 not zero", SPEECH_VOICE, 15, 1, "zero" },
         { "another suite", SPEECH_VOICE, 12, 2, "suite 2" },
         { "VOICE-8 not zero", SPEECH_TOLD, 12, 1, "zero" },
-        { "VOICE-10 another text", SPEECH_TOLD_VOICE, 50, 'x', "another text" },
-        { "VOICE-8 trustee 0", SPEECH_SAID, 12, 0, "trustee 0" },
+        { "VOICE-10 another text", SPEECH_TOLD_VOICE, 50, 'x', "does not match its hash" },
+        { "VOICE-8 trustee 0", SPEECH_SAID, 12, 0, "invalid trustee number: 0" },
         { "VOICE-8 not zero", SPEECH_SAID, 15, 1, "zero" },
         { "VOICE-8 not zero", SPEECH_ALIVE, 12, 1, "zero" },
     };

@@ -87,7 +87,7 @@ static void telling__refuses_what_cannot_be_seen(void)
     static const struct {
         const char *text, *says;
     } bad[] = {
-        { "one\ntwo\x1b[2J", "line 2 holds a character that cannot be seen (U+001B)" },
+        { "one\ntwo\x1b[2J", "line 2 contains an invisible character (U+001B)" },
         { "a\tb", "U+0009" },
         { "a\xc2\x85", "U+0085" },
         { "a\n\n\xff", "line 3 of the text is not in UTF-8" },

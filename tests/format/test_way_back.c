@@ -4,8 +4,8 @@
  * and a slip that opens by one of them alone.
  */
 #include "base/hex.h"
-#include "entry.h"
 #include "format/recovery_keys.h"
+#include "whole_entry.h"
 
 static bool is(const struct sl_secret *have, const char *want)
 {

@@ -178,7 +178,7 @@ static void state__of_a_roll_is_forgotten_without_its_card(void)
     CHECK_EQ(remembered(), 3); /* only counted */
     struct sl_state_place *busy = begin(2, "A002", false);
     CHECK_EQ(sl_state_forget(home, vault, "A002", false, &dropped, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, "under way") != NULL);
+    CHECK(strstr(err.text, "is running") != NULL);
     CHECK_EQ(sl_state_forget(home, vault, "A001", false, &dropped, NULL), SL_OK);
     CHECK_EQ(dropped, 2);
     sl_state_place_free(busy);

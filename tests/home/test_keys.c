@@ -88,7 +88,7 @@ static void person__is_kept_once_and_opens_with_its_words_only(void)
     sl_age_identity_free(SL_TAKE(back));
     (void)words_file("open barley\n");
     CHECK_EQ(sl_home_person(h, &from, NULL, &back, &err), SL_E_REFUSED);
-    CHECK(back == NULL && strstr(err.text, "identity") != NULL);
+    CHECK(back == NULL && strstr(err.text, "personal key") != NULL);
 }
 
 static void person__in_the_clear_is_a_file_that_age_reads(void)
@@ -191,14 +191,14 @@ static void share__lies_in_one_file_that_its_words_open(void)
 
     fake_quorum(v, SL_ROLE_TRUSTEE);
     CHECK_EQ(sl_home_share_load(h, v, words, &got, &err), SL_E_MISSING);
-    CHECK(strstr(err.text, "no trustee") != NULL);
+    CHECK(strstr(err.text, "does not belong to a trustee") != NULL);
     CHECK_EQ(sl_home_share_store(h, v, share, words, true, NULL), SL_OK);
     CHECK(has_share("sealed", 1) && !has_share("sealed", 2));
     CHECK_EQ(sl_home_share_load(h, v, words, &got, NULL), SL_OK);
     CHECK(is_share(got, 9));
     got = NULL;
     CHECK_EQ(sl_home_share_load(h, v, wrong, &got, &err), SL_E_BROKEN);
-    CHECK(got == NULL && strstr(err.text, "does not open") != NULL);
+    CHECK(got == NULL && strstr(err.text, "cannot be decrypted") != NULL);
     CHECK_EQ(sl_home_share_load(h, v, NULL, &got, &err), SL_E_BROKEN); /* nor the person's key */
 }
 
@@ -296,7 +296,7 @@ static void kit__is_no_home_and_no_other_file(void)
     CHECK_EQ(sl_kit_write(reads, NULL, false, &text, NULL), SL_OK);
     CHECK_EQ(sl_kit_read(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
-    CHECK(none == NULL && strstr(err.text, "keys that read") != NULL);
+    CHECK(none == NULL && strstr(err.text, "contains decryption keys") != NULL);
     struct sl_view cut = sl_secret_expose(text);
     cut.len /= 2;
     CHECK_EQ(sl_kit_read(sl_os_real(), cut, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);

@@ -189,7 +189,7 @@ static void passphrase__a_wrong_one_may_be_typed_again(void)
                                 NULL),
              SL_OK);
     CHECK(strcmp(typed.prompt[0], "your passphrase: ") == 0);
-    CHECK(strcmp(typed.prompt[1], "that does not open it; your passphrase: ") == 0);
+    CHECK(strcmp(typed.prompt[1], "wrong passphrase; your passphrase: ") == 0);
     CHECK_EQ(typed.asked, 2);
     CHECK_EQ(tried, 2);
     check_got(s, "apples");

@@ -318,7 +318,7 @@ static void state__gives_each_offload_its_own_place(void)
         CHECK_EQ(sl_state_save(o[i].place, &s, NULL, 0, NULL), SL_OK);
     }
     CHECK_EQ(open_it(&more), SL_E_RETRY);
-    CHECK(strstr(more.err.text, "under way already") != NULL);
+    CHECK(strstr(more.err.text, "already running") != NULL);
     leave(&more);
     leave(&o[5]); /* killed: its state is found, by one only */
     CHECK_EQ(open_it(&more), SL_OK);

@@ -45,7 +45,7 @@ static void limit__a_flood_under_drawn_keys_is_counted_and_left_out(void)
     CHECK_EQ(j->over_entries, OVER);
     CHECK_EQ(j->unbelieved, SL_DOUBTED_SESSIONS_MAX + OVER);
     CHECK_EQ(j->entry_count, 3 + 2 + SL_DOUBTED_SESSIONS_MAX);
-    CHECK(strcmp(j->over_text, "keys that nobody named") == 0);
+    CHECK(strcmp(j->over_text, "unauthorised keys") == 0);
     CHECK_EQ(cast_belief(j, w, 1), SL_BELIEF_YES);
     for (size_t i = 0; i < j->entry_count; i++) { /* each is still found where it lies */
         const struct sl_journal_entry e = sl_entry_at(j, i);

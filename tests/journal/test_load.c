@@ -438,7 +438,7 @@ static void journal__is_read_while_any_keeper_answers(void)
         CHECK(j->keepers[i].away && j->keepers[i].trouble[0] != '\0');
     }
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, NULL, &none, &err), SL_E_RETRY);
-    CHECK(none == NULL && strstr(err.text, "none of the 3 keepers answers") != NULL);
+    CHECK(none == NULL && strstr(err.text, "none of the 3 keepers is reachable") != NULL);
     pen_end(&p);
 }
 
@@ -452,7 +452,7 @@ static void journal__is_closed_to_a_home_that_can_only_write(void)
     sl_age_identity_free(p.vault->care_identity);
     p.vault->care_identity = NULL;
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, NULL, &none, &err), SL_E_REFUSED);
-    CHECK(none == NULL && strstr(err.text, "can only write") != NULL);
+    CHECK(none == NULL && strstr(err.text, "is write-only") != NULL);
     pen_end(&p);
 }
 

@@ -377,7 +377,7 @@ static void memory__that_is_damaged_is_said_and_learned_again(void)
         CHECK_EQ(sheets(&s, "read-", name), 1);
         damage(&s, name, how);
         SL_AUTO_FREE(journal) *j = look(&s, false);
-        CHECK(strstr(s.said, "is lost, and read again") != NULL);
+        CHECK(strstr(s.said, "is unusable, and will be fetched again") != NULL);
         says_the_same(&s, j);
         SL_AUTO_FREE(journal) *again = look(&s, false);
         CHECK(s.said[0] == '\0');
@@ -400,7 +400,7 @@ static void memory__of_another_production_is_no_memory(void)
     (void)snprintf(from, sizeof from, "%s", seen_path(&other, name));
     CHECK_EQ(rename(from, seen_path(&s, name)), 0);
     SL_AUTO_FREE(journal) *j = look(&s, false);
-    CHECK(strstr(s.said, "is lost, and read again") != NULL);
+    CHECK(strstr(s.said, "is unusable, and will be fetched again") != NULL);
     CHECK_EQ(remembered(j), j->entry_count); /* its own is still there */
     says_the_same(&s, j);
     scene_end(&other);
@@ -451,7 +451,10 @@ static void memory__that_cannot_be_written_is_said_and_harms_nothing(void)
         os_fault_start(&disk, FAULT_BIT(CALL_PWRITEV), FAULT_EVER, at, ENOSPC);
         SL_AUTO_FREE(journal) *j = look(&s, false);
         hit = os_fault_hit(&disk);
-        CHECK_EQ(strstr(s.said, "is not kept, and will be read again") != NULL, hit);
+        CHECK_EQ(
+            strstr(s.said, "cannot save the journal cache, so the entries will be fetched again") !=
+                NULL,
+            hit);
         CHECK_EQ(sheets(&s, "new-", name), 0);
         CHECK_EQ(sheets(&s, "parts-", name), hit ? 0 : 1); /* the last that is written */
         CHECK(hit || sheets(&s, "read-", name) == 1);

@@ -114,9 +114,10 @@ static void memory__alone_shows_what_all_keepers_rolled_back(void)
     scene_new(&s);
     look_and_find(&s, 0, "");
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL);
-    look_and_find(&s, 1, "no keeper gives entry 3 of a session of 'maker': this home saw it");
+    look_and_find(&s, 1,
+                  "entry 3 in a session of 'maker' is missing, although this key folder saw it");
     pen_lose(&s.c.pen, s.c.pen.maker, 2, PEN_ALL);
-    look_and_find(&s, 2, "entry 2 of a session of 'maker'");
+    look_and_find(&s, 2, "entry 2 in a session of 'maker'");
     scene_end(&s);
 }
 
@@ -131,7 +132,7 @@ static void memory__alone_shows_a_session_that_all_keepers_hide(void)
     look_and_find(&s, 0, "");
     pen_lose(&s.c.pen, w, 0, PEN_ALL);
     pen_lose(&s.c.pen, w, 1, PEN_ALL);
-    look_and_find(&s, 2, "this home saw a session of which no keeper gives an entry");
+    look_and_find(&s, 2, "this key folder saw a session, but no keeper returns any of its entries");
     sl_writing_free(w);
     scene_end(&s);
 }
@@ -150,7 +151,7 @@ static void memory__never_forgets_and_never_lowers(void)
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL);
     cast_writes(&s.c, w, SL_ENTRY_GRANT);
     for (unsigned i = 0; i < 3; i++)
-        look_and_find(&s, 1, "this home saw it");
+        look_and_find(&s, 1, "this key folder saw it");
     struct sl_seen seen = remembered(&s);
     CHECK_EQ(seen.count, 2);
     bool maker = false, member = false;
@@ -198,7 +199,7 @@ static void memory__of_another_entry_convicts_nobody(void)
     SL_AUTO_FREE(journal) *forked = look(&s);
     CHECK_EQ(forked->missing, 0);
     CHECK_EQ(forked->disagreements, 1);
-    CHECK(strstr(forked->disagreement_text, "this home saw another entry 3") != NULL);
+    CHECK(strstr(forked->disagreement_text, "this key folder saw a version of entry 3") != NULL);
     CHECK_EQ(forked->convicted, 0);
     scene_end(&s);
 }
@@ -251,7 +252,8 @@ static void bad_memory_is_set_aside(struct scene *s, const char *why)
     SL_AUTO_FREE(journal) *j = look(s);
 
     CHECK_EQ(j->missing, 0);
-    CHECK(strstr(s->said, "what this home remembers of the journal cannot be read") != NULL);
+    CHECK(strstr(s->said, "cannot read this key folder's list of journal entries seen earlier") !=
+          NULL);
     if (strstr(s->said, why) == NULL) {
         printf("# %s\n", s->said);
         check_that(0, "says why", __FILE__, __LINE__);
@@ -307,7 +309,7 @@ static void memory__that_cannot_be_stored_is_said(void)
     CHECK_EQ(folder_write(path, "x", 1), 0);
     SL_AUTO_FREE(journal) *j = look(&s);
     CHECK_EQ(j->entry_count, 4);
-    CHECK(strstr(s.said, "what the journal says now cannot be remembered") != NULL);
+    CHECK(strstr(s.said, "cannot save the list of journal entries seen so far") != NULL);
     CHECK_EQ(unlink(path), 0);
     look_and_find(&s, 0, "");
     scene_end(&s);
@@ -337,7 +339,7 @@ static void memory__outlives_trouble_at_every_write(void)
                 CHECK_EQ(sl_journal_recall(j, poor, NULL, NULL), SL_OK);
             hit = os_fault_hit(&fault);
             sl_home_free(poor);
-            look_and_find(&s, 1, "this home saw it");
+            look_and_find(&s, 1, "this key folder saw it");
         }
         CHECK(n > 6); /* there were writes to fail at */
         CHECK(access(memory_path(&s, "damaged.age"), F_OK) != 0);
@@ -378,7 +380,7 @@ static void memory__waits_for_another_run(void)
         SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, false);
         CHECK_EQ(sl_journal_recall(j, s.home, &voice, NULL), SL_OK);
         CHECK(other_run.naps >= 3);
-        CHECK_EQ(strstr(s.said, "another run of Safelight") != NULL, gives_up);
+        CHECK_EQ(strstr(s.said, "another Safelight command") != NULL, gives_up);
         struct sl_seen seen = remembered(&s);
         CHECK(seen.count == 1 && seen.rows[0].number == (gives_up != 0 ? 4 : 5));
         sl_seen_clear(&seen);

@@ -168,8 +168,8 @@ static void open__says_what_is_wrong_with_login_trust_and_place(void)
           SL_E_REFUSED,
           "127.0.0.1" },
         { { "url", "", "plain.access", "", true, NULL }, SL_E_REFUSED, "127.0.0.1" },
-        { { "url", "/nothing", "keeper.access", "", true, NULL }, SL_E_RETRY, "is not there" },
-        { { "url", "/nothing", "keeper.access", "", false, NULL }, SL_E_RETRY, "is not there" },
+        { { "url", "/nothing", "keeper.access", "", true, NULL }, SL_E_RETRY, "does not exist" },
+        { { "url", "/nothing", "keeper.access", "", false, NULL }, SL_E_RETRY, "does not exist" },
         { { "url", "/empty", "keeper.access", "", false, NULL }, SL_E_MISSING, "has no folder" },
         { { "url", "/../x", "keeper.access", "", false, NULL }, SL_E_USAGE, "'..'" },
     };
@@ -380,20 +380,20 @@ static void open__judges_address_and_labels_before_it_dials(void)
     static const struct {
         const char *url, *labels, *access, *said;
     } wrong[] = {
-        { "dav://192.0.2.1/films", "", NULL, "without TLS" },
-        { "dav://192.0.2.1/films", "tls=yes", NULL, "without TLS" },
-        { "dav://127.0.0.1/films", "tls=maybe", NULL, "either 'yes' or 'no'" },
-        { "davs://192.0.2.1/films", "tls=no", NULL, "davs:// is with TLS" },
-        { "davs://192.0.2.1/films", "pin=0011", NULL, "'pin' is no SHA-256" },
-        { "davs://192.0.2.1/films", "key-pin=x", NULL, "'key-pin' is no SHA-256" },
+        { "dav://192.0.2.1/films", "", NULL, "does not use TLS" },
+        { "dav://192.0.2.1/films", "tls=yes", NULL, "does not use TLS" },
+        { "dav://127.0.0.1/films", "tls=maybe", NULL, "must be 'yes' or 'no'" },
+        { "davs://192.0.2.1/films", "tls=no", NULL, "davs:// uses TLS" },
+        { "davs://192.0.2.1/films", "pin=0011", NULL, "'pin' must be a SHA-256" },
+        { "davs://192.0.2.1/films", "key-pin=x", NULL, "'key-pin' must be a SHA-256" },
         { "dav://127.0.0.1/films",
           "pin=00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff", NULL,
-          "no pin and no authority" },
-        { "davs://192.0.2.1/a//b", "", NULL, "nothing between" },
-        { "davs://192.0.2.1/a", "", "password=geheim\n", "no account" },
-        { "davs://anna@192.0.2.1/a", "", NULL, "no password" },
+          "cannot use a pin or a certificate authority" },
+        { "davs://192.0.2.1/a//b", "", NULL, "'..' or '//'" },
+        { "davs://192.0.2.1/a", "", "password=geheim\n", "without an account" },
+        { "davs://anna@192.0.2.1/a", "", NULL, "without a password" },
         { "davs://192.0.2.1/a", "", "ca=geheim\n", "'ca' is not base64" },
-        { "davs://192.0.2.1/a", "", "ca=Z2VoZWlt\n", "no certificates as PEM" },
+        { "davs://192.0.2.1/a", "", "ca=Z2VoZWlt\n", "must contain PEM certificates" },
     };
 
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
@@ -446,9 +446,9 @@ static void open__takes_no_server_that_cannot_be_a_keeper(void)
         sl_rc rc;
         const char *said;
     } bad[] = {
-        { "everything", SL_E_REFUSED, "no answer of a WebDAV server" },
-        { "redirect", SL_E_REFUSED, "points to 'elsewhere.example'" },
-        { "overwrites", SL_E_REFUSED, "writes over what stands there" },
+        { "everything", SL_E_REFUSED, "the response is not WebDAV" },
+        { "redirect", SL_E_REFUSED, "redirects to 'elsewhere.example'" },
+        { "overwrites", SL_E_REFUSED, "overwrites existing files" },
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
@@ -468,10 +468,10 @@ static void put__says_why_a_server_does_not_take_it(void)
         sl_rc rc;
         const char *said;
     } bad[] = {
-        { "full", SL_E_SYSTEM, "it is full" },
-        { "locked", SL_E_RETRY, "holds a lock" },
-        { "forbids-write", SL_E_REFUSED, "forbids this" },
-        { "halves", SL_E_RETRY, "it kept 2097152 of 4194304 bytes" },
+        { "full", SL_E_SYSTEM, "the server is full" },
+        { "locked", SL_E_RETRY, "is locked on the server" },
+        { "forbids-write", SL_E_REFUSED, "denies permission" },
+        { "halves", SL_E_RETRY, "stored only 2097152 of 4194304 bytes" },
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
@@ -563,7 +563,7 @@ static void list__refuses_what_is_cut_endless_or_about_something_else(void)
         { "cut-list", "listing" },
         { "endless-list", "listing" },
         { "entity-list", "listing" },
-        { "other-list", "speaks of others" },
+        { "other-list", "listed a different folder" },
     };
 
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {

@@ -79,7 +79,7 @@ static void claim__that_cannot_be_ended_is_not_waited_for_for_ever(void)
     if (k == NULL)
         return;
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, "somebody is putting the same object there") != NULL);
+    CHECK(strstr(err.text, "another command is uploading the same object") != NULL);
     CHECK(strstr(err.text, "keeper 'dav://127.0.0.1:") != NULL);
 }
 
@@ -118,7 +118,7 @@ static void pace__says_that_no_whole_shard_is_taken(void)
     struct sl_err err = { 0 };
 
     CHECK_EQ(k != NULL ? sl_keeper_pace(k, &pace, &err) : SL_OK, SL_E_SYSTEM);
-    CHECK(strstr(err.text, "takes no object of 4 MiB") != NULL &&
+    CHECK(strstr(err.text, "rejects files of 4 MiB") != NULL &&
           strstr(err.text, "client_max_body_size") != NULL);
 }
 

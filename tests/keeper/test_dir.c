@@ -38,16 +38,16 @@ static void kind_of__knows_absolute_paths_and_says_what_it_does_not_know(void)
         { "/mnt/attic", "", SL_OK },
         { "/", "", SL_OK },
         { "s3://host/bucket", "", SL_OK },
-        { "s3://me:secret@host/bucket", "does not belong into an address", SL_E_USAGE },
+        { "s3://me:secret@host/bucket", "must not contain a password", SL_E_USAGE },
         { "sftp://me@host/path", "", SL_OK },
         { "dav://host", "", SL_OK },
         { "davs://me@host:8443/films", "", SL_OK },
-        { "davs://me:secret@host", "does not belong into an address", SL_E_USAGE },
+        { "davs://me:secret@host", "must not contain a password", SL_E_USAGE },
         { "keep://host:1", "", SL_OK },
-        { "attic", "an absolute path like /mnt/attic", SL_E_USAGE },
-        { "./secret", "an absolute path like /mnt/attic", SL_E_USAGE },
-        { "ftp://me:secret@host", "an absolute path like /mnt/attic", SL_E_USAGE },
-        { "", "an absolute path like /mnt/attic", SL_E_USAGE },
+        { "attic", "an absolute path, such as /mnt/attic", SL_E_USAGE },
+        { "./secret", "an absolute path, such as /mnt/attic", SL_E_USAGE },
+        { "ftp://me:secret@host", "an absolute path, such as /mnt/attic", SL_E_USAGE },
+        { "", "an absolute path, such as /mnt/attic", SL_E_USAGE },
     };
 
     for (size_t i = 0; i < sizeof urls / sizeof *urls; i++) {
@@ -158,7 +158,7 @@ static void put__says_that_the_disk_is_full_or_gone(void)
         { CALL_PWRITEV, EIO, SL_E_SYSTEM, "Input/output error" },
         { CALL_FSYNC, EIO, SL_E_SYSTEM, "Input/output error" },
         { CALL_MKDIRAT, ENODEV, SL_E_RETRY, "No such device" },
-        { CALL_MKDIRAT, ENOENT, SL_E_RETRY, "is the disk still there?" },
+        { CALL_MKDIRAT, ENOENT, SL_E_RETRY, "is the disk still plugged in?" },
         { CALL_MKDIRAT, EROFS, SL_E_SYSTEM, "Read-only" },
     };
     struct sl_object o = object_named(SL_OBJECT_SLIP, 1);
@@ -191,7 +191,7 @@ static void put__says_when_the_folder_was_wiped_under_it(void)
     SL_AUTO_FREE(keeper) *k = reach(sl_os_real(), folder);
     folder_remove(folder);
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, "is the disk still there?") != NULL);
+    CHECK(strstr(err.text, "is the disk still plugged in?") != NULL);
     CHECK_EQ(object_get(k, &o, 0), SL_E_MISSING);
 }
 
@@ -209,7 +209,7 @@ static void get__refuses_an_object_of_another_length(void)
         struct sl_err err = { 0 };
         CHECK_EQ(truncate(object_path(folder, &o), lengths[i]), 0);
         CHECK_EQ(sl_keeper_get(k, &o, 0, 1, objects_back, &err), SL_E_BROKEN);
-        CHECK(strstr(err.text, "bytes there, not 65536") != NULL);
+        CHECK(strstr(err.text, "bytes at the keeper instead of 65536") != NULL);
         CHECK_EQ(object_prove(k, &o, 0, &proof, NULL), SL_E_BROKEN);
         CHECK_EQ(object_put(k, &o, 0, NULL), SL_E_REFUSED);
     }

@@ -146,7 +146,7 @@ static void disks__that_are_away_are_asked_for(void)
     begin("/media/ana/RED", "/media/ana/BLUE");
     folder_remove(plugged_path("/media/ana/RED"));
     CHECK_EQ(reach(0, &k, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, "'/media/ana/RED' is not there") != NULL);
+    CHECK(strstr(err.text, "'/media/ana/RED' does not exist") != NULL);
     plugged_make("/media/ana/RED"); /* another disk of that label */
     CHECK_EQ(reach(0, &k, &err), SL_E_MISSING);
     CHECK(k == NULL);

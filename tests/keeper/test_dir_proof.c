@@ -188,7 +188,7 @@ static void prove__notices_one_wrong_bit_anywhere(void)
             CHECK_EQ(spoil(folder, &o, places[i]), 0);
             CHECK_EQ(object_prove(k, &o, 0, &proof, &err), SL_E_BROKEN);
             CHECK_EQ(proof, SL_PROOF_NONE);
-            CHECK(strstr(err.text, "does not hold what was sent") != NULL);
+            CHECK(strstr(err.text, "differs from the data that was sent") != NULL);
             CHECK(strstr(err.text, folder) != NULL);
             CHECK_EQ(spoil(folder, &o, places[i]), 0);
         }

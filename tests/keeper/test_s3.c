@@ -37,23 +37,23 @@ static void s3__says_what_is_wrong_and_what_to_do(void)
         sl_rc rc;
         const char *says;
     } rows[] = {
-        { "signature", SL_E_REFUSED, "the secret-key is another one" },
-        { "unknown-key", SL_E_REFUSED, "does not know the access-key" },
+        { "signature", SL_E_REFUSED, "the secret-key is wrong" },
+        { "unknown-key", SL_E_REFUSED, "does not recognise the access-key" },
         { "skewed", SL_E_REFUSED, "minutes ahead of the keeper's" },
         { "skewed-not", SL_E_RETRY, "took too long" },
         { "no-bucket", SL_E_RETRY, "no bucket 'no-bucket'" },
         { "quota", SL_E_SYSTEM, "full" },
         { "full507", SL_E_SYSTEM, "full" },
         { "moved", SL_E_REFUSED, "is at 's3.other.example'" },
-        { "moved-bare", SL_E_REFUSED, "another host (307)" },
+        { "moved-bare", SL_E_REFUSED, "another host (HTTP 307)" },
         { "region", SL_E_REFUSED, "region=eu-west-3" },
         { "busy", SL_E_RETRY, "SlowDown" },
-        { "denied", SL_E_REFUSED, "may not store" },
+        { "denied", SL_E_REFUSED, "do not have permission to store" },
         { "not-in-the-path", SL_E_REFUSED, "style=virtual" },
-        { "expires", SL_E_SYSTEM, "deletes what it is given" },
+        { "expires", SL_E_SYSTEM, "will delete the stored data" },
         { "frozen", SL_E_SYSTEM, "(DEEP_ARCHIVE)" },
-        { "cut-off", SL_E_RETRY, "did not get there whole (RequestTimeout)" },
-        { "old-token", SL_E_REFUSED, "keys of that sort end after hours" },
+        { "cut-off", SL_E_RETRY, "damaged when it reached the server (RequestTimeout)" },
+        { "old-token", SL_E_REFUSED, "temporary keys expire after some hours" },
         { "controls", SL_E_REFUSED, "\\u{202e}" },
         { "all200bare", SL_E_BROKEN, "other" },
     };
@@ -70,7 +70,7 @@ static void s3__says_what_is_wrong_and_what_to_do(void)
         if (rc != rows[i].rc)
             printf("# %s\n", rows[i].bucket);
         SAYS(rc, rows[i].rc, err, rows[i].says);
-        CHECK(strstr(err.text, "asking keeper 's3://127.0.0.1:") != NULL);
+        CHECK(strstr(err.text, "accessing keeper 's3://127.0.0.1:") != NULL);
         CHECK(strstr(err.text, "the secret itself") == NULL);
     }
 }
@@ -165,7 +165,7 @@ static void s3__shows_the_token_of_keys_that_are_lent(void)
     SAYS(object_put(k, &o, 0, &err), SL_OK, err, "");
     CHECK_EQ(object_get(k, &o, 0), SL_OK);
     SL_AUTO_FREE(keeper) *without = reach("lent");
-    SAYS(object_put(without, &o, 0, &err), SL_E_REFUSED, err, "have a session-token too");
+    SAYS(object_put(without, &o, 0, &err), SL_E_REFUSED, err, "also need a session-token");
     sl_secret_free(words);
 }
 
@@ -196,7 +196,7 @@ static void s3__never_overwrites_even_where_the_store_would(void)
             struct sl_err err = { 0 };
             CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
             CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
-            SAYS(object_put(k, &o, 1, &err), SL_E_REFUSED, err, "already holds other bytes");
+            SAYS(object_put(k, &o, 1, &err), SL_E_REFUSED, err, "already has different data");
             CHECK_EQ(object_get(k, &o, 0), SL_OK);
         }
     }
@@ -260,20 +260,20 @@ static void s3__believes_no_list_that_lies(void)
         sl_rc rc;
         unsigned seen, odd;
     } rows[] = {
-        { "list-same", "circles", SL_E_BROKEN, 1, 0 },
-        { "list-circle", "circles", SL_E_BROKEN, 3, 0 },
+        { "list-same", "repeats itself or is not sorted", SL_E_BROKEN, 1, 0 },
+        { "list-circle", "repeats itself or is not sorted", SL_E_BROKEN, 3, 0 },
         { "list-empty", "does not end", SL_E_BROKEN, 0, 0 },
-        { "list-cut", "not whole XML", SL_E_BROKEN, 0, 0 },
+        { "list-cut", "incomplete XML", SL_E_BROKEN, 0, 0 },
         { "list-dropped", "closed the connection", SL_E_RETRY, 0, 0 },
-        { "list-html", "no list", SL_E_BROKEN, 0, 0 },
-        { "list-error", "no list", SL_E_BROKEN, 0, 0 },
-        { "list-nomore", "whether it goes on", SL_E_BROKEN, 0, 0 },
-        { "list-endless", "more than was asked", SL_E_BROKEN, 0, 0 },
+        { "list-html", "did not return the requested list", SL_E_BROKEN, 0, 0 },
+        { "list-error", "did not return the requested list", SL_E_BROKEN, 0, 0 },
+        { "list-nomore", "whether more pages follow", SL_E_BROKEN, 0, 0 },
+        { "list-endless", "more data than was requested", SL_E_BROKEN, 0, 0 },
         { "list-foreign", "", SL_OK, 1, 7 },
-        { "list-others", "the prefix that was asked for", SL_E_BROKEN, 0, 0 },
+        { "list-others", "outside the requested prefix", SL_E_BROKEN, 0, 0 },
         { "list-pages", "", SL_OK, 5, 0 },
         { "denied", "may not list", SL_E_REFUSED, 0, 0 },
-        { "all200", "no list", SL_E_BROKEN, 0, 0 },
+        { "all200", "did not return the requested list", SL_E_BROKEN, 0, 0 },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -376,7 +376,7 @@ static void s3__that_may_not_store_says_so_and_speaks_of_no_size(void)
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_keeper_must_take(k, &err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "these keys may not store an object there") != NULL);
+    CHECK(strstr(err.text, "these S3 keys do not have permission to store an object") != NULL);
     CHECK(strstr(err.text, "4 MiB") == NULL);
 }
 

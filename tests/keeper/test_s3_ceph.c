@@ -196,10 +196,10 @@ static void ceph__is_told_what_is_wrong(void)
     }
     (void)snprintf(id, sizeof id, "%s", s3_line(one, "keeper.access"));
     (void)snprintf(words, sizeof words, "%s\nsecret-key=another\n", id);
-    SAYS(try_put(&os, url, "", words, &err), SL_E_REFUSED, err, "secret-key is another one");
+    SAYS(try_put(&os, url, "", words, &err), SL_E_REFUSED, err, "secret-key is wrong");
     CHECK(strstr(err.text, "another\n") == NULL && strstr(err.text, url) != NULL);
     SAYS(try_put(&os, url, "", "access-key=nobody\nsecret-key=another\n", &err), SL_E_REFUSED, err,
-         "does not know the access-key");
+         "does not recognise the access-key");
     (void)snprintf(words, sizeof words, "%s", s3_file(one, "keeper.access"));
     os.clock = other_clock;
     off_by = -HOUR;
@@ -210,10 +210,11 @@ static void ceph__is_told_what_is_wrong(void)
     SAYS(try_put(&os, s3_line(one, "full.url"), "", s3_file(one, "full.access"), &err), SL_E_SYSTEM,
          err, "full");
     SAYS(try_put(&os, s3_line(one, "full.url"), "", words, &err), SL_E_REFUSED, err,
-         "may not store an object");
+         "do not have permission to store an object");
     (void)snprintf(id, sizeof id, "%s-not", url);
     SAYS(try_put(&os, id, "", words, &err), SL_E_RETRY, err, "no bucket 'films-not'");
-    SAYS(try_put(&os, url, "lock-days=3", words, &err), SL_E_REFUSED, err, "can bucket 'films'");
+    SAYS(try_put(&os, url, "lock-days=3", words, &err), SL_E_REFUSED, err,
+         "does bucket 'films' support object lock");
 }
 
 static void ceph__locks_what_is_put(void)
@@ -238,7 +239,7 @@ static void ceph__locks_what_is_put(void)
     CHECK_EQ(sl_keeper_try(open, &p, &err), SL_OK);
     CHECK(p.remove == SL_CAN_YES && p.overwrite == SL_CAN_YES);
     CHECK_EQ(sl_keeper_note(open, note, &err), SL_OK);
-    CHECK(strstr(note, "locks nothing") != NULL);
+    CHECK(strstr(note, "does not lock objects") != NULL);
 }
 
 static void ceph__is_pinned_over_tls_and_stands_beside_another(void)
@@ -262,7 +263,7 @@ static void ceph__is_pinned_over_tls_and_stands_beside_another(void)
     *last = '\0';
     SAYS(try_put(sl_os_real(), url, labels, words, &err), SL_E_USAGE, err, "'pin'");
     CHECK_EQ(ceph("stop", two, NULL), 0);
-    SAYS(try_put(sl_os_real(), url, "tls=yes", words, &err), SL_E_RETRY, err, "nobody listens");
+    SAYS(try_put(sl_os_real(), url, "tls=yes", words, &err), SL_E_RETRY, err, "connection refused");
     (void)snprintf(words, sizeof words, "%s", s3_file(one, "keeper.access"));
     CHECK_EQ(try_put(sl_os_real(), s3_line(one, "url"), "", words, &err), SL_OK);
 }

@@ -85,9 +85,9 @@ static void open__takes_only_the_pinned_server(void)
 
     (void)snprintf(other, sizeof other, "%s", labels);
     other[strlen(other) - 2] = other[strlen(other) - 2] == 'A' ? 'B' : 'A';
-    refused(url, other, NULL, SL_E_REFUSED, "THE SERVER'S KEY IS NOT THE ONE THAT IS KNOWN");
+    refused(url, other, NULL, SL_E_REFUSED, "THE SERVER'S KEY HAS CHANGED");
     refused(url, "", NULL, SL_E_REFUSED, labels); /* unknown: shown, ready to be pinned */
-    refused(url, "", NULL, SL_E_REFUSED, "nobody here knows this server's key");
+    refused(url, "", NULL, SL_E_REFUSED, "this server's key is unknown");
     refused(url, "host-key=SHA256:AAAA", NULL, SL_E_REFUSED, "THE SERVER'S KEY");
     /* as ssh-keygen says it */
     struct sl_keeper *k = NULL;
@@ -139,15 +139,15 @@ static void open__says_why_it_is_not_let_in(void)
                                         "-f", other, NULL }),
              0);
     (void)snprintf(text, sizeof text, "key=@%s\nkey-words=some words", other);
-    refused(url, labels, text, SL_E_REFUSED, "does not take this key");
+    refused(url, labels, text, SL_E_REFUSED, "rejected this key");
     (void)snprintf(text, sizeof text, "key=@%s\nkey-words=other words", other);
-    refused(url, labels, text, SL_E_USAGE, "cannot be read");
-    refused(url, labels, "key=AAAA", SL_E_USAGE, "cannot be read");
-    refused(url, labels, "password=secret-of-mine", SL_E_REFUSED, "does not take this password");
+    refused(url, labels, text, SL_E_USAGE, "cannot read the private key");
+    refused(url, labels, "key=AAAA", SL_E_USAGE, "cannot read the private key");
+    refused(url, labels, "password=secret-of-mine", SL_E_REFUSED, "rejected this password");
     (void)unsetenv("SSH_AUTH_SOCK");
-    refused(url, labels, "agent=yes", SL_E_REFUSED, "no ssh agent answers here");
+    refused(url, labels, "agent=yes", SL_E_REFUSED, "no ssh agent with a key is available");
     (void)snprintf(place, sizeof place, "sftp://%s", strchr(url, '@') + 1);
-    refused(place, labels, NULL, SL_E_USAGE, "whose account");
+    refused(place, labels, NULL, SL_E_USAGE, "does not name an account");
     (void)snprintf(place, sizeof place, "sftp://no-such%s", strchr(url, '@'));
     refused(place, labels, NULL, SL_E_REFUSED, "for account 'no-such'");
 }
@@ -191,10 +191,10 @@ static void open__answers_a_server_that_asks_for_the_password(void)
         printf("# %s\n", err.text);
     sl_keeper_free(k);
     CHECK_EQ(server_lines(&asking, "answer 11"), 1);
-    refused(place, labels, "password=other words", SL_E_REFUSED, "does not take this password");
+    refused(place, labels, "password=other words", SL_E_REFUSED, "rejected this password");
     CHECK_EQ(server_lines(&asking, "answer"), 2); /* shown once: some accounts are shut by three */
     (void)snprintf(place, sizeof place, "sftp://twice@127.0.0.1:%u%s", server_port(&asking), root);
-    refused(place, labels, "password=open sesame", SL_E_REFUSED, "does not take this password");
+    refused(place, labels, "password=open sesame", SL_E_REFUSED, "rejected this password");
     CHECK_EQ(server_lines(&asking, "answer 0"), 1); /* the number is not the password */
     sl_secret_free(w);
     server_stop(&asking);
@@ -268,7 +268,7 @@ static void put__goes_on_when_the_server_comes_back(void)
     CHECK_EQ(object_put(k, &p, 0, NULL), SL_OK);
     CHECK_EQ(object_get(k, &o, 0), SL_OK);
     CHECK_EQ(sl_keeper_note(k, note, NULL), SL_OK);
-    CHECK(strcmp(note, "syncs what it stores") == 0);
+    CHECK(strcmp(note, "flushes stored data to disk") == 0);
     CHECK_EQ(sl_keeper_try(k, &powers, NULL), SL_OK);
     CHECK(powers.write == SL_CAN_YES && powers.read == SL_CAN_YES && powers.list == SL_CAN_YES &&
           powers.remove == SL_CAN_YES && powers.overwrite == SL_CAN_YES);
@@ -306,7 +306,7 @@ static void stall__is_ended_by_silence_and_by_who_stops(void)
     struct sl_net_rules stopping = { .tries = 1, .silence_ms = 60000, .who = &asked };
     const struct sl_net_rules *rules[] = { &silent, &stopping };
     static const sl_rc rc[] = { SL_E_RETRY, SL_E_CANCELLED };
-    static const char *const said[] = { "silent for 1 second", "stopped" };
+    static const char *const said[] = { "not responded for 1 second", "stopped" };
     struct sl_object o = object_named(SL_OBJECT_FULL, 4);
 
     for (size_t i = 0; i < 2; i++) {
@@ -356,9 +356,9 @@ static void garbage(const char *says, unsigned times, sl_rc rc, const char *said
 
 static void open__survives_what_speaks_no_ssh(void)
 {
-    garbage("", 0, SL_E_RETRY, "silent");
-    garbage("HTTP/1.1 400 Bad Request\r\n\r\n", 1, SL_E_BROKEN, "does not speak SSH");
-    garbage("Exceeded MaxStartups\r\n", 1, SL_E_RETRY, "turns us away: Exceeded");
+    garbage("", 0, SL_E_RETRY, "has not responded");
+    garbage("HTTP/1.1 400 Bad Request\r\n\r\n", 1, SL_E_BROKEN, "is not an SSH server");
+    garbage("Exceeded MaxStartups\r\n", 1, SL_E_RETRY, "refused the connection: Exceeded");
     garbage("this is a flood of lines that never ends, and none of them is ours\r\n", UINT32_MAX,
             SL_E_BROKEN, "");
     garbage("SSH-2.0-x\r\n\x7f\xff\xff\xff nonsense of some length, not to be believed", 1,
@@ -379,7 +379,7 @@ static void get__refuses_strangers_things(void)
     CHECK_EQ(proof, SL_PROOF_FAR);
     CHECK_EQ(truncate(path_of(&o), 100), 0);
     CHECK_EQ(sl_keeper_get(k, &o, 0, 1, objects_back, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "has 100 bytes there") != NULL);
+    CHECK(strstr(err.text, "has 100 bytes at the keeper") != NULL);
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_E_REFUSED);
     CHECK_EQ(unlink(path_of(&o)), 0);
     CHECK_EQ(symlink("/etc/passwd", path_of(&o)), 0);
@@ -483,7 +483,7 @@ static void put__says_what_is_not_permitted(void)
         return;
     CHECK_EQ(chmod(inside("t"), 0500), 0);
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_SYSTEM);
-    CHECK(strstr(err.text, "does not permit it") != NULL);
+    CHECK(strstr(err.text, "does not have permission") != NULL);
     CHECK_EQ(chmod(inside("t"), 0700), 0);
 }
 

@@ -61,7 +61,7 @@ static void open__says_that_an_agent_has_no_key(void)
     if (!with_agent("0", NULL))
         return;
     CHECK_EQ(reach(&err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "or it has no key") != NULL);
+    CHECK(strstr(err.text, "no ssh agent with a key") != NULL);
     server_stop(&agent);
 }
 
@@ -88,7 +88,7 @@ static void open__bothers_a_server_once_that_has_seen_enough_keys(void)
     if (!with_agent("9", "security-key"))
         return;
     CHECK_EQ(reach(&err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "more keys than the server looks at") != NULL);
+    CHECK(strstr(err.text, "more keys than the server will try") != NULL);
     CHECK(strstr(err.text, "key=@FILE") != NULL);
     for (unsigned i = 0; i < 100 && logged("Too many authentication failures") == 0; i++)
         (void)usleep(50000); /* the server writes it when it has hung up */

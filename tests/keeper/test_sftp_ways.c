@@ -72,7 +72,7 @@ static void open__says_what_is_not_in_common(void)
 
     sshd_has("Ciphers aes256-ctr\nMACs umac-64@openssh.com\n");
     CHECK_EQ(reach(labels, words, &k, &err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "no way of SSH in common") != NULL);
+    CHECK(strstr(err.text, "no SSH algorithm in common") != NULL);
     CHECK(strstr(err.text, "umac-64@openssh.com") != NULL);
     sl_keeper_free(k);
 }
@@ -243,7 +243,7 @@ static void open__shows_sshd_a_password(void)
     sshd_has("PubkeyAuthentication no\n");
     serves(SL_OBJECT_SLIP, "password", labels, good);
     CHECK_EQ(reach(labels, bad, &k, &err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "does not take this password") != NULL);
+    CHECK(strstr(err.text, "rejected this password") != NULL);
     sl_keeper_free(k);
     sl_secret_free(good);
     sl_secret_free(bad);

@@ -59,7 +59,7 @@ static void spec__answers_with_the_right_spelling(void)
         { "nas:/volume1/film", "sftp://ACCOUNT@nas/volume1/film" },
         { "sftp:nas:/volume1/film", "sftp://ACCOUNT@nas/volume1/film" },
         { "ftp://host/film", "davs://, sftp://, s3:// or keep://" },
-        { "film", "an absolute path like /mnt/attic" },
+        { "film", "an absolute path, such as /mnt/attic" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

@@ -39,9 +39,9 @@ static void lists__one_that_disagrees_counts_whatever_its_name(void)
         { LIST(HASH("5", RIGHT)), LIST(HASH("5", WRONG)), "altered c.mov; ", "md5 in '2.mhl'" },
         { LIST(HASH("5", WRONG)), LIST(HASH("5", RIGHT)), "altered c.mov; ", "md5 in '1.mhl'" },
         { LIST(HASH("5", RIGHT)), LIST(HASH("6", RIGHT)), "altered c.mov; ",
-          "its size is another in '2.mhl'" },
+          "the size differs from '2.mhl'" },
         { LIST(HASH("6", "<null/>")), LIST(HASH("5", RIGHT)), "altered c.mov; ",
-          "its size is another in '1.mhl'" },
+          "the size differs from '1.mhl'" },
         { LIST(HASH("5", RIGHT) HASH("5", WRONG)), LIST(""), "altered c.mov; ", "md5 in '1.mhl'" },
         { LIST(HASH("5", RIGHT WRONG)), LIST(""), "altered c.mov; ", "md5 in '1.mhl'" },
         { LIST(HASH("5", WRONG RIGHT)), LIST(""), "altered c.mov; ", "md5 in '1.mhl'" },
@@ -82,11 +82,13 @@ static void lists__of_unknown_hashes_are_not_compared(void)
     static const struct {
         const char *hashes, *found, *detail;
     } table[] = {
-        { "<sha256>00</sha256>", "uncompared c.mov; ", "none of its hashes can be read here" },
+        { "<sha256>00</sha256>", "uncompared c.mov; ",
+          "none of its checksums is in a supported format" },
         { "<sha256>a7937b64b8caa58f03721bb6bacf5c78cb235febe0e70b1b84cd99541461a08e"
           "</sha256>",
           "", "" },
-        { "<crc32>00</crc32>", "uncompared c.mov; ", "none of its hashes can be read here" },
+        { "<crc32>00</crc32>", "uncompared c.mov; ",
+          "none of its checksums is in a supported format" },
         { "<sha256>00</sha256>" RIGHT, "", "" },
         { "<sha256>00</sha256>" WRONG, "altered c.mov; ", "md5 in '1.mhl'" },
         { "<null/><hashdate>2026-11-28T08:09:01Z</hashdate>", "", "" },

@@ -75,7 +75,7 @@ static void extend__writes_down_what_was_found(void)
 /* Of folders only the newest generation is asked: it would be the last word on them. */
 static void extend__makes_no_folder_vanish_that_was_told(void)
 {
-    static const char WHY[] = ".: its folders are not what was written down";
+    static const char WHY[] = ".: its folders differ from the manifest";
     struct sl_mhl_chain chain = { 0 };
     struct scene_found f;
 

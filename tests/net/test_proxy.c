@@ -199,7 +199,7 @@ static void proxy__is_judged_again_at_the_socket(void)
     struct sl_net *net = new_net(&rules, NULL);
     memcpy(rules.proxy, moved.proxy, sizeof rules.proxy);
     CHECK_EQ(sl_net_connect(net, "127.0.0.1", server_port(&bad), &fd, &err), SL_E_REFUSED);
-    CHECK(strstr(err.text, "beside the proxy") != NULL);
+    CHECK(strstr(err.text, "would bypass the network proxy") != NULL);
     rules.proxy[0] = '\0';
     CHECK(sl_net_connect(net, "127.0.0.1", server_port(&bad), &fd, NULL) != SL_OK);
     CHECK_EQ(fd, -1);
@@ -227,7 +227,7 @@ static void password__in_the_clear_stays_here(void)
         struct sl_net_request q = { .url = url, .user = user, .password = password };
         snprintf(url, sizeof url, "http://%s:%u/basic", hosts[i], server_port(&bad));
         CHECK_EQ(ask_with(net, q, &got), SL_E_REFUSED);
-        CHECK(strstr(got.err.text, "in the clear") != NULL);
+        CHECK(strstr(got.err.text, "without encryption") != NULL);
         CHECK(strstr(got.err.text, "geheim") == NULL && strstr(got.err.text, "anna") == NULL);
         snprintf(url, sizeof url, "http://%s:%u/digest", hosts[i], server_port(&bad));
         CHECK_EQ(ask_with(net, q, &got), SL_OK);

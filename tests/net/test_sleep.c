@@ -115,7 +115,7 @@ static void connection__that_died_in_a_stop_is_dropped_in_seconds(void)
     rules.stopped = stop_for_an_hour;
     rules.who = &calls;
     CHECK_EQ(get(net, "/silence", false, &got), SL_E_RETRY);
-    CHECK(strstr(got.err.text, "lost during a sleep") != NULL);
+    CHECK(strstr(got.err.text, "lost while this computer was asleep") != NULL);
     CHECK(still_ns >= woke_ns + 5 * SECOND && still_ns < woke_ns + 30 * SECOND);
     CHECK(sl_net_just_woke(&os, &rules));
 }

@@ -73,7 +73,7 @@ static void authority__is_the_one_given(void)
     tell("expired", &got);
     trust.ca = read_ca(&other);
     CHECK_EQ(get(&other, &trust, &got), SL_E_REFUSED);
-    CHECK(strstr(got.err.text, "another name") != NULL);
+    CHECK(strstr(got.err.text, "a different host name") != NULL);
     tell("other name", &got);
     trust.ca = (struct sl_view){ (const uint8_t *)"no certificate\n", 15 };
     CHECK_EQ(get(&good, &trust, &got), SL_E_USAGE);
@@ -134,7 +134,7 @@ static void key_pin__comes_on_top(void)
     CHECK_EQ(get(&good, &trust, &got), SL_OK);
     trust.key_pin[0] ^= 1;
     CHECK_EQ(get(&good, &trust, &got), SL_E_REFUSED);
-    CHECK(strstr(got.err.text, "another key") != NULL);
+    CHECK(strstr(got.err.text, "does not match the pinned key") != NULL);
     tell("another key", &got);
 }
 

@@ -252,10 +252,10 @@ static void check__finds_what_else_is_altered(void)
         const char *words;
     } rows[] = {
         { "the nonce", NULL, alter_nonce, "" },
-        { "what the entry will say", NULL, alter_head, "another pack" },
-        { "content before it is sealed", alter_content, NULL, "two readings of 'a.bin' differ" },
+        { "what the entry will say", NULL, alter_head, "a different pack" },
+        { "content before it is sealed", alter_content, NULL, "two reads of 'a.bin' differ" },
         { "how much content there is", NULL, alter_claim, "after the content" },
-        { "where content lies", NULL, forget_a_byte, "two readings of 'a.bin' differ" },
+        { "where content lies", NULL, forget_a_byte, "two reads of 'a.bin' differ" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

@@ -139,14 +139,14 @@ static void keeper__that_is_away_is_not_one_that_is_slow(void)
         s.o.seats[i].lane.state = i % 2 == 0 ? SL_LANE_AWAY : SL_LANE_BEHIND;
     }
     sl_offload_judge(&s.o, &s.v);
-    CHECK(!s.v.safe && is(s.v.margin, "copied here, not yet safe"));
+    CHECK(!s.v.safe && is(s.v.margin, "copied to this machine, not yet safe"));
     CHECK(is(kind_of(&s.v, "keeper 'k1'"), "keepers-away"));
     CHECK(is(kind_of(&s.v, "keeper 'k2'"), "waits"));
     s.in.without = 1u << 1;
     s.o.seats[1] = s.o.seats[--s.o.seat_count];
     sl_offload_judge(&s.o, &s.v);
     CHECK(s.v.keepers == KEEPERS - 1 && is(kind_of(&s.v, "keeper 'k2'"), ""));
-    CHECK(has_remark(&s.v, "keeper 'k2' was left out by your own word"));
+    CHECK(has_remark(&s.v, "keeper 'k2' was left out, as you requested"));
     scene_end(&s);
 }
 
@@ -217,19 +217,19 @@ static void card__is_unsafe_for_each_fact_alone(void)
         const char *kind, *piece;
         uint32_t flag;
     } rows[] = {
-        { is_unfinished, "unfinished", "did not come to its end", SL_VERDICT_WHOLE },
+        { is_unfinished, "unfinished", "its offload did not finish", SL_VERDICT_WHOLE },
         { left_one_out, "left-out", "a link was left out", SL_VERDICT_NOTHING },
-        { left_many_out, "left-out", "2 more were left out", SL_VERDICT_NOTHING },
+        { left_many_out, "left-out", "2 more items were left out", SL_VERDICT_NOTHING },
         { differs_from_its_lists, "lists", "C0001 is not as listed", SL_VERDICT_READING },
-        { has_more_on_its_disk, "beside", "4.0 GB more lie beside this folder",
+        { has_more_on_its_disk, "beside", "4.0 GB of data outside this folder",
           SL_VERDICT_NOTHING },
-        { is_half_mounted, "beside", "only a folder of /dev/sdx1 is mounted here",
+        { is_half_mounted, "beside", "only one folder of /dev/sdx1 is mounted here",
           SL_VERDICT_NOTHING },
         { hides_files, "hidden", "mount it with 'udisksctl mount -o unhide -b DEVICE'",
           SL_VERDICT_NOTHING },
         { cannot_say_its_partitions, "partition", "whether the card has more partitions",
           SL_VERDICT_NOTHING },
-        { lost_its_home, "home-away", "the home went away", 0 },
+        { lost_its_home, "home-away", "the key folder became unavailable", 0 },
         { has_a_doubtful_locker, "locker", "nobody may be able to open it", 0 },
     };
     struct scene s;
@@ -258,10 +258,10 @@ static void partition__that_nobody_read_makes_the_card_unsafe(void)
         const char *says;            /* NULL: it is in nobody's way */
     } rows[] = {
         { .other = { .name = "sdx2", .bytes = 4000000000 },
-          .says = "the card has another partition, sdx2 of 4.0 GB, and it was not read" },
+          .says = "the card has another partition, sdx2 (4.0 GB), which was not read" },
         { .other = { .name = "sdx2", .bytes = 4000000000 },
           .mate = { "sdy1", "B002", true },
-          .says = "the card has another partition, sdx2 of 4.0 GB, and it was not read" },
+          .says = "the card has another partition, sdx2 (4.0 GB), which was not read" },
         { .other = { .name = "sdx2", .bytes = 4000000000 },
           .mate = { "sdx2", "B002", false },
           .says = "the card has another partition, 'B002', which is not safe yet" },
@@ -315,8 +315,8 @@ static void cache__is_got_past_in_the_way_of_the_card(void)
     } rows[] = {
         { false, "sdx", "losetup --direct-io=on" },
         { true, "sdx", "Unmount it, mount it with the kernel's driver" },
-        { true, "", "put the card itself into a reader" },
-        { true, "net:nas", "put the card itself into a reader" },
+        { true, "", "put the card itself into a card reader" },
+        { true, "net:nas", "put the card itself into a card reader" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -342,7 +342,7 @@ static void remarks__are_made_where_they_are_true(void)
     scene_new(&s);
     sl_offload_judge(&s.o, &s.v);
     CHECK(!has_remark(&s.v, "A001") && !has_remark(&s.v, "clock"));
-    CHECK(!has_remark(&s.v, "for itself") && !has_remark(&s.v, "(null)"));
+    CHECK(!has_remark(&s.v, "operating system file") && !has_remark(&s.v, "(null)"));
     s.o.of_system = 1;
     (void)snprintf(s.o.of_system_shown, sizeof s.o.of_system_shown, ".Trashes");
     s.o.maker.remark_count = 1;
@@ -353,15 +353,17 @@ static void remarks__are_made_where_they_are_true(void)
     wall_time.tv_sec = 1704067200 - 1; /* the last second of 2023 */
     s.o.reports.taken = UINT64_MAX;
     sl_offload_judge(&s.o, &s.v);
-    CHECK(s.v.safe && has_remark(&s.v, "1 thing that a system keeps on the card for itself is"));
-    CHECK(has_remark(&s.v, "passed over: .Trashes") && has_remark(&s.v, "clock stands before"));
+    CHECK(s.v.safe &&
+          has_remark(&s.v, "1 operating system file or folder on the card was skipped"));
+    CHECK(has_remark(&s.v, "no permission to read it: .Trashes") &&
+          has_remark(&s.v, "clock shows a date before"));
     CHECK(is(s.v.remarks[s.v.remark_count - 1], "a clip goes on elsewhere")); /* the card's: last */
     CHECK(has_remark(&s.v, "offloaded before as 'B002'"));
     CHECK(has_remark(&s.v, "the roll has no report"));
-    CHECK(has_remark(&s.v, "an earlier roll is called 'A001' as well"));
+    CHECK(has_remark(&s.v, "an earlier roll is also called 'A001'"));
     (void)snprintf(s.o.other_name, sizeof s.o.other_name, "C");
     sl_offload_judge(&s.o, &s.v);
-    CHECK(has_remark(&s.v, "begun here as 'C' too") && !has_remark(&s.v, "'B002'"));
+    CHECK(has_remark(&s.v, "also started here as 'C'") && !has_remark(&s.v, "'B002'"));
     wall_time.tv_sec++;
     sl_offload_judge(&s.o, &s.v);
     CHECK(!has_remark(&s.v, "clock"));
@@ -379,11 +381,12 @@ static void dry_run__says_what_each_keeper_would_be_given(void)
         s.o.seats[s.o.seat_count] = s.o.seats[0];
     sl_offload_judge_nothing(&s.o, 4000000, &s.v);
     CHECK(!s.v.safe && s.v.proved == 0 && s.v.reason_count == 0);
-    CHECK(is(s.v.margin, "nothing was offloaded: each of 32 keepers would be given about 4.0 MB"));
+    CHECK(
+        is(s.v.margin, "nothing was offloaded: each of the 32 keepers would receive about 4.0 MB"));
     s.in.send_all = s.o.state.whole = false; /* earlier rolls may hold some of it */
     sl_offload_judge_nothing(&s.o, 4000000, &s.v);
-    CHECK(strstr(s.v.margin, "about 4.0 MB at most") != NULL);
-    CHECK(has_remark(&s.v, "what earlier rolls hold of it already will not be sent again"));
+    CHECK(strstr(s.v.margin, "up to about 4.0 MB") != NULL);
+    CHECK(has_remark(&s.v, "files that are already in earlier rolls will not be sent again"));
     scene_end(&s);
 }
 

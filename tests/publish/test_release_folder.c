@@ -86,7 +86,7 @@ static void pulled_disk__gives_no_verdict(void)
             CHECK(got.sentence[0] == '\0' && got.film[0] == '\0');
         }
         CHECK(after > 5 && after < 200);
-        CHECK(strstr(got.sentence, "All 2 files are whole. 1 file here") != NULL);
+        CHECK(strstr(got.sentence, "All 2 files are intact. 1 file here") != NULL);
     }
 }
 

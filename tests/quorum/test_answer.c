@@ -79,8 +79,8 @@ static void answer__replayed_elsewhere_is_refused(void)
         scene_ask(&s, "the cut"); /* another request, in any case */
         CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
         CHECK_EQ(g.false_by, 0);
-        CHECK(says(&err, what < 2    ? "another locker or epoch"
-                         : what == 2 ? "quorum epoch 0, not 1"
+        CHECK(says(&err, what < 2    ? "another locker, or another version of its key"
+                         : what == 2 ? "another set of trustees (epoch 0, not 1)"
                          : what == 3 ? "another production"
                                      : "another request"));
         scene_end(&s);
@@ -118,7 +118,7 @@ static void answer__relabelled_for_something_else_is_false(void)
         memcpy(a.request, s.request.hash, sizeof a.request);
         scene_resign(&s, 2, &a);
         CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
-        CHECK(says(&err, "trustee 2 gave a false answer"));
+        CHECK(says(&err, "trustee 2 signed an answer with a false proof"));
         CHECK_EQ(g.false_by, 1u << 2);
         scene_end(&s);
     }
@@ -166,7 +166,7 @@ static void answer__with_the_part_of_another_is_false(void)
     a.number = 3;
     scene_resign(&s, 1, &a); /* signed by 1 still: that accuses nobody */
     CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
-    CHECK(says(&err, "in the name of trustee 3 is not signed by them"));
+    CHECK(says(&err, "claims to be from trustee 3, but is not signed by that trustee"));
     CHECK_EQ(g.false_by, 0);
     scene_resign(&s, 3, &a);
     CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
@@ -187,7 +187,7 @@ static void answer__of_trustee_0_above_m_or_twice_is_refused(void)
     scene_answer(&s, 1, &a);
     CHECK_EQ(count_it(&s, &a, &g, NULL), SL_OK);
     CHECK_EQ(sl_gathering_add(&g, &s.request, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "counts once"));
+    CHECK(says(&err, "counted only once"));
     scene_answer(&s, 1, &a); /* with a fresh nonce: other bytes, the same trustee */
     CHECK_EQ(sl_gathering_add(&g, &s.request, &a, NULL), SL_E_REFUSED);
     CHECK_EQ(sl_gathering_missing(&g), 1);
@@ -235,17 +235,17 @@ static void answer__is_not_given_to_what_does_not_belong_together(void)
     scene_new(&s, 2, 3);
     struct sl_asked asked = scene_asked(&s);
     CHECK_EQ(sl_answer_yes(&asked, &s.shares[0], &s.keys[1], NULL, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "not the one of trustee 1"));
+    CHECK(says(&err, "does not belong to trustee 1"));
     s.request.locker_epoch = 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "another locker or epoch"));
+    CHECK(says(&err, "another locker, or another version of its key"));
     s.request.locker_epoch = 0;
     s.request.locker.bytes[0] ^= 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
     s.request.locker.bytes[0] ^= 1;
     s.request.quorum_epoch = 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "quorum epoch 1; now it is 0"));
+    CHECK(says(&err, "epoch 1; the current epoch is 0"));
     s.request.quorum_epoch = 0;
     s.request.production[0] ^= 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
@@ -253,7 +253,7 @@ static void answer__is_not_given_to_what_does_not_belong_together(void)
     s.request.production[0] ^= 1;
     sl_secret_fill(s.shares[0].key.bytes)[0] ^= 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "share 1 is not the one"));
+    CHECK(says(&err, "share 1 does not match the quorum's published commitments"));
     scene_end(&s);
 }
 
@@ -310,16 +310,16 @@ static void answer__refuses_each_damaged_field(void)
         { "version 2", 8, 1, 2 },
         { "suites 2 and 1", ANS_SUITE, 1, 2 },
         { "suites 1 and 3", ANS_SIGNING, 1, 3 },
-        { "of trustee 0", ANS_NUMBER, 1, 0 },
-        { "of trustee 17", ANS_NUMBER, 1, 17 },
-        { "neither yes nor no", ANS_VERDICT, 1, 0 },
-        { "neither yes nor no", ANS_VERDICT, 1, 3 },
-        { "says no, and yes", ANS_VERDICT, 1, 2 },
+        { "names trustee 0", ANS_NUMBER, 1, 0 },
+        { "names trustee 17", ANS_NUMBER, 1, 17 },
+        { "neither an approval nor a refusal", ANS_VERDICT, 1, 0 },
+        { "neither an approval nor a refusal", ANS_VERDICT, 1, 3 },
+        { "is a refusal but contains approval data", ANS_VERDICT, 1, 2 },
         { "not zero", ANS_ZERO, 1, 1 },
-        { "point or number", ANS_POINT, 32, 0 },
-        { "point or number", ANS_POINT, 32, 0xff },
-        { "point or number", ANS_CHALLENGE, 32, 0xff },
-        { "point or number", ANS_RESPONSE, 32, 0xff },
+        { "invalid curve point or scalar", ANS_POINT, 32, 0 },
+        { "invalid curve point or scalar", ANS_POINT, 32, 0xff },
+        { "invalid curve point or scalar", ANS_CHALLENGE, 32, 0xff },
+        { "invalid curve point or scalar", ANS_RESPONSE, 32, 0xff },
     };
     struct sl_answer a, back = { .number = 77 };
     struct scene s;
@@ -428,9 +428,9 @@ static void request__expires_when_it_says(void)
 
     CHECK_EQ(sl_request_fresh(&r, 1799999999, NULL), SL_OK);
     CHECK_EQ(sl_request_fresh(&r, 1800000000, &err), SL_E_REFUSED);
-    CHECK(says(&err, "2027-01-15 08:00 UTC") && says(&err, "ask again"));
-    CHECK(says(&err, "by this machine's clock")); /* others may still see it as open */
-    r.expires = 0;                                /* never */
+    CHECK(says(&err, "2027-01-15 08:00 UTC") && says(&err, "make a new request"));
+    CHECK(says(&err, "according to this machine's clock")); /* others may still see it as open */
+    r.expires = 0;                                          /* never */
     CHECK_EQ(sl_request_fresh(&r, INT64_MAX, NULL), SL_OK);
     r.expires = INT64_MAX - 1; /* no calendar has it */
     CHECK_EQ(sl_request_fresh(&r, INT64_MAX, &err), SL_E_REFUSED);
@@ -448,7 +448,7 @@ static void request__refuses_each_damaged_field(void)
         { "version 2", 8, 1, 2 },
         { "suites 2 and 1", ASK_SUITE, 1, 2 },
         { "suites 1 and 2", ASK_SIGNING, 1, 2 },
-        { "no time that there is", ASK_EXPIRES, 8, 0xff },
+        { "invalid expiry time", ASK_EXPIRES, 8, 0xff },
         { "recipient", ASK_RECIPIENT_BYTES, 2, 0 },
         { "recipient", ASK_RECIPIENT_BYTES, 2, 0xff },
         { "reason", ASK_REASON_BYTES, 2, 0 },

@@ -67,7 +67,8 @@ static void quorum__refuses_each_damaged_field(void)
         { "does not begin", 0, 1, 'X' },
         { "version 2", 8, 1, 2 },
         { "suites 2", AT_SUITE, 1, 2 },
-        { "0 of 3 trustees open: not 1 to m of 1 to 16", AT_NEED, 1, 0 },
+        { "requires 0 of 3 trustees, which is invalid (at most 16 trustees are supported)", AT_NEED,
+          1, 0 },
         { "4 of 3", AT_NEED, 1, 4 },
         { "2 of 0", AT_COUNT, 1, 0 },
         { "2 of 17", AT_COUNT, 1, 17 },
@@ -104,7 +105,7 @@ static void quorum__refuses_one_key_twice(void)
     SL_AUTO_CLEAR(buf) b = written(&s.quorum);
     memcpy(b.at + SL_QUORUM_BYTES(2, 2), b.at + SL_QUORUM_BYTES(2, 0), 32);
     CHECK_EQ(sl_quorum_read(sl_buf_view(&b), s.quorum.production, &back, &err), SL_E_BROKEN);
-    CHECK(says(&err, "trustees 1 and 3 have one and the same key"));
+    CHECK(says(&err, "trustees 1 and 3 have the same key"));
     memcpy(s.quorum.keys[2], s.quorum.keys[0], 32);
     CHECK_EQ(sl_quorum_write(&s.quorum, &b, NULL), SL_E_BROKEN); /* nor is it written */
     scene_end(&s);
@@ -138,12 +139,12 @@ static void share__refuses_each_damaged_field(void)
         size_t offset, count;
         uint8_t byte;
     } damage[] = {
-        { "does not begin", 7, 1, 'X' },   { "version 2", 8, 1, 2 },
-        { "suites 2", AT_SUITE, 1, 2 },    { "number 0", AT_NUMBER, 1, 0 },
-        { "number 4", AT_NUMBER, 1, 4 },   { "0 of 3", AT_SHARE_NEED, 1, 0 },
-        { "4 of 3", AT_SHARE_NEED, 1, 4 }, { "2 of 17", AT_SHARE_COUNT, 1, 17 },
-        { "not zero", AT_ZERO, 1, 1 },     { "not zero", AT_ZERO + 2, 1, 1 },
-        { "no secret", AT_SECRET, 32, 0 }, { "not one of its group", AT_SECRET, 32, 0xff },
+        { "does not begin", 7, 1, 'X' },       { "version 2", 8, 1, 2 },
+        { "suites 2", AT_SUITE, 1, 2 },        { "number: 0", AT_NUMBER, 1, 0 },
+        { "number: 4", AT_NUMBER, 1, 4 },      { "0 of 3", AT_SHARE_NEED, 1, 0 },
+        { "4 of 3", AT_SHARE_NEED, 1, 4 },     { "2 of 17", AT_SHARE_COUNT, 1, 17 },
+        { "not zero", AT_ZERO, 1, 1 },         { "not zero", AT_ZERO + 2, 1, 1 },
+        { "is not secret", AT_SECRET, 32, 0 }, { "its value is out of range", AT_SECRET, 32, 0xff },
     };
     struct sl_secret *b = NULL;
     struct sl_share back = { .epoch = 77 };

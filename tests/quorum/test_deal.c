@@ -108,7 +108,7 @@ static void share__that_was_not_promised_is_refused(void)
         CHECK_EQ(sl_share_check(&s.quorum, &s.shares[i], NULL), SL_OK);
     s.shares[1].number = 3;
     CHECK_EQ(sl_share_check(&s.quorum, &s.shares[1], &err), SL_E_REFUSED);
-    CHECK(says(&err, "share 3") && says(&err, "false one"));
+    CHECK(says(&err, "share 3") && says(&err, "false share"));
     s.shares[1].number = 0;
     CHECK_EQ(sl_share_check(&s.quorum, &s.shares[1], NULL), SL_E_REFUSED);
     s.shares[1].number = 6;
@@ -124,9 +124,10 @@ static void share__of_another_founding_is_refused_by_name(void)
     static const struct {
         const char *says;
         int what;
-    } rows[] = {
-        { "another production", 0 }, { "quorum epoch 7", 1 }, { "2 of 5", 2 }, { "3 of 6", 3 }
-    };
+    } rows[] = { { "another production", 0 },
+                 { "another set of trustees (epoch 7", 1 },
+                 { "2 of 5", 2 },
+                 { "3 of 6", 3 } };
     struct scene s;
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -278,7 +279,7 @@ static void deal__with_a_coefficient_of_zero_is_not_published(void)
         zero_to = which + 1;
         CHECK_EQ(sl_quorum_deal(&q, shares, &err), SL_E_SYSTEM);
         CHECK_EQ(draws, 3); /* nothing was drawn again */
-        CHECK(says(&err, "cannot be random") && shares[0].key.bytes == NULL);
+        CHECK(says(&err, "random number generator is broken") && shares[0].key.bytes == NULL);
     }
     fixed.os.random = fixed_random;
 }

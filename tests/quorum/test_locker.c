@@ -61,7 +61,7 @@ static void locker__entered_with_c_plus_x_g_is_refused_by_every_trustee(void)
         for (unsigned number = 1; number <= 3; number++) {
             struct sl_err err = { 0 };
             CHECK_EQ(scene_try_answer(&s, number, &a, &err), SL_E_REFUSED);
-            CHECK(says(&err, "nobody should give one"));
+            CHECK(says(&err, "nobody should approve it"));
         }
         struct sl_gathering g;
         CHECK_EQ(sl_gathering_begin(&s.quorum, &s.locker, &g, NULL), SL_E_REFUSED);
@@ -154,7 +154,7 @@ static void locker__with_another_key_written_over_does_not_open(void)
     for (size_t i = 0; i < s.locker.sealed_bytes - 16; i++)
         s.locker.sealed[i] ^= sl_secret_expose(mine).at[i] ^ sl_secret_expose(theirs).at[i];
     CHECK_EQ(open_by_two(&s, &s.locker, &opened, &err), SL_E_BROKEN);
-    CHECK(says(&err, "does not open with the key") && opened == NULL);
+    CHECK(says(&err, "cannot be decrypted with the trustees' approvals") && opened == NULL);
     sl_secret_free(mine);
     sl_secret_free(theirs);
     sl_age_identity_free(other);
@@ -221,7 +221,7 @@ static void locker__without_room_or_a_recipient_is_not_written(void)
     CHECK(sl_locker_write(&s.locker, &out, NULL) != SL_OK && out.len == 0);
     s.locker.recipient[0] = '\0';
     CHECK_EQ(sl_locker_write(&s.locker, &out, &err), SL_E_BROKEN);
-    CHECK(says(&err, "recipient is 0 bytes") && out.len == 0);
+    CHECK(says(&err, "public key is 0 bytes") && out.len == 0);
     scene_end(&s);
 }
 

@@ -239,15 +239,15 @@ static void order__says_what_cannot_be_ordered(void)
         { have_trustee_0_deal, "dealers" },
         { have_trustee_17_deal, "dealers" },
         { name_one_twice, "two trustees are called 'ana'" },
-        { have_one_card_twice, "'ana' and 'cy' have one" },
-        { have_a_maker_twice, "one maker twice" },
-        { have_no_maker, "0 makers" },
-        { have_a_maker_as_trustee, "'bo' is a maker" },
-        { call_a_maker_nothing, "no name" },
+        { have_one_card_twice, "'ana' and 'cy' have the same key" },
+        { have_a_maker_twice, "the same administrator twice" },
+        { have_no_maker, "0 current administrators" },
+        { have_a_maker_as_trustee, "'bo' is an administrator" },
+        { call_a_maker_nothing, "invalid name for an administrator" },
         { call_a_trustee_two_words, "trustee 2" },
-        { rename_a_card, "card of 'bo'" },
-        { put_a_recipient_on_a_card, "card of 'bo'" },
-        { come_after_the_last_epoch, "none can come" },
+        { rename_a_card, "contact file of 'bo'" },
+        { put_a_recipient_on_a_card, "contact file of 'bo'" },
+        { come_after_the_last_epoch, "no quorum can follow" },
     };
     struct scene s;
     struct heirs h;
@@ -301,7 +301,7 @@ static void order__is_of_one_quorum_and_its_dealers_suffice(void)
     }
     q = s.quorum; /* cy keeps the old key, which a seized home would have for ever */
     memcpy(q.keys[0], h.order.trustees[2].card.sign, sizeof q.keys[0]);
-    refused(&h.order, &q, "'cy' has the key of a trustee");
+    refused(&h.order, &q, "'cy' has the key of a current trustee");
     heirs_maker(&s.quorum, &o);
     memcpy(o.maker.key, s.quorum.keys[2], sizeof o.maker.key);
     refused(&o, &s.quorum, "'reza' is a trustee");

@@ -144,7 +144,7 @@ static void post__of_one_kind_is_not_read_as_another(void)
                            "-----BEGIN SAFELIGHT %s-----\n%s\n-----END SAFELIGHT %s-----\n",
                            lines[want], body, lines[want]);
             CHECK_EQ(sl_post_read(want, view_text(forged), 0, &got, &err), SL_E_BROKEN);
-            CHECK(says(&err, "changed on its way") && got.len == 0);
+            CHECK(says(&err, "changed in transit") && got.len == 0);
         }
 }
 
@@ -300,7 +300,7 @@ static void post__that_holds_next_to_nothing_is_refused(void)
                        "-----BEGIN SAFELIGHT CARD-----\n%s\n-----END SAFELIGHT CARD-----\n",
                        bodies[i]);
         CHECK_EQ(refusal_of(view_text(letter), SL_POST_CARD, &err), SL_E_BROKEN);
-        CHECK(says(&err, "changed on its way"));
+        CHECK(says(&err, "changed in transit"));
     }
 }
 
@@ -347,7 +347,7 @@ static void post__notices_every_letter_that_changed(void)
         CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_ANSWER, &err), SL_E_BROKEN);
         text.at[at] = '*'; /* not a letter of ours at all */
         CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_ANSWER, &err), SL_E_BROKEN);
-        CHECK(says(&err, "changed on its way"));
+        CHECK(says(&err, "changed in transit"));
         text.at[at] = was;
         CHECK_EQ(sl_buf_put(&bad, view_of(text.at, at), NULL), SL_OK); /* lost */
         CHECK_EQ(sl_buf_put(&bad, view_of(text.at + at + 1, text.len - at - 1), NULL), SL_OK);

@@ -226,7 +226,8 @@ static void proof__of_no_point_is_not_made(void)
     truth_new(&t);
     memset(t.to, 0, sizeof t.to);
     CHECK_EQ(sl_proof_make(&t.s, t.k, &proof, &err), SL_E_SYSTEM);
-    CHECK(says(&err, "cannot be random") && memcmp(&proof, &untouched, sizeof proof) == 0);
+    CHECK(says(&err, "random number generator is broken") &&
+          memcmp(&proof, &untouched, sizeof proof) == 0);
     sl_secret_free(t.k);
 }
 

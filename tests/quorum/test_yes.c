@@ -45,7 +45,7 @@ static void yes__counts_for_its_order_and_quorum(void)
     other = s.quorum;
     scene_deal(&s); /* the same trustees, dealt to anew */
     CHECK_EQ(sl_yes_check(&s.quorum, &y, &err), SL_E_REFUSED);
-    CHECK(says(&err, "trustee 3 said yes without the share"));
+    CHECK(says(&err, "trustee 3 voted without a valid share"));
     CHECK_EQ(sl_yes_check(&other, &y, NULL), SL_OK);
     other.epoch++;
     CHECK_EQ(sl_yes_check(&other, &y, &err), SL_E_REFUSED);
@@ -128,7 +128,7 @@ static void yes__needs_the_share(void)
     scene_new(&s, 2, 3);
     CHECK_EQ(sl_yes_write(&s.quorum, &s.shares[1], &s.keys[0], ORDER, NULL, &body, &err),
              SL_E_REFUSED);
-    CHECK(says(&err, "not the one of trustee 2") && body.len == 0);
+    CHECK(says(&err, "does not belong to trustee 2") && body.len == 0);
     scene_new(&other, 2, 3);
     scene_deal(&other);
     CHECK_EQ(sl_yes_write(&s.quorum, &other.shares[0], &s.keys[0], ORDER, NULL, &body, &err),
@@ -136,7 +136,7 @@ static void yes__needs_the_share(void)
     CHECK(body.len == 0);
     say(&other, 1, NULL, &body, &y); /* and whoever does not ask gets a yes that is false */
     CHECK_EQ(sl_yes_check(&s.quorum, &y, &err), SL_E_REFUSED);
-    CHECK(says(&err, "trustee 1 said yes without the share"));
+    CHECK(says(&err, "trustee 1 voted without a valid share"));
     scene_end(&s);
     scene_end(&other);
 }
@@ -182,7 +182,7 @@ static void answer__to_a_request_is_no_yes(void)
     CHECK_EQ(sl_yes_read(sl_buf_view(&body), s.quorum.production, &y, NULL), SL_OK);
     CHECK(memcmp(y.order, s.request.hash, sizeof y.order) == 0);
     CHECK_EQ(sl_yes_check(&s.quorum, &y, &err), SL_E_REFUSED);
-    CHECK(says(&err, "trustee 1 said yes without the share"));
+    CHECK(says(&err, "trustee 1 voted without a valid share"));
     scene_end(&s);
 }
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a home has read of the journal (`seen/read-*`, `seen/parts-*`), opened with the keys of that
-home: by docs/format/home.md and src/trust/journal/cache_file.h, memory_row.h.
+home: by docs/format/home.md and src/trust/journal/cache_file.h, cache_row.h.
 """
 import struct
 import typing

@@ -359,7 +359,7 @@ def page__shows_how_much_and_no_names():  # KEEP-17
     text = back.decode()
     bad = [w for w in ("<script", "127.0.0.1", one.folder[3:], "paged", "http") if w in text]
     so = status == 200 and b"Content-Security-Policy: default-src 'none'" in head
-    return "" if so and not bad and "sealed objects" in text else (status, bad)
+    return "" if so and not bad and "encrypted objects" in text else (status, bad)
 
 
 def page__is_for_whoever_knows_its_address():  # KEEP-17
@@ -546,7 +546,7 @@ def stop__is_clean():
     pid = int(pathlib.Path(d.dir, "pid").read_text())
     d.do("stop")
     said = pathlib.Path(d.dir, "log").read_text()
-    return "" if not os.path.exists(f"/proc/{pid}/exe") and re.search("stopped: it holds", said) \
+    return "" if not os.path.exists(f"/proc/{pid}/exe") and "stopped: the keeper holds" in said \
         else said
 
 

@@ -233,17 +233,17 @@ static void shard_head__says_what_is_wrong(void)
         uint8_t byte;
         const char *says;
     } damage[] = {
-        { 0, 's', "does not begin like a shard" },     /* SHARD-7 */
-        { 7, '\r', "does not begin like a shard" },    /* SHARD-7 */
-        { 8, 2, "version 2: only version 1 is" },      /* SHARD-9 */
-        { 8, 0, "format version 0" },                  /* SHARD-9 */
-        { 11, 1, "format version 16777217" },          /* SHARD-9 */
-        { 12, 1, "not zero where it has to be" },      /* SHARD-10 */
-        { 15, 0x80, "not zero where it has to be" },   /* SHARD-10 */
-        { 1056, 1, "not zero where it has to be" },    /* SHARD-10 */
-        { 4095, 0x80, "not zero where it has to be" }, /* SHARD-10 */
-        { 16, 0, "altered, or another shard's" },      /* SHARD-8 */
-        { 1055, 0, "altered, or another shard's" },    /* SHARD-8 */
+        { 0, 's', "does not begin with a shard header" },   /* SHARD-7 */
+        { 7, '\r', "does not begin with a shard header" },  /* SHARD-7 */
+        { 8, 2, "version 2, but only version 1 is" },       /* SHARD-9 */
+        { 8, 0, "format version 0" },                       /* SHARD-9 */
+        { 11, 1, "format version 16777217" },               /* SHARD-9 */
+        { 12, 1, "reserved bytes that are not zero" },      /* SHARD-10 */
+        { 15, 0x80, "reserved bytes that are not zero" },   /* SHARD-10 */
+        { 1056, 1, "reserved bytes that are not zero" },    /* SHARD-10 */
+        { 4095, 0x80, "reserved bytes that are not zero" }, /* SHARD-10 */
+        { 16, 0, "altered, or belongs to another" },        /* SHARD-8 */
+        { 1055, 0, "altered, or belongs to another" },      /* SHARD-8 */
     };
 
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {

@@ -127,10 +127,10 @@ static void voice__refuses_one_key_twice_and_too_few(void)
     speakers_new(&s, 2, 3);
     memcpy(s.voice.keys[2], s.voice.keys[0], SL_SIGN_PUBLIC_BYTES);
     CHECK_EQ(sl_voice_file_write(&s.voice, &out, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "numbers 1 and 3") != NULL);
+    CHECK(strstr(err.text, "signers 1 and 3") != NULL);
     s.voice.has = 1u << 2;
     CHECK_EQ(sl_voice_file_write(&s.voice, &out, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "needed to say anything: 2") != NULL);
+    CHECK(strstr(err.text, "2 needed for a valid statement") != NULL);
     CHECK_EQ(out.len, 0);
     speakers_end(&s);
 }
@@ -155,7 +155,7 @@ static void voice__that_needs_nobody_is_refused(void)
     CHECK_EQ(sl_voice_file_read(sl_buf_view(&file), &back, NULL), SL_E_BROKEN);
     s.voice.need = 0;
     CHECK_EQ(sl_voice_file_write(&s.voice, &out, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "a voice of 0 of 3 keys cannot be") != NULL && out.len == 0);
+    CHECK(strstr(err.text, "a signers file cannot require 0 of 3 keys") != NULL && out.len == 0);
     speakers_end(&s);
 }
 
@@ -187,7 +187,7 @@ static void voice__names_a_version_that_it_does_not_know(void)
     CHECK_EQ(sl_voice_file_read(view_text("# SAFELIGHT VOICE 2\n"), &v, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "version 2") != NULL);
     CHECK_EQ(sl_voice_file_read(view_text("1 ssh-ed25519 AAAA\n"), &v, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "no voice") != NULL);
+    CHECK(strstr(err.text, "not a signers file") != NULL);
 }
 
 /* VOICE-2: of two texts that contradict each other, somebody signed both. */

@@ -26,17 +26,19 @@ static void letter__may_be_in_any_script(void)
 
 static void letter__names_the_line_and_what_is_wrong_with_it(void)
 {
-    CHECK_EQ(judged("", "no text"), SL_E_USAGE);
+    CHECK_EQ(judged("", "the text is empty"), SL_E_USAGE);
     CHECK_EQ(judged("no newline", "newline"), SL_E_USAGE);
-    CHECK_EQ(judged("a\nb\r\n", "line 2 holds"), SL_E_USAGE);                     /* TEXT-5 */
-    CHECK_EQ(judged("a\nb\nsay \xe2\x80\xae yes\n", "line 3 holds"), SL_E_USAGE); /* an override */
-    CHECK_EQ(judged("a\n\x1b[2Jsigned by all\n", "U+001B"), SL_E_USAGE);          /* a terminal's */
+    CHECK_EQ(judged("a\nb\r\n", "line 2 contains"), SL_E_USAGE); /* TEXT-5 */
+    CHECK_EQ(judged("a\nb\nsay \xe2\x80\xae yes\n", "line 3 contains"),
+             SL_E_USAGE);                                                /* an override */
+    CHECK_EQ(judged("a\n\x1b[2Jsigned by all\n", "U+001B"), SL_E_USAGE); /* a terminal's */
     CHECK_EQ(judged("\xef\xbb\xbf"
                     "a\n",
                     "U+FEFF"),
              SL_E_USAGE); /* TEXT-2 */
     CHECK_EQ(judged("a\n\xff\xfe\n", "line 2 is not UTF-8"), SL_E_USAGE);
-    CHECK_EQ(judged("# SAFELIGHT WITHDRAWAL 1\n", "meaning of their own"), SL_E_USAGE); /* TEXT-2 */
+    CHECK_EQ(judged("# SAFELIGHT WITHDRAWAL 1\n", "have a special meaning"),
+             SL_E_USAGE); /* TEXT-2 */
 }
 
 static void letter__has_a_largest_size(void) /* TEXT-1 */
@@ -139,27 +141,29 @@ static void verdict__has_a_sentence_for_every_case(void)
     speakers_sign(&s, letter);
     speakers_show(&s, 2u | 8u | 32u);
     w = speakers_weigh(&s, letter);
-    sentence_is(&w, SL_OK, "These are the makers' words: 3 of 5 signed this text.");
+    sentence_is(&w, SL_OK, "Signed by the film-makers: 3 of 5 signed this text.");
     speakers_show(&s, 2u | 8u);
     w = speakers_weigh(&s, letter);
-    sentence_is(&w, SL_E_REFUSED, "Not the makers' words: 2 of the 3 that are needed have signed.");
+    sentence_is(&w, SL_E_REFUSED,
+                "Not a statement of the film-makers: it has only 2 of the 3 signatures needed.");
     w = speakers_weigh(&s, view_text("another\n"));
-    sentence_is(&w, SL_E_REFUSED, "This text is not what they signed.");
+    sentence_is(&w, SL_E_REFUSED, "This text is not the one that they signed.");
     s.shown[0] = s.shown[2] = view_text("-----BEGIN");
     w = speakers_weigh(&s, letter);
-    sentence_is(&w, SL_E_BROKEN, "No signature arrived whole: fetch text and signatures again.");
+    sentence_is(&w, SL_E_BROKEN,
+                "No signature arrived intact. Get new copies of the text and its signatures.");
     speakers_new(&others, 1, 6); /* whose sixth key is nobody's here */
     speakers_sign(&others, letter);
     speakers_show(&s, 0);
     s.shown[0] = s.shown[1] = s.shown[2] = view_of(others.signatures[5], SL_SSH_SIGNATURE_TEXT);
     w = speakers_weigh(&s, letter);
     sentence_is(&w, SL_E_REFUSED,
-                "Not signed by those who gave you this page. Somebody may stand between you: "
-                "telephone.");
+                "Not signed by the people who gave you this page or signers file. Somebody may be "
+                "pretending to be them. Call them.");
     s.voice = (struct sl_voice_file){ .own = true, .need = 1, .count = 1, .has = 2 };
     memcpy(s.voice.keys[0], others.voice.keys[5], SL_SIGN_PUBLIC_BYTES);
     w = speakers_weigh(&s, letter);
-    sentence_is(&w, SL_OK, "This is the word of the person whose page this is.");
+    sentence_is(&w, SL_OK, "Signed by the person to whom this page or signers file belongs.");
     speakers_end(&others);
     speakers_end(&s);
 }
@@ -225,8 +229,8 @@ static void voice__that_enough_have_signed_is_the_next_one(void) /* VOICE-15 */
     struct sl_weighed w = weigh_next(&s, 0x71, 2u | 8u, &file);
     sl_voice_digits(sl_buf_view(&file), digits);
     (void)snprintf(want, sizeof want,
-                   "They have handed their word on. Telephone somebody you knew before, compare "
-                   "%s, then file this voice.",
+                   "The film-makers have new signing keys. Call somebody whom you already know, "
+                   "compare the fingerprint %s, then keep the new signers file (VOICE.txt).",
                    digits);
     CHECK_EQ(w.as, SL_WEIGHED_HEIRS);
     sentence_is(&w, SL_E_UNSAFE, want);
@@ -261,8 +265,8 @@ static void voice__beside_a_text_is_told_of_where_the_text_is_strangers(void) /*
     CHECK(w.as == SL_WEIGHED_HEIRS && strcmp(w.heirs, first.heirs) == 0);
     sl_weighed_later(&w, &second);
     sentence_is(&w, SL_E_REFUSED,
-                "They have handed their word on to two: their old keys are in strange hands. "
-                "Believe neither, and telephone.");
+                "Two different sets of new signing keys were signed, so somebody else has the "
+                "film-makers' old keys. Trust neither set. Call the film-makers.");
     sl_weighed_later(&w, &first);
     CHECK_EQ(w.as, SL_WEIGHED_TORN);
     speakers_end(&s);
@@ -346,7 +350,7 @@ static void hostile__texts_end_in_a_clear_word(void)
         struct sl_weighed w = speakers_weigh(&s, sl_buf_view(&text));
         CHECK(sl_weighed_rc(&w) != SL_OK);
         sl_weighed_sentence(&w, sentence);
-        CHECK(sentence[0] != '\0' && strstr(sentence, "all") == NULL);
+        CHECK(sentence[0] != '\0' && strstr(sentence, " all") == NULL);
         sl_rc rc = sl_letter_judge(sl_buf_view(&text), &err);
         CHECK(rc == SL_OK || (rc == SL_E_USAGE && err.text[0] != '\0'));
         CHECK(strstr(err.text, "signed by") == NULL && strchr(err.text, 0x1b) == NULL);

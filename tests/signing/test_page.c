@@ -26,7 +26,7 @@ static void page__that_was_not_built_is_missing(void)
     struct sl_err err = { 0 };
 
     CHECK_EQ(sl_trustee_page_read(&page, &err), SL_E_MISSING);
-    CHECK(strcmp(err.text, "this program was built without a page for browsers") == 0);
+    CHECK(strcmp(err.text, "this program was built without the browser pages") == 0);
     CHECK(page.at == NULL);
 }
 

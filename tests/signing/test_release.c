@@ -104,19 +104,19 @@ static void names__are_those_that_every_disk_takes(void)
     } pairs[] = {
         { "READ-ME.txt", "film/night_2.en.vtt", NULL },
         { "film/night", "film/night.mp4", NULL },
-        { "film/NIGHT.mp4", "film/night.mp4", "one name on some disks" },
-        { "Film/a.mp4", "film/b.mp4", "one name on some disks" },
-        { "film", "film/b.mp4", "one name on some disks" },
+        { "film/NIGHT.mp4", "film/night.mp4", "the same name on some disks" },
+        { "Film/a.mp4", "film/b.mp4", "the same name on some disks" },
+        { "film", "film/b.mp4", "the same name on some disks" },
         { "a", "film/my night.mp4", "cannot be released" },
         { "a", "film/شب.mp4", "cannot be released" },
         { ".DS_Store", "a", "cannot be released" },
         { "-rf", "a", "cannot be released" },
         { "a", "film//b", "cannot be released" },
-        { "a", "film/", "names no file" },
-        { "RELEASE.txt", "a", "meaning of its own" },
-        { "a", "film/x.sig", "meaning of its own" },
-        { "VOICE.1.sig", "a", "meaning of its own" }, /* by those who spoke before */
-        { "b", "a", "wrong place" },
+        { "a", "film/", "is not the path of a file" },
+        { "RELEASE.txt", "a", "is reserved" },
+        { "a", "film/x.sig", "is reserved" },
+        { "VOICE.1.sig", "a", "is reserved" }, /* by those who spoke before */
+        { "b", "a", "out of order" },
     };
 
     for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
@@ -147,10 +147,10 @@ static void list__has_a_largest_size(void)
     for (unsigned i = 0; i < SL_RELEASE_FILES_MAX; i++)
         (void)snprintf(r->files[i].path, sizeof r->files->path, "dcp/%04u-%060u.mxf", i, i);
     CHECK_EQ(write(r, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "more than 49152 bytes") != NULL);
+    CHECK(strstr(err.text, "longer than 49152 bytes") != NULL);
     r->file_count = 0;
     CHECK_EQ(write(r, &err), SL_E_USAGE);
-    CHECK(strcmp(err.text, "a release has 1 to 400 files, and this has 0") == 0);
+    CHECK(strcmp(err.text, "a release must have 1 to 400 files, but this one has 0") == 0);
 }
 
 /* TEXT-7 */
@@ -224,49 +224,51 @@ static void verdict__is_that_of_the_table(void)
 #define BY(how, n) .list = { .as = SL_WEIGHED_##how, .need = 3, .count = 5, .signers = (n) }
         { { BY(MAKERS, 3), .files = 6 },
           SL_OK,
-          "These are the makers' words: 3 of 5 signed. All 6 files are whole." },
+          "Signed by the film-makers: 3 of 5 signed. All 6 files are intact." },
         { { BY(MAKERS, 3), .files = 6, .others = 1, .first_other = "film/extra.txt" },
           SL_OK,
-          "These are the makers' words: 3 of 5 signed. All 6 files are whole. 1 file here is not "
-          "theirs: film/extra.txt" },
+          "Signed by the film-makers: 3 of 5 signed. All 6 files are intact. 1 file here is not "
+          "part of the release: film/extra.txt" },
         { { BY(MAKERS, 3), .files = 6, .others = 2, .first_other = "film/extra.txt" },
           SL_OK,
-          "These are the makers' words: 3 of 5 signed. All 6 files are whole. 2 files here are not "
-          "theirs, such as: film/extra.txt" },
+          "Signed by the film-makers: 3 of 5 signed. All 6 files are intact. 2 files here are not "
+          "part of the release, such as: film/extra.txt" },
         { { BY(TOO_FEW, 2), .files = 6, .altered = 1 },
           SL_E_REFUSED,
-          "Not released: 2 of the 3 that are needed have signed. Do not show it; ask your "
+          "Not released: it has only 2 of the 3 signatures needed. Do not show the film. Ask your "
           "contact." },
         { { BY(STRANGERS, 0) },
           SL_E_REFUSED,
-          "Not signed by those who gave you this page. Somebody may stand between you: "
-          "telephone." },
+          "Not signed by the people who gave you this page or signers file. Somebody may be "
+          "pretending to be them. Call them." },
         { { BY(PERSON, 1) },
           SL_E_REFUSED,
-          "Not released: one person has signed, who speaks for no film." }, /* VOICE-7 */
-        { { BY(ALTERED, 0) }, SL_E_REFUSED, "This text is not what they signed." },
+          "Not released: only one person has signed, with a personal key that cannot release a "
+          "film." }, /* VOICE-7 */
+        { { BY(ALTERED, 0) }, SL_E_REFUSED, "This text is not the one that they signed." },
         { { BY(MAKERS, 3), .files = 6, .altered = 1, .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
-          "film/night.mp4 is not what they signed: fetch it again" },
+          "film/night.mp4 differs from the signed file: get a new copy" },
         { { BY(MAKERS, 3), .files = 6, .altered = 2, .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
-          "2 of 6 files are not what they signed: fetch them again" },
+          "2 of 6 files differ from the signed files: get new copies" },
         { { BY(MAKERS, 3), .files = 6, .altered = 1, .missing = 1,
             .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
-          "film/night.mp4 is missing: fetch it" },
+          "film/night.mp4 is missing: get a copy of it" },
         { { BY(MAKERS, 3), .files = 6, .altered = 2, .missing = 2,
             .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
-          "2 of 6 files are missing, such as film/night.mp4: fetch them" },
+          "2 of 6 files are missing, such as film/night.mp4: get copies of them" },
         { { BY(MAKERS, 3), .files = 6, .altered = 3, .missing = 1,
             .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
-          "3 of 6 files are missing or not what they signed, such as film/night.mp4: fetch them" },
+          "3 of 6 files are missing or differ from the signed files, such as film/night.mp4: get "
+          "new copies" },
         { { BY(MAKERS, 3), .files = 6, .came_with = { (const uint8_t *)"a", 1 } },
           SL_E_UNSAFE,
-          "Whole. Whose it is you know only if you were given these digits elsewhere: ca97 8112 "
-          "ca1b bdca fac2 31b3 9a23 dc4d" },
+          "Intact. You know who signed it only if you got this fingerprint from another source: "
+          "ca97 8112 ca1b bdca fac2 31b3 9a23 dc4d" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

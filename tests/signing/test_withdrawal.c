@@ -178,11 +178,12 @@ static void sentence__says_what_to_do(void)
     CHECK(strstr(said, "Not withdrawn: 1 valid signature, 0 objections, 3 needed.") != NULL);
     f.back = sl_withdrawing(3, 2 | 4 | 8, 0);
     CHECK_EQ(sl_release_sentence(&f, said), SL_E_UNSAFE);
-    CHECK(strstr(said, "3 of 5 ask to withdraw it. Tell every contact today.") != NULL);
+    CHECK(strstr(said, "3 of 5 signers ask to withdraw the film. Tell every contact today.") !=
+          NULL);
     f.back = sl_withdrawing(3, 2 | 4 | 8, 16);
     CHECK_EQ(sl_release_sentence(&f, said), SL_OK);
     CHECK(strstr(said, "Not withdrawn: 3 valid signatures, 1 objection, 4 needed. Somebody may "
-                       "be under force.") != NULL);
+                       "have been forced to sign.") != NULL);
 }
 
 static const struct check_case cases[] = {

@@ -108,7 +108,7 @@ exits 2 "restore__wants_something_to_restore" abroad restore "" back
 abroad home on-set --out "$work/writer" --new-no-passphrase >.said 2>&1
 exits 5 "restore__refuses_a_home_that_only_writes" "$SAFELIGHT" --home "$work/writer" restore \
     camera/A001 back
-that "it__tells_why" says "can only write" "$SAFELIGHT" --home "$work/writer" restore \
+that "it__tells_why" says "is write-only" "$SAFELIGHT" --home "$work/writer" restore \
     camera/A001 back
 that "nothing__was_written_by_any_of_these" test ! -e back/XDROOT
 

@@ -33,22 +33,22 @@ page() { # a program that was built after page/build has it, and prints its digi
             is "$(field page_digits .said-1 | tr -d ' ')" \
                 "$(sha256sum paper/filed/voice.html | cut -c-32)"
     else
-        grep "no page" .said-2
+        grep "lacks the page" .said-2
     fi
 }
 that "voice__brings_the_page_or_says_that_none_was_built" page
 # A newer program has another page, with other digits; who compared them has the old one.
 if [ -e paper/filed/voice.html ]; then
-    LC_ALL=C sed 's/Is this theirs?/Is this theirs!/g' "$SAFELIGHT" >newer && chmod +x newer
+    LC_ALL=C sed 's/Did they sign this?/Did they sign this!/g' "$SAFELIGHT" >newer && chmod +x newer
     newer() { ./newer --home "homes/$1" voice --mine --out "$2"; }
     that "voice__of_a_newer_program_hands_out_the_same_page" newer ana paper/later
     that "that__is_the_page_that_went_out" cmp paper/filed/voice.html paper/later/voice.html
     that "person_new__makes_somebody_without_a_page" as new person new --name New \
         --out cards/new.card --no-passphrase
     that "voice__of_the_newer_program_for_somebody_else" newer new new
-    that "that__is_the_newer_page" grep -q "Is this theirs!" new/voice.html
+    that "that__is_the_newer_page" grep -q "Did they sign this!" new/voice.html
     for kept in homes/ana/pages/*; do : >"$kept"; done
-    that "voice__says_when_the_page_that_was_kept_is_damaged" says "compare its digits anew" \
+    that "voice__says_when_the_page_that_was_kept_is_damaged" says "compare its fingerprint again" \
         newer ana paper/last
 else
     skip "voice__hands_out_the_page_that_it_did" "this program was built without a page"
@@ -64,7 +64,7 @@ that "say__signs_at_once" says "is signed" as ana say letter.txt --mine
 that "say__may_be_said_twice" says "already" as ana say letter.txt --mine
 exits 2 "say__writes_over_nobodys_signature" as eve say letter.txt --mine
 cp letter.txt letter.1.sig sent
-good="This is the word of the person whose page this is."
+good="Signed by the person to whom this page or signers file belongs."
 that "release_check__knows_her_word" says "$good" check sent/letter.txt --voice $filed
 if command -v ssh-keygen >/dev/null; then
     that "ssh_keygen__knows_it_too" sh -c 'ssh-keygen -Y verify -f "$0" -I 1 \
@@ -78,28 +78,28 @@ that "release_check__wants_signatures" fails 3 "no signature" check \
     cards/ana.card --voice $filed
 that "release_check__wants_a_voice" fails 2 "--voice" check sent/letter.txt
 cp $filed sent
-that "release_check__believes_no_voice_that_came_along" fails 7 "given these digits elsewhere" \
+that "release_check__believes_no_voice_that_came_along" fails 7 "fingerprint from another source" \
     check sent/letter.txt
-that "release_check__of_another_voice" fails 5 "telephone" check sent/letter.txt \
+that "release_check__of_another_voice" fails 5 "Call them" check sent/letter.txt \
     --voice eve/VOICE.txt
 sed 's/Nobody/Somebody/' letter.txt >sent/letter.txt
-that "release_check__of_an_altered_text" fails 5 "not what they signed" check sent/letter.txt \
-    --voice $filed
+that "release_check__of_an_altered_text" fails 5 "not the one that they signed" \
+    check sent/letter.txt --voice $filed
 that "release_check__shows_nothing_of_it" sh -c '! grep -q Somebody .heard'
 head -c 100 letter.1.sig >sent/letter.1.sig
-that "release_check__of_half_a_signature" fails 4 "fetch" check sent/letter.txt \
+that "release_check__of_half_a_signature" fails 4 "Get new copies" check sent/letter.txt \
     --voice $filed
 sed 's/one person/the makers/' $filed >forged.txt
-that "release_check__of_a_folder" fails 2 "name the text" check sent --voice $filed
+that "release_check__of_a_folder" fails 2 "name its text file" check sent --voice $filed
 that "release_check__of_an_altered_voice" fails 2 "altered" check letter.txt --voice forged.txt
 head -c 200000 /dev/zero >film.mov
-that "release_check__of_a_film_for_a_voice" fails 2 "that is no voice" check letter.txt \
+that "release_check__of_a_film_for_a_voice" fails 2 "limit for any signers file" check letter.txt \
     --voice film.mov
 
 # --- mail
 sed 's/$/\r/' letter.txt >sent/letter.txt
 cp letter.1.sig sent
-that "release_check__undoes_what_mail_did_and_says_so" says "Mail had changed" check \
+that "release_check__undoes_what_mail_did_and_says_so" says "Email had changed" check \
     sent/letter.txt --voice $filed
 wide() { # FILE: as Notepad saves it ("Unicode")
     python3 -c 'import sys; sys.stdout.buffer.write(open(sys.argv[1]).read().encode("utf-16"))' "$1"
@@ -143,7 +143,7 @@ arrived letter.txt fwd.eml
 { printf 'Subject: Fwd: signature\r\n\r\n' && sed 's/.*/> &\r/' letter.1.sig; } >got/fwd.eml
 that "release_check__finds_a_signature_in_a_mail" says "$good" check got/letter.txt --voice $filed
 echo "Another text." >got/letter.txt
-that "release_check__takes_no_signature_of_another_text" fails 3 "this one was changed" \
+that "release_check__takes_no_signature_of_another_text" fails 3 "this text was changed" \
     check got/letter.txt --voice $filed
 
 # --- a translation names its original
@@ -163,17 +163,17 @@ refuses() { # NAME TEXT-OF-ERROR: bad.txt is the letter
 { head -c 51200 /dev/zero | tr '\0' x && echo; } >bad.txt
 refuses 50_kilobytes "at most 49152 bytes"
 head -c 200000 /dev/zero >bad.txt
-refuses 200_kilobytes "is over"
+refuses 200_kilobytes "is larger than"
 printf '# SAFELIGHT WITHDRAWAL 1\n' >bad.txt
-refuses a_text_of_safelights "meaning of their own"
+refuses a_text_of_safelights "a special meaning"
 printf 'a\n\033[2J\n' >bad.txt
 refuses a_terminals_signs "line 2"
 printf 'a\n\342\200\256b\n' >bad.txt
 refuses an_override "line 2"
 : >bad.txt
-refuses nothing "no text"
+refuses nothing "the text is empty"
 printf -- '-----BEGIN SAFELIGHT REQUEST-----\nabc\n' >bad.txt
-refuses a_request "request to open"
+refuses a_request "request to unlock"
 exits 3 "say__of_no_file" as ana say nowhere.txt --mine
 exits 2 "say__of_a_folder" as ana say paper --mine
 

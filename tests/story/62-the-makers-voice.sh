@@ -20,14 +20,15 @@ first_text eli.ack >eli-earlier.ack
 that "acks__takes_what_earlier_versions_wrote" says "has accepted" as maker acks eli-earlier.ack
 that "invite__of_the_editor" as maker invite cards/ed.card
 that "person_accept__of_the_editor" as ed person accept cards/ed.invite
-that "voice__names_who_announced_no_key" fails 5 "sign with: eli" as maker voice --out filed
+that "voice__names_who_announced_no_key" fails 5 "signing keys: eli" as maker voice --out filed
 that "voice__wrote_nothing_then" test ! -e filed
 exits 2 "voice__leaves_out_nobody_who_has_a_key" as maker voice --out filed --without ana \
     --without eli
 
 # --- left out for good (VOICE-3): the others speak, and that one's yes would not count (VOICE-4)
 cp -a keepers keepers-before && cp -a homes homes-before
-that "voice__leaves_out_who_has_no_key" says "3 of 5 trustees speak for the makers; 4 have a key" \
+that "voice__leaves_out_who_has_no_key" \
+    says "3 of 5 trustees must sign for the film-makers; 4 have a key" \
     as maker voice --out without --without eli
 lines() { is "$(sed -n 's/ namespaces=.*//p' "$1" | tr '\n' ' ')" "$2 "; }
 that "that__has_no_line_for_them" lines without/VOICE.txt "1 2 3 4"
@@ -35,13 +36,13 @@ that "that__still_counts_them" grep -qx "# need: 3 of 5" without/VOICE.txt
 echo "We show it." >without/letter.txt
 that "say__in_that_voice" as maker say without/letter.txt
 id=$(sha256sum without/letter.txt | cut -c-12)
-that "approve__of_who_was_left_out" fails 5 "has no line 5, which would be yours" as eli approve \
+that "approve__of_who_was_left_out" fails 5 "your key (line 5) is missing" as eli approve \
     "$id" --yes
 rm -rf keepers homes
 mv keepers-before keepers && mv homes-before homes
 
 printf 'We show the film.\n\nشب belongs to those who made it.\n' >letter.txt
-that "say__wants_a_voice_first" fails 5 "no voice yet" as ed say letter.txt
+that "say__wants_a_voice_first" fails 5 "no signers file yet" as ed say letter.txt
 asks ed camera "the cut" >first-id
 id=$(asks ed sound "the mix")
 that "eli__says_something_else" as eli refuse "$id"
@@ -55,14 +56,14 @@ print([t["text"] for t in json.load(sys.stdin)["texts"] if t["purpose"] == "voic
 for who in ana bo cy; do
     that "${who}__signs_the_voice" as $who approve "$id" --yes
 done
-that "voice__holds_then" says "is written" as ed voice --out filed
+that "voice__holds_then" says "was written" as ed voice --out filed
 that "voice__is_the_same_for_a_trustee" as dee voice --out of-dee
 that "that__is_the_same_file" cmp filed/VOICE.txt of-dee/VOICE.txt
 rm -rf keepers homes filed of-dee
 mv keepers-before keepers && mv homes-before homes
 
 # --- the maker makes it, once
-that "voice__is_made_by_the_maker" says "3 of 5 trustees speak" as maker voice --out filed
+that "voice__is_made_by_the_maker" says "3 of 5 trustees must sign" as maker voice --out filed
 digits() { # FIELD FILE (VOICE-6)
     as maker --json voice --out filed >.said-1 &&
         is "$(field "$1" .said-1 | tr -d ' ')" "$(sha256sum "$2" | cut -c-32)"
@@ -76,7 +77,7 @@ fi
 that "voice__is_the_same_for_every_member" as ed voice --out of-ed
 that "that__is_the_same_file_too" cmp filed/VOICE.txt of-ed/VOICE.txt
 that "voice__names_nobody" sh -c '! grep -q -i -w -e ana -e bo -e cy -e dee -e eli filed/VOICE.txt'
-that "a_voice__that_came_by_hand_is_the_one_that_is_known" says "had it already" as ana voice \
+that "a_voice__that_came_by_hand_is_the_one_that_is_known" says "already had this" as ana voice \
     --in filed/VOICE.txt
 sed 's/need: 3/need: 1/' filed/VOICE.txt >forged.txt
 exits 2 "a_voice__that_was_altered_is_not_taken" as ana voice --in forged.txt
@@ -112,14 +113,14 @@ that "approve__by_hand_wants_its_number" fails 2 ".2.sig" as bo approve --in let
 that "approve__by_hand_writes_the_signature" as bo approve --in letter.txt --out letter.2.sig --yes
 that "approve__of_who_saw_no_voice" fails 2 "voice --in" as dee approve --in letter.txt \
     --out letter.4.sig --yes
-that "voice__by_hand" says "keeps it" as dee voice --in filed/VOICE.txt --yes
+that "voice__by_hand" says "is stored in this key folder" as dee voice --in filed/VOICE.txt --yes
 that "approve__goes_then" as dee approve --in letter.txt --out letter.4.sig --yes
 mv away keepers
-that "say__counts_what_came_by_hand" says "3 of 5 signed it" as maker say letter.txt
+that "say__counts_what_came_by_hand" says "3 of 5 trustees signed it" as maker say letter.txt
 
 # --- the festival
 mkdir festival && cp letter.txt letter.*.sig festival
-good="These are the makers' words: 3 of 5 signed this text."
+good="Signed by the film-makers: 3 of 5 signed this text."
 that "release_check__believes_three" says "$good" check festival/letter.txt --voice filed/VOICE.txt
 if command -v ssh-keygen >/dev/null; then
     stock() {
@@ -142,9 +143,10 @@ that "release_check__counts_nobody_twice" fails 5 "2 of the 3" check festival/le
 # --- the director, alone, and a seized maker's home
 printf 'Please withdraw the film.\n' >forced.txt
 as maker say forced.txt --mine >/dev/null 2>&1
-that "release_check__does_not_take_one_person_for_the_makers" fails 5 "Not signed by those" check \
-    forced.txt --voice filed/VOICE.txt
-that "say__of_a_seized_maker_asks_and_no_more" says "are asked" as maker say forced.txt --out f2.txt
+that "release_check__does_not_take_one_person_for_the_makers" fails 5 "Not signed by the people" \
+    check forced.txt --voice filed/VOICE.txt
+that "say__of_a_seized_maker_asks_and_no_more" says "are asked" \
+    as maker say forced.txt --out f2.txt
 that "say__goes_on_with_the_same_command" fails 6 "0 of the 3" as maker say forced.txt --out f2.txt
 exits 2 "say__overwrites_no_other_text" as maker say letter.txt --out f2.txt
 rm -f homes/maker/productions/film/asked/v-voice*
@@ -153,6 +155,6 @@ that "that__is_the_first_file" cmp filed/VOICE.txt second/VOICE.txt
 
 # --- who reaches no keeper announces a key by hand
 that "trustee_voice__writes_it" as eli trustee voice --out eli.key
-that "acks__takes_it" says "can sign texts, as was known" as maker acks eli.key
+that "acks__takes_it" says "can sign texts (already recorded)" as maker acks eli.key
 that "entries__have_names" says "voice" as ed entry list
 the_end

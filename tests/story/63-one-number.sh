@@ -60,7 +60,7 @@ that "check__takes_persian_digits" \
 that "check__takes_arabic_digits_with_blanks" \
     fails 0 "safe to format: $spoken" director check "$(digits 0660 "$spoken" | tr - ' ')"
 that "status_ROLL__takes_it_too" fails 0 "safe to format: $spoken" director status "$spoken"
-that "check__knows_no_other_number" fails 3 "there is no roll '000-000-000'" \
+that "check__knows_no_other_number" fails 3 "knows of no roll '000-000-000'" \
     director check 000-000-000
 
 # --- abroad: with the locker open

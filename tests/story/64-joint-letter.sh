@@ -52,29 +52,29 @@ printf '\357\273\277Let them work.\r\n\r\nبگذارید کار کنند. </scri
 film() {
     as ed init film --keeper "a=$work/keepers/1,device=a" --keeper "b=$work/keepers/2,device=b" \
         --need 1 --locker camera --no-passphrase &&
-        fails 5 "a production of its own" as ed letter make appeal.txt --at 50 --out out
+        fails 5 "its own production" as ed letter make appeal.txt --at 50 --out out
 }
 that "make__is_not_for_the_production_of_a_film" film
 that "make__wants_a_number" fails 2 "--at NUMBER" as maker letter make appeal.txt --out out
 that "make__wants_more_than_one" fails 2 "2 to 1000" makes --at 1
 that "make__wants_a_folder" fails 2 "--out DIR" as maker letter make appeal.txt --at 50
-that "make__takes_no_option_of_names" fails 2 "does not go with" makes --list
-that "make__wants_a_text" fails 2 "there is no text" as maker letter make - --at 50 --out out
+that "make__takes_no_option_of_names" fails 2 "cannot be used with" makes --list
+that "make__wants_a_text" fails 2 "the text is empty" as maker letter make - --at 50 --out out
 that "make__can_be_tried" fails 0 "nothing was written" makes --dry-run
 that "make__wrote_nothing_so_far" test ! -e out
 
 # --- a letter whose key is the police's
 age-keygen -o police.key 2>/dev/null && police=$(age-keygen -y police.key)
 printf 'Let them work.\n\n# printed with 50 names or more: %s\n' "$police" >theirs.txt
-that "make__takes_no_key_from_a_text" fails 2 "line 3 promises" as maker letter make theirs.txt \
-    --at 50 --out out
-that "make__asks_the_trustees" fails 6 "are asked to sign" makes
+that "make__takes_no_key_from_a_text" fails 2 "line 3 already promises" \
+    as maker letter make theirs.txt --at 50 --out out
+that "make__asks_the_trustees" fails 6 "have been asked to sign" makes
 that "make__writes_no_page_before_they_have" test ! -e out/letter.html
 that "a_seized_publisher__asks_for_it_all_the_same" as maker say theirs.txt
-that "requests__says_whose_key_it_is_not" says "not that of your locker" as ana requests
-that "approve__does_not_sign_it" fails 5 "not that of your locker" as ana approve \
+that "requests__says_whose_key_it_is_not" says "not your locker's key" as ana requests
+that "approve__does_not_sign_it" fails 5 "not your locker's key" as ana approve \
     "$(id_of theirs.txt)" --yes # LETTER-4
-that "approve__does_not_sign_it_by_hand" fails 5 "not that of your locker" as ana approve \
+that "approve__does_not_sign_it_by_hand" fails 5 "not your locker's key" as ana approve \
     --in theirs.txt --out theirs.1.sig --yes
 
 # --- the true one
@@ -94,9 +94,9 @@ if "$SAFELIGHT" trustee page --out - >/dev/null 2>&1; then
     that "make__writes_the_same_page_when_more_have_signed" same_page
     rm -rf keepers homes out/LETTER.3.sig && mv keepers-before keepers && mv homes-before homes
 else
-    that "make__says_that_it_has_no_page" fails 3 "without a page" makes
+    that "make__says_that_it_has_no_page" fails 3 "without the browser pages" makes
 fi
-that "make__leaves_a_letter_that_went_out" fails 2 "another text or number" makes --at 40
+that "make__leaves_a_letter_that_went_out" fails 2 "a different text or number" makes --at 40
 that "the_letter__ends_with_its_promise" grep -qx "# printed with 50 names or more: age1.*" \
     out/LETTER.txt # LETTER-1
 
@@ -119,7 +119,8 @@ for way in $(sent broken); do
     folder came && sent "$way" <one.txt >came/it && sign Bo "ask Ana" >>came/it
     that "names__does_not_count_one_${way}_and_counts_the_next" counts came 1 1
 done
-that "names__says_which_file_and_what_helps" fails 6 "'came/it' holds 1 sealed text" count came
+that "names__says_which_file_and_what_helps" fails 6 "'came/it' contains 1 encrypted text" \
+    count came
 folder came && echo hello | age -r "$police" >came/short.age && : >came/empty && mkfifo came/pipe
 ln -s /dev/zero came/link && truncate -s 200M came/film.mp4
 others() { counts came 0 1 && is "$(field others .counted)" 4; }
@@ -134,65 +135,65 @@ for n in range(10001):
 that "names__refuses_a_flood" flood
 
 # --- whose number it is
-that "names__wants_a_folder" fails 2 "is no folder" count one.txt
+that "names__wants_a_folder" fails 2 "is not a folder" count one.txt
 that "names__wants_the_letter" fails 3 "--letter FILE" count cards
-that "names__wants_a_joint_letter" fails 2 "no joint letter" count all --letter appeal.txt
-that "names__checks_the_letter" fails 6 "is signed by the voice" count all \
+that "names__wants_a_joint_letter" fails 2 "not a joint letter" count all --letter appeal.txt
+that "names__checks_the_letter" fails 6 "is verified by the signers file" count all \
     --letter out/LETTER.txt --voice out/VOICE.txt
-that "names__says_where_it_cannot" fails 6 "was not checked" count all
+that "names__says_where_it_cannot" fails 6 "were not checked" count all
 cp -a out lowered && sed -i 's/with 50 names/with 2 names/' lowered/LETTER.txt
-that "names__believes_no_smaller_number" fails 5 "not what they signed" count lowered
+that "names__believes_no_smaller_number" fails 5 "not the one that they signed" count lowered
 
 # --- a letter that never fills; several in one file
 folder in && mkdir in/mail
 for n in $(seq 10 56); do sign "Signer $n" "+1 555 010 00$n"; done >in/mail/box
 sign "Mohammad Karimi" "Signal +98 912 000 1122" >in/karimi.txt
 sign "لیلا احمدی" "از سارا بپرسید" | tee in/leila.txt | sent as_a_file >in/leila.age
-that "names__of_49_stay_shut" fails 6 "49 names; the letter stays shut" count in # LETTER-3
-that "names__says_how_it_ends" fails 6 "every trustee deletes" count in
+that "names__of_49_stay_shut" fails 6 "49 names; the letter stays locked" count in # LETTER-3
+that "names__says_how_it_ends" fails 6 "every trustee must delete" count in
 request=$(asks maker names "they are all here")
 that "approve__wants_to_count" fails 5 "--names DIR" as ana approve "$request" --yes # LETTER-7
-that "approve__does_not_open_49" fails 5 "names 49, promised 50" as ana approve "$request" --yes \
-    --names in
+that "approve__does_not_open_49" fails 5 "49 collected, 50 promised" \
+    as ana approve "$request" --yes --names in
 that "approve__of_who_did_not_sign_the_letter_neither" fails 5 "--names DIR" as cy approve \
     "$request" --yes
 cp -a in/mail lowered
-that "approve__goes_by_the_number_that_was_signed" fails 5 "names 47, promised 50" as cy approve \
-    "$request" --yes --names lowered
+that "approve__goes_by_the_number_that_was_signed" fails 5 "47 collected, 50 promised" \
+    as cy approve "$request" --yes --names lowered
 by_hand() {
     as maker open names --again --reason "by hand" --out request.txt && mv keepers away || return 1
-    fails 5 "promised 50" as bo approve --in request.txt --out answer.txt --vouch --yes --names in
+    fails 5 "50 promised" as bo approve --in request.txt --out answer.txt --vouch --yes --names in
     so=$?
     mv away keepers && [ ! -e answer.txt ] && return "$so"
 }
 that "approve__knows_the_number_without_any_keeper" by_hand
 that "refuse__counts_nothing" as cy refuse "$request"
 sign "Mohamad Karimi" "mk@example.org" >in/again.txt
-that "names__of_50_may_be_opened" fails 0 "50 names; the letter may be opened" count in
-that "names__are_not_read_before_the_trustees_say_so" fails 5 "open" names in --list
+that "names__of_50_may_be_opened" fails 0 "50 names; the letter may be unlocked" count in
+that "names__are_not_read_before_the_trustees_say_so" fails 5 "safelight open" names in --list
 request=$(as maker --json open names --again --reason "50 are here" >.asked && field request .asked)
 for who in ana bo; do
     that "${who}__counts_and_opens" as "$who" approve "$request" --yes --names in
 done
 that "the_locker__opens" as maker open names
-that "make__seals_nothing_to_an_open_locker" fails 5 "is open here" makes
+that "make__seals_nothing_to_an_open_locker" fails 5 "is unlocked on this machine" makes
 
 # --- one person twice: LETTER-8
-that "names__writes_no_list_of_people_who_were_not_asked" fails 6 "50 people are still" names in \
+that "names__writes_no_list_of_people_who_were_not_asked" fails 6 "50 people must still" names in \
     --out NAMES.txt
-that "names__shows_how_to_reach_them" says "reach: از سارا بپرسید" names in --list
-that "names__has_words_to_ask_with" says "Is it still a yes?" names in --list
+that "names__shows_how_to_reach_them" says "contact: از سارا بپرسید" names in --list
+that "names__has_words_to_ask_with" says "Do you still agree?" names in --list
 that "names__shows_who_is_like_whom" is "$(ids in 'n["like"]')" "$(ids in '"Karimi" in n["name"]')"
 twin=$(ids in 'n["name"] == "Mohamad Karimi"')
-that "names__takes_no_name_for_an_id" fails 2 "digits of its id" names in --keep Karimi
+that "names__takes_no_name_for_an_id" fails 2 "characters of its id" names in --keep Karimi
 that "names__notes_nothing_where_an_id_is_wrong" fails 3 "no id begins" names in --strike "$twin" \
     --keep 0000000000000
-that "names__takes_one_answer_for_one" fails 2 "kept and to be struck" names in --keep "$twin" \
+that "names__takes_one_answer_for_one" fails 2 "both kept and removed" names in --keep "$twin" \
     --strike "$twin"
 that "names__has_noted_nothing_then" says "struck 0, still to be asked 50" names in --list
-that "names__does_not_print_one_person_twice" fails 6 "may be one person" each in --keep True \
+that "names__does_not_print_one_person_twice" fails 6 "may be duplicates" each in --keep True \
     --out NAMES.txt
-that "names__prints_nobody_with_49_left" fails 5 "49 names remain, and 50 were promised" names in \
+that "names__prints_nobody_with_49_left" fails 5 "49 names remain, but 50 were promised" names in \
     --strike "$twin" --out NAMES.txt
 that "names__wrote_no_list_so_far" test ! -e NAMES.txt
 that "names__takes_two_people_of_one_name" names in --another "$twin" --out two.txt
@@ -209,27 +210,27 @@ sign "$(printf 'Cy\033[2J')" "x" >in/escape.txt
 cp all/changed in/changed.txt
 left_out() {
     fails 5 "49 names remain" names in --out NAMES.txt &&
-        heard "'in/other-text.txt' is left out: it was given for another text" &&
-        heard "'in/other-number.txt' is left out: it was given for another text" &&
-        heard "'in/other-key.txt' is left out: it was sealed with another key" &&
-        heard "'in/escape.txt' is left out: what is in it is no name" &&
-        heard "'in/changed.txt' is left out: it was changed" && heard "once more 1" &&
+        heard "'in/other-text.txt' is skipped: it was given for another text" &&
+        heard "'in/other-number.txt' is skipped: it was given for another text" &&
+        heard "'in/other-key.txt' is skipped: it was encrypted with another key" &&
+        heard "'in/escape.txt' is skipped: it does not contain a valid name" &&
+        heard "'in/changed.txt' is skipped: it was changed" && heard "exact duplicates 1" &&
         ! grep -q "Cy " .heard
 }
 that "names__for_another_letter_fill_no_list" left_out
-that "names__opens_nothing_for_the_letter_of_the_police" fails 5 "no locker of this" names in \
-    --letter theirs.txt --list
-that "names__under_a_smaller_number_are_not_theirs" fails 5 "One name remains" names in \
+that "names__opens_nothing_for_the_letter_of_the_police" fails 5 "not belong to a locker of this" \
+    names in --letter theirs.txt --list
+that "names__under_a_smaller_number_are_not_theirs" fails 5 "Only one name remains" names in \
     --letter lowered/LETTER.txt --out NAMES.txt
 
 # --- 49 false names
 folder false && cp one.txt false
 for n in $(seq 10 58); do sign "Agent $n" "+1 555 020 00$n"; done >false/many
-that "names__cannot_tell_false_ones_before_they_are_open" fails 0 "may be opened" count false
-that "names__prints_nobody_once_they_are_struck" fails 5 "One name remains" each false --strike \
-    '"Agent" in n["name"]' --out NAMES.txt
+that "names__cannot_tell_false_ones_before_they_are_open" fails 0 "may be unlocked" count false
+that "names__prints_nobody_once_they_are_struck" fails 5 "Only one name remains" \
+    each false --strike '"Agent" in n["name"]' --out NAMES.txt
 rm false/one.txt
-that "names__opens_no_fewer_than_promised_with_an_open_locker" fails 6 "may not be opened" \
+that "names__opens_no_fewer_than_promised_with_an_open_locker" fails 6 "too few names to unlock" \
     names false --list
 
 # --- two more come, and the publisher is asked at a terminal
@@ -248,7 +249,7 @@ sorted() { # LETTER-9
 }
 that "the_list__has_those_who_said_yes_and_nothing_else" sorted
 that "names__writes_the_same_list_again" names in --out NAMES.txt
-that "names__writes_over_no_list" fails 2 "not overwritten" names in --out two.txt
+that "names__writes_over_no_list" fails 2 "not be overwritten" names in --out two.txt
 no_name() { ! grep -r -a -q -e Karimi -e Signer -e احمدی in homes keepers; }
 that "folder_homes_and_keepers__tell_no_name" no_name
 
@@ -272,11 +273,13 @@ that "who_missed_the_letter__knows_its_count_too" refused cy 3 lower.txt "50 wer
 sed '$s/with 50/with 49/' out/LETTER.txt >unsigned.txt
 that "a_lower_letter__is_asked_for" as maker say unsigned.txt
 sed "1s/letter: .*/letter: $(sha256sum <unsigned.txt | cut -c-64)/" lower.txt >for-unsigned.txt
-that "approve__signs_no_list_for_an_unsigned_letter" refused cy 3 for-unsigned.txt "no joint letter"
+that "approve__signs_no_list_for_an_unsigned_letter" \
+    refused cy 3 for-unsigned.txt "known to have signed the joint letter"
 sed "1s/letter: .*/letter: $(sha256sum <theirs.txt | cut -c-64)/" NAMES.txt >for-theirs.txt
 that "say__cannot_tell_whose_list_it_is" as maker say for-theirs.txt
-that "approve__signs_no_list_for_another_letter" fails 5 "no joint letter" as ana approve \
-    "$(id_of for-theirs.txt)" --yes
+that "approve__signs_no_list_for_another_letter" \
+    fails 5 "known to have signed the joint letter" \
+    as ana approve "$(id_of for-theirs.txt)" --yes
 without_keepers() {
     sed 's/$/\r/' NAMES.txt >mailed.txt && mv keepers away || return 1
     as ana approve --in mailed.txt --out mailed.1.sig --yes &&

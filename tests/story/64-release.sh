@@ -37,7 +37,7 @@ that "a_production__of_one_alone" sh -c 'mkdir -p one two && "$0" --home homes/a
 that "make__wants_trustees" fails 5 "has no trustees" make_it alone
 that "the_story__has_a_production" founding midnight 2 ana bo cy dee elisabet
 that "five__accept" accept ana bo cy dee elisabet
-that "make__wants_a_voice" fails 5 "no voice yet" make_it maker
+that "make__wants_a_voice" fails 5 "no signers file yet" make_it maker
 that "the_festival__is_given_their_voice" as maker voice --out paper
 that "invite__of_the_editor" as maker invite producer=cards/ed.card --out cards/ed.invite
 that "person_accept__of_the_editor" as ed person accept cards/ed.invite
@@ -52,15 +52,15 @@ refuses() { # NAME TEXT: what lies at night/$bad is in the way
 bad=link.mp4 && ln -s film/night.mp4 night/$bad
 refuses a_link "is a link"
 bad=pipe && mkfifo night/$bad
-refuses a_pipe "is no file"
+refuses a_pipe "is not a regular file"
 bad=Film/x.mp4 && mkdir night/Film && : >night/$bad
-refuses a_name_in_two_cases "one name on some disks"
+refuses a_name_in_two_cases "the same name on some disks"
 bad=music.sig && echo >night/$bad
 refuses a_name_that_ends_as_a_signatures "'music.sig' ends in .sig"
 bad=many/x && mkdir night/many && (cd night/many && seq 400 | xargs touch)
 refuses 402_files "at most 400 files"
 bad=VOICE.txt && rm -f night/$bad && echo >night/$bad
-refuses another_voice "not the makers' voice"
+refuses another_voice "not the film-makers' signers file"
 that "make__refuses_a_title_of_201_bytes" fails 2 "too long" make maker --cut x \
     --film "$(head -c 201 /dev/zero | tr '\0' x)"
 that "make__refuses_a_title_that_turns_others_around" fails 2 "plain text" make maker --cut x \
@@ -73,20 +73,20 @@ that "make__finds_the_home_folder_in_a_film" fails 5 "byte 3000011" make_it make
 that "make__listed_no_such_film" test ! -e night/RELEASE.txt
 finds() { # NAME WORD WHAT: a film with the word in it goes nowhere
     cp clean.mp4 night/film/night.mp4 && printf 'by %s, late' "$2" >>night/film/night.mp4
-    that "make__finds_$1" fails 5 "'film/night.mp4' holds '$2' at byte 3000003: $3" make_it maker
+    that "make__finds_$1" fails 5 "'film/night.mp4' contains '$2' at byte 3000003: $3" make_it maker
 }
 export USER=anahita
-finds the_user anahita "a name of this machine's"
+finds the_user anahita "a name used on this machine"
 finds a_trustee elisabet "the name of a trustee"
 finds a_person producer "the name of a person"
 mkdir cellar
 that "keeper_add__of_one_with_a_long_name" as maker keeper add "cellar=$work/cellar,device=d6"
 finds a_keeper cellar "the name of a keeper"
-finds the_production midnight "what this home calls the production"
+finds the_production midnight "the production's name in this key folder"
 cp -a night told
-that "make__goes_on_although_it_finds_one" fails 6 "holds 'midnight'" as maker release make told \
-    --film Told --cut final --although
-that "make__says_what_it_did_not_look_for" grep -q "for nothing else" .heard
+that "make__goes_on_although_it_finds_one" fails 6 "contains 'midnight'" \
+    as maker release make told --film Told --cut final --although
+that "make__says_what_it_did_not_look_for" grep -q "searched only for" .heard
 cp clean.mp4 night/film/night.mp4
 printf 'seen by a camera' >>night/film/night.mp4
 that "make__does_not_look_for_lockers" says "nothing was written" make_it maker --dry-run
@@ -96,7 +96,7 @@ that "make__asks_for_title_and_cut_at_a_terminal" says "nothing was written" \
     at_terminal Night festival -- maker release make night --dry-run
 mkdir night/anahita && cp clean.mp4 night/anahita/a.mp4
 that "make__finds_a_name_in_a_path" \
-    fails 5 "'anahita/a.mp4' is called by 'anahita': a name of this machine's" make_it maker
+    fails 5 "'anahita/a.mp4' contains 'anahita': a name used on this machine" make_it maker
 rm -r night/anahita
 that "make__tried_and_wrote_no_list" test ! -e night/RELEASE.txt
 
@@ -111,20 +111,20 @@ id=$(sha256sum night/RELEASE.txt | cut -c-12)
 that "ana__signs" as ana approve "$id" --yes
 that "bo__signs" as bo approve "$id" --yes
 that "make__waits_for_the_third" fails 6 "2 of the 3" make ed
-that "release_check__of_too_few" fails 5 "2 of the 3 that are needed have signed. Do not show it" \
+that "release_check__of_too_few" fails 5 "only 2 of the 3 signatures needed. Do not show the film" \
     check night --voice $filed
 that "release_check__shows_nothing_of_the_list_then" unheard "the night" films@
 that "cy__signs_by_hand" as cy approve --in night/RELEASE.txt --out night/RELEASE.3.sig --yes
-that "make__lets_it_go" says "can go out as it is: 3 of 5" make ed
-that "make__knows_no_other_title" fails 2 "something else" make ed --film Day
+that "make__lets_it_go" says "is ready to send: 3 of 5" make ed
+that "make__knows_no_other_title" fails 2 "different details" make ed --film Day
 
 # --- the festival
-good="These are the makers' words: 3 of 5 signed. All $(files 4) files are whole."
+good="Signed by the film-makers: 3 of 5 signed. All $(files 4) files are intact."
 that "release_check__believes_three" says "$good" check night --voice $filed
 that "release_check__shows_the_contact_then" grep -q "contact: films@a.example" .heard
 touch night/.DS_Store night/film/._night.mp4 night/film/Thumbs.db
 that "release_check__minds_no_file_of_a_system" says "$good" check night --voice $filed
-that "release_check__does_not_speak_of_them" unheard "not theirs" Thumbs.db
+that "release_check__does_not_speak_of_them" unheard "not part of" Thumbs.db
 rm night/.DS_Store night/film/._night.mp4 night/film/Thumbs.db
 that "release_check__takes_the_list_for_the_folder" says "$good" check night/RELEASE.txt \
     --voice $filed
@@ -145,43 +145,45 @@ if command -v ssh-keygen >/dev/null; then
 else
     skip "ssh_keygen__finds_three_good" "ssh-keygen is not installed"
 fi
-that "release_check__without_a_voice_believes_nobody" fails 7 "given these digits elsewhere" \
+that "release_check__without_a_voice_believes_nobody" fails 7 "fingerprint from another source" \
     check night
 that "release_check__then_shows_nothing_of_the_list" unheard "the night"
 as eve person new --name Eve --out cards/eve.card --no-passphrase >/dev/null 2>&1
 as eve voice --mine --out eve >/dev/null 2>&1
-that "release_check__of_strangers" fails 5 "telephone" check night --voice eve/VOICE.txt
+that "release_check__of_strangers" fails 5 "Call them" check night --voice eve/VOICE.txt
 
 # --- what befalls a folder on its way
 befalls() { # NAME CODE TEXT COMMAND: in a copy of the folder
     rm -rf way && cp -a night way && (cd way && eval "$4")
     that "release_check__of_$1" fails "$2" "$3" check way --voice $filed
 }
-befalls a_film_with_one_other_byte 4 "film/night.mp4 is not what they signed: fetch it again" \
+befalls a_film_with_one_other_byte 4 "film/night.mp4 differs from the signed file: get a new copy" \
     'printf x | dd of=film/night.mp4 bs=1 seek=2000000 conv=notrunc 2>/dev/null'
-befalls a_missing_film 4 "film/night.mp4 is missing: fetch it" 'rm film/night.mp4'
+befalls a_missing_film 4 "film/night.mp4 is missing: get a copy of it" 'rm film/night.mp4'
 # RELEASE-5
-befalls a_link_in_its_place 4 "film/night.mp4 is missing: fetch it" \
+befalls a_link_in_its_place 4 "film/night.mp4 is missing: get a copy of it" \
     'rm film/night.mp4; ln -s ../../clean.mp4 film/night.mp4'
 befalls two_altered_files 4 "2 of $(files 4) files" 'echo >>film/night.en.vtt; rm READ-ME.txt'
-befalls one_file_more 0 "1 file here is not theirs: film/extra.txt" 'echo >film/extra.txt'
-befalls a_file_called_like_a_signature 0 "1 file here is not theirs: music.sig" 'echo >music.sig'
+befalls one_file_more 0 "1 file here is not part of the release: film/extra.txt" \
+    'echo >film/extra.txt'
+befalls a_file_called_like_a_signature 0 "1 file here is not part of the release: music.sig" \
+    'echo >music.sig'
 befalls signatures_under_other_names 0 "3 of 5 signed" \
     'mv RELEASE.1.sig "RELEASE.1 (1).sig"; mv RELEASE.2.sig one.txt; mv RELEASE.3.sig .sig.txt'
-that "release_check__takes_none_of_them_for_a_strangers_file" sh -c '! grep -q "not theirs" .heard'
-befalls a_film_under_another_name 0 "is missing here: the same bytes lie in film/night (1).mp4" \
+that "release_check__takes_none_of_them_for_a_strangers_file" sh -c '! grep -q "not part of" .heard'
+befalls a_film_under_another_name 0 "its content is here under the name film/night (1).mp4" \
     'mv film/night.mp4 "film/night (1).mp4"'
-that "release_check__calls_it_whole_then" sh -c 'grep -q "files are whole" .heard &&
-    ! grep -q -e "not theirs" -e again .heard'
+that "release_check__calls_it_whole_then" sh -c 'grep -q "files are intact" .heard &&
+    ! grep -q -e "not part of" -e ": get " .heard'
 befalls a_film_cut_short_under_another_name 4 "film/night.mp4" \
     'head -c 1000 film/night.mp4 >film/night-1.mp4; rm film/night.mp4'
-befalls another_title 5 "not what they signed" 'sed -i s/Night/Knight/ RELEASE.txt'
-befalls mail 0 "Mail had changed" 'sed -i "s/\$/\r/" RELEASE.txt'
+befalls another_title 5 "not the one that they signed" 'sed -i s/Night/Knight/ RELEASE.txt'
+befalls mail 0 "Email had changed" 'sed -i "s/\$/\r/" RELEASE.txt'
 befalls one_signature_under_two_numbers 5 "2 of the 3" 'cp RELEASE.1.sig RELEASE.3.sig'
-befalls no_signature 5 "telephone" 'rm RELEASE.*.sig'
-befalls a_list_of_50_kilobytes 5 "not what they signed" \
+befalls no_signature 5 "Call them" 'rm RELEASE.*.sig'
+befalls a_list_of_50_kilobytes 5 "not the one that they signed" \
     'head -c 51200 /dev/zero | tr "\0" x >RELEASE.txt'
-befalls a_list_of_200_kilobytes 2 "no text that is signed" \
+befalls a_list_of_200_kilobytes 2 "limit for any text to be signed" \
     'head -c 204800 /dev/zero | tr "\0" x >RELEASE.txt'
 befalls no_list 2 "has no RELEASE.txt" 'rm RELEASE.txt'
 befalls a_pipe_for_a_list 2 "has no RELEASE.txt" 'rm RELEASE.txt; mkfifo RELEASE.txt'
@@ -194,10 +196,10 @@ that "release_check__tells_machines" json
 
 # --- a voice that came with the film, whoever names it
 inside() { (cd night && check . --voice "$1"); }
-that "release_check__believes_no_voice_out_of_the_films_folder" fails 7 "given these digits" \
+that "release_check__believes_no_voice_out_of_the_films_folder" fails 7 "from another source" \
     inside VOICE.txt
 ln -s night/VOICE.txt linked.txt
-that "release_check__believes_no_link_to_it" fails 7 "given these digits" \
+that "release_check__believes_no_link_to_it" fails 7 "from another source" \
     check night --voice linked.txt
 that "release_check__believes_the_filed_one_inside_the_folder" says "$good" inside "$work/$filed"
 that "release_check__leaves_with_0_then" inside "$work/$filed"
@@ -232,6 +234,6 @@ fi
 # --- a film that changed after it was asked for
 echo more >>night/film/night.en.vtt
 that "make__lets_nothing_go_that_changed" fails 5 \
-    "film/night.en.vtt changed after RELEASE.txt was written. To ask anew, remove RELEASE.txt." \
+    "film/night.en.vtt changed after RELEASE.txt was written. To start again, remove RELEASE.txt." \
     make ed
 the_end

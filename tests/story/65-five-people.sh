@@ -21,7 +21,7 @@ trap 'daemons stop; sshd stop; tidy' EXIT
 seed=${SL_STORY_SEED:-17}
 pace=1 # milliseconds that the making of a card takes here
 kills=0
-before="written by the same command before\|is already a home of production"
+before="already written by the same command\|is already a key folder of production"
 draw() { # $moment: from an eighth of that to 32 times as long, short ones as often as long ones
     seed=$(((seed * 1103515245 + 12345) % 2147483648))
     least=$(((pace << seed / 65536 % 8) / 8 + 1))
@@ -46,7 +46,7 @@ through() {
     kills=$((kills + died))
     [ "$code" != 0 ] || return 0
     [ "$died" != 0 ] &&
-        grep -q "exists and is not overwritten\|$before\|waits for its trustees" .heard && return 0
+        grep -q "will not be overwritten\|$before\|is waiting for its trustees" .heard && return 0
     echo "left with $code after $died kills:"
     cat .heard
     return "$code"
@@ -64,7 +64,8 @@ accepts() { # TRUSTEE
 }
 shows() { # HOW MANY have accepted, and WHO is among them; and nobody is accused
     as maker status >.status 2>&1 && grep -q "^trustees: $1 of 3 have accepted" .status &&
-        grep -q "^ *$2  *has accepted" .status && ! grep -E 'lacks|lied' .status && return 0
+        grep -q "^ *$2  *has accepted" .status &&
+        ! grep -E "lacks|('|data) is missing|lied" .status && return 0
     cat .status
     return 1
 }

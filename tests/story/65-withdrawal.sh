@@ -9,7 +9,7 @@
 command -v python3 >/dev/null || no_story "no python3 here"
 
 check() { "$SAFELIGHT" release check "$@" --voice paper/VOICE.txt; }
-whole="These are the makers' words: 3 of 5 signed. All $(files 3) files are whole."
+whole="Signed by the film-makers: 3 of 5 signed. All $(files 3) files are intact."
 
 mkdir night && head -c 100000 /dev/urandom >night/night.mp4
 that "the_story__has_cards" cast ana bo cy dee eli
@@ -21,7 +21,7 @@ that "withdraw__wants_a_release" fails 2 "no RELEASE.txt" as maker release withd
 that "make__asks" fails 6 "3 of 5 are needed" as maker release make night --film Night --cut final
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
 for who in ana bo cy; do that "${who}__lets_it_go" as $who approve "$id" --yes; done
-that "make__lets_it_go" says "can go out" as maker release make night
+that "make__lets_it_go" says "is ready to send" as maker release make night
 that "release_check__believes_it" says "$whole" check night
 
 # --- the director is forced
@@ -31,14 +31,15 @@ cp forced.txt forced.1.sig night
 that "release_check__does_not_move_for_a_letter" says "$whole" check night
 rm night/forced.*
 that "withdraw__wants_a_reason" fails 2 "--reason TEXT" as maker release withdraw night
-that "withdraw__can_be_tried" says "3 signatures would be needed" as maker release withdraw night \
+that "withdraw__can_be_tried" says "would need 3 signatures" as maker release withdraw night \
     --reason "a mistake" --dry-run
-that "withdraw__asks_for_the_reason_at_a_terminal" says "3 signatures would be needed" \
+that "withdraw__asks_for_the_reason_at_a_terminal" says "would need 3 signatures" \
     at_terminal forced -- maker release withdraw night --dry-run
 that "withdraw__wrote_nothing_then" test ! -e night/WITHDRAWAL.txt
 that "withdraw__asks_the_trustees" fails 6 "3 of 5 are needed" as maker release withdraw night \
     --reason "a mistake"
-that "withdraw__has_one_reason" fails 2 "something else" as maker release withdraw night --reason b
+that "withdraw__has_one_reason" fails 2 "different content" \
+    as maker release withdraw night --reason b
 that "requests__shows_why" says "| # reason: a mistake" as ana requests
 id=$(sha256sum night/WITHDRAWAL.txt | cut -c-12)
 that "ana__signs_it" as ana approve "$id" --yes
@@ -50,15 +51,15 @@ that "release_check__still_believes_it" check night
 # --- three who mean it
 that "bo__signs_it" as bo approve "$id" --yes
 that "dee__signs_it" as dee approve "$id" --yes
-that "withdraw__holds" says "3 of 5 ask to withdraw" as maker release withdraw night
-that "release_check__says_to_tell_the_contacts" fails 7 "If it still stands in 14 days" check night
+that "withdraw__holds" says "3 of 5 trustees ask to withdraw" as maker release withdraw night
+that "release_check__says_to_tell_the_contacts" fails 7 "is still valid in 14 days" check night
 
 renamed() { # in a copy, as a browser saves them a second time
     rm -rf again && cp -a night again && mv again/WITHDRAWAL.txt "again/WITHDRAWAL (1).txt" &&
         for sig in again/WITHDRAWAL.*.sig; do mv "$sig" "$sig.txt" || return 1; done
 }
 that "the_story__has_it_under_other_names" renamed
-that "release_check__knows_it_by_what_it_says" fails 7 "3 of 5 ask to withdraw" check again
+that "release_check__knows_it_by_what_it_says" fails 7 "3 of 5 signers ask to withdraw" check again
 
 # --- one objects
 exits 5 "object__is_the_trustees" as maker release object night
@@ -67,7 +68,7 @@ that "object__is_one_trustees_word" says "you object to every withdrawal" \
     as eli release object night
 that "object__may_be_said_twice" says "already" as eli release object night
 that "release_check__is_unmoved_again" says \
-    "3 valid signatures, 1 objection, 4 needed. Somebody may be under force." check night
+    "3 valid signatures, 1 objection, 4 needed. Somebody may have been forced to sign." check night
 cp night/OBJECTION.txt . && echo "whatever came by mail" >night/OBJECTION.txt
 that "release_check__loses_no_objection_to_a_text_of_its_name" \
     says "3 valid signatures, 1 objection" check night
@@ -83,7 +84,7 @@ fi
 
 # --- who objects on the first day makes a release final
 that "cy__objects" as cy release object night
-that "withdraw__can_hold_no_more" fails 5 "can no longer be taken back" as maker release withdraw \
+that "withdraw__can_hold_no_more" fails 5 "can no longer be withdrawn" as maker release withdraw \
     night
 
 # --- a withdrawal of another release takes nothing back (WITHDRAW-2)

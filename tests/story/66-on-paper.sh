@@ -33,17 +33,17 @@ others() { cast bo cy && cp ana/ana.card cards && founding film 2 bo cy ana && a
 that "the_maker__founds_with_three_trustees" others
 mv cards/ana.invite ana && mv keepers away
 that "accept__has_reached_nobody_yet" ends 6 "trustee accept ana.invite"
-that "  after_it_showed_six_words" hears "six words of the invitation:"
-that "  and_says_so" hears "has reached nobody yet"
-words=$(sed -n 's/^ *six words of its maker: *//p' .heard | head -n 1)
+that "  after_it_showed_six_words" hears "verification code (invitation):"
+that "  and_says_so" hears "has not been delivered yet"
+words=$(sed -n 's/^ *verification code (inviter): *//p' .heard | head -n 1)
 mv away keepers
 that "send__brings_it" types "send"
 that "  to_the_maker" says "ana              has accepted" as maker status
 that "the_maker__finds_their_own_words" types "person list" "safelight" \
     "safelight --home ../homes/maker"
-that "  and_reads_the_same" hears "six words of the maker: ${words:?}"
+that "  and_reads_the_same" hears "verification code (administrator): ${words:?}"
 that "accept__says_that_it_stands_in_the_journal" types "trustee accept ana.invite"
-that "  in_these_words" hears "acknowledgement stands in the journal"
+that "  in_these_words" hears "acknowledgement is recorded in the journal"
 no_passphrase() { # from here on: each command would take seconds for it
     "$SAFELIGHT" --home ana/.local/share/safelight passphrase change \
         --passphrase-file ana.words --new-no-passphrase
@@ -52,22 +52,22 @@ that "the_passphrase__may_go" no_passphrase
 that "accept__writes_a_text" types "trustee accept ana.invite --out ack.txt"
 that "  which_the_maker_takes" says "has accepted" as maker acks ana/ack.txt
 that "verify__says_that_the_share_is_right" types "trustee verify"
-that "  it_is" hears "right"
+that "  it_is" hears "is valid"
 
 as maker invite cards/ed.card >/dev/null 2>&1
 that "the_editor__is_there" as ed person accept cards/ed.invite
 as ed open camera --reason "the cut" >/dev/null 2>&1
 that "requests__shows_who_asks_and_why" types "requests"
-that "  for_what" hears "'ed' asks to open locker 'camera' why: the cut"
+that "  for_what" hears "'ed' asks to unlock locker 'camera' reason: the cut"
 id=$(sed -n 's/^request //p' .heard)
 that "approve__says_yes" types "approve ID" ID "$id"
 as ed open sound --reason "the mix" >/dev/null 2>&1
 that "requests__shows_the_next_one" types "requests"
 id=$(sed -n 's/^request //p' .heard | grep -v "$id")
 that "refuse__says_no" types "refuse ID" ID "$id"
-that "  to_that_one" hears "no to request $id, locker 'sound'"
+that "  to_that_one" hears "you refused request $id, locker 'sound'"
 that "the_editor__has_one_yes" fails 6 "1 of the 2" as ed open camera
-that "the_editor__has_one_no" fails 6 "1 no" as ed open sound
+that "the_editor__has_one_no" fails 6 "1 refused" as ed open sound
 
 echo 'We show the film.' >letter.txt
 that "the_makers__have_a_voice" as maker voice --out voice
@@ -87,13 +87,13 @@ that "  with_each_of_them" hears "night.mp4"
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
 cp -r night ana # the copy that she has watched
 that "approve__signs_the_list" types "approve ID --watched DIR" ID "$id" DIR night
-that "  of_that_film" hears "this is the film in 'night'"
+that "  of_that_film" hears "the release is the film in 'night'"
 rm -r ana/night
 that "another__signs_it" as bo approve "$id" --yes
-that "the_film__can_go_out" says "can go out" as maker release make night
+that "the_film__can_go_out" says "is ready to send" as maker release make night
 cp -r night ana
 that "release_check__of_a_copy" ends 7 "release check DIR" DIR night # for want of a voice
-that "  says_that_it_is_whole" hears "Whole"
+that "  says_that_it_is_whole" hears "Intact"
 that "release_object__stands_against_taking_it_back" types "release object DIR" DIR night
 that "  in_two_files" test -s ana/night/OBJECTION.txt -a -s ana/night/OBJECTION.3.sig
 
@@ -127,7 +127,7 @@ mv keepers away
 that "offload__without_a_network" ends 7 "$line" /media/card "$work/card"
 that "  leaves_the_tape_on" orders "do not format: A001"
 that "  and_says_why" explains "copied to this machine, not yet safe"
-spoken=$(sed -n 's/^ *number of the roll.*: //p' .heard)
+spoken=$(sed -n 's/^ *roll number.*: //p' .heard)
 mkdir keepers && mv away/1 away/2 keepers
 that "the_same_line__with_two_keepers" ends 7 "$line" /media/card "$work/card"
 that "  still_leaves_it_on" orders "do not format: A001"
@@ -141,7 +141,7 @@ that "the_line_that_makes_small_copies__counts_as_well" \
     types "$line --proxies" /media/card "$work/card"
 that "the_line_that_clears__says_what_it_cannot_clear" \
     ends 5 "$line --clear" /media/card "$work/card"
-that "  a_folder_on_this_computer" hears "not cleared"
+that "  a_folder_on_this_computer" hears "not overwritten"
 that "somebody_abroad__asks_by_the_number" types "check 148-149-523" 148-149-523 "$spoken" \
     "safelight" "safelight --home ../homes/abroad"
 that "  and_hears_the_same" is "$(tail -n 1 .heard)" \

@@ -44,7 +44,7 @@ that "  and_says_first_how_much_that_is" hears "to restore: files 4"
 small=CLIP/Proxy/A002C0043.MP4
 that "  into_folders_proxy" cmp "disk/A002/$small" "copies/$small"
 that "the_same_line__goes_on" types "$proxies" "$mount" "$work/disk"
-that "  with_what_is_new" hears "there already, and right: 4"
+that "  with_what_is_new" hears "already there and correct: 4"
 echo '<clip><pathurl>file:///Volumes/CUT/A002/CLIP/Proxy/A002C0044.MP4</pathurl></clip>' \
     >disk/cut.xml
 that "restore__brings_the_originals_of_the_cut" \

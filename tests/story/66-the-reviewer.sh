@@ -80,7 +80,7 @@ declined() {
 that "at_a_terminal__an_option_is_questioned" declined
 confirmed() { friend_answers yes -- record sort "$id" --date "$far" && has date "$far-01-01"; }
 that "  and_kept_after_a_yes" confirmed
-that "two_acts__are_refused" fails 2 "choose the gravest" sorts --act torture --act arrest
+that "two_acts__are_refused" fails 2 "choose the most serious" sorts --act torture --act arrest
 for option in date until who heard summary may to about out for locker kit; do
     that "  and_so_is_--${option}_twice" fails 2 "--$option takes one value" \
         sorts "--$option" one "--$option" another

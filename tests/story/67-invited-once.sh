@@ -22,7 +22,7 @@ founds() { # WHO
 }
 that "init__uses_two_invitations" founds other
 that "the_first_keeper__invites_once_more" keep fresh 1
-that "init__says_whose_invitation_is_used" fails 5 "belongs to another production already" \
+that "init__says_whose_invitation_is_used" fails 5 "another production already uses this" \
     founds maker
 that "the_second_keeper__invites_once_more" keep fresh 2
 that "init__goes_on_with_the_first_one" founds maker
@@ -31,12 +31,12 @@ adds() { as other keeper add "k3=@$work/srv/3/keeper.access"; }
 full() { keep stop 3 && keep start 3 --quota 1M; }
 room() { keep stop 3 && keep start 3; }
 that "the_third_keeper__has_no_room" full
-that "keeper_add__says_so" fails 1 "it is full" adds
+that "keeper_add__says_so" fails 1 "the keeper is full" adds
 that "the_third_keeper__has_room" room
 that "keeper_add__goes_on_with_its_invitation" adds
 that "status__counts_all_three" says "3 of 3 keepers" as other status
 that "the_second_keeper__invites_them_to_another_folder" keep fresh 2
-that "keeper_add__takes_no_second_folder_there" fails 2 "keeper 'k2' lies in" \
+that "keeper_add__takes_no_second_folder_there" fails 2 "keeper 'k2' is already in" \
     as other keeper add "k4=@$work/srv/2/keeper.access"
 
 the_end

@@ -24,11 +24,11 @@ hand_over() { # WHAT FILE [OPTION...]
 }
 
 # --- to him alone
-that "hand_over__can_be_tried" says "would seal" hand_over "camera/A001/$clip" clip.age --dry-run
+that "hand_over__can_be_tried" says "would encrypt" hand_over "camera/A001/$clip" clip.age --dry-run
 that "  and_wrote_nothing_then" test ! -e clip.age
 : >before # or it would be in its own list only now and then
 find . ! -path './abroad*' ! -path './.*' | sort >before
-that "hand_over__seals_a_clip" says "is sealed for 'Reza'" hand_over "camera/A001/$clip" clip.age
+that "hand_over__seals_a_clip" says "is encrypted for 'Reza'" hand_over "camera/A001/$clip" clip.age
 only_that() { find . ! -path './abroad*' ! -path './.*' | sort | comm -13 before - >.new &&
     is "$(cat .new)" ./clip.age; }
 that "  and_writes_nothing_else" only_that
@@ -83,13 +83,14 @@ cannot 2 "more than one roll" "a_locker__is_too_much" camera --to reza.card
 cannot 3 "ls -r camera/A001" "a_clip__that_is_not_there" camera/A001/C0009 --to reza.card
 cannot 2 "--to CARD" "nobody__gets_nothing" "camera/A001/$clip"
 cannot 3 "nobody.card" "a_card__that_is_not_there" "camera/A001/$clip" --to nobody.card
-cannot 2 "the card of who gets the clip" "a_card__that_is_none" "camera/A001/$clip" --to before
-cannot 2 "one word too many" "two_clips__are_one_too_many" "camera/A001/$clip" A001/x --to reza.card
+cannot 2 "the recipient's contact file" "a_card__that_is_none" "camera/A001/$clip" --to before
+cannot 2 "unexpected argument" "two_clips__are_one_too_many" "camera/A001/$clip" A001/x --to \
+    reza.card
 mkdir away && mv keepers/1 keepers/2 keepers/3 away
 cannot 6 "try again later" "keepers_that_are_away" "camera/A001/$clip" --to reza.card
 mv away/* keepers
 that "none_of_it__left_a_file" sh -c '! ls not.age*'
-that "a_file_that_exists__is_not_written_over" fails 2 "not overwritten" \
+that "a_file_that_exists__is_not_written_over" fails 2 "not be overwritten" \
     hand_over "camera/A001/$clip" clip.age
 that "  and_still_opens" opens reza clip.age "$clip"
 

@@ -18,19 +18,20 @@ that "make__asks_nobody_who_cannot_be_told_to_wait" fails 6 "nothing was written
 that "make__wrote_no_list_then" test ! -e night/RELEASE.txt
 mv away keepers
 that "make__wants_a_whole_day" fails 2 "at least one day" make --if-silent 0
-that "make__asks_for_the_day_of_silence" fails 6 "once you have been silent for 30 days" make \
+that "make__asks_for_the_day_of_silence" fails 6 "after 30 days without a check-in" make \
     --if-silent 30
-that "make__does_not_ask_otherwise_later" fails 2 "how long it waits stays" make --if-silent 5
+that "make__does_not_ask_otherwise_later" fails 2 "waiting time cannot be changed" \
+    make --if-silent 5
 that "offload__puts_the_film_where_others_can_open_it" as cap offload night --kit cam.kit \
     --to camera --roll final
-that "alive__says_that_the_maker_is_there" says "know that you are there" as maker alive
+that "alive__says_that_the_maker_is_there" says "you have checked in" as maker alive
 
 # --- a trustee looks
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
-that "requests__says_how_long_it_waits" says "it waits for 30 days of silence" as ana requests
-that "requests__says_when_this_home_first_saw_it" heard "this home first saw it"
-that "approve__refuses_before_the_day" fails 5 "this waits for 30 days of silence" as ana approve \
-    "$id" --yes
+that "requests__says_how_long_it_waits" says "may be signed after 30 days without" as ana requests
+that "requests__says_when_this_home_first_saw_it" heard "this key folder first saw it"
+that "approve__refuses_before_the_day" fails 5 "only after 30 days without a check-in" \
+    as ana approve "$id" --yes
 cp night/RELEASE.txt by-hand.txt
 that "approve__refuses_it_by_hand_too" fails 5 "add --now" as ana approve --in by-hand.txt \
     --out by-hand.1.sig --yes
@@ -54,17 +55,18 @@ again() { # WHO CUT [OPTION]...
     shift 2
     as "$who" release make again --film Night --cut "$cut" "$@"
 }
-that "make__says_how_to_ask_anew" fails 2 "remove RELEASE.txt and name the cut otherwise" \
+that "make__says_how_to_ask_anew" fails 2 "remove RELEASE.txt and give the cut another name" \
     again maker final --if-silent 5
 rm again/RELEASE.txt
-that "nobody_else__asks_otherwise" fails 2 "how long it waits stays" again ed final --if-silent 5
+that "nobody_else__asks_otherwise" fails 2 "waiting time cannot be changed" \
+    again ed final --if-silent 5
 mv keepers away
 that "make__lists_another_cut_where_no_keeper_answers" fails 6 "" again maker second
 mv away keepers
-that "make__lets_no_list_wait_that_others_may_have" fails 2 "To ask anew, remove RELEASE.txt" \
+that "make__lets_no_list_wait_that_others_may_have" fails 2 "To start again, remove RELEASE.txt" \
     again maker second --if-silent 5
 rm again/RELEASE.txt
-that "make__asks_for_another_cut_anew" fails 6 "once you have been silent for 5 days" \
+that "make__asks_for_another_cut_anew" fails 6 "after 5 days without a check-in" \
     again maker second --if-silent 5
 
 # --- the maker is arrested, and everything of theirs is in strange hands
@@ -72,10 +74,10 @@ cp -a night left
 mv homes/maker homes/police
 rm -rf night
 mkdir theirs && echo "a confession" >theirs/night.mp4
-that "the_police__ask_for_a_film_of_their_own" fails 6 "once you have been silent for 7 days" \
+that "the_police__ask_for_a_film_of_their_own" fails 6 "after 7 days without a check-in" \
     as police release make theirs --film Night --cut final --if-silent 7
-that "requests__says_who_may_have_written_it" says "whoever took that home could have written it" \
-    as bo requests
+that "requests__says_who_may_have_written_it" \
+    says "the requester's key folder could have written it" as bo requests
 that "a_festival__believes_none_of_it" fails 5 "" "$SAFELIGHT" release check theirs \
     --voice paper/VOICE.txt
 that "ana__knows_more_than_the_journal" as ana approve "$id" --now --yes
@@ -86,12 +88,13 @@ that "bo__opens_the_film" as bo approve "$request" --yes
 that "the_editor__opens_it" as ed open camera
 that "the_editor__restores_it" as ed restore camera/final out
 that "the_film__is_what_the_maker_left" diff -r left out -x ascmhl -x safelight-report
-that "release_make__lets_no_list_of_the_offload_out" fails 5 "take it away" as ed release make out
+that "release_make__lets_no_list_of_the_offload_out" fails 5 "remove it" as ed release make out
 rm -rf out/ascmhl out/safelight-report
-that "release_make__finds_the_signatures" says "can go out as it is: 2 of 3" as ed release make out
-that "release_check__believes_it" says "2 of 3 signed. All $(files 3) files are whole." \
+that "release_make__finds_the_signatures" says "is ready to send: 2 of 3" as ed release make out
+that "release_check__believes_it" says "2 of 3 signed. All $(files 3) files are intact." \
     "$SAFELIGHT" release check out --voice paper/VOICE.txt
 cp theirs/night.mp4 out/night.mp4
-that "no_film__takes_the_place_of_what_they_signed" fails 4 "night.mp4 is not what they signed" \
+that "no_film__takes_the_place_of_what_they_signed" \
+    fails 4 "night.mp4 differs from the signed file" \
     "$SAFELIGHT" release check out --voice paper/VOICE.txt
 the_end

@@ -71,7 +71,7 @@ day=100
 mkdir night && head -c 100000 /dev/urandom >night/night.mp4
 that "make__asks" fails 6 "3 of 5 are needed" as maker release make night --film Night --cut final
 that "three__let_it_go" approve night/RELEASE.txt ana bo cy
-that "make__lets_it_go" says "can go out" as maker release make night
+that "make__lets_it_go" says "is ready to send" as maker release make night
 gets night
 that "the_festival__finds_it_theirs" is_theirs "1 2 3"
 
@@ -85,7 +85,7 @@ that "the_festival__still_shows_it" stays "1 2 3"
 
 # --- three mean it, and one objects
 that "two_more__sign" approve night/WITHDRAWAL.txt cy dee
-that "withdraw__holds" says "3 of 5 ask to withdraw" as maker release withdraw night
+that "withdraw__holds" says "3 of 5 trustees ask to withdraw" as maker release withdraw night
 gets night
 that "the_festival__takes_that_for_their_word" is_withdrawn
 that "eli__objects" as eli release object night
@@ -94,8 +94,8 @@ that "the_festival__shows_it_again" stays "1 2 3"
 
 # --- another film waits for its maker's silence
 mkdir dawn && head -c 100000 /dev/urandom >dawn/dawn.mp4
-that "make__asks_for_the_day_of_silence" fails 6 "silent for 30 days" as maker release make dawn \
-    --film Dawn --cut final --if-silent 30
+that "make__asks_for_the_day_of_silence" fails 6 "after 30 days without a check-in" \
+    as maker release make dawn --film Dawn --cut final --if-silent 30
 cp dawn/RELEASE.txt list.txt
 that "offload__puts_it_where_others_can_open_it" as cap offload dawn --kit cam.kit --to camera \
     --roll final
@@ -107,9 +107,9 @@ day=107
 that "the_maker__is_there" as maker alive
 mv dawn left && rm -rf homes/maker
 for day in 114 121 128 135 142; do that "trustees__look_on_day_$day" look; done
-that "approve__refuses_before_the_day" fails 5 "this home has counted 28" approve list.txt ana
+that "approve__refuses_before_the_day" fails 5 "this key folder has counted 28" approve list.txt ana
 day=149
-that "the_silence__is_noticed" says "SILENT FOR 35 DAYS" as ana requests
+that "the_silence__is_noticed" says "NO CHECK-IN FOR 35 DAYS" as ana requests
 that "the_others__look" look
 that "three__say_yes" approve list.txt ana cy dee
 
@@ -119,7 +119,7 @@ for who in ana cy dee; do that "${who}__opens_it" as $who approve "$id" --yes; d
 that "the_editor__opens_it" as ed open camera
 that "the_editor__restores_it" as ed restore camera/final out
 rm -rf out/ascmhl out/safelight-report
-that "the_editor__finds_the_signatures" says "can go out as it is: 3 of 5" as ed release make out
+that "the_editor__finds_the_signatures" says "is ready to send: 3 of 5" as ed release make out
 gets out
 that "the_festival__finds_that_theirs_too" is_theirs "1 3 4"
 that "it__is_the_film_that_the_maker_left" cmp left/dawn.mp4 page/night/dawn.mp4

@@ -20,7 +20,7 @@ holds() {
 known=""
 consents() { # LOCKER: ed asks, ana and bo say yes, it opens
     id=$(asks ed "$1" "the cut") && as ana approve "$id" --yes && as bo approve "$id" --yes &&
-        says "is open here" as ed open "$1"
+        says "is unlocked here" as ed open "$1"
 }
 
 that "the_story__has_a_production" production
@@ -41,11 +41,11 @@ that "a_keeper__is_added" as maker keeper add "k6=$work/keepers/6,device=d6"
 that "the_editor__takes_it_up" says "k6" as ed --low-memory ls
 that "a_copy__is_made_for_abroad" as ed --low-memory home abroad --out "$work/homes/abroad" \
     --new-passphrase-file words
-that "the_copy__reads_what_is_open" says "the trustees said yes" as abroad locker list
+that "the_copy__reads_what_is_open" says "the trustees approved" as abroad locker list
 for who in ed abroad; do
     that "locker_close__at_$who" as $who locker close camera
     that "nothing_of_it__is_left_at_$who" holds "care person" homes/$who keepers/1
-    that "it__stays_shut_at_$who" fails 5 "is not open" as $who restore camera/A001 "$work/no"
+    that "it__stays_shut_at_$who" fails 5 "is locked on" as $who restore camera/A001 "$work/no"
 done
 
 # --- what it cannot close is said
@@ -56,8 +56,8 @@ maker_opens() {
 }
 that "the_maker__opens_another" maker_opens
 that "the_maker__grants_it" as maker locker grant sound cards/ed.card
-that "the_editor__reads_it" says "it was granted" as ed locker list
-that "locker_close__says_that_a_grant_stays" says "one keeper still opens it" \
+that "the_editor__reads_it" says "granted to you" as ed locker list
+that "locker_close__says_that_a_grant_stays" says "one keeper can still unlock it" \
     as ed locker close sound
 that "the_home_alone__does_not_hold_it" holds "care person" homes/ed
 that "with_a_keeper__it_is_found" holds "care locker:sound person" homes/ed keepers/1
@@ -67,7 +67,7 @@ that "trustees__open_it_again" consents camera
 as ed passphrase change --new-no-passphrase >.said 2>&1
 sed -i "s/^\(locker .* camera .*\)$/\1 $(cat camera.key)/" homes/ed/productions/film/vault.txt
 that "the_file__holds_it" grep -q '^locker .*AGE-SECRET-KEY' homes/ed/productions/film/vault.txt
-that "the_editor__reads_it_as_before" says "the trustees said yes" as ed locker list
+that "the_editor__reads_it_as_before" says "the trustees approved" as ed locker list
 that "the_file__holds_it_no_more" sh -c \
     '! grep -q "^locker .*AGE-SECRET-KEY" homes/ed/productions/film/vault.txt'
 that "locker_close__then" as ed locker close camera

@@ -31,11 +31,11 @@ begins() { # ORDER: it goes on with the disks that device= names
 mkdir away && mv keepers/3 keepers/4 keepers/5 away
 speaking LANGUAGE=fa roll
 that "do_not_format__is_said_in_persian" order "$(means fa 'do not format: %s' A001)"
-that "  and_why" grep -qxF "  $(means fa 'held by %u of %u keepers, not yet safe' 2 5)" .heard
+that "  and_why" grep -qxF "  $(means fa 'verified at %u of %u keepers, not yet safe' 2 5)" .heard
 if localedef -i fr_FR -f ISO-8859-1 "$work/fr_FR.ISO-8859-1" >/dev/null 2>&1; then
     speaking LOCPATH="$work" LC_ALL=fr_FR.ISO-8859-1 roll
     that "  in_utf-8_also_where_the_locale_has_another_encoding" \
-        grep -qxF "  $(means fr 'held by %u of %u keepers, not yet safe' 2 5)" .heard
+        grep -qxF "  $(means fr 'verified at %u of %u keepers, not yet safe' 2 5)" .heard
 else
     skip "  in_utf-8_also_where_the_locale_has_another_encoding" "no such locale can be made here"
 fi
@@ -55,13 +55,14 @@ judged() { # without times and sizes, of which some differ each time
 }
 speaking judged >.plain
 speaking LANGUAGE=fa judged >.persian
-that "json__has_the_verdict" grep -qF '"safe":true,"sentence":"safe to format: any' .plain
+that "json__has_the_verdict" \
+    grep -qF '"safe":true,"sentence":"safe to format: the footage survives' .plain
 that "  the_same_in_every_language" cmp .plain .persian
 
 as ed open camera --reason "the cut" >/dev/null 2>&1
 asked() { as bo requests >.heard 2>&1; }
 speaking LANGUAGE=ar asked
 that "a_trustee__is_asked_in_arabic" \
-    grep -qF "$(means ar "  '%s' asks to open locker '%s'\n" ed camera)" .heard
+    grep -qF "$(means ar "  '%s' asks to unlock locker '%s'\n" ed camera)" .heard
 that "  with_the_reason_as_it_was_written" grep -qF "the cut" .heard
 the_end

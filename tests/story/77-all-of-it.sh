@@ -57,7 +57,8 @@ that "thief__lets_them_in" as taken-maker invite cards/spy.card
 id=$(asks taken-maker camera "hand it over")
 that "thief__says_yes_with_the_one_share" as taken-cy approve "$id" --yes
 that "thief__opens_nothing" fails 6 "1 of the 2" as taken-maker open camera
-that "editor__is_silenced" fails 5 "took back the key of this home" as ed open camera --reason cut
+that "editor__is_silenced" fails 5 "revoked the key of this key folder" \
+    as ed open camera --reason cut
 
 # --- another maker
 order_of() { # WHO WHAT: the ID of the order that waits for them
@@ -65,14 +66,15 @@ order_of() { # WHO WHAT: the ID of the order that waits for them
 print(*[o["order"] for o in json.load(sys.stdin)["orders"] if o["what"] == sys.argv[1]])' "$2"
 }
 that "reza__has_a_card" as reza person new --name Reza --out cards/reza.card --no-passphrase
-that "order__of_a_maker" fails 6 "0 of 3 have said yes" as ana order maker cards/reza.card
+that "order__of_a_maker" fails 6 "0 of 3 have voted for it" as ana order maker cards/reza.card
 id=$(order_of bo maker)
 that "approve__of_the_maker" as bo approve "$id" --yes
 that "approve__by_another" as ana approve "$id" --yes
 that "invite__of_whom_they_ordered" as ana invite cards/reza.card
 that "reza__comes_in" as reza person accept cards/reza.invite
-that "settle__ends_the_thief" fails 0 "you are the maker now" as reza order settle --undo 3
-that "thief__is_maker_no_more" fails 5 "nobody would believe it" as taken-maker person revoke ed
+that "settle__ends_the_thief" fails 0 "you are now the administrator" as reza order settle --undo 3
+that "thief__is_maker_no_more" fails 5 "nobody would trust its entries" \
+    as taken-maker person revoke ed
 small_card second
 that "old_kit__still_brings_cards" as cap offload second --kit cam.kit --to camera --roll A002
 
@@ -85,7 +87,7 @@ cards() {
 that "new_trustees__have_cards" cards
 on_paper mina >paper-of-mina
 rm -r homes/mina
-that "order__of_trustees" fails 6 "0 of 3 have said yes" as ed order trustees cards/ana2.card \
+that "order__of_trustees" fails 6 "0 of 3 have voted for it" as ed order trustees cards/ana2.card \
     cards/mina.card cards/nils.card --quorum 2 --dealers ana,bo
 id=$(order_of bo trustees)
 both() { # VERB...: what the two old ones say, one after the other
@@ -102,17 +104,18 @@ come_in() {
 }
 that "new_trustees__accept" come_in
 that "approve__hands_over" both
-that "order__is_done" says "it is done" as ed order
+that "order__is_done" says "have taken over" as ed order
 
 # --- the makers' word is handed on
 as ed --json voice --out word >.voice 2>.err
 id=$(field sha256 .voice | cut -c-12)
 that "new_trustees__sign_their_voice" as mina approve "$id" --yes
 that "another__signs_it" as nils approve "$id" --yes
-that "voice__waits_for_those_before" fails 6 "2 are needed" as ed voice --out word
+that "voice__waits_for_those_before" fails 6 "of the 2 previous trustees needed" \
+    as ed voice --out word
 that "old_trustees__sign_it" both
 that "voice__is_handed_on" as ed voice --out word
-that "a_festival__is_told_whom_to_ask" fails 7 "Telephone somebody you knew before" \
+that "a_festival__is_told_whom_to_ask" fails 7 "Call somebody whom you already know" \
     "$SAFELIGHT" release check word/VOICE.txt --voice filed/VOICE.txt
 if command -v ssh-keygen >/dev/null; then
     # Word for word what the festival's sheet says to do without Safelight.

@@ -35,7 +35,7 @@ keeps_the_name() {
 }
 revokes_a_person() {
     as "$admin" person revoke "mixer$n" &&
-        fails 5 "took back the key" as "mixer$n" open sound --reason more
+        fails 5 "revoked the key" as "mixer$n" open sound --reason more
 }
 revokes_a_kit() {
     as "$admin" kit revoke "cam$n" && tiny_card "L$n" || return 1
@@ -113,7 +113,7 @@ that "trustees__appoint_the_outsider" appoint reza bo cy
 that "the_administrator_before__invites_them" as ed invite cards/reza.card
 that "the_outsider__accepts" as reza person accept cards/reza.invite --yes
 that "settle__ends_the_second" as reza order settle --undo 0
-that "the_second__invites_nobody_any_more" fails 5 "nobody would believe it" \
+that "the_second__invites_nobody_any_more" fails 5 "nobody would trust its entries" \
     as ed invite cards/other1.card
 that "a_member__grants_to_the_administrator" as cutter1 locker grant camera cards/reza.card
 that "the_administrator__reads_it" restores reza R1
@@ -124,7 +124,7 @@ that "trustees__are_replaced" replace_trustees reza ana bo mina nils omid
 as reza --json voice --out voice2 >.voice 2>.err
 that "all__sign_the_new_voice" all_approve "$(field sha256 .voice)" mina nils ana bo
 that "voice__is_handed_on" as reza voice --out voice2
-that "invite__does_not_give_a_new_trustees_name" fails 5 "trustee's name" \
+that "invite__does_not_give_a_new_trustees_name" fails 5 "name of a trustee" \
     as reza invite mina=cards/other1.card
 round 2 reza voice2 mina omid
 the_end

@@ -15,14 +15,14 @@ founded() {
 }
 that "the_story__has_a_production" founded
 that "trustees__are_replaced" replace_trustees ed ana bo mina nils omid
-that "verify__finds_the_share_right" says "share 1 of 3 is right" as mina trustee verify
+that "verify__finds_the_share_right" says "share 1 of 3 is valid" as mina trustee verify
 that "show__reads_a_contact_file" as mina trustee show cards/nils.card
 that "accept__can_be_repeated" as mina trustee accept cards/mina.invite --yes
 for command in alive status requests order "person list" "keeper list" "locker list" send; do
     # shellcheck disable=SC2086 # a command and its subcommand
     that "a_new_trustee__runs_$(echo "$command" | tr ' ' _)" as nils $command
 done
-that "voice__of_a_trustee_needs_no_file" fails 5 "goes into the journal" \
+that "voice__of_a_trustee_needs_no_file" fails 5 "with their first journal entry" \
     as nils trustee voice --out key.txt
 that "revoke__does_not_take_a_new_trustee" fails 5 "is a trustee" as maker person revoke nils
 
@@ -68,14 +68,14 @@ that "a_release__is_signed" released
 withdrawn() {
     as mina release withdraw night --reason credits
     all_approve "$(id_of night/WITHDRAWAL.txt)" mina nils && as mina release withdraw night
-    says "2 of 3 ask to withdraw" checked
+    says "2 of 3 signers ask to withdraw" checked
 }
 that "a_withdrawal__is_signed" withdrawn
 objected() { as omid release object night && says "1 objection" checked; }
 that "an_objection__counts" objected
 
 # --- the recovery phrase
-warning="any one keeper can yield your share"
+warning="your share can be rebuilt from your recovery phrase and any one keeper"
 that "words__warn_a_trustee" fails 0 "$warning" as mina person words
 that "words__warn_beside_json" fails 0 "$warning" as mina --json person words
 that "a_recovery_record__warns_a_trustee" fails 0 "$warning" as mina person words --way-back
@@ -86,12 +86,12 @@ no_warning() { as ed person words >.words 2>&1 && ! grep -q share .words; }
 that "words__do_not_warn_an_editor" no_warning
 on_paper mina >paper 2>.err
 that "phrase_and_keeper__bring_a_trustee_back" from_paper paper found --keeper "$work/keepers/1"
-that "the_share__came_too" says "share 1 of 3 is right" as found trustee verify
+that "the_share__came_too" says "share 1 of 3 is valid" as found trustee verify
 that "the_share__opens_a_locker" opens ed sound found nils
 own_invitation() {
     as omid invite --me --out omid.invite && on_paper omid >paper2 &&
         from_paper paper2 omid2 --out omid2.card && as omid2 trustee accept omid.invite --yes &&
-        says "share 3 of 3 is right" as omid2 trustee verify
+        says "share 3 of 3 is valid" as omid2 trustee verify
 }
 that "an_own_invitation__brings_a_trustee_back" own_invitation
 passphrase() {
@@ -138,5 +138,5 @@ fi
 mv keepers gone # whoever has the phrase chooses which keeper the program sees
 that "phrase_and_old_keeper__bring_a_replaced_trustee_back" \
     from_paper paper thief --keeper "$work/before"
-that "the_replaced_share__came_too" says "share 1 of 3 is right" as thief trustee verify
+that "the_replaced_share__came_too" says "share 1 of 3 is valid" as thief trustee verify
 the_end

@@ -10,7 +10,7 @@ command -v python3 >/dev/null || no_story "no python3 here"
 
 # --- cards
 that "the_story__has_cards" cast ana bo cy
-words_of() { sed -n "s/^ *six words$1: *//p" "$2"; }
+words_of() { sed -n "s/^ *verification code$1: *//p" "$2"; }
 six() { is "$(echo "$1" | wc -w)" 6; }
 card_words() { # the same six for whoever looks at the card
     as ana trustee new --name ana --out cards/ana-2.card >.first || return 1
@@ -49,21 +49,21 @@ cp .founded founded
 that "init__says_how_many_arrests_open_it" grep -q '2 arrests' founded
 invitation_words() {
     as ana trustee accept cards/ana.invite >.accepted || { cat .accepted; return 1; }
-    here=$(words_of ' of the invitation' founded | head -1)
-    grep -q "^Then delete the invitation" .accepted || { cat .accepted; return 1; }
-    there=$(words_of ' of the invitation' .accepted)
+    here=$(words_of ' (invitation)' founded | head -1)
+    grep -q "^Then delete every copy of the invitation" .accepted || { cat .accepted; return 1; }
+    there=$(words_of ' (invitation)' .accepted)
     six "$here" && is "$there" "$here"
-    is "$(words_of ' of the card' founded | head -1)" \
-        "$("$SAFELIGHT" trustee show cards/ana.card | sed -n 's/^ *six words: *//p')"
+    is "$(words_of ' (contact file)' founded | head -1)" \
+        "$("$SAFELIGHT" trustee show cards/ana.card | sed -n 's/^ *verification code: *//p')"
 }
 maker_words() { # who accepts, and the maker: when inviting, and at any time later
     as maker person list >.people || { cat .people; return 1; }
-    there=$(words_of ' of its maker' .accepted)
-    six "$there" && is "$(words_of ' of its maker' founded | head -1)" "$there" &&
-        is "$(words_of ' of the maker' .people)" "$there"
+    there=$(words_of ' (inviter)' .accepted)
+    six "$there" && is "$(words_of ' (inviter)' founded | head -1)" "$there" &&
+        is "$(words_of ' (administrator)' .people)" "$there"
 }
 numbers() { # of the invitation and of its maker, beneath the words
-    grep -A 1 -e 'words of the invitation' -e 'words of its maker' "$1" |
+    grep -A 1 -e 'code (invitation)' -e 'code (inviter)' "$1" |
         sed -n 's/^ *in numbers: *//p' | head -2
 }
 same_numbers() {
@@ -76,24 +76,24 @@ exits 5 "kit__is_refused_before_anybody_accepted" as maker kit camera --out cam.
 that "an_invitation__shows_the_same_six_words_at_both_sides" invitation_words
 that "the_maker__sees_the_same_six_words_of_the_maker" maker_words
 that "who_reads_no_english__compares_the_same_numbers" same_numbers
-that "trustee_accept__says_whom_to_call" grep -q "^Call the maker by a voice you know" .accepted
-that "init__says_whom_to_call" grep -q "^Call each of them by a voice you know" founded
+that "trustee_accept__says_whom_to_call" grep -q "^Meet the administrator, or call" .accepted
+that "init__says_whom_to_call" grep -q "^Meet each of them, or call" founded
 that "init__says_to_keep_a_copy_abroad" grep -q "safelight home abroad --out DIR" founded
 that "kit__is_refused_after_one_acceptance" fails 5 "1 of the 2" as maker kit camera \
     --out cam.kit --new-no-passphrase
 that "kit__was_not_written" test ! -e cam.kit
-that "kit__may_be_made_before_when_that_is_said" says "nobody will ever open" as maker kit \
+that "kit__may_be_made_before_when_that_is_said" says "nobody will ever decrypt" as maker kit \
     camera --out early.kit --before-acceptance --new-no-passphrase
 that "status__says_who_has_accepted" says "ana              has accepted" as maker status
 that "status__says_who_has_not" says "bo               has not accepted yet" as maker status
 that "trustee_accept__of_the_second" as bo trustee accept cards/bo.invite
-that "status__says_that_they_opened_the_test" says "together they have opened the test locker" \
+that "status__says_that_they_opened_the_test" says "together they have unlocked the test locker" \
     as maker status
 that "trustee_accept__of_the_third_by_hand" as cy trustee accept cards/cy.invite --out cy.ack
 that "acks__takes_it" says "has accepted" as maker acks --in cy.ack
 that "acks__takes_it_twice" as maker acks cy.ack
 that "status__counts_all_three" says "3 of 3 have accepted" as maker status
-that "trustee_verify__holds_the_share_once_more" says "right" as cy trustee verify
+that "trustee_verify__holds_the_share_once_more" says "is valid" as cy trustee verify
 that "kit__is_made_then" as maker kit camera --out cam.kit --new-no-passphrase
 that "invite__invites_the_editor" as maker invite cards/ed.card
 that "person_accept__takes_it" as ed person accept cards/ed.invite
@@ -150,18 +150,18 @@ id=$(asks ed camera "the cut")
 that "open__asks" test -n "$id"
 exits 6 "open__says_that_answers_are_missing" as ed open camera
 that "requests__shows_who_and_why" says "the cut" as ana requests
-that "requests__says_that_a_yes_adds_up" says "a yes adds up" as ana requests
+that "requests__says_that_a_yes_adds_up" says "(key version) add up" as ana requests
 that "requests__shows_the_same_six_words" says "$(field words .asked)" as ana requests
 that "approve__of_one" as ana approve "$id" --yes
 that "open__waits_for_one_more" fails 6 "1 of the 2" as ed open camera
-that "requests__says_what_was_answered" says "you have said yes to this one" as ana requests
+that "requests__says_what_was_answered" says "you have approved this one" as ana requests
 that "approve__once_more_changes_nothing" as ana approve "$id" --yes
 exits 6 "open__counts_nobody_twice" as ed open camera
 that "refuse__of_another" as bo refuse "$id"
-that "open__says_who_said_no" fails 6 "1 no" as ed open camera
+that "open__says_who_said_no" fails 6 "1 refused" as ed open camera
 cp -a homes/ed homes/ed-before
 that "approve__of_a_second" as cy approve "$id" --yes
-that "open__opens_with_two" says "is open here" as ed open camera
+that "open__opens_with_two" says "is unlocked here" as ed open camera
 that "restore__brings_every_byte_to_the_editor" as ed restore camera/A001 "$work/back-1"
 that "it__is_the_card" same card back-1
 exits 5 "the_editor__cannot_restore_sound" as ed restore sound/S001 "$work/no"
@@ -182,7 +182,7 @@ id=$(asks ed camera "the new cut")
 exits 6 "open__asks_and_waits_again" as ed open camera
 that "approve__of_one_again" as ana approve "$id" --yes
 that "approve__of_another_again" as cy approve "$id" --yes
-that "open__opens_it_with_new_consents" says "is open here" as ed open camera
+that "open__opens_it_with_new_consents" says "is unlocked here" as ed open camera
 as fay person new --name Fay --out cards/fay.card --no-passphrase >/dev/null
 exits 5 "locker_grant__wants_somebody_invited" as ed locker grant camera cards/fay.card
 that "invite__of_a_second_editor" as maker invite cards/fay.card
@@ -203,16 +203,16 @@ exits 6 "open__does_not_count_what_was_said_to_another" as gus open camera
 that "approve__of_one_after_the_raid" as bo approve "$id" --yes
 exits 6 "open__wants_two_after_the_raid" as gus open camera
 that "approve__of_two_after_the_raid" as ana approve "$id" --yes
-that "open__opens_after_the_raid" says "is open here" as gus open camera
+that "open__opens_after_the_raid" says "is unlocked here" as gus open camera
 that "restore__brings_every_byte_after_the_raid" as gus restore camera/A001 "$work/back-3"
 that "what_came_back__is_the_card" same card back-3
-that "sound__is_shut_all_the_same" fails 5 "not open on this machine" as gus restore sound/S001 \
+that "sound__is_shut_all_the_same" fails 5 "is locked on this machine" as gus restore sound/S001 \
     "$work/no"
 
 # --- the first editor's machine is lost too; a copy from before the opening collects the answers
 mv homes/ed homes/ed-after && mv homes/ed-before homes/ed
 exits 5 "an_older_home__restores_nothing_yet" as ed restore camera/A001 "$work/no"
-that "open__collects_what_was_said_before" says "is open here" as ed open camera
+that "open__collects_what_was_said_before" says "is unlocked here" as ed open camera
 that "restore__brings_every_byte_to_it" as ed restore camera/A001 "$work/back-4"
 that "what_came_to_it__is_the_card" same card back-4
 

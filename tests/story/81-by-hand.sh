@@ -15,8 +15,8 @@ mv keepers away
 that "trustee_accept__needs_no_keeper_with_out" as ana trustee accept cards/ana.invite --out ana.ack
 exits 2 "trustee_accept__writes_over_nothing" as bo trustee accept cards/bo.invite --out ana.ack
 that "trustee_accept__may_follow" as bo trustee accept cards/bo.invite --out bo.ack
-that "trustee_accept__may_be_said_twice" says "before" as bo trustee accept cards/bo.invite \
-    --out bo-2.ack
+that "trustee_accept__may_be_said_twice" says "already accepted" \
+    as bo trustee accept cards/bo.invite --out bo-2.ack
 that "trustee_accept__of_the_third" as cy trustee accept cards/cy.invite --out cy.ack
 mv away keepers
 that "acks__takes_several" as maker acks --in ana.ack --in bo-2.ack
@@ -61,14 +61,14 @@ again() { rm -rf homes/ed && cp -a homes/shut homes/ed; }
 # --- taking answers
 that "open__takes_one" fails 6 "1 of the 2" as ed open camera --in ana.txt
 that "open__takes_one_twice" fails 6 "1 of the 2" as ed open camera --in ana.txt
-that "open__takes_a_no" fails 6 "1 no" as ed open camera --in cy.txt
-that "open__goes_on_with_what_it_took" says "is open here" as ed open camera --in bo.txt
+that "open__takes_a_no" fails 6 "1 refused" as ed open camera --in cy.txt
+that "open__goes_on_with_what_it_took" says "is unlocked here" as ed open camera --in bo.txt
 again
-that "open__takes_several_files" says "is open here" as ed open camera --in cy.txt --in bo.txt \
+that "open__takes_several_files" says "is unlocked here" as ed open camera --in cy.txt --in bo.txt \
     --in ana.txt
 again
 cat ana.txt cy.txt bo.txt >all.txt
-that "open__takes_several_in_one_letter" says "is open here" as ed open camera --in all.txt
+that "open__takes_several_in_one_letter" says "is unlocked here" as ed open camera --in all.txt
 
 # --- what mail programs do
 cat >damage.py <<'CODE'
@@ -126,8 +126,8 @@ change ana.txt >changed-ans.txt
 answer() { as ana approve --in "$1" --out out.txt --vouch --yes; }
 take() { as ed open camera --in "$1"; }
 again
-that "approve__says_that_a_request_is_cut_short" fails 2 "cut short" answer cut-req.txt
-that "open__says_that_an_answer_is_cut_short" fails 2 "cut short" take cut-ans.txt
+that "approve__says_that_a_request_is_cut_short" fails 2 "is incomplete" answer cut-req.txt
+that "open__says_that_an_answer_is_cut_short" fails 2 "is incomplete" take cut-ans.txt
 that "approve__says_that_a_request_was_changed" fails 2 "changed" answer changed-req.txt
 that "open__says_that_an_answer_was_changed" fails 2 "changed" take changed-ans.txt
 that "approve__says_that_this_is_an_answer" fails 2 "" answer ana.txt
@@ -138,7 +138,7 @@ that "approve__says_that_there_is_no_file" fails 3 "" answer nowhere.txt
 that "open__says_that_there_is_no_file" fails 3 "" take nowhere.txt
 : >empty.txt
 that "open__says_that_the_file_is_empty" fails 2 "" take empty.txt
-that "a_good_letter__counts_beside_a_bad_one" says "is open here" as ed open camera \
+that "a_good_letter__counts_beside_a_bad_one" says "is unlocked here" as ed open camera \
     --in cut-ans.txt --in ana.txt --in bo.txt
 again
 that "approve__wrote_nothing_of_these" test ! -e out.txt
@@ -148,20 +148,20 @@ that "the_maker__asks_too" as maker open camera --reason mine --out maker-req.tx
 that "approve__knows_the_makers_key" as ana approve --in maker-req.txt --out maker-ana.txt --yes
 that "an_answer_for_somebody_else__is_refused" fails 5 "somebody else" take maker-ana.txt
 cat maker-ana.txt ana.txt bo.txt >mixed.txt
-that "answers_behind_a_bad_one__count" says "is open here" as ed open camera --in mixed.txt
+that "answers_behind_a_bad_one__count" says "is unlocked here" as ed open camera --in mixed.txt
 again
 printf '\377\376m\0i\0x\0 \0\063\006\r\0\n\0' >reason.txt # as Notepad saves it
 that "the_editor__asks_for_sound" as ed open sound --reason-file reason.txt --out sound-req.txt
-that "approve__of_sound" says "why: mix س" as ana approve --in sound-req.txt --out sound-ana.txt \
-    --vouch --yes
-that "an_answer_for_another_locker__is_refused" fails 5 "another request" take sound-ana.txt
+that "approve__of_sound" says "reason: mix س" \
+    as ana approve --in sound-req.txt --out sound-ana.txt --vouch --yes
+that "an_answer_for_another_locker__is_refused" fails 5 "not match any request" take sound-ana.txt
 that "that_answer__counts_where_it_belongs" fails 6 "1 of the 2" as ed open sound --in sound-ana.txt
 mv homes/ed homes/ed-asked
 cp -a homes/shut homes/ed
 as ed open camera --reason other --again --out other-req.txt >/dev/null 2>&1
 as bo approve --in other-req.txt --out other-bo.txt --vouch --yes >/dev/null 2>&1
 rm -rf homes/ed && mv homes/ed-asked homes/ed
-that "an_answer_to_a_request_of_another_home__is_refused" fails 5 "another request" take \
+that "an_answer_to_a_request_of_another_home__is_refused" fails 5 "not match any request" take \
     other-bo.txt
 that "an_acknowledgement__opens_nothing" fails 5 "somebody else" take cy.ack
 
@@ -183,7 +183,7 @@ that "a_request_of_another_production__is_refused" fails 5 "another production" 
 asked() {
     at_terminal colour -- ed --production second open camera --again --out again.txt >.heard
     cat .heard
-    grep -q "asked: request" .heard && [ -s again.txt ]
+    grep -q "created request" .heard && [ -s again.txt ]
 }
 that "open__asks_for_the_reason_at_a_terminal" asked
 the_end

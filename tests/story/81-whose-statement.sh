@@ -25,7 +25,7 @@ heron=$(statement_of heron) ibis=$(statement_of ibis)
 # --- with the journal
 that "open__asks_with_a_false_reason" as ed open "$ibis" --reason "heron denies the film"
 that "requests__names_the_author" says "statement by 'ibis', who signed" as ana requests
-that "requests__marks_the_reason_as_a_claim" says "as the asker claims" as ana requests
+that "requests__marks_the_reason_as_a_claim" says "the requester's claim" as ana requests
 that "requests__names_the_author_in_json" says '"statement":{"author":"ibis"' as ana --json requests
 
 # --- without a keeper

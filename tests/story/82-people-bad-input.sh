@@ -46,16 +46,18 @@ exits 2 "person_new__wants_a_name_of_one_line" as new person new --name "$(print
 exits 2 "person_new__wants_a_name_of_up_to_64_bytes" as new person new \
     --name "$(head -c 65 /dev/zero | tr '\0' x)" --out n.card --no-passphrase
 georgian() { python3 -c 'import sys; print("\u10d0" * int(sys.argv[1]))' "$1"; } # 3 bytes a letter
-that "person_new__counts_in_letters" fails 2 "is 5 letters too long: the first 21 fit" \
+that "person_new__counts_in_letters" fails 2 "is 5 characters too long: only the first 21 fit" \
     as new person new --name "$(georgian 26)" --out n.card --no-passphrase
-that "init__counts_in_letters" fails 2 "the name of a locker is 1 letter too long" \
+that "init__counts_in_letters" fails 2 "the locker name is 1 character too long" \
     as new init film --need 1 --keeper a=a --keeper b=b --locker "$(georgian 22)"
-that "a_production__counts_in_letters" fails 2 "the name of a production is 1 letter too long" \
+that "a_production__counts_in_letters" fails 2 "the production name is 1 character too long" \
     as new trustee accept none.invite --production "$(georgian 22)"
-that "open__counts_a_reason_in_letters_first" fails 2 "is 2 letters too long: the first 200 fit" \
+that "open__counts_a_reason_in_letters_first" \
+    fails 2 "is 2 characters too long: only the first 200 fit" \
     as new open camera --reason "$(georgian 202)"
 georgian 203 >reason
-that "open__counts_a_reason_in_a_file_too" fails 2 "is 3 letters too long: the first 200 fit" \
+that "open__counts_a_reason_in_a_file_too" \
+    fails 2 "is 3 characters too long: only the first 200 fit" \
     as new open camera --reason-file reason
 exits 2 "person_new__wants_a_place_for_the_card" as new person new --name N --no-passphrase
 that "no_home__was_made_of_these" test ! -e homes/new/identity.txt
@@ -105,7 +107,7 @@ exits 5 "invite__grants_nothing_that_is_shut" as maker invite cards/gil.card --g
 exits 3 "invite__knows_the_lockers" as maker invite cards/gil.card --grant cut --out b.invite
 that "no_invitation__was_written_of_these" sh -c '! ls other.invite b.invite'
 exits 2 "invite__wants_a_card" as maker invite
-that "an_invitation__for_somebody_else" fails 5 "sealed to somebody else" as bo trustee accept \
+that "an_invitation__for_somebody_else" fails 5 "encrypted for somebody else" as bo trustee accept \
     cards/ana.invite
 that "a_trustees_invitation__is_none_for_a_person" fails 2 "trustee accept" as ana person accept \
     cards/ana.invite
@@ -140,10 +142,11 @@ bits_everywhere() {
 that "an_invitation__altered_is_never_accepted" bits_everywhere
 exits 2 "accept__checks_the_name" as ana trustee accept cards/ana.invite --production ../x
 that "trustee_accept__works_after_all_that" accept ana bo
-that "trustee_accept__may_be_said_twice" says "before" as ana trustee accept cards/ana.invite
+that "trustee_accept__may_be_said_twice" says "already accepted" \
+    as ana trustee accept cards/ana.invite
 that "the_production__is_there_once" is "$(ls homes/ana/productions)" film
 that "person_accept__works" as ed person accept cards/ed.invite
-that "person_accept__may_be_said_twice" says "before" as ed person accept cards/ed.invite
+that "person_accept__may_be_said_twice" says "already accepted" as ed person accept cards/ed.invite
 
 # --- kits
 echo precious >precious.kit
@@ -155,7 +158,7 @@ exits 2 "kit__wants_a_place" as maker kit camera --new-no-passphrase
 exits 2 "kit__wants_one_locker_once" as maker kit camera camera --out c.kit --new-no-passphrase
 that "kit__is_the_makers" fails 5 "a copy that they made with: safelight home abroad" \
     as ed kit camera --out c.kit --new-no-passphrase
-that "it__says_what_is_possible_without_the_maker" fails 5 "trustees open lockers to whoever" \
+that "it__says_what_is_possible_without_the_maker" fails 5 "can unlock lockers for invited" \
     as ed kit revoke nothing
 that "a_copy__is_made_for_abroad" as maker home abroad \
     --out "$work/homes/abroad" --new-no-passphrase
@@ -170,7 +173,7 @@ small_card card
 off() { as cap offload card --to camera --roll A001 --kit "$@"; }
 that "offload__says_that_the_passphrase_is_wrong" fails 5 "passphrase" off cam.kit \
     --passphrase-file wrong
-that "offload__says_that_this_is_no_kit" fails 2 "no kit" off words --passphrase-file words
+that "offload__says_that_this_is_no_kit" fails 2 "not a kit" off words --passphrase-file words
 exits 2 "offload__says_that_a_card_is_no_kit" off cards/ana.card --passphrase-file words
 exits 3 "offload__says_that_there_is_no_such_kit" off none.kit --passphrase-file words
 head -c 100 cam.kit >short.kit

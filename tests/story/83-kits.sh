@@ -179,13 +179,13 @@ exits 7 "offload__is_not_safe_with_two_of_five_away" kit cap offload tiny --to c
 cp .said .offloaded
 that "offload__says_that_send_wants_the_kit" grep -q "safelight send --kit FILE" .offloaded
 that "status__says_so_too" says "safelight send --kit FILE" kit cap status G001
-that "send__without_it_names_the_way" says "say: --kit FILE" as cap send
+that "send__without_it_names_the_way" says "add: --kit FILE" as cap send
 waits() { kit cap --json status >.status && [ "$(field waiting_objects .status)" -gt 0 ]; }
 that "status__says_what_waits" waits
 exits 6 "send__says_that_it_still_waits" kit cap send
 mv away-1 keepers/1 && mv away-2 keepers/2
 that "send__brings_it" kit cap send
-that "status__says_that_nothing_waits" says "waiting here: 0 objects" kit cap status
+that "status__says_that_nothing_waits" says "waiting to be sent: 0 objects" kit cap status
 that "offload__again_says_that_it_is_safe" kit cap offload tiny --to camera --roll G001
 that "offload__while_they_were_away_came" comes tiny G001
 
@@ -207,7 +207,7 @@ assert sorted(rolls) == sorted(sys.argv[1:]), rolls
 END
 }
 that "ls__marks_what_it_writes_afterwards" marked H001 T001
-that "ls__says_so_in_words" says "not believed: its key was revoked" as ed ls camera
+that "ls__says_so_in_words" says "untrusted: written with a revoked key" as ed ls camera
 exits 3 "restore__does_not_bring_it" as ed restore camera/H001 "$work/no"
 that "restore__says_how_to" says "restore camera/H001 DEST --revoked" as ed restore \
     camera/H001 "$work/no"
@@ -229,7 +229,7 @@ everybody_sees_it() {
     done
 }
 that "status__tells_everybody_who_reads_how_it_is_believed" everybody_sees_it
-that "entry_list__says_that_it_is_not_believed" says "its author's key was taken back" as ed \
+that "entry_list__says_that_it_is_not_believed" says "its author's key was revoked" as ed \
     entry list
 counts() { as ed --json status >.status && [ "$(field unbelieved .status)" -gt 0 ] &&
     is "$(field convicted .status)" 0 && is "$(field unknown_entries .status)" 0; }
@@ -250,7 +250,7 @@ exits 5 "kit_believe__once_is_enough" as maker kit believe "$id"
 that "what_is_believed__comes_back" comes tiny H001
 that "what_is_believed__is_that_roll_alone" marked T001
 that "what_is_believed__is_safe_to_format" as ed check H001
-that "kit_revoke__again_believes_what_came_since" says "another kit" as maker kit revoke cam --again
+that "kit_revoke__again_believes_what_came_since" says "a new kit" as maker kit revoke cam --again
 that "what_came_since__is_there" comes card T001
 kit cap offload tiny --to camera --roll K001 >.heard 2>&1
 exits 3 "what_comes_after_that__is_not" as ed restore camera/K001 "$work/no"

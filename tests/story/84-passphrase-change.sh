@@ -56,7 +56,7 @@ at_a_terminal() { # FIRST SECOND: what ana types when asked; nobody asks a third
     expect -c "set timeout 60
         spawn \"$SAFELIGHT\" --home \"$work/homes/ana\" requests
         expect {your passphrase: } {send -- \"$1\r\"} timeout {exit 99} eof {exit 98}
-        expect {that does not open it; your passphrase: } {send -- \"$2\r\"} \\
+        expect {wrong passphrase; your passphrase: } {send -- \"$2\r\"} \\
             timeout {exit 97} eof {exit 96}
         expect {passphrase: } {exit 95} timeout {exit 94} eof
         catch wait result; exit [lindex \$result 3]"

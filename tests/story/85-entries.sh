@@ -95,7 +95,7 @@ that "entry_verify__tells_what_is_not_shown" verifies part-bare.json \
     "it['has_body'] and it['has_care'] and not it['shows_body'] and not it['shows_care']"
 that "entry_verify__tells_both" verifies part-care.json "it['shows_body'] and it['shows_care']"
 that "entry_verify__knows_the_card" verify request.json --card cards/ed.card
-that "entry_verify__knows_another_card" fails 5 "not by the person" verify request.json \
+that "entry_verify__knows_another_card" fails 5 "is not the person" verify request.json \
     --card cards/ana.card
 exits 2 "entry_verify__wants_a_card" verify request.json --card part.json
 that "entry_verify__writes_the_body" verify request.json --body request.body

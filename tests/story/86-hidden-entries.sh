@@ -30,7 +30,7 @@ answered() { # the keepers' slips that came with the answer, and with it alone
 }
 answered
 again() { rm -rf keepers && cp -a whole keepers; }
-gone="no keeper that answers gives "
+gone="known to exist, but no reachable keeper returns "
 counts() { # WHO FIELD TEST NUMBER
     as "$1" --json status >.status && [ "$(field "$2" .status)" "$3" "$4" ]
 }
@@ -43,7 +43,7 @@ hide() { # KEEPER: every entry that came since
     done
 }
 hide 1
-that "status__says_which_keeper_hides" says "keeper 'k1' lacks" as maker status
+that "status__says_which_keeper_hides" says "keeper 'k1' is missing" as maker status
 that "nothing__is_missing_while_another_shows_it" counts ed missing_entries -eq 0
 that "requests__shows_it_from_another" says "the cut" as bo requests
 
@@ -85,7 +85,7 @@ again
 
 that "all__is_as_it_was" counts ed missing_entries -eq 0
 that "a_second_consent__is_given" as cy approve "$id" --yes
-that "open__opens" says "is open here" as ed open camera
+that "open__opens" says "is unlocked here" as ed open camera
 that "restore__brings_it_back" as ed restore camera/A001 "$work/back"
 that "it__is_the_card" same card back
 

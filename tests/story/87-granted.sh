@@ -27,7 +27,8 @@ that "nothing__was_made_by_any_of_these" sh -c '! ls cards/*.invite homes/maker/
 that "init__grants_from_the_start" init --grant camera=cards/ed.card
 that "accept__of_the_trustees" accept ana bo cy
 that "person_accept__of_the_editor" says "granted: 1" as ed person accept cards/ed.invite
-that "person_accept__says_what_an_invitation_in_a_mailbox_is" heard "delete the invitation"
+that "person_accept__says_what_an_invitation_in_a_mailbox_is" \
+    heard "delete every copy of the invitation"
 that "kit__is_made" as maker kit camera sound --out cam.kit --new-no-passphrase
 small_card card
 for roll in camera/A001 sound/S001; do
@@ -46,7 +47,7 @@ that "invite__wrote_nothing_then" test ! -e cards/fay.invite
 id=$(asks maker sound "to grant it")
 that "approve__of_one" as ana approve "$id" --yes
 that "approve__of_another" as bo approve "$id" --yes
-that "open__opens_it_for_the_maker" says "is open here" as maker open sound
+that "open__opens_it_for_the_maker" says "is unlocked here" as maker open sound
 that "invite__grants_what_is_open_here" as maker invite cards/fay.card --grant sound
 that "locker_close__forgets_it_at_the_makers" as maker locker close sound
 exits 5 "the_maker__restores_nothing_then" as maker restore sound/S001 "$work/no"
@@ -57,11 +58,11 @@ exits 5 "the_second__cannot_restore_the_other" as fay restore camera/A001 "$work
 
 # --- later, from who has it to who was invited
 that "locker_grant__shows_the_words_of_the_card" says "$("$SAFELIGHT" person show cards/fay.card |
-    sed -n 's/^ *six words: *//p')" as ed locker grant camera cards/fay.card
+    sed -n 's/^ *verification code: *//p')" as ed locker grant camera cards/fay.card
 that "the_second__restores_the_other_then" as fay restore camera/A001 "$work/back-3"
 that "it__is_the_card_too" same card back-3
-that "locker_list__tells_why_it_is_open" says "it was granted" as fay locker list
-that "person_revoke__says_what_it_cannot_do" says "until kits seal to a new locker" \
+that "locker_list__tells_why_it_is_open" says "granted to you" as fay locker list
+that "person_revoke__says_what_it_cannot_do" says "until the kits encrypt to a new locker" \
     as maker person revoke fay
 both() { grep -qx "  camera" .heard && grep -qx "  sound" .heard; }
 that "person_revoke__names_the_lockers" both
@@ -81,7 +82,8 @@ that "person_list__is_for_people_too" says "REVOKED" as maker person list
 that "kit_list__says_what_was_made" has_what cam kit "('kit', False, 2, None, [])"
 exits 5 "person_revoke__once_is_enough" as maker person revoke fay
 exits 7 "a_revoked_home__calls_no_card_safe" as fay offload card --to sound --roll F001
-that "ls__marks_the_roll_of_a_person_too" says "not believed: its key was revoked" as fay ls sound
+that "ls__marks_the_roll_of_a_person_too" says "untrusted: written with a revoked key" \
+    as fay ls sound
 believes_one() {
     as maker status >.status && ! grep -q "revoked kit" .status &&
         id=$(sed -n 's/.* kit believe //p' .status) &&

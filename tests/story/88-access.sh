@@ -51,9 +51,10 @@ refuses() { # TEXT ARG...
     exits 2 "init__says_$(echo "$text" | tr -c 'a-z\n' _)" found --dry-run "$@"
     that "  and_says_so" has "$text" .out
 }
-refuses "does not belong on the command line" --proxy socks5h://me:CANARYargv@127.0.0.1:9
-refuses "wants NAME=FILE" --access k9=words/k1
-refuses "given words twice" --access k1=words/k1 --access k1=words/k2
+refuses "do not put a proxy password on the command line" \
+    --proxy socks5h://me:CANARYargv@127.0.0.1:9
+refuses "needs NAME=FILE" --access k9=words/k1
+refuses "were given twice" --access k1=words/k1 --access k1=words/k2
 echo 'CANARYalone' >words/bare
 refuses "line 1 is not of the form" --access k1=words/bare
 printf 'a=b\npassword=CANARY\033[2J\n' >words/control
@@ -61,8 +62,8 @@ refuses "the value in line 2" --access k1=words/control
 refuses "named 2 times" --access k1=- --access k2=-
 refuses "does not begin with a keeper" --keeper k4=@words/k1
 printf 'keep://127.0.0.1:1/x write=CANARY1\n' >words/invite
-refuses "an address stands there" --access k1=words/invite
-refuses "like 500K" --limit-up 5X
+refuses "contains an address" --access k1=words/invite
+refuses "such as 500K" --limit-up 5X
 refuses "at least 1" --connections 0
 that "no_refusal__made_anything" test ! -e maker/productions
 
@@ -71,7 +72,7 @@ exits 0 "init__dry_run_reads_words_and_makes_nothing" found --dry-run --access k
 that "  nothing" test ! -e maker/productions
 that "init__takes_words_and_a_proxy" found --access k1=words/k1 --access k2=words/k2 \
     --proxy @words/proxy
-that "  and_warns_of_no_keeper_that_tells_apart" lacks "the same for everybody" .out
+that "  and_warns_of_no_keeper_that_tells_apart" lacks "uses the same credentials" .out
 vault=maker/productions/film/vault.txt
 words_of $vault >.maker
 that "maker__has_every_word" grep -qx 'audit=CANARYaudit1' .maker
@@ -125,9 +126,9 @@ that "  and_the_proxy" grep -q '^proxy socks5h://me:CANARYproxy@' $vault
 rm -rf maker k1 k2 k3 && mkdir k1 k2 k3
 echo 'password=CANARYall' >words/all
 that "init__with_one_account_for_all" found --access k1=words/all
-that "  warns" has "the same for everybody" .out
+that "  warns" has "uses the same credentials" .out
 that "kit__of_it" maker kit camera --out all.kit --new-no-passphrase
-that "  warns_too" has "the same for everybody" .out
+that "  warns_too" has "uses the same credentials" .out
 
 # --- an invitation that is accepted again: nothing is dialled around the home's proxy
 keep() { sh "$SL_SOURCE/tests/servers/keep.sh" "$1" "$work/srv" >/dev/null 2>&1; }
@@ -141,7 +142,7 @@ that "trustees__are_invited" says --home other init film --keeper "net=@$work/sr
     --keeper "b2=$work/b2" --keeper "b3=$work/b3" --need 1 --locker camera --no-passphrase \
     --trustee ana.card --trustee bo.card --quorum 2 --one-arrest-blocks
 held() { # ARG...: the proxy is away, and so is the keeper
-    says --home ana trustee accept ana.invite "$@" && has "nothing goes around it" .out
+    says --home ana trustee accept ana.invite "$@" && has "never bypasses the proxy" .out
 }
 that "trustee_accept__goes_through_the_proxy" held --proxy socks5h://127.0.0.1:9
 that "  again_without_naming_it" held

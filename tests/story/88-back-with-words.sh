@@ -24,7 +24,7 @@ that "restore__has_the_film" as new restore camera/A001 back
 that "restore__has_it_bit_for_bit" same card back
 sed '1s/^[^ ]*/aple/' paper >wrong
 that "restore__of_a_wrong_word_keeps_nothing" leaves 2 from_paper wrong other --keeper copy
-that "restore__says_what_was_meant" heard "Was it able, apple or maple?"
+that "restore__says_what_was_meant" heard "Did you mean able, apple or maple?"
 that "no_home__was_made_then" test ! -e homes/other
 
 # --- people who have no keeper at hand
@@ -34,7 +34,7 @@ rm -r homes/ed
 that "an_editor__has_their_card_again" from_paper paper ed --out cards/ed-2.card
 that "it__is_the_same_key" is "$(as ed person show cards/ed-2.card | grep recipient)" \
     "$(as ed person show cards/ed.card | grep recipient)"
-that "a_trustee__answers_it" says "is a person of this film" as ana invite cards/ed-2.card
+that "a_trustee__answers_it" says "is a member of this production" as ana invite cards/ed-2.card
 that "the_editor__is_back" says "trustees are ana, bo and cy" as ed person accept cards/ed-2.invite
 that "the_editor__asks_as_before" as ed open camera --reason "the cut"
 the_end

@@ -15,8 +15,8 @@ typing() {
     shift 2
     expect -c "log_user 0; log_file -a -noappend typed.log; set timeout 60
         spawn $SAFELIGHT --home $work/homes/$who $*
-        expect {Are they the same?} {sleep 0.3; send -- \"$keys\"} timeout {exit 99} eof {exit 98}
-        expect {*way back at every keeper*: } {sleep 0.3; send -- "no\\r"; exp_continue} eof
+        expect {Do they match?} {sleep 0.3; send -- \"$keys\"} timeout {exit 99} eof {exit 98}
+        expect {*recovery record at every keeper*: } {sleep 0.3; send -- "no\\r"; exp_continue} eof
         catch wait result; exit [lindex \$result 3]"
 }
 everything() { find homes keepers -printf '%p %s %T@\n' | sort; }
@@ -41,14 +41,14 @@ for who in json.load(open(".people"))["people"]:
 }
 shown_for() { # WHO: by `accept`, which asks
     typing 'no\r' "$1" "$2" accept "cards/$1.invite"
-    tr -d '\r' <typed.log | sed -n 's/.*six words of the invitation: *//p' | tail -n 1
+    tr -d '\r' <typed.log | sed -n 's/.*verification code (invitation): *//p' | tail -n 1
 }
 that "person_list__has_the_words_that_ana_is_shown" is "$(words_for ana)" "$(shown_for ana trustee)"
 that "person_list__has_the_words_that_the_editor_is_shown" is "$(words_for ed)" \
     "$(shown_for ed person)"
 that "person_list__has_six_of_them" is "$(words_for ana | wc -w)" 6
-that "person_list__shows_them_to_people" says "six words of their invitation: $(words_for bo)" \
-    as maker person list
+that "person_list__shows_them_to_people" \
+    says "verification code (their invitation): $(words_for bo)" as maker person list
 
 that "trustee_accept__said_no_to_leaves_nothing" leaves_all 'no\r' ana trustee accept \
     cards/ana.invite
@@ -60,7 +60,7 @@ that "trustee_accept__wrote_no_acknowledgement" test ! -e ana.ack
 that "trustee_accept__goes_on_with_the_same_words" typing 'yes\r' ana trustee accept \
     cards/ana.invite
 shown_before() { # the words come before the question
-    tr -d '\r' <typed.log | sed '/Are they the same/,$d' | grep -q "six words of the invitation:"
+    tr -d '\r' <typed.log | sed '/Do they match/,$d' | grep -q "verification code (invitation):"
 }
 that "trustee_accept__shows_six_words_first" shown_before
 that "status__has_heard_of_it" says "ana              has accepted" as maker status
@@ -78,8 +78,8 @@ that "person_list__has_no_words_once_the_editor_wrote" is "$(words_for ed)" ""
 mkdir keepers/6
 that "the_maker__adds_a_keeper" as maker keeper add "k6=$work/keepers/6,device=d6"
 mv keepers/6 six
-that "a_new_address__is_shown" says "the maker added keeper 'k6': $work/keepers/6" as ed ls
-that "it__is_not_called_by_that_command" sh -c '! grep -q "k6.*away" .heard'
+that "a_new_address__is_shown" says "the administrator added keeper 'k6': $work/keepers/6" as ed ls
+that "it__is_not_called_by_that_command" sh -c '! grep -q "k6.*unreachable" .heard'
 that "it__is_called_by_the_next" says "k6" as ed status
 mv six keepers/6
 shown_again() { as ed ls 2>&1 | grep -q "added keeper"; }

@@ -18,7 +18,7 @@ small_card card
 that "offload__brings_a_card" offload card A001
 
 keeps_quiet() { # what was sent when is nobody's business who takes this machine
-    on_set status >.said 2>&1 && ! grep -q "last proved everything" .said &&
+    on_set status >.said 2>&1 && ! grep -q "last passed verification" .said &&
         [ -z "$(find . -path '*on-set*' -name 'proved-*')" ]
 }
 that "status__of_who_only_writes_knows_no_time" keeps_quiet
@@ -36,7 +36,7 @@ that "status__lists_each_keeper_once" once
 all_files >before
 that "check__says_safe" leaves 0 abroad check A001
 that "check__names_the_margin" \
-    heard "any 2 of the 5 keepers that proved may be lost"
+    heard "loss of any 2 of the 5 verified keepers"
 last() { is "$(tail -n 1 .heard)" "$1"; }
 that "check__ends_with_the_order" last "safe to format: camera/A001, if 5 disks are what you said"
 that "check__takes_locker_and_roll" leaves 0 abroad check camera/A001
@@ -48,7 +48,7 @@ that "check__by_who_only_writes_is_refused" leaves 5 on_set check A001
 that "status__says_when_it_was_listed" says "listed its shards: " abroad status
 that "status__lists_and_reads_everything" leaves 0 abroad status --all
 that "status__of_one_roll_lists_nothing_else" leaves 2 abroad status --all A001
-that "status__says_when_it_was_proved" says "last proved everything" abroad status
+that "status__says_when_it_was_proved" says "last passed verification" abroad status
 json() {
     abroad --json check A001 >.json 2>.err
     python3 -c 'import json
@@ -78,21 +78,22 @@ cp -p "$victim" kept
 chmod u+w "$victim"
 printf 'lie' | dd of="$victim" bs=1 seek=70000 conv=notrunc 2>/dev/null
 that "check__with_one_liar_is_still_safe" leaves 0 abroad check A001
-that "check__names_the_liar" heard "keeper 'k2' holds other bytes than it was given: 1 shard"
-that "check__counts_it_out" heard "any 1 of the 4 keepers that proved may be lost"
+that "check__names_the_liar" heard "keeper 'k2' holds altered data: 1 shard"
+that "check__counts_it_out" heard "loss of any 1 of the 4 verified keepers"
 # --- another lacks a slip
 gone=$(newest_slip 4)
 mv "$gone" slip
 that "check__with_three_that_proved_is_not_safe" leaves 7 abroad check A001
-that "check__names_who_lacks" heard "keeper 'k4' lacks 1 entry: safelight keeper fill k4"
-that "check__says_what_is_missing" heard "4 are needed"
+that "check__names_who_lacks" \
+    heard "keeper 'k4' is missing 1 entry; to refill it, run: safelight keeper fill k4"
+that "check__says_what_is_missing" heard "4 keepers on different disks are needed"
 mv slip "$gone"
 cp -p kept "$victim"
 # --- two are away
 mv keepers/1 keepers/one
 mv keepers/3 keepers/three
 that "check__with_two_away_is_not_safe" leaves 7 abroad check A001
-that "check__names_who_is_away" heard "keeper 'k1' is away"
+that "check__names_who_is_away" heard "keeper 'k1' is unreachable"
 kinds() { # for whoever shows a page: a stable word beside each reason, whoever speaks
     mkdir -p few && abroad --json check A001 >.check 2>.err
     abroad --json status A001 >.status 2>.err
@@ -114,7 +115,7 @@ command -v python3 >/dev/null && that "json__has_a_word_for_each_reason" kinds
 cp -p "$victim" kept
 printf 'lie' | dd of="$victim" bs=1 seek=70000 conv=notrunc 2>/dev/null
 that "check__of_what_cannot_be_rebuilt_is_damage" leaves 4 abroad check A001
-that "check__says_so" heard "cannot be rebuilt from the keepers that answer"
+that "check__says_so" heard "cannot be rebuilt from the reachable keepers"
 cp -p kept "$victim"
 mv keepers/one keepers/1
 mv keepers/three keepers/3

@@ -22,12 +22,12 @@ before=$(holds keepers/3)
 clip new/XDROOT/Clip/B001C001.MXF 6
 that "offload__goes_on_with_the_others" leaves 7 offload new B001
 that "offload__names_both_copies" \
-    heard "'$work/keepers/3' and '$work/keepers/2' hold the same keeper"
+    heard "'$work/keepers/3' and '$work/keepers/2' are copies of the same keeper"
 that "copies__are_not_written_to" test "$(holds keepers/3)" = "$before"
 that "restore__reads_from_a_copy" comes_back more back-2 A002
 that "choose__wants_a_folder_that_has_it" leaves 3 abroad keeper choose k3 keepers/1
 that "choose__sets_the_other_aside" leaves 0 abroad keeper choose k3 keepers/3
-that "choose__says_so" heard "copies set aside: 1"
+that "choose__says_so" heard "other copies renamed: 1"
 that "choose__loses_nothing" sh -c 'test -n "$(find keepers/2/*.copy -type f)"'
 that "send__brings_what_waited" leaves 0 on_set send
 that "check__finds_all_of_it" leaves 0 abroad check

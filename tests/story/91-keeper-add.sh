@@ -17,17 +17,17 @@ that "keeper_add__dry_run_writes_nothing" test -z "$(ls -A keepers/6)"
 that "keeper_add__is_the_makers" leaves 5 on_set keeper add "k6=$work/keepers/6"
 that "keeper_add__copies" leaves 0 add
 that "keeper_list__shows_it" says "k6" abroad keeper list
-that "keeper_test__tries_it" says "k6: answers" abroad keeper test k6
+that "keeper_test__tries_it" says "k6: reachable" abroad keeper test k6
 that "status__counts_it" says "6 of 6 keepers list all of it" abroad status
 that "status__names_what_a_raid_would_cost" \
-    says "a raid on country FR takes 1 of 6 keepers: left 5, needed 3" abroad status
+    says "a raid in country FR would take 1 of 6 keepers: 5 left, 3 needed" abroad status
 # --- cut off: half of it is gone, and the same words bring it back
 find keepers/6 -type f -path '*/f/*' | head -n 2 | xargs rm -f
 find keepers/6 -type f -path '*/s/*' | head -n 1 | xargs rm -f
 that "keeper_add__goes_on" leaves 0 add
 that "keeper_add__sends_only_what_is_missing" heard "copied: 2 shards and 1 entry, "
 that "check__counts_it" leaves 0 abroad check A001
-that "check__has_six" heard "any 3 of the 6 keepers that proved may be lost"
+that "check__has_six" heard "loss of any 3 of the 6 verified keepers"
 # --- a raid on three of the old ones
 rm -rf keepers/1 keepers/2 keepers/3
 counts() { # TEXT [--all]: what status says then; the command that it names into .next
@@ -39,24 +39,24 @@ does() { # WORDS: that command, as it stands there, with a place where it wants 
     eval "\"\$SAFELIGHT\" $(head -n 1 .words)"
 }
 that "status__counts_what_is_left_after_a_raid" \
-    counts "left now: 3 of 6 keepers, needed 3: the next loss takes the film"
+    counts "left now: 3 of 6 keepers, 3 needed: one more loss would destroy the film"
 that "status__says_what_the_next_raid_leaves" \
-    heard "a raid on device d4 takes 1 of 6 keepers: left 2, needed 3: too few"
-that "status__names_no_raid_on_what_is_gone" sh -c '! grep "raid on device d1" .heard'
+    heard "seizing device d4 would take 1 of 6 keepers: 2 left, 3 needed: too few"
+that "status__names_no_raid_on_what_is_gone" sh -c '! grep "seizing device d1" .heard'
 that "restore__brings_every_byte" comes_back card back
 mkdir keepers/7
 that "status__names_a_command_that_works" does "keeper add "
-that "status__counts_the_new_keeper" counts "left now: 4 of 7 keepers, needed 3"
+that "status__counts_the_new_keeper" counts "left now: 4 of 7 keepers, 3 needed"
 find keepers/7 -type f -path '*/f/*' | head -n 1 | xargs rm -f
 # One shard is asked for, by lot: who lacks another is seen with --all.
 that "status__does_not_count_who_lacks_something" \
-    counts "left now: 3 of 7 keepers, needed 3" --all
+    counts "left now: 3 of 7 keepers, 3 needed" --all
 that "status__names_the_command_that_fills_it" does "keeper fill k7"
-that "status__counts_it_again" counts "left now: 4 of 7 keepers, needed 3"
+that "status__counts_it_again" counts "left now: 4 of 7 keepers, 3 needed"
 mv keepers/4 four && mv keepers/5 five
 that "status__says_that_too_few_are_left" \
-    counts "left now: 2 of 7 keepers, needed 3: nothing can be restored now"
-that "status__asks_who_has_the_others" heard "away: 'k4'; does somebody have it?"
+    counts "left now: 2 of 7 keepers, 3 needed: nothing can be restored now"
+that "status__asks_who_has_the_others" heard "unreachable: 'k4'; does someone have it?"
 left() { # what machines read
     abroad --json status 2>/dev/null | python3 -c 'import json, sys
 s = json.load(sys.stdin)
@@ -64,5 +64,5 @@ assert s["left"] == 2 and s["next"] and not any(r["suffice"] for r in s["raids"]
 }
 command -v python3 >/dev/null && that "status__counts_so_for_machines" left
 mv four keepers/4 && mv five keepers/5
-that "status__counts_who_was_only_away" counts "left now: 4 of 7 keepers, needed 3"
+that "status__counts_who_was_only_away" counts "left now: 4 of 7 keepers, 3 needed"
 the_end

@@ -49,10 +49,10 @@ found 3 2 >/dev/null
 mkdir stick && abroad kit camera --out stick/cam.kit --new-no-passphrase >/dev/null
 export SAFELIGHT_HOME="$work/here" # of this machine
 that "offload__without_a_kit" asked 3 80 -- "$SAFELIGHT" offload
-that "offload__says_what_it_lacks" heard "no kit is plugged in"
+that "offload__says_what_it_lacks" heard "no kit was found"
 plug stick
 that "script__is_not_asked" leaves 2 "$SAFELIGHT" offload
-that "script__hears_what_it_heard_before" heard "too few words: CARD"
+that "script__hears_what_it_heard_before" heard "missing arguments: expected CARD"
 that "offload__left_at_the_question" asked 130 80 ^C -- "$SAFELIGHT" offload
 that "offload__has_written_nothing_then" [ ! -e here ]
 that "offload__asks_once" asked 0 60 "" -- "$SAFELIGHT" offload
@@ -64,7 +64,8 @@ clip two/DCIM/100CANON/MVI_0001.MP4 2
 touch -d 2026-03-09T12:00 two/DCIM/100CANON/MVI_0001.MP4
 plug two
 that "offload__takes_all_cards_that_are_in" asked 0 80 one one B-cam -- "$SAFELIGHT" offload
-that "offload__gives_no_two_of_them_one_name" heard "'one' is the name of another card's roll"
+that "offload__gives_no_two_of_them_one_name" \
+    heard "'one' is already the name of another card's roll"
 that "offload__proposes_day_and_minute" heard "[2026-03-09-1200]"
 that "offload__ends_with_one_order_for_all" \
     heard "safe to format: one, B-cam, if 3 disks are what you said"
@@ -76,14 +77,14 @@ that "offload__says_where_the_other_one_is" \
     heard "do not format: monday (card '/media/ana/two')"
 mv 2 3 keepers
 that "offload__takes_enter_for_the_name_that_is_not_done" asked 0 80 - "" -- "$SAFELIGHT" offload
-that "offload__goes_on_with_it" heard "of these 2.0 MB were sealed by an earlier run"
+that "offload__goes_on_with_it" heard "of this, 2.0 MB was encrypted by an earlier run"
 that "offload__says_where_the_safe_one_is" heard "safe to format: monday (card '/media/ana/two')"
 that "offload__of_a_card_that_is_pulled_out_while_names_are_asked" \
     asked 3 80 "" "!umount /media/ana/two" -- "$SAFELIGHT" offload
 that "offload__has_saved_the_other_one" heard "safe to format: A004 (card '/media/ana/card')"
 that "offload__calls_only_that_one_safe" \
     heard "do not format: 2026-03-09-1200 is not safe (cards: A004, 2026-03-09-1200)"
-that "offload__says_which_to_offload_again" heard "offload only the others again"
+that "offload__says_which_to_offload_again" heard "offload only the unsafe cards again"
 that "offload__while_another_card_comes" \
     asked 0 80 "!mount --bind $work/two /media/ana/two" -- "$SAFELIGHT" offload
 that "offload__says_then_where_the_safe_one_is" \
@@ -99,18 +100,18 @@ unplug stick
 # --- init
 export SAFELIGHT_HOME="$work/new"
 that "init__without_a_disk" asked 3 80 -- "$SAFELIGHT" init
-that "init__says_so" heard "no disk is plugged in"
+that "init__says_so" heard "no connected disk can store the film"
 plug LOCKED
 mount -o remount,bind,ro /media/ana/LOCKED
 that "init__of_a_disk_that_takes_nothing" asked 3 80 -- "$SAFELIGHT" init
-that "init__leaves_it_alone" heard "'/media/ana/LOCKED' is left alone"
+that "init__leaves_it_alone" heard "'/media/ana/LOCKED' will not be used"
 unplug LOCKED
 plug RED
 that "init__of_one_disk" asked 3 80 -- "$SAFELIGHT" init
-that "init__says_what_one_disk_is_worth" heard "whoever takes it has taken the film"
+that "init__says_what_one_disk_is_worth" heard "losing it would lose the film"
 plug BLUE
 that "init__of_two_disks_without_trustees" asked 3 80 0 -- "$SAFELIGHT" init
-that "init__says_what_the_third_is_for" heard "carries away the home that reads it"
+that "init__says_what_the_third_is_for" heard "need a third for the key folder"
 plug GREEN
 plug STICK
 plug SPARE
@@ -128,7 +129,7 @@ that "init__is_left_at_every_question" left 0 ۴ 5 1,2,3 red blue green r,b,g
 that "init__wants_a_yes" asked 130 60 "" 4 5 "" red blue green "" "" "" no -- "$SAFELIGHT" init
 that "init__has_written_nothing_before_it" untouched
 narrow() { # what is there to be copied is whole, however long
-    sed '/^The same by hand/,/^$/d' .heard |
+    sed '/^The equivalent commands/,/^$/d; s/\x1b\[[0-9;]*m//g' .heard |
         awk 'length($0) > 60 { print; bad = 1 } END { exit bad }'
 }
 that "init__fits_60_columns" narrow
@@ -136,18 +137,19 @@ far="stone river lamp cloud" near="grass ladder moon paper"
 that "init__founds" asked 0 60 "" ۴ ۵ "۱ ۲ ۳" yes red red blue green "" "" "" yes "$far" "$far" no \
     yes spare "$near" "$near" -- "$SAFELIGHT" init
 that "init__does_not_take_yes_for_the_name_of_a_disk" heard "not yes"
-that "init__does_not_take_one_disk_twice" heard "'red' is another one already"
-that "init__offers_six_words" heard "these six words were drawn for you"
-that "init__says_what_the_first_passphrase_is_for" hears "Write it down as: film, to see the film."
-that "init__says_what_the_second_is_for" hears "Write it down as: film, to offload."
+that "init__does_not_take_one_disk_twice" heard "'red' is already the label of another disk"
+that "init__offers_six_words" heard "you can use these six random words"
+that "init__says_what_the_first_passphrase_is_for" \
+    hears "Write it down with the label: film, to see the film."
+that "init__says_what_the_second_is_for" hears "Write it down with the label: film, to offload."
 that "init__shows_the_words_for_it" heard "init film --keeper 'RED=/media/ana/RED,device=red'"
 that "init__leaves_a_kit_and_no_key" [ "$(ls new)" = film.kit ]
 that "init__copies_the_home_to_a_second_stick" [ -s SPARE/safelight/productions/film/vault.age ]
-that "init__tells_them_apart" heard "cannot tell that disk from its own"
+that "init__tells_them_apart" hears "cannot tell whether that disk is separate from its own"
 plug card
 that "offload__goes_on_from_there" asked 0 80 "" "$near" -- "$SAFELIGHT" offload
 that "offload__needs_no_more_for_it" heard "safe to format: A004"
-that "offload__says_how_to_see_it_again" hears "home: safelight restore A004 DIR"
+that "offload__says_how_to_see_it_again" hears "key folder: safelight restore A004 DIR"
 unplug card
 for who in ali bea cid; do
     "$SAFELIGHT" --home "$work/$who" trustee new --name $who --out $who.card --no-passphrase
@@ -175,7 +177,7 @@ that "status__knows_that_there_is_another" asked 0 80 "" "$far" -- "$SAFELIGHT" 
 that "status__does_not_call_it_the_only_key" silent "the only key"
 unplug SPARE
 that "ls__without_a_stick" leaves 3 "$SAFELIGHT" ls
-that "ls__says_what_to_plug_in" heard "plug in the disk with the home"
+that "ls__says_what_to_plug_in" heard "plug in the disk that holds the decryption key"
 that "ls__sends_nobody_to_found_another_film" silent "safelight init"
 plug STICK
 plug SPARE
@@ -185,16 +187,17 @@ export SAFELIGHT_HOME="$work/third"
 that "init__left_before_the_copy_is_made" asked 130 80 0 0 4 0 "1 2" red blue "" "" third yes \
     "$far" no ^C -- "$SAFELIGHT" init
 that "init__of_a_second_film_names_the_passphrase_that_there_is" \
-    hears "its passphrase opens 'third', too"
-that "init__says_that_the_home_is_the_only_key" heard "This home is the only key"
-that "init__says_how_to_go_on" heard "say again: safelight init"
+    hears "Its passphrase will also unlock 'third'"
+that "init__says_that_the_home_is_the_only_key" heard "This key folder is the only key"
+that "init__says_how_to_go_on" heard "run again: safelight init"
 that "init__leaves_no_kit_without_a_copy" [ ! -e third/third.kit ]
 that "status__says_so_until_there_is_one" \
     asked 0 80 "$far" -- "$SAFELIGHT" --home /media/ana/STICK/safelight --production third status
 that "status__names_the_only_key" heard "the only key"
 that "init__left_before_the_kit_is_made" asked 130 80 2 "$far" 9 1 spare ^C -- "$SAFELIGHT" init
-that "init__has_read_the_copy_back" heard "a copy of the home is in '/media/ana/SPARE/safelight-2'"
-that "init__says_how_to_make_the_kit" heard "To make it, say safelight init again, or:"
+that "init__has_read_the_copy_back" \
+    heard "the key folder was copied to '/media/ana/SPARE/safelight-2'"
+that "init__says_how_to_make_the_kit" hears "To make the kit, run safelight init again, or run:"
 that "init__goes_on_from_there" asked 0 80 2 "$far" "$near" "$near" -- "$SAFELIGHT" init
 that "init__has_made_the_kit_then" [ -s third/third.kit ]
 that "init__makes_a_kit_of_the_first_film_too" \
@@ -204,9 +207,9 @@ that "init__makes_a_kit_of_the_first_film_too" \
 export SAFELIGHT_HOME="$work/fourth"
 that "init__takes_words_instead_of_a_second_stick" asked 0 80 0 0 4 0 "1 2" red blue "" "" fourth \
     yes "$far" yes yes "#23" "#24" "$near" "$near" -- "$SAFELIGHT" init
-that "init__names_the_word_that_is_wrong" heard "word 24 is another one"
+that "init__names_the_word_that_is_wrong" heard "word 24 is wrong"
 that "init__has_made_the_kit_with_them" [ -s fourth/fourth.kit ]
-that "init__says_what_the_paper_does" hears "with any one keeper it brings that home back"
+that "init__says_what_the_paper_does" hears "With any one keeper, it can restore the key folder"
 that "status__knows_of_the_paper" \
     asked 0 80 "$far" -- "$SAFELIGHT" --home /media/ana/STICK/safelight --production fourth status
 that "status__does_not_call_that_home_the_only_key" silent "the only key"

@@ -21,22 +21,23 @@ print(rolls[0]["roll"], rolls[0]["number"])'
 both=$(number)
 roll=${both% *} said=${both#* } # for machines; on the telephone
 that "status__gives_it_a_number" test -n "$roll"
-that "check__by_number" fails 0 "one raid takes them safe to format: $said" \
+that "check__by_number" fails 0 "one raid here would take them all safe to format: $said" \
     as ed check "$roll"
-that "check__knows_no_name_of_it" fails 3 "there is no roll 'A001'" as ed check A001
+that "check__knows_no_name_of_it" fails 3 "knows of no roll 'A001'" as ed check A001
 that "check__of_all" fails 0 "safe to format" as ed check
 victim=$(find keepers/2 -type f -size +1M | head -n 1)
 chmod u+w "$victim"
 printf 'lie' | dd of="$victim" bs=1 seek=90000 conv=notrunc 2>/dev/null
-that "check__names_the_liar" fails 0 "keeper 'k2' holds other bytes" as ed check
+that "check__names_the_liar" fails 0 "keeper 'k2' holds altered data" as ed check
 mkdir keepers/6
 that "keeper_fill__of_an_unknown_one_names_those_that_there_are" \
-    fails 3 "there is: k1 k2 k3 k4 k5" as maker keeper fill k9
+    fails 3 "the keepers are: k1 k2 k3 k4 k5" as maker keeper fill k9
 that "keeper_add__is_the_makers_and_says_what_is_possible" \
-    fails 5 "use their home, or a copy that they made with: safelight home abroad" \
+    fails 5 "use their key folder, or a copy that they made with: safelight home abroad" \
     as ed keeper add "k6=$work/keepers/6"
 that "keeper_add__fills_it_and_names_the_kits_that_pass_it_by" \
-    fails 0 "These kits give nothing to it" as maker keeper add "k6=$work/keepers/6,device=d6"
+    fails 0 "These kits cannot write to this keeper" \
+    as maker keeper add "k6=$work/keepers/6,device=d6"
 that "keeper_add__names_cam" grep -qx "  cam" .heard
 knows() { # KIT WANTED: the keepers that it does not know, as `kit list` has them
     as maker kit list --json >.kits 2>/dev/null && is "$(python3 -c 'import json, sys
@@ -46,24 +47,25 @@ print([k["name"] for k in kit["keepers"] if not k["known"]])' "$1")" "$2"
 }
 that "kit_list__names_the_keeper_that_a_kit_passes_by" knows cam "['k6']"
 that "kit_list__says_so_to_people" \
-    says "does not know, for they were added later: k6" as maker kit list
+    says "does not know the keepers added later: k6" as maker kit list
 that "check__of_the_editor_shows_its_place_before_it_is_called" \
-    fails 0 "calls it from the next command on" as ed check
-that "check__of_the_editor_knows_it" fails 0 "any 2 of the 5 keepers that proved" as ed check
+    fails 0 "the next command will connect to it" as ed check
+that "check__of_the_editor_knows_it" fails 0 "loss of any 2 of the 5 verified keepers" as ed check
 that "kit__that_is_made_anew" as maker kit camera --out anew.kit --new-no-passphrase
 that "kit_list__says_that_the_new_one_knows_it" knows anew "[]"
 # --- a keeper gets another address
 mkdir moved && mv keepers/5 moved/5
-that "keeper_move__is_the_makers" fails 5 "only the maker" as ed keeper move k5 "$work/moved/5"
-that "keeper_move__wants_the_keeper_there" fails 6 "is not there" as maker keeper move k5 \
+that "keeper_move__is_the_makers" fails 5 "only the administrator" \
+    as ed keeper move k5 "$work/moved/5"
+that "keeper_move__wants_the_keeper_there" fails 6 "does not exist" as maker keeper move k5 \
     "$work/moved/6"
 that "keeper_move__says_so" fails 0 "keeper 'k5' has moved" as maker keeper move k5 "$work/moved/5"
 that "keeper_move__names_the_kits_to_make_anew" grep -qx "  anew" .heard
 that "kit_list__says_where_a_kit_looks" \
-    says "looks where they were, for they moved later: k5" as maker kit list
+    says "has old addresses for keepers that moved later: k5" as maker kit list
 that "ls__of_the_editor_shows_the_new_address" \
-    fails 0 "the maker says that keeper 'k5' has moved: $work/moved/5" as ed ls
-that "ls__of_the_editor_takes_it_up" fails 0 "keeper 'k5' answers where it moved to" as ed ls
+    fails 0 "the administrator says that keeper 'k5' has moved: $work/moved/5" as ed ls
+that "ls__of_the_editor_takes_it_up" fails 0 "keeper 'k5' answers at its new address" as ed ls
 that "keeper_list__of_the_editor_has_it" says "$work/moved/5" as ed keeper list
 rm -rf keepers/1 keepers/2 keepers/3
 id=$(asks ed camera "after a raid")

@@ -14,7 +14,7 @@ that "offload__brings_a_card" offload card A001
 mv keepers/2 gone
 that "kit__names_the_lost_one_and_what_to_say" \
     says "safelight keeper lost k2" abroad kit camera --out first.kit --new-no-passphrase
-that "kit__gives_no_order_that_nobody_can_follow" heard "where that keeper is lost for good"
+that "kit__gives_no_order_that_nobody_can_follow" heard "if that keeper is permanently lost"
 that "send__waits_for_it" leaves 6 abroad send
 that "status__names_the_command_too" says "abroad keeper lost k2" abroad status
 
@@ -27,8 +27,8 @@ that "keeper_lost__is_told_to_machines" python3 -c 'import json
 assert [k["name"] for k in json.load(open("list.json"))["keepers"] if k["lost"]] == ["k2"]'
 that "send__waits_for_nobody" leaves 0 abroad send
 that "check__needs_it_no_more" leaves 0 abroad check A001
-that "check__counts_the_others" heard "any 1 of the 2 keepers that proved may be lost"
-that "status__counts_the_others" says "left now: 2 of 2 keepers, needed 1" abroad status
+that "check__counts_the_others" heard "loss of any 1 of the 2 verified keepers"
+that "status__counts_the_others" says "left now: 2 of 2 keepers, 1 needed" abroad status
 that "kit__can_be_handed_out" leaves 0 abroad kit camera --out new.kit --new-no-passphrase
 that "kit__warns_of_nothing" silent "too few keepers"
 left_out() { grep "^keeper .* k3 " new.kit && ! grep "^keeper .* k2 " new.kit; }
@@ -56,8 +56,8 @@ mkdir away && mv keepers/1 keepers/3 away/
 that "restore__reads_from_the_lost_one" comes_back card back A001
 mv away/1 away/3 keepers/
 that "keeper_fill__counts_it_again" leaves 0 abroad keeper fill k2
-that "status__counts_all" says "left now: 3 of 3 keepers, needed 1" abroad status
+that "status__counts_all" says "left now: 3 of 3 keepers, 1 needed" abroad status
 that "send__has_nothing_left" leaves 0 abroad send
 that "check__finds_everything_there" leaves 0 abroad check
-that "check__says_three" heard "any 2 of the 3 keepers that proved may be lost"
+that "check__says_three" heard "loss of any 2 of the 3 verified keepers"
 the_end

@@ -9,7 +9,7 @@ that "the_story__has_a_production" found 3 1
 that "the_story__has_a_kit" abroad kit camera --out old.kit --new-no-passphrase
 that "keeper_add__names_no_place_twice" \
     leaves 2 abroad keeper add "k4=$work/keepers/3/,device=d4"
-that "keeper_add__says_who_lies_there" heard "keeper 'k3' lies in"
+that "keeper_add__says_who_lies_there" heard "keeper 'k3' is already in"
 mkdir moved && mv keepers/3 moved/3
 clip card/Clip/A001C001.MXF 1
 that "offload__goes_on_without_it" leaves 0 offload card
@@ -38,5 +38,5 @@ that "send__says_that_it_is_of_another" heard "'other.kit' is a kit of another p
 that "send__takes_no_other_file" leaves 2 on_set send --new-kit card/Clip/A001C001.MXF
 mv keepers/2/* moved/3/
 that "keeper_move__names_no_place_twice" leaves 2 abroad keeper move k2 "$work/moved/3"
-that "keeper_move__says_who_lies_there" heard "one loss would take both"
+that "keeper_move__says_who_lies_there" heard "both keepers would be lost together"
 the_end

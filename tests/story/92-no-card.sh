@@ -50,7 +50,7 @@ that "report__of_no_roll_prints_none" no_verdict 3 as maker report A009
 that "report__with_a_wrong_option_prints_none" no_verdict 2 as maker report A001 --kind pdf
 disk_full() { as maker report A001 --out "$work" >/dev/full; }
 that "report__that_cannot_print_prints_none" no_verdict 1 disk_full
-nothing="do not format: no card was judged"
+nothing="do not format: no card was checked"
 that "forget__of_a_finished_roll_does_not_judge_it" \
     ends 3 "$nothing" as maker offload --forget A001
 echo "lantern orchid gravel pencil walnut thunder" >right
@@ -73,7 +73,7 @@ if command -v ffmpeg >/dev/null && bwrap --unshare-all --ro-bind / / true 2>/dev
     clip sony/M4ROOT/CLIP/C0001.MP4 1 && clip sony/M4ROOT/SUB/C0001S03.MP4 1
     ffmpeg -v error -f lavfi -i testsrc=s=320x180:r=25:d=0.2 -c:v mpeg4 sony/M4ROOT/CLIP/C0002.MP4
     that "proxies__are_stored_in_two_runs" \
-        says "small copies made: 1" as maker offload sony --to camera --roll C001 --proxies
+        says "proxy clips generated: 1" as maker offload sony --to camera --roll C001 --proxies
     that "check__calls_them_kept" kept as maker check C001-proxies
     that "check__accepts_them_without_the_locker" ends 0 "safe to format" as friend check
     that "check__sees_one_roll_of_them" is "$(grep -c '^kept: ' .heard)" 2

@@ -49,7 +49,7 @@ sshd stop
 rm sshd/host sshd/host.pub
 sshd start
 that "offload__tells_another_server" \
-    says "THE SERVER'S KEY IS NOT THE ONE THAT IS KNOWN" offload card A002
+    says "THE SERVER'S KEY HAS CHANGED" offload card A002
 that "keeper_test__says_how_a_new_key_is_taken" \
     says "safelight keeper move NAME PLACE,host-key=SHA256:..." abroad keeper test lab
 # --- and the maker, who has asked whoever runs it
@@ -61,16 +61,16 @@ that "keeper_move__takes_the_new_key_of_the_same_server" move
 that "keeper_list__reaches_it" says "lab              sftp    holds" abroad keeper list
 copy() { "$SAFELIGHT" --home "$work/copy" "$@"; }
 that "other_home__shows_the_new_key_first" \
-    says "that keeper 'lab' has other labels, or its server a new key: host-key=" copy status
+    says "that keeper 'lab' has new labels or a new server key: host-key=" copy status
 that "other_home__takes_it_with_the_next_command" says "keeper 'lab' answers" copy status
 that "other_home__reaches_it_from_then_on" says "lab              sftp    holds" copy keeper list
 # --- what a disk proves is tried, and what is wrong is said soon
 memory=$(mktemp -d /dev/shm/safelight-test-XXXXXX)
 trap 'sshd stop; rm -rf "$memory"; tidy' EXIT
 that "keeper_add__says_that_memory_proves_nothing" \
-    says "cannot be read past the cache" abroad keeper add "memory=$memory"
-that "keeper_test__says_that_memory_proves_nothing" says "prove no" abroad keeper test memory
-that "keeper_test__says_that_a_disk_proves" says "prove yes" abroad keeper test a
+    says "its cache cannot be bypassed" abroad keeper add "memory=$memory"
+that "keeper_test__says_that_memory_proves_nothing" says "verify no" abroad keeper test memory
+that "keeper_test__says_that_a_disk_proves" says "verify yes" abroad keeper test a
 sshd stop
 that "keeper_test__waits_for_nobody_who_is_away" \
     says "connection refused" timeout 20 "$SAFELIGHT" --home "$work/abroad" keeper test lab

@@ -64,12 +64,13 @@ writes_only() {
 that "init__takes_an_account_that_only_writes" writes_only
 that "offload__does_not_count_who_cannot_prove" leaves 7 \
     "$SAFELIGHT" --home "$work/cart" offload card --kit far.kit --to camera --roll A001
-that "  and_says_so" heard "held by 2 of 3 keepers, not yet safe"
-that "  and_names_it" heard "missing: keeper 'dav' answered, and cannot prove to a machine"
+that "  and_says_so" heard "verified at 2 of 3 keepers, not yet safe"
+that "  and_names_it" \
+    heard "reason: keeper 'dav' accepted the data, but this write-only machine cannot verify it"
 that "offload__run_again_leaves_nothing_in_the_way" leaves 7 \
     "$SAFELIGHT" --home "$work/cart" offload card --kit far.kit --to camera --roll A001
-none_waits() { ! grep "until keeper 'dav' has proved" .heard; }
+none_waits() { ! grep "in the spool until .* at keeper 'dav' " .heard; }
 that "  for_who_has_it_already" none_waits
-that "check__can_ask_it" says "any 1 of the 3 keepers that proved" \
+that "check__can_ask_it" says "loss of any 1 of the 3 verified keepers" \
     "$SAFELIGHT" --home "$work/far" check A001
 the_end

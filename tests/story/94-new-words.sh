@@ -43,11 +43,11 @@ that "keeper_test__finds_it_shut" leaves 6 abroad keeper test cloud
 that "  and_names_the_cure" heard "safelight keeper move cloud --access FILE"
 that "keeper_move__takes_no_wrong_words" leaves 5 abroad keeper move cloud --access wrong
 that "  and_says_why" heard "wrong account or password"
-that "  and_that_nothing_was_changed" heard "this home has the old ones"
+that "  and_that_nothing_was_changed" heard "this key folder still has the old credentials"
 that "keeper_move__wants_one_of_the_two" leaves 2 abroad keeper move cloud
 that "keeper_move__gives_the_new_ones" leaves 0 abroad keeper move cloud --access new
 due() { for who in "$@"; do heard "  $who" || return 1; done; }
-that "  and_names_who_lacks_them" due "copies of this home" on-set cam "ed (home)"
+that "  and_names_who_lacks_them" due "copies of this key folder" on-set cam "ed (key folder)"
 that "the_maker__reaches_it" leaves 0 abroad keeper test cloud
 
 # --- the others

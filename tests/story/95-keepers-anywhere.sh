@@ -82,14 +82,14 @@ goes_there() {
 that offload__goes_to_all_of_them goes_there
 for kind in dav sftp; do
     that "  and_does_not_count_${kind}_which_lets_it_write_and_not_read" \
-        says "'$kind' answered, and cannot prove" cat said
+        says "'$kind' accepted the data, but this write-only machine cannot verify it" cat said
 done
-that "  but_the_three_others" says "held by 3 of 5 keepers, not yet safe" cat said
+that "  but_the_three_others" says "verified at 3 of 5 keepers, not yet safe" cat said
 all_hold() {
     abroad check camera/A001 >checked 2>&1
     status=$?
     cat checked
-    [ $status = 0 ] && grep -q 'any 2 of the 5 keepers that proved' checked
+    [ $status = 0 ] && grep -q 'loss of any 2 of the 5 verified keepers' checked
 }
 that check__speaks_the_verdict all_hold
 that restore__gives_every_byte comes_back card back-1
@@ -124,7 +124,7 @@ seen_as_files() { # also where a part of a shard is all that is asked for
     done
     diff -r card look/camera/A001 | grep -v '^Only in look' >differs
     fusermount3 -u look 2>/dev/null || umount look
-    wait $looking && [ -s looked ] && ! cat looked differs | grep -v "^look shows"
+    wait $looking && [ -s looked ] && ! cat looked differs | grep -v "^look is mounted"
 }
 # Whoever is not root mounts by a program that gains rights, and the gate lets none do that.
 if [ -w /dev/fuse ] && { [ "$(id -u)" = 0 ] || grep -q "^NoNewPrivs:.*0" /proc/self/status; }; then
@@ -141,7 +141,7 @@ that restore__gives_every_byte_without_them comes_back card back-2
 status_names_them() {
     abroad status >status 2>&1
     cat status
-    grep -q "ceph.*away\|'ceph' is away" status && grep -q "dav.*away\|'dav' is away" status
+    grep -q "ceph.*unreachable" status && grep -q "dav.*unreachable" status
 }
 that status__says_who_is_away status_names_them
 the_end

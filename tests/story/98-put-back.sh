@@ -33,7 +33,7 @@ breaks_off() {
     keeper kill
     kill -CONT $pid
     wait $pid
-    is $? 7 && heard "wait in the spool until keeper 'far' has proved"
+    is $? 7 && heard "wait in the spool until their copies at keeper 'far' are verified"
 }
 that "offload__is_not_safe_without_the_far_keeper" breaks_off
 put_back() {
@@ -42,8 +42,8 @@ put_back() {
 that "keeper__is_what_it_was_yesterday" put_back
 that "send__gives_it_what_waited" on_cart send
 that "offload__misses_the_first_shards" leaves 0 on_cart offload card --to camera --roll A001
-that "  and_sends_the_card_afresh" heard "offloaded afresh"
-that "  and_says_safe_only_then" heard "any 1 of the 2 keepers that proved may be lost"
+that "  and_sends_the_card_afresh" heard "starts again from the beginning"
+that "  and_says_safe_only_then" heard "loss of any 1 of the 2 verified keepers"
 
 # Another card: the far keeper has all of it and proved so; then its disk loses one old shard.
 clip next/CLIP/C0002.MP4 150
@@ -55,7 +55,7 @@ loses_one() {
 }
 that "offload__is_not_safe_without_the_near_keeper" loses_one
 that "offload__misses_one_shard_of_many" leaves 0 on_cart offload next --to camera --roll A002
-that "  and_sends_that_card_afresh" heard "offloaded afresh"
+that "  and_sends_that_card_afresh" heard "starts again from the beginning"
 rm -r keepers/near
 that "restore__needs_the_far_keeper_for_that_too" comes_back next back-2 "A002~2"
 that "restore__needs_the_far_keeper_only" comes_back card back "A001~2"

@@ -25,7 +25,7 @@ film() { # ALIAS: any one of the three daemons suffices
 }
 have_accepted() { # HOW MANY, and nobody is accused
     as maker status >.status 2>&1 && grep -q "^trustees: $1 of 3 have accepted" .status &&
-        ! grep -E 'lacks|lied' .status && return 0
+        ! grep -E "lacks|('|data) is missing|lied" .status && return 0
     cat .status
     return 1
 }
@@ -34,19 +34,19 @@ accepts() { as "$1" trustee accept "cards/$1.invite"; }
 
 # --- a production of today
 that "init__founds_it" film film
-that "accept__reaches_the_keepers" says "stands in the journal" accepts ana
+that "accept__reaches_the_keepers" says "is recorded in the journal" accepts ana
 that "status__shows_it" have_accepted 1
 all stop
-that "accept__says_that_it_reached_nobody" fails 6 "has reached nobody yet" accepts bo
+that "accept__says_that_it_reached_nobody" fails 6 "has not reached any keeper yet" accepts bo
 that "accept__offers_the_way_by_hand" said_too "trustee accept INVITATION --out FILE"
 that "accept__says_to_keep_the_invitation" said_too "keep the invitation"
-that "send__waits_for_keepers" fails 6 "wait for keepers" as bo send
+that "send__waits_for_keepers" fails 6 "still waiting to be sent" as bo send
 all start
 that "status__does_not_show_it_yet" have_accepted 1
 that "send__goes_on_with_it" says "sent: 12 objects" as bo send
 that "status__shows_it_then" have_accepted 2
 keep stop 1 && keep stop 3
-that "accept__wants_one_keeper_only" says "stands in the journal" accepts cy
+that "accept__wants_one_keeper_only" says "is recorded in the journal" accepts cy
 keep start 1 && keep start 3
 behind() { # HOW MANY entries were not carried on to k1, as somebody sees who may not write
     as ana --json status >.said 2>/dev/null && python3 -c 'import json, sys
@@ -64,12 +64,12 @@ as maker invite cards/ed.card >/dev/null 2>&1
 that "person_accept__takes_it" as ed person accept cards/ed.invite
 id=$(asks ed camera "the cut")
 that "open__asks" test -n "$id"
-that "approve__of_one" says "stands in the journal" as ana approve "$id" --yes
+that "approve__of_one" says "is recorded in the journal" as ana approve "$id" --yes
 all stop
 that "approve__needs_a_keeper_to_find_the_request" fails 6 "" as bo approve "$id" --yes
 all start
 that "approve__of_another" as bo approve "$id" --yes
-that "open__opens_it" says "is open here" as ed open camera
+that "open__opens_it" says "is unlocked here" as ed open camera
 
 # --- a letter for the trustees, while no daemon takes an entry of who may not write
 withhold() {
@@ -93,10 +93,11 @@ that "voice__is_made" as maker voice --out filed
 that "say__asks_the_trustees" says "are asked" as maker say letter.txt
 id=$(sha256sum letter.txt | cut -c-12)
 that "the_keepers__take_no_entries" withhold
-that "approve__of_a_letter_says_that_it_reached_nobody" fails 6 "has reached nobody yet" \
+that "approve__of_a_letter_says_that_it_reached_nobody" fails 6 "has not reached any keeper yet" \
     as ana approve "$id" --yes
 that "approve__offers_the_signature_by_hand" said_too "--out TEXT.1.sig"
-that "say__tells_that_nobody_was_asked" fails 6 "has reached nobody yet" as ed say second.txt
+that "say__tells_that_nobody_was_asked" fails 6 "has not reached any keeper yet" \
+    as ed say second.txt
 that "say__does_not_claim_it" sh -c '! grep "are asked" .heard'
 that "the_keepers__take_entries_again" give_back
 that "say__has_no_word_of_hers" fails 6 "0 of the 2" as maker say letter.txt
@@ -116,7 +117,7 @@ older() { # none of the three lets anybody add entries: another hash stands ther
 }
 that "the_story__has_older_keepers" older
 that "init__founds_another" film older
-that "accept__says_that_it_has_no_word" fails 6 "no token is at hand" accepts ana
+that "accept__says_that_it_has_no_word" fails 6 "has no token with permission" accepts ana
 newer() {
     all stop && rm -f srv/?/root/invited/*/entry && all start
 }
@@ -125,7 +126,7 @@ that "status__has_the_maker_say_the_right" have_accepted 0
 that "entry_list__shows_it" says " right " as maker entry list
 that "send__finds_it_in_the_journal" as ana --production film-2 send
 that "status__shows_who_accepted_before" have_accepted 1
-that "accept__of_the_next_finds_it_too" says "stands in the journal" accepts bo
+that "accept__of_the_next_finds_it_too" says "is recorded in the journal" accepts bo
 that "status__shows_both" have_accepted 2
 
 the_end

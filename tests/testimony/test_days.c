@@ -65,7 +65,7 @@ static void what_is_no_day__is_refused(void)
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++)
         if (sl_record_days(bad[i], from, to, &err) != SL_E_USAGE)
             check_that(0, bad[i], __FILE__, __LINE__);
-    CHECK(strstr(err.text, "year, month, day") != NULL);
+    CHECK(strstr(err.text, "year, month and day") != NULL);
 }
 
 static void acts__have_a_word_each(void)

@@ -17,15 +17,15 @@ static void outlook__says_when_a_film_can_be_read_abroad(void)
         o.lacks[i].all = 11 * GB;
     }
     CHECK(!sl_outlook_copies(&o, false, text));
-    CHECK(strstr(text, "can be read abroad in 9 hours") != NULL); /* 3 GB */
+    CHECK(strstr(text, "can be restored from remote keepers in 9 hours") != NULL); /* 3 GB */
     sl_outlook_originals(&o, text);
-    CHECK(strstr(text, "3 far keepers have them in 5 days, all 5 in 7 days") != NULL);
+    CHECK(strstr(text, "3 remote keepers will have them in 5 days, and all 5 in 7 days") != NULL);
     for (unsigned i = 0; i < 3; i++) {
         o.lacks[i].all -= o.lacks[i].copies;
         o.lacks[i].copies = 0;
     }
     CHECK(sl_outlook_copies(&o, true, text));
-    CHECK(strstr(text, "3 of 5 far keepers have them") != NULL);
+    CHECK(strstr(text, "uploaded to 3 of 5 remote keepers") != NULL);
 }
 
 static void outlook__says_nothing_of_what_nobody_knows(void)

@@ -205,7 +205,7 @@ static void lane__that_takes_nothing_is_named_and_not_waited_for(void)
     sl_crew_join(crew);
     c.s.quit = false;
     CHECK_EQ(sl_sending_finish(&c.s, NULL), SL_OK); /* although it has that in hand */
-    CHECK(strstr(heard, "nothing has got through for 10 s") != NULL);
+    CHECK(strstr(heard, "no data has reached the keeper for 10 s") != NULL);
     sl_lane_took(&c.s, l, SL_OBJECT_FULL);
     CHECK(!l->stuck);
     vault->keepers[1] = before;

@@ -144,7 +144,7 @@ static void spool__refuses_what_has_another_size_and_passes_strangers_by(void)
     CHECK_EQ(truncate(path, SL_SLIP_BYTES - 1), 0);
     CHECK_EQ(take_all(s, 1, &bad, &got), 0);
     CHECK_EQ(bad, 1);
-    CHECK(strstr(why(s, 1, &name), "impossible size") != NULL);
+    CHECK(strstr(why(s, 1, &name), "the wrong size") != NULL);
     CHECK_EQ(waiting(s, 1), 1); /* nothing is thrown away */
 }
 

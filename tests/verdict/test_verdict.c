@@ -48,24 +48,24 @@ static void verdict__is_withheld_by_each_condition_alone(void)
     } rows[] = {
         /* SAFE-1 */ { SL_WHY_CACHED, "memory", "as it was told" },
         /* SAFE-23 */ { SL_WHY_KEY_IN_MEMORY, "key-memory", "safelight home abroad" },
-        /* SAFE-24 */ { SL_WHY_QUALIFICATION, "unsaid", "the entry before" },
-        { SL_WHY_UNREAD, "reading", "may have come from memory, or that a manifest" },
+        /* SAFE-24 */ { SL_WHY_QUALIFICATION, "unsaid", "the journal entry before" },
+        { SL_WHY_UNREAD, "reading", "may have come from a cache, or that a checksum manifest" },
         /* SAFE-2 */ { SL_WHY_LISTS, "lists", "as it was told" },
         /* SAFE-3 */ { SL_WHY_UNCHECKED, "unchecked", "has not checked every pack" },
         /* SAFE-5 */ { SL_WHY_BESIDE, "beside", "as it was told" },
         /* SAFE-21 */ { SL_WHY_HIDDEN, "hidden", "as it was told" },
         /* SAFE-22 */ { SL_WHY_VOLUMES, "partition", "as it was told" },
-        { SL_WHY_LEFT_OUT, "left-out", "something of the card was left out" },
-        /* SAFE-6 */ { SL_WHY_UNFINISHED, "unfinished", "did not come to its end" },
+        { SL_WHY_LEFT_OUT, "left-out", "part of the card was left out" },
+        /* SAFE-6 */ { SL_WHY_UNFINISHED, "unfinished", "its offload did not finish" },
         { SL_WHY_EMPTY, "damaged", "no part of the roll" },
         /* SAFE-7 */ { SL_WHY_LOCKER, "locker", "as it was told" },
-        /* SAFE-8 */ { SL_WHY_BEGUN, "offered-again", "was begun here" },
+        /* SAFE-8 */ { SL_WHY_BEGUN, "offered-again", "was started on this machine" },
         { SL_WHY_AGAIN, "offered-again", "as it was told" },
-        { SL_WHY_ENTRIES, "offered-again", "entries wait here" },
+        { SL_WHY_ENTRIES, "offered-again", "has journal entries that no reachable keeper has" },
         /* SAFE-16 */ { SL_WHY_REVOKED, "revoked", "a revoked key" },
-        { SL_WHY_UNSAID, "unsaid", "has not said what it knows" },
-        /* SAFE-17 */ { SL_WHY_GOES_ON, "unfinished", "not finished here" },
-        { SL_WHY_FORGOTTEN, "cannot-prove", "no unfinished offload" },
+        { SL_WHY_UNSAID, "unsaid", "has not recorded the result of its checks" },
+        /* SAFE-17 */ { SL_WHY_GOES_ON, "unfinished", "is unfinished on this machine" },
+        { SL_WHY_FORGOTTEN, "cannot-prove", "no record of an unfinished offload" },
     };
     static const bool told[SL_WHYS] = {
         [SL_WHY_CACHED] = true, [SL_WHY_LISTS] = true,   [SL_WHY_BESIDE] = true,
@@ -102,17 +102,17 @@ static void verdict__is_withheld_where_something_cannot_be_rebuilt(void)
     f.lost_entries = 1;
     sl_verdict_judge(&f, &v);
     CHECK(!v.safe && v.reason_count == 2 && strcmp(v.reason_kinds[1], "damaged") == 0);
-    CHECK(strcmp(v.reasons[0], "2 packs cannot be rebuilt from the keepers that answer") == 0);
-    CHECK(strcmp(v.reasons[1], "no keeper that answers gives 1 entry") == 0);
-    CHECK(strcmp(v.sentence, "damaged: 2 packs and 1 entry cannot be rebuilt from the keepers that "
-                             "answer: do not format this card") == 0);
+    CHECK(strcmp(v.reasons[0], "2 packs cannot be rebuilt from the reachable keepers") == 0);
+    CHECK(strcmp(v.reasons[1], "1 entry cannot be read from any reachable keeper") == 0);
+    CHECK(strcmp(v.sentence, "damaged: 2 packs and 1 entry cannot be rebuilt from the reachable "
+                             "keepers: do not format this card") == 0);
     f.unbuilt_packs = 1; /* as many as entries */
     sl_verdict_judge(&f, &v);
-    CHECK(strcmp(v.margin, "damaged: 1 pack and 1 entry cannot be rebuilt from the keepers that "
-                           "answer") == 0);
+    CHECK(strcmp(v.margin,
+                 "damaged: 1 pack and 1 entry cannot be rebuilt from the reachable keepers") == 0);
     f.lost_entries = 0;
     sl_verdict_judge(&f, &v);
-    CHECK(strcmp(v.margin, "damaged: 1 pack cannot be rebuilt from the keepers that answer") == 0);
+    CHECK(strcmp(v.margin, "damaged: 1 pack cannot be rebuilt from the reachable keepers") == 0);
 }
 
 /* SAFE-4, SAFE-18: what the machine that had the card knows is what others take from its word. */
@@ -163,14 +163,15 @@ static void keeper__counts_only_where_it_has_proved(void)
         bool hinders; /* also where enough others have proved, whoever can send it again */
         const char *kind, *piece;
     } rows[] = {
-        { SL_HELD_MEMORY, false, false, "keeper-memory", "'k1' lies in memory" },
-        { SL_HELD_TAKEN, false, false, "cannot-prove", "'k1' answered, and cannot prove" },
-        { SL_HELD_WAITS, true, false, "keepers-away", "until keeper 'k1' has proved" },
-        { SL_HELD_WAITS, false, false, "waits", "until keeper 'k1' has proved" },
+        { SL_HELD_MEMORY, false, false, "keeper-memory", "'k1' is on a RAM disk" },
+        { SL_HELD_TAKEN, false, false, "cannot-prove",
+          "'k1' accepted the data, but this write-only machine cannot verify" },
+        { SL_HELD_WAITS, true, false, "keepers-away", "at keeper 'k1' are verified" },
+        { SL_HELD_WAITS, false, false, "waits", "at keeper 'k1' are verified" },
         { SL_HELD_UNHEARD, true, false, "keepers-away", "keeper 'k1' " },
         { SL_HELD_UNHEARD, false, false, "unproved", "keeper 'k1' " },
         { SL_HELD_LACKS, false, true, "keeper-lacks", "keeper 'k1' " },
-        { SL_HELD_LIES, false, true, "keeper-lies", "'k1' holds other bytes" },
+        { SL_HELD_LIES, false, true, "keeper-lies", "'k1' holds altered data" },
     };
 
     for (size_t i = 0; i < 3 * sizeof rows / sizeof *rows; i++) {
@@ -203,16 +204,16 @@ static void too_few__says_how_many_are_needed(void)
     struct sl_verdict v;
 
     sl_verdict_judge(&f, &v);
-    CHECK(strcmp(v.reasons[0], "no keeper has proved its shards; 4 on different disks are needed "
-                               "for any loss to be survived") == 0);
+    CHECK(strcmp(v.reasons[0], "no keeper's copy is verified; 4 keepers on different disks are "
+                               "needed, so that one can be lost") == 0);
     f = facts_of(3, 5, 1);
     sl_verdict_judge(&f, &v);
-    CHECK(strcmp(v.reasons[0], "1 keeper on a disk of its own has proved its shards; 4 are needed "
-                               "for any loss to be survived") == 0);
+    CHECK(strcmp(v.reasons[0], "the copies are verified on only 1 disk; 4 keepers on different "
+                               "disks are needed, so that one can be lost") == 0);
     f = facts_of(3, 5, 2);
     sl_verdict_judge(&f, &v);
-    CHECK(strcmp(v.reasons[0], "2 keepers on different disks have proved their shards; 4 are "
-                               "needed for any loss to be survived") == 0);
+    CHECK(strcmp(v.reasons[0], "the copies are verified on only 2 different disks; 4 keepers on "
+                               "different disks are needed, so that one can be lost") == 0);
 }
 
 /* Only who can read the card again is told to. */
@@ -224,8 +225,8 @@ static void waits__says_how_to_go_on(void)
     f.keepers[1].waits = 1;
     sl_verdict_judge(&f, &v);
     CHECK(says(v.reasons, v.reason_count,
-               "1 object waits in the spool until keeper 'k2' has proved it; when it is back run "
-               "the same offload again, or: safelight send"));
+               "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
+               "keeper is reachable, repeat this offload, or run: safelight send"));
     f.keepers[1].sent = SL_HELD_UNHEARD; /* what waits here cannot be there yet: said once */
     sl_verdict_judge(&f, &v);
     CHECK_EQ(v.reason_count, 2);
@@ -235,8 +236,8 @@ static void waits__says_how_to_go_on(void)
     f.kit = true;
     sl_verdict_judge(&f, &v);
     CHECK(says(v.reasons, v.reason_count,
-               "1 object waits in the spool until keeper 'k2' has proved it; when it is back: "
-               "safelight send --kit FILE"));
+               "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
+               "keeper is reachable, run: safelight send --kit FILE"));
 }
 
 /* Nobody heard of what keeper k1 holds: who asked whom, and what helps. */
@@ -249,14 +250,15 @@ static void silence__is_told_as_whoever_speaks_knows_it(void)
         const char *says;
     } rows[] = {
         { SL_SPEAKER_HAD_CARD, 2, true,
-          "keeper 'k1' did not say whether it still has what an earlier run gave it: run the same "
-          "offload again" },
+          "keeper 'k1' did not confirm that it still has the data from an earlier run: run the "
+          "same offload again" },
         { SL_SPEAKER_HAD_CARD, 3, true,
-          "keeper 'k1' did not say whether it still has what an earlier run gave it: safelight "
-          "check ROLL asks it" },
-        { SL_SPEAKER_ASKED, 2, true, "keeper 'k1' is away: nothing could be proved" },
+          "keeper 'k1' did not confirm that it still has the data from an earlier run; to verify "
+          "it, run: safelight check ROLL" },
+        { SL_SPEAKER_ASKED, 2, true,
+          "keeper 'k1' is unreachable, so its copy could not be verified" },
         { SL_SPEAKER_RECALLS, 3, false,
-          "keeper 'k1' has not proved its shards, as far as anybody here knows" },
+          "the copy at keeper 'k1' has not been verified, as far as this machine knows" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -284,13 +286,14 @@ static void loss__says_how_much_and_what_to_type(void)
     f.keepers[0].slips = f.keepers[1].slips = 1;
     sl_verdict_judge(&f, &v);
     CHECK(says(v.reasons, v.reason_count,
-               "keeper 'k1' lacks 2 shards and 1 entry: safelight keeper fill k1"));
-    CHECK(says(v.reasons, v.reason_count,
-               "keeper 'k2' holds other bytes than it was given: 2 shards and 1 entry"));
+               "keeper 'k1' is missing 2 shards and 1 entry; to refill it, run: safelight keeper "
+               "fill k1"));
+    CHECK(says(v.reasons, v.reason_count, "keeper 'k2' holds altered data: 2 shards and 1 entry"));
     f.keepers[0].shards = 1;
     sl_verdict_judge(&f, &v);
-    CHECK(says(v.reasons, v.reason_count,
-               "keeper 'k1' lacks 1 shard and 1 entry: safelight keeper fill k1"));
+    CHECK(says(
+        v.reasons, v.reason_count,
+        "keeper 'k1' is missing 1 shard and 1 entry; to refill it, run: safelight keeper fill k1"));
 }
 
 /* Two that may lie anywhere: that matters to each of them, and to nobody who stands alone. */
@@ -302,19 +305,19 @@ static void keepers__on_unknown_disks_are_remarked_on(void)
     where[0].disk[0] = where[1].disk[0] = '\0';
     sl_verdict_judge(&f, &v);
     CHECK(!v.safe &&
-          says(v.remarks, v.remark_count, "on which disk 2 keepers lie cannot be known"));
+          says(v.remarks, v.remark_count, "the disks of 2 keepers cannot be identified"));
     f.keepers[1].sent = SL_HELD_UNHEARD;
     sl_verdict_judge(&f, &v);
-    CHECK(!says(v.remarks, v.remark_count, "cannot be known"));
+    CHECK(!says(v.remarks, v.remark_count, "cannot be identified"));
 }
 
 /* Two words for one disk; the third keeper lies on that disk, and has no word. */
 static void keepers__that_share_a_disk_against_a_word_are_remarked_on(void)
 {
     static const char *const remarks[] = {
-        "not checked: that these 2 keepers are on the disks named with device=",
-        "this machine sees 2 of these keepers on a disk that they share: if it is right, one loss "
-        "takes them together",
+        "not checked: whether 2 keepers really are on the disks that you declared with device=",
+        "this machine detects that 2 of these keepers share a disk: if so, losing that disk loses "
+        "all of them",
     };
     struct sl_facts f = facts_of(1, 3, 3);
     struct sl_verdict v;
@@ -349,20 +352,21 @@ static void keeper__counts_only_where_it_outlives_the_card(void)
 
     f.keepers[0].tie = SL_DISK_ON_CARD;
     sl_verdict_judge(&f, &v);
-    CHECK(v.safe && v.proved == 2 && says(v.remarks, v.remark_count, "on the card's own disk"));
+    CHECK(v.safe && v.proved == 2 &&
+          says(v.remarks, v.remark_count, "on the same disk as the card"));
     CHECK(!says(v.remarks, v.remark_count, "label")); /* on a disk that stays device= helps */
     f.keepers[1].tie = SL_DISK_BY_WORD;
     sl_verdict_judge(&f, &v);
-    CHECK(v.safe && says(v.remarks, v.remark_count, "is your word (device=)"));
+    CHECK(v.safe && says(v.remarks, v.remark_count, "only because you declared (device=)"));
     f.keepers[1].earlier = SL_HELD_UNHEARD;
     sl_verdict_judge(&f, &v);
-    CHECK(!v.safe && says(v.reasons, v.reason_count, "what earlier rolls hold"));
+    CHECK(!v.safe && says(v.reasons, v.reason_count, "is stored in earlier rolls"));
     f = good;
     (void)snprintf(where[1].disk, sizeof where[1].disk, "%s", where[0].disk);
     f.keepers[2].left_out = true;
     sl_verdict_judge(&f, &v);
     CHECK(!v.safe && v.keepers == 2 && v.proved == 2 && v.may_be_lost == 0);
-    CHECK(says(v.remarks, v.remark_count, "left out by your own word"));
+    CHECK(says(v.remarks, v.remark_count, "left out, as you requested"));
     f = facts_of(1, 3, 3);
     sl_facts_know(&f, SL_WHY_HOMELESS);
     sl_verdict_judge(&f, &v);
@@ -381,8 +385,11 @@ static void margin__counts_places_and_says_whose_word_it_is(void)
     sl_verdict_judge(&f, &v);
     CHECK(v.safe && v.proved == 3 && v.far == 2 && v.may_be_lost == 2);
     CHECK_EQ(v.remark_count, 1);
-    CHECK(strcmp(v.remarks[0], "not checked: that 1 keeper is on the disk named with device=") ==
-          0);
+    CHECK(
+        strcmp(
+            v.remarks[0],
+            "not checked: whether 1 keeper really is on the disk that you declared with device=") ==
+        0);
 }
 
 /* Three keepers, two needed to be on different disks: the order says on whose word it rests only
@@ -415,7 +422,8 @@ static void margin__rests_on_a_word_only_where_it_is_needed(void)
         sl_verdict_judge(&f, &v);
         CHECK(v.safe);
         CHECK_EQ(v.said_disks, rows[i].said);
-        CHECK_EQ(says(v.remarks, v.remark_count, "ZFS keeps no file of 1 keeper in memory"),
+        CHECK_EQ(says(v.remarks, v.remark_count,
+                      "ZFS really does not cache the files of 1 keeper in memory"),
                  rows[i].cache);
         sl_facts_know(&f, SL_WHY_UNFINISHED);
         sl_verdict_judge(&f, &v);
@@ -435,24 +443,25 @@ static void sentence__is_never_to_be_misread(void)
         const char *says;
     } rows[] = {
         { SL_SPEAKER_HAD_CARD, 3, 5, 5, 3, false,
-          "safe to format: any 2 of the 5 keepers that proved may be lost; 3 of them are out of "
-          "this machine's reach" },
+          "safe to format: the footage survives the loss of any 2 of the 5 verified keepers; 3 of "
+          "these keepers are on other machines" },
         { SL_SPEAKER_ASKED, 3, 5, 4, 1, false,
-          "safe to format: any 1 of the 4 keepers that proved may be lost; only 1 of the 3 needed "
-          "keepers is on another machine: one raid here takes the film" },
+          "safe to format: the footage survives the loss of any 1 of the 4 verified keepers; only "
+          "1 of the 3 keepers needed to restore is on another machine: one raid here would take "
+          "the footage" },
         { SL_SPEAKER_RECALLS, 1, 2, 2, 0, false,
-          "safe to format: any 1 of the 2 keepers that proved may be lost; all copies are on this "
-          "table: one raid takes them" },
+          "safe to format: the footage survives the loss of any 1 of the 2 verified keepers; all "
+          "copies are on this machine or its disks: one raid here would take them all" },
         { SL_SPEAKER_HAD_CARD, 3, 5, 2, 0, true,
-          "held by 2 of 5 keepers, not yet safe: do not format this card" },
+          "verified at 2 of 5 keepers, not yet safe: do not format this card" },
         { SL_SPEAKER_HAD_CARD, 3, 5, 0, 0, true,
-          "copied here, not yet safe: do not format this card" },
+          "copied to this machine, not yet safe: do not format this card" },
         { SL_SPEAKER_HAD_CARD, 3, 5, 0, 0, false, "not yet safe: do not format this card" },
         { SL_SPEAKER_WRITES, 1, 3, 3, 0, true,
-          "no verdict can be spoken here, for this machine may only write: do not format this "
+          "this write-only machine cannot give a verdict without the card: do not format this "
           "card" },
         { SL_SPEAKER_LOOKED, 1, 3, 3, 0, true,
-          "nothing was offloaded: each of 3 keepers would be given about 4.0 MB: do not format "
+          "nothing was offloaded: each of the 3 keepers would receive about 4.0 MB: do not format "
           "this card" },
     };
 
@@ -487,7 +496,7 @@ static void advice__is_given_only_where_it_is_needed(void)
     sl_verdict_judge(&f, &v);
     CHECK(!v.safe && says(v.remarks, v.remark_count, "lock the card away"));
     CHECK(strcmp(v.reason_kinds[v.reason_count - 1], "repeated") == 0);
-    CHECK(says(v.reasons, v.reason_count, "this repeats what was proved before"));
+    CHECK(says(v.reasons, v.reason_count, "this result is based on earlier verification"));
 }
 
 /* "Copied here" is said of a whole roll that is still here, whatever else is in its way. */
@@ -502,7 +511,7 @@ static void copy__is_told_of_only_where_all_of_it_is_here(void)
         sl_verdict_judge(&f, &v);
         CHECK_EQ(strcmp(v.margin, "not yet safe") == 0,
                  why == SL_WHY_UNFINISHED || why == SL_WHY_HOMELESS);
-        CHECK_EQ(strcmp(v.margin, "copied here, not yet safe") == 0,
+        CHECK_EQ(strcmp(v.margin, "copied to this machine, not yet safe") == 0,
                  why != SL_WHY_UNFINISHED && why != SL_WHY_HOMELESS);
     }
 }
