@@ -185,13 +185,13 @@ def report(args, rounds):
         cores = statistics.median(seen[name][2] for seen in rounds)
         print(f"| {name} | {seconds:.1f} | {args.mib * common.MIB / 1e6 / seconds:.0f} "
               f"| {cores:.1f} |")
-    print("\n| ratio | is | wanted |\n|---|---|---|")
+    print("\n| ratio | is |\n|---|---|")
     for ours in Offload.name, AsSafe.name:
         for habit in Rsync.name, Cp.name:
             ratio = statistics.median(seen[ours][0] / seen[habit][0] for seen in rounds)
-            print(f"| offload to five, {ours} / {habit} to two | {ratio:.2f} | under 1.00 |")
+            print(f"| offload to five, {ours} / {habit} to two | {ratio:.2f} |")
     least = statistics.median(seen[Bare.name][0] / seen[Cp.name][0] for seen in rounds)
-    print(f"| {Bare.name} / {Cp.name} to two: no offload to five can do better | {least:.2f} | |")
+    print(f"| {Bare.name} / {Cp.name} to two: no offload to five can do better | {least:.2f} |")
 
 
 def main():

@@ -51,8 +51,8 @@ def words() -> argparse.Namespace:
     return p.parse_args()
 
 
-def say(job: str, reached: str, wanted: str) -> None:
-    print(f"| {job} | {reached} | {wanted} |", flush=True)
+def say(job: str, result: str) -> None:
+    print(f"| {job} | {result} |", flush=True)
 
 
 def make_film(path: pathlib.Path, seconds: int) -> None:
@@ -156,8 +156,7 @@ def bench_first(film: Film) -> None:
             drop_caches()
             ours.append(first_frame(film.clip(number)))
     say(f"first frame of a clip in a roll of {film.said.mib / 1024:g} GiB, from folders",
-        f"{statistics.median(ours):.2f} s; {statistics.median(plain):.2f} s from a plain file",
-        "1 s")
+        f"{statistics.median(ours):.2f} s; {statistics.median(plain):.2f} s from a plain file")
 
 
 def make_small(film: pathlib.Path, path: pathlib.Path) -> None:
@@ -190,7 +189,7 @@ def bench_line(film: Film) -> None:
         for n in 0, 3:
             servers.children[n].terminate()
         lines.shape(KBIT, THERE_AND_BACK_MS // 2)
-        for what, paths in ("small copy", small), ("clip of 60 Mbit/s", clips):
+        for what, paths in ("proxy clip", small), ("clip of 60 Mbit/s", clips):
             seconds, fetched = [], []
             for path in paths:
                 with mounted([*away.words, "mount", at / "look"], at / "look"):
@@ -201,7 +200,7 @@ def bench_line(film: Film) -> None:
                     fetched.append(lines.received() - before)
             say(f"first frame of a {what}, 150 ms and 20 Mbit/s away",
                 f"{statistics.median(seconds):.1f} s, for "
-                f"{statistics.median(fetched) / 1e6:.1f} MB", "3 s")
+                f"{statistics.median(fetched) / 1e6:.1f} MB")
     finally:
         servers.stop()
         lines.stop()
@@ -256,7 +255,7 @@ def bench_random(film: Film) -> None:
     for name in all_:
         say(f"64 KiB at random places, warm: {name}",
             f"p99 {statistics.median(took[name]):.1f} ms, median "
-            f"{statistics.median(middle[name]):.1f} ms", "5 ms" if "safelight" in name else "")
+            f"{statistics.median(middle[name]):.1f} ms")
 
 
 def restored(film: Film, number: int) -> float:
@@ -276,7 +275,7 @@ def bench_order(film: Film) -> None:
         ratios.append(restored(film, number) / seconds)
         rates.append(size / 1e6 / seconds)
     say("a clip in order / `restore` of it, which also writes",
-        f"{statistics.median(ratios):.2f} ({statistics.median(rates):.0f} MB/s)", "0.9")
+        f"{statistics.median(ratios):.2f} ({statistics.median(rates):.0f} MB/s)")
 
 
 def bench_memory(film: Film) -> None:
@@ -289,7 +288,7 @@ def bench_memory(film: Film) -> None:
         for path in sorted(film.clip(0).parent.iterdir()):
             read_through(path)
         say("memory, after one clip and after the whole roll", f"{first:.0f} and {peak(child):.0f} "
-            "MiB, of which 64 are the cache", "flat")
+            "MiB, of which 64 are the cache")
 
 
 def main() -> None:
@@ -302,8 +301,8 @@ def main() -> None:
             sys.exit(f"no bench is called '{what}': {' '.join(benches)}")
     with tempfile.TemporaryDirectory(prefix="safelight-look-", dir=said.disk) as top:
         film = Film(said, pathlib.Path(top))
-        say(f"`bench/look`, load {os.getloadavg()[0]:.1f}", "reached", "wanted")
-        print("|---|---|---|")
+        say(f"`bench/look`, load {os.getloadavg()[0]:.1f}", "result")
+        print("|---|---|")
         for what in said.what:
             benches[what](film)
 

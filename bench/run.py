@@ -224,7 +224,6 @@ def speed(args):
 class Ratio(typing.NamedTuple):
     name: str
     value: float
-    wanted: float
     least: float  # what it were if nothing but the stages took time
     work: float = 1  # and if no core ever waited
 
@@ -249,25 +248,25 @@ def ratios(args, rounds):
     ours = lambda seen: seen["safelight", "store"]
     work = lambda cost: cost.cores / os.cpu_count()
     stages = lambda seen: sum(own for _, own in seen["stages"].values()) * args.mib / 1024
-    yield Ratio(OWN, middle(lambda s: ours(s).own / stages(s)), 1.05, 1)
-    yield Ratio("offload / bound", middle(lambda s: ours(s).seconds / bound(args, s)), 1.10, 1,
+    yield Ratio(OWN, middle(lambda s: ours(s).own / stages(s)), 1)
+    yield Ratio("offload / bound", middle(lambda s: ours(s).seconds / bound(args, s)), 1,
                 middle(lambda s: work(ours(s)) / bound(args, s)))
     back = lambda seen: seen["safelight", "fetch"]
-    yield Ratio("restore / bound", middle(lambda s: back(s).seconds / bound_back(args, s)), 1.10, 1,
+    yield Ratio("restore / bound", middle(lambda s: back(s).seconds / bound_back(args, s)), 1,
                 middle(lambda s: work(back(s)) / bound_back(args, s)))
     yield Ratio("own seconds: offload with a kit / without trustees",
-                middle(lambda s: s["kit", "store"].own / ours(s).own), 1.02, 1)
+                middle(lambda s: s["kit", "store"].own / ours(s).own), 1)
     if args.before:
         yield Ratio("own seconds: offload / by the older program",
-                    middle(lambda s: ours(s).own / s["before", "store"].own), 1.02, 1)
-    for peer, wanted in () if args.no_peers else (("restic", 0.30), ("borg", 0.33)):
+                    middle(lambda s: ours(s).own / s["before", "store"].own), 1)
+    for peer in () if args.no_peers else ("restic", "borg"):
         yield Ratio(f"offload / {peer}",
-                    middle(lambda s: ours(s).seconds / s[peer, "store"].seconds), wanted,
+                    middle(lambda s: ours(s).seconds / s[peer, "store"].seconds),
                     middle(lambda s: bound(args, s) / s[peer, "store"].seconds),
                     middle(lambda s: work(ours(s)) / s[peer, "store"].seconds))
     if not args.no_peers:
         theirs = lambda seen: seen["restic", "fetch"].seconds
-        yield Ratio("restore / restic", middle(lambda s: back(s).seconds / theirs(s)), 0.33,
+        yield Ratio("restore / restic", middle(lambda s: back(s).seconds / theirs(s)),
                     middle(lambda s: bound_back(args, s) / theirs(s)),
                     middle(lambda s: work(back(s)) / theirs(s)))
 
@@ -292,10 +291,9 @@ def report_speed(args, rounds):
                   f"| {max(seen[key].peak for seen in rounds):.0f} |")
     print(f"| the bound (sum of the stages over {cores} cores) "
           f"| {middle(lambda seen: bound(args, seen)):.2f} | | | | |\n")
-    print("| ratio | is | wanted | the stages alone | all work |\n|---|---|---|---|---|")
+    print("| ratio | is | the stages alone | all work |\n---|---|---|---|")
     for r in ratios(args, rounds):
-        print(f"| {r.name} | {r.value:.2f} | at most {r.wanted:.2f} | {r.least:.2f} "
-              f"| {r.work:.2f} |")
+        print(f"| {r.name} | {r.value:.2f} | {r.least:.2f} | {r.work:.2f} |")
 
 
 def peaks(program, disk, make, inside=(), more=()):
@@ -310,12 +308,12 @@ def peaks(program, disk, make, inside=(), more=()):
 
 
 def memory(args):
-    print("\n| card | offload, peak MiB | restore, peak MiB | wanted |\n|---|---|---|---|")
+    print("\n| card | offload, peak MiB | restore, peak MiB |\n---|---|---|")
     for name, make in [("1 GiB", lambda card: common.make_card(card, 1024)),
                        ("4 GiB", lambda card: common.make_card(card, 4096)),
                        ("100,000 small files", lambda card: make_small(card, 100000))]:
         out, back = peaks(args.safelight, args.disk, make)
-        print(f"| {name} | {out.peak:.0f} | {back.peak:.0f} | at most 128 |", flush=True)
+        print(f"| {name} | {out.peak:.0f} | {back.peak:.0f} |", flush=True)
 
 
 def main():
