@@ -57,7 +57,8 @@ def main():
         if not names & fuzzed:
             bad.append(f"{where}: {', '.join(sorted(names))} read untrusted bytes, and no "
                        "tests/*/fuzz_*.c reaches one of them")
-    c_text.verdict(bad, f"{len(targets)} fuzz targets, each with a corpus; no decoder without one")
+    c_text.verdict(bad, f"{len(targets)} fuzz targets, each with a corpus; they reach "
+                        "every file that reads through a cursor")
 
 
 main()

@@ -34,16 +34,15 @@ else
     [ -f "$build/build.ninja" ] || CC=clang meson setup "$build" "$top" -Dfuzz=true \
         -Db_sanitize=address,undefined -Db_lundef=false --buildtype=debugoptimized
 fi
-# shellcheck disable=SC2086 # a list of names
-ninja -C "$build" $targets
+echo "$targets" | sed 's#^#tests/fuzz/#' | xargs ninja -C "$build"
 
 export UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1
 bad=0
 for name in $targets; do
     rest=${name#fuzz_}
     mkdir -p "$build/found-$name"
-    "$build/$name" -max_total_time="$seconds" -timeout=120 -rss_limit_mb=2048 -print_final_stats=1 \
-        -artifact_prefix="$build/found-$name/" "$build/found-$name" \
+    "$build/tests/fuzz/$name" -max_total_time="$seconds" -timeout=120 -rss_limit_mb=2048 \
+        -print_final_stats=1 -artifact_prefix="$build/found-$name/" "$build/found-$name" \
         "$top/tests/${rest%%_*}/corpus_${rest#*_}" >"$build/$name.log" 2>&1 ||
         { bad=1 && tail -n 40 "$build/$name.log"; }
     echo "$name: $(sed -n 's/^stat::number_of_executed_units: //p' "$build/$name.log") inputs"
