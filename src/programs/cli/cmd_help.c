@@ -130,7 +130,7 @@ sl_rc sl_cli_help(struct sl_cli *c, struct sl_err *err)
     const char *verb = NULL;
 
     SL_TRY(sl_cli_read(c, NULL, err));
-    SL_TRY(sl_cli_words(c, 0, 1, "[VERB]", &verb, err));
+    SL_TRY(sl_cli_words(c, 0, 1, "[COMMAND]", &verb, err));
     return sl_cli_show_page(c, verb, err);
 }
 
