@@ -226,7 +226,7 @@ static void waits__says_how_to_go_on(void)
     sl_verdict_judge(&f, &v);
     CHECK(says(v.reasons, v.reason_count,
                "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
-               "keeper is reachable, repeat this offload, or run: safelight send"));
+               "keeper works again, repeat this offload, or run: safelight send"));
     f.keepers[1].sent = SL_HELD_UNHEARD; /* what waits here cannot be there yet: said once */
     sl_verdict_judge(&f, &v);
     CHECK_EQ(v.reason_count, 2);
@@ -237,7 +237,7 @@ static void waits__says_how_to_go_on(void)
     sl_verdict_judge(&f, &v);
     CHECK(says(v.reasons, v.reason_count,
                "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
-               "keeper is reachable, run: safelight send --kit FILE"));
+               "keeper works again, run: safelight send --kit FILE"));
 }
 
 /* Nobody heard of what keeper k1 holds: who asked whom, and what helps. */

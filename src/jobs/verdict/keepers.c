@@ -260,9 +260,9 @@ static void say_waits(const struct sl_facts *f, const struct sl_standing *k, con
 
     sl_verdict_add(v, word,
                    N_("%" PRIu64 " object waits in the spool until its copy at keeper '%s' is "
-                      "verified; when the keeper is reachable,%s run: safelight send%s",
+                      "verified; when the keeper works again,%s run: safelight send%s",
                       "%" PRIu64 " objects wait in the spool until their copies at keeper '%s' are "
-                      "verified; when the keeper is reachable,%s run: safelight send%s",
+                      "verified; when the keeper works again,%s run: safelight send%s",
                       k->waits),
                    k->waits, k->seat.info->alias, again ? _(" repeat this offload, or") : "",
                    f->kit ? _(" --kit FILE") : "");
@@ -289,7 +289,7 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
         sl_verdict_add(
             v, withholds(f, k, k->earlier, enough),
             _("part of this card is stored in earlier rolls, and that part is not verified at "
-              "keeper '%s'; when the keeper is reachable, run: safelight check ROLL"),
+              "keeper '%s'; when the keeper works again, run: safelight check ROLL"),
             alias);
 }
 
