@@ -111,7 +111,7 @@ async function noPicture(playing, code) {
 /** @param {Told} playing */
 function player(playing) {
     const failed = playing.failed;
-    if (failed && /fuse/i.test(failed.error || ""))
+    if (failed && /(?<!re)fuse/i.test(failed.error || ""))
         return make("div box", {}, heading(_("This laptop cannot play clips, because FUSE is not available.")),
             big(_("Save the roll to a disk, and play it from there.")), itSaid([failed.error]));
     if (failed)
