@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-unit_tests = ['look', 'run']
+unit_tests = ['look']
+main_tests = ['run']
 # Real file systems are mounted for it.
 real = executable('test_clear_real', 'test_real.c', include_directories: '..',
   dependencies: module_dep[module])

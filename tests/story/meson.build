@@ -29,7 +29,7 @@ foreach story, suites : {
   '53-lists': ['asan'],
   '56-clear': ['main'],
   '57-dates-stay': ['long'],
-  '57-the-record': ['main'],
+  '57-the-record': ['long'],
   '57-verify-an-export': ['long'],
   '57-withdrawn-consent': ['main'],
   '58-one-clip': ['main'],
