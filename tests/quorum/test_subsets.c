@@ -32,7 +32,7 @@ static void gather(const struct room *r, uint32_t givers, uint32_t liars, struct
     for (unsigned i = 0; i < r->scene.quorum.count; i++) {
         bool lies = (liars >> i & 1) != 0;
         struct sl_err err = { 0 };
-        char name[32];
+        char name[64];
         if ((givers >> i & 1) == 0)
             continue;
         (void)snprintf(name, sizeof name, "trustee %u signed an answer with a false", i + 1);

@@ -40,7 +40,7 @@ static uint32_t number_from(const char *name, uint32_t otherwise)
 
 struct sight { /* enough of a journal for who counts silence */
     struct sl_journal journal;
-    struct told told;
+    struct journal_tables told;
 };
 
 static const uint8_t maker[SL_SIGN_PUBLIC_BYTES] = { 1 };
