@@ -54,9 +54,11 @@ function say() {
         "failed": _("This page has failed. Close it, open it again, and try once more."),
     };
     const names = digits(letter.get("names") || 0);
-    part("short").textContent = _("It will be published only with %s names or more.").replace("%s", names);
+    part("short").textContent =
+        _("It will be published only with %s names or more.").replace("%s", names);
     part("only").textContent =
-        _("Your name will be published only if at least %s people have signed.").replace("%s", names);
+        _("Your name will be published only if at least %s people have signed.")
+            .replace("%s", names);
     part("wrong").textContent = complaints[wrong] || "";
 }
 

@@ -198,7 +198,8 @@ async function lock() {
         show("tell");
         complain(() => reading === ""
             ? _("This page has failed. Close it, open it again, and try once more.")
-            : _("This file cannot be read, or is too large. Remove it, and try again:") + " " + reading);
+            : _("This file cannot be read, or is too large. Remove it, and try again:") + " " +
+                reading);
     }
 }
 

@@ -178,7 +178,8 @@ function showFilm(told, folder) {
         all.has("heirs"));
     /** @type {Object<string, string>} */
     const words = {
-        "film": _("Film:"), "cut": _("Cut:"), "not-before": _("The film-makers ask you not to show it before"),
+        "film": _("Film:"), "cut": _("Cut:"),
+        "not-before": _("The film-makers ask you not to show it before"),
         "contact": _("Contact:"),
     };
     for (const [what, text] of told)

@@ -197,7 +197,8 @@ function show(name, several, told) {
     if (letter === undefined)
         return;
     if (all.has("original"))
-        addName(verdict, _("This text says that it is a translation of the text with this SHA-256:"),
+        addName(verdict,
+            _("This text says that it is a translation of the text with this SHA-256:"),
             all.get("original") || "");
     if (all.has("joint"))
         addName(verdict, spoken(all.get("joint") || ""), all.get("joint-digits") || "");

@@ -159,7 +159,8 @@ function askName(plan) {
         problem = taken ? () => _("Another production has this name.") : noAlias;
         return draw();
     }, heading(_("Choose a name for the production")), wrong(problem()),
-    field("name", _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
+    field("name",
+        _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
         { value: plan.name || "film" }), submit(_("Continue")), back(done))]);
 }
 
@@ -243,7 +244,8 @@ async function wordsOnPaper(home) {
     if (answer.exit !== 0)
         return trouble(() => _("The key has no copy yet"), answer).then(() => false);
     for (let mistaken = false; ; mistaken = true) {
-        if (await question("words", (done) => [heading(_("Write this recovery phrase (24 words) on paper")),
+        if (await question("words",
+            (done) => [heading(_("Write this recovery phrase (24 words) on paper")),
             wrong(mistaken && _("Your paper has a mistake. Compare it word by word.")),
             big(_("With one of the disks, it can restore the key. Write it by hand. Do not photograph it.")),
             make("ol paper words", { lang: "en", dir: "ltr" },
@@ -326,7 +328,8 @@ async function leaveKit(home, passphrase, carried) {
     await within(lookAround());
     await question("founded", (done) => [heading(_("Now take the key to another place")),
         big(_("Store each copy in a different place. One copy is enough to decrypt the film.")),
-        shelfOf(carried.map((disk) => disk && picture(disk, _("holds the key; store it elsewhere")))),
+        shelfOf(carried.map((disk) => disk &&
+            picture(disk, _("holds the key; store it elsewhere")))),
         soft(_("This laptop can now back up cards, but cannot read the backups.")),
         button("on", _("Continue to the first card"), done, "main")]);
     go(onSet);

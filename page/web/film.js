@@ -112,7 +112,8 @@ async function noPicture(playing, code) {
 function player(playing) {
     const failed = playing.failed;
     if (failed && /(?<!re)fuse/i.test(failed.error || ""))
-        return make("div box", {}, heading(_("This laptop cannot play clips, because FUSE is not available.")),
+        return make("div box", {},
+            heading(_("This laptop cannot play clips, because FUSE is not available.")),
             big(_("Save the roll to a disk, and play it from there.")), itSaid([failed.error]));
     if (failed)
         return make("div box", {}, heading(_("The clip cannot be fetched.")), whatFailed(failed),
@@ -128,7 +129,8 @@ function player(playing) {
         onerror: (/** @type {any} */ event) => noPicture(playing, event.target.error.code),
         onloadedmetadata: (/** @type {any} */ event) => event.target.videoWidth === 0 &&
             !SOUND.test(playing.clip.path) && noPicture(playing),
-    }), playing.small && warning(_("The browser cannot play the original. This is its proxy clip."))];
+    }), playing.small &&
+        warning(_("The browser cannot play the original. This is its proxy clip."))];
 }
 
 // ---- a roll ----
@@ -208,7 +210,8 @@ async function openLocker(locker, reason) {
 
 /** @param {Told} locker */
 function lockerView(locker) {
-    const asking = watching.asking, title = heading(say(_("The locker %s is locked"), locker.locker));
+    const asking = watching.asking;
+    const title = heading(say(_("The locker %s is locked"), locker.locker));
     if (!locker.quorum)
         return [title, big(_("Ask the production's administrator to grant it to you."))];
     if (asking === undefined)
@@ -267,7 +270,8 @@ function filmView() {
 
 function noReader() {
     return [heading(_("Plug in the USB stick with the film's key")),
-        big(_("Without it, this laptop cannot show the film to you or to anyone else.")), unmountedDisks()];
+        big(_("Without it, this laptop cannot show the film to you or to anyone else.")),
+        unmountedDisks()];
 }
 
 /** @param {Told} [again] the key that it was shown with a moment ago */

@@ -35,7 +35,8 @@ async function saveRoll(roll, key) {
     big(say(_("It needs %s."), amount(roll.bytes))),
     warning(_("The saved footage is not encrypted: anyone who takes that disk can watch it.")),
     shelfOf(plainDisks().map((one) => one.free_bytes < roll.bytes
-        ? picture(one, _("too small for footage")) : picture(one, "", { onclick: () => done(one) }))),
+        ? picture(one, _("too small for footage"))
+        : picture(one, "", { onclick: () => done(one) }))),
     unmountedDisks(), back(done)]);
     if (disk !== -1)
         await handOff(begin("restore",
@@ -87,7 +88,8 @@ async function sealClip(clip, key) {
         sixNumbers(whose), button("yes", _("Yes, it matches"), done, "main"),
         button("no", _("No: cancel"), () => done(-1))]) === -1)
         return;
-    const place = await question("seal", (done) => [heading(_("Where do you want to save the encrypted clip?")),
+    const place = await question("seal",
+        (done) => [heading(_("Where do you want to save the encrypted clip?")),
         big(say(_("Only %s can decrypt it. You can send it in any way."), whose.name)),
         !whose.page_opens &&
             warning(_("It is too large for a browser: they need the program age.")),

@@ -67,7 +67,8 @@ function whatFailed(answer) {
     if (answer.exit === 6)
         return [big(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
             itSaid([answer.error])];
-    return answer.error ? itSaid([answer.error]) : big(_("It stopped unexpectedly. Nothing is lost."));
+    return answer.error ? itSaid([answer.error])
+        : big(_("It stopped unexpectedly. Nothing is lost."));
 }
 
 /**

@@ -33,7 +33,8 @@ function raidLine(raid, status) {
     return make(raid.suffice ? "div raid" : "div tape", {},
         make("p", {}, make("b", {}, raidName(raid)), ": ",
             raid.suffice ? _("the film would survive.") : _("the film would be lost.")),
-        make("p", {}, raid.keepers.length > 0 && [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
+        make("p", {}, raid.keepers.length > 0 &&
+            [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
             say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
         !raid.suffice && make("p", {}, raid.what === "machine"
             ? _("Take a disk to another place, or add a keeper elsewhere.")
@@ -97,7 +98,8 @@ function hasNotes(key) {
 function withoutNotes(key) {
     return key ? make("p", {},
         _("This key has no locker called notes. Testimony needs a locker of its own."), " ",
-        _("Otherwise everyone who can unlock the footage could read it, including the editor."), " ",
+        _("Otherwise everyone who can unlock the footage could read it, including the editor."),
+        " ",
         _("Ask a friend abroad to set up such a locker and to send you the page."))
         : button("unlock", _("Continue"), () => anyKey().then(forOthers));
 }
@@ -113,6 +115,7 @@ async function forOthers(key = [writing.key, ...held.values()].find(hasNotes) ||
         make("div box", {}, heading(_("For a trustee, or the recipient of an encrypted clip")),
             links(trustee, "safelight.html")),
         make("div box", {}, heading(_("For a witness who wants to give testimony")),
-            tell ? [links(tell, "tell.html"), soft(_("Encrypted for:"), " ", named(tell.locker || "")),
+            tell ? [links(tell, "tell.html"),
+                soft(_("Encrypted for:"), " ", named(tell.locker || "")),
                 tell.doubt && itSaid([tell.doubt])] : withoutNotes(key))]);
 }

@@ -9,7 +9,7 @@
    theEnd */
 /* exported hear, isKnown, progressOf, run */
 
-/** @typedef {Object<string, any>} Told an object of --json (docs/reference/json.md), or of the server */
+/** @typedef {Object<string, any>} Told an object from --json or from the server */
 
 const world = {
     key: "", session: 0, plugs: -1, windows: 1, person: "", touched: false, ended: false,

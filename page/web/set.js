@@ -89,7 +89,8 @@ function ready(card, key) {
             lockers.length > 1 ? typed("locker-" + id) : lockers[0]);
     },
     big(cardWords(card)), heading(_("What is written on the card's tape?")),
-    card.half_cleared && warning(_("Overwriting this card was interrupted. Footage can still be recovered from it.")),
+    card.half_cleared && warning(
+        _("Overwriting this card was interrupted. Footage can still be recovered from it.")),
     wrong(was.wrong && was.wrong()),
     lockers.length > 1 && make("label", {}, _("Locker"), make("select", { id: "locker-" + id },
         lockers.map((/** @type {string} */ name) =>
@@ -115,7 +116,8 @@ function owed(key) {
     }
     const send = world.runs.find((one) => one.errand === "send" && !one.ended);
     if (send)
-        return [big(_("The waiting data is being sent. This does not make any card safe to format.")),
+        return [big(
+            _("The waiting data is being sent. This does not make any card safe to format.")),
             keeperBars(send), stopButton(send)];
     const sent = world.answers.get(world.runs.find((one) => one.errand === "send")?.run);
     return [earlierCards(), !busy && writing.status.unfinished > 0 && warning([
@@ -160,7 +162,8 @@ function onSetView(key) {
 
 function noKit() {
     return [heading(_("This laptop has no kit yet")),
-        big(_("If the production team gave you a USB stick with a kit, plug it in.")), unmountedDisks(),
+        big(_("If the production team gave you a USB stick with a kit, plug it in.")),
+        unmountedDisks(),
         readers().map((key, i) => make("p", {}, button("carry-on-" + i,
             say(_("Make a kit for %s"), key.name), () => go(() => carryOn(key)), "main"))),
         button("found", _("Create a new production"), () => go(firstEvening),

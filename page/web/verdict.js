@@ -124,7 +124,8 @@ function working(one) {
         sum + to.done_bytes, done + (at.checked_bytes || 0));
     const sleeps = isSlow(String(one.run), moved);
     return [redTape(one, _("Do not touch the card or the laptop."), !sleeps && timeLeft(at)),
-        sleeps && warning([_("A keeper or the card is not responding. It may be in sleep mode."), " ",
+        sleeps &&
+            warning([_("A keeper or the card is not responding. It may be in sleep mode."), " ",
             _("Leave everything plugged in. Safelight keeps trying.")]),
         bar(_("Read from the card"), done, at.all_bytes || 0,
             at.all_bytes > 0 && say(_("%s of %s"), amount(done), amount(at.all_bytes))),
@@ -294,7 +295,8 @@ function safe(one, answer, allGreen) {
     const amber = colourOf(one) === "amber", confirmed = amber && clicks.confirmed.has(one.run);
     const look = amber ? "amber" : allGreen ? "green" : "outline";
     return [make("div safe banner " + look, {}, heading(safeLine(one), true),
-        confirmed && make("p", {}, _("The production team has confirmed it. The laptop cannot check.")),
+        confirmed &&
+            make("p", {}, _("The production team has confirmed it. The laptop cannot check.")),
         make("p", {}, amber && !confirmed
             ? _("The laptop cannot check that. Leave the tape on until the production team confirms it.")
             : [say(_("Does the tape say %s?"), one.name), " ",
@@ -325,7 +327,8 @@ function earlierCards() {
         const number = world.answers.get(one.run)?.number;
         if (colourOf(one) === "red")
             return countedCards().includes(one) && soft(say(_("%s: red tape stays on"), one.name));
-        return soft(say(_("Earlier: %s, number %s, was safe at %s. Anything shot since then is not."),
+        return soft(say(
+            _("Earlier: %s, number %s, was safe at %s. Anything shot since then is not."),
             one.name, number, timeOf(one)), colourOf(one) === "amber" && [" ", make("b amber", {},
             clicks.confirmed.has(one.run)
                 ? _("The production team has confirmed it. The laptop cannot check.")
