@@ -151,8 +151,8 @@ class Runner:
             targets |= {str(path.relative_to(build.folder)) for path in paths
                         if path.is_relative_to(build.folder) and path != build.folder}
         # At low priority, because tests that wait for a server have deadlines.
-        return self.step(f"build {suite}",
-                         ["nice", "ninja", "-C", build.folder, "-j", CORES + 1, *sorted(targets)])
+        return self.step(f"build {suite}", ["nice", "ninja", "-C", build.folder, "--quiet", "-k", 0,
+                                            "-j", CORES + 1, *sorted(targets)])
 
     def test(self, build: Build, suite: str, at_once: int) -> None:
         """Run one suite. The suite 'root' keeps root, and is skipped without it."""
