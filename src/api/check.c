@@ -50,17 +50,18 @@ bool sl_vault_means(const struct sl_journal *j, const struct sl_roll *roll, cons
     return strcmp(word, id) == 0;
 }
 
-uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v)
+uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v, uint32_t *unreachable)
 {
     uint32_t ret = 0;
 
+    *unreachable = 0;
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
         if (sl_keeper_is_dialled(v->keepers[i].url))
             continue;
-        sl_rc rc = sl_vault_reach(os, v, i, false, &k, NULL);
-        bool unknown = rc == SL_E_SYSTEM; /* a disk in trouble, which may be the card's */
-        if (unknown || (rc == SL_OK && sl_card_is_around(os, sl_keeper_folder(k))))
+        if (sl_vault_reach(os, v, i, false, &k, NULL) != SL_OK)
+            *unreachable |= 1u << i;
+        else if (sl_card_is_around(os, sl_keeper_folder(k)))
             ret |= 1u << i;
     }
     return ret;

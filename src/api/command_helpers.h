@@ -38,8 +38,9 @@ sl_rc sl_vault_one_card(const struct sl_care_in *in, const struct sl_roll *roll,
 bool sl_one_card_has(const struct sl_one_card *c, const struct sl_roll *roll);
 void sl_one_card_clear(struct sl_one_card *c);
 
-/* Return a bit mask of the keepers whose folder is inside a card on this machine. */
-uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v);
+/* Return a bit mask of the keepers whose folder is inside a card on this machine.
+ * `unreachable` receives the folder keepers that could not be opened. */
+uint32_t sl_vault_in_cards(const struct sl_os *os, const struct sl_vault *v, uint32_t *unreachable);
 
 /* sl_vault_recall() returns the earlier verification results for a roll (audit/audit.h), minus
  * anything that the keepers no longer list. */

@@ -595,7 +595,9 @@ static bool is_in_vain(const struct hunt *h)
 
 static struct hunt h;
 
-static const uint64_t ONCE_WRONG = 27008; /* run each time, behind the others */
+static const uint64_t ONCE_WRONG[] = { 27008, 1518 }; /* run each time, after the others */
+
+#define ONCE_WRONG_COUNT (sizeof ONCE_WRONG / sizeof *ONCE_WRONG)
 
 static void production__is_founded_once(void)
 {
@@ -641,10 +643,12 @@ static void safe__is_never_said_wrongly(void)
     uint64_t on_card = 0, vain = 0, hoped = 0, daemons = 0, safe_there = 0, lost = 0, opened = 0;
 
     h.loud = one > 0;
-    for (uint64_t i = 0, more = one > 0 ? 0 : 1 + HUNT_CLEARS; i < runs + more; i++) {
+    for (uint64_t i = 0, more = one > 0 ? 0 : ONCE_WRONG_COUNT + HUNT_CLEARS; i < runs + more;
+         i++) {
         int before = check_failures;
-        hunt_clear.wanted = i > runs || hunt_number("CLEARS", 0) > 0;
-        begin_world(&h, one > 0 ? one : i == runs ? ONCE_WRONG : first + i);
+        bool clears = i >= runs + ONCE_WRONG_COUNT;
+        hunt_clear.wanted = clears || hunt_number("CLEARS", 0) > 0;
+        begin_world(&h, one > 0 ? one : i >= runs && !clears ? ONCE_WRONG[i - runs] : first + i);
         bool said = lives_until_safe(&h);
         lives += h.life + 1;
         hoped += is_in_vain(&h) || hunt_card_is_spoilt(h.seed) ? 0 : h.life + 1;

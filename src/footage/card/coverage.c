@@ -153,11 +153,10 @@ static bool see_beside(void *who, const struct sl_os_entry *name)
     return true;
 }
 
-enum way { WAY_UP, WAY_ENDS, WAY_LOST };
+enum way { WAY_UP, WAY_ENDS, WAY_LOST, WAY_CLOSED };
 
-/* Open the folder above, at the top of the file system none. One whose way is closed to us ends it
- * as well: no card has such folders, shared disks do. */
-static enum way go_up(const struct sl_os *os, int fd, struct sl_fd *ret)
+/* Opens the parent folder, unless this is the top of the file system. */
+static enum way try_up(const struct sl_os *os, int fd, struct sl_fd *ret)
 {
     SL_AUTO_FD up = { os, -1 };
     struct stat mine, above;
@@ -166,7 +165,7 @@ static enum way go_up(const struct sl_os *os, int fd, struct sl_fd *ret)
         return WAY_LOST;
     up.fd = os->open(os->self, fd, "..", O_PATH | O_DIRECTORY, 0, 0);
     if (up.fd < 0)
-        return errno == EACCES ? WAY_ENDS : WAY_LOST;
+        return errno == EACCES ? WAY_CLOSED : WAY_LOST;
     if (os->fstat(os->self, fd, &mine) != 0 || os->fstat(os->self, up.fd, &above) != 0)
         return WAY_LOST;
     if (mine.st_dev != above.st_dev || mine.st_ino == above.st_ino)
@@ -174,6 +173,14 @@ static enum way go_up(const struct sl_os *os, int fd, struct sl_fd *ret)
     *ret = up;
     up.fd = -1;
     return WAY_UP;
+}
+
+/* Treats a parent that is closed to us as the top: shared disks have such folders, cards do not. */
+static enum way go_up(const struct sl_os *os, int fd, struct sl_fd *ret)
+{
+    enum way way = try_up(os, fd, ret);
+
+    return way == WAY_CLOSED ? WAY_ENDS : way;
 }
 
 /* Which of the names above is the folder's, and is it a card's top? A folder that we may not list
@@ -274,20 +281,40 @@ static bool see_top(void *who, const struct sl_os_entry *name)
            (!is_like("*.RDM", name->name) && is_top(in->os, in->folder, name->name));
 }
 
-/* Where the way up breaks off (a card is being pulled out) nobody knows better. */
+static bool may_hold(const struct sl_os *os, int folder, const char *name)
+{
+    SL_AUTO_FD fd = { os, os->open(os->self, folder, name, O_PATH | O_DIRECTORY, 0, STAY_HERE) };
+
+    return fd.fd >= 0 || (errno != ENOENT && errno != ENOTDIR && errno != EXDEV && errno != ELOOP);
+}
+
+/* A folder that we may enter but not list (/home on many servers) can still be asked by name. */
+static bool may_be_a_card(const struct sl_os *os, int folder)
+{
+    struct within in = { os, folder };
+    int found = each_name(os, folder, ".", see_top, &in);
+
+    if (found >= 0 || (errno != EACCES && errno != EPERM))
+        return found != 0;
+    for (size_t i = 0; i < sizeof TOPS / sizeof *TOPS; i++)
+        if (may_hold(os, folder, TOPS[i].name) && is_top(os, folder, TOPS[i].name))
+            return true;
+    return may_hold(os, folder, "PRIVATE") || may_hold(os, folder, "CLIP");
+}
+
+/* Only the top of the file system ends the search. The folder was opened by its full path, so a
+ * parent that refuses us now is a fault, and may be the card's. */
 bool sl_card_is_around(const struct sl_os *os, int folder)
 {
     SL_AUTO_FD at = { os, os->open(os->self, folder, ".", O_PATH | O_DIRECTORY, 0, 0) };
     SL_AUTO_FD up = { os, -1 };
 
     while (at.fd >= 0) {
-        struct within in = { os, at.fd };
-        int found = each_name(os, at.fd, ".", see_top, &in);
-        if (found > 0 || (found < 0 && errno != EACCES && errno != EPERM))
+        if (may_be_a_card(os, at.fd))
             return true;
-        enum way way = go_up(os, at.fd, &up);
+        enum way way = try_up(os, at.fd, &up);
         if (way != WAY_UP)
-            return way == WAY_LOST;
+            return way != WAY_ENDS;
         sl_fd_clear(&at);
         at.fd = up.fd;
         up.fd = -1;

@@ -23,9 +23,9 @@ struct sl_care_in {
     /* why a locked locker may be impossible to unlock; NULL or "": no known reason */
     const char *doubt;
     bool key_in_memory; /* this home has the only key, and is on a RAM disk (SAFE-23) */
-    /* Returns the keepers (bit i: keeper i) that are currently inside some card's folder. NULL:
-     * none. */
-    uint32_t (*in_cards)(const struct sl_os *os, const struct sl_vault *v);
+    /* Returns the keepers (bit i: keeper i) that are currently inside some card's folder, and
+     * reports those that it could not reach to find out. NULL: none. */
+    uint32_t (*in_cards)(const struct sl_os *os, const struct sl_vault *v, uint32_t *unreachable);
     /* for sl_care_recall: keepers (bit i: keeper i) that do not list all of the roll */
     uint32_t lacking;
     char (*again)[SL_ROLL_NAME_TEXT]; /* names of later rolls of the same card that are not safe */

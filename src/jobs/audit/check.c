@@ -152,7 +152,7 @@ static void name_roll(const struct care *c, const struct sl_roll *roll, struct s
 }
 
 /* All that there is, and each: also where nothing of it could be rebuilt to ask for. */
-static void sum_up(struct care *c, struct sl_checked *ret)
+static void sum_up(struct care *c, const struct sl_roll *roll, struct sl_checked *ret)
 {
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &ret->keepers[i];
@@ -161,6 +161,10 @@ static void sum_up(struct care *c, struct sl_checked *ret)
         k->on_card = (c->on_card >> i & 1) != 0;
         k->proved =
             !k->on_card && k->proved_shards == sl_care_wanted(c) && k->proved_slips == ret->entries;
+        if (k->proved && ((c->unplaced & ~roll->proved) >> i & 1) != 0) {
+            k->proved = false; /* it failed before we could rule out that it is on the card */
+            k->away = true;
+        }
         (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", c->trouble[i]);
         if (k->proved && !c->recalls)
             sl_proved_note(c->in->home, c->in->vault, &c->in->vault->keepers[i].id);
@@ -214,7 +218,7 @@ sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_c
         note_roll(c, roll);
     }
     c->on_card = sl_care_on_card(c, roll);
-    sum_up(c, ret);
+    sum_up(c, roll, ret);
 
     /* The verdict. */
     sl_care_look_at_spool(c);

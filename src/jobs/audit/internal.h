@@ -52,6 +52,7 @@ struct care { /* one run */
     uint64_t all;             /* total packs if they span several calls; 0: one call */
     uint32_t on_card;  /* keepers (bit i: keeper i) that are lost with the card, and never count */
     uint32_t in_cards; /* keepers found inside a card's folder */
+    uint32_t unplaced; /* keepers that were unreachable during that search */
     bool cards_looked;
     const char *task;
     sl_rc (*work)(struct care *c, struct hands *h, struct look *l, struct sl_err *err);

@@ -45,7 +45,7 @@ uint32_t sl_care_on_card(struct care *c, const struct sl_roll *roll)
     bool looks = c->in->in_cards != NULL && (!c->recalls || !c->cards_looked);
 
     if (looks)
-        c->in_cards = c->in->in_cards(c->in->os, c->in->vault);
+        c->in_cards = c->in->in_cards(c->in->os, c->in->vault, &c->unplaced);
     c->cards_looked = true;
     return known_here(c, roll).on_card | (c->in_cards & ~roll->proved);
 }
