@@ -75,6 +75,12 @@ def tests_of(build: Build, suite: str) -> list[dict]:
     return [test for test in tests if f"safelight:{suite}" in test["suite"]]
 
 
+def outputs_of(build: Build) -> dict[str, list[str]]:
+    """The files that each of meson's targets makes, by its id."""
+    targets = json.loads((build.folder / "meson-info/intro-targets.json").read_text("utf-8"))
+    return {target["id"]: target["filename"] for target in targets}
+
+
 class Runner:
     """Runs steps, from any thread, and counts their results."""
 
@@ -146,10 +152,10 @@ class Runner:
     def compile(self, build: Build, suite: str, more: Sequence[str] = ()) -> bool:
         """Build only what the tests of one suite need, and the targets in `more`."""
         targets = {"safelight", *more}
+        outputs = outputs_of(build)
         for test in tests_of(build, suite):
-            paths = map(pathlib.Path, test["cmd"])
-            targets |= {str(path.relative_to(build.folder)) for path in paths
-                        if path.is_relative_to(build.folder) and path != build.folder}
+            targets |= {str(pathlib.Path(file).relative_to(build.folder))
+                        for target in test["depends"] for file in outputs[target]}
         # At low priority, because tests that wait for a server have deadlines.
         return self.step(f"build {suite}", ["nice", "ninja", "-C", build.folder, "--quiet", "-k", 0,
                                             "-j", CORES + 1, *sorted(targets)])
