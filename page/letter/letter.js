@@ -48,7 +48,8 @@ function say() {
     /** @type {Object<string, string>} */
     const complaints = {
         "no-name": _("Write your name first."),
-        "no-reach": _("Write how we can reach you. We publish your name only if we can ask you to confirm."),
+        "no-reach":
+          _("Write how we can reach you. We publish your name only if we can ask you to confirm."),
         "long": _("This is too long. Make it shorter."),
         "sign": _("This contains a character that cannot be published. Use letters and digits."),
         "failed": _("This page has failed. Close it, open it again, and try once more."),

@@ -292,7 +292,7 @@ async function chooseFolder(more) {
         await lookAtFilm(folder);
     else
         tellUsage(() =>
-            _("This folder is not a release: it has no RELEASE.txt. Choose the folder that has that file."));
+            _("This folder is not a release: it has no RELEASE.txt. Choose one that has it."));
 }
 
 /** @param {File[]} more */

@@ -224,8 +224,8 @@ function askLastYes(plan) {
         keys.map((disk) => picture(disk, _("holds the key; store it elsewhere")))),
         big(say(_("Of the %s disks with the film, %s may be lost."), plan.keepers.length,
             plan.lost)),
-        keys.some((disk) => looksLike(disk, [...plan.keepers, ...keys])) &&
-            warning(_("A key may be on a partition of one of the other disks. Make sure that it is not.")),
+        keys.some((disk) => looksLike(disk, [...plan.keepers, ...keys])) && warning(
+            _("A key may be on a partition of another disk here. Make sure that it is not.")),
         diskWarnings(plan.keepers), soft(_("Nothing has been written yet.")),
         button("yes", _("Yes, create it"), () => done(1), "main"), back(done)]);
 }
@@ -243,11 +243,13 @@ async function wordsOnPaper(home) {
     const answer = left.exit === 0 ? await run("words", {}, home) : left;
     if (answer.exit !== 0)
         return trouble(() => _("The key has no copy yet"), answer).then(() => false);
+    const byHand = () =>
+        _("With one of the disks, it can restore the key. Write it by hand. Do not photograph it.");
     for (let mistaken = false; ; mistaken = true) {
         if (await question("words",
             (done) => [heading(_("Write this recovery phrase (24 words) on paper")),
             wrong(mistaken && _("Your paper has a mistake. Compare it word by word.")),
-            big(_("With one of the disks, it can restore the key. Write it by hand. Do not photograph it.")),
+            big(byHand()),
             make("ol paper words", { lang: "en", dir: "ltr" },
                 answer.words.map((/** @type {Told} */ one) => make("li", {}, one.word))),
             button("on", _("I have written it down"), done, "main"), back(done)]) === -1)
@@ -278,7 +280,7 @@ async function secondKey(home, chosen, passphrase = home.passphrase) {
                 home.disk && _("Leave the first one plugged in.")),
             shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(disk) }))),
             unmountedDisks(), some().some((disk) => looksLike(disk, [home.disk])) && warning(
-                _("A key may be on a partition of one of the other disks. Make sure that it is not.")),
+                _("A key may be on a partition of another disk here. Make sure that it is not.")),
             button("paper", _("I have no USB stick: use a recovery phrase"), () => done())]);
         if (to === undefined && await wordsOnPaper(home))
             return undefined;

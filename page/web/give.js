@@ -50,7 +50,8 @@ async function saveRoll(roll, key) {
 function askCard(refused) {
     return question("whose-card", (done) => [form("whose-card", () => done(typed("card")),
         heading(_("Who is the clip for?")),
-        big(_("You need the contact file that this person made in safelight.html and sent to you.")),
+        big(
+          _("You need the contact file that this person made in safelight.html and sent to you.")),
         refused && [wrong(_("That is not a valid contact file. Ask them to send it again.")),
             itSaid([refused.error?.split("\n")[0]])],
         field("card-file", _("Choose the contact file"), {

@@ -9,7 +9,10 @@
    theEnd */
 /* exported hear, isKnown, progressOf, run */
 
-/** @typedef {Object<string, any>} Told an object from --json or from the server */
+/**
+ * An object from --json (docs/reference/json.md) or from the server.
+ * @typedef {Object<string, any>} Told
+ */
 
 const world = {
     key: "", session: 0, plugs: -1, windows: 1, person: "", touched: false, ended: false,

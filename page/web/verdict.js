@@ -298,7 +298,7 @@ function safe(one, answer, allGreen) {
         confirmed &&
             make("p", {}, _("The production team has confirmed it. The laptop cannot check.")),
         make("p", {}, amber && !confirmed
-            ? _("The laptop cannot check that. Leave the tape on until the production team confirms it.")
+            ? _("The laptop cannot check. Leave the tape on until the production team confirms.")
             : [say(_("Does the tape say %s?"), one.name), " ",
                 _("Then take the tape off, and format the card in the camera.")])),
     amber && settle(one, answer), big(_("Write this on the card report:")),
