@@ -76,7 +76,7 @@ static void old_trustees__do_one_thing_after_the_other(void)
     CHECK_EQ(approve(&h, NULL, "t1"), SL_E_RETRY);
     CHECK_EQ(invite(&h, "t4"), SL_OK);
     CHECK_EQ(crew_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_RETRY);
-    CHECK(got.number == 0 && world_said(&h.c.w, "waits for t2"));
+    CHECK(got.number == 0 && world_said(&h.c.w, "waiting for t2"));
     CHECK(!has_share(&h, "t4"));
     CHECK_EQ(approve(&h, NULL, "t2"), SL_OK);
     CHECK_EQ(claim(&h, NULL, "t4", &got), SL_OK);

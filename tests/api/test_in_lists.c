@@ -379,7 +379,7 @@ static void restore__mixes_no_two_histories(void)
     CHECK_EQ(world_offload(&w, NULL, "A002", NULL), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK_EQ(world_restore(&w, NULL, "camera/A002", "back", NULL), SL_E_SYSTEM);
-    CHECK(world_said(&w, "restore roll 'A002' to a folder of its own"));
+    CHECK(world_said(&w, "restore roll 'A002' to a separate folder"));
     CHECK(world_same(&w, "card/CLIP", "back/CLIP"));
     CHECK_EQ(verify(&w, "back", "camera/A001", &m), SL_OK);
     CHECK(m.agreed == 2 && m.fresh == 0);

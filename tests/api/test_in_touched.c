@@ -397,7 +397,7 @@ static void offload__begins_afresh_where_a_system_changed_its_own(void)
     in_a_mac(&w);
     again_offload(&w, "A001", &v);
     CHECK_EQ(v.resumed_bytes, 0);
-    CHECK(world_said(&w, "a system changed its own files on the card"));
+    CHECK(world_said(&w, "an operating system changed its own files on the card"));
     again_comes_back(&w, "camera/A001~2", "card");
     world_end(&w);
 }

@@ -217,7 +217,7 @@ static void keeper__moves_to_no_place_of_another(void)
     } wrong[] = {
         { "k1", second, "found keeper 'k2' in", SL_E_MISSING },
         { "k1", world_path(&w, "bare"), "found no data of keeper 'k1' in", SL_E_MISSING },
-        { "k9", second, "there is: k1 k2 k3", SL_E_MISSING },
+        { "k9", second, "the keepers are: k1 k2 k3", SL_E_MISSING },
         { "k1", "@file", "reading the credentials of keeper 'k1'", SL_E_MISSING },
         { "k1", world_path(&w, "nowhere"), "nothing was changed", SL_E_RETRY },
     };

@@ -417,7 +417,7 @@ static void ls__shows_what_restore_would_bring(void)
     CHECK_EQ(list(&w, "camera/A001/CLIP/C000", false, &s), SL_E_MISSING);
     CHECK_EQ(list(&w, "camera/A003", false, &s), SL_E_MISSING);
     CHECK_EQ(list(&w, "wardrobe", false, &s), SL_E_MISSING);
-    CHECK(world_said(&w, "there is no locker 'wardrobe'"));
+    CHECK(world_said(&w, "there is no locker or roll called 'wardrobe'"));
     out_end(&w);
 }
 

@@ -131,8 +131,9 @@ static void panel__shows_the_card_its_stages_and_each_keeper(void)
     CHECK(strcmp(screen.at[2], "  read             70 B        0 B/s") == 0);
     CHECK(strcmp(screen.at[5], "  keeper-0         [##########--........]  50%") == 0);
     CHECK(strcmp(screen.at[6],
-                 "  keeper-1         [##----------........]  10%  away  4.0 MB waits") == 0);
-    CHECK(strcmp(screen.at[7], "  keeper-2         [##########--........]  50%  unproved") == 0);
+                 "  keeper-1         [##----------........]  10%  unreachable  4.0 MB waiting") ==
+          0);
+    CHECK(strcmp(screen.at[7], "  keeper-2         [##########--........]  50%  unverified") == 0);
     CHECK_EQ(screen.lines, 8);
 }
 

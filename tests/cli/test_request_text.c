@@ -31,7 +31,7 @@ static void request_text__says_who_asks_for_what_and_why(void)
     struct sl_request_line line = plain();
 
     CHECK(says(&line, "'Editor' asks to unlock locker 'camera'\n"));
-    CHECK(says(&line, "why: the cut\n"));
+    CHECK(says(&line, "reason: the cut\n"));
     CHECK(says(&line, "verification code (request): abandon ability able about above zoo\n"));
     CHECK(says(&line, "in numbers: 1 2 3 4 5 2048\n"));
     CHECK(says(&line, "the request has no date; it does not expire\n"));
@@ -102,8 +102,8 @@ static void request_text__repeats_no_control_character(void)
 {
     struct sl_request_line line = plain();
 
-    line.reason = "a\n  why: nothing\033[2K\r\xe2\x80\xae\xff";
-    CHECK(says(&line, "why: a\\x0a  why: nothing\\x1b[2K\\x0d"));
+    line.reason = "a\n  reason: nothing\033[2K\r\xe2\x80\xae\xff";
+    CHECK(says(&line, "reason: a\\x0a  reason: nothing\\x1b[2K\\x0d"));
     CHECK(!says(&line, "\033"));
     CHECK(!says(&line, "\r"));
     CHECK(!says(&line, "\xff"));

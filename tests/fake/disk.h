@@ -86,7 +86,8 @@ static inline struct disk_bytes *disk_bytes_new(size_t room)
     }
     if (b == NULL)
         b = aligned_alloc(64, (sizeof *b + room + 63) / 64 * 64);
-    disk_must(b != NULL);
+    if (b == NULL)
+        abort();
     b->refs = 1;
     b->len = 0;
     b->room = room;
@@ -149,6 +150,8 @@ static inline void disk_names_copy(struct disk_names *to, const struct disk_name
         disk_must(to->at != NULL);
         to->room = from->room;
     }
+    if (from->count > 0 && to->at == NULL)
+        abort();
     if (from->count > 0)
         memcpy(to->at, from->at, from->count * sizeof *to->at);
     to->count = from->count;

@@ -117,10 +117,10 @@ static void founding__refuses_each_damaged_field(void)
         { "BODY-2 a locker more", AT_LOCKERS, 2, "is incomplete" },
         { "BODY-5 care's recipient altered", AT_CARE + 20, 'b', "recipient" },
         { "BODY-5 care's recipient too short", AT_CARE, 61, "recipient" },
-        { "BODY-3 keeper without alias", AT_KEEPER + 17, 0, "alias" },
-        { "BODY-3 alias too long", AT_KEEPER + 17, 65, "alias" },
-        { "BODY-3 alias not UTF-8", AT_KEEPER + 18, 0xff, "alias" },
-        { "BODY-3 NUL in an alias", AT_KEEPER + 19, 0, "alias" },
+        { "BODY-3 keeper without alias", AT_KEEPER + 17, 0, "keeper's name" },
+        { "BODY-3 alias too long", AT_KEEPER + 17, 65, "keeper's name" },
+        { "BODY-3 alias not UTF-8", AT_KEEPER + 18, 0xff, "keeper's name" },
+        { "BODY-3 NUL in an alias", AT_KEEPER + 19, 0, "keeper's name" },
         { "BODY-3 address too long", AT_KEEPER + 18 + 5 + 1, 0x10, "address" },
     };
     static struct sl_founding f, back;
@@ -237,7 +237,7 @@ static void founding__refuses_each_damaged_field_of_its_quorum(void)
         { "BODY-15 t and m of another length", 2 + 14, 1, "quorum data, which is wrong for" },
         { "BODY-16 fewer named than are in it", 2 + 180, 2, "extra bytes at the end" },
         { "BODY-16 17 trustees", 2 + 180, 17, "17 trustees" },
-        { "BODY-3 no alias", 2 + 181, 0, "alias" },
+        { "BODY-3 no alias", 2 + 181, 0, "trustee's name" },
         { "BODY-5 recipient altered", 2 + 181 + 4 + 20, '1', "recipient" },
     };
     static struct sl_founding f, back;

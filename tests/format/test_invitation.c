@@ -133,7 +133,7 @@ static void invitation__has_keepers_enough_and_none_twice(void)
     struct people s;
     static uint8_t words[SL_ACCESS_MAX + 1];
     static const char *const says[] = {
-        "it must have more than 2", "twice", "twice", "twice", "are invalid", "over"
+        "it must have more than 2", "twice", "twice", "twice", "are invalid", "the limit is 3072"
     };
 
     for (size_t i = 0; i < sizeof says / sizeof *says; i++) {

@@ -146,8 +146,8 @@ static void part__refuses_each_damaged_field(void)
         { "PART-4 name not UTF-8", AT_NAME, 0xff, "name" },
         { "PART-5 a pack more", AT_PACK_COUNT, 4, "is incomplete" },
         { "PART-5 a pack fewer", AT_PACK_COUNT, 2, "extra bytes at the end" },
-        { "PART-6 packs that fall", AT_NAME + 4, 103, "rise" },
-        { "PART-6 packs too far apart", AT_NAME + 4 + 1, 1, "rise" },
+        { "PART-6 packs that fall", AT_NAME + 4, 103, "ascending order" },
+        { "PART-6 packs too far apart", AT_NAME + 4 + 1, 1, "ascending order" },
         { "PART-7 header a byte shorter", AT_NAME + 4 + 24, 167, "" },
         { "PART-7 header's first byte", AT_NAME + 4 + 26, 'A', "age header" },
         { "PART-8 manifest past the pack", AT_OFFSET + 3, 1, "outside" },
@@ -156,7 +156,7 @@ static void part__refuses_each_damaged_field(void)
         { "PART-8 manifest's end wraps", AT_BYTES + 7, 0xff, "outside" },
         { "PART-8 no manifest", AT_BYTES, 0, "no manifest" },
         { "PART-9 manifest over 16 MiB", AT_RAW + 3, 1, "when uncompressed" },
-        { "PART-13 first part with one before", AT_NUMBER, 0, "before" },
+        { "PART-13 first part with one before", AT_NUMBER, 0, "link to the previous part" },
     };
     struct sl_part p, back = { .epoch = 77 };
 

@@ -190,8 +190,14 @@ static void card__says_what_is_wrong_with_it(void)
         "age1qqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqqq5cu47z";
     char capitals[SL_AGE_RECIPIENT_TEXT];
     struct said good = true_card(), bad[8];
-    const char *says[] = { "begin",  "version 2", "suite 2",   "does not begin with that prefix",
-                           "secret", "too short", "everybody", "age1" };
+    const char *says[] = { "begin",
+                           "version 2",
+                           "suite 2",
+                           "does not begin with that prefix",
+                           "secret",
+                           "too short",
+                           "anyone could decrypt",
+                           "age1" };
 
     (void)snprintf(capitals, sizeof capitals, "%s", ana_recipient);
     for (char *c = capitals; *c != '\0'; c++)

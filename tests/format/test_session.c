@@ -111,7 +111,7 @@ static void session__refuses_each_damaged_field(void)
         { "SESSION-4 as many as needed", AT_NEED, 3, "has 3 in total" },
         { "SESSION-1 a seat more than there is", AT_COUNT, 4, "is incomplete" },
         { "SESSION-1 a seat fewer", AT_COUNT, 2, "extra bytes at the end" },
-        { "SESSION-4 over the limit", AT_COUNT, 33, "has 33 in total" },
+        { "SESSION-4 over the limit", AT_COUNT, 33, "has 33 keepers, over the limit" },
         { "SESSION-5 shard twice", AT_SEATS + SEAT + 16, 0, "twice" },
     };
     struct sl_session s, back = { .need = 77 };

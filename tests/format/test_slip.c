@@ -258,7 +258,7 @@ static void judge__refuses_another_sessions_explanation(void)
     sl_session_certify(&other, &author);
     e.session_block.len = 0;
     CHECK_EQ(sl_session_write(&other, &e.session_block, NULL), SL_OK);
-    judged(&e, SL_E_BROKEN, "certified");
+    judged(&e, SL_E_BROKEN, "not signed by the author that it names");
     sl_secret_free(author.bytes);
     clear_entry(&e);
 }

@@ -366,7 +366,7 @@ static void open__trusts_no_certificate_that_expired_or_is_for_another_name(void
         if (!with_apache(kinds[i]))
             return;
         CHECK_EQ(go(&by_ca, &k, &err), SL_E_REFUSED);
-        CHECK(says(&err, "asking keeper 'davs://127.0.0.1:"));
+        CHECK(says(&err, "accessing keeper 'davs://127.0.0.1:"));
         CHECK(k == NULL);
         CHECK_EQ(go(&by_pin, &k, &err), SL_OK); /* that one and no other, whatever it says */
     }
@@ -455,7 +455,7 @@ static void open__takes_no_server_that_cannot_be_a_keeper(void)
         struct sl_keeper *k = NULL;
         struct sl_err err = { 0 };
         CHECK_EQ(go_fake(fake_url(bad[i].kind), 1, &k, &err), bad[i].rc);
-        CHECK(says(&err, bad[i].said) && says(&err, "asking keeper 'dav://127.0.0.1:"));
+        CHECK(says(&err, bad[i].said) && says(&err, "accessing keeper 'dav://127.0.0.1:"));
         CHECK(strstr(err.text, "geheim") == NULL);
         CHECK(k == NULL);
     }
@@ -482,7 +482,7 @@ static void put__says_why_a_server_does_not_take_it(void)
         if (k == NULL)
             continue;
         CHECK_EQ(object_put(k, &o, 0, &err), bad[i].rc);
-        CHECK(says(&err, bad[i].said) && says(&err, "asking keeper 'dav://127.0.0.1:"));
+        CHECK(says(&err, bad[i].said) && says(&err, "accessing keeper 'dav://127.0.0.1:"));
         CHECK_EQ(sl_keeper_list(k, SL_OBJECT_FULL, see, &fulls, NULL, NULL), SL_OK);
         CHECK_EQ(fulls.others, 0);
     }

@@ -272,7 +272,7 @@ static void s3__believes_no_list_that_lies(void)
         { "list-foreign", "", SL_OK, 1, 7 },
         { "list-others", "outside the requested prefix", SL_E_BROKEN, 0, 0 },
         { "list-pages", "", SL_OK, 5, 0 },
-        { "denied", "may not list", SL_E_REFUSED, 0, 0 },
+        { "denied", "do not have permission to list", SL_E_REFUSED, 0, 0 },
         { "all200", "did not return the requested list", SL_E_BROKEN, 0, 0 },
     };
 

@@ -288,7 +288,7 @@ static void put__says_that_the_server_is_away(void)
         return;
     CHECK_EQ(server("stop"), 0);
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, "asking keeper 'sftp://") != NULL);
+    CHECK(strstr(err.text, "accessing keeper 'sftp://") != NULL);
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_RETRY);
     CHECK_EQ(server("start"), 0);
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);

@@ -139,12 +139,18 @@ static void share__refuses_each_damaged_field(void)
         size_t offset, count;
         uint8_t byte;
     } damage[] = {
-        { "does not begin", 7, 1, 'X' },       { "version 2", 8, 1, 2 },
-        { "suites 2", AT_SUITE, 1, 2 },        { "number: 0", AT_NUMBER, 1, 0 },
-        { "number: 4", AT_NUMBER, 1, 4 },      { "0 of 3", AT_SHARE_NEED, 1, 0 },
-        { "4 of 3", AT_SHARE_NEED, 1, 4 },     { "2 of 17", AT_SHARE_COUNT, 1, 17 },
-        { "not zero", AT_ZERO, 1, 1 },         { "not zero", AT_ZERO + 2, 1, 1 },
-        { "is not secret", AT_SECRET, 32, 0 }, { "its value is out of range", AT_SECRET, 32, 0xff },
+        { "does not begin", 7, 1, 'X' },
+        { "version 2", 8, 1, 2 },
+        { "suites 2", AT_SUITE, 1, 2 },
+        { "number: 0", AT_NUMBER, 1, 0 },
+        { "number: 4", AT_NUMBER, 1, 4 },
+        { "0 of 3", AT_SHARE_NEED, 1, 0 },
+        { "4 of 3", AT_SHARE_NEED, 1, 4 },
+        { "2 of 17", AT_SHARE_COUNT, 1, 17 },
+        { "not zero", AT_ZERO, 1, 1 },
+        { "not zero", AT_ZERO + 2, 1, 1 },
+        { "contains no secret", AT_SECRET, 32, 0 },
+        { "its value is out of range", AT_SECRET, 32, 0xff },
     };
     struct sl_secret *b = NULL;
     struct sl_share back = { .epoch = 77 };

@@ -123,7 +123,7 @@ static void post__of_a_card_survives_mail(void)
 /* QUORUM-28: the checksum is over the kind too. */
 static void post__of_one_kind_is_not_read_as_another(void)
 {
-    static const char *const names[] = { "a request", "an answer", "a card",
+    static const char *const names[] = { "a request", "an answer", "a contact file",
                                          "the second part of a request" };
     static const char *const lines[] = { "REQUEST", "ANSWER", "CARD", "LOCKER" };
 
@@ -131,7 +131,7 @@ static void post__of_one_kind_is_not_read_as_another(void)
         for (enum sl_post_kind want = 0; want < SL_POST_KINDS; want++) {
             SL_AUTO_CLEAR(buf) text = sl_buf_upto(LETTER_MAX), got = sl_buf_upto(LETTER_MAX);
             struct sl_err err = { 0 };
-            char sentence[64], body[64] = "", forged[256];
+            char sentence[96], body[64] = "", forged[256];
             if (is == want)
                 continue;
             CHECK_EQ(sl_post_write(is, view_text("some bytes"), &text, NULL), SL_OK);

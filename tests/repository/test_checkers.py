@@ -21,7 +21,7 @@ READER = ("sl_rc sl_x_read(struct sl_view in)\n{\n    struct sl_cur c = sl_cur_o
           "    return sl_x(&c);\n}\n")
 PYTHON, SHELL = "def a(b: int) -> int:\n    return b\n", "#!/bin/sh\n"
 WAYS = {"ARCHITECTURE.md": "| `sl_a()` | `a/a.c` | what it decides |\n",
-        "src/a/a.c": HEAD + "static sl_rc sl_a(int a,\n                  int b)\n{\n    ;\n}\n"}
+        "src/l/a/a.c": HEAD + "static sl_rc sl_a(int a,\n                  int b)\n{\n    ;\n}\n"}
 CITED = {"docs/format/x.md": "**X-1** a\n", "tests/a/test_a.c": HEAD + "/* X-1 */\n"}
 
 # (checker, what it must notice: a part of what it says; None where it must be content, files)
@@ -84,11 +84,13 @@ FAULTS = [
     ("headers", "does not compile alone", {"src/a/a.h": HEAD + "#pragma once\nuint8_t a;\n"}),
     ("headers", "does not compile alone", {"src/a/a.h": HEAD + "struct sl_a {\n    int a;\n};\n"}),
     ("references", None, WAYS),
-    ("references", "sl_a() is not in a/a.c", WAYS | {"src/a/a.c": HEAD + "int b = sl_a(1, 2);\n"}),
+    ("references", "sl_a() is not in a/a.c",
+     WAYS | {"src/l/a/a.c": HEAD + "int b = sl_a(1, 2);\n"}),
     ("references", "names no function", {"ARCHITECTURE.md": "Read it all.\n"}),
     ("references", None,
-     WAYS | {"src/a/b.h": HEAD + "/* a.c, a/a.c, src/a/a.c, linux/x.h, a.c.in */\n"}),
-    ("references", "b.h:6: there is no a.c", WAYS | {"src/b/b.h": HEAD + "/* See\n * a.c. */\n"}),
+     WAYS | {"src/l/a/b.h": HEAD + "/* a.c, a/a.c, src/l/a/a.c, linux/x.h, a.c.in */\n"}),
+    ("references", "b.h:6: there is no a.c",
+     WAYS | {"src/l/b/b.h": HEAD + "/* See\n * a.c. */\n"}),
     ("references", "there is no a/b.c", WAYS | {"tests/b.c": HEAD + "/* as a/b.c says */\n"}),
     ("fuzz", None, {"src/a/a.c": HEAD + READER, "tests/a/corpus_x/one": "1",
                     "tests/a/fuzz_x.c": HEAD + "sl_x_read(v);\n",

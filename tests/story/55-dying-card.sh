@@ -68,7 +68,7 @@ open("parted.img", "r+b").write(table)' && loop=$(losetup -f --show parted.img) 
 that "card__has_two_partitions" parted
 one_alone() {
     "$SAFELIGHT" --home on-set offload p1.on --to camera --roll B001 >.heard 2>&1
-    is $? 7 && grep -qF "the card has another partition, ${loop##*/}p2 of 51.2 MB" .heard
+    is $? 7 && grep -qF "the card has another partition, ${loop##*/}p2 (51.2 MB)" .heard
 }
 that "offload__of_one_partition_is_not_safe" one_alone
 both() {

@@ -100,7 +100,6 @@ COMMANDS = {
     "restore": ("camera/A new", ALL),
     "say": ("text.txt", ALL),
     "scrub": ("missing --out new", NOTHING),
-    "seal": ("-p -o new text.txt", {PASSPHRASE}),
     "send": ("", ALL),
     "status": ("", ALL),
     "trustee accept": ("text.txt --yes", PERSON),
@@ -109,7 +108,6 @@ COMMANDS = {
     "trustee show": ("ana.card", NOTHING),
     "trustee verify": ("", ALL),
     "trustee voice": ("--out new", ALL),
-    "unseal": ("-o new sealed.age", {PASSPHRASE}),
     "version": ("", NOTHING),
     "voice": ("--out new", ALL),
     "web": ("missing", NOTHING),  # opens no key: tests/web/ checks what it passes on
