@@ -84,6 +84,7 @@ foreach line : fs.read('tools/modules.txt').split('\n')
     unit_tests = [] # fast: in ./check --quick, in ./check, and again under ASan
     main_tests = [] # in ./check
     long_tests = [] # in ./check --all
+    fault_tests = [] # in ./check --all: long series of injected faults
     asan_tests = [] # in ./check --all, under ASan
     tsan_tests = [] # in ./check --all, under TSan; may be in another list too
     unfilled = []   # of all these, the ones whose buffers are too large for heap_fill
@@ -91,19 +92,20 @@ foreach line : fs.read('tools/modules.txt').split('\n')
     subdir('tests' / module)
     suites_of = {}
     foreach row : [[unit_tests, ['unit', 'main', 'asan']], [main_tests, ['main']],
-                   [long_tests, ['long']], [asan_tests, ['asan']], [tsan_tests, ['tsan']]]
+                   [long_tests, ['long']], [fault_tests, ['faults']], [asan_tests, ['asan']],
+                   [tsan_tests, ['tsan']]]
       foreach name : row[0]
         suites_of += { name: suites_of.get(name, []) + row[1] }
       endforeach
     endforeach
     foreach name, suites : suites_of
-      simulator = module == 'api' and name in long_tests and name in unfilled
+      simulator = name in fault_tests or (name in long_tests and name in unfilled)
       exe = executable('test_' + module + '_' + name, 'tests' / module / 'test_' + name + '.c',
         include_directories: ['tests'], dependencies: module_dep[module],
         c_args: simulator ? [] : unoptimised)
       test_programs += { module + ' ' + name: exe }
-      test(module + ' ' + name, exe, protocol: 'tap', timeout: 1200, suite: suites,
-        priority: simulator ? 100 : 0, # the longest start first
+      test(module + ' ' + name, exe, protocol: 'tap', timeout: simulator ? 3000 : 1200,
+        suite: suites, priority: simulator ? 100 : 0, # the longest start first
         env: {'SL_SOURCE': meson.current_source_dir(),
               'SAFELIGHT': meson.project_build_root() / 'safelight',
               'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill})

@@ -70,16 +70,24 @@ def sanitizers_and_linters(runner: Runner) -> None:
                              CACHE / "tidy", GCC.folder, ASAN.folder])
 
 
+def install_second_tier() -> None:
+    """Called only after the first tier, so that a bare system proves that tier's package list."""
+    if subprocess.run([TOOLS / "need.sh", "sanitizers", "all"], check=False).returncode != 0:
+        raise RuntimeError("the packages of the second tier could not be installed")
+
+
 def second_tier(runner: Runner) -> None:
-    """Everything else. Three queues run side by side, so that waiting tests leave no core idle."""
-    if not (runner.compile(GCC, "long", ["benchmarks"]) and
+    """Everything else. Queues run side by side, so that waiting tests leave no core idle."""
+    if not (runner.compile(GCC, "faults") and runner.compile(GCC, "long", ["benchmarks"]) and
             runner.compile(GCC, "root", ["tests/net/dial"])):
         return
-    with concurrent.futures.ThreadPoolExecutor(3) as pool:
-        queues = [pool.submit(runner.test, GCC, "long", CORES + 1),
-                  pool.submit(runner.test, GCC, "root", 1),
-                  pool.submit(sanitizers_and_linters, runner)]
+    with concurrent.futures.ThreadPoolExecutor(4) as pool:
         try:
+            queues = [pool.submit(runner.test, GCC, "faults", CORES)]  # needs no other package
+            install_second_tier()
+            queues += [pool.submit(runner.test, GCC, "long", CORES + 1),
+                       pool.submit(runner.test, GCC, "root", 1),
+                       pool.submit(sanitizers_and_linters, runner)]
             for queue in queues:
                 queue.result()
         except BaseException:
@@ -95,10 +103,6 @@ def check(runner: Runner, chosen: argparse.Namespace) -> int:
         built = first_tier(runner, "unit" if chosen.quick else "main")
         if chosen.all and built:
             print(f"first tier done after {time.monotonic() - runner.began:.0f} s", flush=True)
-            # Installed only here, so that a bare system proves the first tier's package list.
-            if subprocess.run([TOOLS / "need.sh", "sanitizers", "all"],
-                              check=False).returncode != 0:
-                raise RuntimeError("the packages of the second tier could not be installed")
             second_tier(runner)
     except Exception:
         runner.tally.add("check", "runs to its end", "check", "fail", traceback.format_exc())

@@ -24,7 +24,7 @@ WORK = TOP / "build-check"
 CACHE = pathlib.Path(os.environ.get("SL_CHECK_MEMORY", WORK / "memory"))
 NOBODY = 65534  # the user nobody and the group nogroup, on every Debian
 CORES = os.cpu_count() or 1
-STEP_SECONDS_MAX = 3000
+STEP_SECONDS_MAX = 5000
 LINKER = "gold"  # links the hundreds of test programs four times as fast as the default
 SANITIZER_OPTIONS = {
     # Packs are large, so the default quarantine of 256 MiB would cost a third of the run time.

@@ -11,9 +11,10 @@ asan_tests = ['in_bad', 'in_hidden', 'in_reports', 'in_twice', 'in_part', 'in_ro
 tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send', 'holdings',
   'in_queue', 'quiet', 'in_sleep']
 long_tests = ['in_deceived', 'in_again_safe', 'in_card', 'out_hand_over', 'heirs_voice', 'out_long',
-  'one_key', 'out_liars', 'in_clips', 'in_last', 'buffers', 'in_faults', 'in_again_faults',
-  'in_hunt', 'in_kill', 'out_kill', 'out_memory', 'quorum_faults', 'homes', 'in_killed', 'in_many',
-  'in_again_many', 'in_hunt_lanes']
+  'one_key', 'out_liars', 'in_clips', 'in_last', 'buffers', 'out_memory', 'homes',
+  'in_many', 'in_again_many', 'in_hunt_lanes']
+fault_tests = ['in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
+  'in_again_faults']
 unfilled = ['in_clips', 'in_last', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes',
   'in_kill', 'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill',
   'out_subsets', 'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks',
