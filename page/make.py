@@ -60,7 +60,7 @@ MODULES = [
     "format/signing_bodies.c", "format/testimony.c", "home/identity.c",
     "home/passphrase_encryption.c", "home/passphrase_strength.c", "home/vault.c",
     "members/identity.c", "members/invitation_check.c", "members/signers_state.c",
-    "members/trusted_entries.c", "members/trustee_signing_key.c", "publish/joint_trustee.c",
+    "members/trusted_entries.c", "members/trustee_signing_key.c", "publish/joint_letter_trustee.c",
     "publish/letter_files.c", "quorum/answer.c", "quorum/armor.c", "quorum/combine.c",
     "quorum/dleq.c", "quorum/encoding.c", "quorum/locker_key.c", "quorum/locker_text.c",
     "quorum/motion.c", "quorum/request.c", "quorum/shamir.c", "signing/classify.c",

@@ -5,7 +5,7 @@
  */
 #include "base/message.h"
 #include "members/signers_state.h"
-#include "publish/joint_trustee.h"
+#include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 #include "quorum/armor.h"
 #include "signing/classify.h"

@@ -2,10 +2,10 @@
 sources = files(
   'accept.c',
   'age_keys.c',
-  'browse.c',
+  'random_access.c',
   'cards.c',
   'check.c',
-  'clear.c',
+  'clear_confirm.c',
   'disks.c',
   'entries.c',
   'hand_over.c',

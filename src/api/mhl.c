@@ -11,8 +11,8 @@
 #include "card/card.h"
 #include "card/read_first.h"
 #include "home/scratch.h"
+#include "mhl/add_generation.h"
 #include "mhl/check.h"
-#include "mhl/extend.h"
 
 #define PIECE_BYTES (1u << 20)
 /* Of 128 MiB: for what lists say; and for each of the lists that are sorted, of which a folder has

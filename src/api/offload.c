@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "api/clear.h"
+#include "api/clear_confirm.h"
 #include "api/report.h"
 #include "api/sibling_partitions.h"
 #include "base/message.h"

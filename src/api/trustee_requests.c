@@ -18,7 +18,7 @@
 #include "members/identity.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
-#include "publish/joint_trustee.h"
+#include "publish/joint_letter_trustee.h"
 #include "publish/trustee_texts.h"
 #include "quorum/answer.h"
 #include "trustees/motions.h"

@@ -5,7 +5,7 @@
  */
 #include "api/crew_inside.h"
 #include "format/signing_bodies.h"
-#include "home/notes.h"
+#include "home/request_notes.h"
 #include "home/secret_files.h"
 #include "members/signers_state.h"
 #include "publish/sign_text.h"

@@ -23,6 +23,7 @@
 #include "api/hunt_second.h"
 #include "fake/machine.h"
 #include "fake/near_keepd.h"
+#include "fake/plain_secrets.h"
 
 #define RUNS_MAX    2000u
 #define KEEPERS     4u
@@ -46,21 +47,6 @@ static const char *const PATHS[DISKS] = {
     "/keepers/1", "/keepers/2", "/keepers/3", "/keepers/4", "/card", "/on-set", "/abroad",
     "/back",      HUNT_SECOND,  "/copy",      "/people",    "/t1",   "/t2",     ("/" CREW_EDITOR)
 };
-
-/* Guarded memory takes half a dozen system calls a piece, which is a third of a journey here: in
- * this program secrets lie in plain memory. */
-void *sodium_malloc(size_t size);
-void sodium_free(void *at);
-
-void *sodium_malloc(size_t size)
-{
-    return malloc(size > 0 ? size : 1);
-}
-
-void sodium_free(void *at)
-{
-    free(at);
-}
 
 struct shape { /* of a production, and how it was founded */
     unsigned keepers, need;

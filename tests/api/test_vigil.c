@@ -5,7 +5,7 @@
  */
 #include "api/crew_inside.h"
 #include "format/signing_bodies.h"
-#include "home/notes.h"
+#include "home/request_notes.h"
 #include "journal/copies.h"
 #include "publish/sign_text.h"
 

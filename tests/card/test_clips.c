@@ -2,7 +2,7 @@
  *
  * Which clips have a small copy, and what that is called: each maker's card by its own rules.
  */
-#include "card/clips.h"
+#include "card/proxy_pairs.h"
 
 #include "check.h"
 

@@ -13,9 +13,9 @@
 #include "check.h"
 #include "fake/aside.h"
 #include "fake/folder.h"
+#include "mhl/add_generation.h"
 #include "mhl/check.h"
-#include "mhl/extend.h"
-#include "mhl/store.h"
+#include "mhl/save_generation.h"
 #include "mhl/text.h"
 
 static char scene_root[FOLDER_TEXT];

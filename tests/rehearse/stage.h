@@ -15,7 +15,7 @@
 
 #include "base/os.h"
 #include "check.h"
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 struct stage {
     const struct sl_os *os;

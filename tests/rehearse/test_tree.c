@@ -2,7 +2,7 @@
  *
  * Trees of the rehearsal's own folder are wiped whole, laid aside whole, and nothing else is.
  */
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 #include "base/own.h"
 #include "stage.h"

@@ -26,7 +26,7 @@ sources = files(
   'secret.c',
   'sign.c',
   'ssh_sign.c',
-  'start.c',
+  'library_init.c',
   'timestamp.c',
   'tls_pin.c',
   'verification_code.c',

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Internals of the net module. handle.c: handles and connection options; request.c: one request
- * with retries; attempt.c: one attempt and its libcurl callbacks; rate_limit.c: rate limits and
- * back-off; connect.c: raw TCP connections; outage.c: surviving network outages; errors.c: error
- * messages; address.c: URLs; sleep.c: detecting suspend.
+ * with retries; curl_callbacks.c: one attempt and its libcurl callbacks; rate_limit.c: rate limits
+ * and back-off; connect.c: raw TCP connections; tcp_tuning.c: surviving network outages; errors.c:
+ * error messages; address.c: URLs; detect_suspend.c: detecting suspend.
  */
 #pragma once
 

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'address.c',
-  'attempt.c',
+  'curl_callbacks.c',
   'connect.c',
   'errors.c',
   'handle.c',
-  'outage.c',
+  'tcp_tuning.c',
   'rate_limit.c',
   'request.c',
-  'sleep.c',
+  'detect_suspend.c',
 )

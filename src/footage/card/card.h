@@ -235,8 +235,8 @@ sl_rc sl_card_walk_whole(struct sl_card *card, uint8_t hash[SL_SHA256_BYTES],
 /* ---- files that clearing creates on a card (clear/clear.h) ----
  *
  * All are in the card's root. They count as fillers only if the marker file exists, or file number
- * 1, which replaces it briefly (clear/fill.c). Otherwise they are ordinary files, whatever they
- * contain. */
+ * 1, which replaces it briefly (clear/overwrite.c). Otherwise they are ordinary files, whatever
+ * they contain. */
 
 /* "FILL0000.BIN" with NUL: such a name takes the least directory space */
 #define SL_FILLER_NAME  13u

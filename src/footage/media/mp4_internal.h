@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The data that mp4.c collects from the fragments and mp4_index.c writes out, and helpers for
+ * The data that mp4.c collects from the fragments and mp4_index_write.c writes out, and helpers for
  * reading MP4 boxes. Internal to the media module.
  */
 #pragma once

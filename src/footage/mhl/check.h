@@ -21,9 +21,9 @@
 
 #include "card/card.h"
 #include "card/digests.h"
+#include "mhl/hash_table.h"
 #include "mhl/ignore.h"
 #include "mhl/manifest.h"
-#include "mhl/map.h"
 
 enum sl_mhl_finding {
     /* findings about files */

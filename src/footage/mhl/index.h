@@ -10,8 +10,8 @@
  */
 #pragma once
 
+#include "mhl/hash_table.h"
 #include "mhl/manifest.h"
-#include "mhl/map.h"
 
 /* Memory limit for one index's paths, digests and table slots. It allows about 800,000 files. */
 #define SL_MHL_BOOK_BYTES_MAX ((size_t)192 << 20)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Internal declarations shared by check and fill, in which several workers process packs one by one
- * (packs.c). Memory use is bounded by the shards being read and computed.
+ * (process_packs.c). Memory use is bounded by the shards being read and computed.
  */
 #pragma once
 

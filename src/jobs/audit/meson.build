@@ -6,7 +6,7 @@ sources = files(
   'fill.c',
   'other_offloads.c',
   'overview.c',
-  'packs.c',
+  'process_packs.c',
   'past_results.c',
   'verify.c',
 )

@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
-#include "journal/unsent.h"
+#include "journal/unsent_entries.h"
 #include "transfer/spool.h"
 
 /* ---- what waits in this home ---- */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The steps of clearing a card. medium.c checks and remounts the card; fill.c writes the zeros.
+ * The steps of clearing a card. medium.c checks and remounts the card; overwrite.c writes the
+ * zeros.
  *
  *   remount   shows that remounting works and no clip is open, before anything is deleted
  *   marker    an empty file in the root records that the card is being cleared

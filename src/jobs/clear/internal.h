@@ -30,7 +30,7 @@ struct clearing { /* the state of one run */
     uint64_t done, unsettled; /* zero bytes written; of these, not yet synced */
 };
 
-/* fill.c */
+/* overwrite.c */
 /* Requires that the card holds only the marker file. Fills all free space with zeros and every
  * directory slot of the root with a name, then deletes these files, the marker last. */
 sl_rc sl_clear_fill(struct clearing *c, struct sl_err *err);

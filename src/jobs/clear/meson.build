@@ -2,7 +2,7 @@
 sources = files(
   'clear.c',
   'confirm.c',
-  'fill.c',
+  'overwrite.c',
   'inspect.c',
   'medium.c',
 )

@@ -13,7 +13,7 @@
 #include "base/limits.h"
 #include "base/os.h"
 #include "context/context.h"
-#include "home/held_files.h"
+#include "home/deferred_removal.h"
 #include "net/net.h"
 
 struct sl {

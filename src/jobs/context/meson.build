@@ -14,7 +14,7 @@ sources = files(
   'quorum.c',
   'role_changes.c',
   'stall_warning.c',
-  'start.c',
+  'library_context.c',
   'stream.c',
   'testimony_author.c',
   'testimony_keys.c',

@@ -22,7 +22,7 @@
 #include "home/keys.h"
 #include "home/locker_keys.h"
 #include "home/lost_keepers.h"
-#include "home/notes.h"
+#include "home/request_notes.h"
 #include "home/swap.h"
 #include "journal/roles.h"
 #include "journal/rollback_check.h"

@@ -23,7 +23,7 @@
 #include "journal/write.h"
 #include "keeper/failure_domains.h"
 #include "keeper/keeper.h"
-#include "offload/generated.h"
+#include "offload/generated_files.h"
 #include "offload/hashing.h"
 #include "offload/mhl_manifests.h"
 #include "offload/offload.h"

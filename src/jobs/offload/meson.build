@@ -5,7 +5,7 @@ sources = files(
   'delivery.c',
   'encrypt.c',
   'facts.c',
-  'generated.c',
+  'generated_files.c',
   'hashing.c',
   'keeper_precheck.c',
   'memory.c',

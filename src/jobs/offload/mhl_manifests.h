@@ -12,7 +12,7 @@
 #include "card/digests.h"
 #include "mhl/check.h"
 #include "mhl/write.h"
-#include "offload/generated.h"
+#include "offload/generated_files.h"
 #include "verdict/verdict.h"
 
 #define SL_LISTS_SHOWN 5u /* findings reported in full; the rest are counted */

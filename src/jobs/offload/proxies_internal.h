@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "card/clips.h"
+#include "card/proxy_pairs.h"
 #include "card/virtual.h"
 #include "offload/proxies.h"
 

@@ -6,13 +6,13 @@
  *
  * The stored report is not translated, because a run that resumes in another language must produce
  * the same bytes. Only the information about clips (thumbnails.h) may differ between runs, so the
- * files of a report with clips are marked as varying (generated.h).
+ * files of a report with clips are marked as varying (generated_files.h).
  */
 #pragma once
 
 #include "card/camera.h"
 #include "card/content_hash.h"
-#include "offload/generated.h"
+#include "offload/generated_files.h"
 #include "offload/thumbnails.h"
 #include "report/report.h"
 #include "verdict/verdict.h"

@@ -11,7 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "card/clips.h"
+#include "card/proxy_pairs.h"
 #include "home/scratch.h"
 #include "pipeline/threads.h"
 

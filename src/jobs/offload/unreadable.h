@@ -7,7 +7,7 @@
 #pragma once
 
 #include "card/card.h"
-#include "offload/generated.h"
+#include "offload/generated_files.h"
 
 #define SL_BAD_MOST   4096u /* items recorded by name; further ones are only counted */
 #define SL_BAD_WINDOW (1u << 20)

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
-  'joint_answers.c',
-  'joint_folder.c',
-  'joint_make.c',
-  'joint_names.c',
-  'joint_trustee.c',
+  'joint_letter_answers.c',
+  'joint_letter_count.c',
+  'joint_letter_make.c',
+  'joint_letter_names.c',
+  'joint_letter_trustee.c',
   'letter_check.c',
   'letter_files.c',
   'release_check.c',

@@ -15,7 +15,7 @@
 #include "context/forward_entries.h"
 #include "format/signing_bodies.h"
 #include "members/trusted_entries.h"
-#include "publish/joint_trustee.h"
+#include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 #include "publish/release_compare.h"
 #include "publish/release_withdrawal.h"

@@ -249,7 +249,7 @@ bool sl_plan_stays(const struct restore *r, const struct plan_line *l);
 /* plan_join.c: adds the parts after *part to the plan, and sets *part to the last one added. */
 sl_rc sl_plan_join(struct restore *r, size_t *part, struct sl_err *err);
 
-/* plan_route.c */
+/* plan_pack_order.c */
 /* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
 sl_rc sl_plan_route(struct restore *r, struct sl_err *err);
 /* Finds the pack that holds an extent. SL_E_BROKEN: there is no such pack, or no keeper returns its
@@ -309,7 +309,7 @@ typedef bool sl_swap_try(void *who, const struct sl_gathered *g, const unsigned 
 bool sl_swap_search(const struct sl_gathered *g, unsigned need, sl_swap_try *opens, void *who,
                     unsigned *chosen);
 
-/* write.c, finish.c */
+/* write.c, verify_files.c */
 /* Returns true for a file that is entirely in one pack. Such a file is written only after its hash
  * is verified. */
 bool sl_line_is_small(const struct plan *p, const struct plan_line *l);

@@ -3,7 +3,7 @@
  * Combines several parts into one restore plan. At the end of a plan, cores and connections go idle
  * while everything waits for the disk, and footage has a part for every 64 packs. A plan therefore
  * absorbs the following parts while it stays small. Their packs are found like those of earlier
- * parts (plan_route.c), and a file split between two parts becomes one line.
+ * parts (plan_pack_order.c), and a file split between two parts becomes one line.
  *
  * Any unusual part is left for a plan of its own, which reports what is wrong.
  */
@@ -66,7 +66,8 @@ static sl_rc take_extents(struct plan *p, const struct plan *next, size_t own, s
     return SL_OK;
 }
 
-/* What the file's last line says counts. The hash at the cut is still compared, by finish.c. */
+/* What the file's last line says counts. The hash at the cut is still compared, by
+ * verify_files.c. */
 static void go_on(struct plan *p, struct plan_line *end, const struct plan_line *rest, size_t own)
 {
     struct plan_line whole = *rest;

@@ -3,10 +3,10 @@
  * Restores a roll, a few parts at a time. Their manifests determine what is wanted and what already
  * exists (plan.c, plan_join.c, dest.c). Their packs then pass through a pipeline:
  *
- *   want     selects the next pack that holds wanted data (plan_route.c)
+ *   want     selects the next pack that holds wanted data (plan_pack_order.c)
  *   fetch    decodes and decrypts any k valid shards (fetch.c, shard_search.c)
  *   write    writes large files to temporary files, in order (write.c)
- *   finish   checks the hash, sets mode and time, syncs, renames (finish.c, dest_rename.c)
+ *   finish   checks the hash, sets mode and time, syncs, renames (verify_files.c, dest_rename.c)
  */
 #include "restore/restore.h"
 

@@ -64,6 +64,6 @@ uint64_t sl_earlier_name(struct sl_view path);
 /* match.c */
 sl_rc sl_earlier_match(struct finding *f, struct sl_err *err);
 
-/* packs.c: fills `proved` in each element of `wanted`, removes from `files` those that too few
- * keepers hold, and sets *proved to the keepers that hold all remaining files. */
+/* check_old_packs.c: fills `proved` in each element of `wanted`, removes from `files` those that
+ * too few keepers hold, and sets *proved to the keepers that hold all remaining files. */
 sl_rc sl_earlier_prove(struct finding *f, uint32_t *proved, struct sl_err *err);

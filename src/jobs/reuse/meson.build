@@ -2,7 +2,7 @@
 sources = files(
   'candidates.c',
   'match.c',
-  'packs.c',
+  'check_old_packs.c',
   'reuse.c',
   'reverify.c',
 )

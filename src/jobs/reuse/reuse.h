@@ -7,8 +7,8 @@
  *
  *   known     index the complete files of the locker's rolls by size              candidates.c
  *   match     read and hash the card's files of those sizes                       match.c
- *   packs     verify and decrypt each old pack, and compare                       packs.c
- *   choose    keep the files that one set of k+1 disks holds                      packs.c
+ *   packs     verify and decrypt each old pack, and compare                       check_old_packs.c
+ *   choose    keep the files that one set of k+1 disks holds                      check_old_packs.c
  *   again     verify once more when an unfinished roll resumes                    reverify.c
  *
  * This requires a home that can read the locker and has the journal key. It runs before the offload

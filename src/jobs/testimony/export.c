@@ -14,7 +14,7 @@
 #include "testimony/export_output.h"
 #include "testimony/export_proof.h"
 #include "testimony/export_views.h"
-#include "testimony/majority.h"
+#include "testimony/withdrawal_majority.h"
 
 #define SHEET_MAX ((size_t)256 << 20)
 

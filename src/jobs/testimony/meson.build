@@ -6,7 +6,7 @@ check_c = custom_target('record_check_sh.c', input: 'check.sh', output: 'record_
 sources = files(
   'abuse_types.c',
   'add.c',
-  'api_view.c',
+  'public_struct.c',
   'assemble.c',
   'attachment_encrypt.c',
   'attachment_fetch.c',
@@ -23,7 +23,7 @@ sources = files(
   'find_by_id.c',
   'import_encrypted.c',
   'list_show.c',
-  'majority.c',
+  'withdrawal_majority.c',
   'read_entries.c',
   'review.c',
   'review_write.c',

@@ -10,8 +10,8 @@
 #include "home/lost_keepers.h"
 #include "journal/roles.h"
 #include "testimony/consent.h"
-#include "testimony/majority.h"
 #include "testimony/review_write.h"
+#include "testimony/withdrawal_majority.h"
 
 #define WORD_MAX 256u /* of an earlier sorting, in bytes: more may leave a withdrawal no room */
 

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "home/notes.h"
+#include "home/request_notes.h"
 
 _Static_assert(SL_SILENCE_BYTES_MAX <= SL_NOTED_BYTES_MAX, "a silence fits a note");
 

@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "base/hex.h"
-#include "home/notes.h"
+#include "home/request_notes.h"
 #include "home/secret_files.h"
 
 /* The oldest homes named a note by the ID: one is taken for the first request that has it. */

@@ -70,7 +70,7 @@ sources = files(
   'language.c',
   'letter_names.c',
   'member_list.c',
-  'only_key.c',
+  'only_key_warning.c',
   'output.c',
   'output_stderr.c',
   'person_trustee.c',

@@ -12,9 +12,9 @@
 #include "crypto/age.h"
 #include "crypto/secret.h"
 #include "rehearse/card_copy.h"
+#include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
 #include "rehearse/sample.h"
-#include "rehearse/tree.h"
 
 #define SOUND_BYTES 65536u /* of the one file of the other card */
 

@@ -14,7 +14,7 @@
 #include "base/message.h"
 #include "card/card.h"
 #include "card/read_first.h"
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 #define DEPTH_MAX   (SL_PATH_MAX / 2u + 1u) /* names of one byte */
 #define PIECE_BYTES (1u << 20)

@@ -13,8 +13,8 @@
 #include "base/message.h"
 #include "crypto/bech32.h"
 #include "crypto/secret.h"
+#include "rehearse/folder_tree.h"
 #include "rehearse/raid_tools.h"
-#include "rehearse/tree.h"
 
 #define IDENTITY_PREFIX "AGE-SECRET-KEY-"
 #define IDENTITY_CHARS  74u /* without NUL */

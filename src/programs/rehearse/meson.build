@@ -12,7 +12,7 @@ sources = files(
   'sample.c',
   'setup.c',
   'snapshot.c',
-  'tree.c',
+  'folder_tree.c',
   'unlock.c',
   'work_folder.c',
 )

@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
-#include "rehearse/tree.h"
 
 static void keeper_folder(unsigned number, char ret[64])
 {

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 /* ---- what is seen ---- */
 

@@ -12,8 +12,8 @@
 #include "base/message.h"
 #include "base/own.h"
 #include "card/card.h"
+#include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
-#include "rehearse/tree.h"
 
 #define FILM_BYTES (UINT64_C(64) << 20) /* read several times over: a larger clip takes too long */
 #define IN_VOICE   SL_IN_FESTIVAL "/VOICE.txt"

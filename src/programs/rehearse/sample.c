@@ -13,7 +13,7 @@
 
 #include "base/limits.h"
 #include "base/message.h"
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 #define SMALL_BYTES (64u << 20) /* everything but the big clip, rounded up generously */
 #define PIECE_BYTES (1u << 20)

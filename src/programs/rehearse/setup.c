@@ -10,8 +10,8 @@
 #include "base/err.h"
 #include "base/message.h"
 #include "base/own.h"
+#include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
-#include "rehearse/tree.h"
 
 #define SPEC_BYTES (SL_PATH_MAX + 64u)
 

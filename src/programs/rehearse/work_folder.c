@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "base/own.h"
+#include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
-#include "rehearse/tree.h"
 
 #define BENEATH_DEFAULT "/var/tmp" /* not /tmp, which is memory on many machines */
 #define PROBE_BYTES     8192u

@@ -19,7 +19,7 @@
 /* of the body, for the command's stdin: a pipe holds this much unread */
 #define WEB_INPUT_MAX   4096u
 
-struct web_errand { /* a job: one row of the table in jobs.c */
+struct web_errand { /* a job: one row of the table in job_table.c */
     const char *name;
     enum {
         WEB_KEYLESS = 1, /* runs without a kit or an existing home */
@@ -130,7 +130,7 @@ bool web_lies_on_a_disk(const struct web *w, const char *path);
  * replaced. */
 void web_look_at_disks(struct web *w);
 
-/* ---- jobs.c ---- */
+/* ---- job_table.c ---- */
 
 /* Fills in a run from a request, and writes its arguments, each NUL-terminated, to `words`. Returns
  * false if the request is not one that a window would make. */
@@ -138,7 +138,7 @@ bool web_errand_read(const struct web_asked *a, struct web_run *run, struct sl_b
 /* Returns whether no component of `path` is "..", so that it stays below its starting folder. */
 bool web_path_descends(const char *path);
 
-/* ---- runs.c ---- */
+/* ---- command_runs.c ---- */
 
 web_route web_run_begin, web_run_answer, web_run_stop, web_run_forget;
 /* Returns the run that a request names, if its window may see it. */

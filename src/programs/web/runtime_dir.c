@@ -15,7 +15,7 @@
 #include "base/message.h"
 #include "context/context.h"
 #include "crypto/secret.h"
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 #define TOKEN_BYTES   ((WEB_TOKEN_TEXT - 1) / 2)
 #define TURN_MS       20u

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'change_passphrase.c',
-  'held_files.c',
+  'deferred_removal.c',
   'home.c',
   'identity.c',
   'issued_pages.c',
   'kit.c',
   'locker_keys.c',
   'lost_keepers.c',
-  'notes.c',
+  'request_notes.c',
   'open_keeper.c',
   'passphrase.c',
   'passphrase_encryption.c',
@@ -20,7 +20,7 @@ sources = files(
   'signers_files.c',
   'state.c',
   'state_format.c',
-  'state_retired.c',
+  'state_after_verdict.c',
   'swap.c',
   'vault.c',
 )

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The file names and the lock of one roll's state, shared by state.c and state_retired.c.
+ * The file names and the lock of one roll's state, shared by state.c and state_after_verdict.c.
  */
 #pragma once
 

@@ -12,7 +12,7 @@ sources = files(
   'dir_list.c',
   'dir_write_test.c',
   'failure_domains.c',
-  'keep.c',
+  'keep_client.c',
   'keeper.c',
   'labels.c',
   'normalise_url.c',

@@ -2,7 +2,7 @@
  *
  * Tracks which entries authors have seen of each other. Every entry carries a list of heads. The
  * heads in a trusted entry name entries that must exist, whether or not a keeper returns them.
- * missing.c counts the absent ones.
+ * missing_entries.c counts the absent ones.
  */
 #include <assert.h>
 #include <stdlib.h>

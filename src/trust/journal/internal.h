@@ -102,10 +102,10 @@ struct journal_tables {
     struct sl_keyring *keys;
     struct sl_once once; /* interned seats and aliases of sessions */
     struct sl_places session_places;
-    struct sl_table later;         /* later_attempts.c: struct later_slip */
+    struct sl_table later;         /* retried_entries.c: struct later_slip */
     uint32_t attempts_taken;       /* stored entries with a body are accepted up to this attempt */
     bool later_attempts;           /* some session has `later_attempt` */
-    bool contested;                /* session_claims.c: some sessions share a key */
+    bool contested;                /* session_by_key.c: some sessions share a key */
     struct sl_places entry_places; /* used until `settled` */
     struct sl_table by_session;    /* of_session rows, sorted */
     struct sl_table firsts;  /* numbers: where each session begins in by_session, then the end */
@@ -122,7 +122,8 @@ struct journal_tables {
     struct sl_table seen;         /* numbers: all lists concatenated, as indices into `heads` */
     struct sl_places head_places;
     bool heads_forgotten;
-    struct sl_table named; /* missing.c; after counting, sorted by session without duplicates */
+    /* missing_entries.c: after counting, sorted by session without duplicates */
+    struct sl_table named;
     /* rolls.c: the rolls, and the concatenated indices of their parts */
     struct sl_table rolls, parts;
     struct sl_table earlier;      /* sl_part_earlier rows: references to earlier parts */
@@ -207,7 +208,7 @@ sl_rc sl_entry_keep_row(struct sl_journal *j, struct sl_journal_entry *e,
                         const union entry_row *row, struct sl_err *err);
 
 /* Return the index of a session, or session_count: the preferred session with this key, the first
- * one read with this key, and the one with this key and block hash (session_claims.c). */
+ * one read with this key, and the one with this key and block hash (session_by_key.c). */
 size_t sl_journal_session(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
 size_t sl_journal_first_claim(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
 size_t sl_journal_claim(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES],
@@ -297,7 +298,7 @@ sl_rc sl_journal_read_twin(struct sl_journal *j, size_t session, const struct op
 bool sl_journal_counts_part(const struct sl_journal_entry *e, bool revoked);
 
 /* Assemble the rolls from the entries (rolls.c). sl_journal_make_shut() does so for locked lockers,
- * for either trusted or revoked rolls (roll_locked.c). */
+ * for either trusted or revoked rolls (unreadable_rolls.c). */
 sl_rc sl_journal_make_rolls(struct sl_journal *j, struct sl_err *err);
 sl_rc sl_journal_make_shut(struct sl_journal *j, bool revoked, struct sl_err *err);
 
@@ -308,7 +309,7 @@ sl_rc sl_journal_roll_ends(const struct sl_journal *j, struct sl_roll *r, struct
 sl_rc sl_journal_list_roll(struct sl_journal *j, const struct sl_roll *r, struct sl_err *err);
 
 /* Returns the session by the same author whose roll this one resumes, or session_count
- * (roll_locked.c). */
+ * (unreadable_rolls.c). */
 size_t sl_journal_session_before(const struct sl_journal *j, size_t session);
 
 /* Computes the number of the roll that is written in this session (roll_number.c). */
@@ -352,14 +353,14 @@ typedef void seen_session(void *who, const struct sl_journal *j,
 void sl_journal_each_seen(const struct sl_journal *j, seen_session *each, void *who);
 /* sl_journal_name() records that `by` has seen head->number (at least 1) entries of a session, the
  * last with this hash. After all such calls, sl_journal_count_missing() counts the entries that no
- * keeper returned (missing.c). */
+ * keeper returned (missing_entries.c). */
 sl_rc sl_journal_name(struct sl_journal *j, const struct sl_head *head, size_t by,
                       struct sl_err *err);
 sl_rc sl_journal_count_missing(struct sl_journal *j, struct sl_err *err);
 
 struct sl_past {              /* what a home knows from earlier loads */
     struct sl_seen passed;    /* entries dropped by the flood limit: flood_skipped.c */
-    struct sl_seen doubted;   /* names that had wrong bytes: fetch_suspect.c */
+    struct sl_seen doubted;   /* names that had wrong bytes: suspect_names.c */
     struct sl_memory *memory; /* the cache, or NULL; the journal takes ownership */
     bool recalls;             /* read the fields of parts from the cache, and add new ones to it */
     struct sl_home *home;     /* home for temporary files, or NULL */
@@ -404,7 +405,7 @@ sl_rc sl_journal_take_named(struct sl_journal *j, struct sl_err *err);
 
 /* sl_journal_note_later() records an entry stored under a later attempt's name, and sets *waits if
  * it is deferred. After all others are read, sl_journal_ask_later() processes the deferred ones
- * (later_attempts.c). */
+ * (retried_entries.c). */
 struct later_slip {
     uint32_t keeper, row;
 };
@@ -416,7 +417,7 @@ sl_rc sl_journal_ask_later(struct sl_journal *j, const struct sl_reporter *voice
 
 /* sl_journal_doubt() marks names that must be read again even if their entry is known. After
  * keepers are compared, sl_journal_doubted() returns the names to mark next time, which the caller
- * clears (fetch_suspect.c). */
+ * clears (suspect_names.c). */
 void sl_journal_doubt(struct sl_journal *j, const struct sl_seen *before);
 sl_rc sl_journal_doubted(struct sl_journal *j, const struct sl_seen *before, struct sl_seen *ret,
                          struct sl_err *err);

@@ -45,7 +45,7 @@ struct sl_journal_session {
     struct sl_session_brief explained;
     struct sl_wrapped_key names, tags;
     uint8_t block[SL_SHA256_BYTES]; /* hash of the session block */
-    /* Links between sessions with the same key but different blocks (session_claims.c): the next
+    /* Links between sessions with the same key but different blocks (session_by_key.c): the next
      * one and, in the first of them, the one that the key alone refers to. Each is an index + 1, or
      * 0. */
     uint32_t next_claim, preferred;
@@ -125,7 +125,7 @@ struct sl_journal {
     const struct sl_vault *vault;
     size_t keeper_count, session_count, entry_count;
     /* Rolls are stored in three groups. First come those that this home can read, by locker and
-     * name. Next come those in lockers that it cannot read (roll_locked.c). Last come those,
+     * name. Next come those in lockers that it cannot read (unreadable_rolls.c). Last come those,
      * readable or not, that end with an entry by a revoked key: their author either was told that
      * the card is safe to format, or is a thief. These are shown, but nothing else depends on
      * them. */

@@ -2,7 +2,7 @@
  *
  * Compares the spool with the loaded journal, to find entries that no reachable keeper has.
  */
-#include "journal/unsent.h"
+#include "journal/unsent_entries.h"
 
 #include <stdlib.h>
 

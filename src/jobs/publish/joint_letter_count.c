@@ -3,7 +3,7 @@
  * Finds and counts the encrypted names for a joint letter in a folder. Implements `letter names`
  * for a person who only counts them.
  */
-#include "publish/joint_folder.h"
+#include "publish/joint_letter_count.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "context/files.h"
-#include "publish/joint_trustee.h"
+#include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 #include "publish/release_folder.h"
 #include "text/text.h"

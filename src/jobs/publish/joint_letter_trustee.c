@@ -3,7 +3,7 @@
  * A trustee's checks before signing a joint letter or its list of names, and before approving a
  * request to decrypt the names.
  */
-#include "publish/joint_trustee.h"
+#include "publish/joint_letter_trustee.h"
 
 #include <stdio.h>
 
@@ -11,7 +11,7 @@
 #include "format/signing_bodies.h"
 #include "home/secret_files.h"
 #include "members/trusted_entries.h"
-#include "publish/joint_folder.h"
+#include "publish/joint_letter_count.h"
 
 #define NOTE      "p-promise"
 #define NOTE_ROOM 160u

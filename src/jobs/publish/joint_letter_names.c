@@ -8,8 +8,8 @@
 
 #include "base/message.h"
 #include "context/files.h"
-#include "publish/joint_answers.h"
-#include "publish/joint_trustee.h"
+#include "publish/joint_letter_answers.h"
+#include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 
 #define ID_LEAST 4u

@@ -3,7 +3,7 @@
  * Copies, erases and walks folder trees inside the rehearsal's own folder, through the OS
  * abstraction. The raids and the comparison use it.
  */
-#include "rehearse/tree.h"
+#include "rehearse/folder_tree.h"
 
 #include <assert.h>
 #include <errno.h>

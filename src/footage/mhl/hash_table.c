@@ -3,7 +3,7 @@
  * A hash table in paged memory, with open addressing and at most half full. Each slot holds its
  * key's hash, so a lookup pages in only the matching key, and growing the table pages in none.
  */
-#include "mhl/map.h"
+#include "mhl/hash_table.h"
 
 #include <assert.h>
 #include <string.h>

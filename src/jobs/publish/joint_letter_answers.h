@@ -9,7 +9,7 @@
 #include <safelight/joint.h>
 
 #include "context/production.h"
-#include "publish/joint_folder.h"
+#include "publish/joint_letter_count.h"
 #include "signing/duplicate_names.h"
 
 #define SL_SIGNER_ID_BYTES 6u

@@ -2,7 +2,7 @@
  *
  * Keeps files open that are about to be removed, so that removing them does not wait for the disk.
  */
-#include "home/held_files.h"
+#include "home/deferred_removal.h"
 
 #include <fcntl.h>
 

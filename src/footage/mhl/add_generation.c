@@ -3,7 +3,7 @@
  * Adds a generation to each ASC MHL history during a check. It keeps a stack of the histories being
  * written, from the card's root down to the current folder.
  */
-#include "mhl/extend.h"
+#include "mhl/add_generation.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -12,7 +12,7 @@
 #include "base/message.h"
 #include "mhl/internal.h"
 #include "mhl/paths.h"
-#include "mhl/store.h"
+#include "mhl/save_generation.h"
 #include "mhl/text.h"
 
 struct one {                      /* what is written for one history */

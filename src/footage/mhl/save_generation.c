@@ -2,7 +2,7 @@
  *
  * Writes a new MHL generation to disk: first the manifest, then the chain, each atomically.
  */
-#include "mhl/store.h"
+#include "mhl/save_generation.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -3,7 +3,7 @@
  * Stores encrypted notes about requests and texts in the folder "asked", looked up by the item's
  * hash.
  */
-#include "home/notes.h"
+#include "home/request_notes.h"
 
 #include <stdio.h>
 #include <string.h>

@@ -3,7 +3,7 @@
  * Decrypts the names under a joint letter, and loads and stores each person's confirmation in the
  * home.
  */
-#include "publish/joint_answers.h"
+#include "publish/joint_letter_answers.h"
 
 #include <stdio.h>
 #include <stdlib.h>

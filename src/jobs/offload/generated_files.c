@@ -3,7 +3,7 @@
  * Presents generated files (MHL manifests, reports, recovered data) to the read and check stages as
  * if they were files on the card.
  */
-#include "offload/generated.h"
+#include "offload/generated_files.h"
 
 #include <assert.h>
 #include <stdio.h>

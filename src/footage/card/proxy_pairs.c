@@ -4,7 +4,7 @@
  * patterns; a match gives the original's path without its extension, which is looked up among all
  * files.
  */
-#include "card/clips.h"
+#include "card/proxy_pairs.h"
 
 #include <stdio.h>
 #include <stdlib.h>

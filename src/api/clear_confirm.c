@@ -4,7 +4,7 @@
  * clearing of a card that has no clips left. offload/clearing.c does the clearing that follows a
  * verdict.
  */
-#include "api/clear.h"
+#include "api/clear_confirm.h"
 
 #include <stdlib.h>
 #include <string.h>

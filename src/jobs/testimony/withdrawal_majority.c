@@ -3,13 +3,13 @@
  * Checks that more than half of the keepers hold a withdrawal of consent, and that an export has
  * read at least half of them.
  */
-#include "testimony/majority.h"
+#include "testimony/withdrawal_majority.h"
 
 #include <stdio.h>
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
-#include "journal/unsent.h"
+#include "journal/unsent_entries.h"
 
 #define REASON_TEXT 512u
 
