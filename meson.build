@@ -104,7 +104,7 @@ foreach line : fs.read('tools/modules.txt').split('\n')
         include_directories: ['tests'], dependencies: module_dep[module],
         c_args: simulator ? [] : unoptimised)
       test_programs += { module + ' ' + name: exe }
-      test(module + ' ' + name, exe, protocol: 'tap', timeout: simulator ? 3000 : 1200,
+      test(module + ' ' + name, exe, protocol: 'tap', timeout: name in fault_tests ? 3000 : 1200,
         suite: suites, priority: simulator ? 100 : 0, # the longest start first
         env: {'SL_SOURCE': meson.current_source_dir(),
               'SAFELIGHT': meson.project_build_root() / 'safelight',

@@ -98,7 +98,7 @@ function answerOf(text) {
 }
 
 /**
- * Have an errand of src/programs/web/job_table.c begun.
+ * Starts one of the jobs in src/programs/web/job_table.c.
  * @param {string} errand
  * @param {Object<string, string>} paths and names, as bytes; `text` is text
  * @param {Told} [key] a kit or a home, with its passphrase

@@ -3,7 +3,7 @@
 if 'cli' in module_dep
   foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter']
     test('page ' + page, find_program('test_' + page + '.py'), suite: 'long',
-      protocol: 'tap', timeout: 1800, priority: 50, depends: safelight,
+      protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
