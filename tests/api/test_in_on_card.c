@@ -58,6 +58,10 @@ static void nobody__counts_a_keeper_in_the_cards_folder(void)
             CHECK_EQ(told.verdict.proved, 1);
             CHECK(told.keepers[0].on_card && told.keepers[1].on_card && !told.keepers[2].on_card);
         }
+        world_must(chmod(world_path(&w, "card"), 0311) == 0, "card"); /* cannot be listed */
+        CHECK_EQ(again_check(&w, "A001", false, &told), SL_E_UNSAFE);
+        CHECK(told.keepers[0].on_card && told.keepers[1].on_card && !told.keepers[2].on_card);
+        world_must(chmod(world_path(&w, "card"), 0755) == 0, "card");
         if (check_failures != before)
             printf("# that was %s, offloaded %s\n", rows[i].given, rows[i].home);
         world_end(&w);
