@@ -104,11 +104,13 @@ foreach line : fs.read('tools/modules.txt').split('\n')
         include_directories: ['tests'], dependencies: module_dep[module],
         c_args: simulator ? [] : unoptimised)
       test_programs += { module + ' ' + name: exe }
+      # The first tier has run the fault simulator's first worlds.
+      later_worlds = module + ' ' + name == 'api in_hunt' ? {'FIRST': '201', 'RUNS': '1800'} : {}
       test(module + ' ' + name, exe, protocol: 'tap', timeout: name in fault_tests ? 3000 : 1200,
         suite: suites, priority: simulator ? 100 : 0, # the longest start first
         env: {'SL_SOURCE': meson.current_source_dir(),
               'SAFELIGHT': meson.project_build_root() / 'safelight',
-              'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill})
+              'MALLOC_PERTURB_': name in unfilled ? '0' : heap_fill} + later_worlds)
     endforeach
     foreach name : fuzzers
       fuzz_targets += [[module, name]]

@@ -614,6 +614,10 @@ sl_rc sl_rehearse_all(struct sl *sl, const struct sl_rehearse *job, struct sl_er
 
 #include <safelight/care.h>
 
+#include <safelight/health.h>
+
+#include <safelight/repair.h>
+
 #include <safelight/mhl.h>
 
 #include <safelight/record.h>

@@ -57,17 +57,22 @@ def first_tier(runner: Runner, suite: str) -> bool:
     return built
 
 
-def sanitizers_and_linters(runner: Runner) -> None:
-    """The other two builds, fuzzing, and the slow checkers."""
+def address_sanitizer_and_tidy(runner: Runner) -> None:
+    """The ASan build, and what needs it: fuzzing and clang-tidy."""
     if runner.configure(ASAN) and runner.compile(ASAN, "asan", TRANSLATIONS):
         runner.test(ASAN, "asan", CORES)
         runner.step("fuzzing", ["nice", TOOLS / "fuzz.sh", "--rotate", FUZZ_SECONDS, ASAN.folder])
-    if runner.configure(TSAN) and runner.compile(TSAN, "tsan", TRANSLATIONS):
-        runner.test(TSAN, "tsan", CORES)
-    run_checkers(runner, SLOW_CHECKERS)
     if runner.configure(TIDY):
         runner.step("tidy", ["nice", sys.executable, TOOLS / "check_tidy.py", TOP, TIDY.folder,
                              CACHE / "tidy", GCC.folder, ASAN.folder])
+
+
+def root_then_thread_sanitizer(runner: Runner) -> None:
+    """The tests that need root, the slow checkers, and the TSan build."""
+    runner.test(GCC, "root", 1)
+    run_checkers(runner, SLOW_CHECKERS)
+    if runner.configure(TSAN) and runner.compile(TSAN, "tsan", TRANSLATIONS):
+        runner.test(TSAN, "tsan", CORES)
 
 
 def install_second_tier() -> None:
@@ -86,8 +91,8 @@ def second_tier(runner: Runner) -> None:
             queues = [pool.submit(runner.test, GCC, "faults", CORES)]  # needs no other package
             install_second_tier()
             queues += [pool.submit(runner.test, GCC, "long", CORES + 1),
-                       pool.submit(runner.test, GCC, "root", 1),
-                       pool.submit(sanitizers_and_linters, runner)]
+                       pool.submit(root_then_thread_sanitizer, runner),
+                       pool.submit(address_sanitizer_and_tidy, runner)]
             for queue in queues:
                 queue.result()
         except BaseException:

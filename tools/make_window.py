@@ -23,7 +23,8 @@ from make_page import literal  # noqa: E402
 PAGE = make.Page("web", "", ["common/common.js", "web/draw.js", "web/server.js", "web/keys.js",
                              "web/warnings.js", "web/disk_trouble.js", "web/verdict.js",
                              "web/set.js", "web/evening.js", "web/film.js", "web/give.js",
-                             "web/raid.js", "web/web.js"], ["web/web.css"], [])
+                             "web/raid.js", "web/health.js", "web/replace_disk.js",
+                             "web/seizure.js", "web/web.js"], ["web/web.css"], [])
 
 
 def main() -> None:

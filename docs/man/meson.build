@@ -8,8 +8,10 @@ install_man('safelight.1', 'safelight-acks.1', 'safelight-alive.1', 'safelight-a
             'safelight-mhl.1', 'safelight-mount.1', 'safelight-offload.1', 'safelight-open.1',
             'safelight-order.1', 'safelight-passphrase.1', 'safelight-person.1',
             'safelight-record.1', 'safelight-refuse.1', 'safelight-rehearse.1',
-            'safelight-release.1', 'safelight-report.1', 'safelight-requests.1',
+            'safelight-release.1', 'safelight-repair.1', 'safelight-report.1',
+            'safelight-requests.1',
             'safelight-restore.1', 'safelight-say.1', 'safelight-scrub.1', 'safelight-send.1',
+            'safelight-seized.1',
             'safelight-status.1', 'safelight-trustee.1', 'safelight-version.1', 'safelight-voice.1',
             'safelight-web.1')
 

@@ -9,6 +9,15 @@
 #include <safelight.h>
 
 /* ---- check ---- */
+struct sl_checked_journal { /* the trusted entries that belong to no roll */
+    bool checked;           /* false: they were not read, and all other members are unset */
+    uint64_t entries;
+    uint64_t weak;     /* entries that damage has left with no more than k good copies */
+    uint64_t lost;     /* entries with no good copy, although every keeper answered */
+    uint64_t disputed; /* entries whose encrypted body differs between keepers */
+    unsigned keeper_count;
+    struct sl_keeper_report keepers[32];
+};
 struct sl_check {
     struct sl_home_at at;
     const char *roll; /* "camera/A001", "A001", or a number that status shows; NULL: every roll */
@@ -16,6 +25,9 @@ struct sl_check {
      * home reports what it still knows about `roll` */
     bool recall;
     bool one_thread;
+    /* Receives the result for all other entries, which are verified after the rolls unless `roll`
+     * or `recall` is set. May be NULL. */
+    struct sl_checked_journal *journal;
 };
 struct sl_check_keeper { /* the result of one keeper for one roll */
     char alias[65];
@@ -44,11 +56,14 @@ struct sl_checked {
     unsigned keeper_count;
     struct sl_check_keeper keepers[32];
     bool namesakes; /* other cards with this name were not checked, so show the roll's number too */
+    uint64_t disputed; /* packs whose valid shards contradict each other; no keeper is blamed */
 };
 typedef sl_rc sl_check_each(void *who, const struct sl_checked *roll, struct sl_err *err);
 /* Check rolls, and call `each` after each one. SL_OK: all are safe to format, or kept if the source
  * was not a card. SL_E_UNSAFE: some are not safe yet. SL_E_BROKEN: part of some roll cannot be
- * rebuilt. SL_E_MISSING: there is no such roll. Writes nothing to any keeper. */
+ * rebuilt. SL_E_MISSING: there is no such roll. A check of every roll also fails with SL_E_UNSAFE
+ * for a weak entry, and with SL_E_BROKEN for a lost or disputed one. Writes nothing to any
+ * keeper. */
 sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *each, void *who,
                      struct sl_err *err);
 
@@ -59,6 +74,8 @@ struct sl_filled {
     uint64_t weak;                  /* correct, but possibly read from memory */
     uint64_t unbuilt, lost;         /* packs and entries that the keepers can no longer supply */
     uint64_t bytes;                 /* sent */
+    uint64_t disputed;              /* packs not sent, because the other keepers disagree */
+    uint64_t disputed_slips;        /* entries not sent, for the same reason */
 };
 struct sl_person_line; /* people.h */
 typedef sl_rc sl_keeper_each_kit(void *who, const struct sl_person_line *kit, struct sl_err *err);
@@ -99,8 +116,8 @@ struct sl_keeper_move {
 sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct sl_err *err);
 
 /* Fill an added keeper with the data that it lacks, from the other keepers. SL_E_BROKEN: some data
- * cannot be rebuilt, and the rest was sent. SL_E_UNSAFE: everything was sent, but not everything
- * was verified. */
+ * cannot be rebuilt or is disputed, and the rest was sent. SL_E_UNSAFE: everything was sent, but
+ * not everything was verified. */
 sl_rc sl_keeper_fill_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          bool dry_run, struct sl_filled *ret, struct sl_err *err);
 

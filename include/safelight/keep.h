@@ -66,5 +66,9 @@ sl_rc sl_keep_list_all(struct sl *sl, const char *root, sl_keep_each_line *each,
                        struct sl_err *err);
 /* Revoke an invitation's tokens. Stored data remains. SL_E_MISSING: no invitation has that name. */
 sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, struct sl_err *err);
+/* Replace an invitation's tokens, even revoked ones; the new tokens reach the same data. ret->url
+ * is "". SL_E_MISSING: no invitation has that name. SL_E_REFUSED: the server is running. */
+sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
+                        struct sl_keep_invited *ret, struct sl_err *err);
 
 #endif

@@ -20,11 +20,40 @@ struct sl_locker_line {
     const char *recipient; /* "age1..." */
     uint32_t epoch;
     enum sl_locker_state state;
-    bool quorum; /* its key is encrypted to the trustees */
+    bool quorum;       /* its key is encrypted to the trustees */
+    bool later;        /* it was created after setup */
+    bool untrusted;    /* `order settle` cancelled its entry; it can still be unlocked and read */
+    bool writable;     /* this home can offload to it */
+    bool waiting;      /* it becomes writable once enough keepers have its encrypted key */
+    const char *first; /* for a replacement: the first locker of its chain; otherwise NULL */
+    const char *replaced_by; /* its newest replacement, or NULL */
 };
 typedef sl_rc sl_locker_each(void *who, const struct sl_locker_line *line, struct sl_err *err);
 sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *who,
                      struct sl_err *err);
+
+/* Create a locker after setup. Only the administrator can. Set exactly one of the two names. */
+struct sl_locker_new {
+    struct sl_home_at at;
+    const char *name;
+    const char *instead_of; /* the locker to replace: "camera" gets the replacement "camera-2" */
+};
+struct sl_locker_made {
+    char name[65];
+    char instead_of[65]; /* the locker that it replaces, or "" */
+    char first[65];      /* the name under which kits store it */
+    bool trustees;       /* it takes the trustees to unlock it */
+    bool again;          /* this home had it already, and created nothing */
+    bool ready;          /* kits can be made for it */
+    /* Of the keepers that are not marked lost: how many have its encrypted key, how many lack it or
+     * did not answer, and their sum. */
+    unsigned proved, missing, keepers;
+};
+/* Running it again continues, and creates nothing twice. Reason codes (err->kind):
+ * "locker-unproved" with SL_E_RETRY: too few keepers have the locker yet, and *ret is filled;
+ * "name-taken" and "locker-limit" with SL_E_REFUSED. */
+sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_locker_made *ret,
+                    struct sl_err *err);
 
 /* Grant a locker: encrypt its key to someone's contact file. SL_E_REFUSED: the locker is locked in
  * this home. */
@@ -123,7 +152,7 @@ struct sl_request_subject {
     char author_words[SL_WORDS_TEXT]; /* verification code of the author's key; "": not known */
     bool name_signed;   /* the statement itself names the author; otherwise only the journal does */
     bool disputed;      /* several keys claim it, or its author was renamed: `author` is "" */
-    bool revoked;       /* the author's key was revoked */
+    bool revoked;       /* the author's key was revoked; also for an untrusted later locker */
     unsigned namesakes; /* as in sl_request_line, for the author */
     int64_t named;
     int64_t written; /* the day that the author signed, seconds since 1970; 0: not stated */

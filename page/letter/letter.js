@@ -50,13 +50,13 @@ function say() {
         "no-name": _("Write your name first."),
         "no-reach":
           _("Write how we can reach you. We publish your name only if we can ask you to confirm."),
-        "long": _("This is too long. Make it shorter."),
-        "sign": _("This contains a character that cannot be published. Use letters and digits."),
+        "long": _("What you typed is too long. Make it shorter."),
+        "sign": _("A character that you typed cannot be published. Use letters and digits."),
         "failed": _("This page has failed. Close it, open it again, and try once more."),
     };
     const names = digits(letter.get("names") || 0);
     part("short").textContent =
-        _("It will be published only with %s names or more.").replace("%s", names);
+        _("This letter will be published only with %s names or more.").replace("%s", names);
     part("only").textContent =
         _("Your name will be published only if at least %s people have signed.")
             .replace("%s", names);

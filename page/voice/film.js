@@ -179,7 +179,7 @@ function showFilm(told, folder) {
     /** @type {Object<string, string>} */
     const words = {
         "film": _("Film:"), "cut": _("Cut:"),
-        "not-before": _("The film-makers ask you not to show it before"),
+        "not-before": _("The film-makers ask you not to show the film before"),
         "contact": _("Contact:"),
     };
     for (const [what, text] of told)

@@ -25,9 +25,9 @@ PAGE_CALL(page_voice)
     if (sl_voice_file_read(page_given(VOICE), &v, &err) != SL_OK)
         return;
     if (v.own)
-        (void)snprintf(
-            text, sizeof text, "%s",
-            _("This page checks the signature of one person, who does not sign for a film."));
+        (void)snprintf(text, sizeof text, "%s",
+                       _("This page checks one person's own signature, not a joint signature of "
+                         "the film-makers."));
     else
         (void)snprintf(
             text, sizeof text,

@@ -149,12 +149,13 @@ function answer(code, why, later) {
     /** @type {Object<string, string>} */
     const answers = {
         ok: _("Yes."), refused: _("No."), missing: _("Cannot be checked yet."),
-        broken: _("Damaged or incomplete."), unsafe: _("They ask to withdraw it."),
+        broken: _("Damaged or incomplete."), unsafe: _("The film-makers ask to withdraw the film."),
     };
     const style = code === "ok" ? "yes" : code === "refused" ? "no" : "open";
     const verdict = add(part("found"), "section", "", style);
     verdict.dataset.code = code;
-    add(verdict, "h2", later ? _("Call them first.") : answers[code] || _("Not checked."));
+    add(verdict, "h2",
+        later ? _("First call somebody you know.") : answers[code] || _("Not checked."));
     add(verdict, "p", spoken(why), "why");
     return verdict;
 }
@@ -292,7 +293,7 @@ async function chooseFolder(more) {
         await lookAtFilm(folder);
     else
         tellUsage(() =>
-            _("This folder is not a release: it has no RELEASE.txt. Choose one that has it."));
+            _("This folder is not a released film. Choose the folder that has RELEASE.txt."));
 }
 
 /** @param {File[]} more */
@@ -318,7 +319,7 @@ function tellUsage(sentence, code) {
 
 function tellFolder() {
     tellUsage(() =>
-        _("This belongs to a film. Use the other button to choose the film's whole folder."));
+        _("This file is part of a film. Use the other button to choose the film's whole folder."));
 }
 
 /**

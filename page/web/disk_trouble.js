@@ -8,7 +8,7 @@
 /* exported awayWords, diskWarnings, remedyFor, unmountedDisks, warningLabel */
 
 function useKernelExfat() {
-    return _("Keep exFAT, remove the package exfat-fuse, and plug the disk in again.");
+    return _("Keep the disk as exFAT, remove the package exfat-fuse, and plug the disk in again.");
 }
 
 /**
@@ -29,11 +29,12 @@ function diskWarnings(disks) {
     /** @type {Object<string, string[]>} */
     const known = {
         "ntfs": [_("NTFS can stay broken after the disk is unplugged during a write."), useExfat],
-        "exfat-fuse": [_("It is mounted by exfat-fuse, which may be unable to store footage."),
+        "exfat-fuse": [
+            _("The disk is mounted by exfat-fuse, which may be unable to store footage."),
             useKernelExfat()],
-        "fuse": [_("It is probably NTFS, or mounted by exfat-fuse. Neither is reliable."),
+        "fuse": [_("The disk is probably NTFS, or mounted by exfat-fuse. Neither is reliable."),
             _("Use a disk formatted as exFAT, and remove the package exfat-fuse.")],
-        "read-only": [_("It is read-only."), remedyFor("Read-only file system")],
+        "read-only": [_("The disk is read-only."), remedyFor("Read-only file system")],
     };
     return disks.filter((disk) => disk.warning_kind).map((disk) => make("div warning", {},
         make("b", {}, named(disk.name)), APART,
@@ -41,13 +42,14 @@ function diskWarnings(disks) {
 }
 
 function unmountedDisks() {
-    const open = _("Open it in the file manager.");
+    const open = _("Open the disk in the file manager.");
     /** @type {Object<string, string[]>} */
     const known = {
-        ntfs: [_("It is NTFS, which may be left dirty by unplugging or by Windows."), open,
-            _("If that fails, repair it on Windows with chkdsk.")],
-        encrypted: [_("It is encrypted and locked."), open],
-        other: [_("It was ejected or never opened, or this laptop cannot read it."), open],
+        ntfs: [_("It is NTFS, and unplugging or Windows may have left the disk marked as in use."),
+            open,
+            _("If the disk does not open, repair it on Windows with chkdsk.")],
+        encrypted: [_("The disk is encrypted and locked."), open],
+        other: [_("The disk was ejected or never opened, or this laptop cannot read it."), open],
     };
     return world.unmounted.map((disk) => warning([
         make("b", {}, say(_("%s (%s) is plugged in, but not mounted."), disk.label || disk.device,
@@ -70,10 +72,11 @@ function awayWords(keepers, present) {
  */
 function remedyFor(message) {
     if (/it has no hard links/.test(message))
-        return _("Its file system cannot store footage. If it is exFAT:") + " " + useKernelExfat();
+        return _("The disk's file system cannot store footage. If it is exFAT:") + " " +
+            useKernelExfat();
     if (/No space left|quota exceeded/.test(message))
-        return _("It is full. Free some space on it, or ask the production team for another disk.");
+        return _("The disk is full. Free some space, or ask the production team for another disk.");
     if (/Read-only file system/.test(message))
-        return _("Check its write-protect switch, repair it, or use another disk.");
+        return _("Check the disk's write-protect switch, repair the disk, or use another one.");
     return _("Read the message below, and tell the production team.");
 }

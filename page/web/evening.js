@@ -6,9 +6,10 @@
 "use strict";
 
 /* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, diskWarnings, draw, field,
-   form, go, heading, held, isKnown, itSaid, keyOf, lookAround, make, moment, named, noAlias, onSet,
-   picture, post, question, readers, remedyFor, run, say, shelfOf, soft, submit, trouble, typed,
-   unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world, writing, wrong */
+   form, go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make, moment, named,
+   noAlias, onSet, picture, post, question, readers, remedyFor, run, say, shelfOf, soft, submit,
+   trouble, typed, unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world,
+   writing, wrong */
 /* exported carryOn, copyKey, firstEvening */
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
@@ -125,7 +126,7 @@ function askNames(plan) {
         problem = plan.names.includes("") ? noAlias : () => _("Give each disk a different name.");
         return draw();
     }, heading(_("What is written on each disk?")),
-    unsure.includes(true) && warning([_("This laptop cannot tell some of them apart."), " ",
+    unsure.includes(true) && warning([_("This laptop cannot tell some of the disks apart."), " ",
         _("If they are partitions of one disk, go back: they would be lost together.")]),
     wrong(problem()),
     shelfOf(plan.keepers.map((disk, i) => make("div", {}, picture(disk), field("keeper-" + i,
@@ -196,7 +197,8 @@ async function newPassphrase(name, what, other) {
 async function askFilm(plan) {
     const chosen = await newPassphrase("film-passphrase", () => [
         heading(_("Write down the passphrase of the film")),
-        big(_("It unlocks the film. Keep the paper away from the laptop and the key."))]);
+        big(_("This passphrase unlocks the film. Keep the paper away from the laptop and the key."))
+    ]);
     return typeof chosen === "number" ? chosen : Object.assign(plan, { film: chosen }) && 1;
 }
 
@@ -244,7 +246,7 @@ async function wordsOnPaper(home) {
     if (answer.exit !== 0)
         return trouble(() => _("The key has no copy yet"), answer).then(() => false);
     const byHand = () =>
-        _("With one of the disks, it can restore the key. Write it by hand. Do not photograph it.");
+        _("This phrase and one disk restore the key. Write it by hand. Do not photograph it.");
     for (let mistaken = false; ; mistaken = true) {
         if (await question("words",
             (done) => [heading(_("Write this recovery phrase (24 words) on paper")),
@@ -277,7 +279,7 @@ async function secondKey(home, chosen, passphrase = home.passphrase) {
             heading(some().length > 0 ? _("Which disk will hold the second copy of the key?")
                 : _("Plug in a second USB stick for a copy of the key")),
             big(_("If the only key is lost, the film is lost."), " ",
-                home.disk && _("Leave the first one plugged in.")),
+                home.disk && _("Leave the first USB stick plugged in.")),
             shelfOf(some().map((disk) => picture(disk, "", { onclick: () => done(disk) }))),
             unmountedDisks(), some().some((disk) => looksLike(disk, [home.disk])) && warning(
                 _("A key may be on a partition of another disk here. Make sure that it is not.")),
@@ -313,8 +315,14 @@ async function copyKey(home) {
  * @param {(Told | undefined)[]} carried
  */
 async function leaveKit(home, passphrase, carried) {
-    const lockers = (home.lockers || []).map((/** @type {Told} */ one) => one.locker);
-    const locker = lockers.length === 0 || lockers.includes("camera") ? "camera" : lockers[0];
+    const locker = kitLocker(home);
+    if (locker === undefined) {
+        await question("replaced", (done) => [heading(_("This laptop has no kit yet")),
+            big(_("The locker was replaced. Ask the administrator for a new kit.")),
+            button("read", _("OK"), done, "main")]);
+        go(onSet);
+        return;
+    }
     for (;;) {
         moment();
         const made = await run("kit", { name: home.paths.production, locker: bytesOf(locker) },

@@ -158,8 +158,8 @@ function rollView(roll) {
     if (roll.revoked)
         return [title, make("div box", {},
             heading(_("This roll was written with a revoked kit.")),
-            big(_("Ask the crew whether it is theirs. They must not format its card.")),
-            soft(_("To see how to trust it anyway, run in a terminal: safelight status")))];
+            big(_("Ask the crew whether this roll is theirs. They must not format its card.")),
+            soft(_("To see how to trust this roll anyway, run in a terminal: safelight status")))];
     if (watching.files === undefined)
         return [title, big(_("One moment."))];
     const film = watching.files.filter((/** @type {Told} */ file) =>
@@ -221,12 +221,13 @@ function lockerView(locker) {
         return [title, asking.request ? warning(_("Too many trustees have refused."))
             : !/reason/.test(asking.error || "") && make("div box", {}, whatFailed(asking)),
         form("ask", () => openLocker(locker, typed("reason")),
-            field("reason", _("Why do you need it? The trustees read this."),
+            field("reason", _("Why do you need this locker? The trustees read this."),
                 { required: true, maxlength: 250 }), submit(_("Ask the trustees")))];
     /** @type {Object<string, string>} */
     const said = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
-    return [title, big(asking.quorum - asking.yes === 1 ? _("One more approval will unlock it.")
-        : say(_("%s more approvals will unlock it."), asking.quorum - asking.yes)),
+    return [title, big(asking.quorum - asking.yes === 1 ?
+        _("One more approval will unlock the locker.")
+        : say(_("%s more approvals will unlock the locker."), asking.quorum - asking.yes)),
     asking.trustees.map((/** @type {Told} */ one) => make("div raid", {},
         make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet"))),
     big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking),
@@ -270,7 +271,7 @@ function filmView() {
 
 function noReader() {
     return [heading(_("Plug in the USB stick with the film's key")),
-        big(_("Without it, this laptop cannot show the film to you or to anyone else.")),
+        big(_("Without the key, this laptop cannot show the film to you or to anyone else.")),
         unmountedDisks()];
 }
 

@@ -32,7 +32,7 @@ async function handOff(begun) {
 async function saveRoll(roll, key) {
     const disk = await question("save", (done) => [heading(plainDisks().length > 0
         ? say(_("Choose a disk for %s"), roll.name) : _("Plug in a disk to save the roll on")),
-    big(say(_("It needs %s."), amount(roll.bytes))),
+    big(say(_("The roll needs %s of free space."), amount(roll.bytes))),
     warning(_("The saved footage is not encrypted: anyone who takes that disk can watch it.")),
     shelfOf(plainDisks().map((one) => one.free_bytes < roll.bytes
         ? picture(one, _("too small for footage"))
@@ -93,7 +93,7 @@ async function sealClip(clip, key) {
         (done) => [heading(_("Where do you want to save the encrypted clip?")),
         big(say(_("Only %s can decrypt it. You can send it in any way."), whose.name)),
         !whose.page_opens &&
-            warning(_("It is too large for a browser: they need the program age.")),
+            warning(_("The clip is too large for a browser: the recipient needs the program age.")),
         world.person && button("here", _("In my home folder"), () => done(world.person), "main"),
         shelfOf(plainDisks().map((one) => picture(one, "", { onclick: () => done(one.path) }))),
         back(done)]);

@@ -6,10 +6,13 @@
 
 /* global _, amount, big, button, field, form, heading, isKnown, itSaid, make, moment, named,
    nameOf, pathOf, question, run, say, submit, typed, world, wrong */
-/* exported blankDisks, chooseKey, keyOf, picture, readers, shelfOf, writers */
+/* exported blankDisks, chooseKey, keyOf, kitLocker, offloadLockers, picture, readers, shelfOf,
+   writers */
 
 /** What is unlocked, by its paths. @type {Map<string, Told>} */
 const held = new Map();
+/** The file names of kits that are older than a replaced locker. @type {Set<string>} */
+const oldKits = new Set();
 
 /**
  * The disk that something lies on.
@@ -37,8 +40,53 @@ function keyOf(found) {
 /** What cards can be sealed with. A kit on a card may be anybody's. */
 function writers() {
     const clicked = world.keys.filter((key) => key.clicked);
-    return clicked.length > 0 ? clicked
-        : world.keys.filter((key) => key.own || (key.kit && !key.disk?.card));
+    const all = world.keys.filter((key) => key.own || (key.kit && !key.disk?.card));
+    const current = all.filter((key) => !key.kit || !oldKits.has(key.name));
+    // A backup under an exposed key is better than none, so the last kit stays (LOCKER-11).
+    return clicked.length > 0 ? clicked : current.length > 0 ? current : all;
+}
+
+/**
+ * A locker and its replacements all have the name of the first.
+ * @param {Told} locker
+ */
+function familyOf(locker) {
+    return locker.first || locker.locker;
+}
+
+/**
+ * @param {Told[]} lockers
+ * @returns {Told[]} those that this key can write to now, the camera's first
+ */
+function writable(lockers) {
+    const rank = (/** @type {Told} */ one) => familyOf(one) === "camera" ? 0 : 1;
+    return lockers.filter((one) => one.writable !== false && !one.waiting)
+        .sort((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * A replaced locker is offered only if this key cannot write to its replacement (LOCKER-11).
+ * @param {Told} key
+ * @returns {string[]}
+ */
+function offloadLockers(key) {
+    const all = writable(key.lockers);
+    return all.filter((one) => !one.replaced_by ||
+        !all.some((other) => !other.replaced_by && familyOf(other) === familyOf(one)))
+        .map((one) => one.locker);
+}
+
+/**
+ * A new kit never gets a replaced locker, nor another locker instead of the camera's.
+ * @param {Told} home
+ * @returns {string | undefined} the name that the crew types; undefined: this home has none
+ */
+function kitLocker(home) {
+    /** @type {Told[]} */
+    const all = home.lockers?.length ? home.lockers : [{ locker: "camera" }];
+    const camera = all.filter((one) => familyOf(one) === "camera");
+    const current = writable(camera.length > 0 ? camera : all).find((one) => !one.replaced_by);
+    return current && familyOf(current);
 }
 
 function readers() {
@@ -68,7 +116,7 @@ function whatFailed(answer) {
         return [big(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
             itSaid([answer.error])];
     return answer.error ? itSaid([answer.error])
-        : big(_("It stopped unexpectedly. Nothing is lost."));
+        : big(_("The operation stopped unexpectedly. Nothing is lost."));
 }
 
 /**

@@ -85,8 +85,9 @@ function links(page, file) {
     return !page.address ? whatFailed(page) : [
         make("a button", { href: page.address, target: "_blank", rel: "noopener" },
             say(_("Open %s"), file)),
-        make("a button", { href: page.address, download: file }, _("Save it to give to someone")),
-        soft(say(_("Its fingerprint, to read aloud: %s"), page.digits))];
+        make("a button", { href: page.address, download: file },
+            _("Save the page to give to someone")),
+        soft(say(_("The page's fingerprint, to read aloud: %s"), page.digits))];
 }
 
 /** @param {Told} [key] */
@@ -98,9 +99,9 @@ function hasNotes(key) {
 function withoutNotes(key) {
     return key ? make("p", {},
         _("This key has no locker called notes. Testimony needs a locker of its own."), " ",
-        _("Otherwise everyone who can unlock the footage could read it, including the editor."),
+        _("Otherwise all who can unlock the footage, even the editor, could read testimony."),
         " ",
-        _("Ask a friend abroad to set up such a locker and to send you the page."))
+        _("Ask a friend abroad to set up a locker for testimony and send you its page."))
         : button("unlock", _("Continue"), () => anyKey().then(forOthers));
 }
 

@@ -6,9 +6,9 @@
 
 /* global _, addWarning, alias, begin, big, button, bytesOf, cardsAbove, cardWords, carryOn,
    chooseKey, diskOf, draw, earlierCards, field, firstEvening, form, go, heading, hear, isKnown,
-   itSaid, keeperBars, keyWords, make, named, noAlias, offloads, pathOf, plain, post, readers,
-   reveal, run, say, show, soft, stage, stopButton, submit, typed, unmountedDisks, warning, world,
-   writers, wrong */
+   itSaid, keeperBars, keyWords, make, named, noAlias, offloadLockers, offloads, pathOf, plain,
+   post, readers, reveal, run, say, show, soft, stage, stopButton, submit, typed, unmountedDisks,
+   warning, world, writers, wrong */
 /* exported again */
 
 const writing = {
@@ -63,7 +63,8 @@ async function offload(path, roll, locker) {
         card.wrong = noAlias;
     else if (offloads().some((one) => one.name === roll && !one.pulled &&
             pathOf(one, "disk") !== path))
-        card.wrong = () => _("Another card has this name. Check the tape again.");
+        card.wrong = () =>
+            _("Another card has this name. Check the name on the card's tape again.");
     const { status } = card.wrong ? { status: undefined } : await begin("offload",
         { disk: path, roll: bytesOf(roll), locker: bytesOf(locker) }, writing.key);
     if (status !== undefined && status !== 409) // that one: the other window was faster
@@ -79,7 +80,7 @@ async function offload(path, roll, locker) {
  */
 function ready(card, key) {
     const id = formId(card);
-    const lockers = key.lockers.map((/** @type {Told} */ one) => one.locker);
+    const lockers = offloadLockers(key);
     const was = writing.cards.get(card.path) || {};
     const proposed = was.plugs === world.plugs && was.proposed;
     const alike = [card.maker, card.roll, card.files, card.bytes].join();
@@ -94,7 +95,7 @@ function ready(card, key) {
     wrong(was.wrong && was.wrong()),
     lockers.length > 1 && make("label", {}, _("Locker"), make("select", { id: "locker-" + id },
         lockers.map((/** @type {string} */ name) =>
-            make("option", { value: name, selected: name === "camera" }, plain(name))))),
+            make("option", { value: name, selected: name === lockers[0] }, plain(name))))),
     make("div roll", {}, field("roll-" + id, _("Roll"),
         { value: proposed || writing.names.get(alike) || card.roll, dir: "ltr" }),
     submit(_("Back up this card"))));
@@ -121,8 +122,9 @@ function owed(key) {
             keeperBars(send), stopButton(send)];
     const sent = world.answers.get(world.runs.find((one) => one.errand === "send")?.run);
     return [earlierCards(), !busy && writing.status.unfinished > 0 && warning([
-        say(_("Cards started here and not yet safe: %s."), writing.status.unfinished), " ",
-        _("Plug each one in again when its keepers are working.")]),
+        say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
+            writing.status.unfinished), " ",
+        _("Plug each card in again when its keepers are working.")]),
     !busy && writing.status.waiting_objects > 0 && [
         sent?.error && [soft(_("Not everything was sent.")), itSaid([sent.error])],
         button("send", _("Send waiting data"), () => begin("send", {}, key).then(hear))]];
@@ -151,7 +153,7 @@ function onSetView(key) {
         _("Try another reader, then another cable.")])), unmountedDisks(),
     world.windows > 1 && soft(_("Another window is open. Both show the same cards.")), owed(key)),
     idle && make("details", {}, make("summary", {}, _("Is a card plugged in but not shown?")),
-        make("p", {}, _("Open it once in the file manager, or choose it here.")),
+        make("p", {}, _("Open the card once in the file manager, or choose it here.")),
         others.map((disk) => button("card-" + disk.name, named(disk.name), () => take(disk)))),
     make("p soft foot", {}, _("Encrypted for:"), " ", keyWords(key)),
     writers().length > 1 && button("other", _("Another production"), () => {

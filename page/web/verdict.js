@@ -160,7 +160,7 @@ function keeperAdvice(one) {
     const refusing = keepersOf(one, (to) => to.refuses);
     const away = keepersOf(one, (to) => to.away && !to.refuses);
     const absent = away.length > 0 && awayWords(away);
-    const plug = _("If it is a disk, plug it in and try again.");
+    const plug = _("If the keeper is a disk, plug it in and try again.");
     const remedy = (/** @type {string} */ name) => [refusing.length > 1 && [named(name), APART],
         remedyFor(String(warningsAbout(one, name)))];
     if (refusing.length > 0)
@@ -183,14 +183,16 @@ function advice(one, answer) {
     if (one.stopped)
         return [_("You have stopped it."), _("You can resume later from where it stopped.")];
     if (one.pulled && answer.safe === undefined)
-        return [_("The card was pulled out too early."), _("Put it in again.")];
+        return [_("The card was pulled out too early."), _("Put the card in again.")];
     if (has("card-read"))
         return [_("The card cannot be read."), _("Try another reader, then another cable."),
-            _("Do not let the camera repair it.")];
+            _("Do not let the camera repair the card.")];
     if (has("card-changed"))
-        return [_("The card was changed or removed during the backup."), _("Put it in again.")];
+        return [
+            _("The card was changed or removed during the backup."), _("Put the card in again.")];
     if (has("disk-full"))
-        return [_("This laptop's disk is full."), _("Free some space on it, then try again.")];
+        return [
+            _("This laptop's disk is full."), _("Free some space on the disk, then try again.")];
     if (has("revoked") || /key folder is revoked/.test(String(answer.reasons)))
         return [_("The production team has revoked this laptop's key."),
             _("Ask them for a new kit. Until then, do not format any card.")];
@@ -204,10 +206,11 @@ function advice(one, answer) {
             say(_("Read this number to the production team, and wait for their confirmation: %s"),
                 answer.number)];
     if (has("memory"))
-        return [_("The second read may have come from memory, not from the card."), tell];
+        return [
+            _("The second read may have come from the laptop's memory, not from the card."), tell];
     if (has("keeper-memory"))
         return [_("A disk has the footage, but its copy cannot be verified."), tell];
-    return answer.exit === -1 ? [_("It stopped unexpectedly. Nothing is lost."),
+    return answer.exit === -1 ? [_("The operation stopped unexpectedly. Nothing is lost."),
         _("You can resume later from where it stopped.")] : [];
 }
 
@@ -296,10 +299,11 @@ function safe(one, answer, allGreen) {
     const look = amber ? "amber" : allGreen ? "green" : "outline";
     return [make("div safe banner " + look, {}, heading(safeLine(one), true),
         confirmed &&
-            make("p", {}, _("The production team has confirmed it. The laptop cannot check.")),
+            make("p", {},
+                _("The production team says the disks are different. The laptop cannot check.")),
         make("p", {}, amber && !confirmed
-            ? _("The laptop cannot check. Leave the tape on until the production team confirms.")
-            : [say(_("Does the tape say %s?"), one.name), " ",
+            ? _("Leave the tape on until the production team confirms that the disks differ.")
+            : [say(_("Does the tape on the card say %s?"), one.name), " ",
                 _("Then take the tape off, and format the card in the camera.")])),
     amber && settle(one, answer), big(_("Write this on the card report:")),
     make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one)),
@@ -328,10 +332,10 @@ function earlierCards() {
         if (colourOf(one) === "red")
             return countedCards().includes(one) && soft(say(_("%s: red tape stays on"), one.name));
         return soft(say(
-            _("Earlier: %s, number %s, was safe at %s. Anything shot since then is not."),
+            _("Earlier: %s, number %s, was safe at %s. Anything shot since then is not backed up."),
             one.name, number, timeOf(one)), colourOf(one) === "amber" && [" ", make("b amber", {},
             clicks.confirmed.has(one.run)
-                ? _("The production team has confirmed it. The laptop cannot check.")
+                ? _("The production team says the disks are different. The laptop cannot check.")
                 : say(_("Only if the production team confirms that these are %s different disks."),
                     world.answers.get(one.run)?.said_disks))]);
     };

@@ -87,6 +87,6 @@ function warningsPanel() {
     };
     return byText.size > 0 && make("section", { id: "warnings", "aria-labelledby": "warned" },
         make("div", {}, make("b", { id: "warned" }, say(_("Warnings: %s"), byText.size)),
-            button("warnings-read", _("I have read them"), read)),
+            button("warnings-read", _("I have read the warnings"), read)),
         make("ul", { tabindex: 0, "aria-live": "polite" }, [...byText.values()].map(warningRow)));
 }

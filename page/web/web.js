@@ -5,8 +5,8 @@
 "use strict";
 
 /* global _, big, button, draw, firstEvening, follow, forgetCards, forgetWarnings, forOthers,
-   heading, hear, held, leaveFilm, make, moment, offerLanguages, oneRaid, onSet, part, pause, post,
-   show, stage, theFilm, translate, world, writing */
+   heading, hear, held, leaveFilm, make, moment, offerLanguages, oldKits, oneRaid, onSet, part,
+   pause, post, show, stage, theFilm, theHealth, translate, world, writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -16,8 +16,9 @@ let way = onSet;
 
 function drawWays() {
     /** @type {[() => any, string][]} */
-    const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [oneRaid, _("Raid risk")],
-        [forOthers, _("Pages for others")], [firstEvening, _("New production")]];
+    const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [theHealth, _("Health")],
+        [oneRaid, _("Raid risk")], [forOthers, _("Pages for others")],
+        [firstEvening, _("New production")]];
     follow(part("ways"), make("nav", {}, !world.ended && ways.map(([to, words]) => make("button", {
         type: "button", "data-does": to.name, "aria-current": to === way && "page",
         onclick: () => go(to),
@@ -41,6 +42,7 @@ function go(to, key) {
 
 function forgetAll() {
     held.clear();
+    oldKits.clear();
     forgetCards();
     forgetWarnings();
     world.answers.clear();
@@ -53,7 +55,7 @@ function forgetAll() {
 function leftAlone() {
     forgetAll();
     go(() => show("alone", () => [heading(_("Locked after a period without activity")),
-        big(_("Nothing is lost. Enter the passphrase to unlock it.")),
+        big(_("Nothing is lost. Enter the passphrase to unlock this window.")),
         button("on", _("Continue"), () => go(onSet), "main")]));
 }
 

@@ -122,7 +122,8 @@ static sl_rc open_invitation(struct accepting *a, struct sl_accepted *ret, struc
     SL_TRY(sl_person_sign_public(a->me.person, mine, err));
     if (!sl_same(mine, a->in.to, sizeof mine))
         return sl_fail(err, SL_E_REFUSED,
-                       _("this invitation is not for the owner of this key folder"));
+                       _("this invitation is not for the owner of this key folder\n"
+                         "  ask the administrator for your own invitation"));
     sl_words_of("invitation", sl_secret_expose(a->plain), ret->words);
     sl_words_of("key", (struct sl_view){ a->in.by, sizeof a->in.by }, ret->maker_words);
     ret->handed_on = a->in.handed_on;
@@ -191,9 +192,10 @@ static sl_rc fill_vault(struct accepting *a, struct sl_err *err)
         if (k->access.len == 0)
             continue;
         if (!are_words(a, k->access))
-            return sl_fail(err, SL_E_BROKEN,
-                           _("the credentials for keeper '%s' in this invitation are damaged"),
-                           k->info.alias);
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the login credentials for keeper '%s' in this invitation are damaged"),
+                k->info.alias);
         SL_TRY(sl_secret_copy(k->access, &v->access[i], err));
     }
     SL_TRY(sl_access_proxy(a->sl, a->job->proxy, v, err)); /* this person's own */
@@ -323,8 +325,8 @@ static sl_rc claim_if_ordered(struct accepting *a, struct sl_vault_open *o, stru
         return SL_OK;
     if (a->job->out != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("the invitation is accepted, but your share must be read from the journal "
-                         "and confirmed there\n"
+                       _("you accepted the invitation as a trustee, but are not finished: your "
+                         "share of the key must be read from the journal and confirmed there\n"
                          "  run this next: safelight trustee accept"));
     sl_rc rc = claim(a->sl, o, ret, &why);
     return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
@@ -386,7 +388,8 @@ static sl_rc keep_grants(struct accepting *a, struct sl_vault_open *o, struct sl
         int locker = sl_vault_locker_of(o->vault, &g->locker, g->epoch);
         if (locker < 0)
             return sl_fail(err, SL_E_REFUSED,
-                           _("this invitation grants a locker that does not exist"));
+                           _("this invitation grants a locker that does not exist\n"
+                             "  ask the administrator for a new invitation"));
         SL_TRY(sl_age_identity_read(g->identity, &identity, err));
         SL_TRY(sl_vault_keep_locker(o, locker, identity, err));
         ret->granted++;
@@ -473,7 +476,9 @@ static sl_rc is_here(struct accepting *a, struct looking *here, struct sl_err *e
         return SL_OK;
     }
     return sl_fail(err, SL_E_REFUSED,
-                   _("this key folder already has that production, with a different role: '%s'"),
+                   _("you already have another role in production '%s' than this invitation gives, "
+                     "and a key folder holds only one role in each production\n"
+                     "  use another key folder for the other role: --home DIR"),
                    here->alias);
 }
 
@@ -594,9 +599,10 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
     if (sl_vault_trustee(open.vault) == 0) /* those before may have handed over since */
         SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     if (open.vault->heirs.quorum_bytes == 0 && sl_vault_trustee(open.vault) == 0)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the previous trustees have not handed over yet\n"
-                         "  see: safelight order"));
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("the previous trustees have not handed over the key to the new trustees yet\n"
+              "  to see the motion that replaces them: safelight order"));
     SL_TRY(sl_vault_quorum(open.vault, &q, err));
     sl_rc rc = sl_vault_share(&open, &share, err);
     if (rc == SL_OK)

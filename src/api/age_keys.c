@@ -91,7 +91,7 @@ static sl_rc add_recipient(struct sl_recipients *r, struct sl_view text, struct 
                          "  ask the recipient for an age key (age1...), made with age-keygen"));
     if (plugin_name(text, plugin) > 0 && strcmp(plugin, "pq") == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("hybrid keys (age1pq1...) are not supported\n"
+                       _("post-quantum keys (age1pq1...) are not supported\n"
                          "  ask the recipient for a key made with age-keygen without -pq"));
     if (plugin_name(text, plugin) > 0)
         return sl_fail(err, SL_E_USAGE,
@@ -99,7 +99,9 @@ static sl_rc add_recipient(struct sl_recipients *r, struct sl_view text, struct 
                          "  ask the recipient for an age key (age1...), made with age-keygen"),
                        plugin);
     if (r->count == SL_AGE_STANZAS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("more than %u recipients"), SL_AGE_STANZAS_MAX);
+        return sl_fail(err, SL_E_USAGE,
+                       _("too many recipients: a file can be encrypted for at most %u public keys"),
+                       SL_AGE_STANZAS_MAX);
     SL_TRY(sl_age_recipient_read(text, &r->list[r->count], err));
     r->count++;
     return SL_OK;
@@ -117,9 +119,10 @@ static sl_rc read_public(const struct sl *sl, struct sl_in *in, struct sl_buf *t
         if (got == 0)
             return SL_OK;
         if (sl_buf_put(text, (struct sl_view){ piece, got }, err) != SL_OK)
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' is over %u bytes: too large for a list of recipients"),
-                           in->shown.text, SL_KEY_FILE_BYTES_MAX);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("'%s' is over %u bytes: too large for a list of the public keys to encrypt for"),
+                in->shown.text, SL_KEY_FILE_BYTES_MAX);
     }
 }
 
@@ -144,7 +147,9 @@ static sl_rc add_recipients_of(const struct sl *sl, const char *path, const stru
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), number, in.shown.text));
     }
     if (r->count == before)
-        return sl_fail(err, SL_E_USAGE, _("'%s' contains no recipient"), in.shown.text);
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' contains no recipient (a public key that begins with age1)"),
+                       in.shown.text);
     return SL_OK;
 }
 
@@ -176,7 +181,7 @@ static sl_rc read_secret(const struct sl *sl, struct sl_in *in, struct sl_secret
         if (used == room) {
             SL_AUTO_FREE(secret) *larger = NULL;
             if (room * 2 > SL_KEY_FILE_BYTES_MAX)
-                return sl_fail(err, SL_E_USAGE, _("'%s' is too large for an identity file"),
+                return sl_fail(err, SL_E_USAGE, _("'%s' is too large to be a file of private keys"),
                                in->shown.text);
             SL_TRY(sl_secret_blank(room * 2, &larger, err));
             memcpy(sl_secret_fill(larger), sl_secret_expose(now).at, used);
@@ -195,17 +200,27 @@ static sl_rc read_secret(const struct sl *sl, struct sl_in *in, struct sl_secret
 static sl_rc add_identity(struct sl_identities *ids, struct sl_view line, struct sl_err *err)
 {
     if (starts(line, "AGE-PLUGIN-"))
-        return sl_fail(err, SL_E_USAGE, _("an identity of an age plugin is not supported"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("this private key needs a plugin of the program age, and Safelight "
+                         "supports no plugins\n"
+                         "  decrypt the file with the program age and that plugin"));
     if (starts(line, "AGE-SECRET-KEY-PQ-"))
-        return sl_fail(err, SL_E_USAGE, _("a hybrid identity (age1pq1...) is not supported"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("post-quantum private keys (for age1pq1...) are not supported\n"
+                         "  decrypt the file with the program age"));
     if (starts(line, "age1"))
         return sl_fail(err, SL_E_USAGE,
-                       _("this is a recipient (public key), not an identity (private key): it "
-                         "cannot decrypt"));
+                       _("this is a public key, which cannot decrypt: give the private key "
+                         "(AGE-SECRET-KEY-1...)"));
     if (starts(line, "-----BEGIN") || is_ssh(line))
-        return sl_fail(err, SL_E_USAGE, _("SSH keys are not supported as identities"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("Safelight cannot decrypt with an SSH key\n"
+                         "  use an age private key (AGE-SECRET-KEY-1...)"));
     if (ids->count == SL_AGE_STANZAS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("more than %u identities"), SL_AGE_STANZAS_MAX);
+        return sl_fail(err, SL_E_USAGE,
+                       _("more than %u private keys were given\n"
+                         "  give only those that you need"),
+                       SL_AGE_STANZAS_MAX);
     SL_TRY(sl_age_identity_read(line, &ids->list[ids->count], err));
     ids->count++;
     return SL_OK;
@@ -234,7 +249,7 @@ static sl_rc add_lines(struct sl_identities *ids, struct sl_view text, const cha
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), number, whence));
     }
     if (ids->count == before)
-        return sl_fail(err, SL_E_USAGE, _("there is no identity (AGE-SECRET-KEY-1...) in '%s'"),
+        return sl_fail(err, SL_E_USAGE, _("there is no private key (AGE-SECRET-KEY-1...) in '%s'"),
                        whence);
     return SL_OK;
 }
@@ -266,14 +281,17 @@ static sl_rc add_sealed(const struct sl *sl, const struct sl_unseal *job, struct
     file = sl_buf_view(&bare);
     sl_rc rc = sl_age_header_length(file, &header, err);
     if (rc == SL_E_RETRY)
-        return sl_fail(err, SL_E_BROKEN, _("the age file ends within its header"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is incomplete: it ends within its header\n"
+                         "  use another copy of it"));
     SL_TRY(rc);
     SL_TRY(sl_age_header_wants_passphrase((struct sl_view){ file.at, header }, &wants, err));
     if (!wants)
         return sl_fail(err, SL_E_USAGE,
-                       _("this identity file is encrypted to public keys, not with a passphrase\n"
-                         "  decrypt it first: safelight unseal"));
-    (void)snprintf(prompt, sizeof prompt, _("passphrase of identity file '%s'"), whence);
+                       _("this file of private keys is itself encrypted to a public key, not with "
+                         "a passphrase\n"
+                         "  decrypt it first: safelight decrypt"));
+    (void)snprintf(prompt, sizeof prompt, _("passphrase of the private key file '%s'"), whence);
     struct sealed s = { file, &text };
     SL_TRY(sl_passphrase_open(sl->os, &job->from, prompt, opens, &s, &passphrase, err));
     SL_TRY(read_saved(sl_secret_expose(text), whence, &plain, &file, err));
@@ -301,7 +319,8 @@ static sl_rc add_identities_of(const struct sl *sl, const struct sl_unseal *job,
     if (!sealed)
         return add_lines(ids, file, in.shown.text, err);
     sl_rc rc = add_sealed(sl, job, file, in.shown.text, ids, err);
-    return rc == SL_OK ? rc : sl_note(err, rc, _("decrypting identity file '%s'"), in.shown.text);
+    return rc == SL_OK ? rc
+                       : sl_note(err, rc, _("decrypting the private key file '%s'"), in.shown.text);
 }
 
 sl_rc sl_identities_read(const struct sl *sl, const struct sl_unseal *job, const struct sl_out *out,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight check`: finds the rolls that the user named, and verifies each one at the keepers.
+ * A check of all rolls then verifies the rest of the journal.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -8,10 +9,11 @@
 
 #include "api/command_helpers.h"
 #include "api/holdings.h"
-#include "audit/audit.h"
+#include "audit/check_journal.h"
 #include "base/message.h"
 #include "card/card.h"
 #include "context/quorum.h"
+#include "home/later_lockers.h"
 #include "home/state.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
@@ -32,7 +34,8 @@ static bool is_named(const char *name, const char *word)
                                   strspn(name + len + 1, "0123456789") == strlen(name + len + 1)));
 }
 
-/* "camera/A001", "A001", or the number of one that cannot be read here. */
+/* "camera/A001", "A001", or the number of one that cannot be read here. "camera/A001" also means
+ * "camera-2/A001": the card may have been offloaded again after the locker was replaced. */
 bool sl_vault_means(const struct sl_journal *j, const struct sl_roll *roll, const char *word)
 {
     char path[2 * SL_ALIAS_MAX + 32];
@@ -40,9 +43,10 @@ bool sl_vault_means(const struct sl_journal *j, const struct sl_roll *roll, cons
 
     if (word == NULL || is_named(roll->name, word))
         return true;
-    if (roll->locker >= 0) {
-        (void)snprintf(path, sizeof path, "%s/%s", j->vault->lockers[roll->locker].alias,
-                       roll->name);
+    for (int i = 0; roll->locker >= 0 && i < (int)j->vault->locker_count; i++) {
+        if (i != roll->locker && !sl_later_replaces(j->vault, roll->locker, i))
+            continue;
+        (void)snprintf(path, sizeof path, "%s/%s", j->vault->lockers[i].alias, roll->name);
         if (is_named(path, word))
             return true;
     }
@@ -213,13 +217,21 @@ static sl_rc check_some(struct checking *k, size_t count, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc check_all(struct checking *k, struct sl_err *err)
+static sl_rc check_all(struct checking *k, struct sl_checked_journal *rest, struct sl_err *err)
 {
     const struct sl_journal *j = k->in->journal;
 
     /* Whoever took a kit must not make every check end badly. */
     SL_TRY(check_some(k, k->word != NULL ? sl_journal_all_rolls(j) : sl_journal_believed_rolls(j),
                       err));
+    if (k->word == NULL && !k->recall) {
+        struct sl_err why = { 0 };
+        const sl_rc rc = sl_care_check_journal(k->in, rest, &why);
+        if (rc != SL_OK && (!rest->checked || is_worse(rc, k->worst)))
+            return sl_fail(err, rc, "%s", why.text);
+        if (rc != SL_OK)
+            k->in->voice->say(k->in->voice->who, SL_SAY_WARNING, why.text);
+    }
     if (k->found == 0 && k->word != NULL)
         return sl_fail_kind(err,
                             sl_fail(err, SL_E_MISSING,
@@ -230,11 +242,11 @@ static sl_rc check_all(struct checking *k, struct sl_err *err)
     if (k->found == 0) /* "safe to format" is what a good end of a check means */
         return sl_fail(err, SL_E_MISSING, _("there are no rolls to check yet"));
     if (k->worst != SL_OK && k->found > 1) /* "this card" is one of several */
-        return sl_fail(
-            err, k->worst,
-            _("%s\n"
-              "  this is about the card of roll '%s'; rolls that are not safe: %zu of %zu"),
-            k->why.text, sl_show(k->which).text, k->bad, k->found);
+        return sl_fail(err, k->worst,
+                       _("%s\n"
+                         "  this is about the card of roll '%s'; rolls that are not safe to "
+                         "format: %zu of %zu"),
+                       k->why.text, sl_show(k->which).text, k->bad, k->found);
     if (k->worst != SL_OK)
         return sl_fail(err, k->worst, "%s", k->why.text);
     return SL_OK;
@@ -287,6 +299,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
     SL_AUTO_CLEAR(vault_open) open = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct checking k = { .word = job->roll, .recall = job->recall, .each = each, .who = who };
+    struct sl_checked_journal rest = { 0 };
     char doubt[SL_VAULT_DOUBT];
 
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
@@ -295,12 +308,13 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     sl_vault_doubt(open.vault, j, doubt);
     if (job->roll == NULL && j->revoked_count > 0)
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            N_("%zu roll was written with a revoked key and is not checked: safelight status",
-               "%zu rolls were written with a revoked key and are not checked: safelight status",
-               j->revoked_count),
-            j->revoked_count);
+        sl_tell(sl, SL_SAY_WARNING,
+                N_("%zu roll was written with a revoked key and is not checked\n"
+                   "  for details: safelight status",
+                   "%zu rolls were written with a revoked key and are not checked\n"
+                   "  for details: safelight status",
+                   j->revoked_count),
+                j->revoked_count);
     struct sl_care_in in = { .os = sl_os_of(sl),
                              .doubt = doubt,
                              .key_in_memory = sl_copies_key_in_memory(open.home, open.vault),
@@ -316,7 +330,9 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *e
     SL_TRY(sl_have(k.one, err));
     sl_rc rc = k.word != NULL ? understand(&in, k.word, &k.card, err) : SL_OK;
     if (rc == SL_OK)
-        rc = check_all(&k, err);
+        rc = check_all(&k, &rest, err);
+    if (job->journal != NULL)
+        *job->journal = rest;
     if (k.lacking != 0)
         sl_holdings_doubt(&open, j, k.lacking);
     sl_one_card_clear(&k.card);

@@ -31,15 +31,16 @@ static void give_reason(struct sl_unmounted *u)
     if (strcmp(u->file_system, "ntfs") == 0) {
         u->reason_kind = "ntfs";
         u->reason =
-            _("it is NTFS, which Linux may refuse if the disk was unplugged during a write or left "
-              "hibernated by Windows\n"
+            _("the disk is formatted as NTFS, which Linux may refuse if the disk was unplugged "
+              "during a write or left hibernated by Windows\n"
               "  open it in the file manager; if that fails, repair it on Windows (chkdsk /f)");
     } else if (is_one_of(u->file_system, encrypted)) {
         u->reason_kind = "encrypted";
-        u->reason = _("it is encrypted and locked\n  unlock it in the file manager");
+        u->reason = _("the disk is encrypted and locked\n"
+                      "  unlock it in the file manager");
     } else {
         u->reason_kind = "other";
-        u->reason = _("it was ejected or never opened, or this system cannot read it\n"
+        u->reason = _("the disk was ejected or never opened, or this system cannot read it\n"
                       "  open it in the file manager");
     }
 }

@@ -23,20 +23,35 @@
 #define SHOWN_FIRST 1
 
 static const char *const KINDS[SL_ENTRY_KIND_LAST + 1] = {
-    [SL_ENTRY_FOUNDING] = "founding", [SL_ENTRY_OPENED] = "opened",
-    [SL_ENTRY_CLOSED] = "closed",     [SL_ENTRY_PART] = "part",
-    [SL_ENTRY_AUTHOR] = "author",     [SL_ENTRY_LOCKER] = "locker",
-    [SL_ENTRY_KEEPER] = "keeper",     [SL_ENTRY_CHECKPOINT] = "checkpoint",
-    [SL_ENTRY_GRANT] = "grant",       [SL_ENTRY_REQUEST] = "request",
-    [SL_ENTRY_ANSWER] = "answer",     [SL_ENTRY_ACCEPTED] = "accepted",
-    [SL_ENTRY_REVOKED] = "revoked",   [SL_ENTRY_VERDICT] = "verdict",
-    [SL_ENTRY_VOICE] = "voice",       [SL_ENTRY_TEXT] = "text",
-    [SL_ENTRY_SAID] = "said",         [SL_ENTRY_ALIVE] = "alive",
-    [SL_ENTRY_BELIEVED] = "believed", [SL_ENTRY_RIGHT] = "right",
-    [SL_ENTRY_MOVED] = "moved",       [SL_ENTRY_DEALT] = "dealt",
-    [SL_ENTRY_WAY_BACK] = "way-back", [SL_ENTRY_YES] = "yes",
-    [SL_ENTRY_ORDER] = "order",       [SL_ENTRY_TELLING] = "telling",
-    [SL_ENTRY_DATED] = "dated",       [SL_ENTRY_QUALIFICATION] = "qualification",
+    [SL_ENTRY_FOUNDING] = "founding",
+    [SL_ENTRY_OPENED] = "opened",
+    [SL_ENTRY_CLOSED] = "closed",
+    [SL_ENTRY_PART] = "part",
+    [SL_ENTRY_AUTHOR] = "author",
+    [SL_ENTRY_LOCKER] = "locker",
+    [SL_ENTRY_KEEPER] = "keeper",
+    [SL_ENTRY_CHECKPOINT] = "checkpoint",
+    [SL_ENTRY_GRANT] = "grant",
+    [SL_ENTRY_REQUEST] = "request",
+    [SL_ENTRY_ANSWER] = "answer",
+    [SL_ENTRY_ACCEPTED] = "accepted",
+    [SL_ENTRY_REVOKED] = "revoked",
+    [SL_ENTRY_VERDICT] = "verdict",
+    [SL_ENTRY_VOICE] = "voice",
+    [SL_ENTRY_TEXT] = "text",
+    [SL_ENTRY_SAID] = "said",
+    [SL_ENTRY_ALIVE] = "alive",
+    [SL_ENTRY_BELIEVED] = "believed",
+    [SL_ENTRY_RIGHT] = "right",
+    [SL_ENTRY_MOVED] = "moved",
+    [SL_ENTRY_DEALT] = "dealt",
+    [SL_ENTRY_WAY_BACK] = "way-back",
+    [SL_ENTRY_YES] = "yes",
+    [SL_ENTRY_ORDER] = "order",
+    [SL_ENTRY_TELLING] = "telling",
+    [SL_ENTRY_DATED] = "dated",
+    [SL_ENTRY_QUALIFICATION] = "qualification",
+    [SL_ENTRY_LOCKER_NAME] = "locker-name",
 };
 
 static const char *kind_word(uint32_t kind)
@@ -140,8 +155,8 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_jo
 
     if (len < ID_LEAST || strspn(id, "0123456789abcdef") != len)
         return sl_fail(err, SL_E_USAGE,
-                       _("give at least the first %u digits of the entry's id, as `safelight entry "
-                         "list` shows it"),
+                       _("give at least the first %u digits of the journal entry's id, as "
+                         "`safelight entry list` shows it"),
                        ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         char text[SL_ENTRY_ID_TEXT];
@@ -154,9 +169,15 @@ static sl_rc find_entry(const struct sl_journal *j, const char *id, struct sl_jo
     }
     if (found == 1)
         return SL_OK;
-    return found == 0 ? sl_fail(err, SL_E_MISSING, _("no entry id begins with '%s'"), id)
-                      : sl_fail(err, SL_E_USAGE,
-                                _("%zu entry ids begin with '%s': give more digits"), found, id);
+    return found == 0
+               ? sl_fail(err, SL_E_MISSING,
+                         _("no journal entry has an id that begins with '%s'\n"
+                           "  to list them: safelight entry list"),
+                         id)
+               : sl_fail(
+                     err, SL_E_USAGE,
+                     _("%zu journal entries have an id that begins with '%s': give more digits"),
+                     found, id);
 }
 
 static void put_base64(struct sl_json_pen *p, const char *key, struct sl_view bytes, char *room)
@@ -270,7 +291,10 @@ static sl_rc get_bytes(const struct sl_json *o, const char *key, uint8_t *ret, s
 
     SL_TRY(sl_json_get_base64(o, key, ret, len, &got, err));
     return got == len ? SL_OK
-                      : sl_fail(err, SL_E_BROKEN, _("'%s' has %zu bytes, not %zu"), key, got, len);
+                      : sl_fail(err, SL_E_BROKEN,
+                                _("the file with the journal entry is damaged: field '%s' has %zu "
+                                  "bytes, not %zu"),
+                                key, got, len);
 }
 
 static sl_rc get_body(const struct sl_json *o, const char *key, struct sl_buf *ret,
@@ -285,7 +309,9 @@ static sl_rc get_body(const struct sl_json *o, const char *key, struct sl_buf *r
     SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &space, err));
     SL_TRY(sl_json_get_base64(o, key, sl_secret_fill(space), SL_SLIP_BYTES, &got, err));
     if (got < SL_SALT_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is shorter than its salt"), key);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the file with the journal entry is damaged: field '%s' is too short"),
+                       key);
     return sl_buf_put(ret, (struct sl_view){ sl_secret_expose(space).at, got }, err);
 }
 
@@ -297,10 +323,10 @@ static sl_rc read_shown(struct sl_view text, struct sl_shown_entry *s, struct sl
     SL_TRY(sl_json_read(text, &o, err));
     SL_TRY(sl_json_get_int(o, SHOWN_WORD, 0, INT64_MAX, &version, err));
     if (version != SHOWN_FIRST)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("the exported entry has format version %jd, but this program reads version %d"),
-            (intmax_t)version, SHOWN_FIRST);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the file with the journal entry has format version %jd, but this program "
+                         "reads version %d"),
+                       (intmax_t)version, SHOWN_FIRST);
     SL_TRY(get_bytes(o, "record", s->record, sizeof s->record, err));
     SL_TRY(get_bytes(o, "signature", s->signature, sizeof s->signature, err));
     SL_TRY(get_bytes(o, "certificate", s->certificate, sizeof s->certificate, err));
@@ -321,8 +347,10 @@ static sl_rc check_body(const struct sl_buf *salted, const uint8_t hash[SL_SHA25
     sl_sha256_of(sl_buf_view(salted), is);
     if (sl_same(is, hash, sizeof is))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED, _("the %s in this file is not the one that was signed"),
-                   what);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("the journal entry in this file was altered: its %s is not the one that was signed"),
+        what);
 }
 
 static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_entry_record *r,
@@ -330,12 +358,14 @@ static sl_rc check_shown(const struct sl_shown_entry *s, struct sl_entry_record 
 {
     SL_TRY(sl_entry_record_read((struct sl_view){ s->record, sizeof s->record }, r, err));
     if (!sl_entry_record_signed(s->record, s->signature))
-        return sl_fail(err, SL_E_REFUSED, _("the signature of this entry is wrong"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this journal entry was altered or forged: its signature is wrong"));
     if (!sl_session_certified_by(r->production, r->session, s->author, s->block, s->certificate))
         return sl_fail(err, SL_E_REFUSED,
-                       _("this entry's session is not certified by the author it names"));
-    SL_TRY(check_body(&s->body, r->body, _("body"), err));
-    return check_body(&s->care, r->care_body, _("body for members"), err);
+                       _("this journal entry is not authentic: it is signed with a key that its "
+                         "stated author did not certify"));
+    SL_TRY(check_body(&s->body, r->body, _("content"), err));
+    return check_body(&s->care, r->care_body, _("content for all members"), err);
 }
 
 static void tell_verified(const struct sl_shown_entry *s, const struct sl_entry_record *r,
@@ -372,9 +402,9 @@ static sl_rc check_card(struct sl *sl, const char *card, const struct sl_shown_e
     ret->author_matches = sl_same(file.card.sign, s->author, sizeof s->author);
     if (ret->author_matches)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("this entry is authentic, but its author is not the person in that contact file"));
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this journal entry is authentic, but its author is not the person in that "
+                     "contact file"));
 }
 
 sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const char *body_out,
@@ -386,8 +416,10 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
 
     *ret = (struct sl_entry_verified){ .kind_word = "unknown" };
     if (path == NULL)
-        return sl_fail(err, SL_E_USAGE, _("missing argument: the file that contains the entry"));
-    SL_TRY(sl_file_read(sl, path, _("exported entry"), &text, err));
+        return sl_fail(err, SL_E_USAGE,
+                       _("missing argument: the file with the journal entry to verify, written by "
+                         "`safelight entry show`"));
+    SL_TRY(sl_file_read(sl, path, _("file with a journal entry"), &text, err));
     sl_rc rc = read_shown(sl_buf_view(&text), &s, err);
     if (rc == SL_OK)
         rc = check_shown(&s, &r, err);
@@ -398,7 +430,9 @@ sl_rc sl_entry_verify(struct sl *sl, const char *path, const char *card, const c
         return SL_OK;
     const struct sl_buf *salted = s.body.len > 0 ? &s.body : &s.care;
     if (salted->len == 0)
-        return sl_fail(err, SL_E_MISSING, _("this entry was exported without a body"));
+        return sl_fail(err, SL_E_MISSING,
+                       _("this file has a journal entry's signature without its content, so there "
+                         "is nothing to save"));
     return sl_file_write(
         sl, body_out, (struct sl_view){ salted->at + SL_SALT_BYTES, salted->len - SL_SALT_BYTES },
         err);

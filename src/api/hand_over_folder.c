@@ -119,10 +119,10 @@ static sl_rc share(struct folder *f, struct item *i, struct sl_err *err)
         return too_large(f, i, err);
     if (f->volumes[f->volume_count - 1] > f->most - bytes) {
         if (f->volume_count == SL_HANDED_FILES_MAX)
-            return sl_fail(
-                err, SL_E_USAGE,
-                _("the output would need more than %u files: hand over one folder at a time"),
-                SL_HANDED_FILES_MAX);
+            return sl_fail(err, SL_E_USAGE,
+                           _("the encrypted clips would need more than %u files, which is too "
+                             "many: hand over one folder at a time"),
+                           SL_HANDED_FILES_MAX);
         f->volumes[f->volume_count++] = SL_TAR_END_BYTES;
     }
     i->volume = f->volume_count - 1;

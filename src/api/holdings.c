@@ -267,11 +267,11 @@ static struct sl_inventory_room room_of(const struct sl_vault_open *o, const str
 }
 
 sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
-                       struct sl_status *s, struct sl_keeper_place where[SL_KEEPERS_MAX],
-                       struct sl_table *full, struct sl_err *err)
+                       struct sl_status *s, struct sl_survey *survey, struct sl_table *full,
+                       struct sl_err *err)
 {
     struct asking a = {
-        .j = j, .all = all, .s = s, .where = where, .full = full, .room = room_of(o, j)
+        .j = j, .all = all, .s = s, .where = survey->where, .full = full, .room = room_of(o, j)
     };
 
     *full = sl_table_of_numbers(j->pager);
@@ -279,8 +279,13 @@ sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool
     sl_rc rc = find_packs(j, &a.packs, err);
     if (rc == SL_OK)
         rc = ask_all(o, &a, err);
-    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
+    survey->home = o->home;
+    survey->journal = j;
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        survey->away |= s->keepers[i].away ? 1u << i : 0;
+        survey->absent[i] = a.gaps[i].packs;
         sl_table_clear(&a.gaps[i].rolls);
+    }
     sl_pack_runs_clear(&a.packs);
     return rc;
 }

@@ -8,14 +8,15 @@
 #pragma once
 
 #include "api/keepers.h"
+#include "audit/health_survey.h"
 
 /* Fill s->lines and s->keepers, which already have their names, with each keeper's details and
- * contents, and where[] with its location. With `all`, every keeper is listed, whatever is already
- * known. *full gets a bit mask for each trusted roll, with bit i set if keeper i lists all of it.
- * The caller clears *full, even after a failure. */
+ * contents, and *survey with what it needs to know. With `all`, every keeper is listed, whatever is
+ * already known. *full gets a bit mask for each trusted roll, with bit i set if keeper i lists all
+ * of it. The caller clears *survey and *full, even after a failure. */
 sl_rc sl_holdings_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
-                       struct sl_status *s, struct sl_keeper_place where[SL_KEEPERS_MAX],
-                       struct sl_table *full, struct sl_err *err);
+                       struct sl_status *s, struct sl_survey *survey, struct sl_table *full,
+                       struct sl_err *err);
 
 /* Record that these keepers (a bit mask by index) lack data or lied, so that the next status lists
  * them again. */

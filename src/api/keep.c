@@ -47,13 +47,15 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
     if (job->show_page) {
         SL_TRY(sl_keepd_page(sl->os, job->root, page, err));
         sl_tell(sl, SL_SAY_INFO,
-                _("your page, for a browser on this machine (keep its address secret):\n  %s"),
+                _("this keeper's status page, for a browser on this machine (keep its address "
+                  "secret):\n"
+                  "  %s"),
                 page);
         sl_wipe(page, sizeof page);
     } else {
-        sl_tell(
-            sl, SL_SAY_INFO,
-            _("to see the secret address of the server's page: safelight keep page --root DIR"));
+        sl_tell(sl, SL_SAY_INFO,
+                _("to see the secret address of the keeper server's status page: safelight keep "
+                  "page --root DIR"));
     }
 
     /* Until somebody stops it. */
@@ -138,7 +140,8 @@ void sl_keep_invited_line(const struct sl_keep_invited *i,
     struct sl_view words = sl_secret_expose(i->words);
 
     each(who, i->url, strlen(i->url));
-    each(who, " ", 1);
+    if (i->url[0] != '\0')
+        each(who, " ", 1);
     each(who, words.at, words.len);
 }
 
@@ -192,4 +195,16 @@ sl_rc sl_keep_revoke_one(struct sl *sl, const char *root, const char *name, stru
 {
     SL_TRY(needs_root(root, err));
     return sl_keepd_revoke(sl->os, root, name, err);
+}
+
+sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
+                        struct sl_keep_invited *ret, struct sl_err *err)
+{
+    struct sl_keep_invited done = { 0 };
+
+    SL_TRY(needs_root(root, err));
+    SL_TRY(sl_keepd_renew(sl->os, root, name, &done.words, err));
+    (void)snprintf(done.name, sizeof done.name, "%.64s", name);
+    *ret = done;
+    return SL_OK;
 }

@@ -15,19 +15,37 @@
 #include "context/entry_writer.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
+#include "home/lost_keepers.h"
 #include "keeper/keeper.h"
 #include "members/person_list.h"
 #include "members/resume.h"
 
-/* The lowest shard number that no keeper has, in the vault or in any session. Any key can name
- * every number in its sessions; then one that no trusted session has, or at last any that is free
- * in the vault, will do (DEED-18). */
+/* A random one of the numbers with the lowest `use`. Numbers that a setup can give out are taken
+ * only if all others are used more. */
+static uint8_t draw_least_used(const uint8_t use[SL_SHARDS_MAX])
+{
+    uint8_t best[SL_SHARDS_MAX] = { SL_SHARDS_MAX - 1 };
+    uint32_t count = 1, drawn = 0;
+
+    for (unsigned i = SL_SHARDS_MAX - 1; i-- > 0;) {
+        if (use[i] < use[best[0]])
+            count = 0;
+        if (count == 0 || (use[i] == use[best[0]] && i >= SL_KEEPERS_MAX))
+            best[count++] = (uint8_t)i;
+    }
+    sl_random(&drawn, sizeof drawn);
+    return best[drawn % count];
+}
+
+/* A shard number that no keeper has, in the vault or in any session. It is random, because another
+ * copy of this home may be adding a keeper that we cannot see (DEED-25). Any key can name every
+ * number in its sessions; then one that no trusted session has, or at last any that is free in the
+ * vault, will do (DEED-18). */
 static sl_rc draw_shard(const struct sl_vault *v, const struct sl_journal *j, uint8_t *ret,
                         struct sl_err *err)
 {
     enum { FREE, IN_A_SESSION, IN_A_TRUSTED_SESSION, WITH_FOOTAGE, IN_THE_VAULT };
-    uint8_t use[256] = { FREE };
-    unsigned number = 0;
+    uint8_t use[SL_SHARDS_MAX] = { FREE };
 
     for (size_t n = 0; n < j->entry_count; n++) {
         const struct sl_journal_entry e = sl_entry_at(j, n);
@@ -42,10 +60,27 @@ static sl_rc draw_shard(const struct sl_vault *v, const struct sl_journal *j, ui
     SL_TRY(sl_journal_sound(j, err));
     for (size_t i = 0; i < v->keeper_count; i++)
         use[v->keepers[i].shard] = IN_THE_VAULT;
-    for (unsigned i = 1; i < 256; i++)
-        number = use[i] < use[number] ? i : number;
-    *ret = (uint8_t)number;
+    *ret = draw_least_used(use);
     return SL_OK;
+}
+
+/* No reason to stop: that is the normal state after a raid. */
+static void warn_if_half_are_away(struct sl *sl, const struct sl_journal *j)
+{
+    unsigned away = 0, all = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        if (sl_vault_lost(j->vault, i))
+            continue;
+        all++;
+        away += j->keepers[i].away ? 1 : 0;
+    }
+    if (away > 0 && 2 * away >= all)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("unreachable keepers: %u of %u, so this key folder may not know of recent rolls "
+                  "or keepers\n"
+                  "  if they come back, run: safelight repair"),
+                away, all);
 }
 
 /* "NAME=@FILE[,labels]": address and words stand in the file. */
@@ -168,11 +203,11 @@ static sl_rc same_place(const struct sl_vault *v, size_t place, const struct sl_
 {
     if (spec->url[0] == '@' || strcmp(v->keepers[place].url, spec->url) == 0)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("a keeper named '%s' already exists at another address\n"
-          "  choose another NAME, or fill the existing keeper: safelight keeper fill %s"),
-        spec->alias, sl_typed(spec->alias).text);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("a keeper named '%s' already exists at another address\n"
+                     "  choose another NAME, or copy the footage to the existing keeper: safelight "
+                     "keeper fill %s"),
+                   spec->alias, sl_typed(spec->alias).text);
 }
 
 static sl_rc say_and_fill(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault_open *o,
@@ -206,11 +241,12 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
         return sl_fail(
             err, SL_E_RETRY,
             _("keepers were added from another key folder, and this one has just learnt of them\n"
-              "  check the list of keepers, then run this command again"));
+              "  check the list of keepers (safelight keeper list), then run this command again"));
     bool known = sl_vault_find_keeper(open.vault, spec.alias, &place, NULL) == SL_OK;
     if (known) {
         SL_TRY(same_place(open.vault, place, &spec, err));
     } else {
+        warn_if_half_are_away(sl, j);
         SL_TRY(draw_shard(open.vault, j, &spec.shard, err));
         if (open.vault->keeper_count == SL_KEEPERS_MAX)
             SL_TRY(sl_added_keepers_make_room(sl, &open, j, err));

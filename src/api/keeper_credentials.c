@@ -52,7 +52,9 @@ static sl_rc find_one(void *who, const struct sl_object *name, uint64_t bytes, s
     (void)name;
     (void)bytes;
     *(bool *)who = true;
-    return sl_fail(err, SL_E_CANCELLED, _("one entry is enough"));
+    return sl_fail(
+        err, SL_E_CANCELLED,
+        _("stopped listing the keeper's journal: one entry is enough to test the access to it"));
 }
 
 /* A machine that only writes may not list, and whoever only reads may not write. */

@@ -150,8 +150,8 @@ static sl_rc come_after(struct sl *sl, const struct sl_journal_entry *last, cons
     if (now.tv_sec > last->claimed)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("the last move of keeper '%s' is dated later than this machine's clock, so "
-                     "other key folders would ignore this move\n"
+                   _("the last address change of keeper '%s' is dated later than this machine's "
+                     "clock, so other key folders would ignore this change\n"
                      "  set the clock, then run this command again"),
                    alias);
 }

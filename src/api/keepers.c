@@ -476,11 +476,11 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     if (j->revoked_count > 0) /* whoever took a key could have any amount copied */
         sl_tell(sl, SL_SAY_WARNING,
                 N_("%zu roll was written with a revoked key and is not copied\n"
-                   "  to copy it, mark it as trusted (see: safelight status), then fill this "
-                   "keeper again",
+                   "  to copy it, mark it as trusted (see: safelight status), then copy them with: "
+                   "safelight keeper fill NAME",
                    "%zu rolls were written with a revoked key and are not copied\n"
-                   "  mark your own crew's rolls as trusted (see: safelight status), then fill "
-                   "this keeper again",
+                   "  mark your own crew's rolls as trusted (see: safelight status), then copy "
+                   "them with: safelight keeper fill NAME",
                    j->revoked_count),
                 j->revoked_count);
     sl_rc rc = sl_care_fill(&in, place, dry_run, ret, err);

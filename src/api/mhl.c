@@ -207,11 +207,13 @@ static void sum_up(struct verifying *v, bool whole)
 static const char *what_next(const struct sl_mhl_verified *r)
 {
     if (r->altered + r->folders_altered + r->missing > 0)
-        return _("do not format the source of this copy; copy these files again");
+        return _("do not format the source of this copy (the card or disk it came from); copy "
+                 "these files again");
     if (r->agreed + r->existed > 0)
-        return _("all files that could be compared match; ask the author of the manifests for "
-                 "complete ones");
-    return _("nothing could be compared; ask the author of the manifests for complete ones");
+        return _("all files that could be compared match; ask whoever made the checksum manifests "
+                 "(MHL) for complete manifests");
+    return _("nothing could be compared; ask whoever made the checksum manifests (MHL) for "
+             "complete manifests");
 }
 
 static sl_rc disagreement(const struct sl_mhl_verified *r, const char *dir, struct sl_err *err)
@@ -236,19 +238,21 @@ static sl_rc verdict(const struct verifying *v, const struct sl_mhl_verify *job,
                        _("there is no checksum manifest (ASC MHL or MHL) in '%s'"), dir.text);
     if (nowhere)
         sl_tell(v->sl, SL_SAY_WARNING,
-                _("nothing was written: '%s' has no ASC MHL history to add a generation to"),
+                _("nothing was written: '%s' has no checksum manifests (ASC MHL) to add the result "
+                  "of this check to"),
                 dir.text);
     if (!r->agrees)
         return disagreement(r, job->dir, err);
     if (nowhere)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("all listed files in '%s' match, but the result was not recorded"),
+                       _("all listed files in '%s' match their checksums, but the result was not "
+                         "recorded: the folder has no ASC MHL checksum manifests to add it to"),
                        dir.text);
     if (r->unwritten == 0)
         return SL_OK;
     return sl_fail(err, SL_E_SYSTEM,
-                   _("all listed files in '%s' match, but the result could not be added to %llu of "
-                     "its ASC MHL histories"),
+                   _("all listed files in '%s' match their checksums, but %llu of its checksum "
+                     "histories (ASC MHL) could not be updated"),
                    dir.text, (unsigned long long)r->unwritten);
 }
 
@@ -258,7 +262,8 @@ static void not_written(void *who, struct sl_view root, const char *why)
     char *name = malloc(SL_PLAIN_BYTES(root.len));
 
     v->ret->unwritten++;
-    sl_tell(v->sl, SL_SAY_WARNING, _("no generation was added to the history of '%s': %s"),
+    sl_tell(v->sl, SL_SAY_WARNING,
+            _("the result of this check was not added to the checksum manifests (MHL) in '%s': %s"),
             name != NULL ? sl_plain(root, name, SL_PLAIN_BYTES(root.len)) : "?", why);
     free(name);
 }

@@ -14,9 +14,11 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
+#include "context/later_lockers.h"
 #include "context/production.h"
 #include "context/quorum.h"
 #include "home/state.h"
+#include "journal/later_lockers.h"
 #include "members/home_copies.h"
 #include "offload/proxies.h"
 #include "transfer/spool.h"
@@ -36,6 +38,38 @@ static sl_rc without_bits(const struct sl_vault *v, const struct sl_offload *job
     return SL_OK;
 }
 
+static void say_nothing(void *, enum sl_level, const char *)
+{
+}
+
+/* Another home of the administrator may have replaced the locker. Only then is the whole journal
+ * loaded, which also takes the grant of the replacement. Without keepers, the offload goes on. */
+static void learn_replacements(struct sl *sl, struct sl_vault_open *o, const char *name)
+{
+    const struct sl_vault *v = o->vault;
+    const int locker = name != NULL ? sl_vault_locker(v, name) : -1;
+    struct sl_reporter silent = o->voice;
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    if (v->role != SL_ROLE_MAKER || v->person == NULL || v->care_identity == NULL ||
+        sl_copies_key(o->home, v) == SL_KEY_HERE)
+        return;
+    if (locker >= 0 && v->locker_identities[locker] == NULL) /* doubt_offload() loads it */
+        return;
+    silent.say = say_nothing;
+    silent.progress = NULL;
+    if (sl_journal_load_people(o->home, v, SL_PATIENCE_GLANCE, &silent, &j, NULL) != SL_OK)
+        return;
+    bool unusable = false;
+    for (size_t i = 0; i < j->later.count; i++) {
+        const int place = sl_vault_locker_of(v, &j->later.at[i].said.id, 0);
+        unusable |= place < 0 || !sl_later_may_write(v, place);
+    }
+    sl_journal_free(SL_TAKE(j));
+    if (unusable)
+        (void)sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &o->journal, NULL);
+}
+
 /* Footage that is sealed to a key which nobody can put together is lost with the card, and nobody
  * looks for what a revoked key wrote. Kits cannot ask: who makes one is asked then. */
 static const char *doubt_offload(struct sl *sl, struct sl_vault_open *o, int locker)
@@ -45,7 +79,9 @@ static const char *doubt_offload(struct sl *sl, struct sl_vault_open *o, int loc
 
     if (v->care_identity == NULL || (!trustees && v->role != SL_ROLE_MEMBER))
         return NULL;
-    sl_rc rc = sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &o->journal, NULL);
+    sl_rc rc = o->journal != NULL
+                   ? SL_OK
+                   : sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &o->journal, NULL);
     struct sl_journal *j = o->journal;
     if (rc == SL_OK)
         sl_onward_carry(sl, j);
@@ -58,14 +94,6 @@ static const char *doubt_offload(struct sl *sl, struct sl_vault_open *o, int loc
         return _("cannot check that enough trustees can unlock the locker: no keeper answers");
     sl_vault_doubt(v, j, o->doubt);
     return o->doubt;
-}
-
-/* Where none is named: the only one. */
-static sl_rc find_locker(const struct sl_vault *v, const char *name, int *ret, struct sl_err *err)
-{
-    if (name == NULL && v->locker_count == 1)
-        name = v->lockers[0].alias;
-    return sl_vault_find_locker(v, name, ret, err);
 }
 
 /* Fill in all but card and roll; *ret borrows from *open, which the caller clears, also after a
@@ -91,9 +119,12 @@ static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vaul
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's key folder cannot offload: its footage would not be trusted\n"
                          "  use a kit, or a member's key folder"));
-    SL_TRY(find_locker(open->vault, job->locker, &ret->locker, err));
+    learn_replacements(sl, open, job->locker);
+    const char *locker = job->locker != NULL ? job->locker : sl_locker_only(open->vault);
+    SL_TRY(sl_locker_target(sl, open, locker, &ret->locker, err));
     SL_TRY(without_bits(open->vault, job, &ret->without, err));
     ret->doubt = doubt_offload(sl, open, ret->locker);
+    sl_journal_warn_replaced(open->journal, ret->locker, &open->voice);
     ret->key_in_memory = sl_copies_key_in_memory(open->home, open->vault);
     if (job->dry_run) /* a real run gives it as a reason */
         sl_copies_warn(sl, open->home, open->vault);

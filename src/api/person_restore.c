@@ -52,7 +52,7 @@ static sl_rc is_own_home(struct coming *c, struct sl_err *err)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("this key folder belongs to another person: nothing was changed\n"
-                     "  name a new one: --home FOLDER"));
+                     "  name a new key folder: --home FOLDER"));
 }
 
 static sl_rc keep_person(struct coming *c, struct sl_err *err)
@@ -107,7 +107,9 @@ static sl_rc take_found(void *who, struct sl_found_back *found, struct sl_err *e
 
     if (c->found_count == FOUND_MAX)
         return sl_fail(err, SL_E_REFUSED,
-                       _("there are more than %u recovery records in that location"), FOUND_MAX);
+                       _("that keeper's folder has more than %u records for restoring people's "
+                         "keys from their recovery phrases, too many to search"),
+                       FOUND_MAX);
     c->found[c->found_count] = *found;
     c->found[c->found_count++].plain = SL_TAKE(found->plain);
     return SL_OK;

@@ -12,6 +12,7 @@
 #include "audit/audit.h"
 #include "base/message.h"
 #include "crypto/derive.h"
+#include "journal/later_lockers.h"
 
 #define FILES_MAX (1u << 18) /* of all rolls of the name together */
 
@@ -118,6 +119,7 @@ static sl_rc read_one(struct telling *t, const struct sl_care_in *in, const stru
                                 .vault = in->vault,
                                 .journal = in->journal,
                                 .roll = roll,
+                                .whole_shards_only = true,
                                 .one_thread = in->one_thread,
                                 .low_memory = in->low_memory };
 
@@ -150,7 +152,7 @@ static sl_rc find_namesakes(struct telling *t, const struct sl_journal *j,
     for (size_t i = 0; i < sl_journal_all_rolls(j); i++) {
         const struct sl_roll other = sl_roll_at(j, i);
         void *at = t->rolls;
-        if (!sl_journal_one_name(&other, roll))
+        if (!sl_journal_one_name(&other, roll) && !sl_journal_same_in_replacement(j, roll, &other))
             continue;
         SL_TRY(sl_grow(&at, t->count, &t->roll_room, sizeof *t->rolls, err));
         t->rolls = at;

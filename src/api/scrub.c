@@ -94,7 +94,7 @@ static sl_rc judge(struct scrubbing *s, const struct sl_media_scrub *what, struc
                         os->open(os->self, SL_OS_CWD, s->out.part, O_RDONLY | O_NOFOLLOW, 0, 0) };
 
     if (copy.fd < 0)
-        return sl_fail_errno(err, _("its copy cannot be read"));
+        return sl_fail_errno(err, _("the file's copy cannot be read"));
     return sl_media_scrub_judge(os, &s->voice, copy.fd, what->kind, err);
 }
 
@@ -105,7 +105,7 @@ static sl_rc take_back(struct scrubbing *s, sl_rc rc, struct sl_err *err)
 
     if (os->unlinkat(os->self, SL_OS_CWD, s->out.part, 0) != 0 && errno == ENOENT)
         (void)os->unlinkat(os->self, SL_OS_CWD, s->out.path, 0);
-    return sl_fail(err, rc, _("its copy cannot be renamed to '%s'"), s->out.shown.text);
+    return sl_fail(err, rc, _("the file's copy cannot be renamed to '%s'"), s->out.shown.text);
 }
 
 static sl_rc write_copy(struct scrubbing *s, int file, const struct sl_media_scrub *what,
@@ -137,11 +137,11 @@ static sl_rc open_file(struct scrubbing *s, const char *path, struct sl_fd *ret,
 
     ret->fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_NOCTTY | O_NONBLOCK, 0, 0);
     if (ret->fd < 0 || os->fstat(os->self, ret->fd, &st) != 0)
-        return sl_fail_errno(err, _("it cannot be read"));
+        return sl_fail_errno(err, _("the file cannot be read"));
     if (S_ISDIR(st.st_mode))
-        return sl_fail(err, SL_E_USAGE, _("it is a folder: give the files in it instead"));
+        return sl_fail(err, SL_E_USAGE, _("this is a folder: give the files in it instead"));
     if (!S_ISREG(st.st_mode))
-        return sl_fail(err, SL_E_USAGE, _("it is not a regular file"));
+        return sl_fail(err, SL_E_USAGE, _("this path is not a regular file"));
     s->file_bytes = (uint64_t)st.st_size;
     return SL_OK;
 }
@@ -212,7 +212,8 @@ static sl_rc begin(struct scrubbing *s, struct sl_err *err)
     struct stat st;
 
     if (s->job->out == NULL || s->job->out[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("give a new folder for the copies: --out DIR"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("give a new folder for the copies without metadata: --out DIR"));
     const char *trouble = sl_cage_words(sl_cage_try(os));
     if (trouble != NULL)
         return sl_fail(err, SL_E_SYSTEM, _("cannot make copies on this machine: %s"), trouble);

@@ -43,7 +43,8 @@ static sl_rc judge_stdin(const char *in, const char *const *files, size_t count,
     uses += from->file == NULL && from->fd == 0;
     if (uses > 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("standard input can be used for only one input\n"
+                       _("standard input can be used for only one input: the data, a key list or "
+                         "the passphrase\n"
                          "  give files for the others"));
     return SL_OK;
 }
@@ -150,7 +151,8 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
         return sl_fail_memory(err);
     if (job->passphrase && to_keys)
         return sl_fail(err, SL_E_USAGE,
-                       _("an age file can have either a passphrase or recipients, but not both"));
+                       _("a file can be encrypted with a passphrase or for recipients' public "
+                         "keys, but not both"));
     if (!job->passphrase && !to_keys)
         return sl_fail(err, SL_E_USAGE,
                        _("no recipient is given, so nobody could decrypt the file\n"
@@ -199,7 +201,7 @@ static sl_rc unlock_passphrase(struct unlocking *u, struct sl_view header, struc
     if (u->job->identity_file_count > 0)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("the file is encrypted with a passphrase, so an identity cannot decrypt it\n"
+            _("the file is encrypted with a passphrase, so a private key cannot decrypt it\n"
               "  run the command without -i"));
     struct sealed s = { header, key };
     return sl_passphrase_open(u->sl->os, &u->job->from, _("passphrase of the file"), opens, &s,
@@ -213,8 +215,8 @@ static sl_rc unlock_identities(struct unlocking *u, struct sl_view header, struc
 
     if (u->job->identity_file_count == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("the file is encrypted to recipients, not with a passphrase\n"
-                         "  give a recipient's identity file with -i"));
+                       _("the file is encrypted to a public key, not with a passphrase\n"
+                         "  give the file with the private key: -i FILE"));
     SL_TRY(sl_identities_read(u->sl, u->job, u->out, &ids, err));
     return sl_age_header_open(header, ids.list, ids.count, key, err);
 }

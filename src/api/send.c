@@ -39,10 +39,31 @@ static sl_rc name_waiting(const struct sl_vault_open *o, char *ret, size_t room,
     return SL_OK;
 }
 
+/* A kit cannot decrypt its spool, so it cannot encrypt it again to the new kit's locker. */
+static sl_rc warn_of_old_key(struct sl *sl, const struct sl_vault_open *o,
+                             const struct sl_vault *newer, struct sl_err *err)
+{
+    char waiting[300];
+
+    SL_TRY(name_waiting(o, waiting, sizeof waiting, err));
+    for (size_t i = 0; i < o->vault->locker_count && waiting[0] != '\0'; i++) {
+        const struct sl_locker_info *old = &o->vault->lockers[i];
+        const int now = sl_vault_locker(newer, old->alias);
+        if (now >= 0 && !sl_id_same(&newer->lockers[now].id, &old->id))
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("the new kit has a new key for locker '%s', but the data that is waiting "
+                      "stays encrypted to the old key: whoever has that key can read it\n"
+                      "  use the new kit for every new card"),
+                    sl_show(old->alias).text);
+    }
+    return SL_OK;
+}
+
 /* Place and words, by the other kit. */
 static sl_rc take_places(struct sl *sl, const struct sl_home_at *at, const char *newer,
-                         struct sl_vault *v, struct sl_err *err)
+                         const struct sl_vault_open *o, struct sl_err *err)
 {
+    struct sl_vault *v = o->vault;
     SL_AUTO_CLEAR(vault_open) other = { 0 };
     struct sl_home_at with = *at;
     unsigned known = 0;
@@ -66,7 +87,7 @@ static sl_rc take_places(struct sl *sl, const struct sl_home_at *at, const char 
             known++;
         }
     }
-    return known > 0 ? SL_OK
+    return known > 0 ? warn_of_old_key(sl, o, other.vault, err)
                      : sl_fail(err, SL_E_USAGE, _("'%s' is a kit of another production"),
                                sl_show(newer).text);
 }
@@ -80,12 +101,12 @@ static sl_rc still_waits(const struct sl_vault_open *o, struct sl_err *err)
     SL_TRY(name_waiting(o, names, sizeof names, err));
     if (o->vault->care_identity != NULL)
         return sl_fail(err, SL_E_RETRY,
-                       _("objects are still waiting to be sent to these keepers: %s\n"
+                       _("encrypted data is still waiting to be sent to these keepers: %s\n"
                          "  run the command again when they are reachable"),
                        names);
     return sl_fail(
         err, SL_E_RETRY,
-        _("objects are still waiting to be sent to these keepers: %s\n"
+        _("encrypted data is still waiting to be sent to these keepers: %s\n"
           "  run the command again when they are reachable\n"
           "  if one has moved, get a new kit from the administrator and add: --new-kit FILE"),
         names);
@@ -113,7 +134,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     *ret = (struct sl_sent){ 0 };
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
     if (job->newer != NULL)
-        SL_TRY(take_places(sl, &job->at, job->newer, open.vault, err));
+        SL_TRY(take_places(sl, &job->at, job->newer, &open, err));
     if (open.vault->person != NULL && open.vault->care_identity != NULL)
         (void)sl_vault_journal(sl, &open, false, &j, NULL); /* what was said goes first */
     const struct sl_sending_in in = { .os = sl_os_of(sl),

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "api/command_helpers.h"
+#include "api/health.h"
 #include "api/holdings.h"
 #include "audit/audit.h"
 #include "base/message.h"
@@ -16,8 +17,10 @@
 #include "context/quorum.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
+#include "journal/later_lockers.h"
 #include "journal/motions.h"
 #include "members/home_copies.h"
+#include "members/old_kits.h"
 #include "members/revoked_rolls.h"
 #include "transfer/spool.h"
 
@@ -33,13 +36,22 @@ struct sl_status_rolls {
     struct sl_journal *journal; /* NULL: this home only writes */
     struct sl_table full;       /* see sl_holdings_look() */
     struct sl_table judged;
+    struct sl_survey survey;
+    struct sl_health health;
 };
 
 static void sl_status_rolls_clear(struct sl_status_rolls *r)
 {
     sl_table_clear(&r->full);
     sl_table_clear(&r->judged);
+    sl_survey_clear(&r->survey);
     sl_journal_free(r->journal);
+}
+
+/* Returns the keepers that list all of a roll, and at which none of it was found damaged. */
+static uint32_t intact(const struct sl_status_rolls *r, size_t roll)
+{
+    return sl_table_number(&r->full, roll) & ~sl_table_number(&r->survey.distrusted, roll);
 }
 
 /* A home that cannot read the roll knows only its packs, and those of earlier rolls that it refers
@@ -80,7 +92,7 @@ static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl
     all->judged = sl_table_new(j->pager, sizeof(struct judged));
     for (size_t i = 0; i < all->full.count; i++) {
         const struct sl_roll roll = sl_roll_at(j, i);
-        const uint32_t full = sl_table_number(&all->full, i) & all->status->here;
+        const uint32_t full = intact(all, i) & all->status->here;
         struct judged is = { 0 };
         SL_TRY(measure(j, &roll, &is.at_most, err));
         SL_TRY(sl_care_glance(g, &roll, ~full, &is.verdict, err));
@@ -91,7 +103,8 @@ static sl_rc judge_rolls(struct sl *sl, const struct sl_vault_open *o, struct sl
 
 static sl_rc no_such_roll(size_t number, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE, _("this status has no roll with index %zu"), number);
+    return sl_fail(err, SL_E_USAGE, _("the production's status lists no roll at position %zu"),
+                   number);
 }
 
 sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
@@ -110,7 +123,7 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
     sl_status_roll_fill(&r, rolls->journal, &roll);
     for (unsigned i = 0; i < s->keeper_count; i++)
         r.keepers_full += (full >> i & 1) != 0 && !s->keepers[i].lost;
-    r.full = full & s->here;
+    r.full = intact(rolls, number) & s->here;
     const unsigned left = (unsigned)__builtin_popcount(r.full);
     r.may_be_lost = left > s->need ? left - s->need : 0;
     r.at_most = is.at_most;
@@ -119,6 +132,20 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
     r.said_disks = is.verdict.said_disks;
     *ret = r;
     return SL_OK;
+}
+
+const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls)
+{
+    return rolls->journal != NULL ? &rolls->health : NULL;
+}
+
+sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,
+                            struct sl_roll_health *ret, struct sl_err *err)
+{
+    if (number >= rolls->status->roll_count)
+        return no_such_roll(number, err);
+    const struct sl_roll roll = sl_roll_at(rolls->journal, number);
+    return sl_survey_roll(&rolls->survey, &roll, ret, err);
 }
 
 sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
@@ -130,6 +157,13 @@ sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
     SL_TRY(sl_journal_sound(rolls->journal, err));
     sl_revoked_fill(ret, rolls->journal, &roll);
     return SL_OK;
+}
+
+sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_key_use *ret,
+                            struct sl_err *err)
+{
+    *ret = (struct sl_old_key_use){ 0 };
+    return rolls->journal != NULL ? sl_old_key_use_find(rolls->journal, ret, err) : SL_OK;
 }
 
 /* ---- all else ---- */
@@ -251,6 +285,9 @@ static void describe(const struct sl_vault_open *o, struct sl_status *s)
 
 static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
 {
+    s->locker_count = (unsigned)j->vault->locker_count;
+    for (size_t i = 0; i < j->later.count; i++)
+        s->locker_count += sl_vault_locker_of(j->vault, &j->later.at[i].said.id, 0) < 0 ? 1 : 0;
     s->roll_count = sl_journal_believed_rolls(j);
     s->revoked_count = j->revoked_count;
     s->entries = j->entry_count;
@@ -270,12 +307,13 @@ static void look_at_journal(const struct sl_journal *j, struct sl_status *s)
 }
 
 /* What a raid would leave is the same for all rolls that the same keepers have. */
-static sl_rc count_left(struct sl_status *s, const struct sl_table *full, struct sl_err *err)
+static sl_rc count_left(struct sl_status *s, const struct sl_status_rolls *rolls,
+                        struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(full->bytes.pager);
+    SL_AUTO_CLEAR(table) sets = sl_table_of_numbers(rolls->journal->pager);
 
-    for (size_t i = 0; i < full->count; i++)
-        SL_TRY(sl_table_add_number(&sets, sl_table_number(full, i), err));
+    for (size_t i = 0; i < rolls->full.count; i++)
+        SL_TRY(sl_table_add_number(&sets, intact(rolls, i), err));
     SL_TRY(sl_table_settle_numbers(&sets, err));
     sl_keepers_left(s, &sets);
     return SL_OK;
@@ -284,16 +322,16 @@ static sl_rc count_left(struct sl_status *s, const struct sl_table *full, struct
 static sl_rc read_all(struct sl *sl, struct sl_vault_open *o, bool all, struct sl_status *s,
                       struct sl_status_rolls *rolls, struct sl_err *err)
 {
-    struct sl_keeper_place where[SL_KEEPERS_MAX] = { 0 };
-
     SL_TRY(sl_vault_journal(sl, o, all, &rolls->journal, err));
     look_at_journal(rolls->journal, s);
     SL_TRY(sl_namesakes_count(rolls->journal, &s->namesakes, err));
     SL_TRY(look_at_trustees(o, rolls->journal, s, err));
-    SL_TRY(sl_holdings_look(o, rolls->journal, all, s, where, &rolls->full, err));
+    SL_TRY(sl_holdings_look(o, rolls->journal, all, s, &rolls->survey, &rolls->full, err));
     SL_TRY(sl_go_on(sl, err));
-    sl_keepers_raids(o->vault, s->lines, where, s->raids, &s->raid_count);
-    SL_TRY(count_left(s, &rolls->full, err));
+    SL_TRY(sl_survey_production(&rolls->survey, &rolls->health, err));
+    sl_health_expect_keepers(o, &rolls->health);
+    sl_keepers_raids(o->vault, s->lines, rolls->survey.where, s->raids, &s->raid_count);
+    SL_TRY(count_left(s, rolls, err));
     return judge_rolls(sl, o, rolls, err);
 }
 

@@ -89,7 +89,8 @@ static sl_rc judge(struct desk *d, struct paper *p, struct sl_view letter, struc
 
     SL_TRY(sl_request_read(sl_buf_view(&p->bytes), &p->request, err));
     if (!sl_same(p->request.production, v->production, sizeof v->production))
-        return sl_fail(err, SL_E_REFUSED, _("this request is about another production"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this request to the trustees belongs to another production"));
     SL_TRY(sl_subject_of(&d->subjects, &p->request, letter, &p->subject, err));
     return sl_request_check(&d->quorum, &p->subject.key, &p->request, err);
 }
@@ -104,7 +105,8 @@ static sl_rc from_journal(struct desk *d, const struct sl_journal_entry *e, stru
     SL_TRY(judge(d, p, (struct sl_view){ 0 }, err));
     if (!sl_same(p->request.requester, e->says->by.key, sizeof e->says->by.key))
         return sl_fail(err, SL_E_REFUSED,
-                       _("this request was signed with a different key than its journal entry"));
+                       _("this request to the trustees is not valid and may be forged: the request "
+                         "and its journal entry are signed with different keys"));
     return SL_OK;
 }
 
@@ -117,8 +119,8 @@ static void show_said(struct desk *d, const struct paper *p, struct sl_request_l
     struct sl_err why = { 0 };
 
     if (sl_said_show(&d->open, &p->request, &said, &why) != SL_OK)
-        sl_tell(d->sl, SL_SAY_WARNING, _("cannot record that this request was shown: %s"),
-                why.text);
+        sl_tell(d->sl, SL_SAY_WARNING,
+                _("cannot record in the key folder that you have seen this request: %s"), why.text);
     line->said_yes = said == SL_SAID_YES;
     line->said_no = said == SL_SAID_NO;
     line->answered = said != SL_SAID_NOTHING ||
@@ -133,7 +135,11 @@ static unsigned others_of(const struct desk *d, const struct paper *p)
     unsigned count = 0;
 
     while ((e = sl_believed(d->journal, SL_ENTRY_REQUEST, e)) != NULL)
-        count += e != p->entry && e->locker >= 0 && e->locker == p->subject.locker ? 1 : 0;
+        count += e != p->entry && (e->locker >= 0 || p->subject.shown.later) &&
+                         e->locker == p->subject.locker &&
+                         sl_id_same(&e->says->locker, &p->request.locker)
+                     ? 1
+                     : 0;
     return count;
 }
 
@@ -230,7 +236,8 @@ static sl_rc list_request(struct desk *d, const struct round *r, const struct sl
     } else if (d->quorum.epoch > 0 && !is_for_me(d, row->entry)) {
         rc = SL_OK;                 /* those before were asked */
     } else if (rc != SL_E_SYSTEM) { /* somebody's doing: said, and passed over */
-        sl_tell(d->sl, SL_SAY_WARNING, _("a request cannot be answered: %s"), why.text);
+        sl_tell(d->sl, SL_SAY_WARNING, _("a request to the trustees cannot be answered: %s"),
+                why.text);
         rc = SL_OK;
     } else {
         (void)sl_fail(err, rc, "%s", why.text);
@@ -321,10 +328,10 @@ static sl_rc list_home(struct round *r, struct sl_home *home, struct sl_err *err
     r->each = NULL;
     r->subject = NULL;
     if (r->text != NULL && r->met)
-        sl_tell(
-            r->sl, SL_SAY_WARNING,
-            _("somebody has added keepers that are new to this key folder: check them; the next "
-              "command contacts them, and shows the texts that are waiting for your signature"));
+        sl_tell(r->sl, SL_SAY_WARNING,
+                _("somebody has added keepers that are new to this key folder: check them "
+                  "(safelight keeper list); the next command contacts them, and shows the texts "
+                  "that are waiting for your signature"));
     else if (r->text != NULL)
         SL_TRY(sl_home_productions(home, list_next, r, err));
     r->text = NULL;
@@ -527,7 +534,7 @@ static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct p
         return SL_OK; /* a no reveals nothing, whoever asked */
     sl_words_of("request", sl_buf_view(&p->bytes), words);
     return sl_fail(err, SL_E_REFUSED,
-                   _("this key folder does not know the key that signed this request\n"
+                   _("this request is signed with a key that this key folder does not know\n"
                      "  compare this verification code aloud with the requester: %s\n"
                      "  if it matches, add --vouch"),
                    words);
@@ -574,9 +581,10 @@ static sl_rc by_hand(sl_rc rc, const struct sl_answer_job *job, const char *id, 
 {
     char how[160];
 
-    (void)snprintf(how, sizeof how,
-                   _("or offline: safelight %s %.*s --out FILE, and send FILE to the requester"),
-                   job->yes ? "approve" : "refuse", SL_REQUEST_ID_SHOW, id);
+    (void)snprintf(
+        how, sizeof how,
+        _("or answer offline: run safelight %s %.*s --out FILE, and send FILE to the requester"),
+        job->yes ? "approve" : "refuse", SL_REQUEST_ID_SHOW, id);
     return sl_onward_by_hand(rc, how, err);
 }
 
@@ -621,7 +629,7 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
         SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)
         sl_tell(d->sl, SL_SAY_WARNING,
-                _("you have already approved this, and an approval cannot be revoked"));
+                _("you have already given your approval, and an approval cannot be revoked"));
     SL_TRY(make_answer(d, p, job->yes, &a, err));
     sl_rc rc = give(d, p, &a, job->out, err);
     if (rc != SL_OK && rc != SL_E_RETRY) /* what waits here was said */
@@ -643,7 +651,9 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
     if ((job->id == NULL) == (job->in == NULL))
-        return sl_fail(err, SL_E_USAGE, _("name a request by its id, or give one with --in FILE"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("name a request by its id (see: safelight requests), or give a request "
+                         "file with --in FILE"));
     if (job->in != NULL && job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the answer: --out FILE"));
     if (job->out != NULL)

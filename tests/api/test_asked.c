@@ -101,7 +101,7 @@ static void second_voice__silences_no_trustee(void)
     write_voice_without_t3(&c);
     ask(&c, CREW_EDITOR, LETTER, SL_TEXT_LETTER, 0);
     CHECK_EQ(sign(&c, "t3", LETTER, &(struct sl_answer_job){ 0 }), SL_OK);
-    CHECK(world_said(&c.w, "it does not include your key"));
+    CHECK(world_said(&c.w, "the signers file does not include your signing key"));
     CHECK_EQ(sign(&c, "t1", LETTER, &(struct sl_answer_job){ 0 }), SL_OK); /* her line is in both */
 
     CHECK_EQ(voice(&c, "maker", NULL, &mine), SL_OK);
@@ -311,7 +311,7 @@ static void watched_film__may_lack_what_is_laid_beside_it(void)
     make_list(&c, text, sizeof text);
     CHECK(strstr(text, "READ-ME.txt") != NULL && strstr(text, "VOICE.txt") != NULL);
     CHECK_EQ(sign(&c, "t1", text, &how), SL_OK);
-    CHECK(world_said(&c.w, "the release is the film in"));
+    CHECK(world_said(&c.w, "are exactly those of the film in"));
 
     CHECK_EQ(unlink(world_path(&c.w, "cut/RELEASE.txt")), 0);
     put(&c, "cut/READ-ME.txt", "Their own words, which nobody has read.\n");
@@ -338,7 +338,7 @@ static void watched_film__is_the_one_that_is_signed(void)
     CHECK_EQ(unlink(world_path(&c.w, "seen/second.mp4")), 0);
     put(&c, "seen/.DS_Store", "a Mac's\n");
     CHECK_EQ(sign(&c, "t1", release_text(), &how), SL_OK);
-    CHECK(world_said(&c.w, "the release is the film in"));
+    CHECK(world_said(&c.w, "are exactly those of the film in"));
     crew_end(&c);
 }
 

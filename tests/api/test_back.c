@@ -391,7 +391,8 @@ static void stranger__is_let_in_by_nobody_but_the_maker(void)
         "file");
     inside_leave(&ana);
     CHECK_EQ(crew_accept(&c, NULL, "gus"), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "your key is not in the journal") && world_said(&c.w, "2 of 2"));
+    CHECK(world_said(&c.w, "your key is not in the journal") &&
+          world_said(&c.w, "2 of the production's 2 "));
     CHECK(!world_is_there(&c.w, "gus/productions/film"));
     crew_end(&c);
 }
@@ -426,7 +427,8 @@ static void maker__invites_nobody_whom_the_journal_does_not_name(void) /* BACK-2
         "file");
     inside_leave(&maker);
     CHECK_EQ(crew_accept(&c, NULL, "gus"), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "your key is not in the journal") && world_said(&c.w, "2 of 2"));
+    CHECK(world_said(&c.w, "your key is not in the journal") &&
+          world_said(&c.w, "2 of the production's 2 "));
     CHECK(!world_is_there(&c.w, "gus/productions/film"));
     world_hide(&c.w, 1, true); /* which may have it */
     CHECK_EQ(crew_accept(&c, NULL, "gus"), SL_OK);

@@ -226,7 +226,7 @@ static void dealer__who_cheats_one_is_named_and_nothing_is_accepted(void)
     for (unsigned i = NEW_FIRST; i <= NEW_LAST; i++)
         CHECK_EQ(invite(&h, crew_trustee(i)), SL_OK);
     CHECK_EQ(crew_accept_as(&h.c, NULL, "t4", "invite", NULL, &got), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "'t2' sent invalid share pieces") &&
+    CHECK(world_said(&h.c.w, "'t2' sent invalid data for making the new trustees' shares") &&
           world_said(&h.c.w, "nothing was accepted"));
     CHECK(!has_share(&h, "t4"));
     CHECK_EQ(crew_accept(&h.c, NULL, "t5"), SL_OK); /* t5's value is right */

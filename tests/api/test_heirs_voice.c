@@ -336,7 +336,7 @@ static void heirs__hand_their_word_on_in_their_turn(void)
     CHECK_EQ(voice(&h, CREW_EDITOR, "third", &third), SL_E_RETRY);
     CHECK(sign(&h, "t7", third.sha256) == SL_OK && sign(&h, "t8", third.sha256) == SL_OK);
     CHECK_EQ(sign(&h, "t1", third.sha256), SL_E_REFUSED);
-    CHECK(world_said(&h.c.w, "other trustees came after you"));
+    CHECK(world_said(&h.c.w, "the trustees who replaced you must sign"));
     CHECK_EQ(sign(&h, "t4", third.sha256), SL_OK);
     CHECK(!world_is_there(&h.c.w, "t4/identity.txt"));
     CHECK_EQ(sign(&h, "t5", third.sha256), SL_OK);

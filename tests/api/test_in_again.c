@@ -209,7 +209,8 @@ static void offload__does_not_wait_for_what_takes_too_long(void)
     os.jump_ns = UINT64_C(61000000000);
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_OK);
     CHECK_EQ(v.referred_files, 0);
-    CHECK(world_said(&w, "the whole card will be sent: reading them could take longer"));
+    CHECK(
+        world_said(&w, "the whole card will be sent: reading the earlier rolls could take longer"));
     world_end(&w);
 }
 

@@ -5,6 +5,7 @@
  */
 #include "api/again.h"
 #include "api/hostile.h"
+#include "api/reasons.h"
 #include "audit/audit.h"
 #include "journal/internal.h"
 #include "restore/restore.h"
@@ -178,7 +179,7 @@ static void offload__notices_a_reader_that_lies_about_a_known_clip(void)
             CHECK_EQ(v.referred_files, 1);
         } else {
             CHECK_EQ(rc, SL_E_BROKEN);
-            CHECK(world_said(&w, "two reads of 'CLIP/C0001.MXF' differ"));
+            CHECK(strcmp(w.err.kind, "card-read") == 0 && world_said(&w, "'CLIP/C0001.MXF'"));
             again_offload(&w, "A001", &v);
         }
         again_comes_back(&w, "camera/A001~2", "card");
@@ -210,7 +211,7 @@ static void check__proves_what_a_roll_refers_to(void)
     again_spoil(&w, 2, AGAIN_ALTERS);
     CHECK_EQ(again_check(&w, "A001~2", false, &c), SL_E_BROKEN);
     CHECK_EQ(c.unbuilt, 3);
-    CHECK(!c.verdict.safe && strstr(c.verdict.sentence, "damaged") != NULL);
+    CHECK(!c.verdict.safe && has_reason(&c.verdict, "damaged", "3 packs"));
     world_end(&w);
 }
 

@@ -3,6 +3,7 @@
  * A dying card: bad places in clips and folders cost what lies in them, and nothing else. One run
  * names them all, and what there is of a clip comes back with its gaps.
  */
+#include "api/reasons.h"
 #include "fake/world.h"
 
 #define CLIP 3000000u
@@ -185,7 +186,7 @@ static void offload__in_a_better_reader_is_safe(void)
     places[0] = (struct bad){ "C0002.MP4", 0, 4096, 0, 0 };
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE); /* and is named again */
-    CHECK(world_said(&w, "C0002.MP4' cannot"));
+    CHECK(has_reason(&v, "left-out", "C0002.MP4' cannot"));
     places[0].file = NULL;
     os.later_s++; /* two rolls of one second may have either of the two names */
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_OK);
@@ -203,7 +204,7 @@ static void offload__goes_past_a_folder_that_cannot_be_read(void)
     world_file(&w, "card/LOST/C0009.MP4", 9, 5000);
     folder = "LOST";
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'LOST' was left out: it cannot be read from the card"));
+    CHECK(has_reason(&v, "left-out", "'LOST' was left out: it cannot be read from the card"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(has_gap(&w, "card/CLIP/C0005.MP4", "back/CLIP/C0005.MP4", 0, 0));
     CHECK(holds(&w, "back/partly.txt", "LOST\n  nothing of it\n"));
@@ -225,8 +226,8 @@ static void offload__names_what_a_folder_does_not_give_any_more(void)
     inside = "CLIP/ALL";
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(v.reason_count, 5);
-    CHECK(world_said(&w, "C0001.MP4' was left out: it cannot be read from the card"));
-    CHECK(world_said(&w, "C0005.MP4' was left out: it cannot be read from the card"));
+    CHECK(has_reason(&v, "left-out", "C0001.MP4' was left out: it cannot"));
+    CHECK(has_reason(&v, "left-out", "C0005.MP4' was left out: it cannot"));
     CHECK(strstr(w.heard, "C0009") == NULL);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_is_there(&w, "back/CLIP/ALL/C0009.MP4"));
@@ -255,11 +256,12 @@ static void offload__calls_no_clip_cut_that_is_whole(void)
 {
     static struct world_os os;
     struct world w;
+    struct sl_verdict v;
 
     begin(&w, &os);
     places[0] = (struct bad){ .file = "C0002.MP4", .from = 700000, .until = 700001, .fails = 4 };
-    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_E_UNSAFE);
-    CHECK(world_said(&w, "C0002.MP4' could be read completely only on a retry"));
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
+    CHECK(has_reason(&v, "left-out", "C0002.MP4' could be read completely"));
     CHECK(strstr(w.heard, "0 B") == NULL);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(has_gap(&w, "card/CLIP/C0002.MP4", "back/CLIP/C0002.partly.MP4", 0, 0));
@@ -297,7 +299,7 @@ static void offload__knows_a_card_that_is_gone(void)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
     gone = true;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_SYSTEM);
-    CHECK(world_said(&w, "it was removed, or the card, reader or cable is faulty"));
+    CHECK(strcmp(w.err.kind, "card-read") == 0 && world_said(&w, "it was removed"));
     world_end(&w);
 }
 

@@ -3,6 +3,7 @@
  * Cards and readers that lie or change, homes and keepers that fail on the way: each is said
  * plainly, nothing wrong leaves, and the same offload later completes.
  */
+#include "api/reasons.h"
 #include "fake/world.h"
 
 #define SIZE 300000u
@@ -270,7 +271,7 @@ static void offload__saves_the_rest_without_a_bad_file(void)
     f.ever = false;
     f.sector = 2500000;
     CHECK_EQ(world_offload(&w, &f.os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'BAD/bad.bin' cannot be read completely"));
+    CHECK(has_reason(&v, "left-out", "'BAD/bad.bin' cannot"));
     struct sl_offload job = world_offload_job(&w, "A002"); /* nor is it asked for again */
     job.leave_out = none;
     job.leave_out_count = 1;
@@ -278,7 +279,7 @@ static void offload__saves_the_rest_without_a_bad_file(void)
     job.leave_out = bad;
     CHECK_EQ(world_offload_as(&w, &f.os.fault.os, &job, &v), SL_E_UNSAFE);
     CHECK_EQ(v.proved, 3);
-    CHECK(world_said(&w, "'BAD' was left out: you excluded it"));
+    CHECK(has_reason(&v, "left-out", "'BAD' was left out: you excluded this file or folder"));
     CHECK_EQ(world_restore(&w, NULL, "camera/A002", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card/CLIP", "back/CLIP"));
     CHECK(access(world_path(&w, "back/BAD"), F_OK) != 0);
@@ -389,7 +390,7 @@ static void offload__says_which_card_locker_or_roll_is_not_there(void)
     CHECK_EQ(world_offload(&w, NULL, "", NULL), SL_E_USAGE);
     w.home = "nowhere";
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_E_MISSING);
-    CHECK(world_said(&w, "to create one, run: safelight init"));
+    CHECK(strcmp(w.err.kind, "no-home") == 0 && world_said(&w, "safelight init"));
     world_end(&w);
 }
 

@@ -8,6 +8,7 @@
 #include <sys/sysmacros.h>
 
 #include "api/again.h"
+#include "api/reasons.h"
 #include "base/mounts.h"
 #include "mhl/scene.h"
 
@@ -403,6 +404,7 @@ static void offload__goes_on_with_a_card_that_was_cleared_by_half(void)
         CHECK_EQ(v.cleared.end, gone ? SL_CLEARED_HALF : SL_CLEARED_REFUSED);
         CHECK_EQ(v.safe, !gone);
         CHECK_EQ(strstr(v.sentence, "do not format") != NULL, gone);
+        CHECK_EQ(reason_is(&v, 0, "half-cleared", ""), gone);
         steps_left = 0;
         struct sl *sl = world_start(&world, &os.fault.os);
         (void)snprintf(card, sizeof card, "%s", world_path(&world, "card"));
@@ -433,7 +435,7 @@ static void offload__says_what_is_left_when_it_is_stopped(void)
     sl_end(SL_TAKE(running));
     CHECK(strncmp(world.err.text, "stopped\n", 8) == 0); /* and not what is lost of the offload */
     CHECK(v.cleared.end == SL_CLEARED_HALF && !v.safe && v.reason_count == 1);
-    CHECK(strstr(v.reasons[0], "footage can still be recovered from this card") != NULL);
+    CHECK(reason_is(&v, 0, "half-cleared", ""));
     world_end(&world);
 }
 

@@ -132,7 +132,7 @@ static void clip__that_hangs_its_decoder_is_named_and_saved(void)
     struct sl_offload job = world_offload_job(&w, "A001");
     job.report.all_clips = true;
     CHECK_EQ(world_offload_as(&w, &os, &job, NULL), SL_OK);
-    CHECK(world_said(&w, "the report has no picture of 'C0001.MP4': ffmpeg did not get on"));
+    CHECK(world_said(&w, "the report has no picture of 'C0001.MP4': ffmpeg made no progress"));
     CHECK(waitpid(-1, NULL, WNOHANG) < 0); /* it was ended, and waited for */
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
     CHECK(world_same(&w, "card", "back"));

@@ -8,6 +8,7 @@
 
 #include "api/again.h"
 #include "api/hostile.h"
+#include "api/reasons.h"
 #include "base/limits.h"
 #include "format/object_name.h"
 #include "transfer/spool.h"
@@ -43,7 +44,7 @@ static void offload__of_a_part_of_the_card_is_not_safe(void)
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* nothing else is there */
     world_file(&w, "card/PRIVATE/AVCHD/BDMV/STREAM/00000.MTS", 2, 5000);
     CHECK_EQ(world_offload(&w, NULL, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "only part of the card"));
+    CHECK(has_reason(&v, "beside", "'PRIVATE'"));
     w.card = "card";
     CHECK_EQ(world_offload(&w, NULL, "A003", &v), SL_OK);
     w.card = "card/DCIM/100CANON";
@@ -74,7 +75,7 @@ static void offload__says_that_more_is_on_the_card_than_names_lead_to(void)
     CHECK(strstr(w.heard, "belongs to no readable file") == NULL);
     again_astray(&os);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "104.5 MB of data on the card belongs to no readable file"));
+    CHECK(has_reason(&v, "beside", "104.5 MB of data on the card belongs to no readable file"));
     CHECK_EQ(again_check(&w, "A002", true, &c), SL_E_UNSAFE); /* nor to who never saw the card */
     os.fault.os.space = world_os_space;                       /* the camera closed the clip */
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_OK);
@@ -310,7 +311,7 @@ static void status__knows_of_an_offload_that_was_not_finished(void)
     begin_and_die(&w);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_E_UNSAFE);
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_E_UNSAFE);
-    CHECK(strstr(c.verdict.reasons[0], "was started on this machine") != NULL);
+    CHECK(reason_is(&c.verdict, 0, "offered-again", "started"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_OK);
     world_end(&w);
@@ -379,7 +380,7 @@ static void check__goes_by_forgotten_offloads_no_more(void)
     world_file(&w, "card/CLIP/C0003.MXF", 9, 5000000); /* shot on: another card, for all we know */
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_E_UNSAFE);
-    CHECK(strstr(c.verdict.reasons[0], "--forget") != NULL);
+    CHECK(reason_is(&c.verdict, 0, "offered-again", "--forget"));
     struct sl *sl = world_start(&w, NULL);
     struct sl_home_at at = world_at(&w, "abroad");
     CHECK_EQ(world_finish(&w, sl, sl_offload_forget(sl, &at, "A001", false, &dropped, &w.err)),
@@ -404,7 +405,7 @@ static void check__asks_for_entries_that_wait(void)
     for (unsigned i = 1; i <= 3; i++)
         world_hide(&w, i, false);
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_E_UNSAFE);
-    CHECK(strstr(c.verdict.reasons[0], "safelight send") != NULL);
+    CHECK(reason_is(&c.verdict, 0, "offered-again", "safelight send"));
     CHECK_EQ(world_send(&w, NULL, NULL), SL_E_RETRY); /* one stays away */
     CHECK_EQ(again_check(&w, "A001", false, &c), SL_OK);
     world_end(&w);
@@ -458,7 +459,7 @@ static void check__asks_for_an_entry_beside_two_of_one_name(void)
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_OK);
     begin_session(&h, NULL, SIZE_MAX, true);
     CHECK_EQ(again_check(&w, "A001", true, &c), SL_E_UNSAFE);
-    CHECK(strstr(c.verdict.reasons[0], "safelight send") != NULL);
+    CHECK(reason_is(&c.verdict, 0, "offered-again", "safelight send"));
     hostile_end(&h);
     world_end(&w);
 }

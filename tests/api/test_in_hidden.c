@@ -3,6 +3,7 @@
  * A card that shows less than it holds: file systems that hide names, partitions that nobody read,
  * a folder of it mounted alone. What formatting destroys has to be read, or the card is not safe.
  */
+#include "api/reasons.h"
 #include "fake/world.h"
 
 static struct {
@@ -88,7 +89,7 @@ static void offload__is_not_safe_where_udf_counts_more_than_it_lists(void)
         card.unhide = rows[i].unhide;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), rows[i].safe ? SL_OK : SL_E_UNSAFE);
         CHECK(rows[i].safe || strcmp(v.reason_kinds[0], "hidden") == 0);
-        CHECK(rows[i].safe || world_said(&w, "udisksctl mount -o"));
+        CHECK(rows[i].safe || has_reason(&v, "hidden", "udisksctl mount -o"));
         CHECK(i != 1 || world_said(&w, "udisksctl mount -o unhide -b /dev/sdx1"));
         world_end(&w);
     }
@@ -106,11 +107,11 @@ static void offload__of_a_folder_sees_what_udf_counts_beside_it(void)
     w.card = "card/CLIP";
     card.names = 5000;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "files and folders outside this folder"));
+    CHECK(has_reason(&v, "beside", "files and folders"));
     card.names = 0;
     card.bound = true;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "only one folder of /dev/sdx1 is mounted here"));
+    CHECK(has_reason(&v, "beside", "/dev/sdx1"));
     world_end(&w);
 }
 
@@ -136,7 +137,7 @@ static void offload__is_not_safe_before_every_partition_was_read(void)
         volume_count = 2;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), rows[i].safe ? SL_OK : SL_E_UNSAFE);
         CHECK(rows[i].safe || strcmp(v.reason_kinds[0], "partition") == 0);
-        CHECK(rows[i].safe || world_said(&w, "another partition, sdx2 ("));
+        CHECK(rows[i].safe || has_reason(&v, "partition", "sdx2 ("));
         world_end(&w);
     }
 }

@@ -8,6 +8,7 @@
 
 #include "api/again.h"
 #include "api/insider.h"
+#include "api/reasons.h"
 #include "mhl/scene.h"
 
 static void small_card(const struct world *w, const char *card)
@@ -202,20 +203,22 @@ static void offload__holds_the_card_against_its_lists(void)
         { "a file that is new", new_file, "not in any checksum manifest (MHL) on the card: 1", true,
           true },
         { "an altered file", altered,
-          "the card's MHL check failed: 'b': it differs from the manifest (md5 in '0001_", false,
-          true },
-        { "a missing file", missing, "'b': it is listed, but missing", false, true },
+          "the card's MHL check failed: 'b': the file differs from the manifest (md5 in '0001_",
+          false, true },
+        { "a missing file", missing, "'b': the file is listed, but missing", false, true },
         { "a file that was sorted", sorted, "found unchanged under another path: 1", true, true },
         { "a book of the camera's", rewritten_later, "that the camera rewrote after", true, true },
-        { "a damaged one", damaged, "'MEDIAPRO.XML': it differs from the manifest", false, true },
+        { "a damaged one", damaged, "'MEDIAPRO.XML': the file differs from the manifest", false,
+          true },
         { "a list that was changed", changed_list, "was changed after it was written", false,
           false },
-        { "a gap in the chain", gap, "the chain skips a generation (1)", false, false },
-        { "no chain", no_chain, "the history has no chain file", false, false },
-        { "an altered file of a nested history", nested, "'CLIP/a.bin': it differs from", false,
-          true },
-        { "a classic list", classic, "'b': it differs from the manifest (md5 in 'A001.mhl')", false,
-          true },
+        { "a gap in the chain", gap, "the index of checksum manifests skips a manifest (1)", false,
+          false },
+        { "no chain", no_chain, "the checksum history has no chain file", false, false },
+        { "an altered file of a nested history", nested, "'CLIP/a.bin': the file differs from",
+          false, true },
+        { "a classic list", classic, "'b': the file differs from the manifest (md5 in 'A001.mhl')",
+          false, true },
         { "a list written on Windows", of_windows,
           "match the checksum manifest (MHL) on the card: 2", true, true },
         { "a list of SHA-256 alone", of_sha256, "match the checksum manifest (MHL) on the card: 1",
@@ -238,7 +241,7 @@ static void offload__holds_the_card_against_its_lists(void)
         rows[i].make(&w);
         (void)snprintf(roll, sizeof roll, "R%zu", i);
         CHECK_EQ(world_offload(&w, NULL, roll, &v), rows[i].safe ? SL_OK : SL_E_UNSAFE);
-        CHECK(world_said(&w, rows[i].says));
+        CHECK(rows[i].safe ? world_said(&w, rows[i].says) : has_reason(&v, "lists", rows[i].says));
         (void)snprintf(roll, sizeof roll, "R%zu", i);
         struct sl_restored r;
         char what[32];
@@ -294,7 +297,7 @@ static void offload__takes_the_word_for_what_was_deleted(void)
     one_generation(&w);
     world_must(unlink(world_path(&w, "card/CLIP/a.bin")) == 0, "a.bin");
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "--deleted PATH"));
+    CHECK(has_reason(&v, "lists", "--deleted PATH"));
     struct sl_offload job = world_offload_job(&w, "A001");
     job.deleted = said;
     job.deleted_count = 1;

@@ -5,6 +5,7 @@
  * (SAFE-12).
  */
 #include "api/again.h"
+#include "api/reasons.h"
 
 /* Keeper `number` is a folder of the card, under its own name. */
 static void keeper_on_card(const struct world *w, unsigned number)
@@ -174,8 +175,8 @@ static void offload__believes_zfs_only_on_the_persons_word(void)
         os.fault.os.forget = zfs_forget;
         CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), word != 0 ? SL_OK : SL_E_UNSAFE);
         CHECK_EQ(v.proved, word != 0 ? 2 : 0);
-        CHECK(world_said(&w, word != 0 ? "ZFS really does not cache the files of 2 keepers"
-                                       : "'zfs set primarycache=metadata'"));
+        CHECK(word != 0 ? world_said(&w, "ZFS really does not cache the files of 2 keepers")
+                        : has_reason(&v, "keeper-memory", "'zfs set primarycache=metadata'"));
         world_end(&w);
     }
 }

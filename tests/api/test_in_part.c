@@ -5,6 +5,7 @@
  * What is a part of what is tried in tests/card/test_part.c.
  */
 #include "api/again.h"
+#include "api/reasons.h"
 
 static void offload__of_a_part_says_what_was_not_read(void)
 {
@@ -16,7 +17,7 @@ static void offload__of_a_part_says_what_was_not_read(void)
           "only part of the card, and 'DCIM' was not read: offload the folder that contains both" },
         { { "CONTENTS/CLIPS001/INDEX.MIF", "CONTENTS/CLIPS002/INDEX.MIF" },
           "CONTENTS/CLIPS001",
-          "'CLIPS002' was not read" },
+          "'CLIPS002'" },
         { { "VIDEO/A001/a.mov", "VIDEO/A002/b.mov" }, "VIDEO/A001", NULL },
         { { "PRIVATE/A001/a.mov", "PRIVATE/A002/b.mov" }, "PRIVATE/A001", NULL },
         { { "A001_0512M1.RDM/a.R3D", "A002_0512M1.RDM/b.R3D" }, "A001_0512M1.RDM", NULL },
@@ -34,7 +35,7 @@ static void offload__of_a_part_says_what_was_not_read(void)
         (void)snprintf(path, sizeof path, "card/%s", rows[i].given);
         w.card = path;
         CHECK_EQ(world_offload(&w, NULL, "A001", &v), rows[i].said != NULL ? SL_E_UNSAFE : SL_OK);
-        CHECK(rows[i].said == NULL || world_said(&w, rows[i].said));
+        CHECK(rows[i].said == NULL || has_reason(&v, "beside", rows[i].said));
         world_end(&w);
     }
 }
@@ -62,8 +63,8 @@ static void offload__of_one_day_of_a_recorder_is_not_safe(void)
     (void)world_os_start(&os);
     os.fault.os.space = fat_space;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "104.8 MB of data outside this folder"));
-    CHECK(world_said(&w, "offload the top folder of the card or disk"));
+    CHECK(has_reason(&v, "beside", "104.8 MB of data outside"));
+    CHECK(has_reason(&v, "beside", "top folder"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK); /* no card: other file systems */
     world_end(&w);
 }
@@ -93,7 +94,7 @@ static void offload__is_not_safe_where_the_card_cannot_be_listed(void)
     (void)world_os_start(&os);
     os.fault.os.list = failing_list;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "may be only part of the card"));
+    CHECK(has_reason(&v, "beside", "cannot be listed"));
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_OK);
     world_end(&w);
 }
@@ -125,7 +126,7 @@ static void offload__leaves_out_what_people_write(void)
     CHECK_EQ(world_count(&w, "keepers", "f"), 0);
     job.leave_out = completed;
     CHECK_EQ(world_offload_as(&w, NULL, &job, &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'DCIM/BAD' was left out: you excluded it"));
+    CHECK(world_said(&w, "'DCIM/BAD' was left out: you excluded this file or folder"));
     world_end(&w);
 }
 

@@ -6,6 +6,7 @@
  */
 #include <locale.h>
 
+#include "api/reasons.h"
 #include "base/message.h"
 #include "fake/world.h"
 #include "mhl/scene.h"
@@ -254,7 +255,7 @@ static void report__judges_every_roll_of_the_name(void)
     world_hide(&w, 3, false);
     CHECK_EQ(fetch(&w, "camera/A001", "out", &got), SL_OK);
     CHECK(!got.verdict.safe && strstr(got.verdict.sentence, "do not format") != NULL);
-    CHECK(strstr(got.verdict.reasons[0], "'A001~2'") != NULL);
+    CHECK(reason_is(&got.verdict, 0, "offered-again", "'A001~2'"));
     CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
     CHECK_EQ(fetch(&w, "camera/A001", "out", &got), SL_OK);
     CHECK(got.verdict.safe);

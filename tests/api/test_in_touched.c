@@ -6,6 +6,7 @@
 #include <dirent.h>
 
 #include "again.h"
+#include "api/reasons.h"
 #include "card/card.h"
 #include "context/production.h"
 #include "crypto/aead.h"
@@ -159,8 +160,7 @@ static void offload__is_safe_once_the_kernel_mounts_the_card(void)
         filling.fault.os.space = served_space;
         filling.fault.os.disk = phone ? no_disk : its_disk;
         CHECK_EQ(world_offload(&w, served, "A001", &v), SL_E_UNSAFE);
-        CHECK(world_said(&w, phone ? "put the card itself into a card reader"
-                                   : "mount it with the kernel's driver (exFAT: udisksctl mount"));
+        CHECK(has_reason(&v, "memory", phone ? "card reader" : "udisksctl mount"));
     }
     for (size_t i = 0; i < 2; i++) {
         const struct timespec times[2] = { { 1, 0 }, { NOON + 7200, 340000000 } };

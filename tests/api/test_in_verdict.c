@@ -4,6 +4,7 @@
  * the offload is done, the word is not said, and the reason is.
  */
 #include "api/again.h"
+#include "api/reasons.h"
 #include "base/limits.h"
 #include "fake/world.h"
 
@@ -103,24 +104,24 @@ static void offload__says_safe_only_when_each_condition_holds(void)
     static const struct {
         const char *what;
         void (*make)(struct world *w, struct world_os *os);
-        const char *reason; /* NULL: safe */
+        const char *reason, *fact; /* NULL: safe */
         unsigned proved;
         const char *remark; /* of what is safe, or NULL */
         bool later;         /* safe once the trouble is over and the same offload ran again */
     } rows[] = {
-        { "all is well", nothing, NULL, 4, NULL, true },
-        { "a list of hashes that is damaged", manifest_on_card, "has no chain file", 4, NULL,
+        { "all is well", nothing, NULL, NULL, 4, NULL, true },
+        { "a list of hashes that is damaged", manifest_on_card, "lists", "no chain file", 4, NULL,
           false },
-        { "a clock in 1980", clock_in_1980, NULL, 4, NULL, true },
-        { "a link on the card", link_on_card, "'shortcut' was left out", 4, NULL, false },
-        { "many links", many_links, "more items were left out", 4, NULL, false },
-        { "a fifo on the card", fifo_on_card, "'pipe' was left out", 4, NULL, false },
-        { "a card in memory", card_in_memory, "may have come from a cache", 4, NULL, true },
-        { "a cache that sticks", cache_that_sticks, "may have come from a cache", 0, NULL, false },
-        { "a keeper in memory", keeper_in_memory, NULL, 3, "'k2' is on a RAM disk", true },
-        { "a keeper away", keeper_away, NULL, 3, "at keeper 'k4' are verified", true },
-        { "only k have proved", two_away, "verified on only 2 different disks", 2, NULL, true },
-        { "a full keeper", keeper_full, NULL, 3, "at keeper 'k1' are verified", true },
+        { "a clock in 1980", clock_in_1980, NULL, NULL, 4, NULL, true },
+        { "a link on the card", link_on_card, "left-out", "'shortcut'", 4, NULL, false },
+        { "many links", many_links, "left-out", "more items", 4, NULL, false },
+        { "a fifo on the card", fifo_on_card, "left-out", "'pipe'", 4, NULL, false },
+        { "a card in memory", card_in_memory, "memory", "", 4, NULL, true },
+        { "a cache that sticks", cache_that_sticks, "memory", "", 0, NULL, false },
+        { "a keeper in memory", keeper_in_memory, NULL, NULL, 3, "'k2' is on a RAM disk", true },
+        { "a keeper away", keeper_away, NULL, NULL, 3, "at keeper 'k4' are verified", true },
+        { "only k have proved", two_away, "too-few", "only 2 different disks", 2, NULL, true },
+        { "a full keeper", keeper_full, NULL, NULL, 3, "at keeper 'k1' are verified", true },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -134,7 +135,7 @@ static void offload__says_safe_only_when_each_condition_holds(void)
         const struct sl_os *with = world_os_start(&os);
         rows[i].make(&w, &os);
         CHECK_EQ(world_offload(&w, with, "A001", &v), rows[i].reason == NULL ? SL_OK : SL_E_UNSAFE);
-        CHECK(rows[i].reason == NULL || world_said(&w, rows[i].reason));
+        CHECK(rows[i].reason == NULL || has_reason(&v, rows[i].reason, rows[i].fact));
         CHECK(rows[i].remark == NULL || world_said(&w, rows[i].remark));
         CHECK(rows[i].make != clock_in_1980 || world_said(&w, "clock shows a date before 2024"));
         CHECK((world_count(&w, "on-set", "spool") > 0) >= waits);
@@ -198,7 +199,8 @@ static void offload__counts_the_reasons_without_room(void)
         world_hide(&w, i, true);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
     CHECK_EQ(v.reason_count, SL_REASON_MAX);
-    CHECK(strstr(v.reasons[0], "verified on only 1 disk") != NULL);
+    CHECK(reason_is(&v, 0, "too-few", "only 1 disk"));
+    CHECK(reason_is(&v, SL_REASON_MAX - 1, "more", ""));
     CHECK(strcmp(v.reasons[SL_REASON_MAX - 1], "and 9 more") == 0); /* 31 keepers and the first */
     world_end(&w);
 }
@@ -216,7 +218,7 @@ static void offload__counts_two_keepers_of_one_device_once(void)
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
     small_card(&w);
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "verified on only 2 different disks"));
+    CHECK(has_reason(&v, "too-few", "only 2 different disks"));
     CHECK(world_said(&w, "shares a disk"));
     CHECK(world_said(&w, "if they are separate, declare device= for each"));
     CHECK_EQ(v.proved, 3);
@@ -279,7 +281,7 @@ static void offload__does_not_count_a_keeper_on_the_cards_disk(void)
     CHECK_EQ(v.may_be_lost, 1);
     world_hide(&w, 2, true);
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "verified on only 1 disk"));
+    CHECK(has_reason(&v, "too-few", "only 1 disk"));
     world_end(&w);
 }
 
@@ -299,17 +301,17 @@ static void offload__counts_unlabelled_keepers_by_their_disk(void)
     (void)world_os_start(&os);
     os.fault.os.disk = one_disk;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "verified on only 1 disk"));
+    CHECK(has_reason(&v, "too-few", "only 1 disk"));
     (void)world_os_start(&os);
     os.fault.os.disk = no_disk;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A002", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "verified on only 1 disk"));
+    CHECK(has_reason(&v, "too-few", "only 1 disk"));
     CHECK(strstr(w.heard, "not checked: whether") == NULL &&
           strstr(w.heard, "you declared") == NULL);
     (void)world_os_start(&os); /* one is known, and the others may lie on it too */
     os.fault.os.disk = first_is_known;
     CHECK_EQ(world_offload(&w, &os.fault.os, "A003", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "verified on only 1 disk"));
+    CHECK(has_reason(&v, "too-few", "only 1 disk"));
     CHECK(world_said(&w, "declare the disk with device= when you add a keeper"));
     world_end(&w);
 }
@@ -592,10 +594,11 @@ static void offload__remembers_a_weak_proof(void)
     const struct sl_os *with = world_os_start(&os);
     os.in_memory = "keepers/3";
     CHECK_EQ(world_offload(&w, with, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "'k3' is on a RAM disk"));
+    CHECK(has_reason(&v, "keeper-memory", "'k3'"));
     CHECK(world_said(&w, "losetup --direct-io=on")); /* a way out, where it is no memory */
     CHECK_EQ(world_offload(&w, NULL, "A001", &v), SL_E_UNSAFE);
-    CHECK(world_said(&w, "an earlier run could not verify the copy at keeper 'k3'"));
+    CHECK(has_reason(&v, "keeper-memory", "'k3'") &&
+          has_reason(&v, "keeper-memory", "earlier run"));
     world_end(&w);
 }
 

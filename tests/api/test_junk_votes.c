@@ -150,7 +150,7 @@ static void second_signing_key__is_never_chosen_silently(void)
     for (unsigned order = 0; order < RESTORED_ORDERS; order++) {
         restored_home(&c, &words, order);
         CHECK_EQ(make_voice(&c, RESTORED, NULL, &got), SL_E_REFUSED);
-        CHECK(world_said(&c.w, "several signing keys, or the same one: t1\n"));
+        CHECK(world_said(&c.w, "several signing keys, or the same one as another trustee: t1\n"));
     }
     CHECK_EQ(make_voice(&c, RESTORED, "t2", &got), SL_E_USAGE);
     CHECK_EQ(make_voice(&c, "t1", NULL, &got), SL_E_RETRY); /* proposed, with the true key */

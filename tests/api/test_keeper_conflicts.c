@@ -226,7 +226,7 @@ static void ended_key_blocks_nothing(unsigned undone)
     use_every_number(&c);
     CHECK_EQ(rename(world_path(&c.w, "attic"), world_path(&c.w, "unplugged")), 0);
     CHECK_EQ(add_keeper(&c, HEIR, "barn"), SL_OK);
-    CHECK(strstr(c.w.heard, "this key folder stops using keeper 'junk-") != NULL);
+    CHECK(strstr(c.w.heard, "limited number of keepers, and replaces keeper 'junk-") != NULL);
     read_journal(&c, HEIR, false);
     read_journal(&c, "t3", true);
     CHECK(has(&c, HEIR, "barn") && has(&c, HEIR, "attic") && has(&c, HEIR, "keepers/2"));

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A keeper that takes small things and no whole shard, as behind a server's limit or on a disk that
- * is nearly full: it is found when it is named, and not when a card is offloaded.
+ * is nearly full: it is found when it is named, and not when a card is offloaded. Also the
+ * shard number that an added keeper gets.
  */
 #include "context/production.h"
 #include "fake/world.h"
@@ -40,12 +41,12 @@ static void init__says_which_keeper_takes_no_film(void)
     world_end(&w);
 }
 
-static sl_rc add(struct world *w, const struct sl_os *os)
+static sl_rc add(struct world *w, const struct sl_os *os, unsigned n)
 {
     char spec[FOLDER_TEXT + 64];
     struct sl_filled filled;
 
-    (void)snprintf(spec, sizeof spec, "k3=%s/keepers/3,device=d3", w->dir);
+    (void)snprintf(spec, sizeof spec, "k%u=%s/keepers/%u,device=d%u", n, w->dir, n, n);
     struct sl_keeper_add job = { .at = world_at(w, "abroad"), .keeper = spec };
     struct sl *sl = world_start(w, os);
     return world_finish(w, sl, sl_keeper_add_one(sl, &job, &filled, &w->err));
@@ -70,11 +71,39 @@ static void add__refuses_a_keeper_that_takes_no_film(void)
 
     world_new(&w, 2, 1);
     world_folder(&w, "keepers/3");
-    CHECK_EQ(add(&w, with_a_small_one()), SL_E_SYSTEM);
+    CHECK_EQ(add(&w, with_a_small_one(), 3), SL_E_SYSTEM);
     CHECK(world_said(&w, "testing the new keeper 'k3'"));
     CHECK_EQ(known(&w), 2);
-    CHECK_EQ(add(&w, NULL), SL_OK); /* there is room again */
+    CHECK_EQ(add(&w, NULL, 3), SL_OK); /* there is room again */
     CHECK_EQ(known(&w), 3);
+    world_end(&w);
+}
+
+/* DEED-25. Four random numbers are consecutive once in five million runs. */
+static void add__draws_a_number_and_warns_if_half_are_away(void)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    unsigned steps_of_one = 0;
+    struct world w;
+
+    world_new(&w, 2, 1);
+    world_hide(&w, 2, true);
+    for (unsigned n = 3; n <= 6; n++) {
+        CHECK_EQ(mkdir(world_keeper(&w, n), 0755), 0);
+        CHECK_EQ(add(&w, NULL, n), SL_OK);
+        CHECK_EQ(strstr(w.heard, "unreachable keepers: 1 of ") != NULL, n == 3);
+    }
+    const struct sl_home_at at = world_at(&w, "abroad");
+    struct sl *sl = world_start(&w, NULL);
+    CHECK_EQ(sl_vault_open(sl, &at, &open, NULL), SL_OK);
+    for (const struct sl_keeper_info *k = open.vault->keepers + 2; k < open.vault->keepers + 6;
+         k++) {
+        CHECK(k->shard >= 32);
+        steps_of_one += abs(k->shard - k[-1].shard) == 1 ? 1 : 0;
+    }
+    CHECK(steps_of_one < 3);
+    sl_vault_open_clear(&open);
+    sl_end(sl);
     world_end(&w);
 }
 
@@ -83,6 +112,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(init__says_which_keeper_takes_no_film),
         CASE(add__refuses_a_keeper_that_takes_no_film),
+        CASE(add__draws_a_number_and_warns_if_half_are_away),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

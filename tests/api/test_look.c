@@ -119,6 +119,56 @@ static void look__reads_any_place_without_two_of_five(void)
     world_end(&w);
 }
 
+static sl_rc take_roll_health(void *who, const struct sl_status *s,
+                              const struct sl_status_rolls *rolls, struct sl_err *err)
+{
+    (void)s;
+    return sl_status_roll_health(rolls, 0, who, err);
+}
+
+/* What a later `status` knows about the first roll (REPAIR-7). */
+static struct sl_roll_health remembered(struct world *w)
+{
+    const struct sl_home_at at = world_at(w, "abroad");
+    struct sl *sl = world_start(w, NULL);
+    struct sl_roll_health health = { 0 };
+
+    CHECK_EQ(sl_status_show(sl, &at, false, take_roll_health, &health, &w->err), SL_OK);
+    sl_end(sl);
+    return health;
+}
+
+/* REPAIR-6: the rotten shards stay, and the rebuilt ones have later names. */
+static void look__reads_shards_that_repair_rebuilt(void)
+{
+    static struct sl_repaired done;
+    struct world w;
+    struct looking l;
+    struct insider in;
+    uint8_t got[1000];
+
+    world_new(&w, 2, 1);
+    world_file(&w, "card/a.mxf", 1, sizeof got);
+    uint8_t *is = content_of(&w, "card/a.mxf", sizeof got);
+    CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
+    insider_enter(&in, &w);
+    insider_look(&in);
+    const int fd = open(insider_shard(&in, 1, 0), O_WRONLY | O_CLOEXEC);
+    world_must(fd >= 0 && pwrite(fd, "rotten", 6, 9000) == 6 && close(fd) == 0, "rot");
+    const struct sl_repair job = { .at = world_at(&w, "abroad") };
+    struct sl *sl = world_start(&w, NULL);
+    CHECK_EQ(world_finish(&w, sl, sl_repair_run(sl, &job, &done, &w.err)), SL_OK);
+    CHECK_EQ(world_count(&w, "keepers/1", "f"), 2);
+    world_hide(&w, 2, true);
+    look_begin(&l, &w);
+    CHECK_EQ(look_read(&l, "camera/A001/a.mxf", 0, sizeof got, got), SL_OK);
+    CHECK(memcmp(got, is, sizeof got) == 0 && !world_said(&w, "lied"));
+    look_end(&l);
+    insider_end(&in);
+    free(is);
+    world_end(&w);
+}
+
 static void look__names_who_lies(void)
 {
     struct world w;
@@ -138,13 +188,16 @@ static void look__names_who_lies(void)
     CHECK_EQ(count_wrong(&l, "camera/A001/a.mxf", is), 0);
     look_end(&l);
     CHECK(world_said(&w, "keeper 'k1' lied"));
-    CHECK(world_said(&w, "a shard passes authentication but does not belong to its pack"));
+    CHECK(world_said(&w, "correctly authenticated, but does not fit the other shards"));
+    CHECK_EQ(remembered(&w).level, SL_HEALTH_DISPUTED);
     int fd = open(insider_shard(&in, 2, 1), O_WRONLY | O_CLOEXEC);
     world_must(fd >= 0 && pwrite(fd, "lie", 3, 2000000) == 3 && close(fd) == 0, "lie");
     look_begin(&l, &w);
     CHECK_EQ(count_wrong(&l, "camera/A001/a.mxf", is), 0);
     look_end(&l);
     CHECK(world_said(&w, "keeper 'k2' lied"));
+    CHECK(world_said(&w, "safelight repair"));
+    CHECK_EQ(remembered(&w).damaged[1], 1);
     for (unsigned i = 2; i < 5; i++) /* of one pack only the forged shard is left */
         world_must(unlink(insider_shard(&in, i, 1)) == 0, "a shard");
     look_begin(&l, &w);
@@ -366,6 +419,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(look__reads_any_place_without_two_of_five),
+        CASE(look__reads_shards_that_repair_rebuilt),
         CASE(look__names_who_lies),
         CASE(look__follows_to_earlier_rolls),
         CASE(look__joins_what_was_cut),

@@ -236,8 +236,8 @@ static void restore__loses_only_the_file_of_a_wrong_part(void)
         spoiler *spoil;
         const char *said;
     } cases[] = {
-        { wrong_hash, "'cut' was not restored: the file's content does not match its checksum in "
-                      "the manifest" },
+        { wrong_hash, "'cut' was not restored: the restored file does not match the checksum "
+                      "that was recorded when its card was offloaded" },
         { other_name, "'cat' was not restored: the beginning of this file could not be restored" },
         { no_manifest, "a part of roll 'LONG' could not be restored" },
     };

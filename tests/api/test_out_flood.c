@@ -53,7 +53,8 @@ static void flood__leaves_every_roll_and_is_counted(void)
         struct sl *sl = world_start(&w, NULL);
         struct sl_status s;
         CHECK_EQ(world_finish(&w, sl, sl_status_of(sl, &at, &s, &w.err)), SL_OK);
-        CHECK(world_said(&w, "5 sessions are ignored because they exceed the limit per author"));
+        CHECK(world_said(
+            &w, "5 runs of Safelight are ignored, because they exceed the limit per author"));
         CHECK_EQ(s.over_sessions, OVER);
         CHECK_EQ(s.over_entries, OVER);
         CHECK(strcmp(s.over_by, "unauthorised keys") == 0);

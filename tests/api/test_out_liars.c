@@ -352,7 +352,9 @@ static void restore__names_two_liars_of_five(void)
     damage_keeper(&w, 4, "f", zero);
     damage_keeper(&w, 4, "s", cut);
     comes_back(&w, "two of five", 1u << 1 | 1u << 3);
-    damage_keeper(&w, 5, "f", flip);
+    /* The same leaf, because damage to different leaves can be restored (SHARD-12). */
+    damage_keeper(&w, 2, "f", flip_the_last_bit);
+    damage_keeper(&w, 5, "f", flip_the_last_bit);
     CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", &r), SL_E_BROKEN);
     CHECK(out_nothing_wrong(world_path(&w, "back"), world_path(&w, "card")));
     CHECK(out_blames(&w, &r, 1u << 1 | 1u << 3 | 1u << 4));
@@ -386,7 +388,7 @@ static void finds(struct world *w, unsigned mask, uint64_t pack, size_t at)
         blamed |= r.keepers[i].lied_shards > 0 ? 1u << i : 0;
     CHECK_EQ(blamed & ~mask, 0); /* nobody else, ever */
     if (blamed != 0)
-        CHECK(world_said(w, "a shard passes authentication but does not belong to its pack"));
+        CHECK(world_said(w, "correctly authenticated, but does not fit the other shards"));
     /* who was asked for a forged shard was found; the others had no say */
     for (unsigned i = 0; i < w->keepers; i++)
         if ((mask >> i & 1) != 0 && r.keepers[i].lied_shards == 0)
@@ -439,7 +441,7 @@ static void lean_restore__finds_a_shard_with_forged_tags(void)
     for (unsigned i = 0; i < 2; i++) {
         finds(&w, 1u << (6 * i), 0, 3000000);
         found +=
-            world_said(&w, "a shard passes authentication but does not belong to its pack") ? 1 : 0;
+            world_said(&w, "correctly authenticated, but does not fit the other shards") ? 1 : 0;
     }
     CHECK_EQ(found, 2);
     world_end(&w);

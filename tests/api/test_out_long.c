@@ -308,7 +308,7 @@ static void rolls__are_all_shown_without_being_held(void)
     CHECK_EQ(sl_status_of(sl, &at, &whole, NULL), SL_OK);
     CHECK_EQ(whole.roll_count, ROLLS_ASIDE + 1);
     CHECK_EQ(sl_status_show(sl, &at, true, compare_status, &whole, &s.w.err), SL_E_USAGE);
-    CHECK(strstr(s.w.err.text, "this status has no roll with index 1101") != NULL);
+    CHECK(strstr(s.w.err.text, "status lists no roll at position 1101") != NULL);
     sl_status_clear(&whole);
     sl_end(sl);
     scene_end(&s);

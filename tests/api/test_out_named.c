@@ -113,7 +113,7 @@ static void restore__takes_patterns_and_bare_names(void)
     }
     CHECK_EQ(bring("C0001.MP4", NULL, &r), SL_OK);
     CHECK(world_said(&w, "several rolls contain 'C0001.MP4'"));
-    CHECK(world_said(&w, "to restore: files 2, 3.0 kB; '"));
+    CHECK(world_said(&w, "to restore: files 2, total size 3.0 kB; the destination '"));
     CHECK_EQ(bring("camera/A00? camera/B001/a1x.mov", NULL, &r), SL_OK);
     CHECK(world_same(&w, "one", "back/A001"));
     CHECK(world_same(&w, "two", "back/A002"));
@@ -218,11 +218,11 @@ static void used_in__says_where_it_cannot_tell_two_clips_apart(void)
 
     CHECK_EQ(bring("camera", &both, &r), SL_OK);
     CHECK(came("both are named", files));
-    CHECK(strstr(w.heard, "the edit does not say") == NULL);
+    CHECK(strstr(w.heard, "the video edit does not say") == NULL);
     CHECK_EQ(bring("camera", &either, &r), SL_OK);
     CHECK(came("one is meant", files));
     CHECK(world_said(
-        &w, "rolls with a clip named 'c0001': 2; the edit does not say which one it uses"));
+        &w, "a clip named 'c0001' is in 2 rolls; the video edit does not say which one it uses"));
 }
 
 /* A path that is not found because its page is lost must not look like one that nobody wanted. */
@@ -285,7 +285,7 @@ static void used_in__brings_all_frames_of_the_sequence_that_is_named(void)
                                { "day/shot_0002.dng", "four/day/shot_0002.dng" },
                                { "day/shot_0003.dng", "four/day/shot_0003.dng" },
                                { "day/shot_0004.dng", "four/day/shot_0004.dng" })));
-    CHECK(world_said(&w, "to restore: files 4, 410 "));
+    CHECK(world_said(&w, "to restore: files 4, total size 410 "));
 }
 
 static void restore__brings_a_clip_once_of_a_card_offloaded_twice(void)
@@ -303,7 +303,7 @@ static void restore__brings_a_clip_once_of_a_card_offloaded_twice(void)
     CHECK(world_same_bytes(world_path(&w, "back/A001~2/PRIVATE/CLIP/C0002.MP4"),
                            world_path(&w, ONE "C0002.MP4")));
     CHECK_EQ(world_count(&w, "back", NULL), 1);
-    CHECK(strstr(w.heard, "the edit does not say") == NULL);
+    CHECK(strstr(w.heard, "the video edit does not say") == NULL);
 }
 
 int main(void)

@@ -4,6 +4,7 @@
  * is called as the editor is.
  */
 #include "api/crew_inside.h"
+#include "api/reasons.h"
 #include "base/hex.h"
 
 /* ---- one name with two keys ---- */
@@ -243,7 +244,7 @@ static void member__taken_back_is_told_that_its_card_is_not_safe(void)
         c.w.locker = lockers[i];
         CHECK_EQ(world_offload(&c.w, NULL, "A002", &v), SL_E_UNSAFE);
         CHECK(!v.safe && v.reason_count == 1);
-        CHECK(strstr(v.reasons[0], "the key of this key folder is revoked") != NULL);
+        CHECK(reason_is(&v, 0, "locker", "revoked"));
     }
     crew_end(&c);
 }

@@ -448,7 +448,8 @@ static void request__of_a_stranger_is_answered_only_to_who_vouches(void)
     request_by(&c, &stranger);
     sl_secret_free(stranger.bytes);
     CHECK_EQ(say_by_hand(&c, NULL, "t1", "stranger", false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "does not know the key") && world_said(&c.w, "--vouch"));
+    CHECK(world_said(&c.w, "a key that this key folder does not know") &&
+          world_said(&c.w, "--vouch"));
     CHECK(access(crew_paper(&c, "t1", "stranger"), F_OK) != 0);
     CHECK_EQ(say_by_hand(&c, NULL, "t1", "stranger", true), SL_OK);
     crew_end(&c);

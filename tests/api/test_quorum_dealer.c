@@ -191,12 +191,14 @@ static void dealer__of_a_locker_with_c_plus_x_g_is_refused(void)
 
 static void dealer__of_a_locker_to_another_key_is_refused(void)
 {
-    sealed_otherwise(another_recipient, "does not match the one created at setup");
+    sealed_otherwise(another_recipient,
+                     "does not match the one that the production was created with");
 }
 
 static void dealer__of_one_locker_in_the_place_of_another_is_refused(void)
 {
-    sealed_otherwise(the_other_locker, "does not match the one created at setup");
+    sealed_otherwise(the_other_locker,
+                     "does not match the one that the production was created with");
 }
 
 /* ---- who signs, for whom, and which keys ---- */

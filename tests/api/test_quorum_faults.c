@@ -146,7 +146,7 @@ static void cards_only(struct crew *c)
 }
 
 /* A run that came to its end, and was killed before it could say so: the words are said again. */
-#define BEFORE "already written by the same command"
+#define BEFORE "already written by an earlier run"
 
 /* What was founded is whole: everybody accepts, reads the words that the maker read, and the test
  * locker opens. */

@@ -80,7 +80,7 @@ static void release__goes_out_with_the_page_that_was_handed_out(void) /* VOICE-6
     put(&c, "night/night.mp4", "the film");
     put(&c, "night/voice.html", "another page");
     CHECK_EQ(make(&c, false, &made), SL_E_USAGE);
-    CHECK(world_said(&c.w, "'voice.html' is not the page that this key folder distributes"));
+    CHECK(world_said(&c.w, "'voice.html' in the film's folder is not your page"));
     CHECK_EQ(unlink(world_path(&c.w, "night/voice.html")), 0);
     CHECK_EQ(make(&c, false, &made), SL_E_RETRY);
     CHECK_EQ(made.files, 4); /* the film, the page, VOICE.txt and READ-ME.txt */

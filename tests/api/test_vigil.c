@@ -330,7 +330,7 @@ static void wait__is_known_where_no_keeper_shows_it(void)
     lose_the_entry(&c);
     damage_what_is_known(&c);
     CHECK_EQ(sign_by_hand(&c), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "the days without a check-in are counted again from today"));
+    CHECK(world_said(&c.w, "check-in cannot be read, so counting starts again today"));
     crew_end(&c);
 }
 
@@ -364,7 +364,7 @@ static void wait__is_feared_where_an_entry_cannot_be_read(void)
     damage_new(world_path(&c.w, "keepers"), world_path(&c.w, "earlier"));
     ask(&c, CREW_EDITOR, 0);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "an entry that requests this signature cannot be read now"));
+    CHECK(world_said(&c.w, "a journal entry that requests this signature cannot be read now"));
     CHECK_EQ(sign(&c, "t1", true), SL_OK);
     crew_end(&c);
 }
@@ -379,7 +379,7 @@ static void wait_of_a_trustee__is_feared_for_their_own_text_alone(void)
     damage_new(world_path(&c.w, "keepers"), world_path(&c.w, "earlier"));
     ask(&c, "t2", 0);
     CHECK_EQ(sign(&c, "t1", false), SL_E_REFUSED);
-    CHECK(world_said(&c.w, "an entry that requests this signature cannot be read now"));
+    CHECK(world_said(&c.w, "a journal entry that requests this signature cannot be read now"));
     ask(&c, CREW_EDITOR, 0);
     CHECK_EQ(sign(&c, "t1", false), SL_OK);
     crew_end(&c);

@@ -82,7 +82,7 @@ static void seized_maker__makes_no_voice_of_strange_keys(void)
     write_voice(&c, "maker", &v);
     CHECK_EQ(voice(&c, CREW_EDITOR, &got), SL_E_RETRY); /* its own proposal waits for signatures */
     CHECK(world_said(&c.w, "trustee 't2' never announced"));
-    CHECK(world_said(&c.w, "requires 1 of 3 keys"));
+    CHECK(world_said(&c.w, "requires signatures from 1 of 3 keys"));
     CHECK_EQ(voice(&c, "maker", &got), SL_OK);
     CHECK(got.keys == 3 && got.need == 2);
     sl_secret_free(thief.bytes);

@@ -80,7 +80,8 @@ static void words__at_a_terminal_are_asked_for_until_each_is_one(void)
     struct sl_home_at at = world_at(&c.w, CREW_EDITOR);
     const struct sl_words_from from = { .fd = -1 };
     CHECK_EQ(world_finish(&c.w, sl, sl_words_test(sl, &at, &from, &c.w.err)), SL_OK);
-    CHECK(strstr(prompts, "Did you mean able, apple or maple?\nword 3: \nword 3: \n") != NULL);
+    CHECK(strstr(prompts, "Did you mean able, apple or maple? Check your recovery phrase.\nword 3: "
+                          "\nword 3: \n") != NULL);
     crew_end(&c);
 }
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # How care is asked for, and what a raid leaves it: tests/story/9*.sh.
-unit_tests = ['check', 'fill', 'qualification']
+unit_tests = ['check', 'entry_round', 'fill', 'qualification']
 tsan_tests = unit_tests
-unfilled = ['check', 'fill', 'qualification']
+unit_tests += ['findings', 'health']
+unfilled = ['check', 'entry_round', 'fill', 'findings', 'qualification']

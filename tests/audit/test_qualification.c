@@ -68,7 +68,7 @@ static void proxies__are_kept_and_never_safe(void)
     const uint32_t flags = SL_VERDICT_ALL & ~SL_VERDICT_NOTHING;
 
     packs_new(&p, flags);
-    CHECK(check() == SL_E_UNSAFE && has_remark("may hold only proxy clips"));
+    CHECK(check() == SL_E_UNSAFE && has_remark("may hold only low-resolution proxy clips"));
     qualify(p.pen.maker, SL_QUALIFIED_PROXIES, 0, PEN_ALL);
     judge(p.pen.maker, flags);
     CHECK(check() == SL_OK && checked.verdict.kept && !checked.verdict.safe);

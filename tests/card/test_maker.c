@@ -420,12 +420,12 @@ static void maker__remarks_what_is_missing(void)
           2,
           { "A001_C001_12046M_001.R3D", "A001_C001_12046M_003.R3D", "A001_C002_1204YZ_002.R3D" },
           1,
-          { "several files are missing: A001 C001, A001 C002;" } },
+          { "several files, and files are missing from: A001 C001, A001 C002;" } },
         { "red",
           1,
           { "A001_B001_0512M1_001.R3D", "A001_B001_0512M1_003.R3D" },
           1,
-          { "several files are missing: A001 B001;" } },
+          { "several files, and files are missing from: A001 B001;" } },
         { "sony-xavc", /* after 9999 comes 0001; what is missing beside them is told */
           4,
           { "M4ROOT/CLIP/C9996.MP4", "M4ROOT/CLIP/C9996M01.XML", "M4ROOT/CLIP/C9999.MP4",
@@ -433,13 +433,13 @@ static void maker__remarks_what_is_missing(void)
             "M4ROOT/CLIP/C0002.MP4", "M4ROOT/CLIP/C0002M01.XML" },
           1,
           { "clip numbers are missing: C9997 to C9998;" } },
-        { "gopro", 1, { "DCIM/100GOPRO/GX020007.MP4" }, 1, { "are missing: 0007;" } },
+        { "gopro", 1, { "DCIM/100GOPRO/GX020007.MP4" }, 1, { "are missing from: 0007;" } },
         { "sony-xavc",
           3,
           { "M4ROOT/CLIP/C0001.MP4", "M4ROOT/CLIP/C0002.MP4", "M4ROOT/CLIP/C0002M01.XML",
             "M4ROOT/CLIP/C0004.MP4" },
           2,
-          { "clip numbers are missing: C0003;", "missing beside: C0001, C0004;" } },
+          { "clip numbers are missing: C0003;", "missing beside these clips: C0001, C0004;" } },
         { "panasonic-p2",
           2,
           { "CONTENTS/VIDEO/0001AB.MXF", "CONTENTS/VIDEO/0002CD.MXF", "CONTENTS/CLIP/0001AB.XML" },
@@ -492,25 +492,25 @@ static void maker__remarks_names_that_others_cannot_have(void)
           0,
           { "bad\xff.mov", "ctrl\x01", "surrogate\xed\xa0\x80" },
           2,
-          { "3 names cannot be written in XML", "1 name cannot stand on Windows" } },
+          { "3 file names cannot be written in XML", "1 file name is not allowed on Windows" } },
         { "unknown",
           0,
           { "CON", "con.tar.gz", "aux.mov", "Lpt9.x", "dot.", "blank ", "a:b", "new\nline",
             "fine" },
           1,
-          { "8 names cannot stand on Windows" } },
-        { "unknown", 0, { "A/", "A/x", "a/", "B/x", "a/X" }, 1, { "2 names differ" } },
+          { "8 file names are not allowed on Windows" } },
+        { "unknown", 0, { "A/", "A/x", "a/", "B/x", "a/X" }, 1, { "2 file names differ" } },
         { "unknown",
           0,
           { "É/", "é/", "ПЛАН.mov", "план.mov", "Ωx", "ωX" },
           1,
-          { "3 names differ" } },
+          { "3 file names differ" } },
         { "unknown", 0, { "É", "E", "è", "ß", "ss", "نما", "نمای" }, 0, { NULL } },
         { "unknown", /* no UTF-8: É and é in Latin-1, and a byte that is nobody's letter */
           0,
           { "x\xc9", "x\xe9", "a\xff", "A\xff" },
           2,
-          { "4 names cannot be written in XML", "1 name differs" } },
+          { "4 file names cannot be written in XML", "1 file name differs" } },
     };
 
     for (size_t i = 0; i < sizeof cards / sizeof *cards; i++)
@@ -530,8 +530,8 @@ static void maker__says_so_where_it_cannot_tell_capitals(void)
     see(m, "a");
     sl_maker_tell(m, &r);
     CHECK_EQ(r.remark_count, 2);
-    CHECK(remarks(&r, "1 name differs"));
-    CHECK(remarks(&r, "2 names were not compared by case"));
+    CHECK(remarks(&r, "1 file name differs"));
+    CHECK(remarks(&r, "2 file names were not compared by case"));
 }
 
 /* ARRI's serial number, and whatever else a name holds, stays out of the sentences. */
@@ -586,7 +586,7 @@ static void maker__says_where_its_tables_are_full(void)
     sl_maker_tell(m, &r);
     CHECK_EQ(r.clips, SL_MAKER_SERIES_MAX + 5); /* counted all the same */
     CHECK(remarks(&r, "more than 64 reels"));
-    CHECK(remarks(&r, "79 names were not compared"));
+    CHECK(remarks(&r, "79 file names were not compared"));
 }
 
 /* Numbers at the edge of what is followed, and a path as long as one can be. */

@@ -260,9 +260,9 @@ static void reading__refuses_a_file_that_changes_while_it_is_read(void)
         void (*change)(void);
         const char *says;
     } changes[] = {
-        { append_to_clip, "its size is different" },
-        { cut_clip, "it is shorter than expected" },
-        { touch_clip, "its modification time is different" },
+        { append_to_clip, "the file's size is different" },
+        { cut_clip, "the file is shorter than expected" },
+        { touch_clip, "the file's modification time is different" },
     };
 
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
@@ -296,11 +296,11 @@ static void reading__refuses_a_file_that_is_not_the_one_walked(void)
         void (*change)(void);
         const char *says;
     } changes[] = {
-        { append_to_clip, "its size is different" },
-        { touch_clip, "its modification time is different" },
-        { remove_clip, "it has disappeared" },
+        { append_to_clip, "the file's size is different" },
+        { touch_clip, "the file's modification time is different" },
+        { remove_clip, "the file or folder has disappeared" },
         { folder_for_clip, "not a file any more" },
-        { link_for_clip, "it has disappeared" },
+        { link_for_clip, "the file or folder has disappeared" },
         { pipe_for_clip, "not a file any more" },
     };
 

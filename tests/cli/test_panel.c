@@ -179,7 +179,7 @@ static void panel__without_room_for_all_shows_who_is_behind(void)
     keepers[17].waiting_bytes = 9;
     draw(&p, 80, 10);
     CHECK(shows("keeper-30") && shows("keeper-17") && shows("keeper-0"));
-    CHECK(shows("and 29 keepers that are further ahead"));
+    CHECK(shows("and 29 more keepers, which have received"));
 }
 
 static void panel__is_one_line_where_the_terminal_is_low_or_narrow(void)

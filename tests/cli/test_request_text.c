@@ -41,15 +41,15 @@ static void request_text__says_who_asks_for_what_and_why(void)
     CHECK(says(&line, "; expires 2027-01-1"));
     CHECK(!says(&line, "has expired"));
     line.expired = true;
-    CHECK(says(&line, "it has expired, by this machine's clock\n"));
+    CHECK(says(&line, "this request has expired, by this machine's clock\n"));
 }
 
 static void request_text__says_that_a_yes_adds_up(void)
 {
     struct sl_request_line line = plain();
 
-    CHECK(says(&line, "all approvals for the same locker and epoch (key version) add up"));
-    CHECK(says(&line, "once 2 of 3 trustees have approved any such request,\n  epoch 7 "));
+    CHECK(says(&line, "all approvals for the same version of a locker's key add up"));
+    CHECK(says(&line, "once 2 of 3 trustees have approved any such request,\n  version 7 "));
     CHECK(!says(&line, "other request"));
     line.others = 2;
     CHECK(says(&line, "there are 2 other requests for this locker\n"));
@@ -61,10 +61,10 @@ static void request_text__says_what_was_answered(void)
 
     CHECK(!says(&line, "you have approved") && !says(&line, "you have refused"));
     line.said_yes = true;
-    CHECK(says(&line, "you have approved this one\n"));
+    CHECK(says(&line, "you have approved this request\n"));
     line.said_yes = false;
     line.said_no = true;
-    CHECK(says(&line, "you have refused this one\n"));
+    CHECK(says(&line, "you have refused this request\n"));
 }
 
 static void request_text__names_nobody_whom_the_home_does_not_know(void)
@@ -129,7 +129,7 @@ static void request_text__the_longest_reason_pushes_nothing_out(void)
     line.others = UINT32_MAX;
     line.expired = line.said_yes = line.said_no = true;
     line.claimed = line.expires = INT64_MAX;
-    CHECK(says(&line, "you have refused this one\n"));
+    CHECK(says(&line, "you have refused this request\n"));
     reason[599] = 'z';
     CHECK(says(&line, "\\x01z\n"));
 }

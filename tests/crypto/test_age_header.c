@@ -85,15 +85,15 @@ static void recipient__that_is_none_is_told_why(void)
     static const struct {
         const char *text, *says;
     } rows[] = {
-        { "ana", "it does not begin with that prefix" },
+        { "ana", "the key does not begin with the expected prefix" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwJ",
-          "it mixes upper and lower case" },
+          "the key was mistyped: it mixes upper and lower case" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujw",
-          "it is too long or too short" },
+          "the key is too long or too short" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwb",
-          "it has a character that keys do not use" },
+          "the key was mistyped: it has a character that keys do not use" },
         { "age1zvkyg2lqzraa2lnjvqej32nkuu0ues2s82hzrye869xeexvn73equnujwz",
-          "its checksum is wrong: it was mistyped or is incomplete" },
+          "the key's checksum is wrong: it was mistyped or is incomplete" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -312,7 +312,7 @@ static void passphrase__opens_its_header_and_no_other_does(void)
     CHECK_EQ(sl_age_header_open_passphrase(h, text_view("Red lamp"), 22, &got, &err), SL_E_REFUSED);
     CHECK_EQ(sl_age_header_open_passphrase(h, (struct sl_view){ 0 }, 22, &got, &err), SL_E_REFUSED);
     CHECK_EQ(sl_age_header_open_passphrase(h, text_view("red lamp"), 9, &got, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "work factor above 9") != NULL);
+    CHECK(strstr(err.text, "work factor is above 9") != NULL);
     CHECK_EQ(sl_age_header_open_passphrase(h, text_view("red lamp"), 10, &got, &err), SL_OK);
     CHECK(sl_secret_same(key.bytes, got.bytes));
     sl_secret_free(key.bytes);

@@ -119,7 +119,7 @@ static void whole__opens_nothing_where_anything_is_wrong(void)
     struct sl_err err = { 0 };
     s.file.len = s.chunks - 1;
     CHECK_EQ(sl_age_open(sl_buf_view(&s.file), s.keys.identity, 1, &out, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "ends within its nonce") != NULL);
+    CHECK(strstr(err.text, "ends just after its header") != NULL);
     sl_buf_clear(&out);
     clear(&s);
 }
@@ -201,7 +201,8 @@ static void whole__to_a_key_opens_into_a_secret(void)
     file.len = 0;
     CHECK_EQ(sl_age_seal(&to, 1, (struct sl_view){ 0 }, &file, NULL), SL_OK);
     CHECK_EQ(sl_age_open_secret(sl_buf_view(&file), with, 2, &none, &err), SL_E_BROKEN);
-    CHECK(none == NULL && strstr(err.text, "a secret must be 1 to 16777216 bytes") != NULL);
+    CHECK(none == NULL &&
+          strstr(err.text, "a secret to encrypt must be 1 to 16777216 bytes") != NULL);
 }
 
 /* ---- single chunks ---- */
@@ -329,11 +330,12 @@ static void stream__says_where_a_file_was_cut(void)
         size_t len;
         const char *says;
     } cuts[] = {
-        { 0, "age file: is empty" },
-        { 30, "age file: ends within its header" },
-        { s.chunks - SL_AGE_NONCE_BYTES, "age file: ends within its nonce" },
-        { s.chunks - 1, "age file: ends within its nonce" },
-        { s.chunks, "age file: was cut off after its nonce" },
+        { 0, "the encrypted file is empty" },
+        { 30, "the encrypted file is incomplete: it ends within its header" },
+        { s.chunks - SL_AGE_NONCE_BYTES,
+          "the encrypted file is incomplete: it ends just after its header" },
+        { s.chunks - 1, "the encrypted file is incomplete: it ends just after its header" },
+        { s.chunks, "the encrypted file is incomplete: it was cut off before its content" },
     };
     for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
         SL_AUTO_CLEAR(buf) out = sl_buf_upto(1u << 20);
@@ -360,7 +362,7 @@ static void stream__in_armor_says_what_is_wrong(void)
                            "none of the available keys can decrypt it") == 0);
     s.file.at[strlen("-----BEGIN AGE ENCRYPTED FILE-----\n") + 70] = '*'; /* in its second line */
     CHECK_EQ(kit_open(&s.keys, sl_buf_view(&s.file), SIZE_MAX, &out, &err), SL_E_BROKEN);
-    CHECK(strncmp(err.text, "age file in text form (armor), line 3: ", 39) == 0);
+    CHECK(strncmp(err.text, "the encrypted text is damaged in line 3: ", 41) == 0);
     CHECK_EQ(kit_open(&s.keys, sl_buf_view(&s.file), SIZE_MAX, &out, NULL), SL_E_BROKEN);
     CHECK_EQ(out.len, 0);
     kit_clear(&others);

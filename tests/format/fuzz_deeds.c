@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: what people do to lockers: locker, grant, request, answer, acceptance, key taken
- * back, what of it is believed; a keeper added or moved, the right to add entries there. What is
- * believed is written back the same.
+ * Fuzz target: what people do to lockers: locker, name, grant, request, answer, acceptance, key
+ * taken back, what of it is believed; a keeper added or moved, the right to add entries there. What
+ * is believed is written back the same.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "format/control_bodies.h"
+#include "format/locker_name.h"
 #include "fuzz/fuzz.h"
 
 static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)
@@ -23,6 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static struct sl_revoked_deed revoked;
     struct sl_view in = { data, size };
     struct sl_locker_deed locker;
+    struct sl_locker_name named;
     struct sl_grant_care grant;
     struct sl_grant_body granted;
     struct sl_request_care request;
@@ -34,6 +36,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (sl_locker_deed_read(in, &locker, &err) == SL_OK)
         must_be(in, &back, sl_locker_deed_write(&locker, &back, &err));
+    if (sl_locker_name_read(in, &named, &err) == SL_OK)
+        must_be(in, &back, sl_locker_name_write(&named, &back, &err));
     if (sl_grant_care_read(in, &grant, &err) == SL_OK)
         must_be(in, &back, sl_grant_care_write(&grant, &back, &err));
     if (sl_grant_body_read(in, &granted, &err) == SL_OK)

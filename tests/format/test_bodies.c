@@ -104,8 +104,9 @@ static void founding__refuses_each_damaged_field(void)
     } damage[] = {
         { "BODY-1 magic", 2, 0, "begin" },
         { "BODY-1 version", 8, 2, "version 2" },
-        { "BODY-12 a quorum that is not known", AT_QUORUM, 2, "quorum of unknown cipher suite 2" },
-        { "BODY-2 a quorum that is not there", AT_QUORUM, 1, "quorum data, which is wrong for" },
+        { "BODY-12 a quorum that is not known", AT_QUORUM, 2,
+          "trustees' key uses an unknown encryption method (cipher suite 2)" },
+        { "BODY-2 a quorum that is not there", AT_QUORUM, 1, "bytes, which is wrong for" },
         { "BODY-4 maker's suite", AT_SUITE, 2, "suite 2" },
         { "BODY-10 none needed", AT_NEED, 0, "are needed" },
         { "BODY-10 17 needed", AT_NEED, 17, "are needed" },
@@ -115,8 +116,8 @@ static void founding__refuses_each_damaged_field(void)
         { "BODY-11 no lockers", AT_LOCKERS, 0, "lockers" },
         { "BODY-11 65 lockers", AT_LOCKERS, 65, "65 lockers" },
         { "BODY-2 a locker more", AT_LOCKERS, 2, "is incomplete" },
-        { "BODY-5 care's recipient altered", AT_CARE + 20, 'b', "recipient" },
-        { "BODY-5 care's recipient too short", AT_CARE, 61, "recipient" },
+        { "BODY-5 care's recipient altered", AT_CARE + 20, 'b', "public key" },
+        { "BODY-5 care's recipient too short", AT_CARE, 61, "public key" },
         { "BODY-3 keeper without alias", AT_KEEPER + 17, 0, "keeper's name" },
         { "BODY-3 alias too long", AT_KEEPER + 17, 65, "keeper's name" },
         { "BODY-3 alias not UTF-8", AT_KEEPER + 18, 0xff, "keeper's name" },
@@ -229,16 +230,16 @@ static void founding__refuses_each_damaged_field_of_its_quorum(void)
         uint8_t byte;
         const char *says;
     } damage[] = {
-        { "BODY-15 shorter than t and m ask for", 0, 179, "quorum data, which is wrong for" },
+        { "BODY-15 shorter than t and m ask for", 0, 179, "bytes, which is wrong for" },
         { "BODY-15 longer than any", 1, 4, "1204 bytes" },
-        { "BODY-15 t is 0", 2 + 14, 0, "quorum data, which is wrong for" },
-        { "BODY-15 t above m", 2 + 14, 4, "quorum data, which is wrong for" },
-        { "BODY-15 a trustee more", 2 + 15, 4, "quorum data, which is wrong for" },
-        { "BODY-15 t and m of another length", 2 + 14, 1, "quorum data, which is wrong for" },
+        { "BODY-15 t is 0", 2 + 14, 0, "bytes, which is wrong for" },
+        { "BODY-15 t above m", 2 + 14, 4, "bytes, which is wrong for" },
+        { "BODY-15 a trustee more", 2 + 15, 4, "bytes, which is wrong for" },
+        { "BODY-15 t and m of another length", 2 + 14, 1, "bytes, which is wrong for" },
         { "BODY-16 fewer named than are in it", 2 + 180, 2, "extra bytes at the end" },
         { "BODY-16 17 trustees", 2 + 180, 17, "17 trustees" },
         { "BODY-3 no alias", 2 + 181, 0, "trustee's name" },
-        { "BODY-5 recipient altered", 2 + 181 + 4 + 20, '1', "recipient" },
+        { "BODY-5 recipient altered", 2 + 181 + 4 + 20, '1', "public key" },
     };
     static struct sl_founding f, back;
 
@@ -490,13 +491,13 @@ static void verdict__refuses_each_damaged_field(void)
         uint8_t byte;
         const char *says;
     } damage[] = {
-        { 2, 0, "begin" },                  /* BODY-1 */
-        { 8, 2, "version 2" },              /* BODY-1 */
-        { 12, 16, "unknown flags: 0x10" },  /* BODY-18 */
-        { 80, 0, "required keepers: 0" },   /* BODY-19 */
-        { 80, 17, "required keepers: 17" }, /* BODY-19 */
-        { 64, 0, "no part" },               /* BODY-20 */
-        { 77, 1, "too many" },              /* BODY-20 */
+        { 2, 0, "begin" },                    /* BODY-1 */
+        { 8, 2, "version 2" },                /* BODY-1 */
+        { 12, 16, "unknown flags: 0x10" },    /* BODY-18 */
+        { 80, 0, "required keepers: 0" },     /* BODY-19 */
+        { 80, 17, "required keepers: 17" },   /* BODY-19 */
+        { 64, 0, "covers none of the roll" }, /* BODY-20 */
+        { 77, 1, "too many" },                /* BODY-20 */
     };
     const struct sl_verdict_care v = fixed_verdict();
 

@@ -113,9 +113,12 @@ static void deed__refuses_each_damaged_field(void)
         { "DEED-2 sealed locker too short", DEED_LOCKER, 16, 14, "is incomplete" },
         { "DEED-2 request longer than it is", DEED_LOCKER, 33, 1, "is incomplete" },
         { "DEED-6 suite of whom it was granted to", DEED_GRANT, 32, 2, "suite 2" },
-        { "DEED-7 a blank in an identity", DEED_GRANT_BODY, 36, ' ', "the key in a grant" },
-        { "DEED-7 a NUL in an identity", DEED_GRANT_BODY, 40, 0, "the key in a grant" },
-        { "DEED-7 a byte above ASCII", DEED_GRANT_BODY, 40, 0x80, "the key in a grant" },
+        { "DEED-7 a blank in an identity", DEED_GRANT_BODY, 36, ' ',
+          "a locker is invalid: its key must be" },
+        { "DEED-7 a NUL in an identity", DEED_GRANT_BODY, 40, 0,
+          "a locker is invalid: its key must be" },
+        { "DEED-7 a byte above ASCII", DEED_GRANT_BODY, 40, 0x80,
+          "a locker is invalid: its key must be" },
         { "DEED-8 answer not zero", DEED_ANSWER, 14, 1, "zero" },
         { "DEED-6 suite of a key taken back", DEED_REVOKED, 12, 2, "suite 2" },
         { "DEED-2 a session more", DEED_REVOKED, 14, 3, "is incomplete" },
@@ -124,7 +127,7 @@ static void deed__refuses_each_damaged_field(void)
         { "DEED-9 not in order", DEED_REVOKED, 48, 0xff, "out of order" },
         { "DEED-13 a line break in an address", DEED_KEEPER, 40, 10, "are invalid" },
         { "DEED-14 longer words than there are", DEED_KEEPER, 78, 9, "is incomplete" },
-        { "DEED-10 nothing believed of it", DEED_REVOKED, 80, 0, "no trusted entries" },
+        { "DEED-10 nothing believed of it", DEED_REVOKED, 80, 0, "no entries to keep trusting" },
     };
 
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {

@@ -132,9 +132,12 @@ static void invitation__has_keepers_enough_and_none_twice(void)
 {
     struct people s;
     static uint8_t words[SL_ACCESS_MAX + 1];
-    static const char *const says[] = {
-        "it must have more than 2", "twice", "twice", "twice", "are invalid", "the limit is 3072"
-    };
+    static const char *const says[] = { "must have more than the 2 needed",
+                                        "twice",
+                                        "twice",
+                                        "twice",
+                                        "are invalid",
+                                        "the limit is 3072" };
 
     for (size_t i = 0; i < sizeof says / sizeof *says; i++) {
         SL_AUTO_CLEAR(buf) b = sl_buf_upto(1u << 20);
@@ -270,15 +273,15 @@ static void invitation__holds_a_founding(void)
 
     people_new(&s, true);
     s.invitation.founding = (struct sl_view){ 0 };
-    check_refused(&s, "setup entry in the invitation has an invalid size: 0 bytes");
+    check_refused(&s, "settings in it have the wrong size, 0 bytes");
     s.invitation.founding = view_of(s.salted.at, SL_SALT_BYTES);
-    check_refused(&s, "setup entry in the invitation has an invalid size: 32 bytes");
+    check_refused(&s, "settings in it have the wrong size, 32 bytes");
     s.invitation.founding = view_of(s.salted.at, SL_SALT_BYTES + 1);
-    check_refused(&s, "setup entry does not begin");
+    check_refused(&s, "first journal entry is damaged or of another kind");
     s.invitation.founding = view_of(s.salted.at, s.salted.len - 1);
-    check_refused(&s, "setup entry");
+    check_refused(&s, "the production's first journal entry");
     s.invitation.founding = view_of(huge, sizeof huge);
-    check_refused(&s, "setup entry in the invitation has an invalid size: 65537 bytes");
+    check_refused(&s, "settings in it have the wrong size, 65537 bytes");
     people_end(&s);
 }
 
@@ -290,14 +293,14 @@ static void invitation__holds_the_care_key_of_the_founding(void)
     people_new(&s, true);
     struct sl_view good = s.invitation.care_identity;
     s.invitation.care_identity = s.invitation.grants[0].identity;
-    check_refused(&s,
-                  "the journal key in the invitation does not match the production's setup entry");
+    check_refused(
+        &s, "the key that decrypts the journal differs from what the production was created with");
     s.invitation.care_identity = view_of(good.at, good.len - 1);
-    check_refused(&s, "the journal key in the invitation is not a valid age key");
+    check_refused(&s, "the key that decrypts the journal is not a valid key");
     s.invitation.care_identity = view_of(good.at, good.len + 1); /* with its NUL */
-    check_refused(&s, "the journal key in the invitation is not a valid age key");
+    check_refused(&s, "the key that decrypts the journal is not a valid key");
     s.invitation.care_identity = (struct sl_view){ 0 };
-    check_refused(&s, "the journal key in the invitation is not a valid age key");
+    check_refused(&s, "the key that decrypts the journal is not a valid key");
     people_end(&s);
 }
 
@@ -309,24 +312,24 @@ static void invitation__holds_a_share_exactly_for_trustees(void)
 
     people_new(&s, true);
     s.invitation.share = (struct sl_view){ 0 };
-    check_refused(&s, "a share of 0 bytes; expected 88");
+    check_refused(&s, "share has 0 bytes; expected 88");
     s.invitation.share = view_of(share, 87);
-    check_refused(&s, "a share of 87 bytes");
+    check_refused(&s, "share has 87 bytes");
     s.invitation.share = view_of(share, 89);
-    check_refused(&s, "a share of 89 bytes");
+    check_refused(&s, "share has 89 bytes");
     s.invitation.share = view_of(share, 88);
     people_person_public(FIXED_PERSON + 2, s.invitation.to); /* trustee 3 */
     check_journey(&s);
     people_person_public(FIXED_PERSON + 3, s.invitation.to);
-    check_refused(&s, "a trustee whose key is not in the production's setup entry");
+    check_refused(&s, "a trustee who was not named when the production was created");
     s.invitation.as = SL_INVITED_MEMBER;
-    check_refused(&s, "a share of 88 bytes; expected 0");
+    check_refused(&s, "share has 88 bytes; expected 0");
     people_end(&s);
     people_new(&s, false);
     s.invitation.as = SL_INVITED_TRUSTEE;
-    check_refused(&s, "a trustee whose key is not in the production's setup entry");
+    check_refused(&s, "a trustee who was not named when the production was created");
     s.invitation.share = view_of(share, 88);
-    check_refused(&s, "a trustee whose key is not in the production's setup entry");
+    check_refused(&s, "a trustee who was not named when the production was created");
     people_end(&s);
 }
 
@@ -395,18 +398,17 @@ static void invitation__grants_lockers_of_the_founding_once(void)
     s.invitation.grant_count = 2;
     check_refused(&s, "the same locker twice");
     s.invitation.grants[1].epoch = 1;
-    check_refused(&s, "a locker that is not in the production's setup entry");
+    check_refused(&s, "a locker that the production was not created with");
     s.invitation.grant_count = SL_INVITED_GRANTS_MAX + 1;
     check_refused(&s, "65 grants; the limit is 64");
     s.invitation.grant_count = 1;
     s.invitation.grants[0].locker = fixed_id(FIXED_ROLL);
-    check_refused(&s, "a locker that is not in the production's setup entry");
+    check_refused(&s, "a locker that the production was not created with");
     s.invitation.grants[0] = good;
     s.invitation.grants[0].identity = s.invitation.care_identity;
-    check_refused(&s,
-                  "a locker's key in the invitation does not match the production's setup entry");
+    check_refused(&s, "a locker's key differs from what the production was created with");
     s.invitation.grants[0].identity = (struct sl_view){ 0 };
-    check_refused(&s, "a locker's key in the invitation is not a valid age key");
+    check_refused(&s, "a locker's key is not a valid key");
     people_end(&s);
 }
 
@@ -425,8 +427,8 @@ static void invitation__grants_each_locker_its_own_key(void)
     s.invitation.grants[1] = s.invitation.grants[0];
     s.invitation.grants[1].locker = fixed_id(FIXED_ROLL);
     s.invitation.grant_count = 2;
-    check_refused(&s,
-                  "does not match the production's setup entry"); /* the key of the other locker */
+    check_refused(
+        &s, "differs from what the production was created with"); /* the key of the other locker */
     s.founding.lockers[1].recipient = s.founding.lockers[0].recipient;
     people_found(&s);
     check_journey(&s);

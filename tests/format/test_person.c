@@ -193,7 +193,7 @@ static void card__says_what_is_wrong_with_it(void)
     const char *says[] = { "begin",
                            "version 2",
                            "suite 2",
-                           "does not begin with that prefix",
+                           "does not begin with the expected prefix",
                            "secret",
                            "too short",
                            "anyone could decrypt",

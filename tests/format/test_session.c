@@ -108,10 +108,10 @@ static void session__refuses_each_damaged_field(void)
         { "SESSION-2", AT_SUITE, 2, "suite 2" },
         { "SESSION-3 none needed", AT_NEED, 0, "0 shards" },
         { "SESSION-3 too many needed", AT_NEED, 17, "17 shards" },
-        { "SESSION-4 as many as needed", AT_NEED, 3, "has 3 in total" },
+        { "SESSION-4 as many as needed", AT_NEED, 3, "lists 3 in total" },
         { "SESSION-1 a seat more than there is", AT_COUNT, 4, "is incomplete" },
         { "SESSION-1 a seat fewer", AT_COUNT, 2, "extra bytes at the end" },
-        { "SESSION-4 over the limit", AT_COUNT, 33, "has 33 keepers, over the limit" },
+        { "SESSION-4 over the limit", AT_COUNT, 33, "lists 33 keepers, over the limit" },
         { "SESSION-5 shard twice", AT_SEATS + SEAT + 16, 0, "twice" },
     };
     struct sl_session s, back = { .need = 77 };

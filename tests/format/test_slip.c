@@ -241,7 +241,7 @@ static void judge__refuses_a_wrong_signature(void)
     make_entry(&e);
     judged(&e, SL_OK, "");
     e.slip.signature[0] ^= 1;
-    judged(&e, SL_E_BROKEN, "not signed");
+    judged(&e, SL_E_BROKEN, "its signature is wrong");
     clear_entry(&e);
 }
 
@@ -258,7 +258,7 @@ static void judge__refuses_another_sessions_explanation(void)
     sl_session_certify(&other, &author);
     e.session_block.len = 0;
     CHECK_EQ(sl_session_write(&other, &e.session_block, NULL), SL_OK);
-    judged(&e, SL_E_BROKEN, "not signed by the author that it names");
+    judged(&e, SL_E_BROKEN, "the author that it names did not certify");
     sl_secret_free(author.bytes);
     clear_entry(&e);
 }
@@ -270,10 +270,10 @@ static void judge__refuses_heads_that_were_not_signed(void)
 
     make_entry(&e);
     e.heads.at[40] ^= 1;
-    judged(&e, SL_E_BROKEN, "heads");
+    judged(&e, SL_E_BROKEN, "links to earlier entries are not the ones");
     e.heads.at[40] ^= 1;
     e.slip.heads.len = 0;
-    judged(&e, SL_E_BROKEN, "heads");
+    judged(&e, SL_E_BROKEN, "links to earlier entries are not the ones");
     clear_entry(&e);
 }
 
@@ -297,14 +297,14 @@ static void judge__refuses_a_care_body_that_was_not_signed(void)
 
     make_entry(&e);
     e.care_body.at[e.care_body.len - 1] ^= 1;
-    judged(&e, SL_E_BROKEN, "journal body");
+    judged(&e, SL_E_BROKEN, "content that all members can read");
     e.care_body.at[e.care_body.len - 1] ^= 1;
     e.care_body.at[0] ^= 1; /* the salt */
-    judged(&e, SL_E_BROKEN, "journal body");
+    judged(&e, SL_E_BROKEN, "content that all members can read");
     e.slip.care_body.len = SL_SALT_BYTES - 1;
-    judged(&e, SL_E_BROKEN, "journal body");
+    judged(&e, SL_E_BROKEN, "content that all members can read");
     e.slip.care_body.len = 0;
-    judged(&e, SL_E_BROKEN, "journal body");
+    judged(&e, SL_E_BROKEN, "content that all members can read");
     clear_entry(&e);
 }
 
@@ -319,7 +319,7 @@ static void judge__refuses_a_body_that_was_not_signed(void)
 
     make_entry(&e);
     e.slip.body.len = 0;
-    judged(&e, SL_E_BROKEN, "body");
+    judged(&e, SL_E_BROKEN, "content was added or removed");
     e.body.len = 0;
     CHECK_EQ(sl_body_seal(view_text("for the lockes"), &to, 1, &e.body, hash, NULL), SL_OK);
     e.slip.body = sl_buf_view(&e.body);
@@ -327,7 +327,7 @@ static void judge__refuses_a_body_that_was_not_signed(void)
     CHECK_EQ(sl_slip_body(&e.slip, &e.record, &locker, 1, &out, NULL), SL_E_BROKEN);
     memset(e.record.body, 0, sizeof e.record.body);
     fixed_sign(&e.record, &e.slip);
-    judged(&e, SL_E_BROKEN, "body");
+    judged(&e, SL_E_BROKEN, "content was added or removed");
     CHECK_EQ(out.len, 0);
     sl_age_identity_free(locker);
     clear_entry(&e);

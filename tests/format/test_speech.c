@@ -68,7 +68,7 @@ static void speech__refuses_each_damaged_field(void)
         { "VOICE-8 not zero", SPEECH_VOICE, 15, 1, "zero" },
         { "another suite", SPEECH_VOICE, 12, 2, "suite 2" },
         { "VOICE-8 not zero", SPEECH_TOLD, 12, 1, "zero" },
-        { "VOICE-10 another text", SPEECH_TOLD_VOICE, 50, 'x', "does not match its hash" },
+        { "VOICE-10 another text", SPEECH_TOLD_VOICE, 50, 'x', "does not match its checksum" },
         { "VOICE-8 trustee 0", SPEECH_SAID, 12, 0, "invalid trustee number: 0" },
         { "VOICE-8 not zero", SPEECH_SAID, 15, 1, "zero" },
         { "VOICE-8 not zero", SPEECH_ALIVE, 12, 1, "zero" },

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 unit_tests = ['cut', 'drawer', 'grown', 'handed', 'opened', 'passphrase', 'scratch',
   'sealed', 'state', 'strength', 'swap', 'vault', 'vault_quorum']
-fuzzers = ['state', 'vault']
+fuzzers = ['later_locker', 'state', 'vault']
 long_tests = ['keys'] # what makes passphrases slow to guess makes this slow

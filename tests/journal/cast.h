@@ -251,6 +251,7 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     struct sl_verdict_care verdict = { .parts = 1, .need = 2 };
     struct sl_qualification qualification = { .flags = SL_QUALIFIED_FOLDER };
 
+    struct sl_locker_name named = { .id = { { 1 } }, .name = "later", .recipient = { { 9 } } };
     struct sl_head head = { .number = 1 };
     struct sl_right_deed right = { .token = { request.request, sizeof request.request } };
     struct sl_keeper_deed keeper = { .keeper = { .shard = 9, .alias = "barn", .url = "/barn" } };
@@ -261,6 +262,7 @@ static inline sl_rc cast_deed(const struct cast *c, uint32_t kind, struct sl_buf
     memset(request.request, 8, sizeof request.request);
     switch (kind) {
     case SL_ENTRY_LOCKER: return sl_locker_deed_write(&locker, out, NULL);
+    case SL_ENTRY_LOCKER_NAME: return sl_locker_name_write(&named, out, NULL);
     case SL_ENTRY_CHECKPOINT: return cast_checkpoint(out);
     case SL_ENTRY_GRANT: return sl_grant_care_write(&grant, out, NULL);
     case SL_ENTRY_REQUEST: return sl_request_care_write(&request, out, NULL);

@@ -97,7 +97,7 @@ static void missing__one_authors_heads_show_what_all_rolled_back(void)
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     all_is_well(j);
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL);
-    missing_is(&s, 1, "entry 3 in a session of 'maker' is missing, although 'set' saw it");
+    missing_is(&s, 1, "entry 3 by 'maker' is missing, although 'set' saw it");
     scene_end(&s);
 }
 
@@ -115,9 +115,9 @@ static void missing__heads_count_every_entry_before_them(void)
     cast_writes(&s.c, s.member, SL_ENTRY_OPENED);
     pen_lose(&s.c.pen, other, 2, PEN_ALL);
     pen_lose(&s.c.pen, other, 1, PEN_ALL);
-    missing_is(&s, 2, "entry 1 in a session of 'set' is missing");
+    missing_is(&s, 2, "entry 1 by 'set' is missing");
     pen_lose(&s.c.pen, other, 0, PEN_ALL);
-    missing_is(&s, 3, "'set' saw a session, but no keeper returns any of its entries");
+    missing_is(&s, 3, "'set' saw journal entries that no keeper returns");
     sl_writing_free(other);
     scene_end(&s);
 }
@@ -129,7 +129,7 @@ static void missing__a_chain_shows_what_is_missing_within(void)
     scene_new(&s);
     pen_lose(&s.c.pen, s.c.pen.maker, 0, PEN_ALL);
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL); /* the end: no witness */
-    missing_is(&s, 1, "entry 0 in a session of 'maker' is missing, although later entries exist");
+    missing_is(&s, 1, "entry 0 by 'maker' is missing, although later entries exist");
     scene_end(&s);
 }
 
@@ -148,7 +148,7 @@ static void missing__is_counted_once_whoever_saw_it(void)
     cast_writes(&s.c, trustee, SL_ENTRY_OPENED);
     pen_lose(&s.c.pen, s.c.pen.maker, 4, PEN_ALL);
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL);
-    missing_is(&s, 2, "entry 3 in a session of 'maker' is missing, although 't2' saw it");
+    missing_is(&s, 2, "entry 3 by 'maker' is missing, although 't2' saw it");
     sl_writing_free(trustee);
     scene_end(&s);
 }
@@ -188,7 +188,7 @@ static void missing__entries_beyond_a_role_have_seen_nothing(void)
              PEN_ALL); /* malformed */
     missing_is(&s, 0, "");
     cast_writes(&s.c, s.member, SL_ENTRY_GRANT); /* the same heads, now in one that is believed */
-    missing_is(&s, 4712, "'set' saw a session");
+    missing_is(&s, 4712, "'set' saw journal entries");
     scene_end(&s);
 }
 
@@ -201,7 +201,7 @@ static void missing__a_key_taken_back_has_seen_nothing(void)
     struct sl_head kept = cast_head(s.member);
     saw(s.member, nothing_there());
     cast_writes(&s.c, s.member, SL_ENTRY_GRANT);
-    missing_is(&s, 4712, "'set' saw a session");
+    missing_is(&s, 4712, "'set' saw journal entries");
     cast_takes_back(&s.c, s.c.pen.maker, &s.c.member, &kept, 1);
     missing_is(&s, 0, "");
     scene_end(&s);
@@ -236,8 +236,8 @@ static void missing__a_disagreement_convicts_nobody(void)
     cast_writes(&s.c, s.member, SL_ENTRY_OPENED);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK_EQ(j->disagreements, 1);
-    CHECK(strstr(j->disagreement_text, "'set' saw a version of entry 3 in a session of 'maker' "
-                                       "that differs from the keepers' version") != NULL);
+    CHECK(strstr(j->disagreement_text, "'set' saw a different version of journal entry 3 by "
+                                       "'maker' than the keepers now return") != NULL);
     CHECK_EQ(j->convicted, 0);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->unbelieved, 0);

@@ -114,10 +114,9 @@ static void memory__alone_shows_what_all_keepers_rolled_back(void)
     scene_new(&s);
     look_and_find(&s, 0, "");
     pen_lose(&s.c.pen, s.c.pen.maker, 3, PEN_ALL);
-    look_and_find(&s, 1,
-                  "entry 3 in a session of 'maker' is missing, although this key folder saw it");
+    look_and_find(&s, 1, "entry 3 by 'maker' is missing, although this key folder saw it");
     pen_lose(&s.c.pen, s.c.pen.maker, 2, PEN_ALL);
-    look_and_find(&s, 2, "entry 2 in a session of 'maker'");
+    look_and_find(&s, 2, "entry 2 by 'maker'");
     scene_end(&s);
 }
 
@@ -132,7 +131,7 @@ static void memory__alone_shows_a_session_that_all_keepers_hide(void)
     look_and_find(&s, 0, "");
     pen_lose(&s.c.pen, w, 0, PEN_ALL);
     pen_lose(&s.c.pen, w, 1, PEN_ALL);
-    look_and_find(&s, 2, "this key folder saw a session, but no keeper returns any of its entries");
+    look_and_find(&s, 2, "this key folder saw journal entries that no keeper returns");
     sl_writing_free(w);
     scene_end(&s);
 }
@@ -199,7 +198,8 @@ static void memory__of_another_entry_convicts_nobody(void)
     SL_AUTO_FREE(journal) *forked = look(&s);
     CHECK_EQ(forked->missing, 0);
     CHECK_EQ(forked->disagreements, 1);
-    CHECK(strstr(forked->disagreement_text, "this key folder saw a version of entry 3") != NULL);
+    CHECK(strstr(forked->disagreement_text,
+                 "this key folder saw a different version of journal entry 3") != NULL);
     CHECK_EQ(forked->convicted, 0);
     scene_end(&s);
 }
@@ -272,9 +272,9 @@ static void memory__that_is_damaged_is_set_aside(void)
     scene_new(&s);
     look_and_find(&s, 0, "");
     CHECK_EQ(truncate(memory_path(&s, "seen.age"), 100), 0);
-    bad_memory_is_set_aside(&s, "age file");
+    bad_memory_is_set_aside(&s, "the encrypted file is");
     CHECK_EQ(folder_write(memory_path(&s, "seen.age"), "", 0), 0);
-    bad_memory_is_set_aside(&s, "age file");
+    bad_memory_is_set_aside(&s, "the encrypted file is");
     scene_end(&s);
 }
 

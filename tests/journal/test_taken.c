@@ -87,7 +87,7 @@ static void revoked__believes_nothing_of_another_history(void)
     believed_are(&s, 0);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK_EQ(j->disagreements, 1);
-    CHECK(strstr(j->disagreement_text, "entry 1 in a session of 'set'") != NULL);
+    CHECK(strstr(j->disagreement_text, "entry 1 by 'set'") != NULL);
     scene_end(&s);
 }
 
@@ -127,8 +127,7 @@ static void revoked__is_a_witness_to_what_it_lists(void)
     pen_lose(&s.c.pen, s.seen, 2, PEN_ALL);
     SL_AUTO_FREE(journal) *j = pen_read(&s.c.pen, true);
     CHECK_EQ(j->missing, 1);
-    CHECK(strstr(j->missing_text,
-                 "entry 2 in a session of 'set' is missing, although 'maker' saw it") != NULL);
+    CHECK(strstr(j->missing_text, "entry 2 by 'set' is missing, although 'maker' saw it") != NULL);
     scene_end(&s);
 }
 

@@ -12,19 +12,19 @@
 
 /* y: may. Kinds from 1: founding, opened, closed, part, author,
  * locker, keeper, checkpoint, grant, request, answer, accepted, revoked, verdict, voice, text,
- * said, alive, believed, right, moved, dealt, way back, yes, order, telling, dated, reserved,
+ * said, alive, believed, right, moved, dealt, way back, yes, order, telling, dated, locker name,
  * qualification. */
-#define MAKERS   "yyyyyyyyyynyyyyynyyyynyyyyyny"
+#define MAKERS   "yyyyyyyyyynyyyyynyyyynyyyyyyy"
 #define CAPTURES "nyyynnnnnnnnnynnnnnnnnnnnynny"
 #define MEMBERS  "nyyynnnyyynnnynynynnnnynyyyny"
 #define TRUSTEES "nyynnnnynnyynnyyyynnnyyyyyynn"
 
 static const char *const kind_names[SL_ENTRY_KIND_LAST] = {
-    "founding", "opened",     "closed", "part",     "author",        "locker",
-    "keeper",   "checkpoint", "grant",  "request",  "answer",        "accepted",
-    "revoked",  "verdict",    "voice",  "text",     "said",          "alive",
-    "believed", "right",      "moved",  "dealt",    "way back",      "yes",
-    "order",    "telling",    "dated",  "reserved", "qualification",
+    "founding", "opened",     "closed", "part",        "author",        "locker",
+    "keeper",   "checkpoint", "grant",  "request",     "answer",        "accepted",
+    "revoked",  "verdict",    "voice",  "text",        "said",          "alive",
+    "believed", "right",      "moved",  "dealt",       "way back",      "yes",
+    "order",    "telling",    "dated",  "locker name", "qualification",
 };
 
 /* A session writes one entry of every kind, in order; of those that its author may write each is
@@ -38,8 +38,6 @@ static void cells(const char *who, const struct cast *c, struct sl_writing *w, c
     SL_AUTO_FREE(journal) *j = pen_read(&c->pen, true);
     for (uint32_t kind = 1; kind <= SL_ENTRY_KIND_LAST; kind++) {
         int want = may[kind - 1] == 'y' ? (int)SL_BELIEF_YES : (int)otherwise;
-        if (kind == SL_ENTRY_RESERVED && otherwise == SL_BELIEF_NOT_ALLOWED)
-            want = SL_BELIEF_UNKNOWN_KIND;
         int have = cast_belief(j, w, kind - 1);
         if (have == want)
             continue;
@@ -48,11 +46,11 @@ static void cells(const char *who, const struct cast *c, struct sl_writing *w, c
     }
     CHECK_EQ(cast_belief(j, w, UNKNOWN_KIND - 1),
              otherwise == SL_BELIEF_NOT_ALLOWED ? (int)SL_BELIEF_UNKNOWN_KIND : (int)otherwise);
-    CHECK_EQ(j->unknown_kinds, 2); /* with the reserved one */
+    CHECK_EQ(j->unknown_kinds, 1);
     size_t believed = 0;
     for (const char *m = may; *m != '\0'; m++)
         believed += *m == 'y' ? 1 : 0;
-    CHECK_EQ(j->unbelieved, SL_ENTRY_KIND_LAST - 1 - believed);
+    CHECK_EQ(j->unbelieved, SL_ENTRY_KIND_LAST - believed);
     CHECK_EQ(j->roll_count, may[SL_ENTRY_PART - 1] == 'y' ? 1 : 0);
 }
 
@@ -221,8 +219,6 @@ static void journal__believes_no_malformed_body_of_any_kind(void)
         int want = kind == SL_ENTRY_ANSWER || kind == SL_ENTRY_SAID || kind == SL_ENTRY_DEALT
                        ? (int)SL_BELIEF_NOT_ALLOWED
                        : (int)SL_BELIEF_MALFORMED;
-        if (kind == SL_ENTRY_RESERVED)
-            want = SL_BELIEF_UNKNOWN_KIND;
         CHECK_EQ(cast_belief(j, c.pen.maker, first + kind - 1), want);
     }
     CHECK_EQ(j->gaps, 0);

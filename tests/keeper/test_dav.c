@@ -383,17 +383,18 @@ static void open__judges_address_and_labels_before_it_dials(void)
         { "dav://192.0.2.1/films", "", NULL, "does not use TLS" },
         { "dav://192.0.2.1/films", "tls=yes", NULL, "does not use TLS" },
         { "dav://127.0.0.1/films", "tls=maybe", NULL, "must be 'yes' or 'no'" },
-        { "davs://192.0.2.1/films", "tls=no", NULL, "davs:// uses TLS" },
+        { "davs://192.0.2.1/films", "tls=no", NULL, "its label tls=no turns that off" },
         { "davs://192.0.2.1/films", "pin=0011", NULL, "'pin' must be a SHA-256" },
         { "davs://192.0.2.1/films", "key-pin=x", NULL, "'key-pin' must be a SHA-256" },
         { "dav://127.0.0.1/films",
           "pin=00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff", NULL,
-          "cannot use a pin or a certificate authority" },
+          "the server's certificate cannot be checked" },
         { "davs://192.0.2.1/a//b", "", NULL, "'..' or '//'" },
         { "davs://192.0.2.1/a", "", "password=geheim\n", "without an account" },
         { "davs://anna@192.0.2.1/a", "", NULL, "without a password" },
-        { "davs://192.0.2.1/a", "", "ca=geheim\n", "'ca' is not base64" },
-        { "davs://192.0.2.1/a", "", "ca=Z2VoZWlt\n", "must contain PEM certificates" },
+        { "davs://192.0.2.1/a", "", "ca=geheim\n",
+          "authority is not given as a file or as base64" },
+        { "davs://192.0.2.1/a", "", "ca=Z2VoZWlt\n", "must be PEM certificates" },
     };
 
     for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
@@ -446,7 +447,7 @@ static void open__takes_no_server_that_cannot_be_a_keeper(void)
         sl_rc rc;
         const char *said;
     } bad[] = {
-        { "everything", SL_E_REFUSED, "the response is not WebDAV" },
+        { "everything", SL_E_REFUSED, "response is not WebDAV" },
         { "redirect", SL_E_REFUSED, "redirects to 'elsewhere.example'" },
         { "overwrites", SL_E_REFUSED, "overwrites existing files" },
     };

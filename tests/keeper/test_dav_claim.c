@@ -79,7 +79,7 @@ static void claim__that_cannot_be_ended_is_not_waited_for_for_ever(void)
     if (k == NULL)
         return;
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_RETRY);
-    CHECK(strstr(err.text, "another command is uploading the same object") != NULL);
+    CHECK(strstr(err.text, "another command is uploading the same file") != NULL);
     CHECK(strstr(err.text, "keeper 'dav://127.0.0.1:") != NULL);
 }
 

@@ -265,15 +265,15 @@ static void s3__believes_no_list_that_lies(void)
         { "list-empty", "does not end", SL_E_BROKEN, 0, 0 },
         { "list-cut", "incomplete XML", SL_E_BROKEN, 0, 0 },
         { "list-dropped", "closed the connection", SL_E_RETRY, 0, 0 },
-        { "list-html", "did not return the requested list", SL_E_BROKEN, 0, 0 },
-        { "list-error", "did not return the requested list", SL_E_BROKEN, 0, 0 },
+        { "list-html", "did not return the requested file list", SL_E_BROKEN, 0, 0 },
+        { "list-error", "did not return the requested file list", SL_E_BROKEN, 0, 0 },
         { "list-nomore", "whether more pages follow", SL_E_BROKEN, 0, 0 },
         { "list-endless", "more data than was requested", SL_E_BROKEN, 0, 0 },
         { "list-foreign", "", SL_OK, 1, 7 },
-        { "list-others", "outside the requested prefix", SL_E_BROKEN, 0, 0 },
+        { "list-others", "outside the requested folder", SL_E_BROKEN, 0, 0 },
         { "list-pages", "", SL_OK, 5, 0 },
         { "denied", "do not have permission to list", SL_E_REFUSED, 0, 0 },
-        { "all200", "did not return the requested list", SL_E_BROKEN, 0, 0 },
+        { "all200", "did not return the requested file list", SL_E_BROKEN, 0, 0 },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -450,7 +450,7 @@ static void s3__uses_each_key_for_its_part(void)
     SL_AUTO_FREE(keeper) *k = s3_reach(url, "", words, &OBJECTS_FOLDER);
     CHECK_EQ(object_put(k, &o, 0, NULL), SL_OK);
     SAYS(sl_keeper_list(k, SL_OBJECT_SLIP, count_it, &seen, NULL, &err), SL_E_REFUSED, err,
-         "no access-key");
+         "no S3 credentials");
     CHECK(!sl_keeper_is_far(k));
     struct sl_secret *reader = s3_words("read.access-key=r\nread.secret-key=x\n");
     SL_AUTO_FREE(keeper) *r = s3_reach(url, "", reader, &OBJECTS_FOLDER);
@@ -459,7 +459,7 @@ static void s3__uses_each_key_for_its_part(void)
     CHECK_EQ(seen, 1);
     SAYS(object_put(r, &o, 0, &err), SL_OK, err, "");
     o = object_named(SL_OBJECT_SLIP, 31);
-    SAYS(object_put(r, &o, 0, &err), SL_E_REFUSED, err, "no access-key");
+    SAYS(object_put(r, &o, 0, &err), SL_E_REFUSED, err, "no S3 credentials");
     sl_secret_free(words);
     sl_secret_free(reader);
 }

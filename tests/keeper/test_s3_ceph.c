@@ -239,7 +239,7 @@ static void ceph__locks_what_is_put(void)
     CHECK_EQ(sl_keeper_try(open, &p, &err), SL_OK);
     CHECK(p.remove == SL_CAN_YES && p.overwrite == SL_CAN_YES);
     CHECK_EQ(sl_keeper_note(open, note, &err), SL_OK);
-    CHECK(strstr(note, "does not lock objects") != NULL);
+    CHECK(strstr(note, "does not protect files against deletion") != NULL);
 }
 
 static void ceph__is_pinned_over_tls_and_stands_beside_another(void)

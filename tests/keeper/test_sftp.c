@@ -268,7 +268,7 @@ static void put__goes_on_when_the_server_comes_back(void)
     CHECK_EQ(object_put(k, &p, 0, NULL), SL_OK);
     CHECK_EQ(object_get(k, &o, 0), SL_OK);
     CHECK_EQ(sl_keeper_note(k, note, NULL), SL_OK);
-    CHECK(strcmp(note, "flushes stored data to disk") == 0);
+    CHECK(strcmp(note, "this server flushes stored data to disk") == 0);
     CHECK_EQ(sl_keeper_try(k, &powers, NULL), SL_OK);
     CHECK(powers.write == SL_CAN_YES && powers.read == SL_CAN_YES && powers.list == SL_CAN_YES &&
           powers.remove == SL_CAN_YES && powers.overwrite == SL_CAN_YES);

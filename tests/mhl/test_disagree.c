@@ -39,9 +39,9 @@ static void lists__one_that_disagrees_counts_whatever_its_name(void)
         { LIST(HASH("5", RIGHT)), LIST(HASH("5", WRONG)), "altered c.mov; ", "md5 in '2.mhl'" },
         { LIST(HASH("5", WRONG)), LIST(HASH("5", RIGHT)), "altered c.mov; ", "md5 in '1.mhl'" },
         { LIST(HASH("5", RIGHT)), LIST(HASH("6", RIGHT)), "altered c.mov; ",
-          "the size differs from '2.mhl'" },
+          "the file's size differs from the checksum manifest '2.mhl'" },
         { LIST(HASH("6", "<null/>")), LIST(HASH("5", RIGHT)), "altered c.mov; ",
-          "the size differs from '1.mhl'" },
+          "the file's size differs from the checksum manifest '1.mhl'" },
         { LIST(HASH("5", RIGHT) HASH("5", WRONG)), LIST(""), "altered c.mov; ", "md5 in '1.mhl'" },
         { LIST(HASH("5", RIGHT WRONG)), LIST(""), "altered c.mov; ", "md5 in '1.mhl'" },
         { LIST(HASH("5", WRONG RIGHT)), LIST(""), "altered c.mov; ", "md5 in '1.mhl'" },
@@ -83,12 +83,12 @@ static void lists__of_unknown_hashes_are_not_compared(void)
         const char *hashes, *found, *detail;
     } table[] = {
         { "<sha256>00</sha256>", "uncompared c.mov; ",
-          "none of its checksums is in a supported format" },
+          "none of the file's checksums is in a supported format" },
         { "<sha256>a7937b64b8caa58f03721bb6bacf5c78cb235febe0e70b1b84cd99541461a08e"
           "</sha256>",
           "", "" },
         { "<crc32>00</crc32>", "uncompared c.mov; ",
-          "none of its checksums is in a supported format" },
+          "none of the file's checksums is in a supported format" },
         { "<sha256>00</sha256>" RIGHT, "", "" },
         { "<sha256>00</sha256>" WRONG, "altered c.mov; ", "md5 in '1.mhl'" },
         { "<null/><hashdate>2026-11-28T08:09:01Z</hashdate>", "", "" },
@@ -226,7 +226,7 @@ static void chain__says_which_generation_is_left_out(void)
     } table[] = {
         { { 1, 2, 4 }, "3" },
         { { 3, 4, 5 }, "1 to 2" },
-        { { 1, 3, 2 }, "2 comes after 3" },
+        { { 1, 3, 2 }, "manifest 2 comes after manifest 3" },
     };
     struct sl_mhl_chain chain = { 0 };
 
@@ -265,7 +265,7 @@ static void folder__that_is_closed_is_not_compared(void)
     scene_file("lost+found/deep/d.mov", "found");
     CHECK_EQ(scene_write(&chain, XXH, SL_MHL_ORIGINAL, NULL), SL_OK);
     CHECK_EQ(chmod(scene_path("lost+found"), 0), 0);
-    finds("uncompared lost+found/deep/d.mov; ", "its folder cannot be read");
+    finds("uncompared lost+found/deep/d.mov; ", "the file's folder cannot be read");
     CHECK_EQ(chmod(scene_path("lost+found"), 0700), 0);
     CHECK(scene_finds(NULL, ""));
     scene_end();

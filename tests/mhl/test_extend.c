@@ -75,7 +75,7 @@ static void extend__writes_down_what_was_found(void)
 /* Of folders only the newest generation is asked: it would be the last word on them. */
 static void extend__makes_no_folder_vanish_that_was_told(void)
 {
-    static const char WHY[] = ".: its folders differ from the manifest";
+    static const char WHY[] = ".: the folders differ from their checksum manifest";
     struct sl_mhl_chain chain = { 0 };
     struct scene_found f;
 
@@ -187,7 +187,7 @@ static void extend__leaves_a_damaged_history_as_it_is(void)
              0);
     CHECK_EQ(scene_verify(NULL, LATER, &f, NULL), SL_OK);
     CHECK_EQ(f.written, 0);
-    CHECK(strcmp(f.left, ".: it is damaged; ") == 0);
+    CHECK(strcmp(f.left, ".: the folder's earlier checksum manifests (MHL) are damaged; ") == 0);
     CHECK(strcmp(f.text, "manifest-changed " M1 "; ") == 0);
     CHECK(access(scene_path(M2), F_OK) != 0);
     CHECK(access(scene_path("ascmhl/.safelight.part"), F_OK) != 0);

@@ -28,9 +28,10 @@ static void missing_files__are_found_by_their_bytes(void)
     scene_file("Video/c (1).mov", "first");
     scene_file("Receipts/source.mhl", LIST(HASH("DCIM/c.mov")));
     finds("new Video/c (1).mov; moved Receipts/DCIM/c.mov; ",
-          "the same content is in 'Video/c (1).mov'", true);
+          "a file with the same content is at 'Video/c (1).mov'", true);
     scene_file("top.mhl", LIST(HASH("Video/c (1).mov")));
-    finds("moved Receipts/DCIM/c.mov; ", "the same content is in 'Video/c (1).mov'", true);
+    finds("moved Receipts/DCIM/c.mov; ", "a file with the same content is at 'Video/c (1).mov'",
+          true);
     scene_file("Video/c (1).mov", "FIRST"); /* of the same size */
     finds("altered Video/c (1).mov; missing Receipts/DCIM/c.mov; ", "", false);
     scene_end();
@@ -57,7 +58,8 @@ static void missing_files__are_found_whatever_hash_they_have(void)
                             "<hash><file>b.mov</file><size>5</size>%s</hash>"),
                        hashes[i], hashes[i]);
         scene_file("1.mhl", list);
-        finds("new now.mov; moved a.mov; moved b.mov; ", "the same content is in 'now.mov'", true);
+        finds("new now.mov; moved a.mov; moved b.mov; ",
+              "a file with the same content is at 'now.mov'", true);
     }
     scene_file("1.mhl", LIST("<hash><file>a.mov</file><size>5</size></hash>"));
     finds("new now.mov; missing a.mov; ", "", false);

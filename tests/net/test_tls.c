@@ -134,7 +134,7 @@ static void key_pin__comes_on_top(void)
     CHECK_EQ(get(&good, &trust, &got), SL_OK);
     trust.key_pin[0] ^= 1;
     CHECK_EQ(get(&good, &trust, &got), SL_E_REFUSED);
-    CHECK(strstr(got.err.text, "does not match the pinned key") != NULL);
+    CHECK(strstr(got.err.text, "is not the pinned key") != NULL);
     tell("another key", &got);
 }
 

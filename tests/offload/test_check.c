@@ -249,13 +249,13 @@ static void check__finds_what_else_is_altered(void)
         const char *what;
         void (*before)(struct scene *s, struct flight *f);
         void (*between)(struct scene *s, struct flight *f);
-        const char *words;
+        const char *kind, *words;
     } rows[] = {
-        { "the nonce", NULL, alter_nonce, "" },
-        { "what the entry will say", NULL, alter_head, "a different pack" },
-        { "content before it is sealed", alter_content, NULL, "two reads of 'a.bin' differ" },
-        { "how much content there is", NULL, alter_claim, "after the content" },
-        { "where content lies", NULL, forget_a_byte, "two reads of 'a.bin' differ" },
+        { "the nonce", NULL, alter_nonce, "", "" },
+        { "what the entry will say", NULL, alter_head, "", "its header says that it is pack" },
+        { "content before it is sealed", alter_content, NULL, "card-read", "'a.bin'" },
+        { "how much content there is", NULL, alter_claim, "", "follows its content" },
+        { "where content lies", NULL, forget_a_byte, "card-read", "'a.bin'" },
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
@@ -267,6 +267,7 @@ static void check__finds_what_else_is_altered(void)
         s.between = rows[i].between;
         CHECK_EQ(run(&s, &err), SL_E_BROKEN);
         CHECK_EQ(s.left, 0);
+        CHECK(strcmp(err.kind, rows[i].kind) == 0);
         CHECK(strstr(err.text, rows[i].words) != NULL && strstr(err.text, "checking pack") != NULL);
         if (strstr(err.text, rows[i].words) == NULL)
             printf("# %s: %s\n", rows[i].what, err.text);
@@ -319,7 +320,7 @@ static void check__says_which_byte_differs(void)
     s.before = alter_content;
     byte_altered = 4321;
     CHECK_EQ(run(&s, &err), SL_E_BROKEN);
-    CHECK(strstr(err.text, "at byte 4321:") != NULL);
+    CHECK(strcmp(err.kind, "card-read") == 0 && strstr(err.text, " 4321:") != NULL);
     scene_end(&s);
 }
 

@@ -357,7 +357,7 @@ static void pack__refuses_to_be_another_than_its_entry_says(void)
         default: head.number++;
         }
         CHECK_EQ(opened(p, &head, &o, &err), SL_E_BROKEN);
-        CHECK(o == NULL && strstr(err.text, "a different pack") != NULL);
+        CHECK(o == NULL && strstr(err.text, "its header says that it is pack") != NULL);
     }
 }
 

@@ -151,8 +151,9 @@ def shows_the_letter_and_says_what_follows(person: Person, _: Appeal) -> Iterato
     said = person.read("sign")
     yield from (words for words in (
         "Your name will be published only if at least 50 people have signed.",
-        "We will ask you to confirm before we publish it.",
-        "After that, no name is removed, even if somebody is forced to ask for it.",
+        "We will ask you to confirm before we publish your name.",
+        "After publication, no name is removed from the letter, "
+        "even if somebody is forced to ask for it.",
         "The publishers of this letter could read the names. You have to trust them.",
     ) if not 0 <= said.find(words) < said.find("Your name, as you want it published"))
 

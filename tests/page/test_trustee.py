@@ -27,6 +27,7 @@ from typing import Any, Callable, Iterator
 from browser import Browser
 from films import write_list
 from firefox import Firefox
+from later_lockers import pages_open_a_replacement
 from name_lists import signs_a_list
 from orders import shows_an_order
 from screens import (paper_gets_no_secret, speaks_each_language, warnings_come_first,
@@ -629,6 +630,8 @@ def main() -> int:
                         "opens_a_statement": lambda: opens_a_statement(person, film),
                         "answers_for_a_later_locker":
                             lambda: answers_for_a_later_locker(person, film),
+                        "pages_open_a_replacement":
+                            lambda: pages_open_a_replacement(person, Film(top / "seized")),
                         "greets_a_lawyer_as_no_trustee":
                             lambda: greets_a_lawyer_as_no_trustee(person),
                         "shows_an_order": lambda: shows_an_order(person, film),

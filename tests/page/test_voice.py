@@ -425,8 +425,8 @@ class Test:
             if {(one["code"], one["why"], one["undone"]) for one in shown} != said or any(
                     one["code"] != code or wanted not in one["why"] for one in shown):
                 yield f"{name}: {shown}, the command: {said}"
-            if ("Call them first." in self.browser.run("part('found').innerText")) != (
-                    code == "unsafe"):
+            found = self.browser.run("part('found').innerText")
+            if ("First call somebody you know." in found) != (code == "unsafe"):
                 yield f"{name}: another heading"
 
     def speaks(self) -> Iterator[str]:

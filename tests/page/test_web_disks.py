@@ -66,7 +66,8 @@ def a_disk_that_is_not_mounted_is_listed(laptop: Laptop) -> None:
     [one] = laptop.say("", "cards", exits=3)["unmounted"]
     assert (one["device"], one["reason_kind"], one["bytes"]) == (device, "ntfs", 2_000_000_000)
     shown = guided_init(laptop)
-    assert f"{device} (2.0 GB) is plugged in, but not mounted: it is NTFS" in shown, shown
+    assert (f"{device} (2.0 GB) is plugged in, but not mounted: the disk is formatted as NTFS"
+            in shown), shown
     assert "unplugged during a write or left hibernated" in shown
     laptop.mount("-t", "tmpfs", "none", "/run")
     os.makedirs("/run/udev/data")

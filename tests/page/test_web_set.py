@@ -80,7 +80,7 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("Not connected or unreachable: Berlin, Lisbon.")
     window.reads("Not yet safe: 3 of 5 keepers have it, and 4 are needed.")
-    window.reads("Cards started here and not yet safe: 1.")
+    window.reads("Cards started here and not yet safe, because their backup is unfinished: 1.")
     seen = window.seen()
     assert "A001: red tape stays on" in seen
     assert "green" not in seen and not any("safe to format" in one for one in seen), seen
@@ -123,8 +123,10 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     for fields in ("safe: false", "safe: 'true'", "exit: 7", "dry_run: true", "verb: 'check'",
                    "reason_kinds: ['new']"):
         assert "safe to format" not in answered(fields) and window.count(".safe") == 0, fields
-    for kind, words in {"card-read": "Do not let the camera repair it", "disk-full": "is full",
-                        "card-changed": "The card was changed or removed", "memory": "from memory",
+    for kind, words in {"card-read": "Do not let the camera repair the card",
+                        "disk-full": "is full",
+                        "card-changed": "The card was changed or removed",
+                        "memory": "from the laptop's memory",
                         "cannot-prove": "Read this number to the production",
                         "revoked": "Ask them for a new kit", "new": "as it was said"}.items():
         assert words in answered(f"safe: false, exit: 7, reason_kinds: ['{kind}'], "
@@ -506,7 +508,7 @@ def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
     window = Window(laptop, "--low-memory")
     window.click("found")
     window.reads("is plugged in, but not mounted. It is NTFS")
-    window.reads("FUSED — It is mounted by exfat-fuse")
+    window.reads("FUSED — The disk is mounted by exfat-fuse")
 
     def to_the_last_yes(*names: str) -> None:
         window.answer("names", **{f"keeper_{i}": name for i, name in enumerate(names)})

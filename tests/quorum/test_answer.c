@@ -80,7 +80,7 @@ static void answer__replayed_elsewhere_is_refused(void)
         CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
         CHECK_EQ(g.false_by, 0);
         CHECK(says(&err, what < 2    ? "another locker, or another version of its key"
-                         : what == 2 ? "another set of trustees (epoch 0, not 1)"
+                         : what == 2 ? "another set of trustees (set number 0, not 1)"
                          : what == 3 ? "another production"
                                      : "another request"));
         scene_end(&s);
@@ -118,7 +118,7 @@ static void answer__relabelled_for_something_else_is_false(void)
         memcpy(a.request, s.request.hash, sizeof a.request);
         scene_resign(&s, 2, &a);
         CHECK_EQ(count_it(&s, &a, &g, &err), SL_E_REFUSED);
-        CHECK(says(&err, "trustee 2 signed an answer with a false proof"));
+        CHECK(says(&err, "trustee 2 sent a false answer"));
         CHECK_EQ(g.false_by, 1u << 2);
         scene_end(&s);
     }
@@ -245,7 +245,7 @@ static void answer__is_not_given_to_what_does_not_belong_together(void)
     s.request.locker.bytes[0] ^= 1;
     s.request.quorum_epoch = 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "epoch 1; the current epoch is 0"));
+    CHECK(says(&err, "set number 1; the current set is 0"));
     s.request.quorum_epoch = 0;
     s.request.production[0] ^= 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
@@ -253,7 +253,7 @@ static void answer__is_not_given_to_what_does_not_belong_together(void)
     s.request.production[0] ^= 1;
     sl_secret_fill(s.shares[0].key.bytes)[0] ^= 1;
     CHECK_EQ(scene_try_answer(&s, 1, &a, &err), SL_E_REFUSED);
-    CHECK(says(&err, "share 1 does not match the quorum's published commitments"));
+    CHECK(says(&err, "share 1 does not match the published values"));
     scene_end(&s);
 }
 
@@ -316,10 +316,10 @@ static void answer__refuses_each_damaged_field(void)
         { "neither an approval nor a refusal", ANS_VERDICT, 1, 3 },
         { "is a refusal but contains approval data", ANS_VERDICT, 1, 2 },
         { "not zero", ANS_ZERO, 1, 1 },
-        { "invalid curve point or scalar", ANS_POINT, 32, 0 },
-        { "invalid curve point or scalar", ANS_POINT, 32, 0xff },
-        { "invalid curve point or scalar", ANS_CHALLENGE, 32, 0xff },
-        { "invalid curve point or scalar", ANS_RESPONSE, 32, 0xff },
+        { "invalid cryptographic value", ANS_POINT, 32, 0 },
+        { "invalid cryptographic value", ANS_POINT, 32, 0xff },
+        { "invalid cryptographic value", ANS_CHALLENGE, 32, 0xff },
+        { "invalid cryptographic value", ANS_RESPONSE, 32, 0xff },
     };
     struct sl_answer a, back = { .number = 77 };
     struct scene s;

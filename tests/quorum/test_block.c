@@ -72,10 +72,10 @@ static void quorum__refuses_each_damaged_field(void)
         { "4 of 3", AT_NEED, 1, 4 },
         { "2 of 0", AT_COUNT, 1, 0 },
         { "2 of 17", AT_COUNT, 1, 17 },
-        { "commitment 1", AT_POINTS, 32, 0 },
-        { "commitment 1", AT_POINTS, 32, 0xff },
-        { "commitment 2", AT_POINTS + 32, 32, 0 },
-        { "commitment 2", AT_POINTS + 32, 32, 0xff },
+        { "value 1 for verifying", AT_POINTS, 32, 0 },
+        { "value 1 for verifying", AT_POINTS, 32, 0xff },
+        { "value 2 for verifying", AT_POINTS + 32, 32, 0 },
+        { "value 2 for verifying", AT_POINTS + 32, 32, 0xff },
     };
     struct scene s;
 
@@ -142,8 +142,8 @@ static void share__refuses_each_damaged_field(void)
         { "does not begin", 7, 1, 'X' },
         { "version 2", 8, 1, 2 },
         { "suites 2", AT_SUITE, 1, 2 },
-        { "number: 0", AT_NUMBER, 1, 0 },
-        { "number: 4", AT_NUMBER, 1, 4 },
+        { "number: 0 of", AT_NUMBER, 1, 0 },
+        { "number: 4 of", AT_NUMBER, 1, 4 },
         { "0 of 3", AT_SHARE_NEED, 1, 0 },
         { "4 of 3", AT_SHARE_NEED, 1, 4 },
         { "2 of 17", AT_SHARE_COUNT, 1, 17 },

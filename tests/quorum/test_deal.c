@@ -125,7 +125,7 @@ static void share__of_another_founding_is_refused_by_name(void)
         const char *says;
         int what;
     } rows[] = { { "another production", 0 },
-                 { "another set of trustees (epoch 7", 1 },
+                 { "another set of trustees (set number 7", 1 },
                  { "2 of 5", 2 },
                  { "3 of 6", 3 } };
     struct scene s;

@@ -104,7 +104,8 @@ static void block__is_the_same_for_who_is_no_new_trustee(void)
     CHECK_EQ(add(&w, 0, 1, sl_buf_view(&w.bodies[1]), &d, NULL), SL_OK);
     CHECK_EQ(sl_dealings_missing(&d), 1u << 3);
     CHECK_EQ(sl_dealings_block(&d, &block, &err), SL_E_MISSING);
-    CHECK(says(&err, "trustee 3 has not made the new shares yet") && block.epoch == 77);
+    CHECK(says(&err, "trustee 3 has not made the shares for the new trustees yet") &&
+          block.epoch == 77);
     CHECK_EQ(add(&w, 0, 3, sl_buf_view(&w.bodies[3]), &d, NULL), SL_OK);
     CHECK_EQ(sl_dealings_block(&d, &block, NULL), SL_OK);
     CHECK(sl_quorum_same(&block, &new.quorum));
@@ -153,7 +154,7 @@ static void dealer__is_one_of_the_order_with_the_share_of_its_quorum(void)
     const struct sl_quorum *q = &w.scene.quorum;
     struct sl_quorum_order *o = &w.heirs.order;
     CHECK_EQ(sl_dealing_write(o, q, &w.scene.shares[1], &body, &err), SL_E_REFUSED);
-    CHECK(says(&err, "trustee 2 is not one of this motion's dealers"));
+    CHECK(says(&err, "this motion did not choose trustee 2"));
     other = *q;
     other.epoch = 1;
     CHECK_EQ(sl_dealing_write(o, &other, &w.scene.shares[0], &body, &err), SL_E_REFUSED);
@@ -300,18 +301,19 @@ static void dealer__who_deals_falsely_is_named(void)
         const char *says;
         bool others_notice; /* who is not number 2 */
     } cheats[] = {
-        { another_share, "trustee 3 made the new shares from something other than their own share",
+        { another_share, "trustee 3 made false shares for the new trustees: they are not derived",
           true },
-        { one_wrong_value, "trustee 3 sent you a piece of your share that does not match", false },
-        { anothers_value, "trustee 3 sent you a piece of your share that does not match", false },
-        { a_value_sealed_to_somebody_else,
-          "trustee 3 sent you a piece of your share that does not match", false },
-        { a_value_that_nobody_opens, "trustee 3 sent you a piece of your share that does not match",
+        { one_wrong_value, "trustee 3 sent you a false piece of your new share", false },
+        { anothers_value, "trustee 3 sent you a false piece of your new share", false },
+        { a_value_sealed_to_somebody_else, "trustee 3 sent you a false piece of your new share",
           false },
-        { a_higher_degree, "trustee 3 made shares for 3 of 3 in epoch 1", true },
-        { a_lower_degree, "trustee 3 published commitment 2", true },
-        { no_point, "trustee 3 published commitment 2", true },
-        { another_epoch, "trustee 3 made shares for 2 of 3 in epoch 2", true },
+        { a_value_that_nobody_opens, "trustee 3 sent you a false piece of your new share", false },
+        { a_higher_degree, "trustee 3 made new shares for any 3 of 3 trustees in set number 1",
+          true },
+        { a_lower_degree, "trustee 3 made invalid shares for the new trustees: value 2", true },
+        { no_point, "trustee 3 made invalid shares for the new trustees: value 2", true },
+        { another_epoch, "trustee 3 made new shares for any 2 of 3 trustees in set number 2",
+          true },
     };
 
     for (size_t i = 0; i < sizeof cheats / sizeof *cheats; i++) {
@@ -354,8 +356,7 @@ static void dealer__who_deals_twice_and_differently_is_named(void)
         struct sl_view two[] = { sl_buf_view(&good), sl_buf_view(&w.bodies[3]) };
         CHECK_EQ(add(&w, 1, 3, two[turned], &d, NULL), SL_OK);
         CHECK_EQ(add(&w, 1, 3, two[1 - turned], &d, &err), SL_E_REFUSED);
-        CHECK(says(&err, "trustee 3 made two different sets of new shares") &&
-              d.false_by == 1u << 3);
+        CHECK(says(&err, "trustee 3 made two different sets of shares") && d.false_by == 1u << 3);
         world_end(&w);
     }
 }
@@ -378,9 +379,9 @@ static void dealing__of_nobody_who_was_to_deal_is_passed_over(void)
     heirs_deal(&other, &w.scene.quorum, w.scene.shares, 2, &body);
     memcpy(body.at + DEAL_ORDER, w.heirs.order.hash, SL_SHA256_BYTES);
     CHECK_EQ(add(&w, 1, 2, sl_buf_view(&body), &d, &err), SL_E_REFUSED);
-    CHECK(says(&err, "trustee 2 is not one of this motion's dealers"));
+    CHECK(says(&err, "this motion did not choose trustee 2"));
     CHECK_EQ(add(&w, 1, 5, sl_buf_view(&w.bodies[3]), &d, &err), SL_E_REFUSED);
-    CHECK(says(&err, "trustee 5 made shares in the name of trustee 3"));
+    CHECK(says(&err, "trustee 5 made the new trustees' shares in the name of trustee 3"));
     CHECK(d.false_by == 0 && d.dealt == 0);
     for (unsigned i = 1; i <= 4; i++)
         if (w.bodies[i].len > 0)
@@ -411,7 +412,7 @@ static void dealers__whose_commitments_cancel_make_no_quorum(void)
     memcpy(w.bodies[3].at + DEAL_POINTS + SL_POINT_BYTES, sum.bytes, SL_POINT_BYTES);
     CHECK_EQ(add(&w, 0, 3, sl_buf_view(&w.bodies[3]), &d, NULL), SL_OK);
     CHECK_EQ(sl_dealings_block(&d, &block, &err), SL_E_REFUSED);
-    CHECK(says(&err, "cancel each other"));
+    CHECK(says(&err, "sabotaged them"));
     world_end(&w);
 }
 

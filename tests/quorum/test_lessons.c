@@ -167,7 +167,7 @@ static void serai__the_programs_refuse_what_is_of_another_epoch(void)
     deal_twice(&old, &new);
     CHECK_EQ(sl_share_check(&new.quorum, &new.shares[0], NULL), SL_OK);
     CHECK_EQ(sl_share_check(&new.quorum, &old.shares[0], &err), SL_E_REFUSED);
-    CHECK(says(&err, "epoch 0, not 1"));
+    CHECK(says(&err, "set number 0, not 1"));
     struct sl_asked asked = scene_asked(&new);
     CHECK_EQ(sl_answer_yes(&asked, &old.shares[0], &old.keys[0], NULL, &a, &err), SL_E_REFUSED);
     asked.request = &old.request;

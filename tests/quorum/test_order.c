@@ -235,9 +235,9 @@ static void order__says_what_cannot_be_ordered(void)
         { need_one, "1 of 3" },
         { need_more_than_there_are, "4 of 3" },
         { have_seventeen, "2 of 17" },
-        { have_nobody_deal, "dealers" },
-        { have_trustee_0_deal, "dealers" },
-        { have_trustee_17_deal, "dealers" },
+        { have_nobody_deal, "who will make the new shares" },
+        { have_trustee_0_deal, "who will make the new shares" },
+        { have_trustee_17_deal, "who will make the new shares" },
         { name_one_twice, "two trustees are called 'ana'" },
         { have_one_card_twice, "'ana' and 'cy' have the same key" },
         { have_a_maker_twice, "the same administrator twice" },
@@ -247,7 +247,7 @@ static void order__says_what_cannot_be_ordered(void)
         { call_a_trustee_two_words, "trustee 2" },
         { rename_a_card, "contact file of 'bo'" },
         { put_a_recipient_on_a_card, "contact file of 'bo'" },
-        { come_after_the_last_epoch, "no quorum can follow" },
+        { come_after_the_last_epoch, "cannot be replaced again" },
     };
     struct scene s;
     struct heirs h;
@@ -292,12 +292,12 @@ static void order__is_of_one_quorum_and_its_dealers_suffice(void)
     refused(&h.order, &q, "another production");
     q = s.quorum;
     q.epoch = 1;
-    refused(&h.order, &q, "epoch 0, not 1");
+    refused(&h.order, &q, "set number 0, not 1");
     static const uint32_t dealers[] = { 2, 2 | 4 | 8, 2 | 16 }; /* too few, too many, nobody */
     for (size_t i = 0; i < sizeof dealers / sizeof *dealers; i++) {
         o = h.order;
         o.dealers = dealers[i];
-        refused(&o, &s.quorum, "2 of the 3 trustees");
+        refused(&o, &s.quorum, "2 of the 3 current trustees");
     }
     q = s.quorum; /* cy keeps the old key, which a seized home would have for ever */
     memcpy(q.keys[0], h.order.trustees[2].card.sign, sizeof q.keys[0]);

@@ -123,8 +123,8 @@ static void post__of_a_card_survives_mail(void)
 /* QUORUM-28: the checksum is over the kind too. */
 static void post__of_one_kind_is_not_read_as_another(void)
 {
-    static const char *const names[] = { "a request", "an answer", "a contact file",
-                                         "the second part of a request" };
+    static const char *const names[] = { "a request", "a trustee's answer", "a contact file",
+                                         "the part of a request that identifies the locker" };
     static const char *const lines[] = { "REQUEST", "ANSWER", "CARD", "LOCKER" };
 
     for (enum sl_post_kind is = 0; is < SL_POST_KINDS; is++)
@@ -316,7 +316,7 @@ static void post__says_what_is_wrong_with_a_letter(void)
     CHECK_EQ(refusal_of(view_text("Dear Bo, I say yes."), SL_POST_ANSWER, &err), SL_E_MISSING);
     CHECK_EQ(refusal_of(view_text(""), SL_POST_ANSWER, &err), SL_E_MISSING);
     CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_REQUEST, &err), SL_E_USAGE);
-    CHECK(says(&err, "an answer, not a request"));
+    CHECK(says(&err, "a trustee's answer, not a request"));
     CHECK_EQ(refusal_of(view_of(text.at, text.len - 40), SL_POST_ANSWER, &err), SL_E_BROKEN);
     CHECK(says(&err, "last line is missing"));
     CHECK_EQ(refusal_of(view_of(huge, sizeof huge), SL_POST_ANSWER, &err), SL_E_USAGE);
@@ -324,7 +324,7 @@ static void post__says_what_is_wrong_with_a_letter(void)
     text.len = 0;
     CHECK_EQ(sl_post_write(SL_POST_REQUEST, sl_buf_view(&s.request_bytes), &text, NULL), SL_OK);
     CHECK_EQ(refusal_of(sl_buf_view(&text), SL_POST_ANSWER, &err), SL_E_USAGE);
-    CHECK(says(&err, "a request, not an answer"));
+    CHECK(says(&err, "a request, not a trustee's answer"));
     scene_end(&s);
 }
 

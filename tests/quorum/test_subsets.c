@@ -35,7 +35,7 @@ static void gather(const struct room *r, uint32_t givers, uint32_t liars, struct
         char name[64];
         if ((givers >> i & 1) == 0)
             continue;
-        (void)snprintf(name, sizeof name, "trustee %u signed an answer with a false proof", i + 1);
+        (void)snprintf(name, sizeof name, "trustee %u sent a false answer", i + 1);
         sl_rc rc =
             sl_gathering_add(ret, &r->scene.request, lies ? &r->false_[i] : &r->good[i], &err);
         CHECK_EQ(rc, lies ? SL_E_REFUSED : SL_OK);

@@ -49,7 +49,7 @@ static void yes__counts_for_its_order_and_quorum(void)
     CHECK_EQ(sl_yes_check(&other, &y, NULL), SL_OK);
     other.epoch++;
     CHECK_EQ(sl_yes_check(&other, &y, &err), SL_E_REFUSED);
-    CHECK(says(&err, "epoch 0, not 1"));
+    CHECK(says(&err, "set number 0, not 1"));
     other.epoch = 0;
     other.production[0] ^= 1;
     CHECK_EQ(sl_yes_check(&other, &y, &err), SL_E_REFUSED);

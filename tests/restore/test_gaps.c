@@ -41,7 +41,7 @@ static void gaps__are_the_same_by_question_and_by_list(void)
             CHECK_EQ(sl_restore_gaps(j, place, &memory, &all, NULL), SL_OK);
             CHECK(all.sum.lacks == want[place].lacks && all.sum.cut == want[place].cut);
             CHECK_EQ(all.rolls.count, want[place].lacks + want[place].cut > 0);
-            sl_table_clear(&all.rolls);
+            sl_gaps_clear(&all);
         }
     }
     packs_end(&p);
@@ -80,8 +80,8 @@ static void gaps__are_found_in_a_list_that_is_put_aside(void)
     CHECK(atomic_load(&disk.calls) > 0);
     CHECK_EQ(many.listed, few.listed + SL_INVENTORY_LEAST);
     CHECK(many.sum.lacks == 1 && many.sum.cut == 0 && many.rolls.count == 1);
-    sl_table_clear(&few.rolls);
-    sl_table_clear(&many.rolls);
+    sl_gaps_clear(&few);
+    sl_gaps_clear(&many);
     sl_home_free(room.home);
     packs_end(&p);
 }

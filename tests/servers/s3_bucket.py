@@ -46,4 +46,5 @@ def main():
         make(s3, name, word == "lock")
 
 
-main()
+if __name__ == "__main__":
+    main()

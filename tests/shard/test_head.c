@@ -233,17 +233,17 @@ static void shard_head__says_what_is_wrong(void)
         uint8_t byte;
         const char *says;
     } damage[] = {
-        { 0, 's', "does not begin with a shard header" },   /* SHARD-7 */
-        { 7, '\r', "does not begin with a shard header" },  /* SHARD-7 */
-        { 8, 2, "version 2, but only version 1 is" },       /* SHARD-9 */
-        { 8, 0, "format version 0" },                       /* SHARD-9 */
-        { 11, 1, "format version 16777217" },               /* SHARD-9 */
-        { 12, 1, "reserved bytes that are not zero" },      /* SHARD-10 */
-        { 15, 0x80, "reserved bytes that are not zero" },   /* SHARD-10 */
-        { 1056, 1, "reserved bytes that are not zero" },    /* SHARD-10 */
-        { 4095, 0x80, "reserved bytes that are not zero" }, /* SHARD-10 */
-        { 16, 0, "altered, or belongs to another" },        /* SHARD-8 */
-        { 1055, 0, "altered, or belongs to another" },      /* SHARD-8 */
+        { 0, 's', "does not begin with a shard header" },            /* SHARD-7 */
+        { 7, '\r', "does not begin with a shard header" },           /* SHARD-7 */
+        { 8, 2, "version 2, but only version 1 is" },                /* SHARD-9 */
+        { 8, 0, "format version 0" },                                /* SHARD-9 */
+        { 11, 1, "format version 16777217" },                        /* SHARD-9 */
+        { 12, 1, "reserved bytes in its header are not zero" },      /* SHARD-10 */
+        { 15, 0x80, "reserved bytes in its header are not zero" },   /* SHARD-10 */
+        { 1056, 1, "reserved bytes in its header are not zero" },    /* SHARD-10 */
+        { 4095, 0x80, "reserved bytes in its header are not zero" }, /* SHARD-10 */
+        { 16, 0, "altered, or belongs to another" },                 /* SHARD-8 */
+        { 1055, 0, "altered, or belongs to another" },               /* SHARD-8 */
     };
 
     for (size_t i = 0; i < sizeof damage / sizeof *damage; i++) {
@@ -359,7 +359,7 @@ static void shard_leaf__alone_is_refused_when_it_is_not_the_one(void)
              SL_E_BROKEN);
     CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 64, of(slice, SL_LEAF_BYTES), &err),
              SL_E_USAGE);
-    CHECK(strstr(err.text, "pieces 0 to 63, not 64") != NULL);
+    CHECK(strstr(err.text, "pieces 0 to 63, but piece 64") != NULL);
     CHECK_EQ(sl_shard_leaf_check(w.aead, &w.id, &head, 0, of(slice, SL_LEAF_BYTES), NULL), SL_OK);
 }
 

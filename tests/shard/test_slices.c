@@ -183,7 +183,11 @@ static void slices__refuses_a_shard_given_twice(void)
 
     CHECK_EQ(sl_slices_over(3, twice, from, &s, NULL), SL_E_USAGE);
     CHECK_EQ(sl_slices_over(0, twice, from, &s, &err), SL_E_USAGE);
-    CHECK(strcmp(err.text, "a pack cannot have 0 slices: the number must be from 1 to 16") == 0);
+    CHECK(
+        strcmp(
+            err.text,
+            "the number of shards needed to restore a pack cannot be 0: it must be from 1 to 16") ==
+        0);
     CHECK_EQ(sl_slices_over(SL_NEED_MAX + 1, twice, from, &s, NULL), SL_E_USAGE);
     CHECK_EQ(s.need, 77); /* untouched on failure */
 }

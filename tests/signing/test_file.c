@@ -155,7 +155,8 @@ static void voice__that_needs_nobody_is_refused(void)
     CHECK_EQ(sl_voice_file_read(sl_buf_view(&file), &back, NULL), SL_E_BROKEN);
     s.voice.need = 0;
     CHECK_EQ(sl_voice_file_write(&s.voice, &out, &err), SL_E_USAGE);
-    CHECK(strstr(err.text, "a signers file cannot require 0 of 3 keys") != NULL && out.len == 0);
+    CHECK(strstr(err.text, "a signers file cannot require signatures from 0 of 3 keys") != NULL &&
+          out.len == 0);
     speakers_end(&s);
 }
 

@@ -147,7 +147,9 @@ static void verdict__has_a_sentence_for_every_case(void)
     sentence_is(&w, SL_E_REFUSED,
                 "Not a statement of the film-makers: it has only 2 of the 3 signatures needed.");
     w = speakers_weigh(&s, view_text("another\n"));
-    sentence_is(&w, SL_E_REFUSED, "This text is not the one that they signed.");
+    sentence_is(
+        &w, SL_E_REFUSED,
+        "This text is not the one that they signed: it differs from the signers' original.");
     s.shown[0] = s.shown[2] = view_text("-----BEGIN");
     w = speakers_weigh(&s, letter);
     sentence_is(&w, SL_E_BROKEN,

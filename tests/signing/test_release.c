@@ -245,7 +245,9 @@ static void verdict__is_that_of_the_table(void)
           SL_E_REFUSED,
           "Not released: only one person has signed, with a personal key that cannot release a "
           "film." }, /* VOICE-7 */
-        { { BY(ALTERED, 0) }, SL_E_REFUSED, "This text is not the one that they signed." },
+        { { BY(ALTERED, 0) },
+          SL_E_REFUSED,
+          "This text is not the one that they signed: it differs from the signers' original." },
         { { BY(MAKERS, 3), .files = 6, .altered = 1, .first_altered = "film/night.mp4" },
           SL_E_BROKEN,
           "film/night.mp4 differs from the signed file: get a new copy" },

@@ -170,7 +170,7 @@ weak_typed() { # refused with the reason; the six words that are offered are tak
         spawn $SAFELIGHT seal -p -o t plain
         foreach q {{encrypt with:} {once more:}} { expect \$q \
             {sleep 0.2; send \"password1\\r\"} timeout {exit 99} eof {exit 98} }
-        expect -re {fewer than 10.*can\\s+guess:\\s+([a-z]+( [a-z]+){5})\\s} {} \
+        expect -re {fewer\\s+than\\s+10.*can\\s+guess:\\s+([a-z]+( [a-z]+){5})\\s} {} \
             timeout {exit 97} eof {exit 96}
         set six \$expect_out(1,string)
         foreach q {{encrypt with:} {once more:}} { expect \$q {sleep 0.2; send \"\$six\\r\"} \

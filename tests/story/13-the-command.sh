@@ -137,7 +137,7 @@ locker clos close
 END' "$SAFELIGHT"
 that "words__one_keeper_is_counted_as_one" sh -c '
     "$0" --home h init film --keeper a=/a --need 1 --locker l --no-passphrase 2>e
-    [ $? = 2 ] && grep -q "keepers: 1 named, but --need 1 requires 2 to" e || { cat e; exit 1; }
+    [ $? = 2 ] && grep -q "named 1, but if any 1 .* there must be 2 to" e || { cat e; exit 1; }
 ' "$SAFELIGHT"
 exits 2 "words__only_trustees_verify_a_share" "$SAFELIGHT" person verify
 exits 2 "words__new_wants_a_name" "$SAFELIGHT" trustee new --out x.card

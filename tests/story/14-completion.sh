@@ -37,6 +37,7 @@ that "completion__of_a_keepers_verbs" offers test keeper te
 that "completion__of_what_letter_does" offers names letter na
 that "completion__of_its_answers" offers --strike-rest letter names --strike-
 that "completion__of_check" offers check che
+that "completion__of_repair" offers --budget repair --b
 that "completion__of_a_verb_of_two_words" offers hand-over hand
 that "completion__of_its_options" offers --to hand-over --t
 that "completion__of_what_mhl_does" offers verify mhl ver

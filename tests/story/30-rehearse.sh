@@ -35,8 +35,8 @@ if command -v ffmpeg >/dev/null; then
         that "rehearse__says__$(echo "$text" | tr ' ' _)" heard "$text"
     done
     that "rehearse__of_a_sample_speaks_of_no_card_at_its_end" is "$(tail -n 1 .first)" \
-        "safelight: rehearsal passed: the footage was restored bit for bit three times, and the \
-forced withdrawal had no effect"
+        "safelight: rehearsal passed: the footage was restored bit for bit three times, and \
+forcing the director to withdraw the film had no effect"
     that "rehearse__removes_its_folder" test ! -e stage
     mkdir mine
     that "rehearse__works_in_an_empty_folder" rehearse --dir mine --clip-mb 3

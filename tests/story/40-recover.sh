@@ -76,4 +76,11 @@ END
 that "recover__says_when_one_pack_is_lost" one_pack_lost
 that "recover__leaves_the_rest_of_a_clip_where_it_was" alike card/long.MXF back-4/A001/long.MXF
 
+# A keeper that was added later has a random shard number, and no seat in the old rolls (DEED-18).
+rm -rf keepers && cp -a all-keepers keepers && mkdir keepers/6
+that "the_story__has_an_added_keeper" abroad keeper add "k6=$work/keepers/6,device=d6"
+rm -rf keepers/1 keepers/2 keepers/4
+that "recover__uses_a_keeper_that_was_added_later" back_to back-5
+that "recover__brings_every_byte_through_it" same card back-5/A001
+
 the_end

@@ -73,6 +73,10 @@ that "the_story__has_a_roll_of_camera" cap card --to camera --roll A001
 that "the_story__has_a_roll_of_sound" cap sounds --to sound --roll S001
 that "the_story__has_an_editor_for_whom_it_was_opened" opens_camera co
 that "the_story__has_an_editor_to_whom_it_was_granted" at co locker grant camera ed.card
+later_roll() {
+    at maker locker new --instead-of camera && at maker offload sounds --to camera --roll L001
+}
+that "the_story__has_a_roll_in_a_later_locker" later_roll
 cp -r keepers all-keepers
 vault() { echo "$work/homes/$1/productions/film"; }
 
@@ -120,6 +124,19 @@ nothing_lies_about() {
     is "$(cd page && echo *)" "all from-trustees granted opening.py recover.py"
 }
 that "trustees__no_keys_lie_about" nothing_lies_about
+
+# The line and the script of docs/format/later-lockers.md, before the line with opening.py.
+from_later() {
+    format=$SL_SOURCE/docs/format/later-lockers.md
+    sed '1,/^```python/d; /^```/,$d' "$format" >page/later.py && mv page/from-trustees plain &&
+        awk -v line="$(grep '^/usr/bin/python3 later.py' "$format")" \
+            '/opening.py open/ { print line } 1' plain >page/from-trustees &&
+        from "bo cy" camera-2 back-later
+    opened=$?
+    mv plain page/from-trustees && rm page/later.py && [ "$opened" = 0 ] &&
+        same sounds back-later/L001
+}
+that "trustees__open_a_later_locker" from_later
 
 alone() {
     from cy camera back-3

@@ -210,7 +210,7 @@ that "status__repeats_that" leaves 0 abroad status L1
 
 that "offload__by_a_machine_that_only_writes" offload small K1
 that "status__takes_that_machines_word_and_says_so" leaves 0 abroad status K1
-that "status__names_whose_word_it_is" heard "machine that did the offload reported so"
+that "status__names_whose_word_it_is" heard "machine that offloaded the card reported"
 that "status__there_speaks_no_verdict" leaves 7 on_set status K1
 that "status__there_says_who_can" heard "ask a member to run: safelight check"
 the_end

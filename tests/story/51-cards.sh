@@ -45,11 +45,11 @@ lay $m arri/A004R1JL/A004C010_20100610_R1JL.mov arri/A004R1JL/A004C012_20100610_
 known arri 2 "ARRI ALEXA" "clip numbers are missing: A004 C011;"
 d=red/A001_1204XX.RDM/A001_C001_12046M.RDC
 lay $m $d/A001_C001_12046M_001.R3D $d/A001_C001_12046M_003.R3D
-known red 1 "RED" "several files are missing: A001 C001;"
+known red 1 "RED" "several files, and files are missing from: A001 C001;"
 d=sony-xavc/PRIVATE/M4ROOT
 lay android.mp4 $d/CLIP/C0001.MP4 $d/CLIP/C0001M01.XML $d/CLIP/C0002.MP4 $d/MEDIAPRO.XML
 mkdir -p $d/SUB $d/THMBNL $d/GENERAL
-known sony-xavc 2 "Sony XAVC (M4ROOT)" "missing beside: C0002;"
+known sony-xavc 2 "Sony XAVC (M4ROOT)" "missing beside these clips: C0002;"
 d=sony-xdcam/XDROOT
 lay $m $d/Clip/C0001.MXF $d/Clip/C0001M01.XML $d/Clip/C0001M02.KLV $d/DISCMETA.XML
 known sony-xdcam 1 "Sony XDCAM (XDROOT)" ""

@@ -43,7 +43,8 @@ that "the_story__has_a_production" found
 sees() {
     says "card: Sony XAVC (M4ROOT); clips 2, files 6" offload card.on &&
         grep -qF "clip numbers are missing: C0002;" .heard &&
-        grep -qF "(M01.XML) is missing beside: C0003;" .heard && grep -qF "safe to format:" .heard
+        grep -qF "(M01.XML) is missing beside these clips: C0003;" .heard &&
+        grep -qF "safe to format:" .heard
 }
 that "offload__takes_an_exfat_card" sees
 # O_DIRECT passes the cache of the file system by, and not that of the disk, from which the program
@@ -66,7 +67,7 @@ that "restore__finds_everything_there_the_second_time" on_exfat
 two_cases() {
     mkdir -p two/Sub two/sub && echo one >two/A.TXT && echo two >two/a.txt && echo same >two/B &&
         echo same >two/b && echo x >two/Sub/x && echo y >two/sub/y &&
-        says "3 names differ from others by case only" offload two A002
+        says "3 file names differ from others by case only" offload two A002
 }
 that "offload__remarks_names_that_differ_by_case" two_cases
 collide() {

@@ -72,7 +72,8 @@ else
     exits 1 "a_disk_that_takes_nothing__ends_with_1" verify --write roll
     that "a_disk_that_takes_nothing__gets_its_verdict" \
         says "files 3: matching 3" verify --write roll
-    that "a_disk_that_takes_nothing__says_why" says "no generation was added" verify --write roll
+    that "a_disk_that_takes_nothing__says_why" \
+        says "was not added to the checksum" verify --write roll
 fi
 chmod u+w roll/ascmhl
 chmod a-r roll/Sidecar.txt
@@ -103,7 +104,7 @@ else
     that "a_folder_that_is_closed__holds_up_nothing" verify disk
 fi
 exits 1 "a_list_alone__gets_no_generation" verify --write disk
-that "a_list_alone__says_so" says "has no ASC MHL history" verify --write disk
+that "a_list_alone__says_so" says "has no ASC MHL checksum manifests" verify --write disk
 exits 2 "the_folder_ascmhl__is_no_footage" verify roll/ascmhl
 that "the_folder_ascmhl__says_what_to_give" \
     says "give its parent folder" verify roll/ascmhl

@@ -22,8 +22,8 @@ set_up() {
     "$SAFELIGHT" --home "$work/$1/root/home" init film --need 1 --locker camera --no-passphrase \
         --keeper "a=$work/$1/a,device=a" --keeper "b=$work/$1/b,device=b"
 }
-shoot() { "$SAFELIGHT" --home "$work/$1/root/home" offload card --to camera --roll A001; }
-withheld() { leaves 7 shoot "$1" && heard "the only key to this footage is in memory"; }
+shoot() { "$SAFELIGHT" --home "$work/$1/root/home" --json offload card --to camera --roll A001; }
+withheld() { leaves 7 shoot "$1" && heard '"key-memory"'; }
 
 overlay live tmpfs 2>/dev/null || no_story "no overlay can be mounted here"
 that "init__warns_on_an_overlay" says "is in memory" set_up live

@@ -95,7 +95,7 @@ with_its_files() {
         is "$(known may چه)" court,fund,files
 }
 that "  and_of_files_their_author_is_asked_besides" with_its_files
-that "not_asked__not_shown" fails 5 "has not allowed a fund to see it" \
+that "not_asked__not_shown" fails 5 "has not allowed a funder, a festival" \
     abroad record export "$id" --for fund --out fund
 
 # --- dated
@@ -233,7 +233,7 @@ said_before() { # by whom the film has trustees; nobody but them opens it
 that "a_statement_for_trustees__in_march,_after_a_yes" said_before
 that "  dated_while_nobody_reads_it" says "testimonies timestamped: 1" as maker record date
 exec 9>&-
-that "  nor_does_the_editor" says "can be unlocked by its trustees" as ed record list
+that "  nor_does_the_editor" says "and the trustees can unlock it" as ed record list
 statement=$(as ed record list 2>&1 | sed -n 's/.*safelight open \(text-[0-9a-f]*\).*/\1/p')
 opened() {
     as ed open "$statement" --reason "she denies it on television" &&

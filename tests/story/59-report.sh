@@ -105,9 +105,10 @@ exits 2 "pictures__want_the_page" abroad report A001 --kind csv --report-picture
 
 no_program() { with "$work/watch:$PATH" "$@" && [ ! -e started ]; }
 that "files_that_are_no_clips__start_no_program" no_program noise B001 --report-all-clips
-that "... and that is said" heard "1 of 1: it is in a maker's own format, or damaged"
+that "... and that is said" \
+    heard "1 of 1: the clip is in a camera manufacturer's own format, or damaged"
 that "low_memory__starts_no_program" no_program two B002 --low-memory
-that "... and says so" heard "2 of 2: with --low-memory no clip is looked into"
+that "... and says so" heard "2 of 2: with --low-memory no pictures are made from the clips"
 two_each() { with "$work/watch:$PATH" two B003 --report-all-clips && is "$(wc -l <started)" 4; }
 that "a_clip__starts_two" two_each
 that "a_clip_that_hangs__does_not_keep_the_verdict" with "$work/hang:$PATH" two C001

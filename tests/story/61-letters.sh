@@ -163,7 +163,7 @@ refuses() { # NAME TEXT-OF-ERROR: bad.txt is the letter
 { head -c 51200 /dev/zero | tr '\0' x && echo; } >bad.txt
 refuses 50_kilobytes "at most 49152 bytes"
 head -c 200000 /dev/zero >bad.txt
-refuses 200_kilobytes "is larger than"
+refuses 200_kilobytes "is too large"
 printf '# SAFELIGHT WITHDRAWAL 1\n' >bad.txt
 refuses a_text_of_safelights "a special meaning"
 printf 'a\n\033[2J\n' >bad.txt

@@ -50,7 +50,8 @@ that "voice__can_be_tried" says "nothing was written" as maker voice --out filed
 cp -a keepers keepers-before && cp -a homes homes-before
 
 # --- the maker is arrested before there is a voice: its own keys make it one
-that "voice__of_another_waits_for_signatures" fails 6 "3 of its own keys" as ed voice --out filed
+that "voice__of_another_waits_for_signatures" fails 6 "3 of the trustees in it" \
+    as ed voice --out filed
 id=$(as ana --json requests | python3 -c 'import json, sys
 print([t["text"] for t in json.load(sys.stdin)["texts"] if t["purpose"] == "voice"][0])')
 for who in ana bo cy; do
@@ -95,7 +96,7 @@ new() { # BEFORE AFTER: sizes of new files, and names with all digits alike
 lies >before
 that "approve__signs_it" says "is signed" as ana approve "$id" --yes
 lies >yes
-that "requests__knows_that" says "you have signed this one" as ana requests
+that "requests__knows_that" says "you have signed this text" as ana requests
 that "refuse__is_heard" as eli refuse "$id"
 lies >no
 that "a_keeper__gets_something" test -n "$(new before yes)"
@@ -155,6 +156,6 @@ that "that__is_the_first_file" cmp filed/VOICE.txt second/VOICE.txt
 
 # --- who reaches no keeper announces a key by hand
 that "trustee_voice__writes_it" as eli trustee voice --out eli.key
-that "acks__takes_it" says "can sign texts (already recorded)" as maker acks eli.key
+that "acks__takes_it" says "for the film-makers (already recorded)" as maker acks eli.key
 that "entries__have_names" says "voice" as ed entry list
 the_end

@@ -66,7 +66,7 @@ that "make__wrote_nothing_so_far" test ! -e out
 # --- a letter whose key is the police's
 age-keygen -o police.key 2>/dev/null && police=$(age-keygen -y police.key)
 printf 'Let them work.\n\n# printed with 50 names or more: %s\n' "$police" >theirs.txt
-that "make__takes_no_key_from_a_text" fails 2 "line 3 already promises" \
+that "make__takes_no_key_from_a_text" fails 2 "line 3 of the joint letter already states" \
     as maker letter make theirs.txt --at 50 --out out
 that "make__asks_the_trustees" fails 6 "have been asked to sign" makes
 that "make__writes_no_page_before_they_have" test ! -e out/letter.html
@@ -96,7 +96,7 @@ if "$SAFELIGHT" trustee page --out - >/dev/null 2>&1; then
 else
     that "make__says_that_it_has_no_page" fails 3 "without the browser pages" makes
 fi
-that "make__leaves_a_letter_that_went_out" fails 2 "a different text or number" makes --at 40
+that "make__leaves_a_letter_that_went_out" fails 2 "a different text or minimum" makes --at 40
 that "the_letter__ends_with_its_promise" grep -qx "# printed with 50 names or more: age1.*" \
     out/LETTER.txt # LETTER-1
 
@@ -149,27 +149,28 @@ folder in && mkdir in/mail
 for n in $(seq 10 56); do sign "Signer $n" "+1 555 010 00$n"; done >in/mail/box
 sign "Mohammad Karimi" "Signal +98 912 000 1122" >in/karimi.txt
 sign "لیلا احمدی" "از سارا بپرسید" | tee in/leila.txt | sent as_a_file >in/leila.age
-that "names__of_49_stay_shut" fails 6 "49 names; the letter stays locked" count in # LETTER-3
+that "names__of_49_stay_shut" fails 6 "49 names; too few have signed" count in # LETTER-3
 that "names__says_how_it_ends" fails 6 "every trustee must delete" count in
 request=$(asks maker names "they are all here")
 that "approve__wants_to_count" fails 5 "--names DIR" as ana approve "$request" --yes # LETTER-7
-that "approve__does_not_open_49" fails 5 "49 collected, 50 promised" \
+that "approve__does_not_open_49" fails 5 "49 signed, and it promises at least 50" \
     as ana approve "$request" --yes --names in
 that "approve__of_who_did_not_sign_the_letter_neither" fails 5 "--names DIR" as cy approve \
     "$request" --yes
 cp -a in/mail lowered
-that "approve__goes_by_the_number_that_was_signed" fails 5 "47 collected, 50 promised" \
+that "approve__goes_by_the_number_that_was_signed" \
+    fails 5 "47 signed, and it promises at least 50" \
     as cy approve "$request" --yes --names lowered
 by_hand() {
     as maker open names --again --reason "by hand" --out request.txt && mv keepers away || return 1
-    fails 5 "50 promised" as bo approve --in request.txt --out answer.txt --vouch --yes --names in
+    fails 5 "at least 50" as bo approve --in request.txt --out answer.txt --vouch --yes --names in
     so=$?
     mv away keepers && [ ! -e answer.txt ] && return "$so"
 }
 that "approve__knows_the_number_without_any_keeper" by_hand
 that "refuse__counts_nothing" as cy refuse "$request"
 sign "Mohamad Karimi" "mk@example.org" >in/again.txt
-that "names__of_50_may_be_opened" fails 0 "50 names; the letter may be unlocked" count in
+that "names__of_50_may_be_opened" fails 0 "50 names; that is enough" count in
 that "names__are_not_read_before_the_trustees_say_so" fails 5 "safelight open" names in --list
 request=$(as maker --json open names --again --reason "50 are here" >.asked && field request .asked)
 for who in ana bo; do
@@ -186,15 +187,16 @@ that "names__has_words_to_ask_with" says "Do you still agree?" names in --list
 that "names__shows_who_is_like_whom" is "$(ids in 'n["like"]')" "$(ids in '"Karimi" in n["name"]')"
 twin=$(ids in 'n["name"] == "Mohamad Karimi"')
 that "names__takes_no_name_for_an_id" fails 2 "characters of its id" names in --keep Karimi
-that "names__notes_nothing_where_an_id_is_wrong" fails 3 "no id begins" names in --strike "$twin" \
-    --keep 0000000000000
-that "names__takes_one_answer_for_one" fails 2 "both kept and removed" names in --keep "$twin" \
+that "names__notes_nothing_where_an_id_is_wrong" fails 3 "has an id that begins" \
+    names in --strike "$twin" --keep 0000000000000
+that "names__takes_one_answer_for_one" fails 2 "cannot be both kept" names in --keep "$twin" \
     --strike "$twin"
-that "names__has_noted_nothing_then" says "struck 0, still to be asked 50" names in --list
+that "names__has_noted_nothing_then" says "removed 0, still to be asked 50" names in --list
 that "names__does_not_print_one_person_twice" fails 6 "may be duplicates" each in --keep True \
     --out NAMES.txt
-that "names__prints_nobody_with_49_left" fails 5 "49 names remain, but 50 were promised" names in \
-    --strike "$twin" --out NAMES.txt
+that "names__prints_nobody_with_49_left" fails 5 \
+    "49 names remain, but the signers of the joint letter were promised at least 50" \
+    names in --strike "$twin" --out NAMES.txt
 that "names__wrote_no_list_so_far" test ! -e NAMES.txt
 that "names__takes_two_people_of_one_name" names in --another "$twin" --out two.txt
 that "that__has_both" is "$(grep -c Karimi two.txt)" 2
@@ -210,11 +212,12 @@ sign "$(printf 'Cy\033[2J')" "x" >in/escape.txt
 cp all/changed in/changed.txt
 left_out() {
     fails 5 "49 names remain" names in --out NAMES.txt &&
-        heard "'in/other-text.txt' is skipped: it was given for another text" &&
-        heard "'in/other-number.txt' is skipped: it was given for another text" &&
-        heard "'in/other-key.txt' is skipped: it was encrypted with another key" &&
-        heard "'in/escape.txt' is skipped: it does not contain a valid name" &&
-        heard "'in/changed.txt' is skipped: it was changed" && heard "exact duplicates 1" &&
+        heard "'in/other-text.txt' is skipped: the person signed another text" &&
+        heard "'in/other-number.txt' is skipped: the person signed another text" &&
+        heard "'in/other-key.txt' is skipped: the name was encrypted for another" &&
+        heard "'in/escape.txt' is skipped: the decrypted text is not a valid name" &&
+        heard "'in/changed.txt' is skipped: the encrypted name was changed" &&
+        heard "exact duplicates 1" &&
         ! grep -q "Cy " .heard
 }
 that "names__for_another_letter_fill_no_list" left_out
@@ -226,12 +229,12 @@ that "names__under_a_smaller_number_are_not_theirs" fails 5 "Only one name remai
 # --- 49 false names
 folder false && cp one.txt false
 for n in $(seq 10 58); do sign "Agent $n" "+1 555 020 00$n"; done >false/many
-that "names__cannot_tell_false_ones_before_they_are_open" fails 0 "may be unlocked" count false
+that "names__cannot_tell_false_ones_before_they_are_open" fails 0 "that is enough" count false
 that "names__prints_nobody_once_they_are_struck" fails 5 "Only one name remains" \
     each false --strike '"Agent" in n["name"]' --out NAMES.txt
 rm false/one.txt
-that "names__opens_no_fewer_than_promised_with_an_open_locker" fails 6 "too few names to unlock" \
-    names false --list
+that "names__opens_no_fewer_than_promised_with_an_open_locker" \
+    fails 6 "too few people have signed" names false --list
 
 # --- two more come, and the publisher is asked at a terminal
 cp one.txt in && sign "Zoë Late" "zoe@example.org" >in/late.txt
@@ -257,8 +260,8 @@ sed 3d NAMES.txt >short.txt
 that "approve__signs_no_list_from_which_one_was_taken" fails 5 "was changed" as ana approve \
     --in short.txt --out short.1.sig --yes
 sed '1s/50, promised: 50/49, promised: 49/' short.txt >lower.txt
-that "approve__signs_no_list_that_promises_less" fails 5 "50 were promised" as ana approve \
-    --in lower.txt --out lower.1.sig --yes
+that "approve__signs_no_list_that_promises_less" fails 5 "were promised at least 50" \
+    as ana approve --in lower.txt --out lower.1.sig --yes
 refused() { # TRUSTEE NUMBER FILE TEXT: offline, where the requester's checks are skipped
     fails 5 "$4" as "$1" approve --in "$3" --out "refused.$2.sig" --yes
 }
@@ -269,7 +272,8 @@ sed '3p' short.txt >padded.txt
 that "approve__signs_no_padded_list" refused ana 1 padded.txt "same name twice"
 sed '1s/promised: 50/promised: 49/' NAMES.txt >other-count.txt # LETTER-11
 that "approve__signs_no_list_with_another_count" refused ana 1 other-count.txt "letter promises 50"
-that "who_missed_the_letter__knows_its_count_too" refused cy 3 lower.txt "50 were promised"
+that "who_missed_the_letter__knows_its_count_too" \
+    refused cy 3 lower.txt "were promised at least 50"
 sed '$s/with 50/with 49/' out/LETTER.txt >unsigned.txt
 that "a_lower_letter__is_asked_for" as maker say unsigned.txt
 sed "1s/letter: .*/letter: $(sha256sum <unsigned.txt | cut -c-64)/" lower.txt >for-unsigned.txt

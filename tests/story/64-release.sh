@@ -116,7 +116,7 @@ that "release_check__of_too_few" fails 5 "only 2 of the 3 signatures needed. Do 
 that "release_check__shows_nothing_of_the_list_then" unheard "the night" films@
 that "cy__signs_by_hand" as cy approve --in night/RELEASE.txt --out night/RELEASE.3.sig --yes
 that "make__lets_it_go" says "is ready to send: 3 of 5" make ed
-that "make__knows_no_other_title" fails 2 "different details" make ed --film Day
+that "make__knows_no_other_title" fails 2 "another title, date" make ed --film Day
 
 # --- the festival
 good="Signed by the film-makers: 3 of 5 signed. All $(files 4) files are intact."
@@ -185,8 +185,8 @@ befalls a_list_of_50_kilobytes 5 "not the one that they signed" \
     'head -c 51200 /dev/zero | tr "\0" x >RELEASE.txt'
 befalls a_list_of_200_kilobytes 2 "limit for any text to be signed" \
     'head -c 204800 /dev/zero | tr "\0" x >RELEASE.txt'
-befalls no_list 2 "has no RELEASE.txt" 'rm RELEASE.txt'
-befalls a_pipe_for_a_list 2 "has no RELEASE.txt" 'rm RELEASE.txt; mkfifo RELEASE.txt'
+befalls no_list 2 "has no signed list of files" 'rm RELEASE.txt'
+befalls a_pipe_for_a_list 2 "has no signed list of files" 'rm RELEASE.txt; mkfifo RELEASE.txt'
 json() {
     "$SAFELIGHT" --json release check way --voice "$filed" >.said 2>.talk
     is "$(field altered .said) $(field exit .said)" "1 4"
@@ -234,6 +234,6 @@ fi
 # --- a film that changed after it was asked for
 echo more >>night/film/night.en.vtt
 that "make__lets_nothing_go_that_changed" fails 5 \
-    "film/night.en.vtt changed after RELEASE.txt was written. To start again, remove RELEASE.txt." \
-    make ed
+    "film/night.en.vtt changed after RELEASE.txt was written. To start the release again, \
+remove RELEASE.txt." make ed
 the_end

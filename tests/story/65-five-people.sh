@@ -21,7 +21,7 @@ trap 'daemons stop; sshd stop; tidy' EXIT
 seed=${SL_STORY_SEED:-17}
 pace=1 # milliseconds that the making of a card takes here
 kills=0
-before="already written by the same command\|is already a key folder of production"
+before="already written by an earlier run\|is already a key folder of production"
 draw() { # $moment: from an eighth of that to 32 times as long, short ones as often as long ones
     seed=$(((seed * 1103515245 + 12345) % 2147483648))
     least=$(((pace << seed / 65536 % 8) / 8 + 1))

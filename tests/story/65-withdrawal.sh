@@ -16,7 +16,7 @@ that "the_story__has_cards" cast ana bo cy dee eli
 that "the_story__has_a_production" founding film 2 ana bo cy dee eli
 that "five__accept" accept ana bo cy dee eli
 that "the_festival__is_given_their_voice" as maker voice --out paper
-that "withdraw__wants_a_release" fails 2 "no RELEASE.txt" as maker release withdraw night \
+that "withdraw__wants_a_release" fails 2 "no signed list of files" as maker release withdraw night \
     --reason x
 that "make__asks" fails 6 "3 of 5 are needed" as maker release make night --film Night --cut final
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
@@ -38,7 +38,7 @@ that "withdraw__asks_for_the_reason_at_a_terminal" says "would need 3 signatures
 that "withdraw__wrote_nothing_then" test ! -e night/WITHDRAWAL.txt
 that "withdraw__asks_the_trustees" fails 6 "3 of 5 are needed" as maker release withdraw night \
     --reason "a mistake"
-that "withdraw__has_one_reason" fails 2 "different content" \
+that "withdraw__has_one_reason" fails 2 "already exists, with another reason" \
     as maker release withdraw night --reason b
 that "requests__shows_why" says "| # reason: a mistake" as ana requests
 id=$(sha256sum night/WITHDRAWAL.txt | cut -c-12)

@@ -87,7 +87,7 @@ that "  with_each_of_them" hears "night.mp4"
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
 cp -r night ana # the copy that she has watched
 that "approve__signs_the_list" types "approve ID --watched DIR" ID "$id" DIR night
-that "  of_that_film" hears "the release is the film in 'night'"
+that "  of_that_film" hears "are exactly those of the film in 'night'"
 rm -r ana/night
 that "another__signs_it" as bo approve "$id" --yes
 that "the_film__can_go_out" says "is ready to send" as maker release make night

@@ -29,7 +29,8 @@ that "alive__says_that_the_maker_is_there" says "you have checked in" as maker a
 # --- a trustee looks
 id=$(sha256sum night/RELEASE.txt | cut -c-12)
 that "requests__says_how_long_it_waits" says "may be signed after 30 days without" as ana requests
-that "requests__says_when_this_home_first_saw_it" heard "this key folder first saw it"
+that "requests__says_when_this_home_first_saw_it" \
+    heard "this key folder first saw the request to sign"
 that "approve__refuses_before_the_day" fails 5 "only after 30 days without a check-in" \
     as ana approve "$id" --yes
 cp night/RELEASE.txt by-hand.txt
@@ -55,7 +56,7 @@ again() { # WHO CUT [OPTION]...
     shift 2
     as "$who" release make again --film Night --cut "$cut" "$@"
 }
-that "make__says_how_to_ask_anew" fails 2 "remove RELEASE.txt and give the cut another name" \
+that "make__says_how_to_ask_anew" fails 2 "remove RELEASE.txt and give this version" \
     again maker final --if-silent 5
 rm again/RELEASE.txt
 that "nobody_else__asks_otherwise" fails 2 "waiting time cannot be changed" \
@@ -63,7 +64,7 @@ that "nobody_else__asks_otherwise" fails 2 "waiting time cannot be changed" \
 mv keepers away
 that "make__lists_another_cut_where_no_keeper_answers" fails 6 "" again maker second
 mv away keepers
-that "make__lets_no_list_wait_that_others_may_have" fails 2 "To start again, remove RELEASE.txt" \
+that "make__lets_no_list_wait_that_others_may_have" fails 2 "release again, remove RELEASE.txt" \
     again maker second --if-silent 5
 rm again/RELEASE.txt
 that "make__asks_for_another_cut_anew" fails 6 "after 5 days without a check-in" \
@@ -77,7 +78,7 @@ mkdir theirs && echo "a confession" >theirs/night.mp4
 that "the_police__ask_for_a_film_of_their_own" fails 6 "after 7 days without a check-in" \
     as police release make theirs --film Night --cut final --if-silent 7
 that "requests__says_who_may_have_written_it" \
-    says "the requester's key folder could have written it" as bo requests
+    says "the requester's key folder could have written this text" as bo requests
 that "a_festival__believes_none_of_it" fails 5 "" "$SAFELIGHT" release check theirs \
     --voice paper/VOICE.txt
 that "ana__knows_more_than_the_journal" as ana approve "$id" --now --yes

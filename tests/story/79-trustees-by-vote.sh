@@ -22,7 +22,7 @@ for command in alive status requests order "person list" "keeper list" "locker l
     # shellcheck disable=SC2086 # a command and its subcommand
     that "a_new_trustee__runs_$(echo "$command" | tr ' ' _)" as nils $command
 done
-that "voice__of_a_trustee_needs_no_file" fails 5 "with their first journal entry" \
+that "voice__of_a_trustee_needs_no_file" fails 5 "is sent through the journal" \
     as nils trustee voice --out key.txt
 that "revoke__does_not_take_a_new_trustee" fails 5 "is a trustee" as maker person revoke nils
 

@@ -150,11 +150,11 @@ id=$(asks ed camera "the cut")
 that "open__asks" test -n "$id"
 exits 6 "open__says_that_answers_are_missing" as ed open camera
 that "requests__shows_who_and_why" says "the cut" as ana requests
-that "requests__says_that_a_yes_adds_up" says "(key version) add up" as ana requests
+that "requests__says_that_a_yes_adds_up" says "locker's key add up" as ana requests
 that "requests__shows_the_same_six_words" says "$(field words .asked)" as ana requests
 that "approve__of_one" as ana approve "$id" --yes
 that "open__waits_for_one_more" fails 6 "1 of the 2" as ed open camera
-that "requests__says_what_was_answered" says "you have approved this one" as ana requests
+that "requests__says_what_was_answered" says "you have approved this request" as ana requests
 that "approve__once_more_changes_nothing" as ana approve "$id" --yes
 exits 6 "open__counts_nobody_twice" as ed open camera
 that "refuse__of_another" as bo refuse "$id"

@@ -166,7 +166,7 @@ b["care_body"] = a["body"]
 b["certificate"] = a["certificate"]
 json.dump(b, open("mixed-2.json", "w"))' &&
         fails 5 "not the one that was signed" verify mixed.json &&
-        fails 5 "not certified" verify mixed-2.json
+        fails 5 "did not certify" verify mixed-2.json
 }
 that "entry_verify__refuses_what_belongs_to_another" mixed
 

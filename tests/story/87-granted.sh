@@ -66,7 +66,7 @@ that "person_revoke__says_what_it_cannot_do" says "until the kits encrypt to a n
     as maker person revoke fay
 both() { grep -qx "  camera" .heard && grep -qx "  sound" .heard; }
 that "person_revoke__names_the_lockers" both
-that "person_revoke__says_what_helps_next" heard "safelight kit revoke KIT"
+that "person_revoke__says_what_helps_next" heard " seized fay"
 has_what() { # NAME VERB WANTED: what `list` says of them at the maker's
     called=$1 verb=$2 wanted=$3
     as maker "$verb" list --json >.list && is "$(python3 -c 'import json, sys

@@ -56,7 +56,7 @@ refuses "do not put a proxy password on the command line" \
 refuses "needs NAME=FILE" --access k9=words/k1
 refuses "were given twice" --access k1=words/k1 --access k1=words/k2
 echo 'CANARYalone' >words/bare
-refuses "line 1 is not of the form" --access k1=words/bare
+refuses "line 1 of the credentials is not of the form" --access k1=words/bare
 printf 'a=b\npassword=CANARY\033[2J\n' >words/control
 refuses "the value in line 2" --access k1=words/control
 refuses "named 2 times" --access k1=- --access k2=-

@@ -120,4 +120,25 @@ cp -p kept "$victim"
 mv keepers/one keepers/1
 mv keepers/three keepers/3
 that "check__says_safe_again" leaves 0 abroad check A001
+# --- entries that belong to no roll rot: they are older than the card
+setup_at() { find "keepers/$1" -type f -path '*/s/*' ! -newer card/XDROOT/Clip/A001C002.MXF; }
+setup_entries=$(setup_at 1 | wc -l) # the offload that failed above may have left others
+rot_setup() {
+    setup_at "$1" | while read -r entry; do chmod u+w "$entry" && flip "$entry" 30000; done
+}
+journal() { # EXIT KEY: every entry of the setup is counted under KEY, and against k2
+    abroad --json check >.json 2>.err
+    python3 -c 'import json, sys
+out = json.load(open(".json"))
+found = out["journal"]
+assert out["exit"] == int(sys.argv[1]) and found[sys.argv[2]] == int(sys.argv[3]) > 0, out
+assert found["keepers"][1]["lied_slips"] == int(sys.argv[3]), found' "$@" "$setup_entries"
+}
+on_set send >.said 2>&1
+rot_setup 2
+that "check__of_all_names_a_keeper_with_a_rotten_setup" says "keeper 'k2' lied" abroad check
+rot_setup 4
+command -v python3 >/dev/null && that "check__of_all_fails_for_a_weak_setup" journal 7 weak_entries
+for n in 1 3 5; do rot_setup $n; done
+command -v python3 >/dev/null && that "check__of_all_fails_for_a_lost_setup" journal 4 lost_entries
 the_end

@@ -11,7 +11,7 @@ that "the_story__has_a_production" found 3 2
 small_card card
 that "offload__brings_a_card" offload card A001
 mv keepers/1 keepers/x && mv keepers/2 keepers/1 && mv keepers/x keepers/2
-that "status__says_where_a_disk_is" says "its disk is at '$work/keepers/2'" abroad status
+that "status__says_where_a_disk_is" says "keeper's disk is at '$work/keepers/2'" abroad status
 that "restore__finds_disks_that_changed_places" comes_back card back
 cp -r card more && clip more/XDROOT/Clip/A001C003.MXF 3
 that "offload__finds_them_too" leaves 0 offload more A002
@@ -27,7 +27,7 @@ that "copies__are_not_written_to" test "$(holds keepers/3)" = "$before"
 that "restore__reads_from_a_copy" comes_back more back-2 A002
 that "choose__wants_a_folder_that_has_it" leaves 3 abroad keeper choose k3 keepers/1
 that "choose__sets_the_other_aside" leaves 0 abroad keeper choose k3 keepers/3
-that "choose__says_so" heard "other copies renamed: 1"
+that "choose__says_so" heard "that were renamed: 1"
 that "choose__loses_nothing" sh -c 'test -n "$(find keepers/2/*.copy -type f)"'
 that "send__brings_what_waited" leaves 0 on_set send
 that "check__finds_all_of_it" leaves 0 abroad check

@@ -23,7 +23,7 @@ that "send__goes_where_the_new_kit_says" leaves 0 on_set send --new-kit new.kit
 that "send__leaves_nothing" heard "still waiting: 0 objects"
 that "send__of_a_kit_goes_there_too" leaves 0 with_kit send --new-kit new.kit
 that "send__of_a_kit_leaves_nothing" heard "still waiting: 0 objects"
-that "status__counts_the_keeper_that_moved" says "3 of 3 keepers list all of it" abroad status
+that "status__counts_the_keeper_that_moved" says "3 of 3 keepers list all of this" abroad status
 that "send__of_who_reads_the_journal_takes_no_kit" leaves 2 abroad send --new-kit new.kit
 other() { "$SAFELIGHT" --home "$work/others" "$@"; }
 other_kit() {

@@ -32,7 +32,8 @@ that "init__made_nothing" test -z "$(ls -A keepers/1)"
 echo "[127.0.0.1]:$port $key" >"$HOME/.ssh/known_hosts"
 ssh-keygen -q -H -f "$HOME/.ssh/known_hosts" >&2
 that "init__takes_what_ssh_knows_by_hash" init
-that "init__says_what_is_pinned" heard "its server's key is pinned: SHA256:"
+that "init__says_what_is_pinned" \
+    heard "only this server key will be accepted from now on: SHA256:"
 that "home__on_set_is_made" abroad home on-set --out "$work/on-set" --new-no-passphrase
 that "home__has_a_copy" abroad home abroad --out "$work/copy" --new-no-passphrase
 rm -r "$HOME/.ssh"
@@ -61,7 +62,7 @@ that "keeper_move__takes_the_new_key_of_the_same_server" move
 that "keeper_list__reaches_it" says "lab              sftp    holds" abroad keeper list
 copy() { "$SAFELIGHT" --home "$work/copy" "$@"; }
 that "other_home__shows_the_new_key_first" \
-    says "that keeper 'lab' has new labels or a new server key: host-key=" copy status
+    says "that keeper 'lab' has new settings (labels) or a new server key: host-key=" copy status
 that "other_home__takes_it_with_the_next_command" says "keeper 'lab' answers" copy status
 that "other_home__reaches_it_from_then_on" says "lab              sftp    holds" copy keeper list
 # --- what a disk proves is tried, and what is wrong is said soon

@@ -57,7 +57,7 @@ that "  and_is_told_of_nobody" sh -c '! grep -q "still have" .heard'
 that "  and_reaches_it" leaves 0 ed keeper test cloud
 that "a_home_on_set__is_given_it" leaves 0 on_set keeper move cloud --access new
 that "  and_offloads_there" leaves 0 offload card A002
-that "  where_all_three_have_it" says "3 of 3 keepers list all of it" abroad status
+that "  where_all_three_have_it" says "3 of 3 keepers list all of this" abroad status
 
 # --- once more, when a new kit has taken the place of the old one
 anew() {

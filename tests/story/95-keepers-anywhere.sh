@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Goal of this test: one production stands on a Ceph cluster, an SFTP server, a WebDAV server, our
-# own daemon and a folder at once; two of the servers are lost for good, and every byte comes back.
+# own daemon and a folder at once; each server is repaired after rot; two of the servers are lost
+# for good, and every byte comes back.
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/story/tap.sh
 . "$here/tap.sh"
@@ -93,6 +94,60 @@ all_hold() {
 }
 that check__speaks_the_verdict all_hold
 that restore__gives_every_byte comes_back card back-1
+
+# spoil KIND: one shard and one entry rot there, and one of each disappears
+spoil() {
+    [ "$1" != ceph ] || {
+        /usr/bin/python3 -B - "$servers" "$(cat srv/ceph/url)" srv/ceph/keeper.access <<'END'
+import sys
+sys.path.insert(0, sys.argv[1])
+from s3_bucket import client
+host, bucket = sys.argv[2].split("/")[2:]
+s3 = client("http://" + host, sys.argv[3])
+for kind in "/f/", "/s/":
+    rots, goes = [o for o in s3.list_objects_v2(Bucket=bucket)["Contents"] if kind in o["Key"]][:2]
+    s3.put_object(Bucket=bucket, Key=rots["Key"], Body=bytes(rots["Size"]))
+    s3.delete_object(Bucket=bucket, Key=goes["Key"])
+END
+        return
+    }
+    for objects in f s; do
+        find "srv/$1" -type f -newer cam.kit -path "*/$objects/??/*" | sort | head -n 2 >spoilt
+        chmod u+w "$(head -n 1 spoilt)" && flip "$(head -n 1 spoilt)" 9000 &&
+            rm -f "$(tail -n 1 spoilt)" || return 1
+    done
+}
+# repairs HOME EXIT TEST KIND...: TEST, in Python, holds for the result k of each of these keepers
+repairs() {
+    home=$1 want=$2 test=$3
+    shift 3
+    "$SAFELIGHT" --home "$work/$home" --json repair >repaired.json
+    got=$?
+    cat repaired.json
+    is "$got" "$want" && python3 -c '
+import json, sys
+found = {k["name"]: k for k in json.load(open("repaired.json"))["keepers"]}
+sys.exit(not all(eval(sys.argv[1], {"k": found[name]}) for name in sys.argv[2:]))' "$test" "$@"
+}
+rebuilt='k["rebuilt_shards"] == k["copied_entries"] == 2 and k["obstacle"] == "none"'
+invite_ed() {
+    "$SAFELIGHT" --home "$work/ed" person new --no-passphrase --name ed --out ed.card &&
+        abroad invite ed.card && "$SAFELIGHT" --home "$work/ed" person accept ed.invite
+}
+that a_member__is_invited invite_ed
+that data__rots_at_our_own_server spoil keep
+that repair__by_a_member_who_may_only_read_reports_it \
+    repairs ed 7 'k["obstacle"] == "credentials" and k["damaged_shards"] == 1' keep
+that "  and_says_who_can_rebuild" says "ask the administrator" "$SAFELIGHT" --home "$work/ed" repair
+that data__rots_at_sftp spoil sftp
+that repair__rebuilds_over_sftp_and_keep repairs abroad 0 "$rebuilt" sftp keep
+that data__rots_at_s3 spoil ceph
+that data__rots_at_webdav spoil dav
+that repair__rebuilds_at_s3_and_webdav repairs abroad 0 "$rebuilt" ceph dav
+that repair__then_writes_nothing \
+    repairs abroad 0 'k["rebuilt_shards"] + k["copied_entries"] == 0' ceph dav sftp keep folder
+that check__then_finds_every_keeper_whole all_hold
+
 # Each kind has buffers and libraries of its own, beside more footage than all rooms hold.
 journeys_below() { # MIB [OPTION]
     most=$1
@@ -105,7 +160,11 @@ journeys_below() { # MIB [OPTION]
         echo "$words: $((kib / 1024)) MiB"
         [ "$kib" -lt $((most * 1024)) ] || return 1
     done
-    cmp large/footage.bin large.back/footage.bin
+    cmp large/footage.bin large.back/footage.bin || return 1
+    find srv/dav -type f -newer large/footage.bin -path '*/f/??/*' | head -n 12 | xargs rm -f
+    kib=$(most_memory "$SAFELIGHT" --home "$work/abroad" "$@" repair --budget 100M) || return 1
+    echo "repair: $((kib / 1024)) MiB"
+    [ "$kib" -lt $((most * 1024)) ]
 }
 if grep -q __asan_init "$SAFELIGHT" || grep -q __tsan_init "$SAFELIGHT"; then
     skip memory__stays_below_its_bounds "a sanitizer needs the room"
@@ -144,4 +203,5 @@ status_names_them() {
     grep -q "ceph.*unreachable" status && grep -q "dav.*unreachable" status
 }
 that status__says_who_is_away status_names_them
+that repair__says_how_to_replace_them says "safelight keeper lost ceph" abroad repair --budget 0
 the_end

@@ -117,7 +117,7 @@ older() { # none of the three lets anybody add entries: another hash stands ther
 }
 that "the_story__has_older_keepers" older
 that "init__founds_another" film older
-that "accept__says_that_it_has_no_word" fails 6 "has no token with permission" accepts ana
+that "accept__says_that_it_has_no_word" fails 6 "for this keeper with permission" accepts ana
 newer() {
     all stop && rm -f srv/?/root/invited/*/entry && all start
 }

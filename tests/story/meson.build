@@ -58,6 +58,7 @@ foreach story, suites : {
   '85-entries': ['long'],
   '86-hidden-entries': ['long'],
   '87-granted': ['long'],
+  '87-new-locker': ['long'],
   '88-access': ['long'],
   '88-back-with-words': ['main'],
   '89-compared-first': ['long'],
@@ -76,9 +77,12 @@ foreach story, suites : {
   '73-in-your-language': ['main'],
   '98-put-back': ['long'],
   '95-keepers-anywhere': ['long'],
+  '95-through-the-years': ['long'],
   '96-onion': ['long'],
   # Checking, adding and moving keepers.
   '90-check': ['main'],
+  '90-health': ['long'],
+  '90-repair': ['main'],
   '91-keeper-add': ['main'],
   '91-disks': ['long'],
   '91-plugged-in': ['root'],
@@ -90,6 +94,8 @@ foreach story, suites : {
   # What a seizure finds: most of the work is searching, and the memory of a running program takes
   # root.
   '70-seizure': ['long'],
+  '72-new-keys': ['long'],
+  '72-old-habits': ['root'],
   '72-seized-home': ['long'],
   '74-threat-table': ['long'],
   '75-another-maker': ['main'],

@@ -171,7 +171,7 @@ def tracks__cover_art_is_left_out() -> None:
     ffmpeg(f"{RED} -frames:v 1 cover.png")
     ffmpeg(f"-i cover.png {HIGH} {EACH} -c:v copy -disposition:v attached_pic song.m4a")
     one, = scrub("song.m4a")
-    assert one["kind"] == "sound" and one["notes"] == ["its cover picture is not copied"]
+    assert one["kind"] == "sound" and one["notes"] == ["the file's cover picture is not copied"]
 
 
 def edits__what_is_cut_stays_out() -> None:
@@ -309,8 +309,9 @@ def export__names_what_it_leaves_out() -> None:
     safelight(f"record sort {told['id']} --date 2020-01-01 --act threat-family --who A "
               "--heard self --summary summary.txt --may fund,files")
     warnings = " ".join(safelight("record export --for fund --files --out fund").stderr.split())
-    assert re.search(r"'1.m4a' of \w+ is not exported.*which sound track", warnings), warnings
-    assert re.search(r"'2.m4a' of \w+: only sound track 2", warnings), warnings
+    assert re.search(r"'1.m4a' of testimony \w+ is not exported.*which sound track",
+                     warnings), warnings
+    assert re.search(r"'2.m4a' of testimony \w+: only sound track 2", warnings), warnings
     assert [tones(copy) for copy in pathlib.Path("fund").rglob("*.m4a")] == [{"high"}]
 
 

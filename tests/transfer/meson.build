@@ -3,4 +3,4 @@ unit_tests = ['gather', 'ledger', 'old', 'places', 'ledger_proved', 'sending', '
   'turns', 'outlook', 'inventory']
 tsan_tests = unit_tests
 unfilled = ['gather']
-fuzzers = ['old']
+fuzzers = ['findings', 'old']

@@ -115,10 +115,12 @@ static void film_end(struct film *f)
 
 static struct sl_pack_at pack_at(const struct film *f, uint64_t number)
 {
-    return (struct sl_pack_at){ f->session,
-                                sl_keyring_wrap(f->keys, sl_secret_expose(f->names.bytes).at),
-                                sl_keyring_wrap(f->keys, sl_secret_expose(f->tags.bytes).at),
-                                number, 0 };
+    return (struct sl_pack_at){
+        .session = f->session,
+        .names = sl_keyring_wrap(f->keys, sl_secret_expose(f->names.bytes).at),
+        .tags = sl_keyring_wrap(f->keys, sl_secret_expose(f->tags.bytes).at),
+        .number = number,
+    };
 }
 
 /* What the keepers say of one pack; how many shards were right. */

@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "api/reasons.h"
 #include "check.h"
 #include "format/setup.h"
 #include "verdict/verdict.h"
@@ -48,7 +49,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
     } rows[] = {
         /* SAFE-1 */ { SL_WHY_CACHED, "memory", "as it was told" },
         /* SAFE-23 */ { SL_WHY_KEY_IN_MEMORY, "key-memory", "safelight home abroad" },
-        /* SAFE-24 */ { SL_WHY_QUALIFICATION, "unsaid", "the journal entry before" },
+        /* SAFE-24 */ { SL_WHY_QUALIFICATION, "unsaid", "a journal entry of this roll is missing" },
         { SL_WHY_UNREAD, "reading", "may have come from a cache, or that a checksum manifest" },
         /* SAFE-2 */ { SL_WHY_LISTS, "lists", "as it was told" },
         /* SAFE-3 */ { SL_WHY_UNCHECKED, "unchecked", "has not checked every pack" },
@@ -58,6 +59,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         { SL_WHY_LEFT_OUT, "left-out", "part of the card was left out" },
         /* SAFE-6 */ { SL_WHY_UNFINISHED, "unfinished", "its offload did not finish" },
         { SL_WHY_EMPTY, "damaged", "no part of the roll" },
+        { SL_WHY_DISPUTED, "disputed", "the keepers disagree" },
         /* SAFE-7 */ { SL_WHY_LOCKER, "locker", "as it was told" },
         /* SAFE-8 */ { SL_WHY_BEGUN, "offered-again", "was started on this machine" },
         { SL_WHY_AGAIN, "offered-again", "as it was told" },
@@ -224,9 +226,10 @@ static void waits__says_how_to_go_on(void)
 
     f.keepers[1].waits = 1;
     sl_verdict_judge(&f, &v);
-    CHECK(says(v.reasons, v.reason_count,
-               "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
-               "keeper works again, repeat this offload, or run: safelight send"));
+    CHECK(has_reason(
+        &v, "waits",
+        "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
+        "keeper works again, repeat this offload, or run: safelight send"));
     f.keepers[1].sent = SL_HELD_UNHEARD; /* what waits here cannot be there yet: said once */
     sl_verdict_judge(&f, &v);
     CHECK_EQ(v.reason_count, 2);
@@ -235,9 +238,10 @@ static void waits__says_how_to_go_on(void)
     f.speaker = SL_SPEAKER_ASKED;
     f.kit = true;
     sl_verdict_judge(&f, &v);
-    CHECK(says(v.reasons, v.reason_count,
-               "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
-               "keeper works again, run: safelight send --kit FILE"));
+    CHECK(has_reason(
+        &v, "waits",
+        "1 object waits in the spool until its copy at keeper 'k2' is verified; when the "
+        "keeper works again, run: safelight send --kit FILE"));
 }
 
 /* Nobody heard of what keeper k1 holds: who asked whom, and what helps. */
@@ -285,15 +289,15 @@ static void loss__says_how_much_and_what_to_type(void)
     f.keepers[0].shards = f.keepers[1].shards = 2;
     f.keepers[0].slips = f.keepers[1].slips = 1;
     sl_verdict_judge(&f, &v);
-    CHECK(says(v.reasons, v.reason_count,
-               "keeper 'k1' is missing 2 shards and 1 entry; to refill it, run: safelight keeper "
-               "fill k1"));
-    CHECK(says(v.reasons, v.reason_count, "keeper 'k2' holds altered data: 2 shards and 1 entry"));
+    CHECK(has_reason(
+        &v, "keeper-lacks",
+        "keeper 'k1' is missing 2 shards and 1 entry; to refill it, run: safelight keeper "
+        "fill k1"));
+    CHECK(has_reason(&v, "keeper-lies", "keeper 'k2' holds altered data: 2 shards and 1 entry"));
     f.keepers[0].shards = 1;
     sl_verdict_judge(&f, &v);
-    CHECK(says(
-        v.reasons, v.reason_count,
-        "keeper 'k1' is missing 1 shard and 1 entry; to refill it, run: safelight keeper fill k1"));
+    CHECK(has_reason(&v, "keeper-lacks", "'k1' is missing 1 shard and 1 entry;") &&
+          has_reason(&v, "keeper-lacks", "safelight keeper fill k1"));
 }
 
 /* Two that may lie anywhere: that matters to each of them, and to nobody who stands alone. */
@@ -360,7 +364,7 @@ static void keeper__counts_only_where_it_outlives_the_card(void)
     CHECK(v.safe && says(v.remarks, v.remark_count, "only because you declared (device=)"));
     f.keepers[1].earlier = SL_HELD_UNHEARD;
     sl_verdict_judge(&f, &v);
-    CHECK(!v.safe && says(v.reasons, v.reason_count, "is stored in earlier rolls"));
+    CHECK(!v.safe && has_reason(&v, "unproved", "earlier rolls"));
     f = good;
     (void)snprintf(where[1].disk, sizeof where[1].disk, "%s", where[0].disk);
     f.keepers[2].left_out = true;
@@ -458,8 +462,8 @@ static void sentence__is_never_to_be_misread(void)
           "copied to this machine, not yet safe: do not format this card" },
         { SL_SPEAKER_HAD_CARD, 3, 5, 0, 0, false, "not yet safe: do not format this card" },
         { SL_SPEAKER_WRITES, 1, 3, 3, 0, true,
-          "this write-only machine cannot give a verdict without the card: do not format this "
-          "card" },
+          "this machine can only encrypt, so it cannot check the backup without the card: do not "
+          "format this card" },
         { SL_SPEAKER_LOOKED, 1, 3, 3, 0, true,
           "nothing was offloaded: each of the 3 keepers would receive about 4.0 MB: do not format "
           "this card" },

@@ -158,7 +158,9 @@ sl_rc sl_buf_put(struct sl_buf *b, struct sl_view in, struct sl_err *err)
     size_t need = 0;
 
     if (__builtin_add_overflow(b->len, in.len, &need) || need > b->limit)
-        return sl_fail(err, SL_E_BROKEN, _("the data exceeds the limit of %zu bytes"), b->limit);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the data is too large for Safelight: it exceeds the limit of %zu bytes"),
+                       b->limit);
     if (need > b->cap)
         SL_TRY(make_room(b, need, err));
     if (in.len > 0)

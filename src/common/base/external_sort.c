@@ -186,7 +186,9 @@ static sl_rc step(struct sl_sorted *s, struct sl_err *err)
 sl_rc sl_sorted_next(struct sl_sorted *s, struct sl_view *ret, struct sl_err *err)
 {
     if (s->count == 0) /* as after a failure */
-        return sl_fail(err, SL_E_SYSTEM, _("cannot read back temporary data from the key folder"));
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            _("cannot read back a temporary file in the key folder: its disk may be failing"));
     sl_rc rc = s->reading ? step(s, err) : begin_reading(s, err);
     if (rc != SL_OK) {
         sl_sorted_clear(s);

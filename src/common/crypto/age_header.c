@@ -127,11 +127,13 @@ static sl_rc read_whole(struct sl_view header, struct sl_age_head *ret, struct s
     sl_rc rc = sl_age_head_read(header, &head, err);
 
     if (rc == SL_E_RETRY)
-        return sl_fail(err, SL_E_BROKEN, _("age header: ends too early"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is incomplete: its header ends too early"));
     if (rc != SL_OK)
         return rc;
     if (head.bytes != header.len)
-        return sl_fail(err, SL_E_BROKEN, _("age header: unexpected data after its last line"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is damaged: unexpected data follows its header"));
     *ret = head;
     return SL_OK;
 }
@@ -167,7 +169,8 @@ static sl_rc accept_key(const struct sl_age_head *head, uint8_t bytes[SL_AGE_FIL
         return rc;
     header_mac(sl_secret_expose(file_key), head->covered, mac);
     if (!sl_same(mac, head->mac, sizeof mac))
-        return sl_fail(err, SL_E_BROKEN, _("age header: was altered (its MAC is wrong)"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file was altered: its header fails the integrity check"));
     key->bytes = SL_TAKE(file_key);
     return SL_OK;
 }
@@ -216,7 +219,9 @@ sl_rc sl_age_header_is_of(struct sl_view header, const struct sl_age_key *key, s
     SL_TRY(read_whole(header, &head, err));
     header_mac(sl_secret_expose(key->bytes), head.covered, mac);
     if (!sl_same(mac, head.mac, sizeof mac))
-        return sl_fail(err, SL_E_REFUSED, _("the file is encrypted with a different file key"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the file cannot be decrypted: it was encrypted with a different key than "
+                         "the one given"));
     return SL_OK;
 }
 

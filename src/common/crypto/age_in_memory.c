@@ -18,7 +18,8 @@ static sl_rc seal_chunks(struct sl_age_payload *p, struct sl_view plain, struct 
     sl_rc rc = SL_OK;
 
     if (chunk == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a chunk"));
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
     while (rc == SL_OK && !last) {
         size_t len = c.left < SL_AGE_CHUNK_BYTES ? c.left : SL_AGE_CHUNK_BYTES;
         struct sl_view some = sl_cur_take(&c, len);
@@ -79,17 +80,20 @@ static sl_rc split(struct sl_view file, struct parts *ret, struct sl_err *err)
     sl_rc rc = sl_age_header_length(file, &header_bytes, err);
 
     if (rc == SL_E_RETRY)
-        return sl_fail(err, SL_E_BROKEN, _("age file: ends within its header"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is incomplete: it ends within its header"));
     if (rc != SL_OK)
         return rc;
     struct sl_cur c = sl_cur_over(file);
     struct parts p = { .header = sl_cur_take(&c, header_bytes) };
     p.nonce = sl_cur_take(&c, SL_AGE_NONCE_BYTES).at;
     if (c.spoilt)
-        return sl_fail(err, SL_E_BROKEN, _("age file: ends within its nonce"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is incomplete: it ends just after its header"));
     p.payload = sl_cur_take(&c, c.left);
     if (!sl_age_plain_bytes(p.payload.len, &p.plain_bytes))
-        return sl_fail(err, SL_E_BROKEN, _("age file: was cut off or extended"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is damaged: it was cut off or extended"));
     *ret = p;
     return SL_OK;
 }
@@ -121,7 +125,8 @@ sl_rc sl_age_open(struct sl_view file, struct sl_age_identity *const *with, size
 
     SL_TRY(split(file, &in, err));
     if (in.plain_bytes > out->limit - out->len || in.plain_bytes > SL_SECRET_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("age file: holds more than %zu bytes"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is too large: it holds more than %zu bytes"),
                        out->limit < SL_SECRET_BYTES_MAX ? out->limit : SL_SECRET_BYTES_MAX);
     SL_TRY(sl_age_header_open(in.header, with, count, &key, err));
     size_t len = (size_t)in.plain_bytes;
@@ -141,7 +146,7 @@ static sl_rc room_for(struct sl_view file, struct parts *in, struct sl_secret **
 {
     SL_TRY(split(file, in, err));
     if (in->plain_bytes == 0 || in->plain_bytes > SL_SECRET_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("age file: a secret must be 1 to %u bytes long"),
+        return sl_fail(err, SL_E_BROKEN, _("a secret to encrypt must be 1 to %u bytes long"),
                        SL_SECRET_BYTES_MAX);
     return sl_secret_blank((size_t)in->plain_bytes, ret, err);
 }

@@ -49,14 +49,17 @@ sl_rc sl_age_identity_from(struct sl_view scalar, struct sl_age_identity **ret, 
 static const char *complaint(enum sl_bech32 what)
 {
     switch (what) {
-    case SL_BECH32_CASE: return _("it mixes upper and lower case");
-    case SL_BECH32_LENGTH: return _("it is too long or too short");
-    case SL_BECH32_FOREIGN: return _("it has a character that keys do not use");
-    case SL_BECH32_CHECKSUM: return _("its checksum is wrong: it was mistyped or is incomplete");
+    case SL_BECH32_CASE: return _("the key was mistyped: it mixes upper and lower case");
+    case SL_BECH32_LENGTH: return _("the key is too long or too short");
+    case SL_BECH32_FOREIGN:
+        return _("the key was mistyped: it has a character that keys do not use");
+    case SL_BECH32_CHECKSUM:
+        return _("the key's checksum is wrong: it was mistyped or is incomplete");
     case SL_BECH32_PREFIX:
     case SL_BECH32_GOOD: break;
     }
-    return _("it does not begin with that prefix");
+    return _("the key does not begin with the expected prefix, so it is mistyped or another kind "
+             "of key");
 }
 
 sl_rc sl_age_identity_read(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err)
@@ -66,7 +69,8 @@ sl_rc sl_age_identity_read(struct sl_view text, struct sl_age_identity **ret, st
     SL_TRY(sl_secret_blank(SL_AGE_X25519_BYTES, &scalar, err));
     enum sl_bech32 what = sl_bech32_read(text, IDENTITY_PREFIX, sl_secret_fill(scalar));
     if (what != SL_BECH32_GOOD)
-        return sl_fail(err, SL_E_USAGE, _("not an age secret key ('AGE-SECRET-KEY-1...'): %s"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("this is not a valid private key ('AGE-SECRET-KEY-1...'): %s"),
                        complaint(what));
     return identity_of(&scalar, ret, err);
 }
@@ -112,14 +116,16 @@ sl_rc sl_age_recipient_read(struct sl_view text, struct sl_age_recipient *ret, s
     if (text.len >= strlen(IDENTITY_PREFIX) &&
         strncasecmp((const char *)text.at, IDENTITY_PREFIX, strlen(IDENTITY_PREFIX)) == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("this is a secret key, not a recipient (public key): do not share it"));
+                       _("this is a secret key, not a public key: do not share it"));
     enum sl_bech32 what = sl_bech32_read(text, RECIPIENT_PREFIX, r.point);
     if (what != SL_BECH32_GOOD)
-        return sl_fail(err, SL_E_USAGE, _("not an age recipient ('age1...'): %s"), complaint(what));
+        return sl_fail(err, SL_E_USAGE,
+                       _("this is not a valid public key to encrypt for ('age1...'): %s"),
+                       complaint(what));
     if (!sl_x25519(product, any_scalar, r.point)) /* of low order: the product is public */
         return sl_fail(
             err, SL_E_USAGE,
-            _("this recipient is unsafe: anyone could decrypt files that are encrypted to it"));
+            _("this public key is unsafe: anyone could decrypt files that are encrypted to it"));
     *ret = r;
     return SL_OK;
 }

@@ -50,9 +50,12 @@ static sl_rc take_line(struct sl_cur *c, struct sl_view *ret, struct sl_err *err
     struct sl_view line = { .at = c->at, .len = count };
 
     if (!all_between(line, ' ', '~'))
-        return sl_fail(err, SL_E_BROKEN, _("age header: a line contains an invalid character"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: its header contains an invalid character"));
     if (end == NULL)
-        return sl_fail(err, SL_E_RETRY, _("age header: ends too early"));
+        return sl_fail(err, SL_E_RETRY,
+                       _("the encrypted file is incomplete: its header ends too early"));
     (void)sl_cur_take(c, count + 1);
     *ret = line;
     return SL_OK;
@@ -66,17 +69,21 @@ static sl_rc read_version(struct sl_cur *c, struct sl_err *err)
     char shown[SL_PLAIN_BYTES(SHOWN_BYTES)];
 
     if (known > 0 && memcmp(c->at, prefix, known) != 0) /* said before a line end is searched */
-        return sl_fail(err, SL_E_BROKEN, _("not an age file"));
+        return sl_fail(err, SL_E_BROKEN, _("this is not an encrypted file in the age format"));
     SL_TRY(take_line(c, &line, err));
     if (sl_view_is(line, SL_AGE_VERSION_LINE))
         return SL_OK;
     line.at += strlen(prefix);
     line.len -= strlen(prefix);
     if (line.len == 0 || !all_between(line, '!', '~'))
-        return sl_fail(err, SL_E_BROKEN, _("age header: the version line is malformed"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: the version line of its header is malformed"));
     line.len = line.len < SHOWN_BYTES ? line.len : SHOWN_BYTES;
-    return sl_fail(err, SL_E_BROKEN, _("the age file has version '%s', but only 'v1' is supported"),
-                   sl_plain(line, shown, sizeof shown));
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("the file is encrypted in version '%s' of the age format, but only 'v1' is supported"),
+        sl_plain(line, shown, sizeof shown));
 }
 
 /* "-> type arg arg": single spaces, no empty argument. */
@@ -85,7 +92,9 @@ static sl_rc read_args(struct sl_view line, struct sl_age_stanza *ret, struct sl
     struct sl_cur c = sl_cur_over(line);
 
     if (!starts(line, "-> "))
-        return sl_fail(err, SL_E_BROKEN, _("age header: '->' and a type expected"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is damaged: a line of its header should begin with "
+                         "'->' and a type"));
     (void)sl_cur_take(&c, strlen("-> "));
     for (bool more = true; more;) {
         const uint8_t *end = c.left > 0 ? memchr(c.at, ' ', c.left) : NULL;
@@ -93,7 +102,9 @@ static sl_rc read_args(struct sl_view line, struct sl_age_stanza *ret, struct sl
         struct sl_view arg = sl_cur_take(&c, count);
 
         if (arg.len == 0)
-            return sl_fail(err, SL_E_BROKEN, _("age header: a recipient has an empty argument"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the encrypted file is damaged: a recipient's line in its header has "
+                             "an empty field"));
         if (ret->arg_count < SL_AGE_STANZA_ARGS)
             ret->args[ret->arg_count] = arg;
         ret->arg_count++;
@@ -114,10 +125,14 @@ static sl_rc read_body(struct sl_cur *c, struct sl_age_stanza *ret, struct sl_er
 
         SL_TRY(take_line(c, &line, err));
         if (line.len > SL_AGE_LINE_COLUMNS)
-            return sl_fail(err, SL_E_BROKEN, _("age header: a line is longer than %u columns"),
-                           SL_AGE_LINE_COLUMNS);
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the encrypted file is damaged: a line of its header is longer than %u columns"),
+                SL_AGE_LINE_COLUMNS);
         if (!sl_base64_read(line, bytes, &made))
-            return sl_fail(err, SL_E_BROKEN, _("age header: a recipient's body is not base64"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the encrypted file is damaged: a recipient's data in its header is not base64"));
         if (ret->body_bytes == 0 && made > 0)
             memcpy(ret->body, bytes, made);
         ret->body_bytes += made;
@@ -143,7 +158,8 @@ static sl_rc read_stanza(struct sl_cur *c, struct sl_age_head *head, struct sl_e
 
     SL_TRY(sl_age_stanza_read(c, &s, err));
     if (++head->stanza_count > SL_AGE_STANZAS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("age header: more than %u recipients"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the file is encrypted for more than %u recipients, which is too many"),
                        SL_AGE_STANZAS_MAX);
     if (sl_view_is(s.args[0], "X25519"))
         SL_TRY(sl_age_x25519_check(&s, err));
@@ -152,7 +168,9 @@ static sl_rc read_stanza(struct sl_cur *c, struct sl_age_head *head, struct sl_e
         head->scrypt = true;
     }
     if (head->scrypt && head->stanza_count > 1)
-        return sl_fail(err, SL_E_BROKEN, _("age header: a passphrase must be the only recipient"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is invalid: it is encrypted both with a passphrase "
+                         "and for another recipient, which the age format does not allow"));
     return SL_OK;
 }
 
@@ -162,11 +180,15 @@ static sl_rc read_end(struct sl_cur *c, struct sl_age_head *head, struct sl_err 
 
     SL_TRY(take_line(c, &line, err));
     if (head->stanza_count == 0)
-        return sl_fail(err, SL_E_BROKEN, _("age header: names no recipient"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is invalid: its header names no recipient who could decrypt it"));
     if (!starts(line, "--- ") ||
         !sl_age_bytes_read((struct sl_view){ line.at + strlen("--- "), line.len - strlen("--- ") },
                            head->mac, sizeof head->mac))
-        return sl_fail(err, SL_E_BROKEN, _("age header: the last line is malformed"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: the last line of its header is malformed"));
     return SL_OK;
 }
 
@@ -187,7 +209,9 @@ sl_rc sl_age_head_read(struct sl_view in, struct sl_age_head *ret, struct sl_err
         head.covered = (struct sl_view){ in.at, (size_t)(end - in.at) + strlen("---") };
     }
     if (rc == SL_E_RETRY && cut)
-        return sl_fail(err, SL_E_BROKEN, _("age header: longer than %u bytes"), SL_AGE_HEADER_MAX);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is invalid: its header is longer than %u bytes"),
+                       SL_AGE_HEADER_MAX);
     if (rc != SL_OK)
         return rc;
     head.bytes = (size_t)(c.at - in.at);

@@ -68,15 +68,18 @@ sl_rc sl_age_chunk_open(struct sl_age_payload *p, uint64_t index, bool last, str
 
     if (in.len < SL_AGE_TAG_BYTES || in.len > SL_AGE_SEALED_CHUNK ||
         (!last && in.len != SL_AGE_SEALED_CHUNK))
-        return sl_fail(err, SL_E_BROKEN, _("chunk %llu has an invalid length"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted data is damaged: piece %llu has an invalid length"),
                        (unsigned long long)index);
     size_t len = in.len - SL_AGE_TAG_BYTES;
     if (len == 0 && index > 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the last chunk is empty, but it is not the only chunk"));
+                       _("the encrypted data is invalid: its last piece is empty, which is allowed "
+                         "only in an empty file"));
     chunk_nonce(index, last, nonce);
     if (!sl_aead_open(p->aead, nonce, (struct sl_view){ 0 }, in.at, len, in.at + len, out))
-        return sl_fail(err, SL_E_BROKEN, _("chunk %llu was altered, moved or cut off"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted data is damaged: piece %llu was altered, moved or cut off"),
                        (unsigned long long)index);
     return SL_OK;
 }

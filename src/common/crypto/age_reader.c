@@ -38,7 +38,8 @@ sl_rc sl_age_reader_new(const struct sl_age_unlock *unlock, struct sl_age_reader
     struct sl_age_reader *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a chunk"));
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
     r->unlock = *unlock;
     r->held = sl_buf_upto(HELD_MAX);
     *ret = r;
@@ -76,8 +77,9 @@ static sl_rc release_chunk(struct sl_age_reader *r, bool last, struct sl_buf *ou
     SL_TRY(sl_buf_put(out, (struct sl_view){ r->plain, in.len - SL_AGE_TAG_BYTES }, err));
     if (other)
         return sl_fail(err, SL_E_BROKEN,
-                       last ? _("age file: was cut off after chunk %llu")
-                            : _("age file: unexpected data after the last chunk (chunk %llu)"),
+                       last ? _("the encrypted file is incomplete: it was cut off after piece %llu")
+                            : _("the encrypted file is damaged: unexpected data follows its last "
+                                "piece (piece %llu)"),
                        (unsigned long long)r->next);
     r->next++;
     r->sealed_bytes = 0;
@@ -223,7 +225,8 @@ sl_rc sl_age_reader_put(struct sl_age_reader *r, struct sl_view in, struct sl_bu
 {
     assert(!r->ended);
     if (r->failed != SL_OK)
-        return sl_fail(err, r->failed, _("age file: cannot continue after an earlier error"));
+        return sl_fail(err, r->failed,
+                       _("cannot continue to decrypt the file after an earlier error"));
     if (in.len == 0)
         return SL_OK;
     r->failed = push(r, in, out, err);
@@ -237,7 +240,8 @@ static sl_rc header_cut(const struct sl_age_reader *r, struct sl_err *err)
 
     if (rc == SL_E_BROKEN)
         return rc; /* it was none anyway */
-    return sl_fail(err, SL_E_BROKEN, _("age file: ends within its header"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("the encrypted file is incomplete: it ends within its header"));
 }
 
 static sl_rc finish(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
@@ -247,20 +251,23 @@ static sl_rc finish(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *
     if (r->armor != NULL)
         SL_TRY(sl_armor_read_finish(r->armor, err));
     if (r->where == IN_HEADER && r->held.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("age file: is empty"));
+        return sl_fail(err, SL_E_BROKEN, _("the encrypted file is empty"));
     if (r->where == IN_HEADER)
         return header_cut(r, err);
     if (r->where == IN_NONCE)
-        return sl_fail(err, SL_E_BROKEN, _("age file: ends within its nonce"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is incomplete: it ends just after its header"));
     if (r->sealed_bytes == 0)
-        return sl_fail(err, SL_E_BROKEN, _("age file: was cut off after its nonce"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is incomplete: it was cut off before its content"));
     return release_chunk(r, true, out, err);
 }
 
 sl_rc sl_age_reader_finish(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
 {
     if (r->failed != SL_OK)
-        return sl_fail(err, r->failed, _("age file: cannot continue after an earlier error"));
+        return sl_fail(err, r->failed,
+                       _("cannot continue to decrypt the file after an earlier error"));
     if (r->ended)
         return SL_OK;
     r->failed = finish(r, out, err);

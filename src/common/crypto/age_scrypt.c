@@ -80,15 +80,22 @@ sl_rc sl_age_scrypt_check(const struct sl_age_stanza *s, struct sl_err *err)
     uint8_t salt[SL_AGE_SALT_BYTES];
 
     if (s->arg_count != 3)
-        return sl_fail(err, SL_E_BROKEN, _("age header: a passphrase stanza has %zu arguments"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is damaged: the passphrase line in its header has the "
+                         "wrong number of fields (%zu)"),
                        s->arg_count);
     if (!sl_age_bytes_read(s->args[1], salt, sizeof salt))
-        return sl_fail(err, SL_E_BROKEN, _("age header: the passphrase's salt is malformed"));
-    if (read_work(s->args[2]) == 0)
-        return sl_fail(err, SL_E_BROKEN, _("age header: the work factor is not a plain number"));
-    if (s->body_bytes != SL_AGE_WRAPPED_BYTES)
         return sl_fail(err, SL_E_BROKEN,
-                       _("age header: the encrypted file key has the wrong length"));
+                       _("the encrypted file is damaged: its header has an invalid salt (the "
+                         "random value that is mixed with the passphrase)"));
+    if (read_work(s->args[2]) == 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is damaged: the setting in its header for how slowly "
+                         "the passphrase is checked (work factor) is not a plain number"));
+    if (s->body_bytes != SL_AGE_WRAPPED_BYTES)
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: the key in its header has the wrong length"));
     return SL_OK;
 }
 
@@ -100,10 +107,14 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *a, struct sl_view passphrase, unsigne
     unsigned work = read_work(s->args[2]);
 
     if (work == 0 || !sl_age_bytes_read(s->args[1], salt, sizeof salt))
-        return sl_fail(err, SL_E_BROKEN, _("age header: the passphrase stanza is malformed"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: the passphrase line in its header is malformed"));
     if (work > work_max)
         return sl_fail(err, SL_E_BROKEN,
-                       _("age header: a work factor above %u needs too much memory"), work_max);
+                       _("cannot decrypt the file: checking its passphrase would need too much "
+                         "memory (its work factor is above %u)"),
+                       work_max);
     SL_TRY(derive_wrap_key(passphrase, salt, work, a, err));
     *fits = sl_age_stanza_open(a, s, file_key);
     return SL_OK;

@@ -52,7 +52,7 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *a, const struct sl_age_recipient *to,
     if (!sound)
         return sl_fail(
             err, SL_E_USAGE,
-            _("this recipient is unsafe: anyone could decrypt files that are encrypted to it"));
+            _("this public key is unsafe: anyone could decrypt files that are encrypted to it"));
     derive_wrap_key(shared, share, to, a);
     sl_wipe(shared, sizeof shared);
     return sl_age_stanza_seal(a, "X25519", (struct sl_view){ share, sizeof share }, "", file_key,
@@ -64,13 +64,18 @@ sl_rc sl_age_x25519_check(const struct sl_age_stanza *s, struct sl_err *err)
     uint8_t share[SL_AGE_X25519_BYTES];
 
     if (s->arg_count != 2)
-        return sl_fail(err, SL_E_BROKEN, _("age header: an X25519 recipient has %zu arguments"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted file is damaged: a recipient's line (X25519) in its header "
+                         "has the wrong number of fields (%zu)"),
                        s->arg_count);
     if (!sl_age_bytes_read(s->args[1], share, sizeof share))
-        return sl_fail(err, SL_E_BROKEN, _("age header: an X25519 share is malformed"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: an X25519 public key in its header is malformed"));
     if (s->body_bytes != SL_AGE_WRAPPED_BYTES) /* before opening: no partitioning oracle */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("age header: the encrypted file key has the wrong length"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the encrypted file is damaged: the key in its header has the wrong length"));
     return SL_OK;
 }
 
@@ -84,7 +89,8 @@ sl_rc sl_age_x25519_unwrap(struct sl_aead *a, const struct sl_age_identity *with
     if (!sl_age_bytes_read(s->args[1], share, sizeof share) ||
         !sl_x25519(shared, sl_secret_expose(with->scalar).at, share))
         return sl_fail(err, SL_E_BROKEN,
-                       _("age header: an X25519 share is invalid (low-order point)"));
+                       _("the encrypted file is invalid: an X25519 public key in its header is "
+                         "unsafe (low-order point), so anyone could decrypt the file"));
     derive_wrap_key(shared, share, &with->recipient, a);
     sl_wipe(shared, sizeof shared);
     *fits = sl_age_stanza_open(a, s, file_key);

@@ -112,7 +112,8 @@ sl_rc sl_armor_reader_new(struct sl_armor_reader **ret, struct sl_err *err)
     struct sl_armor_reader *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading an age file in text form"));
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("out of memory while reading an encrypted file in text form"));
     r->line = 1;
     *ret = r;
     return SL_OK;
@@ -125,7 +126,7 @@ void sl_armor_reader_free(struct sl_armor_reader *r)
 
 static sl_rc broken(const struct sl_armor_reader *r, const char *what, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("age file in text form (armor), line %llu: %s"), r->line,
+    return sl_fail(err, SL_E_BROKEN, _("the encrypted text is damaged in line %llu: %s"), r->line,
                    what);
 }
 
@@ -134,7 +135,9 @@ static sl_rc skip_blank(struct sl_armor_reader *r, size_t count, struct sl_err *
 {
     r->blank_bytes += count;
     if (r->blank_bytes > SL_ARMOR_BLANK_MAX)
-        return broken(r, _("too much white space"), err);
+        return broken(
+            r, _("the text has too much white space before its BEGIN line or after its END line"),
+            err);
     return SL_OK;
 }
 
@@ -150,7 +153,7 @@ static sl_rc take_body_line(struct sl_armor_reader *r, struct sl_view line, stru
         return SL_OK;
     }
     if (r->where == AT_END_LINE)
-        return broken(r, _("expected the END line"), err);
+        return broken(r, _("the END line of the encrypted text should be here"), err);
     if (line.len == 0)
         return broken(r, _("the line is empty"), err);
     if (line.len > COLUMNS)
@@ -171,7 +174,7 @@ static sl_rc take_line(struct sl_armor_reader *r, struct sl_view line, struct sl
     if (r->where != BEFORE)
         SL_TRY(take_body_line(r, line, out, err));
     else if (!sl_view_is(line, SL_ARMOR_BEGIN))
-        return broken(r, _("expected the BEGIN line of an age file"), err);
+        return broken(r, _("the BEGIN line of the encrypted text should be here"), err);
     else
         r->where = IN_BODY;
     r->line++;
@@ -215,7 +218,8 @@ static sl_rc skip_before(struct sl_armor_reader *r, struct sl_cur *c, struct sl_
         r->line += skipped.at[i] == '\n';
     }
     if (c->left > 0 && r->indented)
-        return broken(r, _("white space before the BEGIN line"), err);
+        return broken(
+            r, _("there is white space before the BEGIN line, which must not be indented"), err);
     return SL_OK;
 }
 

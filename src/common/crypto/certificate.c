@@ -131,7 +131,8 @@ sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES
 
     if (pem.len == 0 || pem.len > SL_CERTIFICATE_PEM_MAX)
         return sl_fail(err, SL_E_BROKEN,
-                       _("this is not a private key with its matching certificate"));
+                       _("the keeper server's identity file does not contain a private key with "
+                         "its matching certificate"));
     in = BIO_new_mem_buf(pem.at, (int)pem.len);
     again = BIO_new_mem_buf(pem.at, (int)pem.len);
     if (in == NULL || again == NULL)
@@ -142,6 +143,7 @@ sl_rc sl_certificate_fingerprint(struct sl_view pem, uint8_t ret[SL_SHA256_BYTES
     if (key == NULL || c == NULL || X509_check_private_key(c, key) != 1 ||
         X509_digest(c, sl_crypto_parts()->sha256, ret, &count) != 1 || count != SL_SHA256_BYTES)
         return sl_fail(err, SL_E_BROKEN,
-                       _("this is not a private key with its matching certificate"));
+                       _("the keeper server's identity file does not contain a private key with "
+                         "its matching certificate"));
     return SL_OK;
 }

@@ -224,7 +224,8 @@ sl_rc sl_scalar_secret_read(struct sl_view in, struct sl_secret **ret, struct sl
 {
     if (in.len != SL_SCALAR_BYTES || !is_reduced(in.at))
         return sl_fail(err, SL_E_BROKEN,
-                       _("a secret key or share is invalid: its value is out of range"));
+                       _("a secret key or a trustee's share is invalid and cannot be used: its "
+                         "value is out of range"));
     return sl_secret_copy(in, ret, err);
 }
 

@@ -81,10 +81,14 @@ static sl_rc fetch_parts(struct sl_err *err)
     if (parts.hmac == NULL)
         parts.hmac = EVP_MAC_fetch(NULL, "HMAC", NULL);
     if (parts.sha256 == NULL || parts.chacha20_poly1305 == NULL || parts.hmac == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("OpenSSL lacks SHA-256, HMAC or ChaCha20-Poly1305"));
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("this machine's OpenSSL lacks SHA-256, HMAC or ChaCha20-Poly1305, which "
+                         "Safelight needs for encryption"));
     parts.hkdf = EVP_KDF_fetch(NULL, "HKDF", NULL);
     if (parts.hkdf == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("OpenSSL lacks HKDF"));
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            _("this machine's OpenSSL lacks HKDF, which Safelight needs to derive keys"));
     return SL_OK;
 }
 

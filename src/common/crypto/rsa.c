@@ -60,7 +60,9 @@ sl_rc sl_rsa_keep(const struct sl_view numbers[SL_RSA_KEPT], struct sl_secret **
 
     for (int i = 0; i < SL_RSA_KEPT; i++) {
         if (numbers[i].len == 0 || numbers[i].len > NUMBER_MAX)
-            return sl_fail(err, SL_E_USAGE, _("this is not an RSA key with two primes"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("this SSH key cannot be used: it is not an RSA key with two primes, "
+                             "the usual kind of RSA key"));
         len += 2 + numbers[i].len;
     }
     SL_TRY(sl_secret_blank(len, ret, err));
@@ -98,7 +100,9 @@ sl_rc sl_rsa_shorten(struct sl_view pem, const char *words, struct sl_secret **r
     }
     sl_wipe_stack();
     return good ? sl_rsa_keep(kept, ret, err)
-                : sl_fail(err, SL_E_USAGE, _("this is not an RSA key with two primes"));
+                : sl_fail(err, SL_E_USAGE,
+                          _("this SSH key cannot be used: it is not an RSA key with two primes, "
+                            "the usual kind of RSA key"));
 }
 
 /* ---- and back ---- */

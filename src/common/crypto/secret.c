@@ -76,7 +76,8 @@ sl_rc sl_secret_blank(size_t len, struct sl_secret **ret, struct sl_err *err)
         s->at = sodium_malloc(len);
     if (s == NULL || s->at == NULL)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("out of locked memory: cannot allocate %zu bytes for a secret"), len);
+                       _("out of locked memory: cannot allocate %zu bytes for a key or passphrase"),
+                       len);
     /* sodium_malloc() goes on where the system locks nothing, and does not say so. */
     if (sodium_mlock(s->at, len) != 0)
         atomic_store(&unlocked, true);
@@ -145,12 +146,12 @@ sl_rc sl_secret_from_base64(struct sl_view text, struct sl_secret **ret, struct 
     size_t made = 0;
 
     if (text.len == 0 || text.len / 4 * 3 + 3 > SL_SECRET_BYTES_MAX)
-        return sl_fail(err, SL_E_USAGE, _("this is not valid base64"));
+        return sl_fail(err, SL_E_USAGE, _("the key is damaged: its text is not valid base64"));
     SL_TRY(sl_secret_blank(text.len / 4 * 3 + 3, &room, err));
     if (sodium_base642bin(room->at, room->len, (const char *)text.at, text.len, NULL, &made, NULL,
                           sodium_base64_VARIANT_ORIGINAL) != 0 ||
         made == 0)
-        return sl_fail(err, SL_E_USAGE, _("this is not valid base64"));
+        return sl_fail(err, SL_E_USAGE, _("the key is damaged: its text is not valid base64"));
     return sl_secret_copy((struct sl_view){ room->at, made }, ret, err);
 }
 

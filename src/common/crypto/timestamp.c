@@ -189,13 +189,13 @@ sl_rc sl_stamp_check(struct sl_view reply, const uint8_t hash[SL_SHA256_BYTES],
     X509_STORE *store = make_store(roots, when);
     if (store == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("the timestamp authority's root is not a certificate in PEM format"));
+                       _("the timestamp authority's root certificate is not in PEM format"));
     bool good = verify(resp, hash, nonce, store) && name_signer(resp, s.signer);
     ERR_clear_error();
     if (!good)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the timestamp has no valid signature from a trusted authority: a root "
-                         "certificate is missing, or the reply is false"));
+                       _("the timestamp has no valid signature from a trusted authority: that "
+                         "authority's root certificate is missing, or the timestamp is forged"));
     s.time = when;
     *ret = s;
     return SL_OK;
@@ -343,7 +343,8 @@ sl_rc sl_stamp_root(struct sl_view reply, struct sl_view roots, bool system, str
     ERR_clear_error();
     if (root == NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("its certificate chain does not end in a trusted root"));
+                       _("the timestamp cannot be verified: its signer's certificate is not from a "
+                         "trusted authority"));
     return put_pem(root, out, err);
 }
 
@@ -361,6 +362,6 @@ sl_rc sl_stamp_roots_copy(struct sl_view pem, struct sl_buf *out, struct sl_err 
     ERR_clear_error();
     if (out->len == before)
         return sl_fail(err, SL_E_USAGE,
-                       _("the timestamp authority's root is not a certificate in PEM format"));
+                       _("the timestamp authority's root certificate is not in PEM format"));
     return SL_OK;
 }

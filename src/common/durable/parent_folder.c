@@ -47,7 +47,10 @@ sl_rc sl_place_sync(const struct sl_place *p, const char *name, struct sl_err *e
     const struct sl_os *os = p->shelf->os;
 
     if (os->fsync(os->self, sl_place_dir(p)) != 0)
-        return sl_fail_errno(err, _("cannot flush the folder that holds '%s' to disk"), name);
+        return sl_fail_errno(err,
+                             _("cannot flush the folder that holds '%s' to disk, so a power cut "
+                               "could lose that file"),
+                             name);
     return SL_OK;
 }
 

@@ -108,8 +108,8 @@ sl_rc sl_shelf_read_into(const struct sl_shelf *s, const char *path, uint8_t *to
 
     SL_TRY(sl_shelf_open(s, path, 0, &bytes, &f.fd, err));
     if (bytes != count)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' has %llu bytes, not %zu"), path,
-                       (unsigned long long)bytes, count);
+        return sl_fail(err, SL_E_BROKEN, _("the file '%s' has the wrong size: %llu bytes, not %zu"),
+                       path, (unsigned long long)bytes, count);
     return read_all(s, f.fd, path, to, count, err);
 }
 
@@ -122,8 +122,9 @@ sl_rc sl_shelf_read(const struct sl_shelf *s, const char *path, struct sl_buf *r
 
     SL_TRY(sl_shelf_open(s, path, 0, &bytes, &f.fd, err));
     if (bytes > ret->limit - ret->len)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' has %llu bytes, more than the limit of %zu"), path,
-                       (unsigned long long)bytes, ret->limit - ret->len);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the file '%s' is too large: %llu bytes, more than the limit of %zu"),
+                       path, (unsigned long long)bytes, ret->limit - ret->len);
     if (bytes == 0)
         return SL_OK;
     all.at = malloc((size_t)bytes);

@@ -157,7 +157,8 @@ static sl_rc fill_temp(struct sl_shelf *s, const char *path, const struct sl_vie
             return sl_fail_errno(err, _("cannot write '%s'"), path);
     }
     if (s->os->fsync(s->os->self, ret->fd) != 0)
-        return sl_fail_errno(err, _("cannot flush '%s' to disk"), path);
+        return sl_fail_errno(err, _("cannot flush '%s' to disk, so a power cut could lose it"),
+                             path);
     return SL_OK;
 }
 
@@ -177,9 +178,12 @@ static sl_rc settle(const struct sl_shelf *s, const struct sl_place *place, cons
     if (same < 0)
         return sl_fail_errno(err, _("cannot read '%s'"), path);
     if (same == 0)
-        return sl_fail(err, SL_E_REFUSED, _("'%s' already exists with different content"), path);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("'%s' already exists with different content, and was not overwritten"),
+                       path);
     if (s->os->fsync(s->os->self, f.fd) != 0)
-        return sl_fail_errno(err, _("cannot flush '%s' to disk"), path);
+        return sl_fail_errno(err, _("cannot flush '%s' to disk, so a power cut could lose it"),
+                             path);
     return sl_place_sync(place, place->leaf, err);
 }
 
@@ -225,7 +229,9 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
         if (rc != SL_E_MISSING)
             return rc;
         return sl_fail(err, SL_E_RETRY,
-                       _("'%s' appeared and then disappeared while it was being stored"), path);
+                       _("the file '%s' disappeared while it was being stored: another program may "
+                         "be deleting files there"),
+                       path);
     }
     if (not_offered(errno))
         return sl_fail(err, SL_E_SYSTEM,
@@ -234,7 +240,8 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
                          "  for an exFAT disk: remove the package exfat-fuse and plug the disk in "
                          "again (the kernel's driver works better)\n"
                          "  for any other disk: use one formatted as exFAT, ext4, xfs or btrfs"));
-    return sl_fail_errno(err, _("cannot give '%s' its final name"), path);
+    return sl_fail_errno(
+        err, _("cannot give '%s' its final name after writing it as a temporary file"), path);
 }
 
 sl_rc sl_shelf_replace(struct sl_shelf *s, const char *path, const struct sl_view *pieces,

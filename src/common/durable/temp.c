@@ -124,7 +124,9 @@ sl_rc sl_temp_new(struct sl_shelf *s, int flags, struct sl_temp *ret, struct sl_
         }
         sl_temp_clear(&t);
     }
-    return sl_fail(err, SL_E_RETRY, _("temporary files disappear as soon as they are created"));
+    return sl_fail(err, SL_E_RETRY,
+                   _("temporary files disappear as soon as they are created: another program may "
+                     "be deleting them"));
 }
 
 void sl_temp_clear(struct sl_temp *t)

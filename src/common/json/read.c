@@ -72,7 +72,7 @@ sl_rc sl_json_read(struct sl_view in, struct sl_json **ret, struct sl_err *err)
     }
     if (!json_is_object(whole)) {
         json_decref(whole);
-        return sl_fail(err, SL_E_BROKEN, _("the JSON is not a single object"));
+        return sl_fail(err, SL_E_BROKEN, _("invalid JSON data: it is not a single object in { }"));
     }
     *ret = (struct sl_json *)whole;
     return SL_OK;
@@ -95,9 +95,10 @@ static sl_rc field(const struct sl_json *object, const char *key, json_type type
     const json_t *value = json_object_get(seen(object), key);
 
     if (value == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' is missing"), key);
+        return sl_fail(err, SL_E_BROKEN, _("invalid JSON data: field '%s' is missing"), key);
     if (json_typeof(value) != type)
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' has the wrong type"), key);
+        return sl_fail(err, SL_E_BROKEN, _("invalid JSON data: field '%s' has the wrong type"),
+                       key);
     *ret = value;
     return SL_OK;
 }
@@ -118,7 +119,8 @@ static sl_rc whole_number(const json_t *value, int64_t least, int64_t most, cons
     long long number = json_integer_value(value);
 
     if (number < least || number > most)
-        return sl_fail(err, SL_E_BROKEN, _("value %lld of '%s' is outside the range %lld to %lld"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("invalid JSON data: value %lld of '%s' is outside the range %lld to %lld"),
                        number, what, (long long)least, (long long)most);
     *ret = number;
     return SL_OK;
@@ -138,7 +140,9 @@ sl_rc sl_json_get_bool(const struct sl_json *object, const char *key, bool *ret,
     const json_t *value = json_object_get(seen(object), key);
 
     if (!json_is_boolean(value))
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' is missing or neither true nor false"), key);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("invalid JSON data: field '%s' is missing or neither true nor false"),
+                       key);
     *ret = json_is_true(value);
     return SL_OK;
 }
@@ -150,7 +154,8 @@ sl_rc sl_json_get_hex(const struct sl_json *object, const char *key, uint8_t *re
 
     SL_TRY(sl_json_get_text(object, key, &text, err));
     if (!sl_hex_read(text, ret, count))
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' is not %zu bytes in lower-case hex"), key,
+        return sl_fail(err, SL_E_BROKEN,
+                       _("invalid JSON data: field '%s' is not %zu bytes in lower-case hex"), key,
                        count);
     return SL_OK;
 }
@@ -162,7 +167,8 @@ sl_rc sl_json_get_base64(const struct sl_json *object, const char *key, uint8_t 
 
     SL_TRY(sl_json_get_text(object, key, &text, err));
     if (!sl_base64_read_padded(text, ret, room, count))
-        return sl_fail(err, SL_E_BROKEN, _("field '%s' must be base64 of at most %zu bytes"), key,
+        return sl_fail(err, SL_E_BROKEN,
+                       _("invalid JSON data: field '%s' must be base64 of at most %zu bytes"), key,
                        room);
     return SL_OK;
 }
@@ -171,7 +177,8 @@ static sl_rc bounded_array(const json_t *value, size_t count_max, const char *wh
                            const struct sl_json **ret, struct sl_err *err)
 {
     if (json_array_size(value) > count_max)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' lists %zu items, over the limit of %zu"), what,
+        return sl_fail(err, SL_E_BROKEN,
+                       _("invalid JSON data: '%s' lists %zu items, over the limit of %zu"), what,
                        json_array_size(value), count_max);
     *ret = (const struct sl_json *)value;
     return SL_OK;
@@ -197,9 +204,10 @@ static sl_rc item(const struct sl_json *array, size_t index, json_type type, con
     const json_t *value = json_array_get(seen(array), index);
 
     if (value == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' has too few items"), what);
+        return sl_fail(err, SL_E_BROKEN, _("invalid JSON data: '%s' has too few items"), what);
     if (json_typeof(value) != type)
-        return sl_fail(err, SL_E_BROKEN, _("an item of '%s' has the wrong type"), what);
+        return sl_fail(err, SL_E_BROKEN, _("invalid JSON data: an item of '%s' has the wrong type"),
+                       what);
     *ret = value;
     return SL_OK;
 }
@@ -221,7 +229,8 @@ sl_rc sl_json_item_hex(const struct sl_json *array, size_t index, const char *wh
     SL_TRY(item(array, index, JSON_STRING, what, &value, err));
     struct sl_view text = { (const uint8_t *)json_string_value(value), json_string_length(value) };
     if (!sl_hex_read(text, ret, count))
-        return sl_fail(err, SL_E_BROKEN, _("an item of '%s' is not %zu bytes in lower-case hex"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("invalid JSON data: an item of '%s' is not %zu bytes in lower-case hex"),
                        what, count);
     return SL_OK;
 }

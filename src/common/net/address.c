@@ -239,7 +239,7 @@ sl_rc sl_net_proxy_read(const char *proxy, struct sl_net_proxy *ret, struct sl_e
     if (strncmp(proxy, scheme, sizeof scheme - 1) != 0)
         return sl_fail(err, SL_E_USAGE,
                        _("a network proxy must be socks5h://ADDRESS:PORT: other kinds look up host "
-                         "names without using the proxy"));
+                         "names without using the proxy, which reveals the servers you contact"));
     if (strlen(proxy) > SL_NET_PROXY_MAX || strpbrk(proxy, " \t\r\n") != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("a network proxy's address must be at most %u bytes, without spaces"),

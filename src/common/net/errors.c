@@ -44,7 +44,8 @@ static sl_rc ended(struct sl_net *n, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN, _("'%s' sent more than %u bytes of HTTP headers"),
                        n->where, SL_NET_HEADER_MAX);
     case SL_NET_OVER:
-        return sl_fail(err, SL_E_BROKEN, _("'%s' sent more data than was requested"), n->where);
+        return sl_fail(err, SL_E_BROKEN, _("the server '%s' sent more data than was requested"),
+                       n->where);
     case SL_NET_TWICE:
         return sl_fail(err, SL_E_RETRY,
                        _("'%s' closed the connection, possibly after it received the request"),
@@ -81,10 +82,12 @@ static sl_rc distrusted(struct sl_net *n, CURL *curl, struct sl_err *err)
     case X509_SELF_TOP:
     case X509_NO_ISSUER:
     case X509_NO_FIRST:
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the certificate of '%s' is from an untrusted certificate authority\n"
-                         "  if it is the correct certificate, specify its authority or pin it"),
-                       n->where);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the certificate of '%s' is from an untrusted certificate authority\n"
+              "  if it is the correct certificate, add its authority to the keeper's credentials "
+              "(ca=@FILE.pem), or trust only this certificate (PLACE,pin=...)"),
+            n->where);
     case 0: /* the authorities agreed; only the name is left to disagree */
     case X509_NONE:
         return sl_fail(err, SL_E_REFUSED, _("the certificate of '%s' is for a different host name"),
@@ -188,7 +191,8 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
         return ended(n, err);
     if (n->pin.differs && n->trust.has_pin)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the certificate of '%s' does not match the pinned certificate\n"
+                       _("the certificate of '%s' is not the pinned certificate, which was saved "
+                         "for this server\n"
                          "  ask the server's operator; only if it was renewed, the administrator "
                          "accepts it with the same address:\n"
                          "  safelight keeper move NAME PLACE,pin=..."),
@@ -206,7 +210,7 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
     case CURLE_PEER_FAILED_VERIFICATION: return distrusted(n, curl, err);
     case CURLE_SSL_PINNEDPUBKEYNOTMATCH:
         return sl_fail(err, SL_E_REFUSED,
-                       _("the key of '%s' does not match the pinned key\n"
+                       _("the key of '%s' is not the pinned key, which was saved for this server\n"
                          "  ask the server's operator; only if it was renewed, the administrator "
                          "accepts it with the same address:\n"
                          "  safelight keeper move NAME PLACE,key-pin=..."),

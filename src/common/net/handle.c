@@ -149,8 +149,9 @@ static sl_rc judge_rules(struct sl_net *n, struct sl_err *err)
     struct sl_net_proxy p = { 0 };
 
     if ((rules->up_bytes_s != 0 || rules->down_bytes_s != 0) && rules->pace == NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("internal error: a speed limit was set without a counter"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("internal error: a network speed limit was set, but nothing counts the bytes sent"));
     if (n->trust.ca.len > SL_NET_CA_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("the certificates of a certificate authority must be at most %u bytes"),

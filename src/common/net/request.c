@@ -95,7 +95,9 @@ static sl_rc judge_request(struct sl_net *n, struct asking *a, struct sl_err *er
 
     SL_TRY(judge_url(n, a, err));
     if (!is_line(q->method) || q->method[0] == '\0' || strchr(q->method, ' ') != NULL)
-        return sl_fail(err, SL_E_USAGE, _("the HTTP request has no valid method"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("internal error: the HTTP request has no valid method, such as GET or PUT"));
     for (size_t i = 0; i < q->header_count; i++) {
         if (!is_line(q->headers[i]) || strchr(q->headers[i], ':') == NULL)
             return sl_fail(err, SL_E_USAGE,

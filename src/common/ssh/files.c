@@ -193,9 +193,10 @@ sl_rc sl_ssh_write_new(struct sl_ssh *s, const char *path, const struct sl_view 
         return write_failed(s, &w.worst, path, bytes, err);
     if (!w.looked || !w.attrs.has_bytes || w.attrs.bytes != bytes) {
         (void)sl_ssh_remove(s, path, NULL);
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("%llu bytes were sent, but the file on the server has %llu"),
-                       (unsigned long long)bytes, (unsigned long long)w.attrs.bytes);
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            _("the upload failed: %llu bytes were sent, but the file on the server has %llu"),
+            (unsigned long long)bytes, (unsigned long long)w.attrs.bytes);
     }
     if (mtime != NULL)
         *mtime = w.attrs.mtime;

@@ -165,7 +165,10 @@ sl_rc sl_ssh_known_key(struct sl_view known_hosts, const char *host, unsigned po
             return SL_OK;
         }
     }
-    return sl_fail(err, SL_E_MISSING, _("known_hosts has no key for '%s'"), host);
+    return sl_fail(err, SL_E_MISSING,
+                   _("the SSH file known_hosts has no key for the server '%s', so its identity "
+                     "cannot be checked"),
+                   host);
 }
 
 /* ---- before the handshake ---- */

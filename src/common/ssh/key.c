@@ -116,7 +116,9 @@ static sl_rc by_primes(struct sl_view private, struct sl_secret **ret, struct sl
     kept[1] = sftp_bytes(&c);
     kept[2] = sftp_bytes(&c);
     if (!rsa || c.spoilt)
-        return sl_fail(err, SL_E_USAGE, _("this is not an RSA key with two primes"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("this SSH key cannot be used: it is not an RSA key with two primes, the "
+                         "usual kind of RSA key"));
     return sl_rsa_keep(kept, ret, err);
 }
 

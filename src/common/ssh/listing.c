@@ -54,10 +54,10 @@ static sl_rc keep(struct listing *l, size_t folder, const struct sftp_name *n, s
     if (is_dots(n->name))
         return SL_OK;
     if (l->kept_count >= SL_SSH_NAMES_MAX)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("the folders on the server hold more than %u names, which is too many for a keeper"),
-            SL_SSH_NAMES_MAX);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the folders on the server hold more than %u names of files and folders, "
+                         "which is too many for a keeper"),
+                       SL_SSH_NAMES_MAX);
     SL_TRY(sl_grow(&l->kept, l->kept_count, &l->kept_room, sizeof(struct kept), err));
     struct kept *k = (struct kept *)l->kept + l->kept_count;
     *k = (struct kept){ folder, l->text.len, sl_ssh_stat_of(&n->attrs) };
@@ -81,7 +81,8 @@ static sl_rc keep_names(struct sl_ssh *s, struct listing *l, size_t folder, stru
             return sl_ssh_nonsense(s, err);
         if (!n.attrs.has_mode)
             return sl_fail(err, SL_E_BROKEN,
-                           _("the server lists file names without their file types"));
+                           _("this SFTP server cannot be used: it lists names without saying which "
+                             "are files and which are folders"));
         SL_TRY(keep(l, folder, &n, err));
     }
     return SL_OK;
@@ -134,7 +135,8 @@ sl_rc sl_ssh_list(struct sl_ssh *s, const char *const *paths, size_t count, sl_s
     AUTO_LISTING *l = NULL;
 
     if (count > SL_SSH_FOLDERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("cannot list more than %u folders at once"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("cannot list more than %u folders at once on an SFTP server"),
                        SL_SSH_FOLDERS_MAX);
     l = calloc(1, sizeof *l);
     if (l == NULL)

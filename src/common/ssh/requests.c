@@ -169,7 +169,7 @@ sl_rc sl_ssh_begin(struct sl_ssh *s, struct sl_err *err)
     struct sftp_answer a = { 0 };
 
     if (s->lost)
-        return sl_fail(err, SL_E_RETRY, _("the connection is no longer open"));
+        return sl_fail(err, SL_E_RETRY, _("the connection to the SFTP server is no longer open"));
     sl_net_watch_begin(s->dial);
     sl_ssh_moved(s); /* nobody was asked anything while it lay idle */
     while (s->unanswered > 0)

@@ -96,7 +96,8 @@ sl_rc sl_ssh_wait(struct sl_ssh *s, struct sl_err *err)
     if (s->os->ready(s->os->self, fd, to_write,
                      SL_SSH_TICK_MS < silence ? SL_SSH_TICK_MS : silence) < 0) {
         s->lost = true;
-        return sl_fail_errno(err, _("cannot wait for data on the connection"));
+        return sl_fail_errno(
+            err, _("a system error occurred while waiting for data from the SSH server"));
     }
     return SL_OK;
 }
@@ -108,9 +109,12 @@ sl_rc sl_ssh_lose(struct sl_ssh *s, struct sl_err *err)
 
     s->lost = true;
     if (is_flood(s))
-        return sl_fail(err, SL_E_BROKEN, _("the server keeps sending useless data"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the SSH server keeps sending data that Safelight did not ask for, so the "
+                         "connection was given up"));
     if (opening_is_late(s))
-        return sl_fail(err, SL_E_RETRY, _("the server did not open a session within %u seconds"),
+        return sl_fail(err, SL_E_RETRY,
+                       _("the SSH server did not open a session within %u seconds"),
                        SL_SSH_OPEN_MS / 1000);
     if (s->counted.in_bytes > 0 && ssh_get_serverbanner(s->session) == NULL)
         return sl_fail(err, SL_E_BROKEN, _("the server at this address is not an SSH server"));

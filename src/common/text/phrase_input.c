@@ -143,7 +143,9 @@ sl_rc sl_typed_words(struct sl_view text, size_t most, struct sl_typed_word *ret
         return SL_OK;
     utf8proc_ssize_t points = utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, NULL, 0, how);
     if (points < 0)
-        return sl_fail(err, SL_E_USAGE, _("cannot read the text: it is not valid UTF-8"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("cannot read the recovery phrase: the text that you entered is not valid UTF-8"));
     if (points == 0)
         return SL_OK;
     SL_TRY(sl_secret_blank((size_t)points * sizeof(utf8proc_int32_t), &room, err));

@@ -76,7 +76,8 @@ static void doctype(void *who, const xmlChar *name, const xmlChar *public_id, co
 
     (void)name, (void)public_id, (void)system;
     if (r->rc == SL_OK)
-        stop(r, sl_fail(r->err, SL_E_BROKEN, _("XML with a DOCTYPE is not accepted")));
+        stop(r, sl_fail(r->err, SL_E_BROKEN,
+                        _("an XML file with a DOCTYPE declaration is not accepted, for security")));
 }
 
 static const char *words(const xmlChar *text)
@@ -135,7 +136,8 @@ static void element_begins(void *who, const xmlChar *name, const xmlChar *prefix
     r->spaces += (unsigned)space_count;
     if (r->spaces > SL_XML_SPACES_MAX || (unsigned)attribute_count > SL_XML_ATTRIBUTES_MAX) {
         stop(r, sl_fail(r->err, SL_E_BROKEN,
-                        _("XML has over %u attributes in one element, or over %u namespaces"),
+                        _("the XML file is too complex: over %u attributes in one element, or over "
+                          "%u namespaces"),
                         SL_XML_ATTRIBUTES_MAX, SL_XML_SPACES_MAX));
         return;
     }
@@ -277,7 +279,7 @@ static sl_rc parse(struct sl_xml_reader *r, const char *at, size_t len, bool las
     bool whole = bad == 0 && r->parser->wellFormed != 0 && r->parser->nsWellFormed != 0;
     if (!whole || (last && r->depth != 0))
         return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
-                               r->why[0] != '\0' ? r->why : _("it ends too early"));
+                               r->why[0] != '\0' ? r->why : _("the file ends too early"));
     return SL_OK;
 }
 
@@ -336,7 +338,7 @@ sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err)
     assert(r->rc == SL_OK);
     if (r->decoder != NULL && !sl_xml_decoder_done(r->decoder))
         return r->rc = sl_fail(err, SL_E_BROKEN, _("invalid or incomplete XML: %s"),
-                               _("it ends too early"));
+                               _("the file ends too early"));
     if (r->bytes == 0)
         return sl_fail(err, SL_E_BROKEN, _("expected XML, but the input is empty"));
     return parse(r, NULL, 0, true, err);

@@ -217,26 +217,29 @@ static void remark_clips(const struct sl_maker *m, struct sl_maker_report *r)
     struct list gaps = { 0 }, parts = { 0 }, bare = { 0 }, empty = { 0 };
 
     if (listed(m, list_gaps, &gaps) != NULL)
-        remark(r, _("clip numbers are missing: %s; removed in the camera, or on another card"),
+        remark(r,
+               _("clip numbers are missing: %s; these clips were deleted in the camera, or are on "
+                 "another card"),
                gaps.text);
     if (listed(m, list_lacking_parts, &parts) != NULL)
         remark(r,
-               _("parts of clips in several files are missing: %s; look for them on the card's "
-                 "neighbours"),
+               _("some clips are split over several files, and files are missing from: %s; look on "
+                 "the previous and next cards"),
                parts.text);
 
     /* Descriptions: clips without one are named by their numbers, or else counted. */
     if (listed(m, list_without_sidecar, &bare) != NULL)
         remark(r,
-               _("the description (M01.XML) is missing beside: %s; editing programs may want it"),
+               _("the metadata file (M01.XML) is missing beside these clips: %s; editing programs "
+                 "may need it"),
                bare.text);
     for (size_t row = 0; row < sl_maker_count; row++)
         if (sl_makers[row].sidecar_counted && m->plain[row] > m->sides[row])
             remark(r,
-                   N_("%" PRIu64 " of %" PRIu64 " clips has no description (%s); editing programs "
-                      "may want it",
-                      "%" PRIu64 " of %" PRIu64 " clips have no description (%s); editing programs "
-                      "may want it",
+                   N_("%" PRIu64 " of %" PRIu64
+                      " clips has no description file (%s); editing programs may need that file",
+                      "%" PRIu64 " of %" PRIu64
+                      " clips have no description file (%s); editing programs may need those files",
                       m->plain[row] - m->sides[row]),
                    m->plain[row] - m->sides[row], m->plain[row], sl_makers[row].sidecar[0]);
 
@@ -257,7 +260,9 @@ static void remark_clips(const struct sl_maker *m, struct sl_maker_report *r)
                m->empty_count, empty.count > 0 ? ": " : "", empty.text);
 
     if (m->series_left)
-        remark(r, _("the card has more than %u reels: gaps were looked for in the first only"),
+        remark(r,
+               _("the card has more than %u reels (series of clips): missing clip numbers were "
+                 "looked for only up to that limit"),
                SL_MAKER_SERIES_MAX);
 }
 
@@ -267,32 +272,34 @@ static void remark_names(const struct sl_maker *m, struct sl_maker_report *r)
 {
     if (m->names_xml > 0)
         remark(r,
-               N_("%" PRIu64 " name cannot be written in XML: it is kept as it is, and an ASC MHL "
-                  "will not list it",
-                  "%" PRIu64 " names cannot be written in XML: they are kept as they are, and an "
-                  "ASC MHL will not list them",
+               N_("%" PRIu64 " file name cannot be written in XML: it is kept as it is, but "
+                  "checksum manifests (ASC MHL) will not list it",
+                  "%" PRIu64 " file names cannot be written in XML: they are kept as they are, but "
+                  "checksum manifests (ASC MHL) will not list them",
                   m->names_xml),
                m->names_xml);
     if (m->names_windows > 0)
-        remark(r,
-               N_("%" PRIu64 " name cannot stand on Windows: restore it to a disk of Linux or "
-                  "macOS",
-                  "%" PRIu64 " names cannot stand on Windows: restore them to a disk of Linux or "
-                  "macOS",
-                  m->names_windows),
-               m->names_windows);
+        remark(
+            r,
+            N_("%" PRIu64
+               " file name is not allowed on Windows: restore that file to a Linux or macOS disk",
+               "%" PRIu64 " file names are not allowed on Windows: restore those files to a Linux "
+               "or macOS disk",
+               m->names_windows),
+            m->names_windows);
     if (m->names_case > 0)
         remark(r,
-               N_("%" PRIu64 " name differs from another by case only: restore to a disk that "
-                  "tells them apart (not exFAT, Windows, macOS)",
-                  "%" PRIu64 " names differ from others by case only: restore to a disk that tells "
-                  "them apart (not exFAT, Windows, macOS)",
+               N_("%" PRIu64 " file name differs from another by case only: restore to a disk that "
+                  "distinguishes upper and lower case (not exFAT, Windows, macOS)",
+                  "%" PRIu64 " file names differ from others by case only: restore to a disk that "
+                  "distinguishes upper and lower case (not exFAT, Windows, macOS)",
                   m->names_case),
                m->names_case);
     if (m->names_left > 0)
         remark(r,
-               _("%" PRIu64 " names were not compared by case: there are too many, or this machine "
-                 "lacks the locale C.UTF-8"),
+               _("%" PRIu64
+                 " file names were not compared by case (to find pairs such as A.MOV and "
+                 "a.mov): there are too many, or this machine lacks the locale C.UTF-8"),
                m->names_left);
 }
 

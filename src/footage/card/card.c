@@ -65,7 +65,7 @@ sl_rc sl_card_trouble(struct sl_view path, struct sl_err *err)
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
-    case ESTALE: return sl_card_changed(path, _("it has disappeared"), err);
+    case ESTALE: return sl_card_changed(path, _("the file or folder has disappeared"), err);
     case EXDEV:
         return sl_fail(err, SL_E_SYSTEM,
                        _("cannot read '%s' on the card: another file system is mounted over it\n"
@@ -186,11 +186,11 @@ sl_rc sl_card_still_same(struct sl_card *card, int fd, struct sl_view path,
             return sl_card_trouble(path, err);
     struct sl_card_stamp now = sl_card_stamp_of(card, &st);
     if (!S_ISREG(st.st_mode))
-        return sl_card_changed(path, _("it is not a file any more"), err);
+        return sl_card_changed(path, _("the path is not a file any more"), err);
     if (now.size != stamp->size)
-        return sl_card_changed(path, _("its size is different"), err);
+        return sl_card_changed(path, _("the file's size is different"), err);
     if (now.mtime_s != stamp->mtime_s || now.mtime_ns != stamp->mtime_ns)
-        return sl_card_changed(path, _("its modification time is different"), err);
+        return sl_card_changed(path, _("the file's modification time is different"), err);
     return SL_OK;
 }
 
@@ -300,6 +300,7 @@ const char *sl_card_remark(const struct sl_card *card)
 {
     if (!atomic_load(&card->atime_may_move))
         return NULL;
-    return _("access times on the card may change, because its files belong to another user\n"
+    return _("the last-read dates (access times) of the card's files may change, because the files "
+             "belong to another user\n"
              "  to preserve them, mount the card read-only");
 }

@@ -78,7 +78,7 @@ static sl_rc sample(struct sl_card *card, int fd, const struct large *file, uint
     if (got < 0)
         return sl_card_trouble(path, err);
     if ((size_t)got != bytes)
-        return sl_card_changed(path, _("it is shorter than expected"), err);
+        return sl_card_changed(path, _("the file is shorter than expected"), err);
     sl_card_note_good(card, path, at);
     SL_TRY(put_le(to, path.len, 4, err));
     SL_TRY(sl_buf_put(to, path, err));

@@ -179,7 +179,7 @@ sl_rc sl_reading_next(struct sl_reading *r, const struct iovec *to, int count, s
         if (n < 0)
             return sl_card_trouble(path_of(r), err);
         if (n == 0)
-            return sl_card_changed(path_of(r), _("it is shorter than expected"), err);
+            return sl_card_changed(path_of(r), _("the file is shorter than expected"), err);
         r->at += (uint64_t)n;
         done += (size_t)n;
     }
@@ -193,7 +193,8 @@ sl_rc sl_reading_skip(struct sl_reading *r, uint64_t to, struct sl_err *err)
 {
     if (to > r->stamp.size)
         return sl_fail(err, SL_E_USAGE,
-                       _("a file on the card is shorter than the data already sent from it"));
+                       _("cannot continue the offload: a file on the card is shorter than the data "
+                         "already sent from it"));
     r->at = to;
     return SL_OK;
 }

@@ -91,8 +91,9 @@ static sl_rc open_file(struct sl_second *s, struct sl_view path, const struct sl
                        struct sl_err *err)
 {
     if (path.len > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a path is %zu bytes long, more than %u"), path.len,
-                       SL_PATH_MAX);
+        return sl_fail(err, SL_E_USAGE,
+                       _("a file's path on the card is too long: %zu bytes, more than %u"),
+                       path.len, SL_PATH_MAX);
     sl_fd_clear(&s->file);
     s->filled = 0;
     s->stamp = *stamp;
@@ -210,7 +211,8 @@ sl_rc sl_second_read(struct sl_second *s, struct sl_view path, const struct sl_c
     char shown[SL_CARD_SHOWN_BYTES];
 
     if (len == 0 || at > stamp->size || len > stamp->size - at)
-        return sl_fail(err, SL_E_USAGE, _("the requested range is outside the file '%s'"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("cannot read the file '%s': the requested part goes beyond its end"),
                        sl_card_shown(path, shown));
     if (!is_open(s, path, stamp))
         SL_TRY(open_file(s, path, stamp, err));
@@ -218,7 +220,7 @@ sl_rc sl_second_read(struct sl_second *s, struct sl_view path, const struct sl_c
         SL_TRY(fill(s, at, len, err));
     size_t before = (size_t)(at - s->from);
     if (s->filled <= before)
-        return sl_card_changed(path, _("it is shorter than expected"), err);
+        return sl_card_changed(path, _("the file is shorter than expected"), err);
     size_t ready = s->filled - before < len ? s->filled - before : (size_t)len;
     if (at + ready == stamp->size)
         SL_TRY(sl_card_still_same(s->card, s->file.fd, path, stamp, err));

@@ -30,12 +30,13 @@ const char *sl_card_type_words(enum sl_card_type type)
     case SL_CARD_DEVICE: return _("a device");
     case SL_CARD_MOUNT: return _("another file system mounted there");
     case SL_CARD_CLOSED: return _("a folder that you have no permission to read");
-    case SL_CARD_LEFT: return _("you excluded it");
+    case SL_CARD_LEFT: return _("you excluded this file or folder");
     case SL_CARD_SYSTEM:
-        return _(
-            "kept by an operating system for its own use, and you have no permission to read it");
-    case SL_CARD_UNREAD: return _("it cannot be read from the card");
-    case SL_CARD_FILLER: return _("a file of zeros, left from overwriting this card");
+        return _("kept by an operating system for its own use: you have no permission to read this "
+                 "file or folder");
+    case SL_CARD_UNREAD: return _("this file or folder cannot be read from the card");
+    case SL_CARD_FILLER:
+        return _("a file of zeros, left from an interrupted attempt to overwrite this card");
     }
     return "?";
 }

@@ -15,7 +15,7 @@ sl_rc media_read_range(const struct sl_os *os, int file, uint64_t at, uint64_t b
         size_t want = bytes < sizeof piece ? (size_t)bytes : sizeof piece;
         ssize_t got = sl_os_pread_all(os, file, piece, want, (off_t)at);
         if (got < 0)
-            return sl_fail_errno(err, _("it cannot be read"));
+            return sl_fail_errno(err, _("the file cannot be read"));
         if (got == 0)
             break;
         SL_TRY(sl_buf_put(ret, (struct sl_view){ piece, (size_t)got }, err));

@@ -31,7 +31,8 @@ enum { /* what a `tfhd` or a `trun` has */
 
 sl_rc mp4_broken(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("ffmpeg's output is not a valid MP4"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("converting the video failed: ffmpeg's output is not a valid MP4 file"));
 }
 
 /* ---- boxes ---- */

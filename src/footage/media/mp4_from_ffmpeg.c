@@ -64,7 +64,8 @@ static sl_rc move(struct making *c, bool *over, struct sl_err *err)
         ready = os->ready(os->self, c->ffmpeg.is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > QUIET_MS)
-            return sl_fail(err, SL_E_BROKEN, _("ffmpeg has stopped making progress with it"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("ffmpeg has stopped making progress with this file"));
     }
     ssize_t got = os->read(os->self, c->ffmpeg.is.out, piece, sizeof piece);
     if (got < 0)
@@ -72,7 +73,8 @@ static sl_rc move(struct making *c, bool *over, struct sl_err *err)
     *over = got == 0;
     c->bytes += (uint64_t)got;
     if (c->bytes > c->how->most)
-        return sl_fail(err, SL_E_BROKEN, _("its copy is larger than the size limit"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the converted copy of this file is larger than the size limit"));
     const struct sl_view here = { piece, (size_t)got };
     sl_rc rc = sl_mp4_put(c->mp4, here, err);
     if (rc == SL_OK && got > 0)
@@ -94,9 +96,11 @@ static sl_rc end(struct making *c, struct sl_err *err)
     uint8_t patch[SL_MP4_PATCH];
 
     if (sl_child_wait(&c->ffmpeg, QUIET_MS) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read all of it"));
+        return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read all of this file"));
     if (!has_all(look, sl_mp4_frames(c->mp4)))
-        return sl_fail(err, SL_E_BROKEN, _("it has %llu frames, but the copy has %llu"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the converted video is incomplete or wrong: the original has %llu "
+                         "frames, but the copy has %llu"),
                        (unsigned long long)look->frames, (unsigned long long)sl_mp4_frames(c->mp4));
     SL_TRY(sl_mp4_end(c->mp4, patch, &index, err));
     size_t front = (size_t)sl_mp4_front(c->mp4);

@@ -243,7 +243,7 @@ sl_rc sl_mp4_end(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH], struct sl_buf *r
         m->reach > m->at)
         return mp4_broken(err);
     if (all > UINT32_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("its copy is larger than 4 GB"));
+        return sl_fail(err, SL_E_BROKEN, _("the converted copy of this file is larger than 4 GB"));
     for (size_t i = 0; i < m->track_count; i++) {
         uint32_t length = length_of(&m->tracks[i], w.scale);
         w.longest = length > w.longest ? length : w.longest;

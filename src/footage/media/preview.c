@@ -96,7 +96,7 @@ static bool is_one_scan(struct sl_cur c)
 
 static sl_rc no_picture(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("ffmpeg did not produce a valid thumbnail of it"));
+    return sl_fail(err, SL_E_BROKEN, _("ffmpeg did not produce a valid thumbnail of this clip"));
 }
 
 sl_rc sl_still_read(struct sl_view jpeg, struct sl_buf *ret, struct sl_err *err)

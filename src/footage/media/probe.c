@@ -176,7 +176,7 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, str
         int ready = os->ready(os->self, child->is.out, false, LOOK_MS);
         quiet += LOOK_MS;
         if (ready < 0 || quiet > WAIT_MS)
-            return sl_fail(err, SL_E_BROKEN, _("reading it takes too long"));
+            return sl_fail(err, SL_E_BROKEN, _("reading this media file takes too long"));
         if (ready == 0)
             continue;
         got = os->read(os->self, child->is.out, piece, sizeof piece);
@@ -185,7 +185,7 @@ sl_rc media_collect(const struct sl_os *os, const struct sl_reporter *voice, str
     }
     return sl_child_wait(child, END_MS) == 0
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
+               : sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read this file"));
 }
 
 sl_rc media_ask(const struct sl_os *os, const struct sl_reporter *voice, const char *program,

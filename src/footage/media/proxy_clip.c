@@ -37,7 +37,8 @@ sl_rc sl_media_copy(const struct sl_os *os, const struct sl_reporter *voice, int
     size_t count = sizeof FILM / sizeof *FILM;
 
     if (!look->film)
-        return sl_fail(err, SL_E_BROKEN, _("ffmpeg finds no video in it that it can decode"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("ffmpeg finds no video in this file that it can decode"));
     memcpy(args, FILM, sizeof FILM);
     if (look->timecode[0] != '\0') {
         args[count++] = "-timecode";

@@ -139,7 +139,7 @@ static sl_rc copy_picture(const struct sl_os *os, const struct sl_reporter *voic
     SL_TRY(heic ? scrub_copy_heic(os, voice, file, w.at, &copy, err)
                 : media_ask(os, voice, "ffmpeg", file, w.at, &copy, err));
     if (copy.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read it"));
+        return sl_fail(err, SL_E_BROKEN, _("ffmpeg cannot read this file"));
     return to->put(to->who, sl_buf_view(&copy), err);
 }
 

@@ -62,7 +62,7 @@ sl_rc scrub_look_at_heic(const struct sl_os *os, const struct sl_reporter *voice
         return SL_OK;
     }
     (void)snprintf(ret->decoded, sizeof ret->decoded, SL_CAGE_SCRATCH "/image-%u.png", primary);
-    scrub_note(ret, _("it contains %u images, and only the primary one is copied"), images);
+    scrub_note(ret, _("the file contains %u images, and only the primary one is copied"), images);
     return SL_OK;
 }
 

@@ -65,19 +65,20 @@ static bool has_picture_header(struct sl_view in)
 
 static sl_rc refuse_raw(struct sl_err *err)
 {
-    return sl_fail(
-        err, SL_E_USAGE,
-        _("AVIF and raw pictures cannot be scrubbed. Save it as a JPEG, and scrub that"));
+    return sl_fail(err, SL_E_USAGE,
+                   _("Safelight cannot remove metadata from AVIF and raw pictures. Save the "
+                     "picture as a JPEG, and use the JPEG instead"));
 }
 
 static sl_rc refuse_others(struct sl_view head, struct sl_err *err)
 {
     if (head.len == 0)
-        return sl_fail(err, SL_E_USAGE, _("it is empty"));
+        return sl_fail(err, SL_E_USAGE, _("the file is empty"));
     if (memmem(head.at, head.len, "%PDF-", 5) != NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a PDF can contain hidden data. Convert its pages to pictures, and scrub "
-                         "those: pdftoppm -r 150 -png FILE page"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("a PDF can contain hidden data that Safelight cannot remove. Convert its pages to "
+              "pictures, and use those instead: pdftoppm -r 150 -png FILE page"));
     if (is_office(head))
         return sl_fail(
             err, SL_E_USAGE,
@@ -99,14 +100,13 @@ static sl_rc read_picture_header(const struct sl_os *os, int file, struct sl_med
     if (h.raw)
         return refuse_raw(err);
     if (h.pages)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("it has several pages. Split it (apt install libtiff-tools), and scrub the "
-              "pages: tiffsplit FILE page"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the file has several pages. Split it (apt install libtiff-tools), and "
+                         "remove the metadata from each page instead: tiffsplit FILE page"));
     if (h.animated)
         return sl_fail(err, SL_E_BROKEN,
-                       _("it is an animation. Save it as an MP4, or one frame as a PNG, and scrub "
-                         "that"));
+                       _("the picture is an animation. Save it as an MP4, or one frame as a PNG, "
+                         "and remove the metadata from that file instead"));
     plan->orientation = h.orientation;
     return SL_OK;
 }
@@ -129,8 +129,9 @@ static bool is_still(const char *format, struct sl_media_scrub *plan)
 static sl_rc cannot_hide(struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("it hides content with an edit list, a crop or transparency that Safelight "
-                     "cannot apply. Export it again from an editing program, and scrub that"));
+                   _("the file has hidden content (cut by an edit list, cropped, or under "
+                     "transparency) that Safelight cannot remove. Export it again from an editing "
+                     "program, and use the exported file instead"));
 }
 
 /* FFmpeg applies the edit list of an ordinary MP4 only. */
@@ -258,7 +259,8 @@ static sl_rc plan_film(const struct sl_os *os, const struct sl_reporter *voice, 
     (void)snprintf(stream, sizeof stream, "%u", s->index);
     SL_TRY(media_look_at(os, voice, file, stream, &plan->look, err));
     if (!plan->look.film)
-        return sl_fail(err, SL_E_BROKEN, _("ffmpeg finds no video in it that it can decode"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("ffmpeg finds no video in this file that it can decode"));
     plan->kind = SL_MEDIA_FILM;
     plan->picture_stream = s->index;
     SL_TRY(plan_crop(s, &plan->crop, err));
@@ -276,7 +278,7 @@ static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *voice
     SL_TRY(scrub_choose_track(all, false, choice.picture, &picture, plan, err));
     SL_TRY(scrub_choose_track(all, true, choice.sound, &sound, plan, err));
     if (picture == NULL && sound == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("it contains no picture or sound"));
+        return sl_fail(err, SL_E_BROKEN, _("the file contains no picture or sound"));
     if (all->ordered_chapters || has_ignored_edit(all, picture) || has_ignored_edit(all, sound))
         return cannot_hide(err);
     plan->kind = SL_MEDIA_SOUND;
@@ -292,7 +294,7 @@ static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *voice
     for (size_t i = 0; i < all->count; i++)
         cover |= all->at[i].cover;
     if (cover)
-        scrub_note(plan, "%s", _("its cover picture is not copied"));
+        scrub_note(plan, "%s", _("the file's cover picture is not copied"));
     return SL_OK;
 }
 
@@ -318,7 +320,8 @@ sl_rc sl_media_scrub_look(const struct sl_os *os, const struct sl_reporter *voic
     }
     bool still = plan.kind == SL_MEDIA_PHOTO || plan.kind == SL_MEDIA_DRAWING;
     if (still && choice.picture > 1)
-        return sl_fail(err, SL_E_USAGE, _("it is a still picture: leave out --picture"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the file is a still picture, not a video: leave out --picture"));
     *ret = plan;
     return SL_OK;
 }

@@ -137,8 +137,8 @@ static bool join_headers(const struct media_headers *h, bool by_id, struct scrub
 static sl_rc unreadable(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
-                   _("it is not a picture, video or sound file that Safelight can read completely; "
-                     "try saving it as JPEG, PNG, MP4 or WAV"));
+                   _("this is not a picture, video or sound file that Safelight can read "
+                     "completely; try saving it as JPEG, PNG, MP4 or WAV"));
 }
 
 sl_rc scrub_list_streams(const struct sl_os *os, const struct sl_reporter *voice, int file,

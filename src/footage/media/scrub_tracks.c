@@ -72,17 +72,18 @@ sl_rc scrub_choose_track(const struct scrub_streams *all, bool sound, unsigned w
     if (wanted == SL_MEDIA_NO_TRACK || (wanted == 0 && t.count == 0))
         return SL_OK;
     if (wanted > t.count)
-        return sl_fail(err, SL_E_USAGE, _("it has no track for %s %u; tracks of that kind: %u"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the file has no track for %s %u; the number of such tracks in it is %u"),
                        t.option, wanted, t.count);
     unsigned number = wanted > 0 ? wanted : played(&t, all->matroska);
     describe(&t, list);
     if (number == 0)
         return sl_fail(err, SL_E_USAGE,
                        sound
-                           ? _("it is unclear which sound track to copy. Listen, then choose with "
-                               "scrub --sound NUMBER or --sound none: %s")
-                           : _("it is unclear which picture track to copy. Watch, then choose "
-                               "with scrub --picture NUMBER or --picture none: %s"),
+                           ? _("it is unclear which sound track to copy. Listen, then choose one: "
+                               "safelight scrub --sound NUMBER (or none). The tracks are: %s")
+                           : _("it is unclear which picture track to copy. Watch, then choose one: "
+                               "safelight scrub --picture NUMBER (or none). The tracks are: %s"),
                        list);
     *ret = t.at[number - 1];
     if (t.count > 1 || (*ret)->header.off)

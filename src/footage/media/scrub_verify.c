@@ -20,7 +20,8 @@
 static sl_rc too_much(struct sl_err *err)
 {
     return sl_fail(err, SL_E_BROKEN,
-                   _("its copy contained more than picture and sound, and was deleted"));
+                   _("the file's copy was deleted, because it still contained data other than "
+                     "picture and sound, which could be metadata"));
 }
 
 /* ---- its parts ---- */
@@ -34,7 +35,7 @@ static sl_rc read_part(const struct sl_os *os, int copy, uint64_t at, uint64_t b
         size_t want = bytes < sizeof piece ? (size_t)bytes : sizeof piece;
         ssize_t got = sl_os_pread_all(os, copy, piece, want, (off_t)at);
         if (got < 0)
-            return sl_fail_errno(err, _("its copy cannot be read"));
+            return sl_fail_errno(err, _("the file's copy cannot be read"));
         if ((size_t)got < want)
             return too_much(err);
         SL_TRY(sl_buf_put(ret, (struct sl_view){ piece, want }, err));
@@ -75,7 +76,7 @@ static sl_rc judge_parts(const struct sl_os *os, int copy, enum sl_media_kind ki
     struct stat st;
 
     if (os->fstat(os->self, copy, &st) != 0)
-        return sl_fail_errno(err, _("its copy cannot be read"));
+        return sl_fail_errno(err, _("the file's copy cannot be read"));
     if (kind == SL_MEDIA_FILM || kind == SL_MEDIA_SOUND)
         return judge_mp4(os, copy, (uint64_t)st.st_size, err);
     SL_TRY(read_part(os, copy, 0, (uint64_t)st.st_size, &picture, err));

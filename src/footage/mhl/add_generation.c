@@ -73,8 +73,10 @@ static void drop(struct sl_mhl_extend *e, size_t index, const char *why)
         if (o->writer == NULL && i != index)
             continue;
         clear(o);
-        e->how.not_written(e->how.who, root_of(o),
-                           i == index ? why : _("a history inside it could not be extended"));
+        e->how.not_written(
+            e->how.who, root_of(o),
+            i == index ? why
+                       : _("the checksum manifests (MHL) of a subfolder could not be updated"));
     }
 }
 
@@ -105,14 +107,16 @@ static sl_rc begin(struct sl_mhl_extend *e, struct one *o, struct sl_err *err)
     char name[SL_NAME_MAX + 1];
 
     if (!o->of->whole || !o->of->chained)
-        return sl_fail(err, SL_E_BROKEN, _("it is damaged"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the folder's earlier checksum manifests (MHL) are damaged"));
     for (size_t i = 0; i < was->count; i++)
         SL_TRY(sl_mhl_chain_add(&o->chain, &was->links[i], err));
     uint32_t number = was->count > 0 ? was->links[was->count - 1].number + 1 : 1;
     SL_TRY(sl_mhl_manifest_name(number, folder_name(was), how.now_s, name, err));
     folder.fd = sl_card_reach(e->how.card, root_of(o), O_DIRECTORY);
     if (folder.fd < 0)
-        return sl_fail_errno(err, _("its folder cannot be opened"));
+        return sl_fail_errno(err,
+                             _("the folder with the checksum manifests (MHL) cannot be opened"));
     SL_TRY(sl_mhl_store_new(e->how.os, folder.fd, name, &o->store, err));
     struct sl_mhl_sink sink = sl_mhl_store_sink(o->store);
     how.transfer = false;
@@ -149,7 +153,8 @@ static void end_deepest(struct sl_mhl_extend *e)
 
     if (o->writer != NULL && o->of->folders_differ && !e->how.accept_folders)
         drop(e, e->count - 1,
-             _("its folders differ from the manifest, and a new generation would hide that\n"
+             _("the folders differ from their checksum manifest, and writing a new manifest would "
+               "hide the difference\n"
                "  to write it anyway, use --accept-folders"));
     if (o->writer != NULL) {
         sl_rc rc = sl_mhl_writer_end(o->writer, &roots, &err);

@@ -61,7 +61,8 @@ static sl_rc record(void *who, const struct sl_mhl_record *r, struct sl_err *err
     if (!s->at_home)
         SL_TRY(is_there(s, here, sl_buf_view(&one), &s->at_home, err));
     if (s->at_home)
-        return sl_fail(err, SL_E_CANCELLED, _("enough records were read"));
+        return sl_fail(err, SL_E_CANCELLED,
+                       _("stopped reading the checksum manifest (MHL): enough records were read"));
     /* Without a hash nothing tells a clip from a proxy of its name in another folder. */
     if (s->count == SAMPLES_MOST || r->digests.have == 0)
         return SL_OK;

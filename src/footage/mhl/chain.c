@@ -32,8 +32,10 @@ sl_rc sl_mhl_chain_add(struct sl_mhl_chain *c, const struct sl_mhl_link *link, s
     void *at = c->links;
 
     if (c->count == SL_MHL_GENERATIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("it has more than %u generations"),
-                       SL_MHL_GENERATIONS_MAX);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("this folder has more than %u checksum manifests (MHL), which is too many"),
+            SL_MHL_GENERATIONS_MAX);
     SL_TRY(sl_grow(&at, c->count, &c->room, sizeof *c->links, err));
     c->links = at;
     c->links[c->count++] = *link;
@@ -48,7 +50,9 @@ static sl_rc begins(void *who, const char *space, const char *name, unsigned dep
     uint64_t number = 0;
 
     if (depth == 1 && (strcmp(space, DIRECTORY) != 0 || strcmp(name, "ascmhldirectory") != 0))
-        return sl_fail(err, SL_E_BROKEN, _("it is not an ASC MHL 2.0 chain file"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the file is not a valid index of checksum manifests (ASC MHL 2.0 chain file)"));
     if (depth != 2 || strcmp(name, "hashlist") != 0)
         return SL_OK;
     r->has_path = r->has_hash = false;
@@ -93,7 +97,9 @@ static sl_rc ends(void *who, const char *space, const char *name, unsigned depth
         hash_ends(r, name, text);
     } else if (depth == 2 && strcmp(name, "hashlist") == 0) {
         if (!r->has_number || !r->has_path || !r->has_hash)
-            return sl_fail(err, SL_E_BROKEN, _("generation %zu has no number, name or hash"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the index of checksum manifests (MHL) is damaged: manifest %zu has "
+                             "no number, name or hash"),
                            r->chain.count + 1);
         return sl_mhl_chain_add(&r->chain, &r->link, err);
     }

@@ -162,7 +162,7 @@ static sl_rc tell_unseen(struct sl_mhl_check *c, struct sl_mhl_history *h, struc
             continue;
         if (!lacks && closed)
             SL_TRY(sl_mhl_tell(&c->teller, SL_MHL_UNCOMPARED, sl_buf_view(&path),
-                               _("its folder cannot be read"), err));
+                               _("the file's folder cannot be read"), err));
         else if (!lacks && b == &h->book)
             SL_TRY(tell_missing(c, b, &e, sl_buf_view(&path), err));
         else if (!lacks)
@@ -326,11 +326,11 @@ static struct word compare(const struct sl_mhl_book *b, const struct sl_mhl_entr
     else if (w.how.same)
         w.said = SL_MHL_SAYS_AGREES;
     else if (e->have != 0)
-        w.why = _("it cannot be read");
+        w.why = _("the file cannot be read");
     else if (e->unread)
-        w.why = _("none of its checksums is in a supported format");
+        w.why = _("none of the file's checksums is in a supported format");
     else if (e->failed)
-        w.why = _("its checksums are recorded as failed");
+        w.why = _("the manifest (MHL) records that this file failed an earlier checksum check");
     else
         w.said = e->exists ? SL_MHL_SAYS_EXISTS : SL_MHL_SAYS_UNHASHED;
     return w;
@@ -355,7 +355,8 @@ static sl_rc tell_altered(struct sl_mhl_check *c, const struct sl_mhl_compared *
 
     (void)sl_plain(sl_view_of(how->list), list, sizeof list);
     if (how->kind == SL_HASH_COUNT)
-        (void)snprintf(text, sizeof text, _("the size differs from '%s'"), list);
+        (void)snprintf(text, sizeof text,
+                       _("the file's size differs from the checksum manifest '%s'"), list);
     else
         (void)snprintf(text, sizeof text, _("%s in '%s'"),
                        sl_hash_name((enum sl_trade_hash)how->kind), list);

@@ -117,7 +117,8 @@ sl_rc sl_mhl_places_note(struct sl_mhl_places *p, const struct sl_card_item *ite
     one.root = p->bytes.len; /* the root begins the path */
     one.root_bytes = (uint32_t)above.len;
     if (path.len > p->bytes.limit - p->bytes.len)
-        return sl_fail(err, SL_E_USAGE, _("there are too many checksum manifests (MHL) here"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("this folder has too many checksum manifests (MHL) to check at once"));
     SL_TRY(sl_buf_put(&p->bytes, path, err));
     SL_TRY(sl_grow(&at, p->count, &p->room, sizeof *p->at, err));
     p->at = at;
@@ -211,24 +212,31 @@ size_t sl_mhl_places_of(const struct sl_mhl_places *p, struct sl_view root,
 const char *sl_mhl_finding_words(enum sl_mhl_finding what)
 {
     switch (what) {
-    case SL_MHL_ALTERED: return _("it differs from the manifest");
-    case SL_MHL_MISSING: return _("it is listed, but missing");
-    case SL_MHL_MOVED: return _("it was moved or renamed");
-    case SL_MHL_NEW: return _("it is not in any checksum manifest");
-    case SL_MHL_UNCOMPARED: return _("it is listed, but could not be compared");
-    case SL_MHL_UNHASHED: return _("it is listed without a checksum to compare with");
-    case SL_MHL_FOLDER_ALTERED: return _("the folder's content differs from the manifest");
-    case SL_MHL_CHAIN_MISSING: return _("the history has no chain file");
-    case SL_MHL_CHAIN_BROKEN: return _("the chain file cannot be read");
-    case SL_MHL_CHAIN_GAP: return _("the chain skips a generation");
-    case SL_MHL_CHAIN_TWICE: return _("the chain lists a generation twice");
+    case SL_MHL_ALTERED: return _("the file differs from the manifest");
+    case SL_MHL_MISSING: return _("the file is listed, but missing");
+    case SL_MHL_MOVED: return _("the file was moved or renamed");
+    case SL_MHL_NEW: return _("the file is not in any checksum manifest");
+    case SL_MHL_UNCOMPARED:
+        return _("the file is listed in a checksum manifest, but could not be compared with its "
+                 "checksum");
+    case SL_MHL_UNHASHED:
+        return _("the file is listed in a manifest (MHL), but without a checksum to compare with");
+    case SL_MHL_FOLDER_ALTERED: return _("the folder's content differs from the checksum manifest");
+    case SL_MHL_CHAIN_MISSING:
+        return _("the checksum history has no chain file (index of manifests)");
+    case SL_MHL_CHAIN_BROKEN:
+        return _("the chain file (index of checksum manifests) cannot be read");
+    case SL_MHL_CHAIN_GAP: return _("the index of checksum manifests skips a manifest");
+    case SL_MHL_CHAIN_TWICE: return _("the index of checksum manifests lists a manifest twice");
     case SL_MHL_CHAIN_SHORT:
-        return _("an earlier generation was removed from the chain, or replaced");
-    case SL_MHL_MANIFEST_MISSING: return _("the manifest is missing");
-    case SL_MHL_MANIFEST_CHANGED: return _("the manifest was changed after it was written");
-    case SL_MHL_MANIFEST_UNCHAINED: return _("this manifest is not listed in the chain");
-    case SL_MHL_MANIFEST_BROKEN: return _("the manifest cannot be read");
-    case SL_MHL_PATH_UNSAFE: return _("it lists a path outside its folder");
+        return _("an earlier checksum manifest was removed from the index, or replaced");
+    case SL_MHL_MANIFEST_MISSING: return _("the checksum manifest is missing");
+    case SL_MHL_MANIFEST_CHANGED:
+        return _("the checksum manifest was changed after it was written");
+    case SL_MHL_MANIFEST_UNCHAINED:
+        return _("this manifest is not listed in the chain file (index of manifests)");
+    case SL_MHL_MANIFEST_BROKEN: return _("the checksum manifest cannot be read");
+    case SL_MHL_PATH_UNSAFE: return _("the checksum manifest lists a path outside its folder");
     case SL_MHL_FINDINGS: break;
     }
     return "?";

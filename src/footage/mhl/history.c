@@ -371,7 +371,7 @@ static void say_gap(uint32_t last, uint32_t now, char *ret, size_t room)
     else if (now > last)
         (void)snprintf(ret, room, _("%u to %u"), last + 1, now - 1);
     else
-        (void)snprintf(ret, room, _("%u comes after %u"), now, last);
+        (void)snprintf(ret, room, _("manifest %u comes after manifest %u"), now, last);
 }
 
 static sl_rc judge_links(struct loading *l, struct sl_view path, struct sl_err *err)
@@ -424,7 +424,8 @@ static sl_rc read_chain(struct loading *l, struct sl_view path, struct sl_err *e
         SL_TRY(sl_buf_put(&text, (struct sl_view){ l->piece, (size_t)got }, err));
     }
     if (got < 0)
-        return sl_fail_errno(err, _("cannot read an MHL chain file on the card"));
+        return sl_fail_errno(
+            err, _("cannot read the index of the checksum manifests (MHL) on the card"));
     sl_rc rc = sl_mhl_chain_read(sl_buf_view(&text), &l->h->chain, &bad);
     if (rc == SL_E_BROKEN)
         return fault(l, SL_MHL_CHAIN_BROKEN, path, bad.text, err);

@@ -44,7 +44,8 @@ sl_rc sl_mhl_ignore_add(struct sl_mhl_ignore *i, struct sl_view pattern, struct 
     if (i->count == SL_MHL_PATTERNS_MAX || pattern.len > SL_MHL_PATTERN_BYTES_MAX ||
         memchr(pattern.at, '\0', pattern.len) != NULL)
         return sl_fail(err, SL_E_BROKEN,
-                       _("it has more than %u ignore patterns, or a pattern longer than %u bytes"),
+                       _("the checksum manifest has more than %u patterns of files to ignore, or a "
+                         "pattern longer than %u bytes"),
                        SL_MHL_PATTERNS_MAX, SL_MHL_PATTERN_BYTES_MAX);
     SL_TRY(sl_buf_put(&i->text, pattern, err));
     SL_TRY(sl_buf_put(&i->text, (struct sl_view){ (const uint8_t *)"", 1 }, err));

@@ -57,7 +57,8 @@ static sl_rc root_begins(struct sl_mhl_manifest *m, const char *space, const cha
         return SL_OK;
     if (named && m->classic && version.len > 2 && memcmp(version.at, "1.", 2) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("it is not an ASC MHL 2.0 or MHL 1.x checksum manifest"));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("the file is not an ASC MHL 2.0 or MHL 1.x checksum manifest"));
 }
 
 static void hash_begins(struct sl_mhl_manifest *m)

@@ -256,7 +256,7 @@ static sl_rc tell(struct sl_mhl_moved *m, const struct sl_mhl_print *print, stru
     if (there.bytes == 0)
         return sl_mhl_tell(t, SL_MHL_MISSING, path, "", err);
     SL_TRY(sl_paged_copy(&m->sought.bytes, there.at, there.bytes, &other, err));
-    (void)snprintf(text, sizeof text, _("the same content is in '%s'"),
+    (void)snprintf(text, sizeof text, _("a file with the same content is at '%s'"),
                    sl_plain(sl_buf_view(&other), where, sizeof where));
     return sl_mhl_tell(t, SL_MHL_MOVED, path, text, err);
 }

@@ -46,7 +46,9 @@ static sl_rc record(void *who, const struct sl_mhl_record *r, struct sl_err *err
     c->levels = levels > c->levels ? levels : c->levels;
     return levels > 0 && ++c->samples < SAMPLES_MOST
                ? SL_OK
-               : sl_fail(err, SL_E_CANCELLED, _("enough records were read"));
+               : sl_fail(
+                     err, SL_E_CANCELLED,
+                     _("stopped reading the checksum manifest (MHL): enough records were read"));
 }
 
 /* How many folders up the first paths of the list lead. What is wrong with it is told by who reads

@@ -33,7 +33,7 @@ static sl_rc trouble(const struct sl_mhl_store *s, struct sl_err *err)
     char shown[SL_PLAIN_BYTES(SL_NAME_MAX)];
     struct sl_view name = sl_view_of(s->name);
 
-    return sl_fail_errno(err, _("the new generation '%s' cannot be written"),
+    return sl_fail_errno(err, _("the new checksum manifest '%s' cannot be written"),
                          sl_plain(name, shown, sizeof shown));
 }
 
@@ -48,7 +48,9 @@ static sl_rc open_folder(struct sl_mhl_store *s, int root, struct sl_err *err)
     s->folder.fd =
         os->open(os->self, root, "ascmhl", O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, INSIDE);
     if (s->folder.fd < 0 && (errno == ELOOP || errno == ENOTDIR))
-        return sl_fail(err, SL_E_REFUSED, _("'ascmhl' here is a link or a file, not a folder"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("cannot save the checksum manifest: 'ascmhl' is a link or a file, not a folder"));
     return s->folder.fd < 0 ? trouble(s, err) : SL_OK;
 }
 
@@ -76,7 +78,9 @@ sl_rc sl_mhl_store_new(const struct sl_os *os, int root, const char *name,
     (void)snprintf(s->name, sizeof s->name, "%s", name);
     SL_TRY(open_folder(s, root, err));
     if (os->fstatat(os->self, s->folder.fd, s->name, &st) == 0)
-        return sl_fail(err, SL_E_REFUSED, _("a generation with the same timestamp already exists"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("cannot save the new checksum manifest (MHL): one with the same date and "
+                         "time already exists"));
     SL_TRY(make_part(s, PART, &s->file, err));
     s->made = true;
     *ret = SL_TAKE(s);

@@ -185,9 +185,10 @@ static sl_rc words_fit(const struct sl_mhl_write *h, struct sl_err *err)
 
     for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
         if (words[i] != NULL && !sl_mhl_can_carry(sl_view_of(words[i])))
-            return sl_fail(err, SL_E_USAGE,
-                           _("this text cannot be written to a checksum manifest (MHL): it is not "
-                             "UTF-8, or has control characters"));
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("the author, location, comment or host name cannot be written to a checksum "
+                  "manifest (MHL): it is not UTF-8, or has control characters"));
     }
     return SL_OK;
 }

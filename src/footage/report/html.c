@@ -111,7 +111,8 @@ static void put_remarks(struct report_pen *p, const struct sl_report_facts *f)
 static void put_columns(struct report_pen *p, const struct report_place *at)
 {
     report_html_clips_end(p, at);
-    report_html_between(p, "<section>\n<h2>", _("What was on it"), "</h2>\n<table>\n<thead><tr>");
+    report_html_between(p, "<section>\n<h2>", _("What was on the card"),
+                        "</h2>\n<table>\n<thead><tr>");
     report_html_between(p, "<th scope=\"col\">", _("name"), "</th>");
     report_html_between(p, "<th scope=\"col\">", _("size"), "</th>");
     report_html_between(p, "<th scope=\"col\">", _("last changed, UTC"), "</th></tr></thead>\n");
@@ -239,11 +240,10 @@ static void put_end(struct report_pen *p, struct report_place *at)
             p, "<p>",
             _("A code in a name, such as \\x0a, stands for a character that cannot be seen."),
             "</p>\n");
-    report_html_between(
-        p, "<p>",
-        _("This list says what was read from the card. Whether the card may be formatted is "
-          "said by the verdict alone."),
-        "</p>\n</footer>\n</main>\n</body>\n</html>\n");
+    report_html_between(p, "<p>",
+                        _("This list says what was read from the card. Only the result of the "
+                          "offload (its verdict) says whether the card may be formatted."),
+                        "</p>\n</footer>\n</main>\n</body>\n</html>\n");
 }
 
 /* ---- the verdict ---- */
@@ -279,7 +279,7 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
     if (v->place[0] != '\0')
         report_html_between(p, "<p>", v->place, "</p>\n");
     if (v->reason_count > 0)
-        report_html_between(p, "<h3>", _("Why it is not safe"), "</h3>\n<ul>\n");
+        report_html_between(p, "<h3>", _("Why the card is not safe"), "</h3>\n<ul>\n");
     for (unsigned i = 0; i < v->reason_count; i++)
         report_html_between(p, "<li>", v->reasons[i], "</li>\n");
     report_put(p, v->reason_count > 0 ? "</ul>\n" : "");

@@ -91,8 +91,8 @@ void report_html_clips_end(struct report_pen *p, const struct report_place *at)
     report_put(p, "</ul>\n");
     if (at->pictures)
         report_html_between(p, "<p class=\"in\">",
-                            _("The report in the vault has pictures. A copy has them only where "
-                              "somebody asked for them, with --report-pictures."),
+                            _("The report stored at the keepers has pictures. A local copy has "
+                              "them only if it was made with --report-pictures."),
                             "</p>\n");
     report_put(p, "</section>\n");
 }

@@ -48,7 +48,8 @@ struct sl_view report_sentence(struct report_pen *p, const char *text)
     struct sl_view said = sl_utf8_sentence(text);
 
     if (p->rc == SL_OK && !sl_utf8_valid(said))
-        p->rc = sl_fail(p->err, SL_E_USAGE, _("a text for a report is not UTF-8"));
+        p->rc = sl_fail(p->err, SL_E_USAGE,
+                        _("the offload report cannot be written: one of its texts is not UTF-8"));
     return said;
 }
 
@@ -194,7 +195,7 @@ sl_rc sl_report_put_verdict(enum sl_report_kind kind, struct sl_view head,
         head.len = SL_REPORT_VERDICT_WITHIN;
     size_t place = form_of(kind)->verdict_at(head);
     if (place == 0)
-        return sl_fail(err, SL_E_BROKEN, _("this is not a report in %s format"),
+        return sl_fail(err, SL_E_BROKEN, _("this is not an offload report in %s format"),
                        sl_report_word(kind));
     form_of(kind)->verdict(&p, head, said);
     if (p.rc == SL_OK)

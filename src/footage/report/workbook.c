@@ -261,7 +261,7 @@ sl_rc sl_workbook_end(struct sl_workbook *s, struct sl_err *err)
     if (s->column > 0 || s->cell_bytes > 0)
         SL_TRY(end_row(s, err));
     if (s->rows == 0)
-        return sl_fail(err, SL_E_BROKEN, _("this is not a report in %s format"), "csv");
+        return sl_fail(err, SL_E_BROKEN, _("this is not an offload report in %s format"), "csv");
     SL_TRY(report_zip_put(s->zip, sl_view_of("</sheetData></worksheet>"), err));
     return report_zip_end(s->zip, err);
 }

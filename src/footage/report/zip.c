@@ -155,7 +155,7 @@ sl_rc report_zip_put(struct report_zip *z, struct sl_view text, struct sl_err *e
     if (text.len == 0)
         return SL_OK;
     if (text.len > BYTES_MAX - f->bytes)
-        return sl_fail(err, SL_E_USAGE, _("the report is too long for a workbook"));
+        return sl_fail(err, SL_E_USAGE, _("the report is too long for a spreadsheet (xlsx) file"));
     f->sum = (uint32_t)crc32_z(f->sum, text.at, text.len);
     f->bytes += (uint32_t)text.len;
     return pack(z, text, Z_NO_FLUSH, err);

@@ -65,7 +65,7 @@ sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t
 /* Gives keeper `place` its shard of every pack that a trusted part names, and a freshly encrypted
  * copy of every entry by a known author. Objects that it already has are not sent again, so a
  * killed run resumes. Adds to *ret. With `dry_run` nothing is sent, and *ret says what would be.
- *   - SL_E_BROKEN: something could not be rebuilt; the rest was sent.
+ *   - SL_E_BROKEN: something could not be rebuilt or is disputed; the rest was sent.
  *   - SL_E_UNSAFE: everything was sent, but not all of it was verified.
  *   - Any other error comes from the new keeper. */
 sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, struct sl_filled *ret,

@@ -19,6 +19,7 @@
 static void count_pack(struct care *c, const struct look *l)
 {
     c->checked->unbuilt += l->unbuilt ? 1 : 0;
+    c->checked->disputed += l->disputed ? 1 : 0;
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &c->checked->keepers[i];
         const struct sl_said *said = &l->got.said[i];
@@ -180,7 +181,7 @@ static void note_roll(const struct care *c, const struct sl_roll *roll)
         const struct sl_check_keeper *k = &c->checked->keepers[i];
         if (k->proved_shards == sl_care_wanted(c))
             fresh.all |= 1u << i;
-        else if (k->lied_shards + k->lacks_shards + k->unfilled > 0)
+        else if (k->lied_shards + k->lacks_shards + k->unfilled + c->checked->disputed > 0)
             fresh.not_all |= 1u << i;
     }
     if (roll->part_count > 0)

@@ -5,10 +5,12 @@
  * per entry.
  */
 
-#include "audit/internal.h"
+#include "audit/entry_round.h"
+#include "audit/health_survey.h"
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "pipeline/threads.h"
+#include "transfer/findings.h"
 
 struct slips {
     struct care *c;
@@ -36,18 +38,29 @@ enum sl_held sl_care_prove_one(struct care *c, struct hands *h, size_t place,
     return held;
 }
 
-static enum sl_held prove_slip(struct care *c, const struct sl_journal_entry *e, size_t place,
-                               struct sl_slip_room *room)
+/* A copy that the keeper lists but cannot return is damaged too. */
+static void record_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
+                          size_t place, enum sl_held held)
 {
-    struct sl_object name;
-    struct sl_view bytes;
+    const bool damaged =
+        held == SL_HELD_LIES || (held == SL_HELD_LACKS && (e->held >> place & 1) != 0);
+
+    if (damaged || held <= SL_HELD_MEMORY)
+        sl_findings_damage(j->findings, SL_FOUND_DAMAGED_ENTRY, place, sl_entry_item(j, e),
+                           damaged);
+}
+
+enum sl_held sl_care_prove_copy(struct care *c, const struct sl_journal_entry *e, size_t place,
+                                struct sl_slip_room *room, struct sl_entry_copy *copy)
+{
     struct sl_err why = { 0 };
     enum sl_held held = SL_HELD_LACKS;
 
-    switch (sl_journal_slip_at(c->in->journal, place, e, room, &name, &bytes, &why)) {
+    switch (sl_journal_copy_at(c->in->journal, place, e, room, copy, &why)) {
     case SL_OK:
-        held = c->where[place].far ? SL_HELD_PROVED
-                                   : sl_care_prove_one(c, &c->hands[0], place, &name, bytes, &why);
+        held = c->where[place].far
+                   ? SL_HELD_PROVED
+                   : sl_care_prove_one(c, &c->hands[0], place, &copy->name, copy->bytes, &why);
         break;
     case SL_E_BROKEN: held = SL_HELD_LIES; break;
     case SL_E_SYSTEM: /* a want of memory here: nothing was learnt of the keeper */
@@ -56,6 +69,7 @@ static enum sl_held prove_slip(struct care *c, const struct sl_journal_entry *e,
     }
     if (held > SL_HELD_MEMORY)
         sl_first_line(c->trouble[place], sizeof c->trouble[place], why.text);
+    record_damage(c->in->journal, e, place, held);
     return held;
 }
 
@@ -69,7 +83,9 @@ static void ask_keeper(void *job, size_t place)
     for (size_t i = 0; i < s->entries->count && sl_reporter_go_on(s->c->in->voice, NULL) == SL_OK;
          i++) {
         const struct sl_journal_entry e = sl_entry_at(j, sl_table_number(s->entries, i));
-        s->tell(s->c, i, &e, place, ready ? prove_slip(s->c, &e, place, &room) : SL_HELD_UNHEARD);
+        struct sl_entry_copy copy;
+        s->tell(s->c, i, &e, place,
+                ready ? sl_care_prove_copy(s->c, &e, place, &room, &copy) : SL_HELD_UNHEARD);
     }
     sl_slip_room_clear(&room);
 }

@@ -92,8 +92,9 @@ static void tell_qualification(const struct sl_roll *roll, struct sl_facts *f)
                         "offloaded it declared them deleted on purpose (--deleted)"));
     if (roll->locker < 0 && may_be_old_proxies(roll))
         sl_facts_tell(f, SL_REMARK_UNSAFE,
-                      _("if an earlier version stored this roll, it may hold only proxy clips: "
-                        "check it with a key folder that can unlock its locker"));
+                      _("this roll may hold only low-resolution proxy clips, not the originals, if "
+                        "an earlier version of Safelight stored it: check it with a key folder "
+                        "that can unlock its locker"));
 }
 
 static void tell_roll(const struct care *c, const struct sl_roll *roll, struct sl_facts *f)
@@ -131,12 +132,14 @@ void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_c
 
     tell_keepers(c, roll, ret, &f);
     tell_roll(c, roll, &f);
+    if (ret->disputed > 0)
+        sl_facts_know(&f, SL_WHY_DISPUTED);
     tell_qualification(roll, &f);
     sl_care_tell_others(c, roll, &f);
     if (c->by_word)
         sl_facts_tell(&f, SL_REMARK,
-                      _("some keepers' copies count as verified only because the machine that did "
-                        "the offload reported so"));
+                      _("some keepers' copies were not verified from here: they count because the "
+                        "machine that offloaded the card reported that it verified them"));
     sl_verdict_judge(&f, &ret->verdict);
     ret->verdict.packs = sl_care_wanted(c);
     ret->verdict.parts = roll->part_count;

@@ -2,12 +2,14 @@
  *
  * Fills a newly added keeper. It receives its shard of every pack, computed from k others and the
  * session's tag key, and a freshly encrypted copy of every entry by a known author. No pack or
- * entry body is decrypted. Valid objects that it already holds are not sent again, so a killed run
- * resumes.
+ * entry body is decrypted. The other keepers' copies are compared first, and a pack or entry about
+ * which they disagree is refused (REPAIR-4). Valid objects that it already holds are not sent
+ * again, so a killed run resumes.
  */
+#include <stdio.h>
 #include <stdlib.h>
 
-#include "audit/internal.h"
+#include "audit/entry_round.h"
 #include "base/amount.h"
 #include "base/message.h"
 #include "transfer/inventory.h"
@@ -77,17 +79,19 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
     bool given = false;
 
     if (!sl_shard_of(&l->pack.session, info, &number, &given))
-        return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s' has shard number %u, which another keeper has in an older "
-                         "offload session"),
-                       info->alias, info->shard);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("an older roll cannot be copied to keeper '%s': this keeper is meant to hold shard "
+              "number %u of each pack, but that roll already stores that shard at another keeper"),
+            info->alias, info->shard);
     SL_TRY(sl_care_reach(c, h, c->fill_place, err));
     l->sent = !has_it(c, h, l, number);
     if (c->dry_run)
         return SL_OK;
     if (l->sent) {
-        SL_TRY(sl_care_gather(c, l, err));
-        if (l->unbuilt)
+        l->pack.skip = 1u << c->fill_place;
+        SL_TRY(sl_care_prove_pack(c, h, l, err));
+        if (l->unbuilt || l->disputed)
             return SL_OK;
         SL_TRY(sl_care_rebuild(h, l, number, h->other, err));
         return put(c, h, &l->pack.names, SL_OBJECT_FULL, l->pack.number, number,
@@ -106,8 +110,11 @@ static sl_rc fill_pack(struct care *c, struct hands *h, struct look *l, struct s
 static void count_pack(struct care *c, const struct look *l)
 {
     c->filled->unbuilt += l->unbuilt ? 1 : 0;
-    if (l->unbuilt)
+    c->filled->disputed += l->disputed ? 1 : 0;
+    if (l->unbuilt || l->disputed)
         return;
+    if (l->sent && !c->dry_run && sl_care_agreeing(c, l) <= l->pack.session.need)
+        c->unconfirmed++;
     c->filled->weak += l->got.said[c->fill_place].held == SL_HELD_MEMORY ? 1 : 0;
     c->filled->shards += l->sent ? 1 : 0;
     c->filled->had_shards += l->sent ? 0 : 1;
@@ -129,7 +136,7 @@ static sl_rc put_slip(struct care *c, const struct sl_journal_entry *e, struct s
     return SL_OK;
 }
 
-static sl_rc fill_entry(struct care *c, const struct sl_journal_entry *e, struct sl_err *err)
+static sl_rc look_for_entry(struct care *c, const struct sl_journal_entry *e, struct sl_err *err)
 {
     struct sl_err why = { 0 };
     struct sl_object name;
@@ -138,23 +145,40 @@ static sl_rc fill_entry(struct care *c, const struct sl_journal_entry *e, struct
 
     SL_TRY(sl_reporter_go_on(c->in->voice, err));
     sl_rc had = sl_journal_slip_at(j, c->fill_place, e, &j->room, &name, &bytes, &why);
-    if (had == SL_E_RETRY || had == SL_E_SYSTEM) /* given now, it might lie there twice */
+    if (had == SL_E_RETRY || had == SL_E_SYSTEM) /* sent now, it might be stored twice */
         return sl_fail(err, had, _("cannot find out what keeper '%s' already has: %s"),
                        c->in->vault->keepers[c->fill_place].alias, why.text);
     if (had == SL_OK) {
         c->filled->had_slips++;
+    } else if (c->dry_run) {
+        c->filled->slips++;
+        c->filled->bytes += SL_SLIP_BYTES;
+    } else {
+        sl_table_set_number(&c->lacking, e->index, 1);
+    }
+    return SL_OK;
+}
+
+static bool is_lacking(void *who, const struct sl_journal_entry *e)
+{
+    return sl_table_number(who, e->index) != 0;
+}
+
+static sl_rc fill_entry(struct care *c, void *who, const struct sl_entry_copies *copies,
+                        struct sl_err *err)
+{
+    (void)who;
+    if (copies->disputed) { /* a stolen key must not be able to make every fill fail */
+        c->filled->disputed_slips += copies->trusted ? 1 : 0;
         return SL_OK;
     }
-    if (!c->dry_run) {
-        sl_rc rc = sl_journal_reseal(j, e, c->hands[0].other, &why);
-        if (rc == SL_E_BROKEN) { /* nobody gives it any more */
-            c->filled->lost++;
-            return SL_OK;
-        }
-        if (rc != SL_OK)
-            return sl_fail(err, rc, "%s", why.text);
-        SL_TRY(put_slip(c, e, err));
+    const sl_rc rc = sl_journal_reseal(c->in->journal, &copies->entry, c->hands[0].other, err);
+    if (rc == SL_E_BROKEN) { /* no keeper returns it any more */
+        c->filled->lost++;
+        return SL_OK;
     }
+    SL_TRY(rc);
+    SL_TRY(put_slip(c, &copies->entry, err));
     c->filled->slips++;
     c->filled->bytes += SL_SLIP_BYTES;
     return SL_OK;
@@ -163,30 +187,38 @@ static sl_rc fill_entry(struct care *c, const struct sl_journal_entry *e, struct
 static sl_rc fill_entries(struct care *c, struct sl_err *err)
 {
     const struct sl_journal *j = c->in->journal;
+    struct sl_entry_round round = { .to = UINT64_MAX,
+                                    .budget = UINT64_MAX,
+                                    .wanted = is_lacking,
+                                    .visited = fill_entry,
+                                    .who = &c->lacking };
 
+    c->lacking = sl_table_of_numbers(j->pager);
+    SL_TRY(sl_table_grow(&c->lacking, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (sl_session_at(j, e.session).role != 0) /* strangers are given to nobody */
-            SL_TRY(fill_entry(c, &e, err));
+        if (sl_session_at(j, e.session).role != 0) /* strangers' entries are given to nobody */
+            SL_TRY(look_for_entry(c, &e, err));
     }
+    SL_TRY(sl_care_verify_entries(c, &round, err));
     return sl_journal_sound(j, err);
 }
 
 /* ---- the whole ---- */
 
-/* Of every believed part, readable here or not, with what it refers to. */
-static sl_rc all_packs(struct care *c, struct sl_err *err)
+static void warn_unconfirmed(const struct care *c)
 {
-    const struct sl_journal *j = c->in->journal;
+    char text[400];
 
-    c->packs = sl_pack_runs_none(j);
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_entry_at(j, i);
-        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
-            SL_TRY(sl_pack_runs_add(&c->packs, j, &e, err));
-    }
-    c->filled->unbuilt += c->packs.lost;
-    return sl_pack_runs_settle(&c->packs, err);
+    if (c->unconfirmed == 0 || c->in->voice->say == NULL)
+        return;
+    (void)snprintf(text, sizeof text,
+                   _("keeper '%s' received %s that no spare keeper could confirm: the data was "
+                     "rebuilt from other keepers, and a forged shard would not have been noticed\n"
+                     "  when more keepers are reachable, run: safelight repair"),
+                   c->in->vault->keepers[c->fill_place].alias,
+                   sl_shards_of(c->unconfirmed, 0).text);
+    c->in->voice->say(c->in->voice->who, SL_SAY_WARNING, text);
 }
 
 static sl_rc run(struct care *c, struct sl_err *err)
@@ -197,8 +229,16 @@ static sl_rc run(struct care *c, struct sl_err *err)
     SL_TRY(sl_care_reach(c, h, c->fill_place, err));
     SL_TRY(sl_inventory_read(c->listed, h->keepers[c->fill_place], SL_OBJECT_FULL, err));
     SL_TRY(fill_entries(c, err));
-    SL_TRY(all_packs(c, err));
+    SL_TRY(sl_care_trusted_packs(c, err));
+    f->unbuilt += c->packs.lost;
     SL_TRY(sl_care_packs(c, err));
+    warn_unconfirmed(c);
+    if (f->disputed + f->disputed_slips > 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the keepers disagree about %s, so a copy is forged; only the rest was "
+                         "sent\n"
+                         "  to find the roll and the next step, run: safelight repair"),
+                       sl_packs_of(f->disputed, f->disputed_slips).text);
     if (f->unbuilt + f->lost > 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
@@ -206,8 +246,9 @@ static sl_rc run(struct care *c, struct sl_err *err)
                        sl_packs_of(f->unbuilt, f->lost).text);
     if (f->weak > 0)
         return sl_fail(err, SL_E_UNSAFE,
-                       _("everything was sent, but the keeper is on a RAM disk or its cache cannot "
-                         "be bypassed; objects not verified: %llu"),
+                       _("everything was sent, but Safelight cannot confirm that it is on a disk, "
+                         "because the keeper is on a RAM disk or its cache cannot be bypassed; "
+                         "stored files not verified: %llu"),
                        (unsigned long long)f->weak);
     if (!c->dry_run)
         sl_proved_note(c->in->home, c->in->vault, &c->in->vault->keepers[c->fill_place].id);
@@ -225,6 +266,7 @@ sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, stru
     SL_TRY(sl_have(c, err));
     c->task = "fill";
     c->work = fill_pack;
+    c->uncached = true;
     c->tell = count_pack;
     c->fill_place = place;
     c->dry_run = dry_run;
@@ -233,6 +275,7 @@ sl_rc sl_care_fill(const struct sl_care_in *in, size_t place, bool dry_run, stru
     sl_rc rc = sl_care_begin(c, in, err);
     if (rc == SL_OK)
         rc = run(c, err);
+    sl_table_clear(&c->lacking);
     sl_care_end(c);
     free(c);
     return rc;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Internal declarations shared by check and fill, in which several workers process packs one by one
- * (process_packs.c). Memory use is bounded by the shards being read and computed.
+ * Internal declarations shared by check, fill and repair, in which several workers process packs
+ * one by one (process_packs.c). Memory use is bounded by the shards being read and computed.
  */
 #pragma once
 
@@ -22,6 +22,7 @@ struct look { /* one pack being processed */
     struct sl_pack_at pack;
     struct sl_gathered got; /* the keepers' results are kept until they are reported */
     bool unbuilt;           /* too few shards are valid to compute the others */
+    bool disputed;          /* shards with valid tags contradict each other */
     bool sent;              /* fill: this run stored it */
 };
 
@@ -42,6 +43,8 @@ struct care { /* one run */
     /* shard buffers per worker; workers; shard buffers of the gatherer */
     size_t made, workers, rooms;
     uint8_t *scratch[SL_KEEPERS_MAX]; /* for verifying stored entries */
+
+    bool uncached; /* see struct sl_gather_in */
 
     bool down[SL_KEEPERS_MAX];
     struct sl_keeper_place where[SL_KEEPERS_MAX];
@@ -78,6 +81,8 @@ struct care { /* one run */
     struct sl_filled *filled; /* fill.c */
     size_t fill_place;
     bool dry_run;
+    uint64_t unconfirmed;        /* fill.c: shards computed from just k others */
+    struct sl_table lacking;     /* fill.c: for each entry, whether the new keeper lacks it */
     struct sl_inventory *listed; /* fill.c: what the new keeper lists */
 };
 
@@ -102,6 +107,8 @@ void sl_care_end(struct care *c);
 /* check.c: fills *ret for one roll, like sl_care_check(). The caller clears c->packs. */
 sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_checked *ret,
                          struct sl_err *err);
+/* Fills c->packs with the packs of every trusted part, and those that it refers to. */
+sl_rc sl_care_trusted_packs(struct care *c, struct sl_err *err);
 /* Runs c->work on every pack of c->packs. */
 sl_rc sl_care_packs(struct care *c, struct sl_err *err);
 
@@ -110,8 +117,13 @@ sl_rc sl_care_gather(struct care *c, struct look *l, struct sl_err *err);
 /* Computes the header and slice of shard `number` from the fetched shards. */
 sl_rc sl_care_rebuild(struct hands *h, const struct look *l, uint8_t number, uint8_t *to,
                       struct sl_err *err);
-/* Fetches a pack and verifies every keeper's shard. */
+/* Fetches a pack and verifies the shard of every keeper that is not in l->pack.skip. If the pack is
+ * disputed, a keeper with a valid shard has no result, because nobody knows which side is true. */
 sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err);
+/* Returns whether every keeper that is neither marked lost nor skipped has a result for a pack. */
+bool sl_care_all_answered(const struct care *c, const struct look *l);
+/* Returns how many different shards of a verified pack agree with each other. */
+unsigned sl_care_agreeing(const struct care *c, const struct look *l);
 /* check_entries.c: reads these entries (a table of their indices) at every keeper, bypassing
  * caches. `tell` receives the state of `e`, entry number i of the table, at keeper `place`. It is
  * called from several threads, each with its own `place`. */

@@ -5,6 +5,7 @@
  * found to lack data or to lie does not count until a check finds otherwise.
  */
 #include "audit/internal.h"
+#include "transfer/findings.h"
 #include "transfer/spool.h"
 
 /* Of those that lacked only what waited here: who has proved it since, for nothing leaves the spool
@@ -50,15 +51,38 @@ uint32_t sl_care_on_card(struct care *c, const struct sl_roll *roll)
     return known_here(c, roll).on_card | (c->in_cards & ~roll->proved);
 }
 
+/* Returns the keepers with a shard of these packs that was found damaged or forged, or all of them
+ * if a pack is disputed and the forger is not known. */
+static uint32_t found_damaged(const struct sl_journal *j, const struct sl_pack_runs *packs)
+{
+    struct sl_findings *f = j->findings;
+    uint32_t keepers = sl_findings_overflowed(f);
+
+    for (size_t i = 0; i < packs->at.count; i++) {
+        const struct sl_pack_run run = sl_pack_run_at(packs, i);
+        struct sl_item pack =
+            sl_item_of(sl_session_at(j, run.session).explained.session, run.first);
+        keepers |= sl_findings_keepers_in(f, SL_FOUND_DAMAGED_SHARD, pack, run.count);
+        if (!sl_findings_disputed(f, pack, run.count))
+            continue;
+        for (; pack.number - run.first < run.count; pack.number++) {
+            const uint32_t forgers = sl_findings_keepers(f, SL_FOUND_FORGED_SHARD, pack);
+            keepers |= forgers == 0 && sl_findings_disputed(f, pack, 1) ? UINT32_MAX : forgers;
+        }
+    }
+    return keepers;
+}
+
 void sl_care_recall_packs(struct care *c, const struct sl_roll *roll)
 {
     struct sl_proved_roll here = known_here(c, roll);
     const uint32_t there = roll->proved;
+    const uint32_t doubted = c->in->lacking | found_damaged(c->in->journal, &c->packs);
 
     here.all |= caught_up(c, here.all_but);
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &c->checked->keepers[i];
-        bool proved = ((here.all | (there & ~here.not_all)) & ~c->in->lacking) >> i & 1;
+        bool proved = ((here.all | (there & ~here.not_all)) & ~doubted) >> i & 1;
         k->proved_shards = proved ? sl_care_wanted(c) : 0;
         k->unasked = !proved;
     }

@@ -10,6 +10,7 @@
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "pipeline/threads.h"
+#include "transfer/findings.h"
 
 /* ---- keepers ---- */
 
@@ -66,7 +67,7 @@ static void share_memory(struct care *c)
            k = c->in->journal->need_most > 0 ? c->in->journal->need_most : 1;
     size_t most = c->in->vault->net.connections;
 
-    c->made = c->filled != NULL || n <= k ? 1 : n - k;
+    c->made = n <= k ? 1 : n - k;
     if (k + c->made >= all)
         c->made = all > k + 2 ? all - k - 1 : 1;
     c->workers = all > n + k + c->made ? (all - n) / (k + c->made) : 1; /* a proof by each */
@@ -82,7 +83,7 @@ static sl_rc make_hands(const struct care *c, struct hands *h, struct sl_err *er
 {
     h->other = sl_pages_new(c->made * SL_FULL_BYTES + SL_KEEPER_SCRATCH); /* for what is put */
     if (h->other == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards in transit"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
     return sl_aead_new(&h->tags, err);
 }
 
@@ -112,6 +113,8 @@ sl_rc sl_care_begin(struct care *c, const struct sl_care_in *in, struct sl_err *
 
 void sl_care_end(struct care *c)
 {
+    if (c->in != NULL)
+        sl_findings_save_or_warn(c->in->journal->findings);
     sl_gather_free(c->gather);
     sl_gate_free(c->turn);
 
@@ -146,9 +149,18 @@ sl_rc sl_care_rebuild(struct hands *h, const struct look *l, uint8_t number, uin
     return SL_OK;
 }
 
+/* A shard that arrived after k others has valid tags, but the pack was not computed from it. */
+static bool needs_comparing(const struct look *l, size_t place)
+{
+    for (unsigned i = 0; i < l->got.count; i++)
+        if (l->got.place[i] == place)
+            return false;
+    return sl_said_right(&l->got.said[place]);
+}
+
 /* What was read of far keepers was read past every cache that we know; one at hand may have given
  * it from memory, and proves it like those that nobody had to ask. */
-sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
+static sl_rc compare_shards(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
 {
     const uint8_t *bytes[SL_KEEPERS_MAX] = { NULL };
     struct sl_said *said = l->got.said;
@@ -161,7 +173,7 @@ sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
         uint8_t number = 0;
         bool given = false;
-        if (said[i].over)
+        if (said[i].over ? !needs_comparing(l, i) : (l->pack.skip >> i & 1) != 0)
             continue;
         if (!sl_shard_of(&l->pack.session, &c->in->vault->keepers[i], &number, &given)) {
             said[i] = (struct sl_said){ .over = true, .held = SL_HELD_LACKS, .unfilled = true };
@@ -178,10 +190,96 @@ sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct
         SL_TRY(sl_care_rebuild(h, l, number, to, err));
         bytes[i] = to;
     }
-    return sl_gather_prove(c->gather, &l->pack, bytes, said, err);
+    SL_TRY(sl_gather_prove(c->gather, &l->pack, bytes, said, err));
+    l->disputed = false;
+    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
+        l->disputed |= said[i].contradicts;
+    return SL_OK;
+}
+
+bool sl_care_all_answered(const struct care *c, const struct look *l)
+{
+    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
+        const struct sl_said *said = &l->got.said[i];
+        if (((l->pack.skip | c->in->vault->lost) >> i & 1) == 0 &&
+            (!said->over || said->held == SL_HELD_UNHEARD))
+            return false;
+    }
+    return true;
+}
+
+/* An earlier dispute does not end merely because one side is away or has rotted. If just k shards
+ * agree, the forger must be out: known and not among them, or else marked lost. */
+static bool is_settled(const struct care *c, const struct look *l, struct sl_item pack)
+{
+    const uint32_t lost = c->in->vault->lost;
+    const uint32_t forgers =
+        sl_findings_keepers(c->in->journal->findings, SL_FOUND_FORGED_SHARD, pack);
+    uint32_t agreeing = 0;
+
+    if (l->unbuilt || !sl_care_all_answered(c, l))
+        return false;
+    for (size_t i = 0; i < c->in->vault->keeper_count; i++)
+        agreeing |= sl_said_right(&l->got.said[i]) ? 1u << i : 0;
+    return sl_care_agreeing(c, l) > l->pack.session.need ||
+           (forgers != 0 ? (forgers & agreeing) == 0 : lost != 0 && (lost & agreeing) == 0);
+}
+
+sl_rc sl_care_prove_pack(struct care *c, struct hands *h, struct look *l, struct sl_err *err)
+{
+    const struct sl_item pack = sl_item_of(l->pack.session.session, l->pack.number);
+    struct sl_findings *findings = c->in->journal->findings;
+    const bool was_disputed = sl_findings_disputed(findings, pack, 1);
+    const uint32_t lost = c->in->vault->lost;
+
+    /* A lost keeper's forgery outlives its dispute, and one day no spare shard contradicts it. */
+    l->pack.skip |=
+        was_disputed ? lost : lost & sl_findings_keepers(findings, SL_FOUND_FORGED_SHARD, pack);
+    SL_TRY(compare_shards(c, h, l, err));
+    if (l->disputed && (lost & ~l->pack.skip) != 0) { /* `keeper lost` ends a dispute (REPAIR-5) */
+        l->pack.skip |= lost;
+        sl_gather_done(c->gather, &l->got);
+        SL_TRY(compare_shards(c, h, l, err));
+    }
+    l->disputed |= was_disputed && !is_settled(c, l, pack);
+    sl_findings_dispute(findings, pack, l->disputed);
+    for (size_t i = 0; l->disputed && i < c->in->vault->keeper_count; i++)
+        if (l->got.said[i].contradicts || sl_said_right(&l->got.said[i]))
+            l->got.said[i] = (struct sl_said){ .asked = true, .held = SL_HELD_UNHEARD };
+    return SL_OK;
+}
+
+unsigned sl_care_agreeing(const struct care *c, const struct look *l)
+{
+    bool seen[UINT8_MAX + 1] = { false };
+    unsigned count = 0;
+
+    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
+        uint8_t number = 0;
+        bool given = false;
+        if (!sl_said_right(&l->got.said[i]) ||
+            !sl_shard_of(&l->pack.session, &c->in->vault->keepers[i], &number, &given))
+            continue;
+        count += seen[number] ? 0 : 1;
+        seen[number] = true;
+    }
+    return count;
 }
 
 /* ---- all of them ---- */
+
+sl_rc sl_care_trusted_packs(struct care *c, struct sl_err *err)
+{
+    const struct sl_journal *j = c->in->journal;
+
+    c->packs = sl_pack_runs_none(j);
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        if (e.kind == SL_ENTRY_PART && e.belief == SL_BELIEF_YES)
+            SL_TRY(sl_pack_runs_add(&c->packs, j, &e, err));
+    }
+    return sl_pack_runs_settle(&c->packs, err);
+}
 
 static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err *err)
 {
@@ -199,6 +297,19 @@ static sl_rc next_pack(struct care *c, struct look *l, bool *end, struct sl_err 
     return sl_reporter_go_on(c->in->voice, err);
 }
 
+/* A missing shard is not recorded: the keeper's list shows that. */
+static void record_damage(const struct care *c, const struct look *l)
+{
+    const struct sl_item pack = sl_item_of(l->pack.session.session, l->pack.number);
+
+    for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
+        const struct sl_said *said = &l->got.said[i];
+        if (sl_said_right(said) || (said->over && (said->held == SL_HELD_LIES || said->unread)))
+            sl_findings_damage(c->in->journal->findings, SL_FOUND_DAMAGED_SHARD, i, pack,
+                               !sl_said_right(said));
+    }
+}
+
 static void tell(struct care *c, const struct look *l)
 {
     struct sl_progress p = { .task = c->task,
@@ -207,6 +318,7 @@ static void tell(struct care *c, const struct look *l)
 
     for (size_t i = 0; i < c->in->vault->keeper_count; i++)
         sl_first_line(c->trouble[i], sizeof c->trouble[i], l->got.said[i].trouble);
+    record_damage(c, l);
     if (c->in->voice->progress != NULL)
         c->in->voice->progress(c->in->voice->who, &p);
     if (c->tell != NULL)
@@ -246,7 +358,8 @@ static sl_rc start_gathering(struct care *c, struct sl_err *err)
                                .voice = c->in->voice,
                                .rooms = c->rooms,
                                .never = c->filled != NULL ? 1u << c->fill_place : 0,
-                               .one_thread = c->in->one_thread };
+                               .one_thread = c->in->one_thread,
+                               .uncached = c->uncached };
 
     for (size_t i = 0; i < c->in->vault->keeper_count; i++) {
         in.away |= c->down[i] ? 1u << i : 0;

@@ -89,10 +89,11 @@ static sl_rc fill_space(struct clearing *c, uint32_t *count, struct sl_err *err)
     SL_TRY(sl_clear_settle(c, err));
     if (c->os->space(c->os->self, c->top, &space) != 0)
         return sl_clear_broke(err);
-    return space.free_bytes == 0
-               ? SL_OK
-               : sl_fail(err, SL_E_SYSTEM, _("%s of the card cannot be overwritten"),
-                         sl_amount_of(space.free_bytes).text);
+    return space.free_bytes == 0 ? SL_OK
+                                 : sl_fail(err, SL_E_SYSTEM,
+                                           _("%s of the card cannot be overwritten, so old footage "
+                                             "may still be recoverable from that part"),
+                                           sl_amount_of(space.free_bytes).text);
 }
 
 /* ---- names ---- */

@@ -110,11 +110,11 @@ static void drop(struct sl *sl, struct choice *c, uint32_t places)
         if ((places >> i & 1) == 0)
             c->at[count++] = c->at[i];
         else
-            sl_tell(
-                sl, SL_SAY_WARNING,
-                _("this key folder stops using keeper '%s' to make space for another keeper: %s\n"
-                  "  nothing is deleted there"),
-                c->at[i]->info.alias, sl_show(c->at[i]->info.url).text);
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("this key folder can use only a limited number of keepers, and replaces "
+                      "keeper '%s' with another: %s\n"
+                      "  nothing is deleted there"),
+                    c->at[i]->info.alias, sl_show(c->at[i]->info.url).text);
     c->count = count;
 }
 
@@ -137,8 +137,8 @@ static void leave_out(struct sl *sl, struct choice *c, const struct sl_keeper_cl
     c->named++;
     sl_tell(sl, SL_SAY_WARNING,
             k->use.proved_footage ? _("keeper '%s' holds footage but is not used: %s\n"
-                                      "  another keeper has the same id, name or shard number, or "
-                                      "there are already %u keepers")
+                                      "  another keeper has the same id or name or holds the same "
+                                      "shard number of each pack, or there are already %u keepers")
                                   : _("keeper '%s' is not used: %s\n"
                                       "  another keeper has the same id, name or shard number, or "
                                       "there are already %u keepers"),
@@ -207,7 +207,9 @@ static sl_rc take_access(struct sl *sl, struct sl_journal *j, const struct sl_ke
     if (deed.access.len > 0 && sl_access_is_readers(deed.access))
         return sl_secret_copy(deed.access, ret, err);
     if (deed.access.len > 0) /* DEED-14 */
-        sl_tell(sl, SL_SAY_WARNING, _("the credentials that came with keeper '%s' are damaged"),
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the credentials that came with keeper '%s' are damaged, so this key folder "
+                  "cannot log in to the keeper with them"),
                 k->info.alias);
     return SL_OK;
 }
@@ -292,9 +294,9 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
     if (c.left_out > 0)
         sl_tell(sl, SL_SAY_WARNING,
                 N_("in total, %zu added keeper is not used; if the administrator's key was stolen, "
-                   "the trustees can replace it: safelight order maker CARD",
+                   "the trustees can replace the administrator: safelight order maker CARD",
                    "in total, %zu added keepers are not used; if the administrator's key was "
-                   "stolen, the trustees can replace it: safelight order maker CARD",
+                   "stolen, the trustees can replace the administrator: safelight order maker CARD",
                    c.left_out),
                 c.left_out);
     qsort(c.at, c.count, sizeof(void *), by_place);

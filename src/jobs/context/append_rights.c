@@ -112,7 +112,9 @@ static void keep(struct sl *sl, struct sl_vault_open *o)
         rc = sl_home_save(o->home, now, o->words, o->low_memory, &why);
     if (rc != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
-                _("cannot save the right to add entries in this key folder: %s"), why.text);
+                _("a keeper gave this key folder an access token for writing to its journal, but "
+                  "the token cannot be saved: %s"),
+                why.text);
 }
 
 sl_rc sl_rights_take(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j, bool *taken,

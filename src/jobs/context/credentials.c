@@ -77,8 +77,12 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
     if (rc == SL_E_BROKEN) /* a person's file: to be written anew */
         rc = SL_E_USAGE;
     if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= room))
-        rc = sl_fail(err, SL_E_USAGE, _("the first line does not begin with a keeper's address"));
-    if (rc == SL_OK && url == NULL && address[0] != '\0')
+        rc = sl_fail(err, SL_E_USAGE,
+                     _("the first line does not begin with a keeper's address\n"
+                       "  write the address at the start of the credentials file"));
+    /* A keep:// invitation begins with its address, which is harmless if nothing changes. */
+    if (rc == SL_OK && url == NULL && address[0] != '\0' &&
+        strcmp(address, v->keepers[place].url) != 0)
         rc = sl_fail(err, SL_E_USAGE,
                      _("the file contains an address as well as credentials\n"
                        "  give the file as the keeper's location: --keeper %s=@FILE"),
@@ -108,7 +112,8 @@ sl_rc sl_access_pin(struct sl *sl, const struct sl_home_at *at, struct sl_vault 
     }
     SL_TRY(sl_keeper_pin(k, v->access[place], sl_buf_view(&text), err));
     sl_keeper_label(k->labels, "host-key", pin, sizeof pin);
-    sl_tell(sl, SL_SAY_INFO, _("keeper '%s': its server's key is pinned: %s"), k->alias, pin);
+    sl_tell(sl, SL_SAY_INFO,
+            _("keeper '%s': only this server key will be accepted from now on: %s"), k->alias, pin);
     return SL_OK;
 }
 

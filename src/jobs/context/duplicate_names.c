@@ -65,11 +65,22 @@ sl_rc sl_namesakes_count(const struct sl_journal *j, unsigned *ret, struct sl_er
     return SL_OK;
 }
 
+sl_rc sl_namesakes_refuse(const char *name, const struct sl_namesake *all, size_t count,
+                          struct sl_err *err)
+{
+    char list[LIST_ROOM] = "";
+
+    for (size_t i = 0; i < count && i < CHOICES; i++)
+        add_one(&all[i], list);
+    return sl_fail(err, SL_E_USAGE,
+                   _("more than one key is called '%s': give the key instead of the name%.300s"),
+                   sl_show(name).text, list);
+}
+
 sl_rc sl_namesakes_choose(const struct sl_journal *j, const char *name, enum sl_role role,
                           uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err)
 {
     struct sl_namesake all[CHOICES];
-    char list[LIST_ROOM] = "";
     size_t count = sl_journal_called(j, name, role, all, CHOICES);
 
     if (count == 0)
@@ -77,13 +88,8 @@ sl_rc sl_namesakes_choose(const struct sl_journal *j, const char *name, enum sl_
                        role == SL_ROLE_CAPTURE ? _("no kit is called '%s'")
                                                : _("no invited person is called '%s'"),
                        sl_show(name).text);
-    for (size_t i = 0; i < count; i++)
-        add_one(&all[i], list);
     if (count > 1)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("more than one key is called '%s': give the key instead of the name%.300s"),
-            sl_show(name).text, list);
+        return sl_namesakes_refuse(name, all, count, err);
     memcpy(key, all[0].key, SL_SIGN_PUBLIC_BYTES);
     return SL_OK;
 }

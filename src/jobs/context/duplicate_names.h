@@ -14,5 +14,8 @@ void sl_namesakes_tell(struct sl *sl, const struct sl_journal *j);
  * is none. Returns SL_E_USAGE if there are several, and lists each with its date. */
 sl_rc sl_namesakes_choose(const struct sl_journal *j, const char *name, enum sl_role role,
                           uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);
+/* Returns that SL_E_USAGE error for these keys. */
+sl_rc sl_namesakes_refuse(const char *name, const struct sl_namesake *all, size_t count,
+                          struct sl_err *err);
 /* Counts the keys that share a name with another key. */
 sl_rc sl_namesakes_count(const struct sl_journal *j, unsigned *ret, struct sl_err *err);

@@ -337,11 +337,11 @@ static bool has_arrived(struct sl_scribe *b, const struct said *s)
 
 sl_rc sl_scribe_waits(const char *why, struct sl_err *err)
 {
-    return sl_fail(
-        err, SL_E_RETRY,
-        _("this has not reached any keeper yet%s%.*s\n"
-          "  it is saved here, and the next command will send it; or run: safelight send"),
-        why[0] != '\0' ? ": " : "", (int)strcspn(why, "\n"), why);
+    return sl_fail(err, SL_E_RETRY,
+                   _("this has not reached any keeper yet%s%.*s\n"
+                     "  the journal entry is saved here, and the next command will send it; or "
+                     "run: safelight send"),
+                   why[0] != '\0' ? ": " : "", (int)strcspn(why, "\n"), why);
 }
 
 sl_rc sl_scribe_arrived(struct sl_scribe *b, struct sl_err *err)

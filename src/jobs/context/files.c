@@ -34,8 +34,9 @@ sl_rc sl_file_read(struct sl *sl, const char *path, const char *what, struct sl_
     while (rc == SL_OK && got > 0) {
         rc = sl_in_read(sl, &in, piece, sizeof piece, &got, err);
         if (rc == SL_OK && got > ret->limit - ret->len)
-            rc = sl_fail(err, SL_E_BROKEN, _("'%s' is larger than %zu bytes, the limit for any %s"),
-                         in.shown.text, ret->limit, what);
+            rc =
+                sl_fail(err, SL_E_BROKEN, _("'%s' is too large: %zu bytes is the limit for any %s"),
+                        in.shown.text, ret->limit, what);
         else if (rc == SL_OK)
             rc = sl_buf_put(ret, (struct sl_view){ piece, got }, err);
     }
@@ -79,9 +80,9 @@ sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err)
     if (!out.named)
         return SL_OK;
     SL_AUTO_FD folder = { out.os, sl_folder_above(out.os, path) };
-    return folder.fd >= 0
-               ? SL_OK
-               : sl_fail_errno(err, _("cannot write '%s' in that folder"), sl_show(path).text);
+    return folder.fd >= 0 ? SL_OK
+                          : sl_fail_errno(err, _("cannot write '%s': its folder cannot be opened"),
+                                          sl_show(path).text);
 }
 
 static sl_rc write_new(struct sl *sl, const char *path, bool private, struct sl_view bytes,
@@ -161,7 +162,9 @@ static sl_rc split_spec(const char *spec, struct sl_card_file *ret, struct sl_er
         len = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
     }
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("give a contact file as [ALIAS=]FILE"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("give a contact file as FILE, or as ALIAS=FILE to choose the person's name"));
     sl_rc rc = sl_alias_check((struct sl_view){ (const uint8_t *)name, len }, _("person"), err);
     SL_TRY(sl_note(err, rc, _("choosing a name for the person in '%s' (give one as ALIAS=FILE)"),
                    sl_show(path).text));

@@ -138,7 +138,9 @@ bool sl_onward_send(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j
     if (sl_spool_open(o->home, o->vault, &spool, NULL) != SL_OK)
         return false;
     if (sl_spool_lay_out(spool, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("entries written here earlier cannot be sent yet: %s"),
+        sl_tell(sl, SL_SAY_WARNING,
+                _("journal entries that were written on this machine earlier cannot be sent to the "
+                  "keepers yet: %s"),
                 why.text);
     if (!anything_waits(o->vault, spool))
         return false;

@@ -8,6 +8,8 @@ sources = files(
   'files.c',
   'forward_entries.c',
   'keeper_claims.c',
+  'later_lockers.c',
+  'locker_target.c',
   'moved_keepers.c',
   'production.c',
   'production_path.c',

@@ -53,7 +53,9 @@ static sl_rc find_one(void *who, const struct sl_object *name, uint64_t bytes, s
     (void)name;
     (void)bytes;
     *(bool *)who = true;
-    return sl_fail(err, SL_E_CANCELLED, _("one entry is enough"));
+    return sl_fail(
+        err, SL_E_CANCELLED,
+        _("stopped listing the keeper's journal: one entry is enough to test the access to it"));
 }
 
 sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
@@ -76,7 +78,9 @@ sl_rc sl_moved_answers(struct sl *sl, const struct sl_vault *v, size_t place,
     if (any)
         rc = SL_OK;
     else if (rc == SL_OK)
-        rc = sl_fail(err, SL_E_MISSING, _("the keeper's folder exists but contains no entries"));
+        rc = sl_fail(err, SL_E_MISSING,
+                     _("the keeper's folder exists but contains no journal entries, so the "
+                       "keeper's data is not at this location"));
     if (any) /* whatever was heard of it at the old address */
         sl_way_heard(&way, place, SL_OK, NULL);
     sl_keeper_free(SL_TAKE(k)); /* it borrows from the way */
@@ -150,7 +154,8 @@ static void show(struct sl *sl, struct sl_vault_open *o, const char *name,
 
     if (stays)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the administrator says that keeper '%s' has new labels or a new server key: %s\n"
+                _("the administrator says that keeper '%s' has new settings (labels) or a new "
+                  "server key: %s\n"
                   "  later commands will try the new settings if the old ones stop working\n"
                   "  if you did not expect this, speak with the administrator first"),
                 to->alias, sl_show(to->labels).text);
@@ -162,8 +167,8 @@ static void show(struct sl *sl, struct sl_vault_open *o, const char *name,
                 to->alias, sl_show(to->url).text, to->labels[0] != '\0' ? "," : "",
                 sl_show(to->labels).text);
     if (sl_drawer_put(o->home, o->vault, SL_DRAWER_ASKED, name, hash, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("cannot record a keeper's move in this key folder: %s"),
-                why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("cannot record a keeper's new address in this key folder: %s"), why.text);
 }
 
 static bool take(struct sl *sl, struct sl_vault_open *o, size_t place,
@@ -182,8 +187,9 @@ static bool take(struct sl *sl, struct sl_vault_open *o, size_t place,
         return true;
     }
     *k = was;
-    sl_tell(sl, SL_SAY_DETAIL, _("keeper '%s' is not used at its new address: %s"), k->alias,
-            why.text);
+    sl_tell(sl, SL_SAY_DETAIL,
+            _("keeper '%s' cannot be used at its new address, so the old address is kept: %s"),
+            k->alias, why.text);
     return false;
 }
 

@@ -15,11 +15,13 @@
 #include "context/duplicate_names.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
+#include "context/later_lockers.h"
 #include "context/moved_keepers.h"
 #include "context/role_changes.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
+#include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "home/lost_keepers.h"
 #include "home/request_notes.h"
@@ -103,7 +105,13 @@ static void open_drawer(struct sl *sl, struct sl_vault_open *o)
 
     if (sl_opened_tidy(o->home, v, o->words, o->low_memory, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
-                _("cannot remove locker keys from this key folder's production file: %s"),
+                _("cannot remove locker keys from this key folder's production file, where an "
+                  "earlier version of Safelight stored them: %s"),
+                why.text);
+    if (sl_later_load_all(o->home, v, &why) != SL_OK)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("this key folder's record of a locker cannot be used, so new footage may go to "
+                  "an older locker that it replaced: %s"),
                 why.text);
     (void)sl_noted_tidy(o->home, v, NULL); /* a home that cannot be written is read as it is */
     for (size_t i = 0; i < v->locker_count && v->person != NULL; i++) {
@@ -228,9 +236,11 @@ sl_rc sl_vault_open_as(struct sl *sl, const struct sl_home_at *at, enum sl_role 
     if (role == SL_ROLE_TRUSTEE && ret->vault->role != role)
         return sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
     if (ret->vault->person == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder has no personal key: it is a kit, a key folder on set, "
-                         "or from an older version"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this command needs a person's own key, and this key folder has no personal key: it "
+              "is a kit, a key folder on set, or from an older version\n"
+              "  run this command with a person's own key folder: --home DIR"));
     return SL_OK;
 }
 
@@ -250,18 +260,9 @@ void sl_vault_open_clear(struct sl_vault_open *o)
 static sl_rc take_grant(struct sl_vault_open *o, struct sl_journal *j,
                         const struct sl_journal_entry *e, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *room = NULL;
     SL_AUTO_FREE(age_identity) *identity = NULL;
-    struct sl_grant_body grant = { 0 };
 
-    SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));
-    struct sl_buf body = sl_buf_fixed(sl_secret_fill(room), SL_SLIP_BYTES);
-    SL_TRY(sl_journal_body(j, e, &body, err));
-    SL_TRY(sl_grant_body_read(sl_buf_view(&body), &grant, err));
-    if (sl_vault_locker_of(o->vault, &grant.locker, grant.epoch) != e->locker)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a grant names one locker but contains the key of another"));
-    SL_TRY(sl_age_identity_read(grant.identity, &identity, err));
+    SL_TRY(sl_grant_identity(j, e, &identity, err));
     return sl_vault_keep_locker(o, e->locker, identity, err);
 }
 
@@ -296,46 +297,50 @@ static void tell_oddities(struct sl *sl, const struct sl_journal *j)
 {
     if (j->unbelieved > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju entry is untrusted and ignored: its author is not authorised to write it",
-                   "%ju entries are untrusted and ignored: their authors are not authorised to "
-                   "write them",
+                N_("%ju journal entry is untrusted and ignored: its author is not authorised to "
+                   "write it",
+                   "%ju journal entries are untrusted and ignored: their authors are not "
+                   "authorised to write them",
                    j->unbelieved),
                 (uintmax_t)j->unbelieved);
     if (j->convicted > 0)
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            N_("%ju session is untrusted: it signed two different entries with the same number",
-               "%ju sessions are untrusted: each signed two different entries with the same number",
-               j->convicted),
-            (uintmax_t)j->convicted);
+        sl_tell(sl, SL_SAY_WARNING,
+                N_("the journal entries of %ju run of Safelight are untrusted: it signed two "
+                   "different entries with the same number",
+                   "the journal entries of %ju runs of Safelight are untrusted: each signed two "
+                   "different entries with the same number",
+                   j->convicted),
+                (uintmax_t)j->convicted);
     if (j->over_sessions > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju session is ignored because it exceeds the limit per author; the main "
-                   "source is %s",
-                   "%ju sessions are ignored because they exceed the limit per author; the main "
-                   "source is %s",
+                N_("the journal has too many entries: those of %ju run of Safelight are ignored, "
+                   "because they exceed the limit per author; the main source is %s",
+                   "the journal has too many entries: those of %ju runs of Safelight are ignored, "
+                   "because they exceed the limit per author; the main source is %s",
                    j->over_sessions),
                 (uintmax_t)j->over_sessions, j->over_text);
     if (j->heads_over > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the journal refers to too many entries to check them all at the keepers: hidden "
-                  "entries may go unnoticed"));
+                _("the journal is too large to check that the keepers return every entry: if a "
+                  "keeper hides entries, this may go unnoticed"));
     if (j->missing > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("%ju entry is known to exist, but no reachable keeper returns it: %s",
-                   "%ju entries are known to exist, but no reachable keeper returns them: %s",
-                   j->missing),
-                (uintmax_t)j->missing, j->missing_text);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
+               "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
+               j->missing),
+            (uintmax_t)j->missing, j->missing_text);
     if (j->disagreements > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                N_("in %ju case, two authors saw different versions of an entry: %s",
-                   "in %ju cases, two authors saw different versions of an entry: %s",
+                N_("in %ju case, two authors saw different versions of a journal entry: %s",
+                   "in %ju cases, two authors saw different versions of a journal entry: %s",
                    j->disagreements),
                 (uintmax_t)j->disagreements, j->disagreement_text);
     if (j->unknown_kinds > 0)
         sl_tell(sl, SL_SAY_INFO,
-                N_("%ju entry is of a kind that this version does not know",
-                   "%ju entries are of kinds that this version does not know", j->unknown_kinds),
+                N_("%ju journal entry is of a kind that this version of Safelight does not know",
+                   "%ju journal entries are of kinds that this version of Safelight does not know",
+                   j->unknown_kinds),
                 (uintmax_t)j->unknown_kinds);
 }
 
@@ -357,6 +362,7 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
     SL_TRY(load_journal(o, thorough, patience, &j, err));
     sl_namesakes_tell(sl, j);
     SL_TRY(take_grants(sl, o, j, &taken, err));
+    SL_TRY(sl_later_take_granted(sl, o, j, &taken, err));
     SL_TRY(sl_rights_take(sl, o, j, &taken, err));
     SL_TRY(sl_added_keepers_take(sl, o, j, patience, err));
     sl_office_take(sl, o, j);
@@ -369,6 +375,7 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
     if (patience != SL_PATIENCE_GLANCE && sl_onward_send(sl, o, j)) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal(o, thorough, patience, &j, err));
+        sl_later_update(o, j);
     }
     SL_TRY(sl_journal_recall(j, o->home, &o->voice, err));
     tell_oddities(sl, j);

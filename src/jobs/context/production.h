@@ -101,5 +101,7 @@ sl_rc sl_vault_find(struct sl *sl, struct sl_vault_open *o, const char *what, st
                     struct sl_vault_path *ret, struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if this home does not have the locker's key. */
 sl_rc sl_vault_must_read(const struct sl_vault_open *o, int locker, struct sl_err *err);
+/* Returns that error for the locker with this name. */
+sl_rc sl_vault_locked(const struct sl_vault *v, const char *alias, struct sl_err *err);
 /* Counts the parts of rolls in lockers that are locked here. */
 uint64_t sl_vault_shut_parts(const struct sl_journal *j);

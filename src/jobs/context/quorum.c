@@ -12,6 +12,7 @@
 #include "context/testimony_keys.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
+#include "journal/later_lockers.h"
 #include "journal/quorum_chain.h"
 #include "journal/roles.h"
 #include "quorum/answer.h"
@@ -52,13 +53,16 @@ static bool is_it(const struct sl_sealed_locker *l, const struct sl_id *id, uint
     return sl_id_same(&l->locker, id) && l->epoch == epoch;
 }
 
-/* An administrator can write any id into a LOCKER entry. So a statement, whose id nobody can
- * choose, comes first; then the founding's own entry; then the smaller hash. */
+/* An administrator can write any id into a LOCKER entry. So a later locker or a statement, whose
+ * id nobody can choose, comes first; then the founding's own entry; then the smaller hash. */
 static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint32_t epoch,
                           struct sl_sealed_locker *ret, struct sl_err *err)
 {
+    const struct sl_journal_later *later = epoch == 0 ? sl_journal_later(j, locker) : NULL;
     const struct sl_journal_entry *best = NULL;
 
+    if (later != NULL)
+        return sl_journal_later_key(j, later, ret, err);
     if (sl_texts_find(j, locker, ret) && is_it(ret, locker, epoch))
         return SL_OK;
     for (const struct sl_journal_entry *e = j->words.at; e < j->words.at + j->words.count; e++) {
@@ -85,8 +89,8 @@ static sl_rc from_journal(struct sl_journal *j, const struct sl_id *locker, uint
         return SL_OK;
     SL_TRY(sl_journal_sound(j, err));
     return sl_fail(err, SL_E_MISSING,
-                   _("that locker's key, encrypted to the trustees, is neither in this key folder "
-                     "nor in the journal"));
+                   _("the trustees cannot unlock the requested locker: its encrypted key is "
+                     "neither in this key folder nor in the journal"));
 }
 
 sl_rc sl_vault_sealed(const struct sl_vault *v, struct sl_journal *j, const struct sl_id *locker,
@@ -102,7 +106,7 @@ sl_rc sl_vault_sealed(const struct sl_vault *v, struct sl_journal *j, const stru
         return SL_OK;
     if (j != NULL)
         return from_journal(j, locker, epoch, ret, err);
-    return sl_fail(err, SL_E_MISSING, _("this key folder does not know that locker"));
+    return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
 }
 
 /* ---- acceptances ---- */
@@ -128,14 +132,19 @@ sl_rc sl_vault_test(const struct sl_vault *v, struct sl_sealed_locker *locker,
     SL_TRY(sl_locker_read(sl_buf_view(&v->test_locker), locker, err));
     SL_TRY(sl_request_read(sl_buf_view(&v->test_request), request, err));
     if (!sl_same(request->requester, v->maker, sizeof v->maker))
-        return sl_fail(err, SL_E_REFUSED, _("the test request is not from the administrator"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the trustees' shares cannot be tested: the request to unlock the "
+                         "trustees' test locker is not from the administrator"));
     for (size_t i = 0; i < v->locker_count; i++) {
+        if (v->later[i].is) /* created after the test locker */
+            continue;
         SL_TRY(sl_locker_read(sl_buf_view(&v->sealed[i]), &real, err));
         if (is_one(locker, &real))
-            return sl_fail(err, SL_E_REFUSED,
-                           _("the trustees' test locker is really locker '%s': nobody should "
-                             "answer the test request"),
-                           v->lockers[i].alias);
+            return sl_fail(
+                err, SL_E_REFUSED,
+                _("the trustees' test locker is really locker '%s': nobody should answer the test "
+                  "request, because the answers would unlock that real locker"),
+                v->lockers[i].alias);
     }
     return SL_OK;
 }
@@ -158,7 +167,7 @@ sl_rc sl_vault_acceptance(const struct sl_vault *v, struct sl_view answer, unsig
     SL_TRY(sl_answer_read(answer, &a, err));
     SL_TRY(sl_answer_fits(&asked, &a, err));
     if (a.says != SL_ANSWER_SAYS_YES)
-        return sl_fail(err, SL_E_REFUSED, _("this answer is a refusal"));
+        return sl_fail(err, SL_E_REFUSED, _("this trustee's answer is a refusal, not an approval"));
     SL_TRY(sl_answer_true(&asked, &a, err));
     *number = a.number;
     return SL_OK;

@@ -180,8 +180,8 @@ static bool wipe_share(struct sl *sl, struct sl_vault_open *o, const struct sl_j
             _("the trustees were replaced, and your share was erased here. It still exists in "
               "copies of this key folder and of every invitation that contained it. Any %u such "
               "shares can unlock everything, for ever\n"
-              "  delete these copies; and object now to any withdrawal of a film that is already "
-              "released"),
+              "  delete these copies; and if a film is already released, protect it from a forced "
+              "withdrawal now: safelight release object DIR"),
             share.need);
     return true;
 }
@@ -227,12 +227,15 @@ static void wipe_card(struct sl *sl, struct sl_vault_open *o)
         rc = draw_person(o, &why);
     if (rc != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the private key of your contact file could not be erased: %s"), why.text);
+                _("the private key of your contact file could not be erased, so anyone who takes "
+                  "this key folder may recover your old share: %s"),
+                why.text);
     else if (films > 1)
-        sl_tell(sl, SL_SAY_WARNING,
-                _("other productions in this key folder need the private key of your contact file: "
-                  "anyone who takes that key can recover your old share\n"
-                  "  create a new key folder for these productions, and delete this one"));
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("the private key of your contact file was not erased, because other productions in "
+              "this key folder need it: anyone who takes that key can recover your old share\n"
+              "  create a new key folder for these productions, and delete this one"));
 }
 
 /* Whether an order that is past drew that key for a card. */

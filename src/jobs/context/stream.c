@@ -182,14 +182,22 @@ static sl_rc begin_part(const struct sl *sl, struct sl_out *out, struct sl_err *
     out->ours = true;
     out->keep = true; /* not ours to remove before it is locked */
     if (os->fstat(os->self, out->fd, &st) != 0 || !S_ISREG(st.st_mode))
-        return sl_fail(err, SL_E_USAGE, _("'%s.part' already exists and is not a regular file"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the temporary file '%s.part' already exists and is not a regular file\n"
+                         "  move it away, or choose another output file"),
                        out->shown.text);
     if (os->lock(os->self, out->fd) != 0 || !still_named(out, &st))
-        return sl_fail(err, SL_E_RETRY, _("another command is writing '%s.part'"), out->shown.text);
+        return sl_fail(err, SL_E_RETRY,
+                       _("another command is writing '%s.part'\n"
+                         "  wait until that command ends, or choose another output file"),
+                       out->shown.text);
     if (st.st_size > 0)
-        sl_tell(sl, SL_SAY_INFO, _("replacing '%s.part', left by an earlier run"), out->shown.text);
+        sl_tell(sl, SL_SAY_INFO,
+                _("replacing the unfinished output '%s.part', left by an earlier run"),
+                out->shown.text);
     if (os->ftruncate(os->self, out->fd, 0) != 0)
-        return sl_fail_errno(err, _("cannot empty '%s.part'"), out->shown.text);
+        return sl_fail_errno(err, _("cannot empty the temporary output file '%s.part'"),
+                             out->shown.text);
     out->keep = false;
     return SL_OK;
 }
@@ -236,7 +244,10 @@ static sl_rc sync_folder(const struct sl_out *out, struct sl_err *err)
     if (fd.fd < 0 && errno == EACCES) /* a folder that may be written and not read */
         return SL_OK;
     if (fd.fd < 0 || (out->os->fsync(out->os->self, fd.fd) != 0 && errno != EINVAL))
-        return sl_fail_errno(err, _("cannot flush the file name '%s' to disk"), out->shown.text);
+        return sl_fail_errno(err,
+                             _("cannot flush the file name '%s' to disk, so the file could "
+                               "disappear if the power fails"),
+                             out->shown.text);
     return SL_OK;
 }
 

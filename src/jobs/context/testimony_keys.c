@@ -26,7 +26,9 @@ sl_rc sl_texts_key(struct sl_journal *j, const struct sl_journal_entry *e,
     SL_TRY(sl_journal_care(j, e, &care, err));
     return care.len > 0
                ? sl_locker_read(sl_buf_view(&care), ret, err)
-               : sl_fail(err, SL_E_MISSING, _("the trustees cannot unlock this testimony"));
+               : sl_fail(
+                     err, SL_E_MISSING,
+                     _("the trustees cannot unlock this testimony: it was not encrypted for them"));
 }
 
 bool sl_texts_is_statement(struct sl_journal *j, size_t index, struct sl_sealed_locker *key)
@@ -213,7 +215,10 @@ sl_rc sl_texts_take(struct sl_vault_open *o, struct sl_journal *j, const char *n
         return take_opened(o, j, &all, err);
     SL_TRY(find_named(&all, name, &id, err));
     if (!sl_texts_find(j, &id, &key))
-        return sl_fail(err, SL_E_RETRY, _("no reachable keeper returns '%s'"), name);
+        return sl_fail(err, SL_E_RETRY,
+                       _("no reachable keeper returns '%s', the testimony that you named\n"
+                         "  try again when more keepers are reachable"),
+                       name);
     SL_TRY(add(o, &key, name, err));
     const int place = (int)o->vault->locker_count - 1;
     return know_requests(j, &o->vault->lockers[place], place, err);

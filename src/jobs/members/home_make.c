@@ -10,33 +10,43 @@
 #include "base/message.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
+#include "context/later_lockers.h"
 #include "context/production.h"
+#include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "journal/cache.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
 
-static sl_rc fill_on_set(const struct sl_home_make *job, const struct sl_vault *from,
+static sl_rc fill_on_set(struct sl *sl, const struct sl_home_make *job, struct sl_vault_open *from,
                          struct sl_vault *to, struct sl_err *err)
 {
-    SL_TRY(sl_people_on_set(from, from->alias, job->lockers, job->locker_count, to, err));
-    for (size_t i = 0; job->locker_count == 0 && i < from->locker_count; i++)
-        to->lockers[to->locker_count++] = from->lockers[i];
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_kit_lockers lockers;
+
+    /* Another home may have replaced a locker. Without a keeper, this home's records decide. */
+    (void)sl_vault_journal_within(sl, from, false, SL_PATIENCE_GLANCE, &j, NULL);
+    SL_TRY(sl_locker_targets(sl, from, j, job->lockers, job->locker_count, &lockers, err));
+    SL_TRY(
+        sl_people_on_set(from->vault, from->vault->alias, lockers.names, lockers.count, to, err));
     SL_TRY(sl_secret_new(SL_SESSION_KEY_BYTES, &to->state.bytes, err));
     return sl_sign_key_new(&to->sign, err);
 }
 
 /* Lockers that were opened, granted or closed here are so there, and can be closed there. */
-static sl_rc copy_opened(struct sl_vault_open *from, struct sl_home *home,
-                         const struct sl_vault *to, struct sl_err *err)
+static sl_rc copy_opened(struct sl_vault_open *from, struct sl_home *home, struct sl_err *err)
 {
-    const struct sl_vault *v = from->vault;
+    struct sl_vault *v = from->vault;
 
-    for (int i = 0; i < (int)v->locker_count && !sl_vault_holds_lockers(v); i++) {
+    for (int i = 0; i < (int)v->locker_count; i++) {
+        if (v->later[i].is)
+            SL_TRY(sl_later_save(home, v, i, err));
+        else if (sl_vault_holds_lockers(v)) /* its key is in the vault file */
+            continue;
         if (v->locker_identities[i] != NULL)
-            SL_TRY(sl_opened_keep(home, to, i, v->locker_identities[i], err));
+            SL_TRY(sl_opened_keep(home, v, i, v->locker_identities[i], err));
         else if (sl_opened_is_closed(from->home, v, i))
-            SL_TRY(sl_opened_close(home, to, i, err));
+            SL_TRY(sl_opened_close(home, v, i, err));
     }
     return SL_OK;
 }
@@ -58,14 +68,15 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         SL_TRY(sl_vault_is_maker(open.vault, err));
     if (on_set && open.vault->quorum_bytes > 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this production has trustees, so a capture machine needs a kit instead\n"
+                       _("this production has trustees, so a machine on set needs a kit instead of "
+                         "a key folder\n"
                          "  make one with: safelight kit LOCKER... --out FILE"));
     if (open.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee's key folder cannot be copied, because it holds a share"));
     if (on_set) {
         SL_TRY(sl_vault_new(&to, err));
-        SL_TRY(fill_on_set(job, open.vault, to, err));
+        SL_TRY(fill_on_set(sl, job, &open, to, err));
         sl_access_warn(sl, to);
     } else {
         SL_TRY(sl_copies_draw(open.vault, &to, err));
@@ -77,7 +88,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     if (on_set) /* first: a home that writes and was never named would be believed by nobody */
         SL_TRY(sl_scribe_announce(sl, &open, NULL, to, alias, err));
     else
-        SL_TRY(copy_opened(&open, home, to, err));
+        SL_TRY(copy_opened(&open, home, err));
     if (!on_set)
         SL_TRY(sl_copies_tell(home, to, sl_copies_key_in_memory(open.home, open.vault), err));
     SL_TRY(sl_home_store(home, to, passphrase, job->at.low_memory, err));
@@ -120,7 +131,8 @@ sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_
     *ret = (struct sl_home_forgotten){ 0 };
     if (at->kit != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("a kit cannot read the production, so it has nothing to forget"));
+                       _("a kit keeps no copy of the journal, so there is nothing to delete\n"
+                         "  to use this command on a key folder, leave out --kit"));
     SL_TRY(sl_people_home(sl, at, false, &home, err));
     struct forgetting f = { home, at->production, ret };
     SL_TRY(sl_home_productions(home, forget_one, &f, err));

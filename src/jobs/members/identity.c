@@ -144,7 +144,8 @@ sl_rc sl_people_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct 
     SL_AUTO_CLEAR(buf) card = sl_buf_upto(SL_CARD_BYTES_MAX);
 
     if (name == NULL)
-        return sl_fail(err, SL_E_USAGE, _("a contact file needs a name"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a contact file needs a name: give the person's name with --name NAME"));
     SL_TRY(sl_age_identity_new(&nobody, err));
     SL_TRY(sl_card_write(name, nobody, &card, err));
     (void)snprintf(ret, SL_PERSON_NAME_MAX + 1, "%s", name);

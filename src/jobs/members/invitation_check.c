@@ -75,10 +75,10 @@ sl_rc sl_invited_lockers(const struct sl_vault *v, const struct sl_quorum *q, st
         sl_age_recipient_text(&v->lockers[i].recipient, recipient);
         if (!sl_id_same(&l.locker, &v->lockers[i].id) || l.epoch != v->lockers[i].epoch ||
             strcmp(l.recipient, recipient) != 0)
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("locker '%s' in this invitation does not match the one created at setup"),
-                v->lockers[i].alias);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("this invitation is not valid: its locker '%s' does not match the one "
+                             "that the production was created with"),
+                           v->lockers[i].alias);
         SL_TRY(sl_locker_check(q, &l, err));
     }
     return sl_vault_test(v, &test, &request, err);
@@ -93,10 +93,13 @@ sl_rc sl_invited_share(const struct sl_invitation *in, const struct sl_founding 
 
     if (number == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the owner of this key folder is not one of the original trustees"));
+                       _("this invitation contains a trustee's share, but the owner of this key "
+                         "folder is not one of the original trustees"));
     sl_rc rc = sl_share_read(in->share, ret, &why);
     if (rc == SL_OK && ret->number != number)
-        rc = sl_fail(&why, SL_E_REFUSED, _("the share belongs to trustee number %u, not number %u"),
+        rc = sl_fail(&why, SL_E_REFUSED,
+                     _("the key share in this invitation is not yours: it belongs to trustee "
+                       "number %u, not number %u"),
                      ret->number, number);
     if (rc == SL_OK)
         rc = sl_share_check(q, ret, &why);

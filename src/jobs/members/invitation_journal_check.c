@@ -195,21 +195,22 @@ static sl_rc judge_reader(const struct sl_vouched *vouched, struct sl_err *err)
               "administrator for an invitation"));
     if (vouched->named)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("your key is not in the journal of this production: nothing was saved "
-                     "(original keepers that answered: %u of %u)"),
-                   vouched->answered, vouched->keepers);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("your key is not in the journal of this production, so nothing shows that you were "
+          "invited: nothing was saved (%u of the production's %u original keepers answered)"),
+        vouched->answered, vouched->keepers);
 }
 
 sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err)
 {
     SL_TRY(judge_reader(vouched, err));
     if (!vouched->believed)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("the author of this invitation is not, or is no longer, part of this production: "
-              "nothing was saved\n"
-              "  call the others and tell them; make sure that you recognise who answers"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the author of this invitation is not, or is no longer, part of this "
+                         "production: nothing was saved\n"
+                         "  call the others in the production and warn them; make sure that you "
+                         "recognise who answers"));
     return SL_OK;
 }
 
@@ -218,8 +219,8 @@ sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
 {
     bool hidden = !vouched->named && !vouched->revoked && vouched->answered < vouched->keepers;
 
-    sl_tell(sl, SL_SAY_INFO, _("original keepers that answered: %u of %u"), vouched->answered,
-            vouched->keepers);
+    sl_tell(sl, SL_SAY_INFO, _("%u of the production's %u original keepers answered"),
+            vouched->answered, vouched->keepers);
     if (!hidden)
         SL_TRY(judge_reader(vouched, err));
     if (vouched->believed)

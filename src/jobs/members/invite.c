@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "context/later_lockers.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/contact.h"
@@ -59,9 +60,12 @@ static sl_rc fill_invitation(const struct sl_inviting *in, struct secrets *texts
     i->test_locker = sl_buf_view(&v->test_locker);
     i->test_request = sl_buf_view(&v->test_request);
     for (size_t n = 0; n < v->locker_count && v->quorum_bytes > 0 && !in->short_of_room; n++)
-        i->sealed[i->sealed_count++] = sl_buf_view(&v->sealed[n]);
+        if (!v->later[n].is) /* LOCKER-8: only the journal has these, and their grants */
+            i->sealed[i->sealed_count++] = sl_buf_view(&v->sealed[n]);
     for (size_t n = 0; n < in->grant_count; n++) {
         const struct sl_locker_info *l = &v->lockers[in->grants[n]];
+        if (v->later[in->grants[n]].is)
+            continue;
         struct sl_invited_grant *g = &i->grants[i->grant_count++];
         SL_TRY(sl_age_identity_text(v->locker_identities[in->grants[n]], &texts->lockers[n], err));
         *g = (struct sl_invited_grant){ l->id, l->epoch, bare(texts->lockers[n]) };
@@ -183,7 +187,9 @@ static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
         if (strcmp(trustees[i].alias, c->alias) == 0)
             return sl_fail(err, SL_E_REFUSED, _("'%s' is already the name of a trustee"), c->alias);
     if (is_own_key(v, c->card.sign))
-        return sl_fail(err, SL_E_REFUSED, _("this is the administrator's own contact file"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this is the administrator's own contact file\n"
+                         "  give the contact file of the person whom you want to invite"));
     enum sl_role role = sl_journal_role_of(j, c->card.sign, have);
     *known = role == SL_ROLE_MEMBER;
     if (role == SL_ROLE_TRUSTEE)
@@ -193,7 +199,9 @@ static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
                          "  ask for a contact file from another key folder"),
                        have);
     if (*known && sl_journal_revoked(j, c->card.sign))
-        return sl_fail(err, SL_E_REFUSED, _("the key in this contact file was revoked"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the key in this contact file was revoked\n"
+                         "  ask the person for a new contact file, made with a new key"));
     if (*known && strcmp(have, c->alias) != 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the key in this contact file is already invited, as '%s'\n"
@@ -209,10 +217,14 @@ static sl_rc check_alias(const struct sl_journal *j, const struct sl_vault *v,
     return SL_OK;
 }
 
-static sl_rc find_grants(const struct sl_vault *v, const struct sl_invite *job, int *places,
+static sl_rc find_grants(const struct sl_journal *j, const struct sl_invite *job, int *places,
                          struct sl_err *err)
 {
+    const struct sl_vault *v = j->vault;
+
     for (size_t i = 0; i < job->grant_count; i++) {
+        if (job->grants[i] != NULL)
+            SL_TRY(sl_later_refuse_locked(v, j, job->grants[i], err));
         SL_TRY(sl_vault_find_locker(v, job->grants[i], &places[i], err));
         if (v->locker_identities[places[i]] == NULL)
             return sl_fail(err, SL_E_REFUSED,
@@ -235,7 +247,9 @@ sl_rc sl_invited_founding(struct sl_journal *j, struct sl_buf *plain, struct sl_
     struct sl_session session;
 
     if (e == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no keeper returned the production's setup entry"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("no keeper returned the journal's first entry, which describes the production"));
     sl_rc rc = sl_journal_whole(j, e, plain, &slip, &record, &session, err);
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
@@ -313,7 +327,7 @@ static sl_rc invite(struct inviting *i, struct sl_err *err)
     /* PEOPLE-17: version 1 is signed by the founder. For an administrator whom the trustees
      * appointed, only the journal can vouch. */
     in.handed_on = !is_own_key(in.vault, in.vault->maker);
-    SL_TRY(find_grants(i->open.vault, i->job, i->grants, err));
+    SL_TRY(find_grants(i->journal, i->job, i->grants, err));
     SL_TRY(sl_invited_founding(i->journal, &plain, &in.founding, err));
     SL_TRY(sl_begun_start(&i->begun, (struct sl_view){ 0 }, err));
     if (!i->begun.again || !is_said(i))
@@ -348,7 +362,7 @@ static sl_rc find_back(struct inviting *i, struct sl_err *err)
     if (i->job->grant_count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is already part of this production, so this invitation only "
-                         "restores what everybody has\n"
+                         "restores their membership and cannot grant lockers\n"
                          "  grant a locker separately: safelight locker grant"),
                        have);
     if (sl_vault_is_revoked(v, i->journal))
@@ -424,12 +438,14 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
 
     *ret = (struct sl_invited){ 0 };
     if ((job->card == NULL) != job->me || job->grant_count > SL_LOCKERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("name one contact file, and at most %u lockers"),
-                       SL_LOCKERS_MAX);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("to invite a person, give one contact file, and at most %u lockers to grant"),
+            SL_LOCKERS_MAX);
     if (job->me && (job->out == NULL || job->grant_count > 0))
         return sl_fail(err, SL_E_USAGE,
-                       _("an invitation to yourself needs --out FILE and takes no lockers: it "
-                         "includes those of this key folder"));
+                       _("an invitation to yourself (--me) needs --out FILE and takes no lockers: "
+                         "it always includes the lockers of this key folder"));
     if (!job->me)
         SL_TRY(sl_card_file_read(sl, job->card, &i.card, err));
     if (job->out != NULL)
@@ -487,7 +503,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot grant lockers, only approve or refuse requests"));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-    SL_TRY(find_grants(open.vault, &lockers, &locker, err));
+    SL_TRY(find_grants(j, &lockers, &locker, err));
     enum sl_role role = sl_journal_role_of(j, card.card.sign, have);
     if (role != SL_ROLE_MEMBER && role != SL_ROLE_MAKER)
         return sl_fail(err, SL_E_REFUSED,

@@ -12,6 +12,7 @@
 #include "context/duplicate_names.h"
 #include "context/entry_writer.h"
 #include "context/files.h"
+#include "context/later_lockers.h"
 #include "context/quorum.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
@@ -70,17 +71,20 @@ sl_rc sl_people_on_set(const struct sl_vault *from, const char *alias, const cha
         if (!sl_vault_lost(from, i))
             to->keepers[to->keeper_count++] = from->keepers[i];
     if (to->keeper_count <= to->need)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("too few keepers: %zu are not marked as lost, but --need %u requires at least %u\n"
-              "  add one first: safelight keeper add NAME=PLACE"),
-            to->keeper_count, to->need, to->need + 1u);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("too few keepers for a kit: %zu remain, but restoring needs %u, so at "
+                         "least %u are required\n"
+                         "  add one first: safelight keeper add NAME=PLACE"),
+                       to->keeper_count, to->need, to->need + 1u);
     for (size_t i = 0; i < count; i++) {
         int at = -1;
         SL_TRY(sl_vault_find_locker(from, lockers[i], &at, err));
-        if (sl_vault_locker(to, lockers[i]) >= 0)
-            return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), lockers[i]);
-        to->lockers[to->locker_count++] = from->lockers[at];
+        struct sl_locker_info l = from->lockers[at];
+        if (from->later[at].is) /* LOCKER-9: the crew goes on typing the first locker's name */
+            memcpy(l.alias, from->later[at].first, sizeof l.alias);
+        if (sl_vault_locker(to, l.alias) >= 0)
+            return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), l.alias);
+        to->lockers[to->locker_count++] = l;
     }
     return sl_access_hand_on(from, to, err);
 }
@@ -152,8 +156,8 @@ static void warn_of_waiting(struct sl *sl, const struct sl_vault_open *o, const 
     }
     if (waits != NULL && (know <= v->need || know + v->need <= all))
         sl_tell(sl, SL_SAY_WARNING,
-                _("too few keepers have a record of kit '%s' (%u of %u): if they are lost, its "
-                  "rolls will be untrusted\n"
+                _("too few keepers have a record of kit '%s' (%u of %u): if those keepers are "
+                  "lost, the rolls that the kit writes will be untrusted\n"
                   "  keep the kit here until '%s' is reachable, then run: safelight send\n"
                   "  if that keeper is permanently lost, run this and make another kit:\n"
                   "  safelight keeper lost %s"),
@@ -168,9 +172,7 @@ struct making {
     struct sl_journal *journal;
     struct sl_begun begun;
     struct sl_vault *kit;
-    const char *names[SL_LOCKERS_MAX]; /* where the job has none */
-    const char *const *lockers;
-    size_t locker_count;
+    struct sl_kit_lockers lockers;
 };
 
 static void making_clear(struct making *m)
@@ -182,21 +184,6 @@ static void making_clear(struct making *m)
 }
 #define AUTO_MAKING __attribute__((cleanup(making_clear))) struct making
 
-/* Those of the job, or all: of a locker that was renewed, the newest. */
-static void choose_lockers(struct making *m)
-{
-    const struct sl_vault *v = m->open.vault;
-
-    m->lockers = m->job->lockers;
-    m->locker_count = m->job->locker_count;
-    if (m->locker_count > 0)
-        return;
-    m->lockers = m->names;
-    for (size_t i = 0; i < v->locker_count; i++)
-        if (sl_vault_locker(v, v->lockers[i].alias) == (int)i)
-            m->names[m->locker_count++] = v->lockers[i].alias;
-}
-
 /* Every kit of this name for these lockers is one command, wherever it is written. */
 static sl_rc look_back(struct making *m, struct sl_err *err)
 {
@@ -206,8 +193,8 @@ static sl_rc look_back(struct making *m, struct sl_err *err)
     b->vault = m->open.vault;
     sl_begun_says_text(b, "kit");
     sl_begun_says_text(b, m->ret->alias);
-    for (size_t i = 0; i < m->locker_count; i++)
-        sl_begun_says_text(b, m->lockers[i]);
+    for (size_t i = 0; i < m->lockers.count; i++)
+        sl_begun_says_text(b, m->lockers.names[i]);
     return sl_begun_look(b, err);
 }
 
@@ -218,7 +205,6 @@ static sl_rc name_anew(struct making *m, struct sl_err *err)
     char first[SL_ALIAS_MAX + 1];
 
     (void)snprintf(first, sizeof first, "%s", m->ret->alias);
-    SL_TRY(sl_vault_journal(m->sl, &m->open, false, &m->journal, err));
     for (unsigned i = 2;
          sl_journal_alias_taken(m->journal, m->ret->alias, SL_ROLE_CAPTURE) && i < MACHINES_MAX;
          i++) {
@@ -305,7 +291,9 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
     SL_TRY(sl_vault_open_as(sl, &job->at, SL_ROLE_MAKER, &m.open, err));
     ret->only_key = sl_copies_key(m.open.home, m.open.vault);
     sl_copies_warn(sl, m.open.home, m.open.vault);
-    choose_lockers(&m);
+    SL_TRY(sl_vault_journal(sl, &m.open, false, &m.journal, err));
+    SL_TRY(sl_locker_targets(sl, &m.open, m.journal, job->lockers, job->locker_count, &m.lockers,
+                             err));
     if (every)
         SL_TRY(name_anew(&m, err));
 
@@ -315,13 +303,11 @@ sl_rc sl_people_make_kit(struct sl *sl, const struct sl_kit_make *job, bool ever
 
     /* What it holds: its lockers, and keys of its own. */
     SL_TRY(sl_vault_new(&m.kit, err));
-    SL_TRY(sl_people_on_set(m.open.vault, KIT_ALIAS, m.lockers, m.locker_count, m.kit, err));
+    SL_TRY(sl_people_on_set(m.open.vault, KIT_ALIAS, m.lockers.names, m.lockers.count, m.kit, err));
     SL_TRY(fill_keys(b->keys, m.kit, err));
     sl_access_warn(sl, m.kit);
 
     /* Whether it may be made, and then its file. */
-    if (m.journal == NULL)
-        SL_TRY(sl_vault_journal(sl, &m.open, false, &m.journal, err));
     SL_TRY(check_name(&m, err));
     SL_TRY(accepted(sl, &m.open, m.journal, job, ret, err));
     if (!written)
@@ -450,7 +436,8 @@ sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     SL_TRY(sl_namesakes_choose(j, name, role, key, err));
     if (sl_journal_role_of(j, key, alias) == SL_ROLE_MAKER) /* a member whom trustees appointed */
         return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' was appointed administrator, and only the trustees can replace one\n"
+                       _("'%s' was appointed administrator, and only the trustees can replace an "
+                         "administrator\n"
                          "  see: safelight help order"),
                        alias);
     bool revoked = sl_journal_revoked(j, key);
@@ -461,7 +448,9 @@ sl_rc sl_take_back(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
                          "  to trust everything written until now, even by a thief, add --again"),
                        name);
     if (!revoked && again)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not revoked yet: run this without --again"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' is not revoked yet, and --again is only for a revoked key: run this "
+                         "without --again"),
                        name);
     warn_of_away(sl, j, name);
     return sl_take_back_key(sl, o, j, key, NULL, ret, err);

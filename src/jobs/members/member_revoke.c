@@ -19,12 +19,12 @@ static sl_rc not_of_the_founding(const struct sl_vault *v, const char *name, str
         return sl_fail(err, SL_E_REFUSED, _("the administrator's key cannot be revoked"));
     for (size_t i = 0; i < v->trustee_count; i++)
         if (strcmp(v->trustees[i].alias, name) == 0)
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("'%s' is a trustee: their share and key were fixed at setup, and cannot be "
-                  "revoked\n"
-                  "  tell the other trustees: whoever has that share needs one approval fewer"),
-                v->trustees[i].alias);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("'%s' is a trustee: their share and key were fixed at setup, and "
+                             "cannot be revoked\n"
+                             "  tell the other trustees: a thief who has that share needs one "
+                             "approval fewer to unlock a locker"),
+                           v->trustees[i].alias);
     return SL_OK;
 }
 
@@ -45,16 +45,22 @@ static sl_rc not_a_later_trustee(const struct sl_vault *v, const struct sl_journ
 
 /* What was granted to that key, and what it asked for: answers that went by hand stand nowhere, so
  * whatever was asked for may be open. */
-static void list_lockers(const struct sl_vault *v, const struct sl_journal *j,
-                         const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_member_revoked *ret)
+static sl_rc list_lockers(struct sl *sl, const struct sl_journal *j,
+                          const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_member_revoked *ret,
+                          struct sl_err *err)
 {
-    bool granted[SL_LOCKERS_MAX] = { false }, asked[SL_LOCKERS_MAX] = { false };
+    SL_AUTO_CLEAR(access_list) all = { 0 };
 
-    sl_believed_lockers(j, key, granted, asked);
-    for (size_t i = 0; i < v->locker_count; i++)
-        if (granted[i] || asked[i])
-            (void)snprintf(ret->lockers[ret->locker_count++], sizeof ret->lockers[0], "%s",
-                           v->lockers[i].alias);
+    SL_TRY(sl_believed_access(j, key, &all, err));
+    for (size_t i = 0; i < all.count && i < SL_LOCKERS_MAX; i++)
+        (void)snprintf(ret->lockers[ret->locker_count++], sizeof ret->lockers[0], "%s",
+                       all.at[i].name);
+    if (all.count > SL_LOCKERS_MAX)
+        sl_tell(sl, SL_SAY_WARNING,
+                _("only %u of this person's %zu lockers are listed, because the list is full: the "
+                  "person had access to the others too"),
+                SL_LOCKERS_MAX, all.count);
+    return SL_OK;
 }
 
 sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
@@ -73,6 +79,5 @@ sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *n
     SL_TRY(sl_take_back(sl, &open, j, SL_ROLE_MEMBER, name, again, key, &wrote, err));
     ret->sessions = wrote.sessions;
     ret->parts = wrote.parts;
-    list_lockers(open.vault, j, key, ret);
-    return SL_OK;
+    return list_lockers(sl, j, key, ret, err);
 }

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 
 #include "base/hex.h"
+#include "base/message.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
@@ -27,18 +28,20 @@ static enum sl_person_role role_of(enum sl_role role)
 }
 
 /* A grant counts more than a request. */
-static void add_lockers(const struct sl_journal *j, const uint8_t *key, struct sl_person_line *line)
+static sl_rc add_lockers(struct sl *sl, const struct sl_journal *j, const uint8_t *key,
+                         struct sl_person_line *line, struct sl_err *err)
 {
-    bool granted[SL_LOCKERS_MAX] = { false }, asked[SL_LOCKERS_MAX] = { false };
+    SL_AUTO_CLEAR(access_list) all = { 0 };
 
-    sl_believed_lockers(j, key, granted, asked);
-    for (size_t i = 0; i < j->vault->locker_count; i++) {
-        if (!granted[i] && !asked[i])
-            continue;
-        (void)snprintf(line->lockers[line->locker_count].alias, sizeof line->lockers[0].alias, "%s",
-                       j->vault->lockers[i].alias);
-        line->lockers[line->locker_count++].granted = granted[i];
+    SL_TRY(sl_believed_access(j, key, &all, err));
+    for (size_t i = 0; i < all.count && i < SL_LOCKERS_MAX; i++) {
+        (void)snprintf(line->lockers[i].alias, sizeof line->lockers[i].alias, "%s", all.at[i].name);
+        line->lockers[line->locker_count++].granted = all.at[i].granted;
     }
+    if (all.count > SL_LOCKERS_MAX)
+        sl_tell(sl, SL_SAY_WARNING, _("only %u of the %zu lockers of '%s' are listed"),
+                SL_LOCKERS_MAX, all.count, line->alias);
+    return SL_OK;
 }
 
 static bool is_by(const struct sl_journal *j, struct sl_journal_entry e, const uint8_t *key)
@@ -151,14 +154,13 @@ static void describe(const struct sl_journal *j, const struct sl_namesake *n,
     (void)snprintf(line->alias, sizeof line->alias, "%s", n->alias);
     sl_hex_write((struct sl_view){ n->key, sizeof n->key }, line->key);
     sl_words_of("key", (struct sl_view){ n->key, sizeof n->key }, line->words);
-    add_lockers(j, n->key, line);
     add_deeds(j, n->key, line);
     add_offloaded(j, n->key, line);
 }
 
-static sl_rc list(struct sl_home *home, const struct sl_vault *v, struct sl_journal *j,
-                  const struct sl_namesake *all, size_t count, sl_person_each *each, void *who,
-                  struct sl_err *err)
+static sl_rc list(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
+                  struct sl_journal *j, const struct sl_namesake *all, size_t count,
+                  sl_person_each *each, void *who, struct sl_err *err)
 {
     struct sl_acceptances have = { 0 };
     SL_AUTO_CLEAR(begun_invited) invited = { 0 };
@@ -171,6 +173,7 @@ static sl_rc list(struct sl_home *home, const struct sl_vault *v, struct sl_jour
     for (size_t i = 0; i < count; i++) {
         struct sl_person_line line;
         describe(j, &all[i], &line);
+        SL_TRY(add_lockers(sl, j, all[i].key, &line, err));
         unsigned number = sl_quorum_number(&have.quorum, all[i].key);
         if (line.role == SL_PERSON_TRUSTEE) /* those before the ones in force had accepted */
             line.accepted = number == 0 || (have.accepted >> number & 1) != 0;
@@ -230,7 +233,7 @@ sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each 
     SL_TRY(sl_vault_open(sl, at, &open, err));
     SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
     SL_TRY(sl_journal_everybody(j, &all, &count, err));
-    sl_rc rc = list(open.home, open.vault, j, all, count, each, who, err);
+    sl_rc rc = list(sl, open.home, open.vault, j, all, count, each, who, err);
     free(all);
     return rc;
 }

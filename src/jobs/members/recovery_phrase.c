@@ -56,18 +56,19 @@ static void say_wrong(const struct sl_typed_word *w, unsigned place, char ret[SE
 
     list_near(w, near, sizeof near);
     if (w->unknown)
-        (void)snprintf(
-            ret, SENTENCE_MAX,
-            _("word %u is missing: Safelight can find it with your contact file: --card CARD"),
-            place);
+        (void)snprintf(ret, SENTENCE_MAX,
+                       _("word %u is missing from the recovery phrase: Safelight can find it with "
+                         "your contact file: --card CARD"),
+                       place);
     else if (w->near_count > 0)
         (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u, '%s', is not in the word list. Did you mean %s?"), place,
-                       w->typed, near);
+                       _("word %u, '%s', is not in the word list. Did you mean %s? Check your "
+                         "recovery phrase."),
+                       place, w->typed, near);
     else
         (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u is not in the word list: use English words of three to eight "
-                         "letters, or numbers from 1 to 2048"),
+                       _("word %u is not in the word list for recovery phrases: use English words "
+                         "of three to eight letters, or numbers from 1 to 2048"),
                        place);
 }
 
@@ -82,7 +83,10 @@ static sl_rc take_line(struct typing *t, size_t len, bool has_card, struct sl_er
     for (size_t i = 0; i < count; i++) {
         const struct sl_typed_word *w = &t->line[i];
         if (t->count == SL_PAPER_NUMBERS)
-            return sl_fail(err, SL_E_USAGE, _("you entered more than %u words"), SL_PAPER_NUMBERS);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("you entered more than %u words, which is too many for a recovery phrase"),
+                SL_PAPER_NUMBERS);
         if (w->number == 0 && !(w->unknown && has_card)) {
             say_wrong(w, t->count + 1, sentence);
             return sl_fail(err, SL_E_USAGE, "%s", sentence);
@@ -112,13 +116,16 @@ static sl_rc read_words(const struct sl_os *os, int fd, bool has_card, struct ty
             if (!more || t->raw[len] == '\n')
                 break;
             if (++len == LINE_MAX)
-                return sl_fail(err, SL_E_USAGE, _("you entered more than %u words"),
-                               SL_PAPER_NUMBERS);
+                return sl_fail(
+                    err, SL_E_USAGE,
+                    _("you entered more than %u words, which is too many for a recovery phrase"),
+                    SL_PAPER_NUMBERS);
         }
         SL_TRY(take_line(t, len, has_card, err));
     }
     if (t->count < SL_PAPER_NUMBERS)
-        return sl_fail(err, SL_E_USAGE, _("you entered %u words, but %u are needed"), t->count,
+        return sl_fail(err, SL_E_USAGE,
+                       _("you entered %u words, but %u are needed for a recovery phrase"), t->count,
                        SL_PAPER_NUMBERS);
     return SL_OK;
 }
@@ -198,7 +205,9 @@ static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_c
         for (unsigned b = a + 1; b < SL_PAPER_NUMBERS; b++) {
             swap(t, a, b);
             if (is_card(t, card)) {
-                sl_tell(sl, SL_SAY_INFO, _("words %u and %u were swapped; this has been corrected"),
+                sl_tell(sl, SL_SAY_INFO,
+                        _("words %u and %u were swapped in the recovery phrase; this has been "
+                          "corrected"),
                         a + 1, b + 1);
                 return true;
             }
@@ -211,8 +220,8 @@ static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_c
             t->numbers[at] = n;
             if (is_card(t, card)) {
                 sl_tell(sl, SL_SAY_INFO,
-                        _("word %u was wrong: correct your paper copy with the word shown by "
-                          "safelight person words"),
+                        _("word %u was wrong in the recovery phrase: correct your paper copy with "
+                          "the word shown by safelight person words"),
                         at + 1);
                 return true;
             }
@@ -240,7 +249,8 @@ sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, struct sl
                        sl_show(card.path).text);
     if (!sl_paper_read(t->numbers, t->key))
         return sl_fail(err, SL_E_REFUSED,
-                       _("one of these words is wrong, or two are swapped\n"
+                       _("one of these words is wrong, or two are swapped, so this is not a valid "
+                         "recovery phrase\n"
                          "  Safelight can find the mistake with your contact file: --card CARD"));
     return sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, ret, err);
 }
@@ -325,14 +335,18 @@ static sl_rc compare(const unsigned *mine, const struct typing *t, struct sl_err
     if (count == 0)
         return SL_OK;
     if (count == 1)
-        return sl_fail(err, SL_E_REFUSED, _("word %u is wrong"), wrong[0] + 1);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("word %u is wrong in the recovery phrase that you typed"), wrong[0] + 1);
     if (count == 2 && mine[wrong[0]] == t->numbers[wrong[1]] &&
         mine[wrong[1]] == t->numbers[wrong[0]])
-        return sl_fail(err, SL_E_REFUSED, _("words %u and %u are swapped"), wrong[0] + 1,
-                       wrong[1] + 1);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("words %u and %u are swapped in the recovery phrase that you typed"),
+                       wrong[0] + 1, wrong[1] + 1);
     if (count < SL_PAPER_NUMBERS / 2)
-        return sl_fail(err, SL_E_REFUSED, _("%u words are wrong; the first is word %u"), count,
-                       wrong[0] + 1);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("%u words are wrong; the first is word %u of the recovery phrase that you typed"),
+            count, wrong[0] + 1);
     return sl_fail(err, SL_E_REFUSED,
                    _("this recovery phrase belongs to another person or another key folder"));
 }

@@ -45,7 +45,7 @@ sl_rc sl_own_invitation(const struct sl_vault_open *o, struct sl_view founding,
                                     .handed_on = true,
                                     .own = true };
     for (size_t i = 0; i < v->locker_count && sl_vault_holds_lockers(v); i++)
-        if (v->locker_identities[i] != NULL)
+        if (v->locker_identities[i] != NULL && !v->later[i].is)
             ret->grants[ret->in.grant_count++] = (int)i;
     return SL_OK;
 }
@@ -61,10 +61,10 @@ static sl_rc write_body(struct sl_own_invitation *own, struct sl_buf *plain, str
     SL_TRY(sl_invitation_plain(&own->in, plain, err));
     if (plain->len <= BODY_MAX)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("this production has too many keepers and lockers to fit in a recovery record\n"
-          "  keep a copy of this key folder instead"));
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this production has too many keepers and lockers to fit in a recovery "
+                     "record, so your recovery phrase alone cannot restore your access\n"
+                     "  keep a copy of this key folder instead"));
 }
 
 /* ---- which of the person's it is ---- */
@@ -95,8 +95,8 @@ static sl_rc next_keys(const struct sl_journal *j, const struct sl_vault *v,
             continue;
         if (n == SL_WAYS_BACK_MAX)
             return sl_fail(err, SL_E_REFUSED,
-                           _("you have stored the maximum of %u recovery records at these keepers; "
-                             "the last one remains valid"),
+                           _("you have stored the maximum of %u records for recovering your keys "
+                             "at these keepers; the last one remains valid"),
                            SL_WAYS_BACK_MAX);
         *number = n;
         return sl_way_back_keys(v->person, (uint8_t)n, ret, err);

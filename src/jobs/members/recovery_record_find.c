@@ -59,7 +59,9 @@ static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
     if (!mine)
-        return sl_fail(err, SL_E_REFUSED, _("the recovery record there was made by somebody else"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the record for recovering keys at this keeper was made by somebody else, "
+                         "so it cannot restore your key folder"));
     SL_TRY(sl_slip_body(slip, &record, me, 1, body, err));
     founding = malloc(sizeof *founding); /* some 60 KiB */
     SL_TRY(sl_have(founding, err));
@@ -70,7 +72,9 @@ static sl_rc judge(struct looking *l, const struct sl_way_back_keys *keys,
     if (!in.handed_on || memcmp(in.by, l->sign, sizeof l->sign) != 0 ||
         memcmp(in.to, l->sign, sizeof l->sign) != 0 ||
         memcmp(production, record.production, sizeof production) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("the recovery record there was made by somebody else"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the record for recovering keys at this keeper was made by somebody else, "
+                         "so it cannot restore your key folder"));
     return SL_OK;
 }
 
@@ -165,7 +169,9 @@ static sl_rc look_beneath(struct looking *l, const char *root, struct sl_err *er
         rc = look_at_names(l, root, names, (size_t)count, err);
     free(names);
     SL_TRY(rc);
-    return count < 0 ? sl_fail_errno(err, _("'%s' cannot be listed"), sl_show(root).text) : SL_OK;
+    return count < 0 ? sl_fail_errno(err, _("the contents of folder '%s' cannot be listed"),
+                                     sl_show(root).text)
+                     : SL_OK;
 }
 
 /* The folder of one keeper, or what such folders lie in. */

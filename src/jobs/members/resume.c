@@ -176,9 +176,9 @@ bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WO
 void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words)
 {
     sl_tell(b->sl, SL_SAY_INFO,
-            words[0] != '\0'
-                ? _("'%s' was already written by the same command; its verification code: %s")
-                : _("'%s' was already written by the same command%s"),
+            words[0] != '\0' ? _("'%s' was already written by an earlier run of this command; its "
+                                 "verification code: %s")
+                             : _("'%s' was already written by an earlier run of this command%s"),
             sl_show(path).text, words);
 }
 

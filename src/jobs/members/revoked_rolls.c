@@ -41,7 +41,7 @@ sl_rc sl_revoked_refuse(const struct sl_journal *j, const struct sl_roll *roll, 
     if (id[0] == '\0')
         return sl_fail(err, SL_E_MISSING,
                        _("roll '%s' was written with a revoked key, and no reachable keeper has "
-                         "its beginning"),
+                         "its beginning, so the roll cannot be marked as trusted"),
                        roll->name);
     return sl_fail(err, SL_E_MISSING,
                    _("roll '%s' was written with a revoked key, by its owner or by a thief\n"
@@ -91,8 +91,8 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
 
     if (len < ID_LEAST || len >= SL_ENTRY_ID_TEXT || strspn(id, "0123456789abcdef") != len)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not the id of a roll's last entry: give %u or more characters, "
-                         "as safelight status shows them"),
+                       _("'%s' is not the id of a roll to trust: give %u or more characters, as "
+                         "safelight status shows them"),
                        sl_show(id).text, ID_LEAST);
     for (size_t i = 0; i < j->entry_count; i++) {
         uint8_t hash[SL_SHA256_BYTES];
@@ -105,7 +105,7 @@ static sl_rc find_part(const struct sl_journal *j, const char *id, size_t *ret, 
         return SL_OK;
     }
     return sl_fail(err, SL_E_MISSING,
-                   _("no reachable keeper has a roll that ends with entry '%s'\n"
+                   _("no reachable keeper has a roll with the id '%s'\n"
                      "  see: safelight status"),
                    id);
 }
@@ -117,7 +117,8 @@ static sl_rc must_wait(const struct sl_journal_entry *e, struct sl_err *err)
     return sl_fail(err, SL_E_REFUSED,
                    e->belief == SL_BELIEF_YES
                        ? _("this roll is already trusted")
-                       : _("this roll is untrusted for a reason other than a revoked key\n"
+                       : _("this roll cannot be accepted: its journal entry is invalid, or its "
+                           "author was not allowed to offload\n"
                            "  see: safelight entry list"));
 }
 

@@ -29,7 +29,8 @@ static sl_rc draw_locker(struct sl_vault *v, const char *alias, struct sl_err *e
     struct sl_locker_info *l = &v->lockers[v->locker_count];
 
     if (sl_vault_locker(v, alias) >= 0)
-        return sl_fail(err, SL_E_USAGE, _("two lockers are called '%s'"), alias);
+        return sl_fail(err, SL_E_USAGE,
+                       _("two lockers are called '%s': give each locker its own name"), alias);
     sl_id_draw(&l->id);
     (void)snprintf(l->alias, sizeof l->alias, "%s", alias);
     SL_TRY(sl_age_identity_new(&v->locker_identities[v->locker_count], err));
@@ -64,9 +65,13 @@ static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_va
     SL_TRY(sl_access_apart(sl, at, k, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
         if (strcmp(v->keepers[i].alias, k->alias) == 0)
-            return sl_fail(err, SL_E_USAGE, _("two keepers are called '%s'"), k->alias);
+            return sl_fail(err, SL_E_USAGE,
+                           _("two keepers are called '%s': give each keeper its own name"),
+                           k->alias);
         if (strcmp(v->keepers[i].url, k->url) == 0)
-            return sl_fail(err, SL_E_USAGE, _("keepers '%s' and '%s' have the same location"),
+            return sl_fail(err, SL_E_USAGE,
+                           _("keepers '%s' and '%s' have the same location: choose another "
+                             "location for one of them"),
                            v->keepers[i].alias, k->alias);
     }
     sl_access_warn_of_disk(sl, k);
@@ -94,7 +99,8 @@ static sl_rc check_stdin(const struct sl_init *job, struct sl_err *err)
         count += names_stdin(job->access[i], "=") ? 1 : 0;
     if (count > 1)
         return sl_fail(err, SL_E_USAGE,
-                       _("standard input ('-') is named %u times, but it can be read only once"),
+                       _("standard input ('-') is named %u times, but it can be read only once\n"
+                         "  use '-' once, and give files for the rest"),
                        count);
     return SL_OK;
 }
@@ -352,13 +358,16 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
         done = &unasked;
     *done = (struct sl_init_done){ 0 };
     if (job->at.production == NULL)
-        return sl_fail(err, SL_E_USAGE, _("a production needs a name"));
+        return sl_fail(err, SL_E_USAGE, _("a production needs a name: safelight init NAME ..."));
     if (job->need < 1 || job->need > SL_NEED_MAX)
-        return sl_fail(err, SL_E_USAGE, _("--need must be 1 to %u, not %u"), SL_NEED_MAX,
-                       job->need);
+        return sl_fail(err, SL_E_USAGE,
+                       _("--need, the number of keepers needed to restore the footage, must be 1 "
+                         "to %u, not %u"),
+                       SL_NEED_MAX, job->need);
     if (job->keeper_count <= job->need || job->keeper_count > SL_KEEPERS_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("wrong number of keepers: %zu named, but --need %u requires %u to %u"),
+                       _("wrong number of keepers: you named %zu, but if any %u are to restore the "
+                         "footage (--need), there must be %u to %u"),
                        job->keeper_count, job->need, job->need + 1, SL_KEEPERS_MAX);
     if (job->locker_count < 1 || job->locker_count > SL_LOCKERS_MAX)
         return sl_fail(err, SL_E_USAGE, _("a production needs 1 to %u lockers"), SL_LOCKERS_MAX);
@@ -389,13 +398,13 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
     if (done->trustees > 1 && sl_withdrawing_never(speak, done->trustees, 1))
         sl_tell(sl, SL_SAY_WARNING,
                 _("with %u trustees, one stolen trustee key can permanently block the withdrawal "
-                  "of a released film\n"
-                  "  with five trustees and a quorum of three, that takes two keys"),
+                  "of a released film, by signing an objection\n"
+                  "  with five trustees and a quorum of three, a thief would need two keys"),
                 done->trustees);
     sl_access_warn(sl, f.vault);
     if (job->need == 1)
         sl_tell(sl, SL_SAY_WARNING,
-                _("with --need 1 every keeper holds a full copy of every pack, so two keepers that "
-                  "compare their data can see that it is the same"));
+                _("with --need 1 every keeper holds a full encrypted copy, so two keepers that "
+                  "compare their data can tell that they store the same production"));
     return SL_OK;
 }

@@ -36,10 +36,12 @@ static sl_rc judge_quorum(const struct sl_init *job, struct sl_err *err)
         return SL_OK;
     if (m == 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("--quorum and --grant are for productions with trustees"));
+                       _("--quorum and --grant are for productions with trustees\n"
+                         "  name the trustees with --trustee, or leave these options out"));
     if (t == 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("specify how many of the %u trustees must agree: --quorum T"), m);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("specify how many of the %u trustees must agree to unlock a locker: --quorum T"), m);
     SL_TRY(sl_quorum_possible(t, m, err));
     if (t == 1 && !job->one_trustee_opens)
         return sl_fail(
@@ -95,7 +97,9 @@ static sl_rc locker_of(const struct sl_init *job, const char *name, size_t len, 
             *ret = (int)i;
             return SL_OK;
         }
-    return sl_fail(err, SL_E_USAGE, _("--grant names a locker that is not given with --locker"));
+    return sl_fail(err, SL_E_USAGE,
+                   _("--grant names a locker that is not given with --locker\n"
+                     "  check the spelling, or add that locker with --locker NAME"));
 }
 
 /* Whoever is named a second time, with the same card and another locker, is one person. */
@@ -122,7 +126,8 @@ static sl_rc read_grant(struct founding *f, const char *spec, struct sl_card_fil
     struct granted *g = person_of(f, card);
     for (size_t i = 0; g != NULL && i < g->count; i++)
         if (g->lockers[i] == locker)
-            return sl_fail(err, SL_E_USAGE, _("the same grant is given twice"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("the same grant is given twice: remove the repeated --grant"));
     if (g == NULL) {
         for (size_t i = 0; i < f->job->trustee_count; i++)
             SL_TRY(twice(&f->trustees[i], card, err));

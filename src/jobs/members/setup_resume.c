@@ -48,7 +48,9 @@ void sl_founding_says(struct founding *f)
 
 sl_rc sl_founding_is_known(const struct founding *f, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_REFUSED, _("this key folder already has a production '%s'"),
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this key folder already has a production '%s'\n"
+                     "  choose another name for the new production"),
                    f->job->at.production);
 }
 

@@ -120,10 +120,11 @@ static sl_rc look_at(struct sl *sl, struct sl_vault_open *o, struct sl_journal *
     if (rc == SL_OK && sl_makers_is_announced(m, o->vault, j) &&
         sl_makers_leaves_me_out(m, o->vault, &voice)) {
         m->without_me = voice;
-        rc = sl_fail(
-            &why, SL_E_REFUSED,
-            _("it does not include your key, although you announced it\n"
-              "  call the administrator, make sure that you recognise them, and ask who wrote it"));
+        rc = sl_fail(&why, SL_E_REFUSED,
+                     _("the signers file does not include your signing key, although you announced "
+                       "it in the journal, so your signatures would not count\n"
+                       "  call the administrator, make sure that you recognise them, and ask who "
+                       "wrote the file"));
     }
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);
@@ -153,12 +154,12 @@ static sl_rc find_voice(struct sl *sl, struct sl_vault_open *o, struct sl_journa
     }
     if (m->met.count == 0)
         return first.len > 0 ? sl_makers_keep(m, o, sl_buf_view(&first), err) : SL_OK;
-    sl_tell(
-        sl, SL_SAY_WARNING,
-        _("the journal has several signers files, and this key folder had seen none of them "
-          "before, so it trusts none\n"
-          "  get VOICE.txt, compare its fingerprint aloud with another trustee, then import it:\n"
-          "  safelight voice --in VOICE.txt"));
+    sl_tell(sl, SL_SAY_WARNING,
+            _("the journal has several signers files, and this key folder cannot tell which one is "
+              "genuine, so it trusts none\n"
+              "  get the right signers file (VOICE.txt), compare its fingerprint aloud with "
+              "another trustee, then import it:\n"
+              "  safelight voice --in VOICE.txt"));
     return SL_OK;
 }
 
@@ -241,9 +242,9 @@ sl_rc sl_makers_today(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
 {
     *ret = (struct sl_makers){ 0 };
     if (o->vault->quorum_bytes == 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("this production has no trustees, so only this machine could sign for it"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this production has no trustees, so only this machine could sign for it: "
+                         "signing for the film-makers needs trustees"));
     return load(sl, o, j, NEWEST, ret, err);
 }
 

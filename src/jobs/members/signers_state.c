@@ -64,7 +64,8 @@ sl_rc sl_makers_own_key(const struct sl_vault *v, struct sl_sign_key *ret, struc
         return sl_secret_copy(sl_secret_expose(v->voice.bytes), &ret->bytes, err);
     if (v->person == NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder has no personal key, so it cannot sign"));
+                       _("this key folder cannot sign, because it has no personal key: use a "
+                         "person's own key folder"));
     return sl_voice_key(v->person, (struct sl_view){ v->production, sizeof v->production }, ret,
                         err); /* VOICE-1 */
 }
@@ -135,17 +136,18 @@ sl_rc sl_makers_judge(const struct sl_makers *m, const struct sl_journal *j,
                        _("this signers file belongs to one person, not to the film-makers"));
     if (voice->count != m->quorum.count ||
         voice->need != sl_voice_need(m->quorum.need, m->quorum.count)) /* VOICE-2 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this signers file requires %u of %u keys, which does not match this "
-                         "production's trustees"),
-                       voice->need, voice->count);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this signers file is rejected: it requires signatures from %u of %u keys, but this "
+              "production has a different number of trustees or of required signatures"),
+            voice->need, voice->count);
     for (unsigned i = 1; j != NULL && i <= voice->count; i++)
         if ((voice->has >> i & 1) != 0 &&
             !sl_makers_has_announced(j, &m->quorum, i, voice->keys[i - 1])) /* VOICE-4 */
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("line %u of this signers file has a key that trustee '%s' never announced"), i,
-                m->trustees[i - 1].alias);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("this signers file may be forged: line %u has a key that trustee '%s' "
+                             "never announced as their signing key"),
+                           i, m->trustees[i - 1].alias);
     return SL_OK;
 }
 

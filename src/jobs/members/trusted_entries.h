@@ -32,6 +32,18 @@ bool sl_believed_mine(const struct sl_journal *j, const struct sl_vault *v, uint
 /* Returns true if the locker was granted to that key. */
 bool sl_believed_grant(const struct sl_journal *j, int locker,
                        const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Marks the lockers that were granted to that key, and those that it requested. Clears no marks. */
-void sl_believed_lockers(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                         bool granted[SL_LOCKERS_MAX], bool asked[SL_LOCKERS_MAX]);
+
+struct sl_access { /* a locker that a key may be able to read */
+    struct sl_id id;
+    const char *name; /* owned by the journal or its vault */
+    bool granted;     /* false: only requested */
+};
+struct sl_access_list {
+    struct sl_access *at;
+    size_t count;
+};
+/* Lists the lockers, later ones too, that were granted to that key or that it requested. The caller
+ * clears *ret. */
+sl_rc sl_believed_access(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                         struct sl_access_list *ret, struct sl_err *err);
+void sl_access_list_clear(struct sl_access_list *list);

@@ -36,8 +36,8 @@ static sl_rc make_deed(const struct sl_vault *v, struct sl_voice_deed *ret, stru
         (struct sl_voice_deed){ .epoch = q.epoch, .number = (uint8_t)sl_quorum_number(&q, mine) };
     if (ret->number == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee appointed by a vote announces their signing key with their "
-                         "first journal entry, not through a file"));
+                       _("you do not need to send your public signing key as a file: you became a "
+                         "trustee by a vote, so the key is sent through the journal"));
     return fill_deed(v, ret, err);
 }
 
@@ -134,12 +134,13 @@ sl_rc sl_announced(const struct sl_vault *v, const struct sl_journal *j, struct 
     struct sl_voice_deed d;
 
     if (sl_voice_deed_read(body, &d, NULL) != SL_OK)
-        return sl_fail(err, SL_E_MISSING, _("this does not announce a signing key"));
+        return sl_fail(err, SL_E_MISSING,
+                       _("this file does not contain a trustee's public signing key"));
     if (sl_founding_trustee_key(v->quorum, v->quorum_bytes, d.number, key, NULL) != SL_OK ||
         !sl_voice_deed_signed(&d, v->production, key)) /* VOICE-9 */
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("a signing key is not signed by its trustee, or is for another production"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("a trustee's public signing key is rejected: that trustee did not sign "
+                         "it, or it is for another production"));
     *number = d.number;
     *known = is_known(v, j, &d);
     return SL_OK;

@@ -168,7 +168,7 @@ sl_rc sl_account_recall(struct offload *o, struct sl_err *err)
     }
     if (!sl_ledger_has_all(o->ledger, &mark))
         return sl_fail(err, SL_E_BROKEN,
-                       _("the record of the data that waited in the spool is lost"));
+                       _("the key folder's record of which data was waiting in the spool is lost"));
     if (mark.from != mark.to)
         SL_TRY(recall_all(o, err));
     o->owed_saved = o->owed.len;

@@ -169,7 +169,7 @@ static void tell_volumes(const struct offload *o, bool mates, struct sl_facts *f
         else if (mates && !mate->done)
             sl_facts_tell(f, SL_WHY_VOLUMES,
                           _("the card has another partition, '%s', which is not safe yet: the "
-                            "verdict on the last line is for both"),
+                            "verdict on the last line of output is for both partitions together"),
                           mate->roll);
     }
     free(all);
@@ -188,7 +188,7 @@ static void tell_card(const struct offload *o, struct sl_facts *f)
     for (size_t i = 0; i < o->skipped && i < SKIPPED_SHOWN; i++)
         sl_facts_tell(f, SL_WHY_LEFT_OUT, "%s", o->skipped_shown[i]);
     if (o->skipped > SKIPPED_SHOWN)
-        sl_facts_tell(f, SL_WHY_LEFT_OUT, _("%" PRIu64 " more items were left out"),
+        sl_facts_tell(f, SL_WHY_LEFT_OUT, _("%" PRIu64 " more items were left out of the offload"),
                       o->skipped - SKIPPED_SHOWN);
     if (!o->state.whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
@@ -389,8 +389,9 @@ void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, stru
         f.keepers[i].sent = SL_HELD_UNHEARD; /* nothing was */
     if (f.at_most)
         sl_facts_tell(&f, SL_REMARK,
-                      _("files that are already in earlier rolls will not be sent again; their "
-                        "size is known only after the card has been read"));
+                      _("files that are already in earlier rolls will not be sent again, so the "
+                        "amount to send may be smaller than shown; their size is known only after "
+                        "the card has been read"));
     judge(o, &f, v);
 }
 

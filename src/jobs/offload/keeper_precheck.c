@@ -32,7 +32,7 @@ static sl_rc look_at_seat(void *who, size_t place, unsigned hand, struct sl_err 
     SL_TRY(sl_way_reach(&looks->way, place, &k, err));
     sl_keeper_place_of(k, &o->seats[seat].lane.where);
     if (o->seats[seat].lane.where.silent) /* S3 is opened without a word to it */
-        return sl_fail(err, SL_E_RETRY, _("it does not respond"));
+        return sl_fail(err, SL_E_RETRY, _("the server does not respond"));
     if (sl_keeper_space(k, &looks->space[seat], NULL) != SL_OK)
         looks->space[seat] = UINT64_MAX;
     return SL_OK;
@@ -156,8 +156,8 @@ sl_rc sl_looks_at_keepers(struct offload *o, bool goes_on, struct sl_err *err)
                              "  free some space, or leave the keeper out with --without"),
                            o->seats[i].info->alias, room.text, sl_amount_of(wanted[i]).text);
         (void)sl_fail(&why, SL_E_SYSTEM,
-                      _("it has %s free, but this card needs %s on its disk: its data will wait in "
-                        "the spool"),
+                      _("the keeper has %s free, but this card needs %s on its disk: its data will "
+                        "wait in the spool"),
                       room.text, sl_amount_of(wanted[i]).text);
         note_look(o, &o->seats[i], SL_E_SYSTEM, &why);
     }

@@ -399,7 +399,7 @@ void sl_lists_tell(const struct offload *o, struct sl_facts *f)
     if (l->in_the_way)
         sl_facts_tell(f, SL_REMARK,
                       _("no checksum manifest (MHL) was written for the roll: a file on the card "
-                        "is named 'ascmhl', the name that its folder needs"));
+                        "is named 'ascmhl', the name that the manifest's folder needs"));
     if (moved > 0)
         sl_facts_tell(f, SL_REMARK,
                       _("files in the card's checksum manifest (MHL) that were found unchanged "

@@ -204,8 +204,8 @@ static sl_rc name_roll(struct sl_small *s, const struct sl_offload_in *in, struc
     return len > 0 && (size_t)len < sizeof s->roll
                ? SL_OK
                : sl_fail(err, SL_E_USAGE,
-                         _("the roll name '%s' is too long for proxy clips: their roll adds '%s' "
-                           "to it, and the limit is %u bytes"),
+                         _("the roll name '%s' is too long for proxy clips: they are stored in a "
+                           "roll whose name adds '%s' to it, and the limit is %u bytes"),
                          in->roll, SL_PROXIES_END, SL_ALIAS_MAX);
 }
 

@@ -325,7 +325,7 @@ void sl_reports_tell(const struct offload *o, struct sl_facts *f)
 {
     if (o->reports.taken == UINT64_MAX)
         sl_facts_tell(f, SL_REMARK,
-                      _("the roll has no report: the card already uses the name '%s' and all its "
-                        "alternatives"),
+                      _("the roll has no report: the report's folder needs a name, and the card "
+                        "already uses the name '%s' and all its alternatives"),
                       FOLDER);
 }

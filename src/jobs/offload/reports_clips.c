@@ -25,14 +25,17 @@ static const char *const WORDS[SL_GLANCE_ENDS] = {
 static const char *why_of(enum sl_glance_end end, enum sl_cage_trouble cage)
 {
     switch (end) {
-    case SL_GLANCE_LATE: return _("the card was read before its turn was over");
-    case SL_GLANCE_SOUND: return _("it is sound only");
-    case SL_GLANCE_NO_PICTURE: return _("ffmpeg cannot decode its film");
-    case SL_GLANCE_NO_ROOM: return _("there is no room for more pictures");
-    case SL_GLANCE_FOREIGN: return _("it is in a maker's own format, or damaged");
-    case SL_GLANCE_BROKEN: return _("ffmpeg cannot read it; it may be damaged");
-    case SL_GLANCE_HANGS: return _("ffmpeg did not get on with it, and was ended");
-    case SL_GLANCE_UNREAD: return _("the card could not be read everywhere");
+    case SL_GLANCE_LATE:
+        return _(
+            "reading the card finished before a picture of this clip could be made for the report");
+    case SL_GLANCE_SOUND: return _("this clip has no picture: it is sound only");
+    case SL_GLANCE_NO_PICTURE: return _("ffmpeg cannot decode the clip's video");
+    case SL_GLANCE_NO_ROOM: return _("there is no room for more pictures in the report");
+    case SL_GLANCE_FOREIGN:
+        return _("the clip is in a camera manufacturer's own format, or damaged");
+    case SL_GLANCE_BROKEN: return _("ffmpeg cannot read the clip; it may be damaged");
+    case SL_GLANCE_HANGS: return _("ffmpeg made no progress on the clip, and was stopped");
+    case SL_GLANCE_UNREAD: return _("some of the clip could not be read from the card");
     case SL_GLANCE_NO_CAGE: return sl_cage_words(cage);
     case SL_GLANCE_PICTURE:
     case SL_GLANCE_ENDS: break;
@@ -81,8 +84,8 @@ bool sl_reports_beyond(const struct offload *o, char ret[SL_REASON_TEXT])
     (void)snprintf(ret, SL_REASON_TEXT,
                    _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
                    all.beyond, all.count + all.beyond,
-                   all.count == 0 ? _("with --low-memory no clip is looked into")
-                                  : _("there is no room for more pictures"));
+                   all.count == 0 ? _("with --low-memory no pictures are made from the clips")
+                                  : _("there is no room for more pictures in the report"));
     return all.beyond > 0;
 }
 
@@ -115,13 +118,13 @@ void sl_reports_say_clips(const struct offload *o)
     for (unsigned end = 0; end < SL_GLANCE_ENDS; end++) {
         if (counts[end] == 0)
             continue;
-        (void)snprintf(
-            text, sizeof text,
-            _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"), counts[end],
-            all.count + all.beyond,
-            end == SL_GLANCE_LATE
-                ? _("the offload finished first; use --report-all-clips to wait for them")
-                : why_of(end, all.cage));
+        (void)snprintf(text, sizeof text,
+                       _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
+                       counts[end], all.count + all.beyond,
+                       end == SL_GLANCE_LATE
+                           ? _("the offload finished first; use --report-all-clips to wait until "
+                               "every clip has its picture")
+                           : why_of(end, all.cage));
         say(o, SL_SAY_INFO, text);
     }
     if (sl_reports_beyond(o, text))

@@ -60,7 +60,9 @@ static sl_rc read_notes(const struct sl_joint_signers *s, unsigned digit,
         right = all.at[at] <= SL_JOINT_STRUCK;
     if (!right)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the answers stored in this key folder are damaged: asked/%s.age"), name);
+                       _("the record of which signers of the joint letter have confirmed is "
+                         "damaged in this key folder: asked/%s.age"),
+                       name);
     return sl_buf_put(rows, all, err);
 }
 
@@ -151,13 +153,16 @@ static const char *why_not(const struct opening *o, sl_rc opened, struct sl_view
                            struct sl_joint_name *ret)
 {
     if (opened == SL_E_REFUSED)
-        return _("it was encrypted with another key, for another letter or by a forged page");
+        return _("the name was encrypted for another joint letter, or by a forged page, so it "
+                 "cannot be read");
     if (opened != SL_OK)
-        return _("it was changed in transit");
+        return _("the encrypted name was changed in transit, so it cannot be decrypted");
     if (!sl_joint_name_read(plain, ret))
-        return _("it does not contain a valid name");
+        return _("the decrypted text is not a valid name for the joint letter, so it does not "
+                 "count as a signer");
     if (!sl_same(ret->letter, o->signers->letter, sizeof ret->letter)) /* LETTER-5 */
-        return _("it was given for another text, or for another minimum number of names");
+        return _("the person signed another text, or agreed to another minimum number of signers, "
+                 "so the name does not count for this joint letter");
     return NULL;
 }
 
@@ -175,7 +180,7 @@ static sl_rc open_one(const struct opening *o, const struct sl_pile_name *sealed
         return sl_fail_memory(err);
     const char *why = why_not(o, rc, sl_buf_view(&plain), &n);
     if (why != NULL) {
-        sl_tell(o->sl, SL_SAY_WARNING, _("an encrypted name in '%s' is skipped: %s"),
+        sl_tell(o->sl, SL_SAY_WARNING, _("a signer's encrypted name in '%s' is skipped: %s"),
                 sl_show(sealed->path).text, why);
         o->named->strange++;
         return SL_OK;

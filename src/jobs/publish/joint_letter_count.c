@@ -68,7 +68,7 @@ static sl_rc add(struct reading *r, struct sl_view sealed, struct sl_err *err)
 
     if (p->count == SL_JOINT_NAMES_MAX)
         return sl_fail(err, SL_E_USAGE,
-                       _("there are more than %u encrypted names in '%s'\n"
+                       _("there are more than %u encrypted names for the joint letter in '%s'\n"
                          "  if somebody is flooding you with names, remove their files"),
                        SL_JOINT_NAMES_MAX, sl_show(r->folder.path).text);
     SL_TRY(sl_grow((void **)&p->names, p->count, &p->room, sizeof *p->names, err));
@@ -166,7 +166,7 @@ static sl_rc take_file(void *who, const char *path, const struct stat *st, struc
         return SL_OK;
     r->counted->others++;
     sl_tell(sl, SL_SAY_WARNING,
-            _("there is no encrypted name in '%s'\n"
+            _("there is no encrypted name in '%s', so it adds no signer to the joint letter\n"
               "  if it is an archive, unpack it; if it is a picture, ask for the text"),
             sl_show(r->path).text);
     return SL_OK;
@@ -191,7 +191,9 @@ static sl_rc must_be_folder(struct sl *sl, const char *folder, struct sl_err *er
     SL_AUTO_CLEAR(package) p = { 0 };
 
     if (folder == NULL || folder[0] == '\0')
-        return sl_fail(err, SL_E_USAGE, _("name the folder that contains the encrypted names"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("name the folder that contains the encrypted names of the joint letter's signers"));
     return sl_package_open(sl, folder, "letter", &p, err);
 }
 
@@ -206,21 +208,21 @@ sl_rc sl_pile_letter(struct sl *sl, const char *folder, const char *named,
     int len = named != NULL ? snprintf(l.path, sizeof l.path, "%s", named)
                             : snprintf(l.path, sizeof l.path, "%s/" SL_JOINT_LETTER_FILE, folder);
     if (len < 0 || (size_t)len >= sizeof l.path)
-        return sl_fail(err, SL_E_USAGE, _("the path of the text is too long"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the text file is too long"));
     sl_rc rc = sl_letter_file(sl, l.path, &text, &undone, err);
     if (rc == SL_E_MISSING && named == NULL)
-        return sl_fail(
-            err, rc,
-            _("there is no LETTER.txt in '%s'; that file says how many names are needed\n"
-              "  copy it there, or give its path: --letter FILE"),
-            sl_show(folder).text);
+        return sl_fail(err, rc,
+                       _("there is no LETTER.txt in '%s'; that file says how many signers the "
+                         "joint letter needs\n"
+                         "  copy it there, or give its path: --letter FILE"),
+                       sl_show(folder).text);
     SL_TRY(rc);
     if (!sl_promise_read(sl_buf_view(&text), &l.promise))
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("'%s' is not a joint letter: its last line does not promise a number of names\n"
-              "  use the LETTER.txt that `safelight letter make` wrote"),
-            sl_show(l.path).text);
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' is not a joint letter: its last line does not state a minimum "
+                         "number of signers\n"
+                         "  use the LETTER.txt that `safelight letter make` wrote"),
+                       sl_show(l.path).text);
     sl_sha256_of(sl_buf_view(&text), l.hash);
     *ret = l;
     return SL_OK;

@@ -59,7 +59,8 @@ static sl_rc read_text(struct sl *sl, struct sl_making *m, struct sl_err *err)
     unsigned line = sl_promise_line(sl_buf_view(&m->letter));
     if (line > 0) /* LETTER-1: whose key it would name, nobody can see */
         rc = sl_fail(err, SL_E_USAGE,
-                     _("line %u already promises a number of names and gives a key\n"
+                     _("line %u of the joint letter already states a minimum number of signers and "
+                       "a key for encrypting their names\n"
                        "  remove it: this command adds that line, with the key of your locker"),
                      line);
     return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
@@ -71,7 +72,8 @@ static sl_rc judge_locker(const struct sl_vault *v, struct sl_err *err)
     if (v->locker_identities[0] == NULL)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("locker '%s' is unlocked on this machine, so you could read every name\n"
+                   _("locker '%s' is unlocked on this machine, so you could read every name before "
+                     "enough people have signed the joint letter\n"
                      "  create a new production for a new letter"),
                    sl_show(v->lockers[0].alias).text);
 }
@@ -85,7 +87,8 @@ static sl_rc must_be_first(struct sl *sl, const char *path, struct sl_view lette
     if (os->fstatat(os->self, SL_OS_CWD, path, &st) != 0 || sl_letter_lies(sl, path, letter))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("'%s' has a different text or number, and people may already have signed it\n"
+                   _("'%s' has a different text or minimum number of signers, and people may "
+                     "already have signed that joint letter\n"
                      "  use the same text and options as before, or choose another folder"),
                    sl_show(path).text);
 }
@@ -194,7 +197,10 @@ static void doubt_locker(struct sl *sl, const struct sl_speaker *s)
     if (s->journal != NULL)
         sl_vault_doubt(s->open.vault, s->journal, doubt);
     if (doubt[0] != '\0')
-        sl_tell(sl, SL_SAY_WARNING, _("it may never be possible to decrypt the names: %s"), doubt);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
+            doubt);
 }
 
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
@@ -212,8 +218,9 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
     if (job->text == NULL)
         return sl_fail(err, SL_E_USAGE, _("name the text file to sign"));
     if (job->out == NULL || job->out[0] == '\0' || strcmp(job->out, "-") == 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("specify where to write the letter and the page: --out DIR"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("specify where to write the letter and the page on which people sign it: --out DIR"));
     SL_TRY(compose(sl, &m, ret, err));
 
     /* A production that was founded for this letter has no voice yet. */

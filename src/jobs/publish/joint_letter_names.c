@@ -66,19 +66,21 @@ static sl_rc find_one(const struct sl_joint_signers *s, const char *id, size_t *
 
     /* What was typed is not repeated: it may be a name. */
     if (len < ID_LEAST || strspn(id, "0123456789abcdef") != len)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("select a name by the first %u or more characters of its id, as --list shows it"),
-            ID_LEAST);
+        return sl_fail(err, SL_E_USAGE,
+                       _("select a signer's name by the first %u or more characters of its id, as "
+                         "--list shows it"),
+                       ID_LEAST);
     for (size_t i = 0; i < s->count; i++)
         if (strncmp(s->at[i].line.id, id, len) == 0 && count++ == 0)
             *ret = i;
     if (count == 1)
         return SL_OK;
     return sl_fail(err, count == 0 ? SL_E_MISSING : SL_E_USAGE,
-                   count == 0 ? _("no id begins with '%.20s': nothing was recorded\n"
-                                  "  see: --list")
-                              : _("several ids begin with '%.20s': nothing was recorded\n"
+                   count == 0 ? _("no signer of the joint letter has an id that begins with "
+                                  "'%.20s': nothing was recorded\n"
+                                  "  to see the signers and their ids, use --list")
+                              : _("several signers of the joint letter have an id that begins with "
+                                  "'%.20s': nothing was recorded\n"
                                   "  type more of the id"),
                    id);
 }
@@ -92,7 +94,9 @@ static sl_rc take_ids(const struct sl_joint_signers *s, const struct sl_joint_id
         struct sl_joint_signer *one = &s->at[at];
         if (one->named && (one->line.answer == SL_JOINT_STRUCK) != (answer == SL_JOINT_STRUCK))
             return sl_fail(err, SL_E_USAGE,
-                           _("%s cannot be both kept and removed: nothing was recorded"),
+                           _("the signer with id %s cannot be both kept on the joint letter and "
+                             "removed from it: nothing was recorded\n"
+                             "  give each id to only one option"),
                            one->line.id);
         one->named = true;
         one->line.answer = answer;
@@ -128,7 +132,9 @@ static sl_rc ask_all(const struct sl_joint_signers *s, const struct sl_joint_nam
             continue;
         SL_TRY(job->ask(job->who, &one->line, &answer, err));
         if ((unsigned)answer > SL_JOINT_STRUCK)
-            return sl_fail(err, SL_E_USAGE, _("that is not a valid answer"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("invalid answer: a signer's name can only be kept on the joint "
+                             "letter, removed, or left undecided"));
         one->line.answer = answer;
         SL_TRY(sl_joint_answers_keep(s, err));
     }
@@ -141,17 +147,22 @@ static sl_rc must_be_settled(const struct sl_joint_named *n, struct sl_err *err)
 {
     if (n->waiting > 0) /* LETTER-3 */
         return sl_fail(err, SL_E_RETRY,
-                       N_("no list yet: %u person must still be asked to confirm\n"
-                          "  see who with --list; then use --keep ID or --strike ID",
-                          "no list yet: %u people must still be asked to confirm\n"
-                          "  see who with --list; then use --keep ID, --strike ID or --strike-rest",
+                       N_("the joint letter's list of signers is not written yet: %u person must "
+                          "still be asked to confirm\n"
+                          "  see who with --list; then keep the name with --keep ID, or remove it "
+                          "with --strike ID",
+                          "the joint letter's list of signers is not written yet: %u people must "
+                          "still be asked to confirm\n"
+                          "  see who with --list; then keep a name with --keep ID, or remove names "
+                          "with --strike ID or --strike-rest",
                           n->waiting),
                        n->waiting);
     if (n->twice > 0) /* LETTER-8 */
         return sl_fail(err, SL_E_RETRY,
-                       _("no list yet: %u of the kept names may be duplicates\n"
-                         "  see which with --list; then use --strike ID, or --another ID if they "
-                         "are different people"),
+                       _("the joint letter's list of signers is not written yet: %u of the kept "
+                         "names may be duplicates\n"
+                         "  see which with --list; then remove a name with --strike ID, or use "
+                         "--another ID if they are different people"),
                        n->twice);
     return SL_OK;
 }
@@ -176,8 +187,10 @@ static sl_rc write_list(struct sl *sl, const struct sl_joint_signers *s, unsigne
                                  : sl_letter_keep(sl, out, sl_buf_view(&text), &known, err));
     if (text.len > SL_LETTER_MAX)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the list is longer than the %u bytes that trustees can sign\n"
-                  "  ask them to sign the line that sha256sum prints for it"),
+                _("the joint letter's list of signers is longer than the %u bytes that trustees "
+                  "can sign\n"
+                  "  ask them to sign its checksum instead: the line that sha256sum prints for the "
+                  "list"),
                 SL_LETTER_MAX);
     return SL_OK;
 }

@@ -40,10 +40,11 @@ sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_promise *p
                             struct sl_err *err)
 {
     if (sl_joint_locker(v, &p->to) < 0) /* LETTER-4 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key in the letter's last line is not your locker's key, so somebody "
-                         "else could read every name\n"
-                         "  tell the other trustees"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the signers' names will be encrypted with the key in the letter's last line, which "
+              "is not your locker's key, so somebody else could read every name\n"
+              "  tell the other trustees"));
     return sl_joint_production(v, err);
 }
 
@@ -54,9 +55,10 @@ sl_rc sl_joint_list_check(const struct sl_vault *v, const struct sl_joint_list *
     SL_TRY(sl_joint_enough(list->names, p->names, err));
     if (list->promised == p->names) /* LETTER-11 */
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this list says that %u names were promised, but its letter promises %u"),
-                   list->promised, p->names);
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("this list of signers gives a minimum of %u names, but its joint letter promises %u"),
+        list->promised, p->names);
 }
 
 /* ---- what was promised: of several letters for one locker the highest number counts ---- */
@@ -187,12 +189,13 @@ sl_rc sl_joint_list_check_here(const struct sl_vault_open *o, struct sl_journal 
     if (rc == SL_E_MISSING)
         rc = letter_in_journal(j, m, list->letter, &p, &why);
     if (rc == SL_E_MISSING) /* LETTER-11 */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("neither you nor enough other trustees are known to have signed the joint "
-                         "letter that this list belongs to\n"
-                         "  if the letter is yours, sign it first: safelight approve --in "
-                         "LETTER.txt --out LETTER.%u.sig"),
-                       m->number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("you cannot sign this list of signers yet: neither you nor enough other trustees are "
+              "known to have signed the joint letter that this list belongs to\n"
+              "  if the letter is yours, sign it first: safelight approve --in LETTER.txt --out "
+              "LETTER.%u.sig"),
+            m->number);
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", why.text);
     SL_TRY(sl_joint_list_check(o->vault, list, &p, err));
@@ -207,7 +210,8 @@ sl_rc sl_joint_may_open(unsigned sealed, unsigned promised, sl_rc not_yet, struc
     if (sealed >= promised) /* LETTER-3 */
         return SL_OK;
     return sl_fail(err, not_yet,
-                   _("too few names to unlock them: %u collected, %u promised\n"
+                   _("too few people have signed the joint letter for their names to be decrypted: "
+                     "%u signed, and it promises at least %u\n"
                      "  keep collecting. If there are never enough, every trustee must delete "
                      "their key folder"),
                    sealed, promised);
@@ -233,19 +237,20 @@ sl_rc sl_joint_before_yes(struct sl *sl, struct sl_vault_open *o, struct sl_jour
     if (folder == NULL)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("this locker holds the names under a joint letter, and may be unlocked only when "
-              "there are %u\n"
+            _("this locker holds the encrypted names of a joint letter's signers, and may be "
+              "unlocked only when there are %u signers\n"
               "  get a copy of the folder with the encrypted names, and add: --names DIR"),
             promised);
     if (promised == 0) { /* others signed it by hand */
         SL_TRY(sl_pile_letter(sl, folder, NULL, &letter, err));
         if (locker < 0 || sl_joint_locker(o->vault, &letter.promise.to) != locker)
-            return sl_fail(err, SL_E_REFUSED, _("'%s' is not a letter for this locker"),
+            return sl_fail(err, SL_E_REFUSED, _("'%s' is not a joint letter for this locker"),
                            sl_show(letter.path).text);
         promised = letter.promise.names;
     }
     SL_TRY(sl_pile_read(sl, folder, &pile, &counted, err));
     SL_TRY(sl_joint_may_open(counted.sealed, promised, SL_E_REFUSED, err));
-    sl_tell(sl, SL_SAY_INFO, _("names counted: %u, promised: %u"), counted.sealed, promised);
+    sl_tell(sl, SL_SAY_INFO, _("people who signed the joint letter: %u; promised minimum: %u"),
+            counted.sealed, promised);
     return SL_OK;
 }

@@ -88,8 +88,8 @@ sl_rc sl_text_may_sign(struct sl_view text, struct sl_text_class *class, struct 
     if (rc == SL_E_MISSING || rc == SL_E_USAGE) /* of another kind */
         return SL_OK;
     return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_USAGE, /* TEXT-2 */
-                   _("this text contains a request to unlock a locker: signing the text could not "
-                     "be distinguished from approving the request"));
+                   _("this text cannot be signed: it contains a request to unlock a locker, and "
+                     "your signature could be taken as approval of it"));
 }
 
 sl_rc sl_letter_may(struct sl_view letter, struct sl_err *err)
@@ -129,14 +129,16 @@ static sl_rc name_original(struct sl *sl, const struct sl_say *job, struct sl_bu
     sl_letter_original_write(want, line);
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("'%s' does not name its original\n"
+                       _("the translation '%s' does not say which text it translates\n"
                          "  add this line, or use --out FILE to have it added:\n"
                          "  %s"),
                        sl_show(job->text).text, line);
     SL_TRY(sl_buf_put(letter, sl_view_of(line), err));
     if (sl_letter_original(sl_buf_view(letter), have))
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("'%s' names a different original: remove that line"),
+    return sl_fail(err, SL_E_USAGE,
+                   _("the translation '%s' says that it translates a different text: remove the "
+                     "line that says so"),
                    sl_show(job->text).text);
 }
 
@@ -172,7 +174,7 @@ sl_rc sl_letter_take(struct sl *sl, const struct sl_say *job, struct sl_buf *let
     SL_TRY(judge_words(job, err));
     const char *lies = job->out != NULL ? job->out : job->text;
     if (strlen(lies) > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("the path of the text is too long"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the text file is too long"));
     SL_TRY(sl_letter_file(sl, job->text, letter, &undone, err));
     if (job->original != NULL)
         SL_TRY(name_original(sl, job, letter, err));
@@ -210,7 +212,7 @@ sl_rc sl_letter_signature_path(const char *text, unsigned number, char ret[SL_PA
         stem -= cut;
     int len = snprintf(ret, SL_PATH_MAX + 1, "%.*s.%u.sig", (int)stem, text, number); /* TEXT-3 */
     if (len < 0 || (size_t)len > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE, _("the path of the text is too long"));
+        return sl_fail(err, SL_E_USAGE, _("the path of the text file is too long"));
     return SL_OK;
 }
 

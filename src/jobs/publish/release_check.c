@@ -110,10 +110,11 @@ static sl_rc weigh(struct arrival *a, struct sl_beside *beside, struct sl_buf *t
 
     SL_TRY(sl_package_at(&a->package, LIST, path, err));
     if (!sl_package_has(&a->package, LIST))
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not a release: it has no RELEASE.txt\n"
-                         "  to check a letter, name its text file"),
-                       sl_show(a->package.path).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not a released film: it has no signed list of files, RELEASE.txt\n"
+              "  to check a letter, name its text file"),
+            sl_show(a->package.path).text);
     SL_TRY(sl_letter_read(sl, path, &file, err));
     a->package.listed = true;
     SL_TRY(sl_beside_voice(sl, path, a->job->voice, voice, v, err));

@@ -68,7 +68,7 @@ static sl_rc compare(struct watching *w, struct sl_err *err)
     for (size_t i = 0; i < w->list->file_count; i++)
         SL_TRY(compare_file(w, &w->list->files[i], err));
     sl_tell(w->package.sl, SL_SAY_INFO,
-            _("the release is the film in '%s': every file is the same"),
+            _("the files to be released are exactly those of the film in '%s'"),
             sl_show(w->package.path).text);
     return SL_OK;
 }
@@ -79,9 +79,10 @@ sl_rc sl_watched_judge(struct sl *sl, const char *folder, struct sl_view list, s
     SL_AUTO_FREE(release) *release = NULL;
 
     if (!sl_release_is(list))
-        return sl_fail(err, SL_E_USAGE,
-                       _("this text is not a release, so there is nothing to compare with '%s'"),
-                       sl_show(folder).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("this text does not release a film, so it has no list of files to compare with '%s'"),
+            sl_show(folder).text);
     SL_TRY(sl_release_new(&release, err));
     SL_TRY(sl_release_read(list, release, err));
     struct watching w = { .list = release, .voice = voice };

@@ -32,7 +32,8 @@ sl_rc sl_package_open(struct sl *sl, const char *path, const char *task, struct 
     *ret = (struct sl_package){ .sl = sl, .fd = -1, .progress = { .task = task } };
     int len = snprintf(ret->path, sizeof ret->path, "%s", path);
     if (len <= 0 || (size_t)len >= sizeof ret->path)
-        return sl_fail(err, SL_E_USAGE, _("name the folder that contains the film"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("name the folder that contains the finished film's files"));
     ret->fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (ret->fd < 0 && errno == ENOTDIR)
         return sl_fail(err, SL_E_USAGE, _("'%s' is not a folder"), sl_show(path).text);

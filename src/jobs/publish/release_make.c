@@ -86,7 +86,7 @@ struct making {
     bool undated; /* said once */
 };
 
-#define ANEW _("To start again, remove RELEASE.txt.")
+#define ANEW _("To start the release again, remove RELEASE.txt.")
 
 /* ---- what lies there ---- */
 
@@ -140,7 +140,9 @@ static int by_path(const void *a, const void *b)
 static sl_rc fill(struct sl_release *r, const struct sl_release_make *job, struct sl_err *err)
 {
     if (job->film == NULL || job->cut == NULL) {
-        (void)sl_fail(err, SL_E_USAGE, _("specify the film and the cut: --film TITLE --cut TEXT"));
+        (void)sl_fail(
+            err, SL_E_USAGE,
+            _("specify the film and the cut (the version of the edit): --film TITLE --cut TEXT"));
         return sl_fail_kind(err, SL_E_USAGE, "no-title");
     }
     if (job->contact_count > SL_RELEASE_CONTACTS_MAX)
@@ -198,9 +200,9 @@ static sl_rc put_page(struct making *m, struct sl_err *err)
     sl_rc rc = put_text(m, "voice.html", sl_buf_view(&page), err);
     return rc != SL_E_USAGE
                ? rc
-               : sl_fail(
-                     err, rc,
-                     _("'voice.html' is not the page that this key folder distributes: remove it"));
+               : sl_fail(err, rc,
+                         _("'voice.html' in the film's folder is not your page for verifying "
+                           "signatures: remove it, so that Safelight can write your page there"));
 }
 
 static sl_rc is_their_voice(void *who, const struct sl_makers *m, bool *ret, struct sl_err *err)
@@ -263,12 +265,14 @@ static sl_rc judge_found(const struct making *m, const char *path,
     if (s->found == NULL)
         return SL_OK;
     if (!m->job->although)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("'%s' contains '%s' at byte %llu: %s\n"
-              "  create the file again without it, or add --although to continue anyway"),
-            path, sl_show(s->found->word).text, (unsigned long long)s->at, s->found->what);
-    sl_tell(m->package.sl, SL_SAY_WARNING, _("'%s' contains '%s' at byte %llu: %s"), path,
+        return sl_fail(err, SL_E_REFUSED,
+                       _("'%s' contains '%s' at byte %llu: %s\n"
+                         "  publishing the file would reveal this name: create the file again "
+                         "without it, or add --although to continue anyway"),
+                       path, sl_show(s->found->word).text, (unsigned long long)s->at,
+                       s->found->what);
+    sl_tell(m->package.sl, SL_SAY_WARNING,
+            _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
             sl_show(s->found->word).text, (unsigned long long)s->at, s->found->what);
     return SL_OK;
 }
@@ -284,9 +288,11 @@ static sl_rc judge_name(const struct making *m, const char *path, struct sl_err 
     if (!m->job->although)
         return sl_fail(err, SL_E_REFUSED,
                        _("the file name '%s' contains '%s': %s\n"
-                         "  rename the file, or add --although to continue anyway"),
+                         "  publishing the file would reveal this name: rename the file, or add "
+                         "--although to continue anyway"),
                        path, sl_show(found->word).text, found->what);
-    sl_tell(m->package.sl, SL_SAY_WARNING, _("the file name '%s' contains '%s': %s"), path,
+    sl_tell(m->package.sl, SL_SAY_WARNING,
+            _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
             sl_show(found->word).text, found->what);
     return SL_OK;
 }
@@ -382,7 +388,9 @@ static sl_rc take_up(struct making *m, struct sl_err *err)
     for (size_t i = 0; i < job->contact_count && !other; i++)
         other = says_else(job->contacts[i], r->contacts[i]);
     if (other)
-        return sl_fail(err, SL_E_USAGE, _("RELEASE.txt has different details for this film. %s"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("RELEASE.txt already has another title, date or other detail of the film "
+                         "than this command gives. %s"),
                        ANEW);
     m->package.listed = true;
     return SL_OK;
@@ -440,17 +448,18 @@ static sl_rc judge_wait(const struct making *m, struct sl_err *err)
         return SL_OK;
     if (s->journal != NULL &&
         sl_text_is_asked(s->open.vault, s->journal, sl_buf_view(&m->text), &mine))
+        return sl_fail(err, SL_E_USAGE,
+                       _("the trustees have already been asked to sign this release, and its "
+                         "waiting time cannot be changed\n"
+                         "  to collect their signatures, run this without --if-silent\n"
+                         "  to start again, remove RELEASE.txt and give this version of the film "
+                         "another name: --cut"));
+    if (m->package.listed)
         return sl_fail(
             err, SL_E_USAGE,
-            _("the trustees have already been asked to sign this, and its waiting time cannot be "
-              "changed\n"
-              "  to collect their signatures, run this without --if-silent\n"
-              "  to start again, remove RELEASE.txt and give the cut another name: --cut"));
-    if (m->package.listed)
-        return sl_fail(err, SL_E_USAGE,
-                       _("RELEASE.txt already exists, and anyone who continues with it asks the "
-                         "trustees to sign without waiting. %s"),
-                       ANEW);
+            _("this release cannot be made to wait for missed check-ins (--if-silent): its "
+              "RELEASE.txt already exists, and anyone can ask the trustees to sign it at once. %s"),
+            ANEW);
     return SL_OK;
 }
 
@@ -470,9 +479,9 @@ static sl_rc ask(struct making *m, struct sl_err *err)
     if (rc == SL_E_RETRY && m->past)                          /* VOICE-14 */
         return sl_fail(err, SL_E_REFUSED,
                        _("new trustees sign for the film-makers now, and only %u of the %u "
-                         "previous trustees needed had signed this\n"
-                         "  to ask the new ones, remove RELEASE.txt, VOICE.txt, their .sig files "
-                         "and voice.html"),
+                         "previous trustees needed had signed this release\n"
+                         "  to ask the new ones, remove RELEASE.txt, the signers file (VOICE.txt), "
+                         "their .sig files and voice.html"),
                        said->signers, said->need);
     /* Whoever finds a list asks for it at once: one that waits lies there once keepers know. */
     if (m->job->if_silent > 0 && !m->job->dry_run && (said->asked || rc == SL_OK))
@@ -499,12 +508,14 @@ static sl_rc run(struct making *m, struct sl_err *err)
     bool again = sl_package_has(&m->package, SL_PACKAGE_LIST);
 
     if (m->job->if_silent > UINT16_MAX)
-        return sl_fail(err, SL_E_USAGE, _("%u days without a check-in is too long a wait"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("%u days without a check-in is too long a wait: give a smaller number to "
+                         "--if-silent"),
                        m->job->if_silent);
     if (m->job->if_silent > 0 && m->speaker.journal == NULL && !m->job->dry_run)
         return sl_fail(err, SL_E_RETRY,
-                       _("no keeper answers, so the trustees cannot be told to wait until you stop "
-                         "checking in: nothing was written"));
+                       _("no keeper answers, so the trustees cannot be sent your request to sign "
+                         "the release if your check-ins stop: nothing was written"));
     SL_TRY(sl_release_new(&m->list, err));
     SL_TRY(again ? take_up(m, err) : begin(m, err));
     m->ret->files = m->list->file_count;

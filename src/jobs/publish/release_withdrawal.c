@@ -120,8 +120,10 @@ static sl_rc read_release(struct taking *t, struct sl_err *err)
     bool undone = false;
 
     if (!sl_package_has(&t->package, SL_PACKAGE_LIST))
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not a release: it has no RELEASE.txt"),
-                       sl_show(t->job->folder).text);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("'%s' is not a released film: it has no signed list of files, RELEASE.txt"),
+            sl_show(t->job->folder).text);
     SL_TRY(sl_package_at(&t->package, SL_PACKAGE_LIST, path, err));
     SL_TRY(sl_letter_file(t->package.sl, path, &text, &undone, err));
     SL_TRY(sl_release_new(&list, err));
@@ -163,7 +165,8 @@ static sl_rc take_up(struct taking *t, const char *path, struct sl_err *err)
     if (there.objection || !sl_same(there.release, t->says.release, sizeof there.release) ||
         (reason != NULL && strcmp(reason, there.reason) != 0))
         return sl_fail(err, SL_E_USAGE,
-                       _("WITHDRAWAL.txt has different content. To start again, remove it."));
+                       _("A request to withdraw a film, WITHDRAWAL.txt, already exists, with "
+                         "another reason or for another release. To start again, remove it."));
     return SL_OK;
 }
 
@@ -200,7 +203,7 @@ static sl_rc withdraw(struct taking *t, struct sl_said_letter *ret, struct sl_er
     if (!sl_withdrawing(v->need, v->has, against.objection).holds)
         return sl_fail(err, SL_E_REFUSED,
                        _("this film can no longer be withdrawn: %d of the trustees objected, and "
-                         "too few are left to sign"),
+                         "too few are left to sign the withdrawal of its release"),
                        __builtin_popcount(against.objection));
     return sl_speaker_ask(&t->speaker, &what, ret, err);
 }
@@ -243,8 +246,8 @@ static sl_rc object(struct taking *t, struct sl_said_letter *ret, struct sl_err 
     SL_TRY(sl_letter_keep(t->package.sl, ret->text, sl_buf_view(&t->text), &ret->known, err));
     if (sl_withdrawing_never(m->voice.need, m->voice.count, 1))
         sl_tell(t->package.sl, SL_SAY_INFO,
-                _("with %u trustees, this objection permanently blocks every withdrawal of the "
-                  "film, whoever signs it"),
+                _("with %u trustees, your objection permanently blocks every withdrawal of the "
+                  "film: nobody can cancel its release, whoever signs the withdrawal"),
                 m->voice.count);
     return sl_letter_sign(t->package.sl, ret->signature, &s, &ret->known, err);
 }

@@ -46,7 +46,7 @@ sl_rc sl_text_ask(struct sl *sl, struct sl_vault_open *o, const struct sl_journa
     if (j != NULL && sl_vault_is_revoked(o->vault, j))
         return sl_fail(err, SL_E_REFUSED,
                        _("the administrator revoked the key of this key folder, so no trustee "
-                         "would see the text"));
+                         "would see the text that you want them to sign"));
     if (about->purpose == SL_TEXT_VOICE)
         told.voice = about->text;
     sl_sha256_of(about->text, told.text);
@@ -146,12 +146,14 @@ sl_rc sl_speaker_open(struct sl *sl, const struct sl_home_at *at, struct sl_spea
     if (ret->makers.voice.count > 0)
         return SL_OK;
     if (ret->makers.met.count > 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("there are several signers files: get the right one as a file, and import it"));
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the film-makers have no signers file yet, so nobody could verify this\n"
-                     "  the administrator creates it once: safelight voice --out DIR"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("there are several signers files in the journal, and Safelight cannot "
+                         "tell which is genuine: get the right one as a file, and import it: "
+                         "safelight voice --in VOICE.txt"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("the film-makers have no signers file yet, so nobody could verify this signature\n"
+          "  the administrator creates it once: safelight voice --out DIR"));
 }
 
 sl_rc sl_speaker_say(struct sl_speaker *s, const struct sl_speech *what, struct sl_said_letter *ret,
@@ -190,10 +192,11 @@ sl_rc sl_speaker_ask(struct sl_speaker *s, const struct sl_speech *what, struct 
         return sl_fail(err, SL_E_RETRY,
                        _("the trustees have the text, and are asked to sign it after %u days "
                          "without a check-in from you\n"
-                         "  store the film where others can then restore it: safelight offload"),
+                         "  offload the finished film, so that others can restore and publish it "
+                         "without you: safelight offload"),
                        what->about.wait_days);
     return sl_fail(err, SL_E_RETRY,
-                   _("the trustees have been asked to sign it: %u of %u are needed\n"
+                   _("the trustees have been asked to sign the text: %u of %u are needed\n"
                      "  run this again when they have signed"),
                    ret->need, ret->trustees);
 }

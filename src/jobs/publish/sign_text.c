@@ -117,8 +117,9 @@ sl_rc sl_voice_page(struct sl *sl, const struct sl_voice_get *job, struct sl_hom
         return sl_fail(err, rc, "%s", why.text);
     if (rc != SL_E_MISSING)
         sl_tell(sl, SL_SAY_WARNING,
-                _("the stored copy of the page that you distributed is damaged, so a new page is "
-                  "written; compare its fingerprint again: %s"),
+                _("your saved page for verifying signatures (voice.html) is damaged, so a new page "
+                  "is written; compare its fingerprint again with the people who use the page to "
+                  "verify your signatures: %s"),
                 why.text);
     rc = sl_voice_page_write(voice, page, &why);
     if (rc == SL_E_MISSING) /* the command says so */
@@ -139,9 +140,10 @@ static sl_rc hand_on(struct sl_speaker *s, struct sl_voice_got *ret, struct sl_e
     if (before.signers >= before.need)
         return SL_OK;
     return sl_fail(err, SL_E_RETRY,
-                   _("only %u of the %u previous trustees needed have signed it: people who have "
-                     "the old signers file cannot verify the new one yet\n"
-                     "  each runs: safelight approve %.*s; then run this again"),
+                   _("only %u of the %u previous trustees needed have signed the new signers file: "
+                     "people who have the old one cannot verify the new one yet\n"
+                     "  each previous trustee signs the new file with: safelight approve %.*s; "
+                     "then run this again"),
                    before.signers, before.need, SL_REQUEST_ID_SHOW, ret->sha256);
 }
 

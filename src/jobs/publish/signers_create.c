@@ -52,29 +52,34 @@ static sl_rc choose_keys(const struct sl_makers *m, const struct sl_vault *v,
         unsigned number = 0;
         SL_TRY(find_trustee(m, job->without[i], &number, err));
         if ((certain >> number & 1) != 0)
-            return sl_fail(err, SL_E_USAGE,
-                           _("trustee '%s' has announced a signing key, and so cannot be left out"),
-                           m->trustees[number - 1].alias);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("trustee '%s' has announced a signing key, and so cannot be left out of the "
+                  "signers file: --without is only for a trustee whose key is missing or in doubt"),
+                m->trustees[number - 1].alias);
         without |= 1u << number;
     }
     voice->has &= ~without;
     name_trustees(m, sl_makers_key_conflicts(m, v, j, voice), names, sizeof names);
     if (names[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED,
-                       _("these trustees announced several signing keys, or the same one:%s\n"
-                         "  a trustee's key folder may have been stolen: call them\n"
-                         "  a trustee who runs this command gets their own key into the file\n"
-                         "  to leave one out permanently: --without NAME"),
-                       names);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("these trustees announced several signing keys, or the same one as another "
+              "trustee:%s\n"
+              "  a trustee's key folder may have been stolen: call them\n"
+              "  a trustee who runs this command gets their own key into the signers file\n"
+              "  to leave a trustee out permanently: --without NAME"),
+            names);
     name_trustees(m, ~(voice->has | without), names, sizeof names);
     if (names[0] == '\0')
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("these trustees have not announced their signing keys:%s\n"
-          "  their next command that writes to the journal does so, or: safelight trustee voice\n"
-          "  to leave one out permanently: --without NAME"),
-        names);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("the signers file cannot be made, because these trustees have not announced "
+                     "their signing keys:%s\n"
+                     "  each announces it with their next command that writes to the journal, or "
+                     "with: safelight trustee voice\n"
+                     "  to leave a trustee out permanently: --without NAME"),
+                   names);
 }
 
 static sl_rc make(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
@@ -107,12 +112,11 @@ static sl_rc make(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
         return rc;
     return sl_fail(
         err, SL_E_RETRY,
-        first
-            ? _("the administrator has not created a signers file, so this one becomes valid when "
-                "%u of its own keys have signed it\n"
-                "  the trustees see it in: safelight requests; then run this again")
-            : _("the new trustees' signers file becomes valid when %u of its keys have signed it\n"
-                "  they see it in: safelight requests; then run this again"),
+        first ? _("the administrator has not created a signers file, so this one becomes valid "
+                  "when %u of the trustees in it have signed it\n"
+                  "  the trustees see it in: safelight requests; then run this again")
+              : _("the new trustees' signers file becomes valid when %u of them have signed it\n"
+                  "  they see it in: safelight requests; then run this again"),
         voice.need);
 }
 
@@ -140,9 +144,9 @@ static sl_rc take(struct sl *sl, struct sl_vault_open *o, const struct sl_journa
     if (ret->known)
         return SL_OK;
     if (m->voice.count > 0 && !sl_makers_leaves_me_out(m, o->vault, &m->voice)) /* VOICE-4 */
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("this key folder already has a different signers file, and keeps the first one"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this signers file was not imported: this key folder already has a "
+                         "different signers file, and keeps the first one"));
     sl_voice_digits(sl_buf_view(&file), digits);
     if (job->confirm != NULL)
         SL_TRY(job->confirm(job->who, digits, err));
@@ -166,9 +170,10 @@ static sl_rc run(struct sl_speaker *s, const struct sl_voice_get *job, struct sl
             sl_fail(err, SL_E_RETRY,
                     _("this key folder does not have the signers file yet, and no keeper answers"));
     else if (m->met.count > 0)
-        rc = sl_fail(
-            err, SL_E_REFUSED,
-            _("there are several signers files: get the right one as a file, and import it"));
+        rc = sl_fail(err, SL_E_REFUSED,
+                     _("there are several signers files in the journal, and Safelight cannot tell "
+                       "which is genuine: get the right one as a file, and import it: safelight "
+                       "voice --in VOICE.txt"));
     else if (m->voice.count == 0)
         rc = make(s->sl, &s->open, s->journal, job, m, ret, err);
     ret->need = m->voice.need;

@@ -66,13 +66,14 @@ sl_rc sl_next_voice_judge(const struct sl_vault_open *o, const struct sl_voices 
     if (!v->next)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("other trustees came after you, and they must sign the next signers file"));
+            _("you were replaced as a trustee, and the trustees have changed again since then: the "
+              "trustees who replaced you must sign the next signers file, not you"));
     SL_TRY(signed_before(o, &before, err));
     if (before == NULL || sl_field_same(sl_secret_expose(before), file))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
-                   _("you have already signed a different signers file as the successor of yours, "
-                     "and cannot sign a second one"));
+                   _("you have already signed a different signers file for the trustees who "
+                     "replace you, and cannot sign a second one"));
 }
 
 sl_rc sl_next_voice_note(const struct sl_vault_open *o, struct sl_view file, struct sl_err *err)

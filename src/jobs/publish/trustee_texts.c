@@ -106,10 +106,13 @@ static sl_rc from_entry(struct sl_journal *j, const struct sl_journal_entry *e, 
     SL_TRY(rc);
     SL_TRY(read_body(a, err));
     if (!sl_same(a->note.hash, e->says->request, sizeof e->says->request)) /* VOICE-10 */
-        return sl_fail(err, SL_E_REFUSED, _("the text does not match the hash in its request"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the text that you are asked to sign was altered: it does not match the "
+                         "checksum in its request"));
     if (a->text.purpose <= SL_TEXT_LETTER && a->text.purpose != purpose_of(&a->class))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the request describes it as a different kind of text"));
+                       _("the request to sign is misleading: it describes the text as another kind "
+                         "of text than it is, such as a film's release as a letter"));
     return SL_OK;
 }
 
@@ -244,7 +247,7 @@ static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, con
 
     if (a->text.purpose != purpose_of(&a->class))
         return sl_fail(err, SL_E_REFUSED,
-                       _("this version of Safelight does not support this kind of text"));
+                       _("this version of Safelight cannot sign this kind of text"));
     if (a->refusal.rc != SL_OK)
         return sl_fail(err, a->refusal.rc, "%s", a->refusal.text);
     switch (a->class.kind) {
@@ -255,8 +258,8 @@ static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, con
         if (withdrawal->objection || !sl_has_objected(o, withdrawal))
             return SL_OK;
         return sl_fail(err, SL_E_REFUSED, /* WITHDRAW-1 */
-                       _("you have objected to every withdrawal of this film, so your signature "
-                         "would not count"));
+                       _("you have objected to every withdrawal of this film's release, so your "
+                         "signature on a withdrawal would not count"));
     default: return SL_OK;
     }
 }
@@ -316,7 +319,10 @@ static void note_shown(struct sl *sl, const struct sl_vault_open *o, const struc
     struct sl_err why = { 0 };
 
     if (sl_said_show(o, &a->note, &said, &why) != SL_OK)
-        sl_tell(sl, SL_SAY_WARNING, _("cannot record that this text was shown: %s"), why.text);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            _("cannot record in the key folder that you have seen this request to sign a text: %s"),
+            why.text);
     line->said_yes = said == SL_SAID_YES;
     line->said_no = said == SL_SAID_NO;
     line->answered = said != SL_SAID_NOTHING;
@@ -428,7 +434,8 @@ static sl_rc list_one(struct sl *sl, struct sl_vault_open *o, const struct sl_as
         is_for_others(o->vault, askers->journal, row->entry, a))
         return SL_OK;
     if (rc != SL_OK) { /* somebody's doing: said, and passed over */
-        sl_tell(sl, SL_SAY_WARNING, _("a text cannot be shown: %s"), why.text);
+        sl_tell(sl, SL_SAY_WARNING, _("a text that you are asked to sign cannot be shown: %s"),
+                why.text);
         return SL_OK;
     }
     SL_TRY(show(sl, o, askers, a, &line, err));
@@ -477,8 +484,8 @@ static sl_rc judge_name(const char *out, unsigned number, struct sl_err *err)
     if (has > (size_t)len && strcmp(out + has - (size_t)len, want) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
-                   _("your signature has number %u: give it the text's file name, with '%s' "
-                     "instead of '.txt'"),
+                   _("you are trustee number %u, so the name of the signature file (--out) must be "
+                     "the name of the text file with '%s' instead of '.txt'"),
                    number, want);
 }
 
@@ -531,7 +538,9 @@ static sl_rc answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j
     bool known = false;
 
     if (!job->yes && job->out != NULL)
-        return sl_fail(err, SL_E_USAGE, _("to refuse a text that came as a file, do not sign it"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a refusal cannot be written to a file (--out): to refuse to sign a text "
+                         "that came as a file, do nothing"));
     if (job->out != NULL)
         SL_TRY(judge_name(job->out, a->voices->mine.number, err));
     SL_TRY(sign(o->vault, a, job->yes, &s, err));
@@ -560,7 +569,7 @@ static sl_rc judge_asker(const struct sl_text_line *line, bool vouch, struct sl_
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
-        _("'%s' asked for this, but the administrator has since revoked their key\n"
+        _("'%s' asked for this signature, but the administrator has since revoked their key\n"
           "  if you know that the request is theirs, and that they still want it, add --vouch"),
         line->who);
 }
@@ -582,7 +591,7 @@ static sl_rc confirm(struct sl *sl, struct sl_vault_open *o, const struct sl_ask
                                 err));
     if (line.said_yes && !job->yes)
         sl_tell(sl, SL_SAY_WARNING,
-                _("you have already signed this, and a signature cannot be revoked"));
+                _("you have already signed this text, and a signature cannot be revoked"));
     return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
 }
 

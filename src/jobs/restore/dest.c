@@ -263,7 +263,9 @@ static sl_rc hash_on(struct restore *r, uint64_t until, struct sl_err *err)
         if (got < 0)
             rc = sl_fail_errno(err, _("cannot read a file at the destination"));
         else if (got == 0)
-            rc = sl_fail(err, SL_E_SYSTEM, _("a file at the destination became shorter"));
+            rc = sl_fail(err, SL_E_SYSTEM,
+                         _("a restored file became shorter while it was being checked: another "
+                           "program may be changing it"));
         else
             sl_sha256_put(r->existing, (struct sl_view){ piece, (size_t)got });
         r->existing_done += got > 0 ? (uint64_t)got : 0;

@@ -53,7 +53,8 @@ static sl_rc note(struct restore *r, const struct plan_line *l, const char *path
 
     if (bytes > FOLDERS_BYTES_MAX - r->folder_bytes)
         return sl_fail(err, SL_E_SYSTEM,
-                       _("too many folders to restore their times: their names exceed %u MiB"),
+                       _("too many folders to restore their modification times: their names "
+                         "together exceed %u MiB"),
                        FOLDERS_BYTES_MAX >> 20);
     for (size_t i = 0; i < sizeof n.rank; i++)
         n.rank[i] = (uint8_t) ~((uint64_t)r->folders.count >> 8 * (sizeof n.rank - 1 - i));

@@ -32,7 +32,8 @@ sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size
     sl_short_names(r, ret);
     if (strncmp(ret, SL_RESTORE_TEMPS, strlen(SL_RESTORE_TEMPS)) == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("names that begin with '%s' are reserved for temporary files"),
+                       _("this file cannot be restored: names that begin with '%s' are reserved "
+                         "for temporary files"),
                        SL_RESTORE_TEMPS);
     return SL_OK;
 }

@@ -11,6 +11,8 @@
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "restore/internal.h"
+#include "restore/record_damage.h"
+#include "transfer/fetch_salvage.h"
 
 struct opening {
     struct restore *r;
@@ -23,6 +25,7 @@ struct opening {
     bool leaves; /* only these were gathered */
     bool unfit;  /* they had right tags, and did not open: somebody's shard is no part of it */
     struct sl_pack_at pack;
+    const uint8_t *payload; /* salvaged; used instead of the shards unless NULL */
 };
 
 /* ---- opening ---- */
@@ -70,6 +73,13 @@ static void choose(const struct opening *o, const unsigned *chosen, uint8_t have
 {
     const struct sl_gathered *g = &o->cargo->got;
 
+    if (o->payload != NULL) {
+        for (unsigned i = 0; i < o->plan->need; i++) {
+            have[i] = (uint8_t)i;
+            from[i] = o->payload + (size_t)i * SL_SLICE_BYTES;
+        }
+        return;
+    }
     for (unsigned i = 0; i < o->plan->need; i++) {
         unsigned at = chosen != NULL ? chosen[i] : i < g->count ? i : 0;
         have[i] = o->leaves ? (uint8_t)i : g->number[at];
@@ -141,7 +151,8 @@ static void name_misfits(struct opening *a, const unsigned *chosen)
             continue;
         a->cargo->misfits |= 1u << g->place[i];
         sl_first_line(said->trouble, sizeof said->trouble,
-                      _("a shard passes authentication but does not belong to its pack"));
+                      _("a keeper's shard is wrong: it is correctly authenticated, but does not "
+                        "fit the other shards of its pack"));
         sl_gather_doubt(a->r->gather, g->place[i]);
     }
     free(slice);
@@ -155,10 +166,78 @@ static sl_rc search(struct opening *a, struct sl_err *err)
     sl_gather_rest(a->r->gather, &a->pack, &a->cargo->got);
     if (!sl_swap_search(&a->cargo->got, a->plan->need, opens_whole, a, chosen))
         return sl_fail(err, SL_E_BROKEN,
-                       _("pack %" PRIu64 " cannot be decrypted from any combination of its shards"),
+                       _("pack %" PRIu64 " of the footage is damaged: it cannot be decrypted from "
+                         "any combination of its shards; run: safelight repair"),
                        a->pack.number);
     name_misfits(a, chosen);
     return SL_OK;
+}
+
+/* ---- too few whole shards (SHARD-12) ---- */
+
+/* A forged leaf has a valid tag. So if the payload does not decrypt, each keeper is left out in
+ * turn. */
+static sl_rc try_salvage(struct opening *a, uint8_t *payload, bool *opened, struct sl_err *err)
+{
+    const struct sl_gathered *got = &a->cargo->got;
+    struct sl_pack_at pack = a->pack;
+    bool complete = false;
+
+    SL_TRY(sl_gather_salvage(a->r->gather, &pack, got, payload, &complete, err));
+    if (!complete)
+        return SL_OK;
+    *opened = open_over(a, NULL, NULL) == SL_OK;
+    for (unsigned place = 0; place < a->r->in->vault->keeper_count && !*opened; place++) {
+        pack.skip = a->pack.skip | 1u << place;
+        SL_TRY(sl_gather_salvage(a->r->gather, &pack, got, payload, &complete, err));
+        *opened = complete && open_over(a, NULL, NULL) == SL_OK;
+    }
+    return SL_OK;
+}
+
+/* The last resort for a pack that is broken. If it fails too, `err` keeps its text. */
+static sl_rc salvage(struct opening *a, struct sl_err *err)
+{
+    struct cargo *c = a->cargo;
+    const uint32_t damaged = sl_gathered_damaged(&c->got);
+    bool opened = false;
+
+    if (a->r->in->whole_shards_only || damaged == 0 ||
+        c->got.count + (unsigned)__builtin_popcount(damaged) < a->plan->need)
+        return SL_E_BROKEN;
+    if (a->line != NULL) /* one pack at a time, because its payload takes extra memory */
+        SL_TRY(sl_restore_await(a->r, c->stop, 1, a->line, err));
+    uint8_t *payload = malloc((size_t)a->plan->need * SL_SLICE_BYTES);
+    SL_TRY(sl_have(payload, err));
+    a->payload = payload;
+    a->spends = false;
+    const sl_rc rc = try_salvage(a, payload, &opened, err);
+    if (opened) {
+        c->salvaged = damaged;
+        name_misfits(a, NULL);
+    }
+    a->payload = NULL;
+    free(payload);
+    return rc == SL_OK && !opened ? SL_E_BROKEN : rc;
+}
+
+void sl_fetch_tell_salvaged(const struct restore *r)
+{
+    char keepers[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1] = "", text[sizeof keepers + 600];
+
+    if (r->salvaged == 0)
+        return;
+    for (size_t i = 0, at = 0; i < r->in->vault->keeper_count; i++)
+        if ((r->salvaged >> i & 1) != 0)
+            at += (size_t)snprintf(keepers + at, sizeof keepers - at, "%s'%s'", at > 0 ? ", " : "",
+                                   r->in->vault->keepers[i].alias);
+    (void)snprintf(text, sizeof text,
+                   _("roll '%s' is damaged at %s: too few intact shards were found\n"
+                     "  data was recovered from the damaged shards and verified, but safelight "
+                     "repair cannot use them\n"
+                     "  restore the whole roll now, and offload the restored folder again"),
+                   r->in->roll->name, keepers);
+    r->in->voice->say(r->in->voice->who, SL_SAY_WARNING, text);
 }
 
 /* ---- only what is wanted ---- */
@@ -229,10 +308,14 @@ static sl_rc open_gathered(struct opening *a, struct sl_err *err)
     unsigned count = a->cargo->got.count;
 
     if (count < a->plan->need)
-        return sl_fail(err, SL_E_BROKEN,
-                       N_("pack %" PRIu64 ": only %u shard is intact, but %u are needed",
-                          "pack %" PRIu64 ": only %u shards are intact, but %u are needed", count),
-                       a->pack.number, count, a->plan->need);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            N_("pack %" PRIu64
+               " of the footage cannot be restored: only %u shard is intact, but %u are needed",
+               "pack %" PRIu64
+               " of the footage cannot be restored: only %u shards are intact, but %u are needed",
+               count),
+            a->pack.number, count, a->plan->need);
     sl_rc rc = open_over(a, NULL, err);
     if (rc == SL_E_BROKEN && a->spends) /* no other choice can be tried with what is left */
         a->unfit = true;
@@ -260,6 +343,9 @@ static sl_rc open_whole(struct opening *a, struct sl_err *err)
         rc = take_content(a->r, c, a->line, err);
     if (rc == SL_OK)
         rc = open_gathered(a, err);
+    /* Shards that were used up are fetched again first, by the caller. */
+    if (rc == SL_E_BROKEN && !(a->spends && c->got.count >= a->plan->need))
+        rc = salvage(a, err);
     sl_gather_done(a->r->gather, &c->got);
     return rc;
 }
@@ -279,19 +365,25 @@ sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *
 
     a.pack.turn = line != NULL ? c->stop : r->landed;
 
-    c->misfits = 0;
+    c->misfits = c->salvaged = 0;
     c->got = (struct sl_gathered){ 0 };
     if (r->lean)
         sl_restore_forget_contents(r);
-    sl_rc rc = open_leaves(&a, &there, err);
-    if (rc != SL_OK || there)
-        return rc;
-    rc = open_whole(&a, err);
-    return rc == SL_E_BROKEN && a.spends && a.unfit ? open_whole(&a, err) : rc;
+    /* Only decryption shows who lies about a disputed pack, so all shards are compared with it. */
+    a.unfit = sl_restore_is_disputed(r->in->journal, &a.pack);
+    sl_rc rc = a.unfit ? SL_OK : open_leaves(&a, &there, err);
+    if (rc == SL_OK && !there) {
+        rc = open_whole(&a, err);
+        if (rc == SL_E_BROKEN && a.spends && a.unfit)
+            rc = open_whole(&a, err);
+    }
+    sl_restore_record(r->in->journal, &a.pack, &c->got, c->misfits, rc == SL_OK && a.unfit);
+    return rc;
 }
 
 void sl_fetch_tell(struct restore *r, const struct cargo *c)
 {
+    r->salvaged |= c->salvaged;
     for (size_t i = 0; i < r->in->vault->keeper_count; i++) {
         struct sl_keeper_report *k = &r->ret->keepers[i];
         const struct sl_said *said = &c->got.said[i];

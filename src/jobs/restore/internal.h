@@ -127,6 +127,7 @@ struct cargo {
     struct sl_gathered got; /* the keepers' results are kept until they are reported */
     /* keepers (bit i: keeper i) whose authenticated shard does not belong to the pack */
     uint32_t misfits;
+    uint32_t salvaged; /* keepers with a damaged shard, if the pack was pieced together */
 };
 
 struct lacking { /* shards missing from a keeper's list */
@@ -149,6 +150,7 @@ struct restore {
     const struct sl_restore_in *in;
     const struct sl_os *os;
     bool looks; /* only manifests are read, and nothing else of their packs */
+    bool eager; /* the content of files is fetched */
 
     unsigned need_max; /* the largest k of any part, which sizes the cargoes */
     struct sl_restored *ret;
@@ -165,6 +167,7 @@ struct restore {
     struct sl_gather *gather;
 
     uint64_t missing[SL_KEEPERS_MAX]; /* shards that each keeper did not return */
+    uint32_t salvaged;                /* as in a cargo, for all packs so far */
     struct lacking lacking[SL_KEEPERS_MAX];
     struct sl_crew *lookers; /* threads that fill `lacking` while packs are fetched */
     bool looked;
@@ -291,6 +294,8 @@ sl_rc sl_fetch_pack(struct restore *r, const struct plan_stop *s, struct cargo *
                     struct sl_line *line, struct sl_err *err);
 /* Adds the keepers' results for this pack to the report. One thread at a time. */
 void sl_fetch_tell(struct restore *r, const struct cargo *c);
+/* Warns if packs had to be pieced together from damaged shards. */
+void sl_fetch_tell_salvaged(const struct restore *r);
 
 /* Like sl_restore_open(), over any payload source (pack/pack.h). `who` must outlive *ret. */
 sl_rc sl_restore_opener(const struct sl_restore_pack *p, sl_pack_payload_fn *payload, void *who,

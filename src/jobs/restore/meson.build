@@ -19,6 +19,7 @@ sources = files(
   'reader_names.c',
   'reader_packs.c',
   'reader_tree.c',
+  'record_damage.c',
   'restore.c',
   'shard_search.c',
   'short_names.c',

@@ -59,8 +59,8 @@ static sl_rc refuse(const struct restore *r, struct sl_err *err)
     char shown[PATH_SHOWN];
 
     return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s' already has the checksum history (ascmhl) of other footage, and a "
-                     "folder can have only one; nothing was written\n"
+                   _("'%s' already has the checksum manifests (ascmhl) of other footage, and a "
+                     "folder can have only one set; nothing was written\n"
                      "  restore roll '%s' to a separate folder"),
                    sl_dest_shown(r->in->dest, shown), r->in->roll->name);
 }

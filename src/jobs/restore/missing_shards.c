@@ -18,7 +18,8 @@ struct shards { /* of a keeper: asked for one by one, until its list would have 
     uint64_t questions; /* that are left */
     const struct sl_inventory_room *room;
     struct sl_inventory *listed;
-    struct sl_mac *names; /* of the session at hand */
+    struct sl_mac *names;        /* of the session at hand */
+    struct sl_pack_runs *absent; /* receives the packs whose shard is not whole; may be NULL */
 };
 
 static void shards_clear(struct shards *s)
@@ -85,6 +86,19 @@ static sl_rc find(struct shards *all, const struct sl_id *keeper, uint8_t shard,
     return SL_OK;
 }
 
+static sl_rc note_absent(struct sl_table *runs, size_t session, uint64_t pack, struct sl_err *err)
+{
+    struct sl_pack_run last = { 0 };
+
+    if (runs->count > 0)
+        sl_table_get(runs, runs->count - 1, &last);
+    if (last.count == 0 || last.session != session || last.first + last.count != pack)
+        return sl_table_add(runs, &(struct sl_pack_run){ session, pack, 1 }, err);
+    last.count++;
+    sl_table_set(runs, runs->count - 1, &last);
+    return SL_OK;
+}
+
 /* A keeper that was added later lacks nothing: it was never given what it has not. */
 static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
                            const struct sl_keeper_info *keeper, const struct sl_roll *roll,
@@ -105,6 +119,8 @@ static sl_rc count_lacking(const struct sl_journal *j, struct shards *all,
             enum sl_stock there = SL_STOCK_NONE;
             if (has)
                 SL_TRY(find(all, &keeper->id, shard, r.first + p, &there, err));
+            if (there != SL_STOCK_WHOLE && all->absent != NULL)
+                SL_TRY(note_absent(&all->absent->at, r.session, r.first + p, err));
             if (there == SL_STOCK_CUT)
                 ret->cut++;
             else if (there == SL_STOCK_NONE)
@@ -155,14 +171,24 @@ sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
     SL_TRY(begin(j, place, &all, err));
     SL_TRY(read_list(&all, err));
     struct sl_gaps g = { .rolls = sl_table_of_numbers(j->pager),
+                         .packs = sl_pack_runs_none(j),
                          .listed = sl_inventory_count(all.listed) };
 
+    all.absent = &g.packs;
     sl_rc rc = count_in_rolls(j, place, &all, &g, err);
+    if (rc == SL_OK)
+        rc = sl_pack_runs_settle(&g.packs, err);
     if (rc == SL_OK)
         *ret = g;
     else
-        sl_table_clear(&g.rolls);
+        sl_gaps_clear(&g);
     return rc;
+}
+
+void sl_gaps_clear(struct sl_gaps *g)
+{
+    sl_table_clear(&g->rolls);
+    sl_pack_runs_clear(&g->packs);
 }
 
 sl_rc sl_restore_has_one(const struct sl_journal *j, size_t place, const struct sl_pack_runs *packs,

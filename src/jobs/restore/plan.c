@@ -178,7 +178,7 @@ static sl_rc manifest_from_pack(struct restore *r, struct plan *p, struct sl_vie
     sl_rc rc = sl_fetch_pack(r, &last, c, NULL, err);
     sl_fetch_tell(r, c);
     if (rc != SL_OK)
-        return sl_note(err, rc, _("reading the manifest of a part"));
+        return sl_note(err, rc, _("reading the roll's file list"));
     *ret = (struct sl_view){ c->content + p->part.manifest_offset, p->part.manifest_bytes };
     return SL_OK;
 }
@@ -190,7 +190,8 @@ static sl_rc read_manifest(struct plan *p, struct sl_view in, struct sl_err *err
     sl_sha256_of(in, hash);
     if (memcmp(hash, p->part.manifest_hash, sizeof hash) != 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a part's manifest does not match the checksum in its journal entry"));
+                       _("the roll's file list is damaged: it does not match the checksum in its "
+                         "journal entry"));
     return sl_manifest_walk(in, &p->part, p->need, note_line, p, err);
 }
 

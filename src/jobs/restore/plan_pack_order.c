@@ -26,17 +26,19 @@ static void open_earlier(struct restore *r, struct plan_earlier *e)
         return;
     if (!found) {
         (void)sl_fail(&e->why, SL_E_BROKEN,
-                      _("the data is stored in an earlier roll, but no keeper returns that roll's "
-                        "journal entry"));
+                      _("this footage was stored with an earlier roll, but no keeper returns that "
+                        "roll's journal entry, so the footage cannot be located"));
         return;
     }
     if (sl_plan_open(r, &entry, &e->plan, &e->why) != SL_OK)
         return;
     if (!sl_id_same(&e->plan->part.locker, &r->plan->part.locker)) /* MANIFEST-21 */
-        (void)sl_fail(&e->why, SL_E_BROKEN, _("the manifest refers to a part in another locker"));
+        (void)sl_fail(&e->why, SL_E_BROKEN,
+                      _("the roll's file list is invalid: it refers to data in another locker"));
     else if (e->plan->need > r->need_max) /* PART-15: care knows of all that there are */
         (void)sl_fail(&e->why, SL_E_BROKEN,
-                      _("the manifest refers to a part that its journal entry does not list"));
+                      _("the roll's file list is invalid: it refers to earlier data that its "
+                        "journal entry does not list"));
 }
 
 /* Where the manifest of that part lies in the same pack, it is no file's. */
@@ -65,7 +67,8 @@ sl_rc sl_plan_find(struct restore *r, const struct plan_extent *x, struct plan_s
     uint64_t room = s.in_part < part->pack_count ? room_of(s.from, s.in_part) : 0;
     if (x->offset > room || x->bytes > room - x->offset) /* MANIFEST-15, MANIFEST-21 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the manifest refers to a pack that does not match its description"));
+                       _("the roll's file list is invalid: it refers to a pack that does not match "
+                         "its description"));
     s.wanted = (struct span){ x->offset, x->offset + x->bytes };
     *ret = s;
     return SL_OK;

@@ -13,6 +13,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "restore/reader_internal.h"
+#include "restore/record_damage.h"
 
 struct hand {
     struct sl_keeper *keeper;
@@ -189,14 +190,17 @@ static void accuse(struct sl_looking *l, unsigned place, const char *why)
     lane->said_ns = now;
     (void)snprintf(text, sizeof text,
                    _("keeper '%s' lied: it returned altered data, which was discarded\n"
-                     "  %.*s"),
+                     "  %.*s\n"
+                     "  to rebuild the data, run: safelight repair"),
                    l->in.vault->keepers[place].alias, (int)strcspn(why, "\n"), why);
     l->in.voice->say(l->in.voice->who, SL_SAY_WARNING, text);
 }
 
 void sl_look_misfit(struct sl_looking *l, unsigned place)
 {
-    accuse(l, place, _("a shard passes authentication but does not belong to its pack"));
+    accuse(l, place,
+           _("a keeper's shard is wrong: it is correctly authenticated, but does not fit the other "
+             "shards of its pack"));
 }
 
 /* ---- what came of it, with the gate held ---- */
@@ -318,8 +322,11 @@ static sl_rc try_all(struct sl_looking *l, struct hand *h, const struct look_ask
 {
     sl_rc worst = SL_E_MISSING;
 
-    if (known != NULL)
-        return get_leaves(l, h, a, known, ret, err);
+    if (known != NULL) {
+        worst = get_leaves(l, h, a, known, ret, err);
+        if (worst != SL_E_BROKEN) /* otherwise a later attempt may hold the rebuilt shard */
+            return worst;
+    }
     for (ret->attempt = 0; ret->attempt < SL_ATTEMPTS_MAX; ret->attempt++) {
         struct sl_err why = { 0 };
         sl_rc rc = get_leaves(l, h, a, NULL, ret, &why);
@@ -394,6 +401,8 @@ static void answer(struct sl_looking *l, struct hand *h, struct look_ask *a)
     sl_gate_unlock(l->gate);
     if (wanted)
         rc = fetch(l, h, a, known, &head, &why);
+    if (rc != SL_OK && sl_held_of(rc) == SL_HELD_LIES)
+        sl_restore_record_damaged(l->in.journal, &load->pack->at, place);
     if (most > 0)
         drop_handle(h); /* another's turn to connect */
     sl_gate_lock(l->gate);

@@ -370,8 +370,9 @@ static sl_rc lost(struct sl_looking *l, const struct look_tree *t, size_t node, 
 
     SL_TRY(show_node(l, t, node, &thing, err));
     (void)sl_plain(sl_view_of(thing.name), shown, sizeof shown);
-    return sl_fail(err, SL_E_BROKEN, _("roll '%s' is missing this part of '%s'"), t->roll.name,
-                   shown);
+    return sl_fail(err, SL_E_BROKEN,
+                   _("roll '%s' lacks a part of the file '%s', so it cannot be read completely"),
+                   t->roll.name, shown);
 }
 
 /* Have what comes next brought, from piece `i` on, as far as somebody who reads in order wants it.

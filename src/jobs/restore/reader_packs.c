@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "restore/internal.h"
 #include "restore/reader_internal.h"
+#include "restore/record_damage.h"
 
 /* ---- parts ---- */
 
@@ -54,8 +55,8 @@ static sl_rc ask_part(struct sl_looking *l, struct look_part *p, struct sl_err *
     SL_TRY(sl_journal_part_of(l->in.journal, p->entry, &e, &found, err));
     if (!found)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the data is stored in an earlier roll, but no keeper returns that roll's "
-                         "journal entry"));
+                       _("this footage was stored with an earlier roll, but no keeper returns that "
+                         "roll's journal entry, so the footage cannot be located"));
     p->session = sl_session_at(l->in.journal, e.session);
     p->body = sl_buf_upto(SL_SLIP_BYTES);
     SL_TRY(sl_journal_part(l->in.journal, &e, &p->body, err));
@@ -127,7 +128,8 @@ static sl_rc describe(struct look_pack *p, const struct look_part *from, uint64_
         i++;
     if (i == part->pack_count)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the manifest refers to a pack that does not match its description"));
+                       _("the roll's file list is invalid: it refers to a pack that does not match "
+                         "its description"));
     bool holds_manifest = part->inline_manifest.len == 0 && i + 1 == part->pack_count;
     p->room = holds_manifest ? part->manifest_offset : sl_pack_content_bytes(s->explained.need);
     p->header = sl_buf_upto(SL_PART_PACK_HEADER_MAX);
@@ -151,7 +153,8 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
     if (part == NULL)
         return SL_OK;
     if (sl_vault_locker_of(l->in.vault, &part->part.locker, part->part.epoch) != t->roll.locker)
-        return sl_fail(err, SL_E_BROKEN, _("the manifest refers to a part in another locker"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the roll's file list is invalid: it refers to data in another locker"));
     const size_t session = part->session.index + 1;
     while ((pack = find_pack(l, session, p->pack)) == NULL && (pack = find_free(l)) == NULL) {
         SL_TRY(sl_reporter_go_on(l->in.voice, err));
@@ -170,7 +173,8 @@ static sl_rc take_pack(struct sl_looking *l, const struct look_tree *t, const st
     }
     if (p->offset > pack->room || p->bytes > pack->room - p->offset) /* MANIFEST-15, MANIFEST-21 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the manifest refers to a pack that does not match its description"));
+                       _("the roll's file list is invalid: it refers to a pack that does not match "
+                         "its description"));
     pack->users++;
     pack->used = ++l->clock;
     *ret = pack;
@@ -276,13 +280,16 @@ static sl_rc search(struct sl_looking *l, struct look_pack *p, uint64_t offset, 
             if (apart > 0)
                 sl_look_misfit(l, (unsigned)(i + apart));
             sl_gate_unlock(l->gate);
+            /* Leaving a keeper out does not prove that it lies, so nobody is recorded for it. */
+            sl_restore_record_disputed(l->in.journal, &p->at);
             return SL_OK;
         }
     }
     avoid(l, p, 0);
     p->hopeless = true;
     return sl_fail(err, SL_E_BROKEN,
-                   _("pack %ju cannot be decrypted from any combination of its shards"),
+                   _("pack %ju of the footage is damaged: it cannot be decrypted from any "
+                     "combination of its shards; run: safelight repair"),
                    (uintmax_t)p->at.number);
 }
 

@@ -18,8 +18,11 @@
 
 #include "base/amount.h"
 #include "base/message.h"
+#include "home/later_lockers.h"
 #include "home/lost_keepers.h"
+#include "journal/later_lockers.h"
 #include "restore/internal.h"
+#include "transfer/findings.h"
 
 struct turn {
     const struct restore *r;
@@ -370,7 +373,10 @@ void sl_restore_clear(struct restore **owner)
         return;
     await_gaps(r);
     sl_gather_free(r->gather);
+    if (r->eager)
+        sl_fetch_tell_salvaged(r);
 
+    sl_findings_save_or_warn(r->in->journal->findings);
     drop_files(r);
     sl_open_file_free(r, r->carry);
     sl_plan_free(r->plan);
@@ -417,6 +423,7 @@ sl_rc sl_restore_prepare(const struct sl_restore_in *in, bool eager, struct sl_r
     r->in = in;
     r->os = in->os;
     r->ret = ret;
+    r->eager = eager;
     r->folders.aside = sl_scratch_aside(&r->scratch, in->home, in->vault);
     r->lost_cut = sl_buf_upto(SL_PATH_MAX);
     r->dest = r->temps = r->parent = r->existing_fd = (struct sl_fd){ in->os, -1 };
@@ -447,32 +454,53 @@ static void lose_carry(struct restore *r)
     sl_open_file_free(r, SL_TAKE(r->carry));
 }
 
-/* Another offload of the card, "A001~2", may have the files that are damaged or missing here. */
-static void tell_namesakes(const struct restore *r, bool wanted)
+static void tell_namesake(const struct restore *r, const struct sl_roll *other, bool wanted)
+{
+    const bool elsewhere = other->locker != r->in->roll->locker;
+    char name[SL_ALIAS_MAX + 1 + sizeof other->name], text[500];
+
+    (void)snprintf(name, sizeof name, "%s%s%s",
+                   elsewhere ? r->in->vault->lockers[other->locker].alias : "",
+                   elsewhere ? "/" : "", other->name);
+    (void)snprintf(text, sizeof text,
+                   wanted ? _("roll '%s' is another offload with the same name as the one being "
+                              "restored, and may contain the missing files")
+                          : _("roll '%s' is another offload with the same name as the one being "
+                              "restored: the card may have had more files at that time"),
+                   name);
+    r->in->voice->say(r->in->voice->who, wanted ? SL_SAY_WARNING : SL_SAY_INFO, text);
+}
+
+static void tell_namesakes_in(const struct restore *r, int locker, bool wanted)
 {
     const struct sl_journal *j = r->in->journal;
     const struct sl_roll *roll = r->in->roll;
     const struct sl_view name = { (const uint8_t *)roll->name, strcspn(roll->name, "~") };
-    char text[400];
 
-    const size_t end = sl_journal_seek_roll(j, roll->locker, name, true);
-    for (size_t i = sl_journal_seek_roll(j, roll->locker, name, false); i < sl_journal_all_rolls(j);
+    const size_t end = sl_journal_seek_roll(j, locker, name, true);
+    for (size_t i = sl_journal_seek_roll(j, locker, name, false); i < sl_journal_all_rolls(j);
          i++) {
         if (i >= end && i < sl_journal_believed_rolls(j)) { /* on to the revoked ones */
             i = sl_journal_believed_rolls(j) - 1;
             continue;
         }
         const struct sl_roll other = sl_roll_at(j, i);
-        if (i == roll->index || !other.whole || !sl_journal_one_name(&other, roll))
-            continue;
-        (void)snprintf(text, sizeof text,
-                       wanted ? _("roll '%s' is another offload with the same name, and may "
-                                  "contain the missing files")
-                              : _("roll '%s' is another offload with the same name: the card may "
-                                  "have had more files at that time"),
-                       other.name);
-        r->in->voice->say(r->in->voice->who, wanted ? SL_SAY_WARNING : SL_SAY_INFO, text);
+        if (i != roll->index && other.whole && other.locker == locker &&
+            (sl_journal_one_name(&other, roll) || sl_journal_same_in_replacement(j, roll, &other)))
+            tell_namesake(r, &other, wanted);
     }
+}
+
+/* Another offload of the card, "A001~2" or "camera-2/A001", may have the files that are damaged or
+ * missing here. */
+static void tell_namesakes(const struct restore *r, bool wanted)
+{
+    const struct sl_vault *v = r->in->vault;
+
+    tell_namesakes_in(r, r->in->roll->locker, wanted);
+    for (int i = 0; i < (int)v->locker_count; i++)
+        if (sl_later_replaces(v, i, r->in->roll->locker))
+            tell_namesakes_in(r, i, wanted);
 }
 
 static sl_rc judge_restore(const struct restore *r, struct sl_err *err)

@@ -33,6 +33,8 @@ struct sl_restore_in {
     bool dry_run, one_thread, low_memory;
     /* omit generated files, because the roll is restored beside another roll's files */
     bool card_only;
+    /* A verdict depends on the result, so no pack is pieced together (SHARD-12). */
+    bool whole_shards_only;
 };
 
 /* Adds to *ret the requested bytes that are not yet at the destination, judging by name and length.
@@ -130,11 +132,12 @@ sl_rc sl_restore_gap(const struct sl_journal *j, size_t place, const struct sl_i
 
 struct sl_gaps {
     struct sl_gap sum;
-    struct sl_table
-        rolls; /* ascending indices of trusted rolls with missing shards; the caller clears it */
-    uint64_t listed; /* shards that the keeper lists, of any roll */
+    struct sl_table rolls;     /* ascending indices of trusted rolls with missing shards */
+    struct sl_pack_runs packs; /* the packs of those shards, settled */
+    uint64_t listed;           /* shards that the keeper lists, of any roll */
 };
-/* Like sl_restore_gap(), for all rolls, using the keeper's list. */
+void sl_gaps_clear(struct sl_gaps *g);
+/* Like sl_restore_gap(), for all rolls, using the keeper's list. The caller clears *ret. */
 sl_rc sl_restore_gaps(const struct sl_journal *j, size_t place,
                       const struct sl_inventory_room *room, struct sl_gaps *ret,
                       struct sl_err *err);

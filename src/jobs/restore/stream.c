@@ -127,7 +127,7 @@ sl_rc sl_hand_part(struct restore *r, struct sl_err *err)
 
     SL_TRY(sl_plan_route(r, err));
     if (count_wanted(r->plan) < wanted) /* it was said why */
-        return sl_hand_lacks(r, _("this file cannot be rebuilt"), err);
+        return sl_hand_lacks(r, _("this file cannot be rebuilt from the data at the keepers"), err);
     r->writing.line = r->writing.extent = 0; /* lines may have changed places */
     SL_TRY(sl_restore_go(r, STAGES, sizeof STAGES / sizeof *STAGES, err));
     return hand_pack(r, NULL, err);

@@ -71,8 +71,10 @@ static sl_rc all_parts(struct restore *r, struct sl_err *err)
     if (r->writing.offset > 0)
         return sl_hand_lacks(r, _("the end of this file is missing"), err);
     if (!roll->whole)
-        return sl_hand_lacks(
-            r, _("the roll is incomplete, and its stored parts do not contain this file"), err);
+        return sl_hand_lacks(r,
+                             _("this file is not in the roll: the roll is incomplete, and the file "
+                               "may be in the part that is missing"),
+                             err);
     return sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), roll->name);
 }
 

@@ -71,7 +71,8 @@ sl_rc sl_line_hash_agrees(const struct restore *r, const struct plan_line *l, st
 {
     if (l->unlike || !hash_is(r, l->sha256))
         return sl_fail(err, SL_E_BROKEN,
-                       _("the file's content does not match its checksum in the manifest"));
+                       _("the restored file does not match the checksum that was recorded when its "
+                         "card was offloaded"));
     return SL_OK;
 }
 

@@ -224,6 +224,7 @@ static sl_rc read_roll(struct finding *f, const struct sl_roll *roll, struct sl_
                                 .vault = f->in->vault,
                                 .journal = f->journal,
                                 .roll = roll,
+                                .whole_shards_only = true,
                                 .one_thread = f->in->one_thread,
                                 .low_memory = f->in->low_memory };
     struct sl_err why = { 0 };

@@ -46,7 +46,8 @@ static sl_rc open_pack(const struct opening *o, const struct sl_proved_pack *p,
             pack.named = &o->part.packs[i];
     if (pack.named == NULL) /* MANIFEST-21 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the manifest refers to a pack that does not match its description"));
+                       _("the roll's file list is invalid: it refers to a pack that does not match "
+                         "its description"));
     return sl_restore_open(&pack, p->number, p->from, slices, ret, err);
 }
 

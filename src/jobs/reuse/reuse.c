@@ -10,6 +10,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
+#include "journal/later_lockers.h"
 #include "reuse/internal.h"
 
 void sl_earlier_free(struct sl_earlier *e)
@@ -104,9 +105,11 @@ static sl_rc know_journal(struct finding *f, struct sl_err *err)
     be_patient(f);
     if (f->in->journal != NULL)
         f->journal = SL_TAKE(*f->in->journal);
-    if (f->journal == NULL)
+    if (f->journal == NULL) {
         SL_TRY(sl_journal_load_at(f->in->home, f->in->vault, false, SL_PATIENCE_GLANCE, &f->voice,
                                   &f->journal, err));
+        sl_journal_warn_replaced(f->journal, f->in->locker, f->in->voice);
+    }
     return sl_earlier_known(f, err);
 }
 
@@ -116,7 +119,8 @@ static sl_rc say_unknown(const struct finding *f, struct sl_err *why, struct sl_
 
     SL_TRY(sl_reporter_go_on(f->in->voice, err));
     if (why->rc == SL_E_CANCELLED)
-        (void)sl_fail(why, SL_E_RETRY, _("reading them could take longer than sending the card"));
+        (void)sl_fail(why, SL_E_RETRY,
+                      _("reading the earlier rolls could take longer than sending the card"));
     (void)snprintf(text, sizeof text,
                    _("cannot search the earlier rolls, so the whole card will be sent: %s"),
                    why->text);

@@ -14,6 +14,7 @@
 
 #include "base/edit_distance.h"
 #include "base/message.h"
+#include "home/later_lockers.h"
 #include "select/restore_setup.h"
 
 #define SHOWN_MOST 3u /* in an error */
@@ -40,11 +41,39 @@ static const char *behind(const char *word, const char *name)
     return word + len + strspn(word + len, "/");
 }
 
+/* LOCKER-10: in a pattern, "camera" also stands for its replacements. */
+static const char *behind_locker(const char *word, const struct sl_vault *v, int locker)
+{
+    const char *rest = behind(word, v->lockers[locker].alias);
+
+    if (rest != NULL || v->later[locker].depth == 0 || !sl_find_is_pattern(word))
+        return rest;
+    for (int i = 0; i < (int)v->locker_count && rest == NULL; i++)
+        if (sl_id_same(sl_later_family(v, i), sl_later_family(v, locker)) &&
+            v->later[i].depth < v->later[locker].depth)
+            rest = behind(word, v->lockers[i].alias);
+    return rest;
+}
+
+/* "camera*": a locker's whole name and a star. Any other lone pattern means files. */
+static bool is_locker_pattern(const struct sl_vault *v, const char *word)
+{
+    for (size_t i = 0; i < v->locker_count; i++) {
+        const size_t len = strlen(v->lockers[i].alias);
+        if (strncmp(word, v->lockers[i].alias, len) == 0 && strcmp(word + len, "*") == 0)
+            return true;
+    }
+    return false;
+}
+
 bool sl_find_means(const struct sl_vault *v, const struct sl_roll *roll, const char *word,
                    bool bare)
 {
-    const char *rest = behind(behind(word, v->lockers[roll->locker].alias), roll->name);
+    const char *in_locker = behind_locker(word, v, roll->locker);
+    const char *rest = behind(in_locker, roll->name);
 
+    if (in_locker != NULL && is_locker_pattern(v, word))
+        return true;
     if (rest == NULL && bare)
         rest = behind(word, roll->name);
     return sl_find_is_pattern(word) && rest != NULL && *rest == '\0';
@@ -77,7 +106,7 @@ static struct rests rests_of(const struct sl_sought *s, const struct sl_vault *v
                              const struct sl_roll *roll)
 {
     struct rests r = { .pattern = sl_find_is_pattern(s->word) };
-    const char *locker = behind(s->word, v->lockers[roll->locker].alias);
+    const char *locker = behind_locker(s->word, v, roll->locker);
     const char *all[] = { s->word, locker, behind(locker, roll->name),
                           behind(s->word, roll->name) };
     size_t count = 0;

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "home/later_lockers.h"
 #include "members/revoked_rolls.h"
 #include "select/find.h"
 #include "select/proxies.h"
@@ -126,6 +127,13 @@ sl_rc sl_wanted_add(struct sl_wanted *w, const struct sl_roll *roll, struct sl_v
 
 /* ---- one word ---- */
 
+/* LOCKER-10: an edit that uses `camera` also uses its replacements. */
+static bool is_of_locker(const struct wanting *w, const struct sl_roll *roll, int locker)
+{
+    return roll->locker == locker ||
+           (w->job->used_in_count > 0 && sl_later_replaces(w->open->vault, roll->locker, locker));
+}
+
 static sl_rc want_locker(struct wanting *w, int locker, struct sl_err *err)
 {
     const struct sl_journal *j = w->j;
@@ -135,7 +143,7 @@ static sl_rc want_locker(struct wanting *w, int locker, struct sl_err *err)
         sl_revoked_left_out(w->sl, j, locker);
     for (size_t i = 0; i < (w->job->revoked ? sl_journal_all_rolls(j) : j->roll_count); i++) {
         const struct sl_roll roll = sl_roll_at(j, i);
-        if (roll.locker != locker)
+        if (!is_of_locker(w, &roll, locker))
             continue;
         rolls++;
         SL_TRY(want_roll(w->ret, &roll, false, err));
@@ -187,6 +195,13 @@ static sl_rc want_copies(struct wanting *w, const char *word, const struct sl_va
     struct sl_err why = { 0 };
 
     (void)sl_fail(&why, SL_E_MISSING, _("roll '%s' has no such file or folder"), path->roll->name);
+    if (path->rest.len > 0 && w->open->vault->later[path->locker].depth > 0) {
+        char whole[SL_PATH_MAX + 2 * SL_ALIAS_MAX + 32]; /* `word` may name the replaced locker */
+        (void)snprintf(whole, sizeof whole, "%s/%s/%.*s",
+                       w->open->vault->lockers[path->locker].alias, path->roll->name,
+                       (int)path->rest.len, (const char *)path->rest.at);
+        return seek(w, sl_view_of(whole), NULL, &why, err);
+    }
     if (path->rest.len > 0)
         return seek(w, sl_view_of(word), NULL, &why, err);
     SL_TRY(want_roll(w->ret, path->roll, true, err));

@@ -418,8 +418,8 @@ static void take_short_reels(struct sl *sl, struct cut *c)
         }
         if (keys > 1)
             sl_tell(sl, SL_SAY_INFO,
-                    _("the edit list has only the start of a name, '%s'; restoring all clips that "
-                      "start with it: %zu"),
+                    _("the video edit gives only the start of a clip's name, '%s'; all %zu clips "
+                      "that start with it are restored"),
                     sl_show(reel).text, keys);
     }
 }
@@ -522,8 +522,8 @@ static sl_rc choose(struct sl *sl, struct cut *c, const struct sl_wanted *from, 
     }
     if (x.rolls > 1 && x.tied)
         sl_tell(sl, SL_SAY_INFO,
-                _("rolls with a clip named '%s': %zu; the edit does not say which one it uses, so "
-                  "all are restored"),
+                _("a clip named '%s' is in %zu rolls; the video edit does not say which one it "
+                  "uses, so all are restored"),
                 sl_show(key_at(c, first)).text, x.rolls);
     return SL_OK;
 }
@@ -616,7 +616,7 @@ static sl_rc find_used(struct sl *sl, const struct sl_vault_open *o, const struc
         return SL_OK;
     return sl_fail(err, SL_E_MISSING,
                    _("'%s' does not name any clip in these rolls\n"
-                     "  save the edit as XML or EDL, and give that file to --used-in"),
+                     "  save the video edit as XML or EDL, and give that file to --used-in"),
                    sl_show(job->used_in[0]).text);
 }
 

@@ -8,23 +8,29 @@
 
 #include "base/message.h"
 #include "context/files.h"
+#include "context/later_lockers.h"
 #include "context/stream.h"
+#include "journal/later_lockers.h"
 #include "testimony/internal.h"
 
 #define USUAL "notes" /* the locker that most have for this */
 
-sl_rc sl_record_locker(const struct sl_vault *v, const char *name, int *ret, struct sl_err *err)
+sl_rc sl_record_locker(struct sl *sl, struct sl_vault_open *o, const char *name, int *ret,
+                       struct sl_err *err)
 {
-    if (name == NULL && v->locker_count == 1)
-        name = v->lockers[0].alias;
+    const struct sl_vault *v = o->vault;
+
+    if (name == NULL)
+        name = sl_locker_only(v);
     if (name == NULL && sl_vault_locker(v, USUAL) >= 0)
         name = USUAL;
     if (name == NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("there are several lockers, and none is called '%s'\n"
-                         "  specify which locker to use"),
-                       USUAL);
-    return sl_vault_find_locker(v, name, ret, err);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("there are several lockers, and none is called '%s'\n"
+              "  specify which locker to use: --to LOCKER (for record page: --locker NAME)"),
+            USUAL);
+    return sl_locker_target(sl, o, name, ret, err);
 }
 
 struct adding {
@@ -67,10 +73,10 @@ static sl_rc find_about(struct adding *a, struct sl_err *err)
         return SL_OK;
     }
     if (a->journal == NULL)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("'%s' is not a full id: give all 32 digits, because ids cannot be looked up here"),
-            sl_show(about).text);
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' is not a testimony's full id: give all 32 digits, because ids "
+                         "cannot be looked up here"),
+                       sl_show(about).text);
     SL_TRY(sl_told_read(a->sl, &a->open, a->journal, &all, err));
     SL_TRY(sl_accounts_of(&all, &accounts, err));
     size_t with_that_id = 0;
@@ -107,13 +113,15 @@ static sl_rc begin(struct adding *a, struct sl_err *err)
 
     SL_TRY(sl_vault_open(a->sl, &a->job->at, &a->open, err));
     SL_TRY(choose_whom(a, err));
-    SL_TRY(sl_record_locker(a->open.vault, a->job->locker, &a->locker, err));
+    SL_TRY(sl_record_locker(a->sl, &a->open, a->job->locker, &a->locker, err));
     SL_TRY(sl_vault_home_path(&a->job->at, a->root, sizeof a->root, err));
     if (a->open.vault->care_identity != NULL) {
         sl_rc rc = sl_vault_journal(a->sl, &a->open, false, &a->journal, &why);
         if (rc != SL_OK && rc != SL_E_RETRY) /* without a line it waits here */
             return sl_fail(err, rc, "%s", why.text);
     }
+    if (a->job->reader == NULL)
+        sl_journal_warn_replaced(a->journal, a->locker, &a->open.voice);
     return find_about(a, err);
 }
 

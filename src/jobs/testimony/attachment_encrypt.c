@@ -36,7 +36,9 @@ static void sealing_clear(struct sealing *g)
 static sl_rc write_out(struct sealing *g, struct sl_err *err)
 {
     if (sl_os_pwrite_all(g->out.os, g->out.fd, g->sealed.at, g->sealed.len, g->at) != 0)
-        return sl_fail_errno(err, _("cannot write an encrypted file to the key folder"));
+        return sl_fail_errno(
+            err,
+            _("cannot write the encrypted copy of a testimony's attachment to the key folder"));
     g->at += (off_t)g->sealed.len;
     g->sealed.len = 0;
     return SL_OK;
@@ -66,7 +68,9 @@ static sl_rc seal_one(struct sl_story *s, struct sl_story_file *f,
     SL_TRY(sl_in_open(s->sl, f->path, &g.in, err));
     g.out.fd = os->open(os->self, SL_OS_CWD, path, O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     if (g.out.fd < 0)
-        return sl_fail_errno(err, _("cannot write an encrypted file to the key folder"));
+        return sl_fail_errno(
+            err,
+            _("cannot write the encrypted copy of a testimony's attachment to the key folder"));
     while (got > 0) {
         SL_TRY(sl_in_read(s->sl, &g.in, g.piece.at, PIECE_BYTES, &got, err));
         SL_TRY(got > 0 ? sl_age_writer_put(g.writer, (struct sl_view){ g.piece.at, got }, &g.sealed,

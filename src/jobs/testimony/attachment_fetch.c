@@ -89,7 +89,8 @@ static sl_rc end(struct fetching *f, struct sl_err *err)
     sl_hex_write((struct sl_view){ sum, sizeof sum }, have);
     if (!sl_view_is(want, have))
         return sl_fail(err, SL_E_REFUSED,
-                       _("the file with this name in the roll is not the one that was submitted"));
+                       _("the file fetched from the keepers is refused: it is not the one that was "
+                         "attached to the testimony"));
     return f->to != NULL ? sl_bundle_end(f->to, err) : SL_OK;
 }
 
@@ -149,10 +150,10 @@ sl_rc sl_account_fetch(struct sl_archive *a, const struct sl_told *file, struct 
         roll = next;
     SL_TRY(sl_journal_sound(a->journal, err));
     if (!there)
-        return sl_fail(
-            err, SL_E_MISSING,
-            _("'%s' was not uploaded with its testimony, or is in a locker that is locked here"),
-            name);
+        return sl_fail(err, SL_E_MISSING,
+                       _("the attached file '%s' was not uploaded with its testimony, or is in a "
+                         "locker that is locked here"),
+                       name);
     return fetch_from(a, file, &roll, to, name, err);
 }
 

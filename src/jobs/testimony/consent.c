@@ -215,8 +215,8 @@ void sl_consent_warn(struct sl *sl, const struct sl_told_all *all, const struct 
             (a->may & ~allows(t)) == 0)
             continue;
         sl_tell(sl, SL_SAY_WARNING,
-                _("'%s' withdrew consent for %.12s, but this does not count because their key is "
-                  "revoked\n"
+                _("'%s' withdrew consent for testimony %.12s, but this does not count because "
+                  "their key is revoked\n"
                   "  ask the author before you pass this testimony on"),
                 sl_show(entry->by.alias).text, (const char *)a->told->id.at);
         return;

@@ -81,7 +81,8 @@ static sl_rc choose_named(struct exporting *e, struct sl_err *err)
                 job->court
                     ? _("'%s' cannot be exported: its author has not allowed a court to see it\n"
                         "  ask the author, then record the answer: safelight record sort %s")
-                    : _("'%s' cannot be exported: its author has not allowed a fund to see it\n"
+                    : _("'%s' cannot be exported: its author has not allowed a funder, a festival "
+                        "or the press to see it\n"
                         "  ask the author, then record the answer: safelight record sort %s"),
                 job->ids[i], job->ids[i]);
         if (!is_chosen(e, a))
@@ -98,6 +99,10 @@ static sl_rc choose(struct exporting *e, struct sl_err *err)
     SL_TRY(sl_have(e->chosen, err));
     if (e->job->id_count > 0)
         return choose_named(e, err);
+    if (e->archive.all.shut > 0)
+        sl_tell(e->sl, SL_SAY_WARNING,
+                _("some testimonies cannot be read in this key folder, and are not exported\n"
+                  "  to see which lockers are locked: safelight locker list"));
     for (size_t i = 0; i < all->count; i++)
         if (is_allowed(e, &all->at[i]))
             e->chosen[e->count++].account = &all->at[i];
@@ -127,9 +132,11 @@ static bool has_unsorted_addition(const struct exporting *e, const struct sl_acc
         found |= a->sorted == NULL;
         sl_tell(e->sl, SL_SAY_WARNING,
                 a->sorted == NULL
-                    ? _("%.12s adds to %.12s, and may correct it, but is not reviewed yet\n"
+                    ? _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
+                        "reviewed yet\n"
                         "  read it before you pass the export on: safelight record show %.12s")
-                    : _("%.12s adds to %.12s, and may correct it, but is not in this export\n"
+                    : _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
+                        "in this export\n"
                         "  read it before you pass the export on: safelight record show %.12s"),
                 (const char *)t->id.at, (const char *)id.at, (const char *)t->id.at);
     }
@@ -223,8 +230,8 @@ static sl_rc write_copies(struct exporting *e, struct sl_bundle *to, size_t i, s
         return SL_OK;
     if ((a->may & SL_MAY_FILES) == 0) {
         sl_tell(e->sl, SL_SAY_WARNING,
-                _("the files of %.12s are not exported: its author has not allowed a fund to have "
-                  "them\n"
+                _("the files of %.12s are not exported: that testimony's author has not allowed a "
+                  "funder, a festival or the press to have them\n"
                   "  ask the author, then record the answer: safelight record sort %.12s"),
                 c->shown.line.id, c->shown.line.id);
         return SL_OK;

@@ -137,7 +137,8 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
     put_days(p, &line->as);
     put_line(p, line->as.who);
     if (s->items[i].adds_to > 0) {
-        (void)snprintf(text, sizeof text, _("This adds to number %u."), s->items[i].adds_to);
+        (void)snprintf(text, sizeof text, _("This testimony adds to testimony number %u."),
+                       s->items[i].adds_to);
         put_line(p, text);
     }
     if (s->items[i].amended)
@@ -157,7 +158,7 @@ static void put_item(struct sl_pen *p, const struct sl_sheets *s, size_t i)
     }
     if (s->items[i].dated[0] != '\0') {
         (void)snprintf(text, sizeof text,
-                       _("Two timestamp authorities certify that this existed by %s."),
+                       _("Two timestamp authorities certify that this testimony existed by %s."),
                        s->items[i].dated);
         put_line(p, text);
     }

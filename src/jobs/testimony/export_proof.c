@@ -122,8 +122,8 @@ static void drop_unusable(struct sl *sl, struct sl_text_proof *one)
         sl_dated_has(&page->d, needs_entry(one) ? one->lines.entry : one->lines.text))
         return;
     sl_tell(sl, SL_SAY_WARNING,
-            _("'%s' is exported with only its verified timestamp: the unverified one from %s needs "
-              "a different proof"),
+            _("testimony '%s' is exported with only its verified timestamp: its other, unverified "
+              "timestamp from %s is left out"),
             one->name, sl_day_of(page->unchecked).text);
     one->date.unchecked = NULL;
 }
@@ -162,12 +162,14 @@ static void warn_unchecked(struct sl *sl, const struct sl_dated_page *page, size
         const struct sl_dated_reply *r = &page->replies[i];
         written += r->state != SL_REPLY_NONE ? 1 : 0;
         if (r->state == SL_REPLY_UNCHECKED)
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("dates/%zu/%zu.tsr is exported but not verified: it claims the date %s and "
-                      "the signer '%s', whose root certificate is not trusted here"),
-                    number, written, sl_day_of(r->stamp.time).text, sl_show(r->stamp.signer).text);
+            sl_tell(
+                sl, SL_SAY_WARNING,
+                _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
+                  "the date %s and the signer '%s', whose root certificate is not trusted here"),
+                number, written, sl_day_of(r->stamp.time).text, sl_show(r->stamp.signer).text);
         else if (r->state == SL_REPLY_NONE && page->d.proofs[i].kind == SL_DATED_RFC3161)
-            sl_tell(sl, SL_SAY_WARNING, _("a damaged timestamp of dates/%zu is left out"), number);
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("a damaged timestamp is left out of the export's folder dates/%zu"), number);
     }
 }
 

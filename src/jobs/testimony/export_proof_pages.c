@@ -144,14 +144,16 @@ sl_rc sl_proofs_choose_pages(struct sl *sl, struct sl_proofs *p, struct sl_err *
     if (dropped) {
         list_pages(p);
         sl_tell(sl, SL_SAY_INFO, "%s",
-                _("some testimonies were timestamped twice on one day: the export has the later "
-                  "time, because both together would reveal how many other testimonies exist"));
+                _("some testimonies were timestamped twice on one day: only the later timestamp is "
+                  "exported, because the recipient could compare the two and work out how many "
+                  "other testimonies exist"));
     }
     SL_TRY(count_shared(p, &shared, err));
     if (shared > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("this export reveals roughly how many other testimonies exist: they were "
-                  "timestamped twice, and its timestamped pages share %zu of their lines\n"
+                _("this export reveals roughly how many other testimonies exist: its recipient can "
+                  "estimate their number, because two of its timestamps cover %zu of the same "
+                  "checksums\n"
                   "  before you hand it over, read DATES in: man safelight-record"),
                 shared);
     return SL_OK;

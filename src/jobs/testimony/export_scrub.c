@@ -38,7 +38,7 @@ static sl_rc open_again(struct copying *c, size_t index, struct sl_fd *file, str
     sl_fd_clear(file);
     *file = (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, c->room.files[index].path,
                                          O_RDONLY | O_NOFOLLOW, 0, 0) };
-    return file->fd >= 0 ? SL_OK : sl_fail_errno(err, _("its copy cannot be read"));
+    return file->fd >= 0 ? SL_OK : sl_fail_errno(err, _("the file's copy cannot be read"));
 }
 
 static sl_rc fetch(struct copying *c, struct sl_archive *a, const struct sl_told *file,
@@ -99,7 +99,7 @@ static sl_rc hand_on(struct copying *c, struct sl_bundle *to, const char *path, 
     for (uint64_t at = 0; at < c->bytes; at += piece.len) {
         ssize_t got = sl_os_pread_all(c->copy.os, c->copy.fd, piece.at, PIECE_BYTES, (off_t)at);
         if (got <= 0)
-            return sl_fail_errno(err, _("its copy cannot be read"));
+            return sl_fail_errno(err, _("the file's copy cannot be read"));
         piece.len = (size_t)got;
         SL_TRY(sl_bundle_put(to, sl_buf_view(&piece), err));
     }
@@ -123,18 +123,18 @@ sl_rc sl_account_copy(struct sl_archive *a, const struct sl_told *file, const st
     sl_rc rc = scrub(&c, &a->open.voice, &what, &why);
     struct sl_view name = sl_telling_word(&file->says, "name");
     if (rc == SL_E_USAGE || rc == SL_E_BROKEN) {
-        sl_tell(
-            sl, SL_SAY_WARNING,
-            _("'%.*s' of %.12s is not exported, because it cannot be copied without metadata: %s"),
-            (int)name.len, (const char *)name.at, (const char *)file->about.at, why.text);
+        sl_tell(sl, SL_SAY_WARNING,
+                _("the file '%.*s' of testimony %.12s is not exported, because it cannot be copied "
+                  "without metadata: %s"),
+                (int)name.len, (const char *)name.at, (const char *)file->about.at, why.text);
         *ret = made;
         return SL_OK;
     }
     if (rc != SL_OK)
         return sl_fail(err, rc, "%s", why.text);
     for (size_t i = 0; i < what.note_count; i++)
-        sl_tell(sl, SL_SAY_WARNING, _("'%.*s' of %.12s: %s"), (int)name.len, (const char *)name.at,
-                (const char *)file->about.at, what.notes[i]);
+        sl_tell(sl, SL_SAY_WARNING, _("file '%.*s' of testimony %.12s: %s"), (int)name.len,
+                (const char *)name.at, (const char *)file->about.at, what.notes[i]);
     made.bytes = c.bytes;
     (void)snprintf(made.name, sizeof made.name, "%u.%s", to->number, sl_media_ending(what.kind));
     (void)snprintf(path, sizeof path, "%s/%s", to->folder, made.name);

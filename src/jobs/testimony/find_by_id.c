@@ -55,8 +55,9 @@ static void list_fitting(struct sl *sl, const struct sl_accounts *all, const str
         const struct sl_told *t = a->told;
         if (fits(n, t))
             sl_tell(sl, SL_SAY_WARNING,
-                    is_trusted(a) ? _("'%s' matches %.*s~%s, by '%s' on %s")
-                                  : _("'%s' matches %.*s~%s, by '%s' on %s, which is not trusted"),
+                    is_trusted(a) ? _("the id '%s' matches testimony %.*s~%s, by '%s' on %s")
+                                  : _("the id '%s' matches testimony %.*s~%s, by '%s' on %s, which "
+                                      "is not trusted"),
                     n->typed, (int)t->id.len, (const char *)t->id.at, t->fingerprint,
                     sl_show(t->entry->says->by.alias).text, sl_day_of(t->entry->claimed).text);
     }
@@ -91,7 +92,10 @@ sl_rc sl_accounts_find_id(struct sl *sl, const struct sl_accounts *all, const ch
             found = a;
     }
     if (found == NULL)
-        return sl_fail(err, SL_E_MISSING, _("no testimony id begins with '%s'"), name);
+        return sl_fail(err, SL_E_MISSING,
+                       _("no testimony id begins with '%s'\n"
+                         "  to see the ids: safelight record list"),
+                       name);
     if (fitting > 1)
         list_fitting(sl, all, &n);
     *count = trusted > 0 ? trusted : fitting;

@@ -156,7 +156,7 @@ static sl_rc settle(struct pouring *p, struct sl_err *err)
 {
     SL_TRY(pour(p, (struct sl_view){ 0 }, err));
     SL_TRY(sl_tar_finish(&p->o.tar, err));
-    return p->o.any ? SL_OK : sl_fail(err, SL_E_BROKEN, _("it is empty"));
+    return p->o.any ? SL_OK : sl_fail(err, SL_E_BROKEN, _("the file is empty"));
 }
 
 static sl_rc pour_all(struct sl_story *s, struct sl_view rest, struct sl_err *err)

@@ -67,8 +67,8 @@ static sl_rc tell_statements(struct sl *sl, const struct sl_archive *a, struct s
             continue;
         sl_texts_name(&all, &key.locker, name);
         sl_tell(sl, SL_SAY_INFO,
-                _("a statement by '%s' can be unlocked by its trustees: safelight open %s --reason "
-                  "TEXT"),
+                _("a testimony by '%s' is locked, and the trustees can unlock it: safelight open "
+                  "%s --reason TEXT"),
                 sl_show(e->says->by.alias).text, name);
     }
     return SL_OK;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/later_lockers.h"
 #include "testimony/internal.h"
 
 #define WORDS_EACH 24u /* texts made of one account, besides those of its files */
@@ -50,8 +51,13 @@ static uint64_t number(struct sl_view digits)
     return n == UINT64_MAX ? 0 : n;
 }
 
-static bool has_shut_locker(const struct sl_vault *v)
+static bool has_shut_locker(const struct sl_journal *j)
 {
+    const struct sl_vault *v = j->vault;
+
+    for (size_t i = 0; i < j->later.count; i++)
+        if (sl_vault_locker_of(v, &j->later.at[i].said.id, 0) < 0)
+            return true;
     for (size_t i = 0; i < v->locker_count; i++)
         if (v->locker_identities[i] == NULL)
             return true;
@@ -70,7 +76,7 @@ static void show_files(const struct sl_archive *at, const struct sl_account *a,
             .bytes = number(sl_telling_word(&a->files[i]->says, "bytes")),
             .there = there,
             .shut = !there && sl_telling_word(&a->files[i]->says, "sealed").len > 0 &&
-                    has_shut_locker(at->open.vault),
+                    has_shut_locker(at->journal),
         };
     }
 }

@@ -21,8 +21,10 @@ static sl_rc is_one_of(const char *text, const char *const *words, const char *w
     for (size_t i = 0; words[i] != NULL; i++)
         if (strcmp(text, words[i]) == 0)
             return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("'%.40s' is not a valid answer to the question of %s"), text,
-                   what);
+    return sl_fail(err, SL_E_USAGE,
+                   _("'%.40s' is not a valid answer to the question of %s\n"
+                     "  for the valid answers, see: safelight record sort --help"),
+                   text, what);
 }
 
 static sl_rc judge_day(const char *day, struct sl_err *err)
@@ -67,7 +69,7 @@ static sl_rc judge_may(const char *may, struct sl_err *err)
                                          "court,fund", "fund,files", "court,fund,files",
                                          NULL };
 
-    return is_one_of(may, words, _("who may see it"), err);
+    return is_one_of(may, words, _("who may see the testimony"), err);
 }
 
 /* Only what has changed is judged: a forged or newer word must not prevent a withdrawal. Nobody may
@@ -124,7 +126,9 @@ static void drop_long_words(struct sl *sl, const struct sl_record_sorted *before
     for (size_t i = 0; i < sizeof old / sizeof *old; i++) {
         if (strlen(old[i]) <= WORD_MAX || strcmp(*words[i], old[i]) != 0)
             continue;
-        sl_tell(sl, SL_SAY_WARNING, _("'%.40s...' is too long, and is left out of the withdrawal"),
+        sl_tell(sl, SL_SAY_WARNING,
+                _("'%.40s...', from the testimony's earlier review, is too long, and is not copied "
+                  "into the record that withdraws its author's consent"),
                 sl_show(old[i]).text);
         *words[i] = "";
     }

@@ -248,7 +248,8 @@ static sl_rc may_tell(const struct sl_story *s, const struct sl_vault *v, struct
         return sl_fail(err, SL_E_USAGE, _("nothing was submitted: there is no text and no file"));
     if (s->count > 0 && v->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee's key folder cannot submit files: they would not be trusted\n"
+                       _("a trustee's key folder cannot submit files with a testimony: readers "
+                         "would see them as untrusted\n"
                          "  use a kit, or a member's key folder"));
     return SL_OK;
 }
@@ -274,8 +275,8 @@ sl_rc sl_story_tell(struct sl_story *s, struct sl_vault_open *o, struct sl_journ
         return SL_OK;
     if (s->text.len > 0 && !ret->waits) /* now: who is cut off in the next hours is told nothing */
         sl_tell(s->sl, SL_SAY_INFO,
-                _("the text is safe; if the upload of its files fails, add them again with: "
-                  "--about %s"),
+                _("the text is safe; if the upload of the testimony's files fails, add them again "
+                  "with: --about %s"),
                 s->id);
     sl_rc rc = send_files(s, o, &why);
     if (rc == SL_OK) {

@@ -56,7 +56,9 @@ static sl_rc read_head(struct sl_view block, struct head *ret, struct sl_err *er
     good &= read_octal(sl_cur_take(&c, SUM_BYTES), &sum) && sum == sum_of(block);
     uint8_t type = sl_cur_u8(&c);
     if (c.spoilt || !good || h.bytes > SL_FILE_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("its content is not a tar archive"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("this encrypted file is not a testimony: it does not contain a tar archive"));
     h.file = type == '0' || type == '\0';
     *ret = h;
     return SL_OK;
@@ -124,5 +126,7 @@ sl_rc sl_tar_finish(const struct sl_tar *t, struct sl_err *err)
 {
     return t->ended || (t->have == 0 && t->left == 0)
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("its content is incomplete"));
+               : sl_fail(
+                     err, SL_E_BROKEN,
+                     _("this encrypted testimony is incomplete: the archive in it ends too early"));
 }

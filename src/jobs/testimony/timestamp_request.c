@@ -150,7 +150,8 @@ static sl_rc ask(struct dating *d, const struct sl_authority *a,
                                       .grow = reply };
     SL_TRY(sl_net_ask(net, &q, &answer, err));
     if (answer.status != 200)
-        return sl_fail(err, SL_E_RETRY, _("it answered with HTTP status %u"), answer.status);
+        return sl_fail(err, SL_E_RETRY, _("the server answered with HTTP status %u"),
+                       answer.status);
     return sl_stamp_check(sl_buf_view(reply), hash, nonce,
                           sl_buf_view(&d->archive.authorities.roots), ret, err);
 }
@@ -175,8 +176,9 @@ static sl_rc ask_all(struct dating *d, struct sl_err *err)
         if (rc == SL_OK)
             d->times[i] = stamp.time;
         else
-            sl_tell(d->sl, SL_SAY_WARNING, _("timestamp authority '%s' did not sign: %s"), a->name,
-                    why.text);
+            sl_tell(d->sl, SL_SAY_WARNING,
+                    _("timestamp authority '%s' did not sign a timestamp for the testimonies: %s"),
+                    a->name, why.text);
     }
     return SL_OK;
 }
@@ -212,10 +214,10 @@ static void add_proofs(struct dating *d, const bool valid[SL_AUTHORITIES_MAX])
         if (!valid[i])
             continue;
         if (!fits(page, count + 2, reserved + d->replies[i].len + d->roots[i].len)) {
-            sl_tell(
-                d->sl, SL_SAY_WARNING,
-                _("the reply of timestamp authority '%s' is left out: the journal entry is full"),
-                name);
+            sl_tell(d->sl, SL_SAY_WARNING,
+                    _("the timestamp from authority '%s' is not stored: it does not fit into the "
+                      "journal entry, so it cannot serve as proof of the testimonies' date"),
+                    name);
             continue;
         }
         (void)snprintf(d->ret->by, sizeof d->ret->by, "%s", name);
@@ -326,7 +328,8 @@ static sl_rc judge(struct dating *d, struct sl_err *err)
 {
     if (d->page.d.count == 0)
         return sl_fail(err, SL_E_RETRY,
-                       _("nothing was timestamped: no timestamp authority signed\n"
+                       _("nothing was timestamped: no timestamp authority signed a proof of the "
+                         "testimonies' date\n"
                          "  try again tomorrow"));
     SL_TRY(sl_dated_judge(&d->page, sl_buf_view(&d->archive.authorities.roots),
                           &d->archive.kept_roots, err));
@@ -334,11 +337,11 @@ static sl_rc judge(struct dating *d, struct sl_err *err)
     SL_TRY(write_page(d, &d->page.d, err));
     if (d->ret->since > 0)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_RETRY,
-        _("only '%s' signed the timestamp; it needs a second timestamp authority to count\n"
-          "  try again tomorrow"),
-        d->ret->by);
+    return sl_fail(err, SL_E_RETRY,
+                   _("only '%s' timestamped the testimonies; the date needs a second timestamp "
+                     "authority to count\n"
+                     "  try again tomorrow"),
+                   d->ret->by);
 }
 
 sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_record_dated *ret,
@@ -357,8 +360,8 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
         return SL_OK;
     if (d->again > 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("testimonies with an unverified timestamp, because a root certificate is not "
-                  "trusted here: %u; the earliest is %s\n"
+                _("testimonies with an unverified timestamp, because the timestamp authority's "
+                  "root certificate is not trusted here: %u; the earliest is %s\n"
                   "  they keep that timestamp, and a second one is being requested"),
                 d->again, sl_day_of(d->earliest).text);
     SL_TRY(ask_all(d, err));

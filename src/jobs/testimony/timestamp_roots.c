@@ -84,5 +84,6 @@ void sl_kept_roots_add(struct sl_kept_roots *k, struct sl_view reply, struct sl_
         return;
     k->warned = true;
     sl_tell(k->sl, SL_SAY_WARNING,
-            _("cannot save the root certificate of a timestamp in this key folder: %s"), why.text);
+            _("cannot save the root certificate of a timestamp authority in this key folder: %s"),
+            why.text);
 }

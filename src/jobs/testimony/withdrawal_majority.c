@@ -66,16 +66,17 @@ static sl_rc find_gap(struct sl_archive *a, const struct sl_coverage *c, char re
     SL_TRY(sl_spool_open(a->open.home, a->open.vault, &spool, err));
     SL_TRY(sl_journal_unsent(a->journal, spool, &unsent, err));
     if (a->open.met_keepers)
-        reason = _("a keeper was added, and this command has not read from it\n"
+        reason = _("a keeper was added, and this command has not read from it, so it may have "
+                   "missed journal entries\n"
                    "  run the same command again");
     else if (unsent)
-        reason = _("this key folder has unsent entries that no reachable keeper has\n"
+        reason = _("this key folder has unsent journal entries that no reachable keeper has\n"
                    "  run 'safelight send' first");
     else if (a->journal->missing > 0)
         reason = _("some journal entries are known to exist, but no reachable keeper has them\n"
                    "  connect the other keepers");
     else if (a->all.unreadable > 0)
-        reason = _("an entry of the testimony record cannot be read\n"
+        reason = _("a journal entry about a testimony cannot be read\n"
                    "  connect the other keepers, and run 'safelight check'");
     (void)snprintf(ret, REASON_TEXT, "%s", reason);
     return SL_OK;
@@ -94,12 +95,15 @@ sl_rc sl_coverage_judge(struct sl *sl, struct sl_archive *a, bool allow_incomple
     if (ret->complete)
         return SL_OK;
     if (!allow_incomplete)
-        return sl_fail(err, SL_E_RETRY,
-                       _("nothing is exported, because an author may have withdrawn consent: %s\n"
-                         "  or ask each author again, and add --incomplete"),
-                       gap);
-    sl_tell(sl, SL_SAY_WARNING,
-            _("the export is incomplete, and an author may have withdrawn consent: %s"), gap);
+        return sl_fail(
+            err, SL_E_RETRY,
+            _("no testimony is exported, because an author may have withdrawn consent: %s\n"
+              "  or ask each author again, and add --incomplete"),
+            gap);
+    sl_tell(
+        sl, SL_SAY_WARNING,
+        _("the export of testimonies is incomplete, and an author may have withdrawn consent: %s"),
+        gap);
     return SL_OK;
 }
 
@@ -136,22 +140,27 @@ sl_rc sl_withdrawn_confirm(struct sl *sl, struct sl_vault_open *o, const struct 
 
     sl_rc rc = find_holders(sl, o, w, &holders, &why);
     if (rc != SL_OK && rc != SL_E_RETRY)
-        return sl_fail(err, rc, _("the withdrawal is written, but cannot be confirmed: %s"),
+        return sl_fail(err, rc,
+                       _("the withdrawal of consent to share this testimony is written, but cannot "
+                         "be confirmed at the keepers, so colleagues may not see it: %s"),
                        why.text);
     if (o->met_keepers)
         return sl_fail(err, SL_E_RETRY,
-                       _("the withdrawal is written, but a keeper was added that does not have it\n"
+                       _("the withdrawal of consent to share this testimony is written, but a "
+                         "keeper was added that does not have it\n"
                          "  run the same command again"));
     if (2 * count_of(holders) > count_of(counted))
         return SL_OK;
     for (size_t i = 0; i < o->vault->keeper_count; i++)
         if (((counted & ~holders) >> i & 1) != 0)
-            sl_tell(sl, SL_SAY_WARNING, _("keeper '%s' does not have the withdrawal"),
-                    o->vault->keepers[i].alias);
-    return sl_fail(
-        err, SL_E_RETRY,
-        _("the withdrawal is written, but only %u of %u keepers have it, and %u are needed\n"
-          "  tell your colleagues not to export this testimony; run the same command again when "
-          "more keepers answer"),
-        count_of(holders), count_of(counted), count_of(counted) / 2 + 1);
+            sl_tell(
+                sl, SL_SAY_WARNING,
+                _("keeper '%s' does not have the withdrawal of consent to share this testimony"),
+                o->vault->keepers[i].alias);
+    return sl_fail(err, SL_E_RETRY,
+                   _("the withdrawal of consent is written, but only %u of %u keepers have it, and "
+                     "%u are needed\n"
+                     "  tell your colleagues not to export this testimony; run the same command "
+                     "again when more keepers answer"),
+                   count_of(holders), count_of(counted), count_of(counted) / 2 + 1);
 }

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/quorum.h"
+#include "journal/later_lockers.h"
 #include "publish/letter_files.h"
 #include "signing/browser_pages.h"
 #include "signing/signers.h"
@@ -34,6 +35,7 @@ static void doubt_locker(struct sl *sl, struct sl_vault_open *o, int locker,
         (void)snprintf(
             ret, SL_VAULT_DOUBT, "%s",
             _("cannot check that enough trustees can unlock the locker: no keeper answers"));
+    sl_journal_warn_replaced(j, locker, &o->voice);
 }
 
 static sl_rc write_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
@@ -61,7 +63,7 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
         return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
-    SL_TRY(sl_record_locker(open.vault, job->locker, &locker, err));
+    SL_TRY(sl_record_locker(sl, &open, job->locker, &locker, err));
     doubt_locker(sl, &open, locker, ret->doubt);
     SL_TRY(write_page(sl, &open.vault->lockers[locker].recipient, job->out, ret, err));
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", open.vault->lockers[locker].alias);

@@ -102,7 +102,9 @@ static sl_rc take_file(struct taking *t, const char *path, struct sl_ack_taken *
     }
     if (ret->accepted || ret->voice)
         return SL_OK;
-    sl_rc rc = sl_fail(err, SL_E_REFUSED, _("this answer is for somebody else"));
+    sl_rc rc = sl_fail(err, SL_E_REFUSED,
+                       _("this trustee's answer is addressed to somebody else, so this key folder "
+                         "cannot import it"));
     return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
 }
 
@@ -127,7 +129,9 @@ sl_rc sl_acks_take(struct sl *sl, const struct sl_home_at *at, const char *const
     struct taking t = { .sl = sl };
 
     if (count == 0)
-        return sl_fail(err, SL_E_USAGE, _("name the acknowledgement files: --in FILE"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("name the files in which trustees confirm that they accepted their "
+                         "invitations: --in FILE"));
     sl_rc rc = take_all(&t, at, files, count, ret, err);
     sl_scribe_free(t.scribe);
     sl_journal_free(t.journal);

@@ -4,8 +4,11 @@
  * again.
  */
 #include "base/message.h"
+#include "context/later_lockers.h"
+#include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "journal/cache_parts.h"
+#include "journal/later_lockers.h"
 #include "journal/rollback_check.h"
 #include "members/identity.h"
 #include "members/trusted_entries.h"
@@ -25,9 +28,59 @@ static enum sl_locker_state state_of(const struct sl_vault *v, const struct sl_j
 {
     if (v->locker_identities[locker] == NULL)
         return SL_LOCKER_SHUT;
-    if (is_granted(v, j, locker))
+    if (is_granted(v, j, locker) && !(v->later[locker].is && sl_vault_holds_lockers(v)))
         return SL_LOCKER_GRANTED;
     return v->quorum_bytes > 0 ? SL_LOCKER_OPENED : SL_LOCKER_HELD;
+}
+
+static sl_rc show_known(const struct sl_vault *v, const struct sl_journal *j, int locker,
+                        sl_locker_each *each, void *who, struct sl_err *err)
+{
+    const struct sl_locker_info *l = &v->lockers[locker];
+    const struct sl_later_locker *later = &v->later[locker];
+    const struct sl_journal_later *announced = sl_journal_later(j, &l->id);
+    const struct sl_journal_later *newer = sl_journal_replacement(j, &l->id);
+    const int own = sl_later_newest(v, sl_later_family(v, locker), later->depth, false);
+    const bool may_write = sl_later_may_write(v, locker);
+    char recipient[SL_AGE_RECIPIENT_TEXT];
+
+    sl_age_recipient_text(&l->recipient, recipient);
+    const struct sl_locker_line line = {
+        .alias = l->alias,
+        .recipient = recipient,
+        .epoch = l->epoch,
+        .state = state_of(v, j, locker),
+        .quorum = v->quorum_bytes > 0,
+        .later = later->is,
+        .untrusted = announced != NULL && !announced->trusted,
+        .writable = may_write && (!later->is || later->ready),
+        .waiting = may_write && later->is && !later->ready,
+        .first = later->depth > 0 ? later->first : NULL,
+        .replaced_by = own >= 0        ? v->lockers[own].alias
+                       : newer != NULL ? newer->shown
+                                       : NULL,
+    };
+    return each(who, &line, err);
+}
+
+static sl_rc show_announced(const struct sl_journal *j, const struct sl_journal_later *l,
+                            sl_locker_each *each, void *who, struct sl_err *err)
+{
+    const struct sl_journal_later *newer = sl_journal_replacement(j, &l->said.id);
+    char recipient[SL_AGE_RECIPIENT_TEXT];
+
+    sl_age_recipient_text(&l->said.recipient, recipient);
+    const struct sl_locker_line line = {
+        .alias = l->shown,
+        .recipient = recipient,
+        .state = SL_LOCKER_SHUT,
+        .quorum = j->vault->quorum_bytes > 0,
+        .later = true,
+        .untrusted = !l->trusted,
+        .first = l->depth > 0 ? sl_journal_locker_name(j, &l->family) : NULL,
+        .replaced_by = newer != NULL ? newer->shown : NULL,
+    };
+    return each(who, &line, err);
 }
 
 sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each *each, void *who,
@@ -41,17 +94,11 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
     /* Without keepers this home still knows what it reads; only not who granted it. */
     if (open.vault->care_identity != NULL && sl_vault_journal(sl, &open, false, &j, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
-    for (size_t i = 0; i < open.vault->locker_count; i++) {
-        const struct sl_locker_info *l = &open.vault->lockers[i];
-        char recipient[SL_AGE_RECIPIENT_TEXT];
-        sl_age_recipient_text(&l->recipient, recipient);
-        struct sl_locker_line line = { .alias = l->alias,
-                                       .recipient = recipient,
-                                       .epoch = l->epoch,
-                                       .state = state_of(open.vault, j, (int)i),
-                                       .quorum = open.vault->quorum_bytes > 0 };
-        SL_TRY(each(who, &line, err));
-    }
+    for (int i = 0; i < (int)open.vault->locker_count; i++)
+        SL_TRY(show_known(open.vault, j, i, each, who, err));
+    for (size_t i = 0; j != NULL && i < j->later.count; i++)
+        if (sl_vault_locker_of(open.vault, &j->later.at[i].said.id, 0) < 0)
+            SL_TRY(show_announced(j, &j->later.at[i], each, who, err));
     return SL_OK;
 }
 
@@ -82,7 +129,11 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
 
     *ret = (struct sl_closed_locker){ 0 };
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
-    SL_TRY(sl_vault_find_locker(open.vault, locker, &place, err));
+    if (sl_later_take_named(&open, NULL, locker, false, &place, NULL) != SL_OK) {
+        SL_AUTO_FREE(journal) *j = NULL; /* it may grant a locker that this home has not seen */
+        (void)sl_vault_journal(sl, &open, false, &j, NULL);
+        SL_TRY(sl_later_take_named(&open, j, locker, false, &place, err));
+    }
     if (sl_vault_holds_lockers(open.vault))
         return sl_fail(err, SL_E_REFUSED,
                        _("locker '%s' cannot be locked: the production has no trustees, so this "

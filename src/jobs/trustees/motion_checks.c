@@ -68,9 +68,10 @@ static sl_rc check_maker(const struct sl_journal *j, const struct sl_ordered_mak
                          "administrator's"),
                        alias);
     if (role == SL_ROLE_MAKER)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key has already been an administrator's: the person needs a new "
-                         "key, from a new key folder"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("the proposed administrator's key has already been an administrator's, and cannot be "
+              "appointed again: the person needs a new key, from a new key folder"));
     if (role != 0 && sl_journal_revoked(j, maker->key))
         return sl_fail(err, SL_E_REFUSED,
                        _("the key of '%s' was revoked\n"
@@ -136,8 +137,8 @@ void sl_order_warn(struct sl *sl, const struct sl_journal *j, const struct sl_jo
     }
     if (check_keys(j, &order->is, false, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
-                _("%.*s. Approve this only if its owner confirms, in a call, that nobody else has "
-                  "that key"),
+                _("%.*s. Approve this motion only if the key's owner confirms, in a call, that "
+                  "nobody else has that key"),
                 (int)strcspn(why.text, "\n"), why.text);
 }
 

@@ -76,7 +76,8 @@ static sl_rc add(struct sl_handing *h, struct sl_journal *j, const struct sl_jou
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, rc, "%s", why.text);
     if (h->dealings.false_by != before && h->lie[0] == '\0')
-        (void)snprintf(h->lie, sizeof h->lie, _("'%s' sent invalid share pieces: %s"),
+        (void)snprintf(h->lie, sizeof h->lie,
+                       _("trustee '%s' sent invalid data for making the new trustees' shares: %s"),
                        h->old->aliases[by - 1], why.text);
     return SL_OK;
 }
@@ -235,9 +236,9 @@ static sl_rc note_block(const struct sl_vault_open *o, const struct sl_quorum *b
     struct sl_view had = sl_secret_expose(noted);
     if (had.len == sizeof hash && sl_same(had.at, hash, sizeof hash))
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
-        _("you have already handed over to different new trustees, and cannot hand over twice"));
+    return sl_fail(err, SL_E_REFUSED,
+                   _("you cannot approve this motion: you have already handed over your role as "
+                     "trustee to different new trustees, and cannot hand over twice"));
 }
 
 static uint32_t handed_elsewhere(const struct sl_journal *j, const struct sl_journal_quorum *by,
@@ -272,8 +273,9 @@ static sl_rc warn_if_left_out(void *who, const struct sl_journal_order *other, s
         named = sl_same(w->is->makers[k].key, other->is.maker.key, sizeof other->is.maker.key);
     if (!named)
         sl_tell(w->sl, SL_SAY_WARNING,
-                _("you voted for '%s' as administrator, but this motion leaves them out: continue "
-                  "only if the other trustees tell you that they will not vote for '%s'"),
+                _("you voted for '%s' as administrator, but this motion leaves them out of its "
+                  "list of administrators: continue only if the other trustees tell you that they "
+                  "will not vote for '%s'"),
                 other->is.maker.alias, other->is.maker.alias);
     return SL_OK;
 }
@@ -298,17 +300,18 @@ static sl_rc may_hand_over(struct sl *sl, const struct sl_vault *v, struct sl_jo
 
     if ((others >> number_in(h->old, v) & 1) != 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("you have already handed over to different new trustees, and cannot hand "
-                         "over twice"));
+                       _("you cannot approve this motion: you have already handed over your role "
+                         "as trustee to different new trustees, and cannot hand over twice"));
     if (sl_order_lacks_maker(j, &h->order->is))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this motion does not name one of the administrators: propose the new "
-                         "trustees again with: safelight order trustees"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this motion to replace the trustees is out of date: it does not list every current "
+              "administrator: propose the new trustees again with: safelight order trustees"));
     SL_TRY(sl_handing_warn(sl, v, j, &h->order->is, err));
     if (others != 0)
         sl_tell(sl, SL_SAY_WARNING,
-                _("%u of the trustees have begun to hand over to different new trustees: speak "
-                  "with all of them before you approve"),
+                _("%u of the trustees have begun to hand over to different new trustees than this "
+                  "motion names: speak with all of them before you approve"),
                 count_of(others));
     return SL_OK;
 }
@@ -337,11 +340,11 @@ static sl_rc nothing_to_do(const struct sl_handing *h, const struct sl_order_sho
                            struct sl_err *err)
 {
     if (h->lie[0] != '\0')
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("%s\n"
-              "  propose the new trustees again, and leave that trustee out of --dealers"),
-            h->lie);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("%s\n"
+                         "  propose the new trustees again, and choose other trustees to pass "
+                         "their shares on, with --dealers"),
+                       h->lie);
     return sl_fail(err, SL_E_RETRY,
                    h->next == SL_HANDING_ACCEPT
                        ? _("there is nothing for you to do yet: these people must still run "

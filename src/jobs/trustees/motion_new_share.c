@@ -25,14 +25,15 @@ static sl_rc find_order(const struct sl_journal *j, const struct sl_vault *v,
     sl_sign_key_public(&v->sign, mine);
     const bool named = sl_journal_named_trustee(j, mine, &t);
     if (named && today->is.epoch >= t.epoch && !sl_journal_in_force(j, mine)) /* DEAL-8 */
-        return sl_fail(
-            err, SL_E_MISSING,
-            _("other people are the trustees now: there is no longer a share for this key folder"));
+        return sl_fail(err, SL_E_MISSING,
+                       _("other people are the trustees now: there is no longer a share for this "
+                         "key folder to accept"));
     if (named)
         SL_TRY(sl_motion_get(j, t.motion, ret, err));
     if (*ret == NULL)
         return sl_fail(err, SL_E_MISSING,
-                       _("no passed motion names this key folder's contact file\n"
+                       _("you cannot accept the role of trustee: no motion that the trustees have "
+                         "passed names this key folder's contact file as a new trustee\n"
                          "  see: safelight order"));
     return SL_OK;
 }
@@ -97,15 +98,19 @@ sl_rc sl_inherit(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
     sl_words_warn_trustee(sl); /* before they are asked about a recovery record */
     SL_TRY(sl_handing_look(j, order, o->vault->person, &h, err));
     if (h.lie[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED, _("%s\n  nothing was accepted: tell the others"), h.lie);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("%s\n"
+                         "  nothing was accepted, so you have no share as a new trustee: tell the "
+                         "other trustees"),
+                       h.lie);
     sl_rc rc = find_share(o, &h, &block, &share, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(sl_handing_show(o->vault, j, order, &line, err));
-        return sl_fail(
-            err, SL_E_RETRY,
-            _("your share is incomplete: waiting for %s\n"
-              "  when they have sent their pieces, run this again: safelight trustee accept"),
-            line.waits_for);
+        return sl_fail(err, SL_E_RETRY,
+                       _("your share as a new trustee is incomplete: waiting for %s\n"
+                         "  when these old trustees have sent their pieces of your share, run this "
+                         "again: safelight trustee accept"),
+                       line.waits_for);
     }
     SL_TRY(rc);
     rc = keep_and_say(sl, o, j, &h, &block, &share, err);

@@ -179,7 +179,10 @@ static void tell_key(const struct settling *s, struct sl_view care, struct sl_or
     if (d != NULL && (takes ? sl_revoked_deed_read : sl_believed_deed_read)(care, d, NULL) == SL_OK)
         (void)sl_journal_role_of(s->journal, d->key, alias);
     free(d);
-    add_line(run, takes ? _("revokes the key of '%s'\n") : _("trusts a roll by '%s'\n"), alias);
+    add_line(run,
+             takes ? _("revokes the key of '%s'\n")
+                   : _("marks a roll by the revoked key '%s' as trusted\n"),
+             alias);
 }
 
 static void tell_word(const struct settling *s, const struct sl_journal_entry *e,
@@ -275,7 +278,9 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
     if (job->choose != NULL && s.run_count > 0)
         SL_TRY(job->choose(job->who, ret->runs, &undone, err));
     if (undone > s.run_count)
-        return sl_fail(err, SL_E_USAGE, _("there are only %zu groups of changes to choose from"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the list of the previous administrator's changes has only %zu items to "
+                         "cancel: give a number no larger than that"),
                        s.run_count);
     SL_TRY(end_keys(&s, undone, err));
     ret->undone = undone;

@@ -72,15 +72,16 @@ static sl_rc read_dealers(const char *typed, const struct sl_journal_quorum *q, 
                 found = i + 1;
         if (found == 0 || (*ret >> found & 1) != 0)
             return sl_fail(err, SL_E_USAGE,
-                           _("--dealers must list current trustees, each only once: '%s'"),
+                           _("--dealers must list the current trustees who will pass their shares "
+                             "on, each only once: '%s'"),
                            sl_show(typed).text);
         *ret |= 1u << found;
     }
     if ((unsigned)__builtin_popcount(*ret) != q->is.need)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("--dealers must list exactly %u trustees, as many as are needed to unlock a locker"),
-            q->is.need);
+        return sl_fail(err, SL_E_USAGE,
+                       _("--dealers must list exactly %u trustees, as many as are needed to unlock "
+                         "a locker: they will pass their shares on to the new trustees"),
+                       q->is.need);
     return SL_OK;
 }
 
@@ -160,11 +161,11 @@ static sl_rc how_far(const struct sl_order_shown *line, struct sl_err *err)
     if (strcmp(line->next, "done") == 0)
         return SL_OK;
     if (!line->holds)
-        return sl_fail(
-            err, SL_E_RETRY,
-            _("the motion is with the trustees: %u of %u have voted for it, %u are needed\n"
-              "  call them; each runs: safelight approve %.*s"),
-            line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
+        return sl_fail(err, SL_E_RETRY,
+                       _("the motion needs more votes from the trustees: %u of %u have voted for "
+                         "it, %u are needed\n"
+                         "  call them; each runs: safelight approve %.*s"),
+                       line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
     return sl_fail(err, SL_E_RETRY, _("the motion has passed, and is waiting for %s"),
                    line->waits_for);
 }

@@ -275,7 +275,8 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     if (ret->holds || job->dry_run)
         return SL_OK;
     return sl_fail(err, SL_E_RETRY,
-                   _("the motion is with the trustees: %u of %u have voted for it, %u are needed\n"
+                   _("the motion needs more votes from the trustees: %u of %u have voted for it, "
+                     "%u are needed\n"
                      "  call them; each runs: safelight approve %.*s"),
                    ret->yes, ret->trustees, ret->need, SL_REQUEST_ID_SHOW, ret->id);
 }
@@ -305,9 +306,9 @@ static sl_rc may_say_yes(struct sl *sl, const struct sl_vault *v, const struct s
                          const struct sl_journal_order *order, struct sl_err *err)
 {
     if (!order->is.of_trustees && sl_handing_is_over(v, j))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("you have handed over to new trustees: only they can appoint an administrator"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("you cannot vote on this motion, because you have handed over to new "
+                         "trustees: only they can appoint an administrator"));
     if (order->holds)
         return SL_OK;
     SL_TRY(sl_order_check_capacity(v, j, &order->is, err));
@@ -327,12 +328,14 @@ sl_rc sl_order_answer(struct sl *sl, struct sl_vault_open *o, struct sl_journal 
     (void)snprintf(ret->line.id, sizeof ret->line.id, "%s", line.id);
     if (job->out != NULL || job->in != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("a vote on a motion must go through the journal, not through a file"));
+                       _("a vote on a motion must go through the journal, not through a file\n"
+                         "  run the command again without --in and --out"));
     if (!job->yes)
-        return sl_fail(err, SL_E_USAGE,
-                       line.said_yes
-                           ? _("you have already approved this, and an approval cannot be revoked")
-                           : _("to oppose a motion, do nothing: only votes in favour are counted"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            line.said_yes
+                ? _("you have already given your approval, and an approval cannot be revoked")
+                : _("to oppose a motion, do nothing: only votes in favour are counted"));
     if (line.holds && order->is.of_trustees)
         return sl_handing_answer(sl, o, j, order, job, &line, ret, err);
     if (!line.holds)

@@ -12,6 +12,7 @@
 #include "context/quorum.h"
 #include "context/testimony_author.h"
 #include "crypto/verification_code.h"
+#include "journal/later_lockers.h"
 
 /* LTEXT-5. `claims`: how many keys claim the statement in the journal; 0: it came as a text. */
 static void show_author(const struct sl_subjects *from, const struct sl_locker_text *t,
@@ -43,8 +44,8 @@ static sl_rc from_journal(struct sl_subjects *from, const struct sl_statement_fo
 {
     if (!found->trusted)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the journal has no trusted statement with this id: its author's key had "
-                         "been revoked, or another key claims it"));
+                       _("the journal has no trusted testimony with this id: its author's key had "
+                         "been revoked, or another key claims to have written it"));
     if (from->statements.count == 0)
         SL_TRY(sl_text_ids_read(from->askers->journal, &from->statements, err));
     ret->key = found->text.key;
@@ -80,6 +81,13 @@ static sl_rc find(struct sl_subjects *from, const struct sl_request *r, struct s
         letter.len > 0 ? sl_locker_text_find(letter, from->quorum, r, &text, &why) : SL_E_MISSING;
     if (enclosed == SL_E_REFUSED || enclosed == SL_E_SYSTEM)
         return sl_fail(err, enclosed, "%s", why.text);
+    const struct sl_journal_later *later = sl_journal_later(j, &r->locker);
+    if (later != NULL) {
+        (void)snprintf(ret->name, sizeof ret->name, "%s", later->shown);
+        ret->shown.later = true;
+        ret->shown.revoked = !later->trusted;
+        return sl_vault_sealed(v, j, &r->locker, r->locker_epoch, &ret->key, err);
+    }
     if (ret->locker >= 0) {
         (void)snprintf(ret->name, sizeof ret->name, "%s", v->lockers[ret->locker].alias);
         return sl_vault_sealed(v, j, &r->locker, r->locker_epoch, &ret->key, err);

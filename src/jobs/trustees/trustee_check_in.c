@@ -29,7 +29,9 @@ static sl_rc load(struct sl *sl, const struct sl_vault_open *o, const uint8_t ha
         rc = sl_silence_read(sl_secret_expose(text), ret, &why);
     if (rc != SL_OK) {
         sl_tell(sl, SL_SAY_WARNING,
-                _("the days without a check-in are counted again from today: %s"), why.text);
+                _("the saved number of days without a check-in cannot be read, so counting starts "
+                  "again today, and you must wait longer before you may sign: %s"),
+                why.text);
         ret->wait = 1;
     }
     return SL_OK;
@@ -46,8 +48,8 @@ static void keep(struct sl *sl, const struct sl_vault_open *o, const uint8_t has
         rc = sl_noted_put(o->home, o->vault, SL_NOTED_SILENCE, hash, sl_buf_view(&out), &why);
     if (rc != SL_OK)
         sl_tell(sl, SL_SAY_WARNING,
-                _("today's check could not be saved, and does not count towards the days without a "
-                  "check-in: %s"),
+                _("cannot save today's count of days without a check-in, so today does not count "
+                  "towards the wait before you may sign: %s"),
                 why.text);
 }
 
@@ -115,8 +117,8 @@ sl_rc sl_vigil_judge(const struct sl_text_line *line, bool now, struct sl_err *e
         return SL_OK;
     if (line->silent_days >= line->wait_days)
         return sl_fail(err, SL_E_REFUSED,
-                       _("an entry that requests this signature cannot be read now, and it may ask "
-                         "you to wait\n"
+                       _("a journal entry that requests this signature cannot be read now, and it "
+                         "may ask you to sign only after missed check-ins\n"
                          "  try again later, or add --now if you know that it does not"));
     return sl_fail(err, SL_E_REFUSED,
                    _("this text should be signed only after %u days without a check-in, and this "

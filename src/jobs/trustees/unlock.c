@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/files.h"
+#include "context/later_lockers.h"
 #include "context/testimony_keys.h"
 #include "crypto/verification_code.h"
 #include "home/locker_keys.h"
@@ -172,12 +173,37 @@ static sl_rc read_reason(struct sl *sl, const char *path, struct sl_buf *ret, st
     while (ret->len > 0 && ret->at[ret->len - 1] == '\n')
         ret->len--;
     if (ret->len == 0)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is empty: it must contain the reason"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("'%s' is empty: it must contain your reason for unlocking the locker"),
                        sl_show(path).text);
     if (!sl_utf8_valid(sl_buf_view(ret)))
-        return sl_fail(err, SL_E_USAGE, _("'%s' is in an old encoding\n  save it again, as UTF-8"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the text in '%s' is in an old character encoding\n"
+                         "  save it again, as UTF-8"),
                        sl_show(path).text);
     return sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"", 1 }, err);
+}
+
+/* Only the journal has statements, and later lockers that this home has not used yet. */
+static sl_rc find_locker(struct sl_asking *a, const char *name, struct sl_journal **j,
+                         struct sl_err *err)
+{
+    struct sl_vault_open *o = a->open;
+    const bool ask = o->vault->role != SL_ROLE_TRUSTEE;
+    struct sl_err why = { 0 };
+
+    if (sl_vault_locker(o->vault, name) < 0 && strncmp(name, TEXT, strlen(TEXT)) == 0 &&
+        strchr(name, '~') == NULL) {
+        SL_TRY(sl_vault_journal(a->sl, o, false, j, err));
+        SL_TRY(sl_texts_take(o, *j, name, err));
+    }
+    if (sl_later_take_named(o, NULL, name, ask, &a->locker, NULL) == SL_OK)
+        return SL_OK;
+    if (*j == NULL && sl_vault_journal(a->sl, o, false, j, &why) != SL_OK)
+        sl_tell(a->sl, SL_SAY_WARNING, "%s", why.text);
+    SL_TRY(sl_later_take_named(o, *j, name, ask, &a->locker, err));
+    sl_journal_free(SL_TAKE(*j)); /* the next load takes a grant of that locker */
+    return SL_OK;
 }
 
 sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening *ret,
@@ -203,12 +229,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, 0, &open, err));
-    if (sl_vault_locker(open.vault, job->locker) < 0 &&
-        strncmp(job->locker, TEXT, strlen(TEXT)) == 0) { /* a statement, which the journal has */
-        SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
-        SL_TRY(sl_texts_take(&open, j, job->locker, err));
-    }
-    SL_TRY(sl_vault_find_locker(open.vault, job->locker, &a.locker, err));
+    SL_TRY(find_locker(&a, job->locker, &j, err));
     ret->open = ret->was_open = open.vault->locker_identities[a.locker] != NULL;
     if (ret->was_open)
         return SL_OK;
@@ -227,6 +248,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
         ret->open = ret->was_open = true;
         return SL_OK;
     }
+    SL_TRY(sl_later_take_named(&open, j, job->locker, true, &a.locker, err));
     a.journal = j;
     return run(&a, job, ret, err);
 }

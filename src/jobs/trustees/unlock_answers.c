@@ -123,15 +123,17 @@ static sl_rc count_answer(struct sl_asking *a, struct sl_view bytes, struct sl_a
     SL_TRY(sl_answer_read(bytes, answer, err));
     const struct asked_request *r = find(a, answer->request);
     if (r == NULL)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("this answer does not match any request of this key folder for locker '%s'"),
-            a->open->vault->lockers[a->locker].alias);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the trustee's answer cannot be used: it does not match any request that "
+                         "this key folder made to unlock locker '%s'"),
+                       a->open->vault->lockers[a->locker].alias);
     size_t count = 0;
     uint32_t bit = 1u << answer->number, lies = a->gathering.false_by;
     sl_rc rc = sl_gathering_add(&a->gathering, &r->request, answer, err);
     if (rc == SL_E_REFUSED && (a->gathering.false_by & ~lies) != 0)
-        sl_tell(a->sl, SL_SAY_WARNING, _("trustee '%s' signed a false answer; it is not counted"),
+        sl_tell(a->sl, SL_SAY_WARNING,
+                _("trustee '%s' signed a false answer (its cryptographic proof is invalid); it is "
+                  "not counted as an approval"),
                 sl_vault_trustees(a->open->vault, &count)[answer->number - 1].alias);
     else if (rc == SL_E_REFUSED && (a->gathering.yes & bit) != 0)
         return SL_OK; /* counted already */
@@ -208,8 +210,8 @@ static sl_rc take_one(struct sl_asking *a, struct sl_view sealed, struct sl_err 
     sl_rc rc = open_answer(a, sealed, &bytes, err);
     if (rc == SL_E_REFUSED)
         return sl_fail(err, rc,
-                       _("this answer is encrypted for somebody else, or does not match any "
-                         "request of this key folder for locker '%s'\n"
+                       _("this trustee's answer is encrypted for somebody else, or does not match "
+                         "any request of this key folder for locker '%s'\n"
                          "  locking a locker deletes its earlier requests: ask again"),
                        a->open->vault->lockers[a->locker].alias);
     SL_TRY(rc);
@@ -263,22 +265,21 @@ static sl_rc append_key(struct sl_asking *a, struct sl_buf *letter, struct sl_er
     struct sl_statement_found found = { 0 };
     struct sl_locker_text *t = &found.text;
     const char *alias = a->open->vault->lockers[a->locker].alias;
-    struct sl_id later;
+    const struct sl_later_locker *later = &a->open->vault->later[a->locker];
 
-    sl_later_locker_id(&a->sealed, alias, &later);
-    if (sl_id_same(&later, &a->sealed.locker)) {
+    if (later->is) { /* its id binds the name that its creator chose, not NAME~DIGITS */
         t->key = a->sealed;
-        (void)snprintf(t->name, sizeof t->name, "%s", alias);
+        (void)snprintf(t->name, sizeof t->name, "%s", later->said.name);
     } else {
         if (a->journal != NULL && a->open->vault->sealed[a->locker].len == 0)
             SL_TRY(sl_statement_find(a->journal, &a->sealed.locker, &found, err));
         if (found.authors == 0)
             return SL_OK;
         if (!found.trusted)
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("the journal has only a copy of '%s', written by a key that is not its author's"),
-                alias);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("testimony '%s' is untrusted: the journal has only a copy of it, "
+                             "written by somebody other than its author"),
+                           alias);
         if (sl_statement_signs(t) != SL_SIGNS_NAME) /* LTEXT-4 */
             t->name[0] = '\0';
     }
@@ -319,9 +320,10 @@ static sl_rc say_request(struct sl_asking *a, const struct asked_request *r, str
     for (size_t i = 0; i < count; i++)
         to[says.to_count++] = trustees[i].recipient;
     sl_age_identity_recipient(v->person, &to[says.to_count++]);
-    return sl_onward_by_hand(
-        sl_scribe_once(a->sl, a->open, a->journal, &says, 1, err),
-        _("or offline: safelight open LOCKER --out FILE, and send FILE to the trustees"), err);
+    return sl_onward_by_hand(sl_scribe_once(a->sl, a->open, a->journal, &says, 1, err),
+                             _("or ask the trustees offline: run safelight open LOCKER --out FILE, "
+                               "and send FILE to the trustees"),
+                             err);
 }
 
 sl_rc sl_asked_reason_fits(const char *reason, struct sl_err *err)
@@ -345,6 +347,8 @@ sl_rc sl_asking_ask(struct sl_asking *a, const char *reason, int64_t expires, co
     SL_TRY(note_request(a, sl_buf_view(&bytes), err));
     const struct asked_request *new = find(a, r.hash);
     if (new == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("the request that was just made cannot be read back"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("your request to unlock the locker was made, but cannot be read back from "
+                         "this key folder, so it was not sent"));
     return out != NULL ? sl_asking_write(a, new, out, err) : say_request(a, new, err);
 }

@@ -52,6 +52,9 @@ static struct row row_of(enum sl_why why)
         [SL_WHY_UNFINISHED] = { "unfinished", SL_VERDICT_WHOLE,
                                 _("the roll is incomplete: its offload did not finish") },
         [SL_WHY_EMPTY] = { "damaged", 0, _("no part of the roll was found") },
+        [SL_WHY_DISPUTED] = { "disputed", 0,
+                              _("the keepers disagree about this roll, so a shard is forged: "
+                                "restore the roll to see which keeper lies") },
         [SL_WHY_LOCKER] = { "locker", 0, NULL },
         [SL_WHY_KEY_IN_MEMORY] = { "key-memory", 0,
                                    _("the only key to this footage is in memory, and will be lost "
@@ -69,8 +72,8 @@ static struct row row_of(enum sl_why why)
                                "they may include a later offload of this card; run: safelight "
                                "send") },
         [SL_WHY_QUALIFICATION] = { "unsaid", 0,
-                                   _("the journal entry before this roll's verdict is missing or "
-                                     "unreadable, and may restrict the verdict: connect the other "
+                                   _("a journal entry of this roll is missing or unreadable, and "
+                                     "it may show that the backup is not safe: connect the other "
                                      "keepers, or run 'safelight send' on the machine that "
                                      "offloaded the roll") },
         [SL_WHY_HOMELESS] = { "home-away", 0,
@@ -216,8 +219,9 @@ static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
                 : _("nothing was offloaded: each of the %u keepers would receive about %s"),
             v->keepers, sl_amount_of(f->bytes_each).text);
     else if (f->speaker == SL_SPEAKER_WRITES)
-        (void)snprintf(to, room, "%s",
-                       _("this write-only machine cannot give a verdict without the card"));
+        (void)snprintf(
+            to, room, "%s",
+            _("this machine can only encrypt, so it cannot check the backup without the card"));
     else if (f->unbuilt_packs + f->lost_entries > 0)
         (void)snprintf(to, room, _("damaged: %s cannot be rebuilt from the reachable keepers"),
                        sl_packs_of(f->unbuilt_packs, f->lost_entries).text);
@@ -291,8 +295,8 @@ void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
     const bool enough = sl_verdict_keepers(f, v) > f->need;
     if (f->speaker == SL_SPEAKER_WRITES)
         sl_verdict_add(v, "cannot-prove",
-                       _("to get a verdict, run the same offload again with the card, or ask a "
-                         "member to run: safelight check"));
+                       _("to learn whether the card may be formatted, run the same offload again "
+                         "with the card, or ask a member to run: safelight check"));
     if (f->speaker == SL_SPEAKER_RECALLS && v->reason_count > 0)
         sl_verdict_add(v, "repeated",
                        _("this result is based on earlier verification; to verify what the keepers "

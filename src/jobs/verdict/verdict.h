@@ -43,6 +43,7 @@ enum sl_why {
     SL_WHY_LEFT_OUT, /* caller's text, unless another machine reported it */
     SL_WHY_UNFINISHED,
     SL_WHY_EMPTY,
+    SL_WHY_DISPUTED,
     SL_WHY_LOCKER, /* caller's text */
     SL_WHY_KEY_IN_MEMORY,
     SL_WHY_BEGUN,

@@ -74,10 +74,11 @@ static sl_rc confirm_order(void *who, const struct sl_order_shown *line, struct 
     struct sl_cli *c = who;
 
     sl_cli_order_text(line, &c->out, true);
-    return sl_cli_want_yes(c,
-                           _("Have you spoken with them, and do the verification codes match? Type "
-                             "yes, or anything else to cancel (typing is hidden): "),
-                           _("no answer was given"), err);
+    return sl_cli_want_yes(
+        c,
+        _("Have you spoken with each person named above, and do the verification codes match? Type "
+          "yes, or anything else to cancel (typing is hidden): "),
+        _("no answer was given"), err);
 }
 
 static void show_where(struct sl_cli *c, bool arrived)

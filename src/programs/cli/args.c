@@ -64,6 +64,44 @@ sl_rc sl_cli_number(const char *text, unsigned most, const char *what, unsigned 
     return SL_OK;
 }
 
+/* Returns the bytes in a unit such as "G", "gb" or "GiB", or 0 if it is none. */
+static uint64_t unit_bytes(const char *unit)
+{
+    static const char letters[] = "kmgtp";
+    const char *letter = unit[0] != '\0' ? strchr(letters, unit[0] | 0x20) : NULL;
+    const char *rest = letter != NULL ? unit + 1 : unit;
+    const bool binary = letter != NULL && (rest[0] | 0x20) == 'i';
+    uint64_t bytes = 1;
+
+    for (const char *at = letters; letter != NULL && at <= letter; at++)
+        bytes *= binary ? 1024 : 1000;
+    rest += binary ? 1 : 0;
+    rest += (rest[0] | 0x20) == 'b' ? 1 : 0;
+    return rest[0] == '\0' ? bytes : 0;
+}
+
+sl_rc sl_cli_size(const char *text, const char *what, uint64_t *ret, struct sl_err *err)
+{
+    const size_t digits = strspn(text, "0123456789");
+    const size_t decimals = text[digits] == '.' ? strspn(text + digits + 1, "0123456789") : 0;
+    uint64_t unit = unit_bytes(text + digits + (decimals > 0 ? decimals + 1 : 0)), value = 0;
+    bool good =
+        digits > 0 &&
+        !__builtin_mul_overflow(sl_view_number((struct sl_view){ (const uint8_t *)text, digits }),
+                                unit, &value) &&
+        value <= INT64_MAX;
+
+    for (size_t i = 1; good && i <= decimals; i++) {
+        unit /= 10;
+        value += (uint64_t)(text[digits + i] - '0') * unit;
+    }
+    if (!good || value == 0 || value > INT64_MAX)
+        return sl_fail(err, SL_E_USAGE, _("%s needs a size such as 64M, 500G or 2T, not '%s'"),
+                       what, sl_cli_show(text).text);
+    *ret = value;
+    return SL_OK;
+}
+
 /* "500K": bytes a second, K, M and G a thousand each time. */
 static sl_rc read_rate(const char *text, const char *what, uint64_t *ret, struct sl_err *err)
 {

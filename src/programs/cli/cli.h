@@ -112,6 +112,10 @@ sl_rc sl_cli_fits(bool given, bool fits, const char *option, const char *with, s
 sl_rc sl_cli_number(const char *text, unsigned most, const char *what, unsigned *ret,
                     struct sl_err *err);
 
+/* Parses a size above 0, such as "500", "64M", "20gb" or "1.5T". Only "MiB" and its like are
+ * powers of 1024. */
+sl_rc sl_cli_size(const char *text, const char *what, uint64_t *ret, struct sl_err *err);
+
 /* Option rows for a new passphrase. The job must be initialised with new_from.fd = -1. */
 #define SL_CLI_NEW_ROWS(job)                                                                       \
     { "new-passphrase-file", .word = &(job)->new_from.file },                                      \

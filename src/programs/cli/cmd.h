@@ -20,6 +20,7 @@ SL_CLI_VERB(acks);
 SL_CLI_VERB(person);
 SL_CLI_VERB(invite);
 SL_CLI_VERB(kit);
+SL_CLI_VERB(seized);
 SL_CLI_VERB(keep);
 SL_CLI_VERB(home);
 SL_CLI_VERB(cards);
@@ -32,6 +33,7 @@ SL_CLI_VERB(web);
 SL_CLI_VERB(hand_over);
 SL_CLI_VERB(report);
 SL_CLI_VERB(check);
+SL_CLI_VERB(repair);
 SL_CLI_VERB(keeper);
 SL_CLI_VERB(status);
 SL_CLI_VERB(locker);
@@ -87,9 +89,19 @@ void sl_cli_only_key(struct sl_cli *c, enum sl_only_key key);
 const char *sl_cli_only_key_word(enum sl_only_key key); /* the value for JSON */
 /* Returns the number of keepers that are not marked as permanently lost. */
 unsigned sl_cli_counted(const struct sl_status *s);
-/* Reports what each raid would leave, what is left now, and what to do next. */
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s);
-void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s);
+/* Reports what each raid would leave, what is left now, and what to do next. `distrusted` is as in
+ * struct sl_health. */
+void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted);
+void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
+                       uint32_t distrusted);
+
+/* Writes the kits that are older than a replaced locker as the JSON array "old_kits". */
+struct sl_old_key_use;
+void sl_cli_old_kits_json(struct sl_json_pen *p, const struct sl_old_key_use *use);
+/* For `status`: prints these kits, and the rolls that were encrypted to a replaced locker since,
+ * and writes both to the open JSON object. */
+sl_rc sl_cli_old_key_use(struct sl_cli *c, const struct sl_status_rolls *rolls,
+                         struct sl_json_pen *pen, struct sl_err *err);
 
 /* Formats a command with the options that select this home, so that the user can run it as printed.
  * `name` must already be quoted for the shell. */

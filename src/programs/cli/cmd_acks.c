@@ -32,14 +32,17 @@ static void show(struct sl_cli *c, const char *const *files, size_t count,
         if (!taken[i].accepted)
             sl_cli_print(&c->out,
                          taken[i].known
-                             ? _("'%s': trustee '%s' can sign texts (already recorded)\n")
-                             : _("'%s': trustee '%s' can sign texts\n"),
+                             ? _("'%s': trustee '%s' can sign texts for the film-makers (already "
+                                 "recorded)\n")
+                             : _("'%s': trustee '%s' can sign texts for the film-makers\n"),
                          file.text, alias.text);
         else
-            sl_cli_print(&c->out,
-                         taken[i].known ? _("'%s': trustee '%s' has accepted (already recorded)\n")
-                                        : _("'%s': trustee '%s' has accepted\n"),
-                         file.text, alias.text);
+            sl_cli_print(
+                &c->out,
+                taken[i].known
+                    ? _("'%s': trustee '%s' has accepted the invitation (already recorded)\n")
+                    : _("'%s': trustee '%s' has accepted the invitation\n"),
+                file.text, alias.text);
         sl_json_object(pen, NULL);
         sl_cli_pen_name(pen, "file", "file64", files[i]);
         sl_cli_pen_name(pen, "trustee", "trustee64", taken[i].alias);
@@ -64,7 +67,9 @@ sl_rc sl_cli_acks(struct sl_cli *c, struct sl_err *err)
     for (int i = optind; i < c->argc; i++)
         sl_cli_add(c, own, c->argv[i]);
     if (count == 0)
-        return sl_fail(err, SL_E_USAGE, _("acks needs FILE...: the files that the trustees sent"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("missing argument: the files in which the trustees confirm that they "
+                         "accepted their invitations"));
     struct sl_ack_taken *taken = calloc(count, sizeof *taken);
     SL_TRY(sl_have(taken, err));
     sl_rc rc = sl_acks_take(c->sl, &c->at, files, count, taken, err);

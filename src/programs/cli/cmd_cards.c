@@ -53,8 +53,8 @@ static void print(struct sl_cli_out *o, const struct sl_plugged *p)
         sl_cli_print(o, "  %s\n", p->warning);
     if (p->half_cleared)
         sl_cli_print(o, "  %s\n",
-                     _("footage can still be recovered from it: overwriting was interrupted; to "
-                       "resume: safelight offload --clear"));
+                     _("footage can still be recovered from this card: overwriting was "
+                       "interrupted; to resume: safelight offload --clear"));
 }
 
 static void write_json(struct sl_json_pen *pen, const struct sl_plugged *p)

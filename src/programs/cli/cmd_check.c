@@ -25,7 +25,8 @@ const char *sl_cli_check_page(void)
              "such as 148-149-523. The person with the card can read the number to you by\n"
              "telephone. Persian and Arabic digits are accepted. A name selects every card\n"
              "with that name; a number selects one card. Without ROLL, all rolls are checked,\n"
-             "except those written with a revoked key, which status lists.\n");
+             "except those written with a revoked key, which status lists. All other\n"
+             "journal entries are then verified too: the setup, people, grants and testimony.\n");
 }
 
 struct showing {
@@ -35,18 +36,20 @@ struct showing {
     bool all; /* every roll: the last line may have no room for all names */
 };
 
-static const char *word_for(const struct sl_check_keeper *k)
+static const char *word_for(const struct sl_checked *r, const struct sl_check_keeper *k)
 {
     return k->lost                            ? _("permanently lost")
            : k->proved                        ? _("fully verified")
            : k->on_card                       ? _("is on the card itself: not counted")
-           : k->lied_shards + k->lied_slips   ? _("lied")
+           : k->lied_shards + k->lied_slips   ? _("lied (returned altered data)")
            : k->lacks_shards + k->lacks_slips ? _("some data is missing")
            : k->away                          ? _("unreachable")
+           : r->disputed > 0                  ? _("not verified: the keepers disagree")
            : k->unasked                       ? _("not verified yet")
-           : k->unfilled                      ? _("not filled yet")
-           : k->weak_shards + k->weak_slips   ? _("correct, but perhaps only in memory")
-                                              : _("no other copy to compare with");
+           : k->unfilled ? _("the earlier rolls have not been copied to this keeper yet")
+           : k->weak_shards + k->weak_slips
+               ? _("data is correct, but perhaps only in memory, not on disk")
+               : _("not verified: there is no other copy to compare with");
 }
 
 /* Which offload that is: a card may have been shot on since. A machine that may only write does not
@@ -59,11 +62,12 @@ static void print_what(struct sl_cli_out *o, const struct sl_checked *r)
     if (r->offloaded == 0)
         return;
     if (r->files > 0)
-        sl_cli_sentence(o, _("  the card as it was on %s: files %llu, %s\n"),
+        sl_cli_sentence(o, _("  this roll holds the card as it was on %s: files %llu, %s\n"),
                         sl_cli_date(r->offloaded).text, (unsigned long long)r->files,
                         sl_amount_of(r->bytes).text);
     else
-        sl_cli_sentence(o, _("  the card as it was on %s\n"), sl_cli_date(r->offloaded).text);
+        sl_cli_sentence(o, _("  this roll holds the card as it was on %s\n"),
+                        sl_cli_date(r->offloaded).text);
 }
 
 /* Nothing is missing of them: they are no card, and that is all there is to say. */
@@ -82,7 +86,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_checked *r, const c
     print_what(o, r);
     for (unsigned i = 0; i < r->keeper_count; i++)
         sl_cli_print(o, "  %-16s %s\n", sl_cli_show(r->keepers[i].alias).text,
-                     word_for(&r->keepers[i]));
+                     word_for(r, &r->keepers[i]));
     if (r->verdict.kept && !r->verdict.safe) /* proxy clips */
         print_kept(o, &r->verdict);
     else
@@ -150,6 +154,7 @@ static void write_roll(struct sl_json_pen *p, const struct sl_checked *r)
     sl_json_u64(p, "parts", r->verdict.parts);
     sl_json_u64(p, "packs", r->packs);
     sl_json_u64(p, "unbuilt_packs", r->unbuilt);
+    sl_json_u64(p, "disputed_packs", r->disputed);
     sl_json_u64(p, "entries", r->entries);
     sl_json_u64(p, "lost_entries", r->lost);
     write_keepers(p, r);
@@ -184,6 +189,28 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
     return sl_cli_drain(s->out, err);
 }
 
+static void show_journal(struct showing *s, const struct sl_checked_journal *found)
+{
+    uint64_t bad = 0;
+
+    sl_cli_bar_off(s->out);
+    for (unsigned i = 0; i < found->keeper_count; i++) {
+        struct sl_keeper_report k = found->keepers[i];
+        k.away = false; /* already reported, when the journal was loaded */
+        sl_cli_keeper_warn(s->out, &k);
+        bad += k.lied_slips + k.lacks_slips;
+    }
+    sl_cli_print(s->out, _("other journal entries: %llu; damaged or missing copies: %llu\n"),
+                 (unsigned long long)found->entries, (unsigned long long)bad);
+    sl_json_object(s->pen, "journal");
+    sl_json_u64(s->pen, "entries", found->entries);
+    sl_json_u64(s->pen, "weak_entries", found->weak);
+    sl_json_u64(s->pen, "lost_entries", found->lost);
+    sl_json_u64(s->pen, "disputed_entries", found->disputed);
+    sl_cli_keepers_json(s->pen, found->keepers, found->keeper_count);
+    sl_json_end(s->pen);
+}
+
 /* A wrong passphrase or a mistyped home says nothing about the card. An unknown roll does. */
 static bool is_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
 {
@@ -198,14 +225,19 @@ sl_rc sl_cli_judge_rolls(struct sl_cli *c, struct sl_check *job, const char *ver
                          .pen = sl_cli_pen(&c->out, verb),
                          .all = job->roll == NULL };
     struct sl_verdict_line asked = { 0 };
+    struct sl_checked_journal journal = { 0 };
 
     if (job->roll != NULL)
         sl_verdict_line_add(&asked, job->roll, false);
     sl_cli_order(&c->out, &asked);
     job->at = c->at;
+    job->journal = &journal;
     sl_json_array(s.pen, "rolls");
     sl_rc rc = sl_check_rolls(c->sl, job, show, &s, err);
     sl_json_end(s.pen);
+    job->journal = NULL;
+    if (journal.checked)
+        show_journal(&s, &journal);
     if (s.cards.all.count == 0 && is_unrelated_to_roll(rc, err))
         sl_cli_order(&c->out, &s.cards);
     return rc;

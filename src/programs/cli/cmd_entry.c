@@ -34,13 +34,16 @@ static const char *belief_said(enum sl_entry_belief belief)
     switch (belief) {
     case SL_BELIEF_YES: return "";
     case SL_BELIEF_UNKNOWN_AUTHOR:
-        return _("  untrusted: the administrator did not add its author");
+        return _("  untrusted: the administrator did not add its author to the production");
     case SL_BELIEF_REVOKED: return _("  untrusted: its author's key was revoked");
-    case SL_BELIEF_NOT_ALLOWED: return _("  untrusted: its author may not write this");
+    case SL_BELIEF_NOT_ALLOWED:
+        return _("  untrusted: its author may not write this kind of entry");
     case SL_BELIEF_CONVICTED:
-        return _("  untrusted: its session signed two entries with the same number");
+        return _(
+            "  untrusted: its author signed two conflicting journal entries with the same number");
     case SL_BELIEF_MALFORMED: return _("  untrusted: it is malformed");
-    case SL_BELIEF_UNKNOWN_KIND: return _("  of a kind that this version does not know");
+    case SL_BELIEF_UNKNOWN_KIND:
+        return _("  a journal entry of a kind that this version of Safelight does not know");
     }
     return "";
 }
@@ -91,7 +94,7 @@ static sl_rc list(struct sl_cli *c, struct sl_err *err)
     sl_rc rc = sl_entry_list(c->sl, &c->at, each, &l, err);
     sl_json_end(l.pen);
     if (rc == SL_OK && l.count == 0)
-        sl_cli_print(&c->out, "%s", _("no entries\n"));
+        sl_cli_print(&c->out, "%s", _("the journal has no entries\n"));
     return rc;
 }
 
@@ -139,7 +142,9 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, unsigned *what, struc
     SL_TRY(sl_cli_fits(w->card != NULL, verifies, "--card", WHAT[*what], err));
     SL_TRY(sl_cli_fits(w->body != NULL, verifies, "--body", WHAT[*what], err));
     if (w->show.care && w->show.bare)
-        return sl_fail(err, SL_E_USAGE, _("--care and --bare cannot be used together"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--care and --bare cannot be used together: --care shows more of the "
+                         "journal entry's content, and --bare shows none of it"));
     return SL_OK;
 }
 

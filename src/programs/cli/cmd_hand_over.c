@@ -39,24 +39,25 @@ static void print(struct sl_cli *c, const struct sl_hand_over *job, const struct
 
     if (h->tars > 0)
         sl_cli_print(&c->out,
-                     job->dry_run ? _("would encrypt '%s' (files %llu, %s) for '%s': '%s'\n")
-                                  : _("'%s' (files %llu, %s) is encrypted for '%s': '%s'\n"),
+                     job->dry_run
+                         ? _("would encrypt '%s' (files %llu, %s) for '%s', into the file '%s'\n")
+                         : _("'%s' (files %llu, %s) is encrypted for '%s', in the file '%s'\n"),
                      clip.text, (unsigned long long)h->files, sl_amount_of(h->bytes).text,
                      h->to.name, out.text);
     else
         sl_cli_print(&c->out,
-                     job->dry_run ? _("would encrypt '%s' (%s) for '%s': '%s'\n")
-                                  : _("'%s' (%s) is encrypted for '%s': '%s'\n"),
+                     job->dry_run ? _("would encrypt '%s' (%s) for '%s', into the file '%s'\n")
+                                  : _("'%s' (%s) is encrypted for '%s', in the file '%s'\n"),
                      clip.text, sl_amount_of(h->bytes).text, h->to.name, out.text);
     for (unsigned i = 1; i < h->tars; i++) {
         char name[SL_PATH_MAX + 1];
         sl_handed_name(job->out, i, name, sizeof name);
-        sl_cli_print(&c->out, _("  continued in: '%s'\n"), sl_cli_show(name).text);
+        sl_cli_print(&c->out, _("  the encrypted clips continue in the file '%s'\n"),
+                     sl_cli_show(name).text);
     }
     sl_cli_print_words(&c->out, _("verification code (contact file):"), h->to.words);
-    sl_cli_print_compare(
-        &c->out,
-        _("Before you send it, call the recipient. Make sure that you recognise their voice."));
+    sl_cli_print_compare(&c->out, _("Before you send the encrypted file, call the recipient. Make "
+                                    "sure that you recognise their voice."));
     if (!h->page_opens)
         sl_cli_sentence(
             &c->out,

@@ -41,11 +41,11 @@ static sl_rc judge(const struct sl_home_make *job, struct sl_err *err)
 {
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("home needs --out DIR: where to create the new key folder"));
+                       _("--out DIR is missing: where to create the new key folder"));
     if (job->kind == SL_HOME_ABROAD && job->locker_count > 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("--locker is only for on-set: a key folder for abroad can read everything "
-                         "that this one can"));
+                       _("--locker is only for `safelight home on-set`: `home abroad` makes a copy "
+                         "of this key folder, and that copy cannot be limited to some lockers"));
     return SL_OK;
 }
 
@@ -54,7 +54,9 @@ static sl_rc forget(struct sl_cli *c, const struct sl_home_make *job, struct sl_
     struct sl_home_forgotten gone;
 
     if (job->out != NULL || job->alias != NULL || job->locker_count > 0)
-        return sl_fail(err, SL_E_USAGE, _("home forget takes no options"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("`safelight home forget`, which deletes this key folder's local copy of "
+                         "the journal, takes no options"));
     SL_TRY(sl_home_forget(c->sl, &c->at, &gone, err));
     if (gone.files == 0)
         sl_cli_print(&c->out, _("nothing to delete: this key folder has no journal cache\n"));
@@ -92,12 +94,12 @@ sl_rc sl_cli_home(struct sl_cli *c, struct sl_err *err)
     SL_TRY(judge(&job, err));
     SL_TRY(sl_home_make_one(c->sl, &job, err));
 
-    sl_cli_print(
-        &c->out,
-        job.kind == SL_HOME_ON_SET
-            ? _("a write-only key folder was created in '%s'\n")
-            : _("a key folder that can read everything that this one can was created in '%s'\n"),
-        sl_cli_show(job.out).text);
+    sl_cli_print(&c->out,
+                 job.kind == SL_HOME_ON_SET
+                     ? _("a write-only key folder was created in '%s'\n")
+                     : _("a new key folder was created in '%s': it can read everything that your "
+                         "current key folder can read\n"),
+                 sl_cli_show(job.out).text);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "home");
     sl_json_word(pen, "kind", KINDS[kind]);
     sl_cli_pen_name(pen, "out", "out64", job.out);

@@ -58,7 +58,8 @@ static void show(struct sl_cli *c, const struct sl_invited *got, bool me)
         sl_cli_sentence(
             &c->out,
             _("%s is a member of this production. This invitation gives their key what all members "
-              "have: the keepers and the journal key. It includes no locker and no share.\n"
+              "have: access to the keepers and the journal key. It includes no locker and no "
+              "share, so it cannot decrypt footage.\n"
               "Call them on a number that you already have, and compare the verification codes. "
               "Ask what happened to their old machine and their recovery phrase. If someone else "
               "may have either, stop: they need a new key.\n"),

@@ -18,6 +18,7 @@ const char *sl_cli_keep_page(void)
              "       safelight keep list --root DIR\n"
              "       safelight keep page --root DIR\n"
              "       safelight keep revoke --root DIR NAME\n"
+             "       safelight keep renew --root DIR NAME\n"
              "\n"
              "The server runs until it is stopped. It is append-only: no client can overwrite\n"
              "or remove anything, and its owner cannot decrypt what it stores.\n"
@@ -25,6 +26,9 @@ const char *sl_cli_keep_page(void)
              "invite creates the tokens for one production (to write, read, audit and add\n"
              "entries) and prints them once, as one line. Pass that line on through a private\n"
              "channel.\n"
+             "\n"
+             "renew replaces a production's tokens, after one of its machines was seized, and\n"
+             "prints the new ones. The stored data stays. Stop the server first.\n"
              "\n"
              "page prints the address of a status page for a browser on this machine. The page\n"
              "shows how much is stored and whether there are problems. The address contains a\n"
@@ -38,38 +42,14 @@ const char *sl_cli_keep_page(void)
              "      --name NAME          your name for this production (default: film, film-2)\n");
 }
 
-enum { WAY_INVITE, WAY_LIST, WAY_PAGE, WAY_REVOKE, WAY_SERVE };
+enum { WAY_INVITE, WAY_LIST, WAY_PAGE, WAY_REVOKE, WAY_RENEW, WAY_SERVE };
 
-static const char *const WAYS[] = { "invite", "list", "page", "revoke", NULL };
+static const char *const WAYS[] = { "invite", "list", "page", "revoke", "renew", NULL };
 
 struct words {
     const char *root, *listen, *address, *name, *size;
     uint64_t quota;
 };
-
-/* "500", "64M", "500G", "2T": bytes, or thousands of thousands of them, as disks are sold. */
-static sl_rc read_size(const char *text, uint64_t *ret, struct sl_err *err)
-{
-    static const char units[] = "kMGTP";
-    const char *at = text, *unit = NULL;
-    uint64_t value = 0;
-    bool good = *at >= '0' && *at <= '9';
-
-    for (; *at >= '0' && *at <= '9' && good; at++)
-        good = !__builtin_mul_overflow(value, UINT64_C(10), &value) &&
-               !__builtin_add_overflow(value, (uint64_t)(*at - '0'), &value);
-    if (*at != '\0') {
-        unit = strchr(units, *at);
-        good = good && unit != NULL && at[1] == '\0';
-    }
-    for (const char *u = units; good && unit != NULL && u <= unit; u++)
-        good = !__builtin_mul_overflow(value, UINT64_C(1000), &value);
-    if (!good || value == 0 || value > INT64_MAX)
-        return sl_fail(err, SL_E_USAGE, _("--quota needs a size such as 64M, 500G or 2T, not '%s'"),
-                       sl_cli_show(text).text);
-    *ret = value;
-    return SL_OK;
-}
 
 static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_err *err)
 {
@@ -81,10 +61,11 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_err *err)
 
     SL_TRY(sl_cli_read(c, own, err));
     if (w->size != NULL)
-        SL_TRY(read_size(w->size, &w->quota, err));
+        SL_TRY(sl_cli_size(w->size, "--quota", &w->quota, err));
     return w->root != NULL ? SL_OK
                            : sl_fail(err, SL_E_USAGE,
-                                     _("keep needs --root DIR: the folder to store the data in"));
+                                     _("--root DIR is missing: the folder in which the keeper "
+                                       "server stores its data"));
 }
 
 static sl_rc fits(const struct words *w, unsigned way, struct sl_err *err)
@@ -130,16 +111,36 @@ static sl_rc invite(struct sl_cli *c, const struct words *w, struct sl_err *err)
     SL_AUTO_CLEAR(keep_invited) made = { 0 };
 
     if (c->out.json)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("keep invite cannot be used with --json: it prints its secrets once, as one line"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("`safelight keep invite` cannot be used with --json: it prints the "
+                         "keeper's credentials once, as one line"));
     SL_TRY(sl_keep_invite_one(c->sl, &job, &made, err));
     sl_keep_invited_line(&made, put_piece, &c->out);
     sl_cli_raw(&c->out, (struct sl_view){ (const uint8_t *)"\n", 1 });
-    sl_cli_say(
-        &c->out, SL_SAY_INFO,
-        _("anyone with this line can write and read here: pass it on through a private channel;\n"
-          "  it cannot be shown again"));
+    sl_cli_say(&c->out, SL_SAY_INFO,
+               _("anyone with this line of credentials can write and read at this keeper: pass it "
+                 "on through a private channel;\n"
+                 "  it cannot be shown again"));
+    return SL_OK;
+}
+
+static sl_rc renew(struct sl_cli *c, const struct words *w, const char *name, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(keep_invited) made = { 0 };
+
+    if (c->out.json)
+        return sl_fail(err, SL_E_USAGE,
+                       _("`safelight keep renew` cannot be used with --json: it prints the "
+                         "keeper's credentials once"));
+    SL_TRY(sl_keep_renew_one(c->sl, w->root, name, &made, err));
+    sl_keep_invited_line(&made, put_piece, &c->out);
+    sl_cli_raw(&c->out, (struct sl_view){ (const uint8_t *)"\n", 1 });
+    sl_cli_say(&c->out, SL_SAY_INFO,
+               _("the keeper's old credentials no longer work, and these lines of new ones cannot "
+                 "be shown again\n"
+                 "  start the server, and pass the lines on through a private channel\n"
+                 "  the production's members save them in a file, and run: safelight keeper move "
+                 "NAME --access FILE"));
     return SL_OK;
 }
 
@@ -193,11 +194,11 @@ static sl_rc page(struct sl_cli *c, const struct words *w, struct sl_err *err)
 static sl_rc revoke(struct sl_cli *c, const struct words *w, const char *name, struct sl_err *err)
 {
     SL_TRY(sl_keep_revoke_one(c->sl, w->root, name, err));
-    sl_cli_sentence(
-        &c->out,
-        _("the tokens of '%s' are revoked, but its stored data remains; to delete the data,\n"
-          "  stop the keeper and remove that production's folder yourself\n"),
-        sl_cli_show(name).text);
+    sl_cli_sentence(&c->out,
+                    _("production '%s' can no longer access this keeper, but its stored data "
+                      "remains; to delete the data,\n"
+                      "  stop the keeper and remove that production's folder yourself\n"),
+                    sl_cli_show(name).text);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "keep", "revoke");
     sl_cli_pen_name(pen, "name", "name64", name);
     return SL_OK;
@@ -213,13 +214,14 @@ sl_rc sl_cli_keep(struct sl_cli *c, struct sl_err *err)
     if (optind < c->argc)
         SL_TRY(sl_cli_which(c, WAYS, &way, err));
     SL_TRY(fits(&w, way, err));
-    unsigned named = way == WAY_REVOKE ? 1 : 0;
+    unsigned named = way == WAY_REVOKE || way == WAY_RENEW ? 1 : 0;
     SL_TRY(sl_cli_words(c, named, named, "NAME", &name, err));
     switch (way) {
     case WAY_INVITE: return invite(c, &w, err);
     case WAY_LIST: return list(c, &w, err);
     case WAY_PAGE: return page(c, &w, err);
     case WAY_REVOKE: return revoke(c, &w, name, err);
+    case WAY_RENEW: return renew(c, &w, name, err);
     default: return serve(c, &w, err);
     }
 }

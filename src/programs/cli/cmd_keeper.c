@@ -95,6 +95,8 @@ static sl_rc show_filled(struct sl_cli *c, struct sl_json_pen *p, bool dry_run,
     sl_json_u64(p, "weak", f->weak);
     sl_json_u64(p, "unbuilt_packs", f->unbuilt);
     sl_json_u64(p, "lost_entries", f->lost);
+    sl_json_u64(p, "disputed_packs", f->disputed);
+    sl_json_u64(p, "disputed_entries", f->disputed_slips);
     return rc;
 }
 
@@ -182,12 +184,13 @@ static void print_tested(struct sl_cli_out *o, const struct sl_keeper_tested *t)
     if (t->read_bytes_s > 0)
         sl_cli_print(o, _("  read speed: %s per second\n"), sl_amount_of(t->read_bytes_s).text);
     if (t->left)
-        sl_cli_sentence(o, "%s", _("  append-only: the 4 MiB of test data remain there\n"));
+        sl_cli_sentence(
+            o, "%s", _("  this keeper is append-only, so the 4 MiB of test data remain there\n"));
     sl_cli_print(o, _("  these credentials allow: write %s, read %s, list %s, verify %s\n"),
                  power_word(t->write), power_word(t->read), power_word(t->list),
                  power_word(t->prove));
-    sl_cli_print(o, _("  overwrite %s, remove %s\n"), power_word(t->overwrite),
-                 power_word(t->remove));
+    sl_cli_print(o, _("  these credentials allow: overwrite %s, remove %s\n"),
+                 power_word(t->overwrite), power_word(t->remove));
     if (t->empties)
         sl_cli_print(o, "%s", _("  anyone who seizes this machine can erase this keeper\n"));
     else if (t->account_empties)
@@ -296,8 +299,8 @@ static void show_due(struct sl_cli_out *o, const struct moving *m, const char *k
 
     if (m->count > 0)
         sl_cli_sentence(o,
-                        _("These still have the old credentials. Replace each kit (safelight kit). "
-                          "In each key folder, run:\n"
+                        _("The kits and key folders below still have the old credentials. Replace "
+                          "each kit (safelight kit). In each key folder, run:\n"
                           "  safelight keeper move %s --access FILE\n"),
                         sl_typed(keeper).text);
     sl_json_array(p, "due");
@@ -335,10 +338,10 @@ static sl_rc move(struct sl_cli *c, const char *access, struct sl_err *err)
     sl_rc rc = sl_keeper_move_one(c->sl, &job, err);
     sl_json_end(m.kits.pen);
     if (rc == SL_OK && access != NULL)
-        sl_cli_sentence(
-            &c->out,
-            _("the new credentials for keeper '%s' are saved; they are not in the journal\n"),
-            sl_cli_show(words[0]).text);
+        sl_cli_sentence(&c->out,
+                        _("the new credentials for keeper '%s' are saved in this key folder; they "
+                          "are not in the journal\n"),
+                        sl_cli_show(words[0]).text);
     show_due(&c->out, &m, words[0]);
     free(m.due);
     if (rc == SL_OK && access == NULL)
@@ -369,7 +372,9 @@ static sl_rc choose(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_words(c, 2, 2, "NAME FOLDER", words, err));
     SL_TRY(sl_keeper_choose_one(c->sl, &c->at, words[0], words[1], &others, err));
-    sl_cli_print(&c->out, _("keeper '%s' is in '%s'; other copies renamed: %u\n"),
+    sl_cli_print(&c->out,
+                 _("keeper '%s' now uses the folder '%s'; other folders of the same keeper that "
+                   "were renamed: %u\n"),
                  sl_cli_show(words[0]).text, sl_cli_show(words[1]).text, others);
     struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[CHOOSE]);
     sl_json_u64(p, "set_aside", others);

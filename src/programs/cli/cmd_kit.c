@@ -78,7 +78,8 @@ static sl_rc revoke(struct sl_cli *c, const char *name, bool again, struct sl_er
         &c->out,
         _("kit '%s' is revoked: anything that it writes from now on is listed, but marked as "
           "untrusted\n"
-          "  its earlier data remains trusted (sessions: %llu, parts of rolls: %llu)\n"
+          "  its earlier data remains trusted (times the kit was used: %llu, parts of rolls: "
+          "%llu)\n"
           "  it will still call cards safe to format, but they are not: give the crew a new kit\n"),
         sl_cli_show(name).text, (unsigned long long)r.sessions, (unsigned long long)r.parts);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "kit", "revoke");
@@ -93,9 +94,10 @@ static sl_rc believe(struct sl_cli *c, const char *id, struct sl_err *err)
     struct sl_kit_believed b = { 0 };
 
     SL_TRY(sl_kit_believe_roll(c->sl, &c->at, id, &b, err));
-    sl_cli_sentence(
-        &c->out, _("trusted: one roll by '%s', dated %s, and nothing else from that revoked key\n"),
-        sl_cli_show(b.author).text, sl_cli_date(b.claimed).text);
+    sl_cli_sentence(&c->out,
+                    _("one roll by '%s', dated %s, is now trusted; no other untrusted roll from "
+                      "that revoked key has been marked as trusted\n"),
+                    sl_cli_show(b.author).text, sl_cli_date(b.claimed).text);
     struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "kit", "believe");
     sl_cli_pen_name(pen, "alias", "alias64", b.author);
     sl_json_i64(pen, "claimed", b.claimed);
@@ -160,7 +162,9 @@ sl_rc sl_cli_kit(struct sl_cli *c, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE, _("--again can only be used with: kit revoke NAME"));
     if (strcmp(first, "believe") == 0 && job->out == NULL) {
         if (job->locker_count != 2)
-            return sl_fail(err, SL_E_USAGE, _("kit believe needs one ID: see safelight status"));
+            return sl_fail(err, SL_E_USAGE,
+                           _("`safelight kit believe` needs the ID of one untrusted roll to trust: "
+                             "see safelight status"));
         return believe(c, second, err);
     }
     if (strcmp(first, "list") == 0 && job->locker_count == 1 && job->out == NULL)

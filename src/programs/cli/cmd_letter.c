@@ -62,10 +62,10 @@ static void print_made(struct sl_cli_out *o, const struct sl_joint_make *job,
                        const struct sl_joint_made *got)
 {
     if (job->dry_run)
-        sl_cli_print(o, _("'%s' can be signed; nothing was written\n"),
+        sl_cli_print(o, _("'%s' can be signed; nothing was written, because this is a dry run\n"),
                      sl_cli_show(job->text).text);
     else
-        sl_cli_print(o, _("'%s' will be published only with %u names or more\n"),
+        sl_cli_print(o, _("the letter '%s' will be published only with %u names or more\n"),
                      sl_cli_show(got->letter.text).text, job->names);
 }
 
@@ -73,10 +73,11 @@ static void print_page(struct sl_cli_out *o, const struct sl_joint_made *got)
 {
     sl_cli_sentence(
         o,
-        _("People sign on the page '%s'.\n"
+        _("People sign the letter on the page '%s'.\n"
           "  its fingerprint, to read aloud: %s\n"
-          "Hand it over in person. Anyone who altered it on the way could read the names.\n"
-          "Give a newsroom voice.html or VOICE.txt from the same folder in advance.\n"
+          "Hand the page over in person. Anyone who altered it on the way could read the names.\n"
+          "Give a newsroom voice.html or the signers file VOICE.txt from the same folder in "
+          "advance, to verify the letter with.\n"
           "  fingerprint of VOICE.txt: %s\n"),
         sl_cli_show(got->page).text, got->page_digits, got->voice_digits);
 }
@@ -89,7 +90,7 @@ static sl_rc make(struct sl_cli *c, struct sl_joint_make *job, struct sl_err *er
     if (job->names == 0)
         return sl_fail(
             err, SL_E_USAGE,
-            _("--at NUMBER is missing: the number of names needed to publish the letter"));
+            _("--at NUMBER is missing: the number of names needed to publish the joint letter"));
     job->at = c->at;
     sl_rc rc = sl_make_joint_letter(c->sl, job, &got, err);
     if (got.letter.trustees == 0)

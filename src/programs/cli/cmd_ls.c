@@ -56,7 +56,7 @@ static sl_rc print_line(struct sl_cli_out *o, const struct sl_list_line *line, s
     (void)sl_plain(path, name, SL_PLAIN_BYTES(path.len));
     if (line->what == SL_LISTED_LOCKER)
         sl_cli_print(o, "%10s  %-22s  %s/%s\n", "-", "-", name,
-                     line->readable ? "" : _("  (this key folder has no key for it)"));
+                     line->readable ? "" : _("  (this key folder has no key for this locker)"));
     else if (line->what == SL_LISTED_ROLL)
         print_roll(o, line, name);
     else if (line->what == SL_LISTED_FOLDER)

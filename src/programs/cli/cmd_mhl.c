@@ -106,24 +106,31 @@ static void print_counts(struct sl_cli_out *o, const struct sl_mhl_verified *r)
         (unsigned long long)r->fresh, (unsigned long long)r->uncompared,
         (unsigned long long)r->missing);
     if (r->moved > 0)
-        sl_cli_sentence(o, _("files found under a different name than in the manifest: %llu\n"),
-                        (unsigned long long)r->moved);
+        sl_cli_sentence(
+            o, _("files found under a different name than in the checksum manifest: %llu\n"),
+            (unsigned long long)r->moved);
     if (r->existed > 0)
-        sl_cli_print(o, _("matching files that the manifests only require to exist: %llu\n"),
+        sl_cli_print(o,
+                     _("files that exist, but cannot be verified because the manifests list no "
+                       "checksum for them: %llu\n"),
                      (unsigned long long)r->existed);
     if (r->later > 0)
-        sl_cli_print(o, _("matching files first listed in a later generation: %llu\n"),
+        sl_cli_print(o,
+                     _("matching files that are not in the first checksum manifest, and so were "
+                       "compared only with later ones: %llu\n"),
                      (unsigned long long)r->later);
     if (r->folders_agreed + r->folders_altered + r->folders_uncompared > 0)
-        sl_cli_print(o, _("folder hashes: matching %llu, altered %llu, not compared %llu\n"),
+        sl_cli_print(o, _("folder checksums: matching %llu, altered %llu, not compared %llu\n"),
                      (unsigned long long)r->folders_agreed, (unsigned long long)r->folders_altered,
                      (unsigned long long)r->folders_uncompared);
-    sl_cli_sentence(
-        o, _("checksum manifests: histories %llu, generations %llu, others %llu, faults %llu\n"),
-        (unsigned long long)r->histories, (unsigned long long)r->generations,
-        (unsigned long long)r->lists, (unsigned long long)r->faults);
+    sl_cli_sentence(o,
+                    _("checksum manifests: ASC MHL folders %llu, manifests in them %llu, other MHL "
+                      "files %llu, faults %llu\n"),
+                    (unsigned long long)r->histories, (unsigned long long)r->generations,
+                    (unsigned long long)r->lists, (unsigned long long)r->faults);
     if (r->written > 0)
-        sl_cli_print(o, _("new generations written: %llu\n"), (unsigned long long)r->written);
+        sl_cli_print(o, _("new checksum manifests (MHL) written: %llu\n"),
+                     (unsigned long long)r->written);
 }
 
 sl_rc sl_cli_mhl(struct sl_cli *c, struct sl_err *err)
@@ -144,14 +151,19 @@ sl_rc sl_cli_mhl(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_read(c, own, err));
     if (hash != NULL && strcmp(hash, "c4") != 0)
         return sl_fail(err, SL_E_USAGE,
-                       _("--mhl-hash must be c4 (xxh128 is always included), not '%s'"),
+                       _("--mhl-hash, the extra checksum type for manifests, must be c4 (xxh128 is "
+                         "always included), not '%s'"),
                        sl_cli_show(hash).text);
     job.write_c4 = hash != NULL;
     job.at = c->at;
     if (job.write_c4 && !job.write)
-        return sl_fail(err, SL_E_USAGE, _("--mhl-hash needs --write"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--mhl-hash needs --write: it chooses a checksum type for the new manifest"));
     if (job.accept_folders && !job.write)
-        return sl_fail(err, SL_E_USAGE, _("--accept-folders needs --write"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--accept-folders needs --write: it accepts folders whose checksums have "
+                         "changed by writing a new checksum manifest"));
     SL_TRY(sl_cli_which(c, ways, &way, err));
     SL_TRY(sl_cli_words(c, 1, 1, "DIR", &job.dir, err));
     struct sl_cli_rows s = { &c->out, sl_cli_pen(&c->out, "mhl"), 0 };

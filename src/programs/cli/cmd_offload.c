@@ -193,9 +193,10 @@ static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *
     sl_verdict_line_add(&card, roll, false); /* nobody will say that it is safe */
     sl_cli_order(&c->out, &card);
     sl_cli_print(&c->out,
-                 job->dry_run
-                     ? _("roll '%s' would be discarded on this machine: unfinished runs: %u\n")
-                     : _("roll '%s' was discarded on this machine: unfinished runs: %u\n"),
+                 job->dry_run ? _("the unfinished roll '%s' would be discarded on this machine "
+                                  "(interrupted offloads: %u)\n")
+                              : _("the unfinished roll '%s' was discarded on this machine "
+                                  "(interrupted offloads: %u)\n"),
                  sl_cli_show(roll).text, dropped);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "offload");
     sl_cli_pen_name(pen, "forgot", "forgot64", roll);
@@ -516,7 +517,9 @@ static sl_rc read_hash(const char *word, struct sl_mhl_wish *ret, struct sl_err 
     ret->c4 = strcmp(word, "c4") == 0;
     return ret->c4 || strcmp(word, "xxh128") == 0
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("--mhl-hash must be c4 (xxh128 is always included)"));
+               : sl_fail(err, SL_E_USAGE,
+                         _("--mhl-hash, the extra checksum type for manifests, must be c4 (xxh128 "
+                           "is always included)"));
 }
 
 static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *w,

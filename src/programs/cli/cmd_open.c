@@ -139,7 +139,7 @@ static sl_rc ask_or_collect(struct sl_cli *c, const struct sl_open *job, struct 
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0)
         return rc;
     sl_cli_explain(&c->out, "%.*s\n", (int)strcspn(err->text, "\n"), err->text);
-    SL_TRY(sl_cli_ask_text(c, _("reason for unlocking it (the trustees will read this)"),
+    SL_TRY(sl_cli_ask_text(c, _("reason for unlocking the locker (the trustees will read this)"),
                            REASON_MOST, typed, err));
     full.reason = typed;
     return sl_open_locker(c->sl, &full, ret, err);

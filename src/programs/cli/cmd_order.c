@@ -68,19 +68,24 @@ static void say_newcomers(const struct sl_order_shown *line, struct sl_cli_out *
     for (unsigned i = 0; i < line->newcomer_count; i++) {
         const struct sl_order_newcomer *n = &line->newcomers[i];
         sl_words_numbers(n->words, numbers);
-        say(out, _("    '%s'%s: %s\n      in numbers: %s\n"), sl_cli_show(n->alias).text,
-            n->accepted ? _(", has accepted") : "", n->words, numbers);
+        say(out,
+            _("    '%s'%s: %s\n"
+              "      the same verification code in numbers: %s\n"),
+            sl_cli_show(n->alias).text, n->accepted ? _(", has accepted") : "", n->words, numbers);
     }
     if (strcmp(line->next, "yes") == 0 || strcmp(line->next, "deal") == 0)
         say(out,
             _("  YOUR VOTE GIVES THESE %u PEOPLE EVERY LOCKER, PERMANENTLY: any %u of them can "
-              "unlock it. Have you spoken with each one?\n"),
+              "unlock any locker. Have you spoken with each one?\n"),
             line->newcomer_count, line->quorum);
     if (line->quorum < line->quorum_before)
-        say(out, _("  any %u will be able to unlock a locker; at present %u are needed\n"),
+        say(out,
+            _("  any %u new trustees will be able to unlock a locker; at present %u are needed\n"),
             line->quorum, line->quorum_before);
     if (line->newcomer_count < 2 * line->quorum - 1)
-        say(out, _("  if %u of them are lost, no locker can ever be unlocked again\n"),
+        say(out,
+            _("  if %u of the new trustees lose their shares, no locker can ever be unlocked "
+              "again\n"),
             line->newcomer_count - line->quorum + 1);
 }
 
@@ -93,7 +98,8 @@ static void say_next(const struct sl_order_shown *line, struct sl_cli_out *out,
     if (line->why_not[0] != '\0')
         say(out,
             _("  %s\n"
-              "  propose the new trustees again, without that dealer\n"),
+              "  propose the new trustees again, and choose other trustees to pass their shares "
+              "on, with --dealers\n"),
             sl_cli_show(line->why_not).text);
     else if (strcmp(line->next, "deal") == 0)
         say(out,
@@ -102,12 +108,13 @@ static void say_next(const struct sl_order_shown *line, struct sl_cli_out *out,
     else if (strcmp(line->next, "accept") == 0)
         say(out,
             _("  these new trustees must still accept: %s; command: safelight trustee accept\n"
-              "  any member can invite those who have no invitation yet: safelight invite CARD\n"),
+              "  any member can invite those who have no invitation yet: safelight invite CARD "
+              "(their contact file)\n"),
             who.text);
     else if (strcmp(line->next, "hand-over") == 0)
         say(out,
-            _("  all new trustees have accepted. These old trustees must still hand over: %s; "
-              "command: safelight approve %.*s\n"),
+            _("  all new trustees have accepted. These old trustees must still hand over their "
+              "role: %s; command: safelight approve %.*s\n"),
             who.text, SL_REQUEST_ID_SHOW, line->id);
     else
         say(out, "%s", _("  complete: the new trustees have taken over\n"));
@@ -128,27 +135,27 @@ void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out
             alias.text);
         say(out,
             _("  call '%s', and compare this verification code aloud: %s\n"
-              "    in numbers: %s\n"),
+              "    the same code in numbers: %s\n"),
             alias.text, line->words, numbers);
     }
     if (line->next != NULL)
         say_newcomers(line, out, say);
     if (line->who[0] != '\0' && line->claimed != 0)
-        say(out, _("  proposed by '%s' on %s (their claim)\n"), sl_cli_show(line->who).text,
+        say(out, _("  proposed by '%s' on %s (by their own clock)\n"), sl_cli_show(line->who).text,
             sl_cli_date(line->claimed).text);
     if (line->revoked && !line->holds)
-        say(out, "%s", _("  THE KEY THAT PROPOSED IT HAS BEEN REVOKED\n"));
+        say(out, "%s", _("  THE KEY THAT PROPOSED THIS MOTION HAS BEEN REVOKED\n"));
     if (line->holds)
         say(out, _("  passed: %u of %u trustees voted for it\n"), line->yes, line->trustees);
     else if (line->why_not[0] != '\0')
-        say(out, _("  voting is closed: %s\n"), line->why_not);
+        say(out, _("  this motion can no longer be voted on: %s\n"), line->why_not);
     else
         say(out,
             _("  %u of %u trustees voted for it; %u are needed: safelight approve %.*s\n"
               "  anyone who unlocks any key folder of this production can see who voted for it\n"),
             line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
     if (line->said_yes)
-        say(out, "%s", _("  you voted for it\n"));
+        say(out, "%s", _("  you voted for this motion\n"));
     if (line->holds && line->next != NULL)
         say_next(line, out, say);
 }
@@ -225,9 +232,10 @@ static sl_rc show(struct sl_cli *c, const char *id, const char *out, struct sl_e
     SL_TRY(sl_order_write(c->sl, &c->at, id, out, &got, err));
     sl_cli_order_text(&got, &c->out, false);
     if (out != NULL && strcmp(out, "-") != 0)
-        sl_cli_print(&c->out,
-                     _("  its text is in '%s': send it to the trustee who reads it offline\n"),
-                     sl_cli_show(out).text);
+        sl_cli_print(
+            &c->out,
+            _("  the motion's text is in '%s': send it to the trustee who reads it offline\n"),
+            sl_cli_show(out).text);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "order");
     sl_cli_order_json(pen, &got);
     sl_cli_pen_name(pen, "out", "out64", out);
@@ -277,7 +285,7 @@ static sl_rc each_run(void *who, const struct sl_order_run *run, struct sl_err *
 
     sl_cli_print(&s->c->out, _("%u  '%s', %s%s\n"), ++s->runs, sl_cli_show(run->who).text,
                  sl_cli_date(run->claimed).text,
-                 run->unseen ? _("; nobody else had seen this yet") : "");
+                 run->unseen ? _("; nobody else had seen these changes yet") : "");
     for (const char *line = run->text; *line != '\0';) {
         size_t len = strcspn(line, "\n");
         sl_cli_print(&s->c->out, "     %.*s\n", (int)len, line);
@@ -310,14 +318,16 @@ static sl_rc choose(void *who, unsigned runs, unsigned *undone, struct sl_err *e
     s->runs = runs;
     if (!sl_cli_can_ask(&s->c->out))
         return sl_fail(err, SL_E_USAGE,
-                       _("--undo N is missing: how many changes to cancel from the top of the list "
-                         "(0: none)"));
-    sl_cli_explain(
-        &s->c->out, "%s",
-        _("A cancelled change is undone for everyone, together with all later changes from the "
-          "same run. The previous administrator's key will be permanently revoked.\n"));
-    SL_TRY(sl_cli_question(s->c, _("number of changes to cancel, from the top"), NULL, judge_number,
-                           s, typed, err));
+                       _("--undo N is missing: how many of the previous administrator's changes to "
+                         "cancel, from the top of the list (0: none)"));
+    sl_cli_explain(&s->c->out, "%s",
+                   _("Cancelling a change by the previous administrator undoes it for everyone, "
+                     "with all later changes from the same command. The previous administrator's "
+                     "key will be permanently revoked.\n"));
+    SL_TRY(sl_cli_question(
+        s->c,
+        _("how many of the previous administrator's changes to cancel, from the top of the list"),
+        NULL, judge_number, s, typed, err));
     (void)sl_cli_numbers(typed, 0, runs, undone, 1);
     return SL_OK;
 }
@@ -341,7 +351,7 @@ static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_e
     sl_json_u64(s.pen, "ended", got.makers);
     sl_json_u64(s.pen, "undone", got.undone);
     if (dry_run)
-        sl_cli_print(&c->out, "%s", _("nothing was revoked: --dry-run\n"));
+        sl_cli_print(&c->out, "%s", _("nothing was revoked, because you used --dry-run\n"));
     else if (got.makers == 0)
         sl_cli_print(&c->out, "%s", _("the previous administrators' keys are already revoked\n"));
     else if (got.undone == 0)
@@ -353,6 +363,14 @@ static sl_rc settle(struct sl_cli *c, unsigned undone, bool dry_run, struct sl_e
                         _("you are now the administrator: the previous administrator's key is "
                           "revoked, and %u of their %u changes above are cancelled\n"),
                         got.undone, got.runs);
+    if (!dry_run && got.makers > 0)
+        sl_cli_sentence(
+            &c->out, "%s",
+            _("if the previous administrator's key folder was seized, replace the lockers\n"
+              "that it could read:\n"
+              "  safelight seized NAME\n"
+              "you cannot make kits for a locker that they created after setup; replace it:\n"
+              "  safelight locker new --instead-of LOCKER\n"));
     return SL_OK;
 }
 
@@ -390,8 +408,8 @@ sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
     heirs.dry_run = dry_run;
     if (of_trustees && undone == UINT_MAX)
         return trustees(c, &heirs, err);
-    return sl_fail(
-        err, SL_E_USAGE,
-        _("order takes no arguments, or one of: show ID, maker CARD, settle, trustees CARD...\n"
-          "  see: safelight help order"));
+    return sl_fail(err, SL_E_USAGE,
+                   _("`safelight order`, which lists or proposes motions, takes no arguments, or "
+                     "one of: show ID, maker CARD, settle, trustees CARD...\n"
+                     "  see: safelight help order"));
 }

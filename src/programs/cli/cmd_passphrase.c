@@ -44,8 +44,8 @@ sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     SL_TRY(sl_passphrase_change(c->sl, &job, &got, err));
     sl_cli_print(&c->out,
-                 job.new_no_passphrase ? _("files now stored without a passphrase: %u\n")
-                                       : _("files encrypted with the new passphrase: %u\n"),
+                 job.new_no_passphrase ? _("key files now stored without a passphrase: %u\n")
+                                       : _("key files encrypted with the new passphrase: %u\n"),
                  got.files);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "passphrase");
     sl_json_u64(pen, "files", got.files);

@@ -163,25 +163,27 @@ static sl_rc hand_out(struct sl_cli *c, struct sl_json_pen *pen, const struct sl
     job.memory = sl_cli_record_memory();
     job.court = w->reader != NULL && strcmp(w->reader, "court") == 0;
     if (!job.court && (w->reader == NULL || strcmp(w->reader, "fund") != 0))
-        return sl_fail(err, SL_E_USAGE, _("the export needs a reader: --for fund, or --for court"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("say who will read the exported testimonies: --for fund (a funder, a "
+                         "festival or the press), or --for court"));
     SL_TRY(sl_record_hand_out(c->sl, &job, &got, err));
     sl_cli_print(&c->out, _("exported to '%s': testimonies %u, files %u\n"),
                  sl_cli_show(w->out).text, got.texts, got.files);
     if (got.left_out > 0)
         sl_cli_sentence(&c->out,
-                        _("%u left out, because no consent is recorded. Ask the witnesses, then "
-                          "run: safelight record sort ID\n"),
+                        _("Testimonies: %u left out, because no consent is recorded. Ask the "
+                          "witnesses, then run: safelight record sort ID\n"),
                         got.left_out);
     if (got.undated > 0)
         sl_cli_sentence(
             &c->out,
-            _("%u exported without a timestamp, so check.sh cannot distinguish them from "
-              "forgeries. To fix this: safelight record date, then export again\n"),
+            _("Testimonies: %u exported without a timestamp, so the recipient cannot distinguish "
+              "them from forgeries. To fix this: safelight record date, then export again\n"),
             got.undated);
     if (!job.court && got.files > 0)
         sl_cli_sentence(&c->out, "%s",
-                        _("Faces, voices and documents remain in the copies: watch and listen "
-                          "before you pass them on.\n"));
+                        _("Faces, voices and documents remain in the exported files: watch and "
+                          "listen before you pass them on.\n"));
     sl_cli_pen_name(pen, "out", "out64", w->out);
     sl_json_u64(pen, "undated", got.undated);
     sl_json_u64(pen, "texts", got.texts);
@@ -208,7 +210,9 @@ static sl_rc date(struct sl_cli *c, struct sl_json_pen *pen, struct sl_err *err)
         sl_cli_print(&c->out, _("testimonies timestamped: %u, at %s\n"), got.texts,
                      sl_cli_date(got.since).text);
     if (got.left > 0)
-        sl_cli_sentence(&c->out, _("%u did not fit in this batch: run the command again\n"),
+        sl_cli_sentence(&c->out,
+                        _("testimonies that did not fit in this batch: %u; run the command again "
+                          "to timestamp them\n"),
                         got.left);
     return SL_OK;
 }
@@ -218,8 +222,8 @@ static const char *advice_for(const char *repeated)
     if (strcmp(repeated, "act") == 0)
         return _("\n"
                  "  choose the most serious act, and mention the others in the summary");
-    return strcmp(repeated, "may") == 0 ? _("\n"
-                                            "  separate readers with a comma: --may court,fund")
+    return strcmp(repeated, "may") == 0 ? _("\n  to name several kinds of reader for a testimony, "
+                                            "use a comma: --may court,fund")
                                         : "";
 }
 

@@ -106,7 +106,7 @@ static void show(struct sl_cli *c, const struct sl_letter_checked *got)
             _("  Email had changed the line endings. They were restored for this check.\n"));
     if (got->original[0] != '\0')
         sl_cli_print(&c->out,
-                     _("  It claims to be a translation of the text with this SHA-256:\n"
+                     _("  This text claims to be a translation of the text with this SHA-256:\n"
                        "  %s\n"),
                      got->original);
     show_signatures(c, got, pen);

@@ -57,7 +57,9 @@ static void show(struct sl_cli *c, const struct sl_restore *job, const struct sl
         sl_cli_print(&c->out, _("  files that were already there and correct: %llu\n"),
                      (unsigned long long)r->kept_files);
     if (r->made_files > 0)
-        sl_cli_print(&c->out, _("  extra files that Safelight generated from the card: %llu\n"),
+        sl_cli_print(&c->out,
+                     _("  checksum manifests that Safelight generated, in addition to the card's "
+                       "files: %llu\n"),
                      (unsigned long long)r->made_files);
     if (r->failed_files > 0)
         sl_cli_print(&c->out, _("  files that could not be restored: %llu\n"),
@@ -88,7 +90,8 @@ static sl_rc is_either(void *who, const char *typed, struct sl_err *err)
 
     if (strcmp(typed, c->asked) == 0 || strcmp(typed, c->whole) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type %s or %s"), c->whole, c->asked);
+    return sl_fail(err, SL_E_USAGE, _("type %s or %s to choose the roll to restore"), c->whole,
+                   c->asked);
 }
 
 static sl_rc ask_which(void *who, const char *asked, const char *whole, bool *take,

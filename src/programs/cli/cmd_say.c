@@ -41,10 +41,12 @@ static void show_makers(struct sl_cli *c, const struct sl_say *job,
                      _("'%s' is signed in the film-makers' name: %u of %u trustees signed it\n"),
                      sl_cli_show(got->text).text, got->signers, got->trustees);
     else if (got->asked)
-        sl_cli_print(&c->out,
-                     job->dry_run ? _("'%s' can be signed; %u of the %u trustees would be needed\n")
-                                  : _("the trustees are asked to sign '%s': %u of %u are needed\n"),
-                     sl_cli_show(got->text).text, got->need, got->trustees);
+        sl_cli_print(
+            &c->out,
+            job->dry_run
+                ? _("'%s' can be signed; %u of the %u trustees would be needed to sign it\n")
+                : _("the trustees are asked to sign '%s': %u of %u are needed\n"),
+            sl_cli_show(got->text).text, got->need, got->trustees);
     sl_cli_signers(c, got, pen);
 }
 
@@ -78,11 +80,13 @@ static void show_mine(struct sl_cli *c, const struct sl_say *job, const struct s
     struct sl_cli_shown text = sl_cli_show(got->text), signature = sl_cli_show(got->signature);
 
     if (job->dry_run)
-        sl_cli_print(&c->out, _("'%s' can be signed; nothing was written\n"), text.text);
+        sl_cli_print(&c->out,
+                     _("'%s' can be signed; nothing was written, because this is a dry run\n"),
+                     text.text);
     else
         sl_cli_print(&c->out,
-                     got->known ? _("'%s' was already signed: '%s'\n")
-                                : _("'%s' is signed: '%s'\n"),
+                     got->known ? _("'%s' was already signed: the signature is in '%s'\n")
+                                : _("'%s' is signed: the signature is in '%s'\n"),
                      text.text, signature.text);
     sl_cli_print(&c->out, _("  its SHA-256: %s\n"), got->sha256);
     sl_cli_pen_name(pen, "signature", "signature64", got->signature);

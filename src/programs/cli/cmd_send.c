@@ -30,7 +30,8 @@ const char *sl_cli_send_page(void)
              "      --disk NAME=DIR copy the data waiting for keeper NAME to the disk DIR, for\n"
              "                      someone to carry to the keeper's owner\n"
              "      --new-kit FILE  use the keepers' addresses in this newer kit, which the\n"
-             "                      administrator made after a keeper moved\n");
+             "                      administrator made after a keeper moved; the waiting data\n"
+             "                      stays encrypted to the old kit's lockers\n");
 }
 
 /* The owner types one line, and needs no password. */
@@ -38,15 +39,16 @@ static void tell_disk(struct sl_cli *c, const struct sl_disk_loaded *done, const
 {
     bool path = done->keepers[0] == '/'; /* else the shell is to read it */
 
-    sl_cli_print(&c->out, _("copied to the disk: %llu of %llu objects waiting for '%s', %s%s\n"),
-                 (unsigned long long)done->objects, (unsigned long long)done->waiting, name,
-                 sl_amount_of(done->bytes).text,
-                 done->full
-                     ? _("; the disk is full: send the rest on another disk, or over the network")
-                     : "");
+    sl_cli_print(
+        &c->out,
+        _("copied to the disk: %llu of the %llu encrypted files waiting for keeper '%s', %s%s\n"),
+        (unsigned long long)done->objects, (unsigned long long)done->waiting, name,
+        sl_amount_of(done->bytes).text,
+        done->full ? _("; the disk is full: send the rest on another disk, or over the network")
+                   : "");
     sl_cli_sentence(&c->out, "%s",
-                    _("The objects are encrypted, and this disk holds no key folder. The keeper's "
-                      "owner must copy them into the folder with the same name:\n"));
+                    _("The copied files are encrypted, and this disk holds no key folder. The "
+                      "keeper's owner must copy them into the folder with the same name:\n"));
     sl_cli_print(&c->out, "  cp -r %s/. %s\n", sl_typed(done->folder).text,
                  path ? sl_typed(done->keepers).text : done->keepers);
 }
@@ -66,7 +68,7 @@ static sl_rc load_disk(struct sl_cli *c, const char *said, struct sl_err *err)
     SL_TRY(sl_send_to_disk(c->sl, &job, &done, err));
     sl_cli_bar_off(&c->out);
     if (done.waiting == 0)
-        sl_cli_print(&c->out, _("nothing is waiting for '%s'\n"), name);
+        sl_cli_print(&c->out, _("no data is waiting for keeper '%s'\n"), name);
     else
         tell_disk(c, &done, name);
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "send");
@@ -113,8 +115,8 @@ sl_rc sl_cli_send(struct sl_cli *c, struct sl_err *err)
         N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
         (unsigned long long)sent.waiting);
     sl_cli_sentence(&c->out, "%s",
-                    _("this gives no verdict on any card: run the same offload again, with the "
-                      "card plugged in\n"));
+                    _("sending the waiting data does not tell whether a card can be formatted: run "
+                      "the same offload again, with the card plugged in\n"));
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "send");
     sl_json_u64(pen, "objects", sent.objects);
     sl_json_u64(pen, "bytes", sent.bytes);

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/health_line.h"
 
 const char *sl_cli_status_page(void)
 {
@@ -29,6 +30,9 @@ const char *sl_cli_status_page(void)
              "it is safe, even if this key folder cannot unlock its locker. This is based only\n"
              "on the keepers' lists: it is not permission to format a card.\n"
              "\n"
+             "The last line is the health: good, unknown, weak, damaged or disputed. Damage\n"
+             "that was found earlier is not counted as a copy until it is repaired.\n"
+             "\n"
              "With ROLL (camera/A001, or the roll number), status repeats the latest verdict\n"
              "of offload or check on that roll's card, updated with any copies verified since.\n"
              "Every entry is verified again, but no shard is read. Exit 0: safe to format; 7:\n"
@@ -43,7 +47,8 @@ static void print_line(struct sl_cli_out *o, const struct sl_keeper_line *l)
     if (l->listed)
         sl_cli_print(o, _("    holds %s\n"), sl_shards_of(l->shards, l->slips).text);
     if (l->listed && l->counted != 0)
-        sl_cli_print(o, _("    last listed its shards: %s\n"), sl_cli_date(l->counted).text);
+        sl_cli_print(o, _("    date on which this keeper last listed its shards: %s\n"),
+                     sl_cli_date(l->counted).text);
     if (l->proved != 0)
         sl_cli_print(o, _("    last passed verification: %s\n"), sl_cli_date(l->proved).text);
     if (l->answered > 0)
@@ -61,14 +66,14 @@ static void print_line(struct sl_cli_out *o, const struct sl_keeper_line *l)
                      (unsigned long long)l->waiting);
     if (l->behind > 0 && !l->lost)
         sl_cli_print(o,
-                     N_("    not yet copied to it: %llu entry\n",
-                        "    not yet copied to it: %llu entries\n", l->behind),
+                     N_("    not yet copied to it: %llu journal entry\n",
+                        "    not yet copied to it: %llu journal entries\n", l->behind),
                      (unsigned long long)l->behind);
     if (l->note[0] != '\0')
         sl_cli_print(o, "    %s\n", l->note);
 }
 
-static void print_keepers(struct sl_cli_out *o, const struct sl_status *s)
+static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted)
 {
     sl_cli_print(o, "%s", _("keepers:\n"));
     for (unsigned i = 0; i < s->keeper_count; i++) {
@@ -76,10 +81,14 @@ static void print_keepers(struct sl_cli_out *o, const struct sl_status *s)
         sl_cli_print(o, "  %-16s %s\n", sl_cli_show(k->alias).text,
                      k->lost                          ? _("permanently lost")
                      : k->away                        ? _("unreachable")
-                     : k->lied_shards + k->lied_slips ? _("lied")
+                     : k->lied_shards + k->lied_slips ? _("lied (returned altered data)")
                      : sl_cli_keeper_troubled(k)      ? _("some data is missing")
                                                       : _("reachable"));
         print_line(o, &s->lines[i]);
+        if ((distrusted >> i & 1) != 0 && !k->lost)
+            sl_cli_sentence(
+                o, "%s",
+                _("    some of its data was found damaged or disputed: run safelight repair\n"));
     }
 }
 
@@ -94,16 +103,16 @@ static void print_people(struct sl_cli_out *o, const struct sl_status *s)
     for (unsigned i = 0; i < s->trustee_count; i++) {
         const struct sl_status_trustee *t = &s->trustees[i];
         sl_cli_print(o, "  %-16s %s\n", sl_cli_show(t->alias).text,
-                     t->lied       ? _("gave an invalid answer")
+                     t->lied       ? _("gave an invalid answer, which does not prove their share")
                      : t->accepted ? _("has accepted")
                                    : _("has not accepted yet"));
     }
     for (unsigned i = 0; i < s->torn_count; i++)
-        sl_cli_print(
-            o,
-            _("  '%s' HANDED OVER TO TWO SETS OF NEW TRUSTEES; both may be able to unlock lockers\n"
-              "  call all of them, and propose new trustees: safelight order trustees\n"),
-            sl_cli_show(s->torn[i]).text);
+        sl_cli_print(o,
+                     _("  '%s' HANDED OVER TO TWO SETS OF NEW TRUSTEES; both sets may be able to "
+                       "unlock lockers\n"
+                       "  call all of them, and propose new trustees: safelight order trustees\n"),
+                     sl_cli_show(s->torn[i]).text);
     if (s->requests > 0)
         sl_cli_print(o, _("pending requests: %u\n"), s->requests);
 }
@@ -114,40 +123,43 @@ static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
     if (s->missing_entries > 0)
         sl_cli_sentence(
             o,
-            N_("  %llu entry is missing: a member saw it, but no keeper returns it\n",
-               "  %llu entries are missing: a member saw them, but no keeper returns them\n",
+            N_("  %llu journal entry is missing: a member saw it, but no keeper returns it\n",
+               "  %llu journal entries are missing: a member saw them, but no keeper returns "
+               "them\n",
                s->missing_entries),
             (unsigned long long)s->missing_entries);
     if (s->unbelieved > 0)
         sl_cli_print(o,
-                     N_("  %llu entry is untrusted (see: safelight entry list)\n",
-                        "  %llu entries are untrusted (see: safelight entry list)\n",
+                     N_("  %llu journal entry is untrusted (see: safelight entry list)\n",
+                        "  %llu journal entries are untrusted (see: safelight entry list)\n",
                         s->unbelieved),
                      (unsigned long long)s->unbelieved);
     if (s->convicted > 0)
         sl_cli_print(o,
-                     N_("  %llu session signed two entries with the same number\n",
-                        "  %llu sessions signed two entries with the same number\n", s->convicted),
+                     N_("  %llu run of Safelight signed two conflicting journal entries with the "
+                        "same number (untrusted)\n",
+                        "  %llu runs of Safelight signed two conflicting journal entries with the "
+                        "same number (untrusted)\n",
+                        s->convicted),
                      (unsigned long long)s->convicted);
     if (s->over_sessions > 0)
-        sl_cli_sentence(
-            o,
-            N_("  %llu session is over the limit for one author, and left out; most are "
-               "by %s\n",
-               "  %llu sessions are over the limit for one author, and left out; most are "
-               "by %s\n",
-               s->over_sessions),
-            (unsigned long long)s->over_sessions, s->over_by);
+        sl_cli_sentence(o,
+                        N_("  the journal entries of %llu run of Safelight are over the limit for "
+                           "one author, and left out; most are by %s\n",
+                           "  the journal entries of %llu runs of Safelight are over the limit for "
+                           "one author, and left out; most are by %s\n",
+                           s->over_sessions),
+                        (unsigned long long)s->over_sessions, s->over_by);
     if (s->unknown_entries > 0)
         sl_cli_print(o,
-                     N_("  %llu entry of a kind that this version does not know\n",
-                        "  %llu entries of kinds that this version does not know\n",
+                     N_("  %llu journal entry of a kind that this version does not know\n",
+                        "  %llu journal entries of kinds that this version does not know\n",
                         s->unknown_entries),
                      (unsigned long long)s->unknown_entries);
     if (s->foreign_slips > 0)
         sl_cli_print(o,
-                     N_("  %llu entry cannot be decrypted\n",
-                        "  %llu entries cannot be decrypted\n", s->foreign_slips),
+                     N_("  %llu journal entry cannot be decrypted\n",
+                        "  %llu journal entries cannot be decrypted\n", s->foreign_slips),
                      (unsigned long long)s->foreign_slips);
 }
 
@@ -158,11 +170,14 @@ static struct sl_cli_shown margin_of(const struct sl_status_roll *r, unsigned ne
 
     if ((unsigned)__builtin_popcount(r->full) < need) /* each may lack something else */
         (void)snprintf(s.text, sizeof s.text, "%s",
-                       _("too few; to see what is left: safelight check"));
+                       _("too few keepers have this roll; to see what is left: safelight check"));
     else if (r->may_be_lost == 0)
-        (void)snprintf(s.text, sizeof s.text, "%s", _("none may be lost"));
+        (void)snprintf(s.text, sizeof s.text, "%s",
+                       _("no keeper is spare: if one is lost, this roll could be lost too"));
     else
-        (void)snprintf(s.text, sizeof s.text, _("any %u may be lost"), r->may_be_lost);
+        (void)snprintf(s.text, sizeof s.text,
+                       _("any %u of these keepers may be lost without losing the roll"),
+                       r->may_be_lost);
     return s;
 }
 
@@ -173,6 +188,7 @@ struct shown { /* a status, for as long as it is */
 
 struct roll {
     struct sl_status_roll is;
+    struct sl_roll_health health;
     bool small_copies; /* the roll of these can be restored from what keepers list */
 };
 
@@ -184,6 +200,7 @@ static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct s
     struct sl_status_roll next;
 
     SL_TRY(sl_status_roll_at(all.rolls, number, &ret->is, err));
+    SL_TRY(sl_status_roll_health(all.rolls, number, &ret->health, err));
     ret->small_copies = false;
     (void)snprintf(name, sizeof name, "%s" SL_PROXIES_END, r->roll);
     while (r->readable && ++number < all.s->roll_count) {
@@ -211,19 +228,31 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
                            : _("not safe yet"));
     if (r->said_disks > 0)
         sl_cli_print(o,
-                     N_("    only if %u disk is what you said (device=, primarycache=)\n",
-                        "    only if %u disks are what you said (device=, primarycache=)\n",
+                     N_("    only if %u disk is what you said in the keeper's settings\n"
+                        "    (device=, primarycache=); Safelight has not checked that\n",
+                        "    only if %u disks are what you said in the keepers' settings\n"
+                        "    (device=, primarycache=); Safelight has not checked that\n",
                         r->said_disks),
                      r->said_disks);
     (void)snprintf(name, sizeof name, "%s/%s", sl_cli_show(r->locker).text,
                    sl_cli_show(r->roll).text);
-    sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of it; %s\n"),
+    sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
                     r->readable ? name : _("this key folder cannot read it"),
                     r->whole ? _("complete") : _("incomplete"), r->keepers_full, sl_cli_counted(s),
                     margin_of(r, s->need).text);
+    for (unsigned i = 0; i < s->keeper_count; i++)
+        if ((roll->health.distrusted >> i & 1) != 0 && !s->keepers[i].lost)
+            sl_cli_sentence(o,
+                            _("    not counted: the copy at keeper '%s' is damaged or disputed\n"),
+                            sl_cli_show(s->keepers[i].alias).text);
+    if (roll->health.given_up)
+        sl_cli_sentence(o, "%s",
+                        _("    given up as beyond repair: the film's health rating does not count "
+                          "this roll\n"));
     if (r->keepers_full < s->need && roll->small_copies)
         sl_cli_print(o, "%s",
-                     _("    all its proxy clips have arrived; the originals have not yet\n"));
+                     _("    all its proxy clips (low-resolution copies) have arrived; the "
+                       "originals have not yet\n"));
 }
 
 static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *err)
@@ -231,7 +260,8 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct shown all, struct sl_err *
     const struct sl_status *s = all.s;
 
     if (s->shut_parts > 0)
-        sl_cli_print(o, _("parts of rolls in lockers that are locked here: %llu\n"),
+        sl_cli_print(o,
+                     _("some rolls are in lockers that are locked here (parts of rolls: %llu)\n"),
                      (unsigned long long)s->shut_parts);
     sl_cli_print(
         o, "%s",
@@ -272,9 +302,16 @@ static sl_rc print_revoked(struct sl_cli *c, struct shown all, struct sl_err *er
         if (r.entry[0] != '\0')
             sl_cli_print(o, "    %s%.32s\n", command, r.entry);
         else
-            sl_cli_print(o, "%s", _("    no reachable keeper has the beginning of this roll\n"));
+            sl_cli_print(o, "%s",
+                         _("    no reachable keeper has the beginning of this roll, so it cannot "
+                           "be marked as trusted now\n"));
     }
     return SL_OK;
+}
+
+static uint32_t distrusted_in(struct shown all)
+{
+    return all.s->can_read ? sl_status_health(all.rolls)->distrusted : 0;
 }
 
 static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
@@ -287,15 +324,15 @@ static sl_rc print(struct sl_cli *c, struct shown all, struct sl_err *err)
                     "production '%s': any %u of %u keepers are enough to restore it; lockers: %u\n",
                     s->need),
                  sl_cli_show(s->production).text, s->need, sl_cli_counted(s), s->locker_count);
-    print_keepers(o, s);
-    sl_cli_print_raids(c, s);
+    print_keepers(o, s, distrusted_in(all));
+    sl_cli_print_raids(c, s, distrusted_in(all));
     print_people(o, s);
     sl_cli_only_key(c, s->only_key);
     if (s->can_read) {
         SL_TRY(print_rolls(o, all, err));
         SL_TRY(print_revoked(c, all, err));
-        sl_cli_print(o, _("journal: entries %llu, sessions %llu\n"), (unsigned long long)s->entries,
-                     (unsigned long long)s->sessions);
+        sl_cli_print(o, _("journal: entries %llu, written in %llu runs of Safelight\n"),
+                     (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
         sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
     }
@@ -339,6 +376,7 @@ static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err 
         sl_json_bool(p, "kept", r.is.kept);
         sl_json_u64(p, "said_disks", r.is.said_disks);
         sl_json_bool(p, "small_copies", r.small_copies);
+        sl_cli_roll_health_json(p, &r.health, all.s->keeper_count);
         sl_json_end(p);
     }
     sl_json_end(p);
@@ -390,8 +428,10 @@ static void write_people(struct sl_json_pen *p, const struct sl_status *s)
     sl_json_end(p);
 }
 
-static void write_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s)
+static void write_json(const struct sl_cli *c, struct sl_json_pen *p, struct shown all)
 {
+    const struct sl_status *s = all.s;
+
     sl_cli_pen_name(p, "production", "production64", s->production);
     sl_json_bool(p, "can_read", s->can_read);
     sl_json_word(p, "only_key", sl_cli_only_key_word(s->only_key));
@@ -412,7 +452,9 @@ static void write_json(const struct sl_cli *c, struct sl_json_pen *p, const stru
     sl_json_u64(p, "over_heads", s->over_heads);
     sl_json_u64(p, "namesakes", s->namesakes);
     write_people(p, s);
-    sl_cli_raids_json(c, p, s);
+    sl_cli_raids_json(c, p, s, distrusted_in(all));
+    if (s->can_read)
+        sl_cli_health_json(c, p, sl_status_health(all.rolls));
     sl_json_array(p, "keepers");
     for (unsigned i = 0; i < s->keeper_count; i++) {
         sl_json_object(p, NULL);
@@ -434,7 +476,10 @@ static sl_rc show(void *who, const struct sl_status *s, const struct sl_status_r
         sl_cli_keeper_warn(&c->out, &s->keepers[i]);
     SL_TRY(print(c, all, err));
     struct sl_json_pen *pen = sl_cli_pen(&c->out, "status");
-    write_json(c, pen, s);
+    write_json(c, pen, all);
+    SL_TRY(sl_cli_old_key_use(c, rolls, pen, err));
+    if (s->can_read)
+        sl_cli_print_health(c, sl_status_health(rolls));
     SL_TRY(write_rolls(pen, all, err));
     return write_revoked(pen, all, err);
 }

@@ -46,13 +46,15 @@ static sl_rc confirm(void *who, const char *digits, struct sl_err *err)
     struct sl_cli *c = who;
 
     sl_cli_tell(&c->out,
-                _("  fingerprint of this VOICE.txt: %s\n"
+                _("  fingerprint of this signers file, VOICE.txt: %s\n"
                   "Read it aloud to the administrator, in person or on a call where you recognise\n"
-                  "their voice. A key folder keeps the first signers file that it sees.\n"),
+                  "their voice. A key folder keeps the first signers file that it sees,\n"
+                  "so make sure that this one is genuine.\n"),
                 digits);
-    return sl_cli_want_yes(
-        c, _("Do they match? Type yes, or anything else to cancel (typing is hidden): "),
-        _("nothing was stored"), err);
+    return sl_cli_want_yes(c,
+                           _("Do they match? Compare the codes above with the other person. Type "
+                             "yes, or anything else to cancel (typing is hidden): "),
+                           _("the signers file was not stored"), err);
 }
 
 static void show_file(struct sl_cli *c, const struct sl_voice_get *job,
@@ -84,12 +86,16 @@ static void show(struct sl_cli *c, const struct sl_voice_get *job, const struct 
     if (whole)
         show_file(c, job, got);
     if (got->before_need > 0)
-        sl_cli_print(&c->out, _("  previous trustees who have signed it: %u; %u are needed\n"),
+        sl_cli_print(&c->out,
+                     _("  trustees from before the replacement who have signed the new signers "
+                       "file: %u; %u are needed\n"),
                      got->before_signers, got->before_need);
     if (got->digits[0] != '\0')
-        sl_cli_print(&c->out, _("  fingerprint of VOICE.txt, to read aloud: %s\n"), got->digits);
+        sl_cli_print(&c->out, _("  fingerprint of the signers file VOICE.txt, to read aloud: %s\n"),
+                     got->digits);
     if (got->page)
-        sl_cli_print(&c->out, _("  fingerprint of voice.html, to read aloud: %s\n"),
+        sl_cli_print(&c->out,
+                     _("  fingerprint of the verification page voice.html, to read aloud: %s\n"),
                      got->page_digits);
     if (whole && !got->page && job->in == NULL)
         sl_cli_sentence(

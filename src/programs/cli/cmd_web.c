@@ -45,8 +45,8 @@ static sl_rc print_address(void *who, const char *address, struct sl_err *err)
     struct sl_cli_out *o = who;
 
     sl_cli_warn(o, "%s",
-                _("this address works only once; your browser keeps it in its history, and may "
-                  "store played footage on the disk"));
+                _("the address below opens the window only once; your browser keeps it in its "
+                  "history, and may store played footage on the disk"));
     sl_cli_print(o, "%s\n", address);
     return sl_cli_flush(o, err);
 }

@@ -15,17 +15,19 @@ static const char *body_said(bool has, bool shows)
 void sl_cli_print_verified(struct sl_cli_out *o, const struct sl_entry_verified *v,
                            const char *card)
 {
-    sl_cli_print(o, _("entry %s is unaltered and signed\n"), v->id);
-    sl_cli_print(o, _("  kind %s (%u), number %llu of session %s\n"), v->kind_word,
-                 (unsigned)v->kind, (unsigned long long)v->number, v->session);
+    sl_cli_print(o, _("journal entry %s is unaltered and signed\n"), v->id);
+    sl_cli_print(
+        o, _("  kind %s (%u); journal entry number %llu from the run of Safelight with id %s\n"),
+        v->kind_word, (unsigned)v->kind, (unsigned long long)v->number, v->session);
     sl_cli_print(o, _("  production %s\n"), v->production);
     sl_cli_print(o, _("  author %s\n"), v->author);
     sl_cli_print_words(o, _("  verification code:"), v->author_words);
     if (card != NULL && v->author_matches)
         sl_cli_print(o, _("    this matches the contact file '%s'\n"), sl_cli_show(card).text);
     sl_cli_print(o, _("  written %s (the author's claim)\n"), sl_cli_date(v->claimed).text);
-    sl_cli_print(o, _("  body: %s\n"), body_said(v->has_body, v->shows_body));
-    sl_cli_print(o, _("  the part that all members can read: %s\n"),
+    sl_cli_print(o, _("  the journal entry's content: %s\n"),
+                 body_said(v->has_body, v->shows_body));
+    sl_cli_print(o, _("  the journal entry's content that all members can read: %s\n"),
                  body_said(v->has_care, v->shows_care));
 }
 

@@ -50,7 +50,8 @@ static sl_rc note(void *who, const struct sl_plugged *p, struct sl_err *err)
     } else if (p->card && p->clips == 0 && l->bare_count < SL_CLI_CARDS_MAX) {
         (void)snprintf(l->bare[l->bare_count++], sizeof l->bare[0], "%s", shown.text);
     } else if (p->clips > 0 && (f->count == SL_CLI_CARDS_MAX || strlen(p->folder) > SL_PATH_MAX)) {
-        sl_cli_explain(l->out, _("card '%s' is skipped: offload it after these\n"), shown.text);
+        sl_cli_explain(l->out, _("card '%s' is skipped: offload it after the other cards\n"),
+                       shown.text);
         f->others = true;
     } else if (p->clips > 0) {
         struct sl_cli_found_card *c = &f->cards[f->count++];

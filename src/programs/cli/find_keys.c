@@ -139,8 +139,8 @@ sl_rc sl_cli_elsewhere(struct sl_cli *c, const struct sl_cli_verb *verb, struct 
     if (c->home_said || !sl_cli_can_ask(&c->out))
         return say_commands(&homes, err);
     SL_TRY(choose(&homes,
-                  _("this machine cannot read any production; number of the key folder to use "
-                    "(Ctrl-C cancels)"),
+                  _("this machine cannot read any production; type the number of the key folder to "
+                    "use (Ctrl-C cancels)"),
                   &which, err));
     (void)snprintf(c->home, sizeof c->home, "%s", homes.at[which].path);
     (void)snprintf(c->production, sizeof c->production, "%s", homes.at[which].production);

@@ -53,7 +53,8 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
     if (holds(one->folder, s->plan->home) &&
         o->os->fstatat(o->os->self, SL_OS_CWD, s->plan->home, &st) == 0) {
         (void)snprintf(s->first, sizeof s->first, "%s", one->disk);
-        sl_cli_explain(o, _("'%s' holds the original key folder\n"), folder.text);
+        sl_cli_explain(o, _("'%s' holds the original key folder, so the copy needs another disk\n"),
+                       folder.text);
     } else if (one->card)
         sl_cli_explain(o, _("'%s' is a camera card, and will not be used\n"), folder.text);
     else if (one->trouble[0] != '\0')
@@ -70,7 +71,8 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
         struct stick *at = &s->at[s->count++];
         (void)snprintf(at->folder, sizeof at->folder, "%s", one->folder);
         (void)snprintf(at->beneath, sizeof at->beneath, "%s", one->disk);
-        sl_cli_explain(o, _("%u. '%s' can hold the copy\n"), s->count, folder.text);
+        sl_cli_explain(o, _("%u. '%s' can hold the copy of the key folder\n"), s->count,
+                       folder.text);
     }
     return SL_OK;
 }
@@ -90,7 +92,9 @@ static sl_rc is_written_on_it(void *who, const char *typed, struct sl_err *err)
     (void)who;
     if (typed[0] != '\0' && sl_cli_yes_of(typed) == SL_CLI_YES_NOT)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type the label written on that disk, not yes"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("type the label written on that disk, not yes: this question asks for the disk's name"));
 }
 
 /* Parts of one disk are lost together, and a part of this machine is seized with it. */
@@ -223,10 +227,10 @@ static sl_rc offer_words(struct sl_cli *c, const struct sl_cli_plan *plan, bool 
     const struct sl_home_at was = c->at;
     char typed[SL_CLI_TYPED];
 
-    sl_cli_explain(&c->out, _("\n"
-                              "This key folder is the only key: if it is lost, the film is lost. "
-                              "You stored a recovery record, so you can write down a 24-word "
-                              "recovery phrase instead of making a copy on a second USB stick.\n"));
+    sl_cli_explain(&c->out, _("\nThis key folder is the only key: if it is lost, the film is lost. "
+                              "You stored a recovery record at the keepers, so a 24-word recovery "
+                              "phrase can restore the key folder. You can write that phrase down "
+                              "instead of making a copy on a second USB stick.\n"));
     SL_TRY(sl_cli_question(
         c, _("type yes to write down the recovery phrase, or press Enter to make the copy"), NULL,
         is_yes_or_none, NULL, typed, err));
@@ -252,12 +256,11 @@ static sl_rc leave_kit(struct sl_cli *c, const struct sl_cli_plan *plan, struct 
     job.at.home = plan->home;
     job.at.production = plan->production;
     if (!job.new_no_passphrase)
-        sl_cli_explain(
-            &c->out,
-            _("\n"
-              "Now choose a different passphrase for this machine. Every offload asks for it, and "
-              "it cannot decrypt the film. Write it down with the label: %s, to offload.\n"),
-            sl_cli_show(plan->production).text);
+        sl_cli_explain(&c->out,
+                       _("\nNow choose a different passphrase for this machine. Every offload asks "
+                         "for this passphrase, but it cannot decrypt the film. Write it down with "
+                         "the label: %s, to offload.\n"),
+                       sl_cli_show(plan->production).text);
     sl_rc rc = sl_kit_make_here(c->sl, &job, &made, err);
     if (rc == SL_OK)
         return SL_OK;
@@ -311,11 +314,13 @@ static sl_rc carry(struct sl_cli *c, struct sl_cli_plan *plan, struct sl_home_he
                         _("Take the two USB sticks to two different places. Either one can decrypt "
                           "the film.\n"));
     else
-        sl_cli_print(&c->out, _("Take '%s' to another place.\n"), sl_cli_show(plan->home).text);
+        sl_cli_print(&c->out,
+                     _("Take the key folder '%s' to another place, away from this machine.\n"),
+                     sl_cli_show(plan->home).text);
     if (written)
         sl_cli_sentence(&c->out, "%s",
-                        _("Keep the paper in a different place. With any one keeper, it can "
-                          "restore the key folder.\n"));
+                        _("Keep the paper with the recovery phrase in a different place. With any "
+                          "one keeper, it can restore the key folder.\n"));
     sl_cli_print(&c->out, "%s", _("Then plug in a card, and run: safelight offload\n"));
     return SL_OK;
 }

@@ -99,8 +99,9 @@ static sl_rc note(void *who, const struct sl_plugged *one, struct sl_err *err)
         p->count++;
         sl_cli_explain(
             o, _("%u. '%s': free %s%s\n"), p->count, folder.text, sl_amount_of(d->free_bytes).text,
-            d->used ? _("; it already has a production's folder, perhaps from a failed setup")
-                    : "");
+            d->used
+                ? _("; this disk already has a production's folder, perhaps from a failed setup")
+                : "");
         if (one->warning[0] != '\0')
             sl_cli_explain(o, _("  warning: %s\n"), one->warning);
     }
@@ -223,11 +224,10 @@ static sl_rc ask_trustees(struct planning *p, struct sl_err *err)
     plan->job.trustee_count = count;
     if (count == 0)
         return SL_OK;
-    sl_cli_explain(
-        &p->cli->out,
-        _("\n"
-          "Choose how many trustees are needed to unlock the film. With a low number, a few "
-          "arrests can unlock it. With a high number, a few arrests can block it for ever.\n"));
+    sl_cli_explain(&p->cli->out,
+                   _("\nChoose how many trustees are needed to unlock the film. With a low number, "
+                     "someone who arrests a few trustees can unlock it. With a high number, a few "
+                     "arrests can block it for ever.\n"));
     return ask_number(p, _("trustees needed to unlock the film"), count / 2 + 1,
                       (struct span){ 2, count - 1 }, &plan->job.quorum, err);
 }
@@ -269,9 +269,10 @@ static sl_rc ask_second(struct planning *p, struct sl_err *err)
     if (p->stick == 0 || p->count < 4)
         return SL_OK;
     do
-        SL_TRY(ask_number(p,
-                          _("number of another disk for its copy (0: one that you plug in later)"),
-                          smallest(p), (struct span){ 0, p->count }, &p->second, err));
+        SL_TRY(ask_number(
+            p,
+            _("number of another disk for the key folder's copy (0: one that you plug in later)"),
+            smallest(p), (struct span){ 0, p->count }, &p->second, err));
     while (p->second == p->stick);
     return SL_OK;
 }
@@ -336,7 +337,9 @@ static sl_rc is_device(void *who, const char *typed, struct sl_err *err)
 
     SL_TRY(sl_alias_check(sl_view_of(typed), _("disk"), err));
     if (sl_cli_yes_of(typed) != SL_CLI_YES_NOT)
-        return sl_fail(err, SL_E_USAGE, _("type the label written on that disk, not yes"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("type the label written on that disk, not yes: this question asks for the "
+                         "disk's name"));
     for (unsigned i = 0; i < p->keeper_count; i++)
         if (strcmp(keeper(p, i)->device, typed) == 0)
             return sl_fail(err, SL_E_USAGE, _("'%s' is already the label of another disk"), typed);
@@ -394,12 +397,15 @@ static sl_rc are_names(void *who, const char *typed, struct sl_err *err)
         SL_TRY(sl_alias_check(sl_view_of(name), _("keeper"), err));
         while (next_name(&behind, other))
             if (strcmp(name, other) == 0)
-                return sl_fail(err, SL_E_USAGE, _("two keepers are called '%s'"), name);
+                return sl_fail(err, SL_E_USAGE,
+                               _("two keepers are called '%s': give each keeper its own name"),
+                               name);
         count++;
     }
     if (count == p->keeper_count)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE, _("type %u names, separated by spaces"), p->keeper_count);
+    return sl_fail(err, SL_E_USAGE, _("type %u names, one for each disk, separated by spaces"),
+                   p->keeper_count);
 }
 
 static sl_rc ask_names(struct planning *p, struct sl_err *err)
@@ -427,8 +433,9 @@ static sl_rc ask_lost(struct planning *p, struct sl_err *err)
         _("\n"
           "The more disks you can afford to lose, the more space the film takes in total:\n"));
     for (unsigned i = 1; i < all; i++)
-        sl_cli_explain(&p->cli->out, _("  %u lost: %u.%u times its size\n"), i, all / (all - i),
-                       all * 10 / (all - i) % 10);
+        sl_cli_explain(&p->cli->out,
+                       _("  to survive the loss of %u of the disks: %u.%u times the film's size\n"),
+                       i, all / (all - i), all * 10 / (all - i) % 10);
     SL_TRY(ask_number(p, _("how many disks may be lost"), all > 2 ? (all - 1) / 2 : 1,
                       (struct span){ 1, all - 1 }, &lost, err));
     p->plan->job.need = all - lost;

@@ -23,11 +23,15 @@ void sl_cli_keeper_warn(struct sl_cli_out *o, const struct sl_keeper_report *k)
     if (k->away)
         sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, turn, first);
     if (k->lied_shards + k->lied_slips > 0)
-        sl_cli_warn(o, _("keeper '%s' lied: it returned altered data for %s%s%s"), name.text,
-                    sl_shards_of(k->lied_shards, k->lied_slips).text, turn, first);
+        sl_cli_warn(o,
+                    _("keeper '%s' lied: it returned altered data for %s%s%s\n"
+                      "  to rebuild the data, run: safelight repair"),
+                    name.text, sl_shards_of(k->lied_shards, k->lied_slips).text, turn, first);
     if (k->lacks_shards + k->lacks_slips > 0)
-        sl_cli_warn(o, _("keeper '%s' is missing %s%s%s"), name.text,
-                    sl_shards_of(k->lacks_shards, k->lacks_slips).text,
+        sl_cli_warn(o,
+                    _("keeper '%s' is missing %s%s%s\n"
+                      "  to rebuild the data, run: safelight repair"),
+                    name.text, sl_shards_of(k->lacks_shards, k->lacks_slips).text,
                     k->lied_shards + k->lied_slips > 0 ? "" : turn,
                     k->lied_shards + k->lied_slips > 0 ? "" : first);
 }

@@ -32,27 +32,32 @@ static void pen_counted(struct sl_json_pen *pen, const struct sl_joint_counted *
 
 static void print_counted(struct sl_cli_out *o, const struct sl_joint_counted *got)
 {
+    sl_cli_print(
+        o,
+        got->sealed >= got->promised
+            ? N_("%u name; that is enough for the trustees to unlock the joint letter's names\n",
+                 "%u names; that is enough for the trustees to unlock the joint letter's names\n",
+                 got->sealed)
+            : N_("%u name; too few have signed, so the joint letter's names stay encrypted\n",
+                 "%u names; too few have signed, so the joint letter's names stay encrypted\n",
+                 got->sealed),
+        got->sealed);
     sl_cli_print(o,
-                 got->sealed >= got->promised
-                     ? N_("%u name; the letter may be unlocked\n",
-                          "%u names; the letter may be unlocked\n", got->sealed)
-                     : N_("%u name; the letter stays locked\n",
-                          "%u names; the letter stays locked\n", got->sealed),
-                 got->sealed);
-    sl_cli_print(o, _("  promised: %u; duplicates (counted once): %u; damaged: %u\n"),
+                 _("  signers needed before the joint letter's names may be decrypted: %u; "
+                   "duplicates (counted once): %u; damaged: %u\n"),
                  got->promised, got->copies, got->damaged);
     if (got->voice_digits[0] != '\0')
         sl_cli_sentence(
             o, _("  the letter is verified by the signers file with this fingerprint: %s\n"),
             got->voice_digits);
     else
-        sl_cli_sentence(
-            o, "%s",
-            _("  the letter's signatures were not checked: there is no VOICE.txt next to it\n"));
+        sl_cli_sentence(o, "%s",
+                        _("  the letter's signatures were not checked: there is no signers file "
+                          "(VOICE.txt) next to it\n"));
     if (got->sealed >= got->promised)
-        sl_cli_sentence(
-            o, "%s",
-            _("  whether the names are genuine can be checked only after they are decrypted\n"));
+        sl_cli_sentence(o, "%s",
+                        _("  whether the names on the letter are genuine can be checked only after "
+                          "they are decrypted\n"));
 }
 
 static sl_rc count(struct sl_cli *c, const struct sl_cli_names *w, struct sl_err *err)
@@ -74,8 +79,9 @@ static sl_rc count(struct sl_cli *c, const struct sl_cli_names *w, struct sl_err
 
 static const char *how_to_ask(void)
 {
-    return _("Ask each person to confirm, and make sure that it is really that person:\n"
-             "anyone can send a known name with their own phone number. You might say:\n");
+    return _(
+        "Ask each person who signed the letter to confirm, and make sure that it is really\n"
+        "that person: anyone can send a known name with their own phone number. You might say:\n");
 }
 
 static const char *question(void)
@@ -132,7 +138,9 @@ static sl_rc read_answer(void *who, const char *typed, struct sl_err *err)
             *answer = (enum sl_joint_answer)i;
             return SL_OK;
         }
-    return sl_fail(err, SL_E_USAGE, _("type keep, strike or later"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("type keep (the name stays on the letter), strike (remove the name), or later"));
 }
 
 static sl_rc ask(void *who, const struct sl_joint_line *line, enum sl_joint_answer *ret,
@@ -153,9 +161,9 @@ static sl_rc ask(void *who, const struct sl_joint_line *line, enum sl_joint_answ
                     line->like->name, line->like->reach);
     SL_TRY(sl_cli_question(
         s->cli,
-        line->twice ? _("both names are kept: type strike (remove this one), another (they are two "
-                        "people), or later")
-                    : _("type keep (they confirmed), strike (remove the name), or later"),
+        line->twice ? _("two similar names are on the joint letter: type strike (remove this one), "
+                        "another (they are two people), or later")
+                    : _("type keep (this signer confirmed), strike (remove the name), or later"),
         ANSWERS[SL_JOINT_WAITS], read_answer, &answer, typed, err));
     if (answer != SL_JOINT_WAITS)
         *ret = answer;
@@ -169,18 +177,21 @@ static void show_named(struct showing *s, const struct sl_cli_names *w,
 {
     struct sl_cli_out *o = &s->cli->out;
 
-    sl_cli_print(o, _("kept %u, kept twice %u, struck %u, still to be asked %u; promised %u\n"),
+    sl_cli_print(o,
+                 _("names on the joint letter: kept %u, possible duplicates %u, removed %u, still "
+                   "to be asked %u; promised minimum %u\n"),
                  got->kept, got->twice, got->struck, got->waiting, got->counted.promised);
     if (got->repeated + got->strange > 0)
-        sl_cli_sentence(o,
-                        _("  left out: exact duplicates %u, unreadable or for another letter %u\n"),
-                        got->repeated, got->strange);
+        sl_cli_sentence(
+            o, _("  names left out: exact duplicates %u, unreadable or for another letter %u\n"),
+            got->repeated, got->strange);
     if (w->list && got->waiting > 0 &&
         got->kept + got->twice + got->waiting >= got->counted.promised)
         sl_cli_sentence(o, "%s  %s\n", how_to_ask(), question());
     if (got->written)
-        sl_cli_sentence(o, _("'%s' has %u names. Have it signed: safelight say %s\n"),
-                        sl_cli_show(w->job.out).text, got->kept, sl_typed(w->job.out).text);
+        sl_cli_sentence(
+            o, _("the list '%s' has %u names. Ask the trustees to sign it: safelight say %s\n"),
+            sl_cli_show(w->job.out).text, got->kept, sl_typed(w->job.out).text);
     sl_json_u64(s->pen, "strange", got->strange);
     sl_json_u64(s->pen, "repeated", got->repeated);
     sl_json_u64(s->pen, "waiting", got->waiting);
@@ -201,9 +212,9 @@ sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_names *w, struct sl_er
     if (!said && !w->list && job->out == NULL)
         return count(c, w, err);
     if (w->voice != NULL)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("--voice is only for counting: once decrypted, the names identify their own letter"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--voice FILE is only for counting a joint letter's names: omit it to "
+                         "list, keep or remove names"));
     SL_TRY(sl_cli_take_stdout(&c->out, job->out, err));
     struct showing s = { .cli = c, .pen = sl_cli_pen_what(&c->out, "letter", "names") };
     job->at = c->at;

@@ -75,10 +75,10 @@ static void print(struct sl_cli_out *o, const struct sl_person_line *l)
         sl_cli_print(o, _("  last active %s\n"), sl_cli_date(l->wrote).text);
     if (l->rolls > 0)
         sl_cli_print(o, _("  rolls: %llu\n"), (unsigned long long)l->rolls);
-    print_lockers(o, l, true, _("  granted:"));
-    print_lockers(o, l, false, _("  requested:"));
+    print_lockers(o, l, true, _("  granted lockers:"));
+    print_lockers(o, l, false, _("  requested lockers:"));
     for (unsigned i = 0; i < l->offloaded_count; i++)
-        sl_cli_print(o, "%s %s%s", i == 0 ? _("  offloaded to:") : "",
+        sl_cli_print(o, "%s %s%s", i == 0 ? _("  offloaded to lockers:") : "",
                      sl_cli_show(l->offloaded[i]).text, i + 1 == l->offloaded_count ? "\n" : "");
     print_keepers(o, l, KNOWS_IT, _("  writes to the keepers:"));
     print_keepers(o, l, KNOWS_ITS_OLD_PLACE,

@@ -198,6 +198,8 @@ void sl_cli_pen_close(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err)
     sl_json_word(&o->pen, "code", sl_cli_code_word(rc));
     if (rc != SL_OK && err->text[0] != '\0')
         sl_cli_pen_say(&o->pen, "error", err->text);
+    if (rc != SL_OK && err->kind[0] != '\0')
+        sl_json_word(&o->pen, "error_kind", err->kind);
     sl_json_end(&o->pen);
     if (sl_json_finish(&o->pen) != SL_OK && o->broken.rc == SL_OK)
         o->broken = o->pen_err;

@@ -46,7 +46,7 @@ static void show_card(struct sl_cli *c, const struct people *p, const char *file
 
     sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, shown.text);
     sl_cli_print_words(&c->out, _("verification code:"), card->words);
-    sl_cli_print(&c->out, _("  recipient: %s\n"), card->recipient);
+    sl_cli_print(&c->out, _("  public encryption key (age recipient): %s\n"), card->recipient);
     sl_cli_pen_name(p->pen, "name", "name64", card->name);
     sl_cli_pen_words(p->pen, "words", card->words);
     sl_json_word(p->pen, "recipient", card->recipient);
@@ -115,10 +115,11 @@ static void show_acknowledgement(struct sl_cli *c, const struct people *p, bool 
     if (!p->trustee)
         return;
     if (p->out == NULL)
-        sl_cli_sentence(
-            &c->out, "%s",
-            arrived ? _("The acknowledgement is recorded in the journal.\n")
-                    : _("The acknowledgement has not been delivered yet: keep the invitation.\n"));
+        sl_cli_sentence(&c->out, "%s",
+                        arrived ? _("You accepted the invitation, and your acknowledgement is "
+                                    "recorded in the journal.\n")
+                                : _("Your acknowledgement (proof that you accepted) has not been "
+                                    "delivered yet: keep the invitation.\n"));
     else
         sl_cli_sentence(
             &c->out,
@@ -153,9 +154,10 @@ static sl_rc confirm(void *who, const struct sl_accepted *a, struct sl_err *err)
                 "Their machine should show the same codes. Nothing is stored, and no keeper is\n"
                 "contacted, until you confirm that they match.\n"),
         a->words, numbers, a->maker_words, maker_numbers);
-    return sl_cli_want_yes(
-        c, _("Do they match? Type yes, or anything else to cancel (typing is hidden): "),
-        _("nothing was accepted"), err);
+    return sl_cli_want_yes(c,
+                           _("Do they match? Compare the codes above with the other person. Type "
+                             "yes, or anything else to cancel (typing is hidden): "),
+                           _("nothing was accepted"), err);
 }
 
 /* A share that old trustees dealt, or the rest of it: there is no invitation to speak of. */
@@ -200,14 +202,16 @@ static sl_rc run_accept(struct sl_cli *c, const struct people *p, struct sl_err 
         &c->out,
         _("Meet the administrator, or call and make sure that you recognise their voice."));
     if (arrived && !got.ordered && (got.number > 0 || got.granted > 0))
-        sl_cli_sentence(&c->out, "%s",
-                        got.number > 0 ? _("Then delete every copy of the invitation, including "
-                                           "those in email. Anyone who\n"
-                                           "gets it and your key has your share.\n")
-                                       : _("Then delete every copy of the invitation, including "
-                                           "those in email. Anyone who\n"
-                                           "gets it and your key can unlock the granted lockers, "
-                                           "even after you lock them.\n"));
+        sl_cli_sentence(
+            &c->out, "%s",
+            got.number > 0
+                ? _("Then delete every copy of the invitation, including those in email. Anyone "
+                    "who\n"
+                    "gets both the invitation and your private key has your trustee's share.\n")
+                : _("Then delete every copy of the invitation, including "
+                    "those in email. Anyone who\n"
+                    "gets it and your key can unlock the granted lockers, "
+                    "even after you lock them.\n"));
     sl_cli_pen_words(p->pen, "words", got.words);
     sl_cli_pen_words(p->pen, "maker_words", got.maker_words);
     sl_json_bool(p->pen, "again", got.again);
@@ -269,27 +273,29 @@ static sl_rc run_list(struct sl_cli *c, const struct people *p, struct sl_err *e
 
 static void show_revoked(struct sl_cli *c, const char *name, const struct sl_member_revoked *r)
 {
+    char command[SL_CLI_COMMAND_BYTES];
+
     sl_cli_sentence(
         &c->out,
         _("'%s' is revoked: anything that their key writes from now on is listed, but marked as "
           "untrusted\n"
-          "  their earlier data remains trusted (sessions: %llu, parts of rolls: %llu)\n"),
+          "  their earlier data remains trusted (runs of Safelight: %llu, parts of rolls: %llu)\n"),
         sl_cli_show(name).text, (unsigned long long)r->sessions, (unsigned long long)r->parts);
     sl_cli_sentence(
         &c->out, "%s",
-        _("Revoking removes no access. They can still read the same lockers, including all\n"
-          "future cards, until the kits encrypt to a new locker.\n"));
+        _("Revoking removes no access. The revoked person can still read the same lockers,\n"
+          "including all future cards, until the kits encrypt to a new locker.\n"));
     if (r->locker_count > 0)
-        sl_cli_print(&c->out, "%s", _("Lockers granted to them, or requested by them:\n"));
+        sl_cli_print(&c->out, "%s",
+                     _("Lockers that the revoked person was granted or has requested:\n"));
     for (unsigned i = 0; i < r->locker_count; i++)
         sl_cli_print(&c->out, "  %s\n", sl_cli_show(r->lockers[i]).text);
+    sl_cli_command(c, "seized ", sl_typed(name).text, command);
+    sl_cli_print(&c->out, _("To protect future cards, replace their lockers:\n  %s\n"), command);
     sl_cli_sentence(
         &c->out, "%s",
-        _("Lockers are set up when a production is created. What to do next:\n"
-          "  safelight init ...        create a new production for future cards\n"
-          "  safelight kit ...         in the new one: make kits for the crews\n"
-          "  safelight kit revoke KIT  in this one: revoke each kit once it is replaced\n"
-          "They also know the keepers' credentials: change those at each keeper.\n"));
+        _("The revoked person also knows the keepers' credentials: change those at each\n"
+          "keeper.\n"));
 }
 
 static sl_rc run_revoke(struct sl_cli *c, const struct people *p, struct sl_err *err)

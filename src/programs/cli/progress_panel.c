@@ -126,7 +126,8 @@ static void put_keepers(struct panel *d, const struct sl_progress *p, unsigned r
     if (shown == p->keeper_count)
         return;
     unsigned more = p->keeper_count - shown; /* two at least: one would have had this line */
-    (void)sl_cli_line_add(&l, _("  and %u keepers that are further ahead"), more);
+    (void)sl_cli_line_add(&l, _("  and %u more keepers, which have received more of the data"),
+                          more);
     put_line(d, &l);
 }
 

@@ -21,8 +21,8 @@ static sl_rc each(void *who, const struct sl_record_added *one, struct sl_err *e
     struct adding *a = who;
 
     sl_cli_print(a->out,
-                 one->waits ? _("%.12s is encrypted, and waiting here to be sent\n")
-                            : _("%.12s was submitted\n"),
+                 one->waits ? _("testimony %.12s is encrypted, and waiting here to be sent\n")
+                            : _("testimony %.12s was submitted\n"),
                  one->id);
     sl_json_object(a->pen, NULL);
     sl_json_word(a->pen, "id", one->id);
@@ -67,12 +67,14 @@ static void tell_left(struct sl_cli *c, const struct sl_record_add *job, bool ty
 /* Before, not after: a statement is a confession, too, in the wrong hands. */
 static sl_rc warn_of_statement(struct sl_cli *c, const char *reader, struct sl_err *err)
 {
-    sl_cli_explain(&c->out,
-                   _("Anyone who forces access to this statement has your own admission that you "
-                     "knew about the film. The safest statement is one that is never written.\n"));
+    sl_cli_explain(
+        &c->out,
+        _("Anyone who gets this statement by force can use it as your own admission that you knew "
+          "about the film. The safest statement is one that is never written.\n"));
     if (strcmp(reader, "trustees") != 0 || !sl_cli_can_ask(&c->out))
         return SL_OK;
-    return sl_cli_last_yes(c, _("if you are silenced, may the trustees show it? Type yes"), err);
+    return sl_cli_last_yes(
+        c, _("if you are silenced, may the trustees show your statement? Type yes"), err);
 }
 
 /* The first is this person's alone. */

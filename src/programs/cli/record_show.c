@@ -61,17 +61,20 @@ static const char *may_says(const struct sl_record_line *line)
     const char *may = line->as.may;
 
     if (line->twice)
-        return _("nobody may see it: another testimony has the same ID");
+        return _("nobody may see this testimony: another testimony has the same ID");
     if (!line->believed)
-        return _("nobody may see it: its author's key was revoked, or is not allowed to write");
+        return _("nobody may see this testimony: its author's key was revoked, or is not allowed "
+                 "to write");
     if (strcmp(may, "fund,files") == 0)
-        return _("a fund may see the summary, and copies of its files");
+        return _("a funder may see the summary, and copies of this testimony's files");
     if (strcmp(may, "court,fund,files") == 0)
-        return _("a court may see it, and a fund the summary and copies of its files");
-    return strcmp(may, "court") == 0        ? _("a court may see it")
-           : strcmp(may, "fund") == 0       ? _("a fund may see the summary")
-           : strcmp(may, "court,fund") == 0 ? _("a court may see it, and a fund the summary")
-                                            : _("nobody may see it yet");
+        return _(
+            "a court may see this testimony; a funder may see the summary and copies of its files");
+    return strcmp(may, "court") == 0  ? _("a court may see this testimony")
+           : strcmp(may, "fund") == 0 ? _("a funder may see the summary of this testimony")
+           : strcmp(may, "court,fund") == 0
+               ? _("a court may see this testimony; a funder may see the summary")
+               : _("nobody may see this testimony yet");
 }
 
 static void print_days(struct sl_cli_out *o, const struct sl_record_sorted *as)
@@ -84,7 +87,8 @@ static void print_days(struct sl_cli_out *o, const struct sl_record_sorted *as)
     if (as->until[0] == '\0')
         sl_cli_print(o, _("  when     %s (%s)\n"), as->date, solar);
     else
-        sl_cli_print(o, _("  when     %s to %s (from %s)\n"), as->date, as->until, solar);
+        sl_cli_print(o, _("  when     %s to %s (Solar Hijri start date: %s)\n"), as->date,
+                     as->until, solar);
 }
 
 static void print_sorted(struct sl_cli_out *o, const struct sl_record_line *line)
@@ -124,12 +128,15 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
                          ? _(": its locker is locked here, or the file did not arrive")
                          : _(": the file did not arrive"));
     if (line->dated_unchecked > 0)
-        sl_cli_print(
-            o, _("  stamped  %s, timestamp not verified: a root certificate is not trusted here\n"),
-            day_of(line->dated_unchecked).text);
+        sl_cli_print(o,
+                     _("  stamped  %s, timestamp not verified: this machine does not trust a "
+                       "timestamp authority's root certificate\n"),
+                     day_of(line->dated_unchecked).text);
     if (line->dated > 0)
-        sl_cli_print(o, _("  stamped  it existed by %s, according to two timestamp authorities\n"),
-                     day_of(line->dated).text);
+        sl_cli_print(
+            o,
+            _("  stamped  this testimony existed by %s, according to two timestamp authorities\n"),
+            day_of(line->dated).text);
     print_sorted(o, line);
     if (whole && line->text[0] != '\0')
         sl_cli_print(o, "\n%s\n", line->text);

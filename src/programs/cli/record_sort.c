@@ -149,10 +149,11 @@ static sl_rc ask_days(struct sorting *s, struct sl_record_sorted *as, struct sl_
     char from[SL_CLI_TYPED], to[SL_CLI_TYPED];
 
     SL_TRY(ask_day(s,
-                   _("when did it happen, or begin (2026-05-14, 1405-02-24, 2026-05; ? if nobody "
-                     "knows)"),
+                   _("when did the incident happen, or begin (2026-05-14, 1405-02-24, 2026-05; ? "
+                     "if nobody knows)"),
                    as->date, from, err));
-    SL_TRY(ask_day(s, _("until when, if it took more than a day"), as->until, to, err));
+    SL_TRY(
+        ask_day(s, _("when did the incident end, if it took more than a day"), as->until, to, err));
     return take_days(s, from, to, as, err);
 }
 
@@ -167,7 +168,8 @@ static sl_rc ask_act(struct sorting *s, struct sl_record_sorted *as, struct sl_e
         if (strcmp(act.word, as->act) == 0)
             (void)snprintf(known, sizeof known, "%u", count + 1);
     }
-    SL_TRY(ask(s, _("what was done (a number)"), known, is_choice, &count, typed, err));
+    SL_TRY(ask(s, _("what was done in the incident (a number from the list)"), known, is_choice,
+               &count, typed, err));
     if (sl_cli_numbers(typed, 1, count, &number, 1) == 1 && sl_record_act_at(number - 1, &act))
         (void)snprintf(s->act, sizeof s->act, "%s", act.word);
     as->act = s->act;
@@ -196,19 +198,21 @@ static sl_rc ask_author(struct sorting *s, struct sl_record_sorted *as, struct s
     static const char *const may[] = { "", "court", "fund", "court,fund" };
 
     SL_TRY(ask_word(s,
-                    _("whom have you spoken with about it: 0 nobody yet, 1 the witness, 2 a "
-                      "colleague of the witness, 3 it is public knowledge"),
+                    _("whom have you spoken with about the incident: 0 nobody yet, 1 the witness, "
+                      "2 a colleague of the witness, 3 it is public knowledge"),
                     heard, 4, &as->heard, err));
     if (strcmp(as->heard, "unheard") == 0) {
         as->may = "";
-        sl_cli_explain(&s->cli->out,
-                       _("Nobody may see it until the witness has been asked for consent.\n"));
+        sl_cli_explain(
+            &s->cli->out,
+            _("Nobody may see this testimony until the witness has been asked for consent.\n"));
         return SL_OK;
     }
-    return ask_word(s,
-                    _("who may see it, according to the witness: 0 nobody, 1 a lawyer or a court, "
-                      "2 a fund, a festival or the press (only the summary), 3 all of these"),
-                    may, 4, &as->may, err);
+    return ask_word(
+        s,
+        _("who may see this testimony, according to the witness: 0 nobody, 1 a lawyer or a court, "
+          "2 a funder, a festival or the press (only the summary), 3 all of these"),
+        may, 4, &as->may, err);
 }
 
 /* `before`: what was allowed until now. */
@@ -219,10 +223,10 @@ static sl_rc ask_files(struct sorting *s, const char *before, struct sl_record_s
                                 strcmp(as->may, "fund") == 0 ? "fund,files" : "court,fund,files" };
 
     as->may = may[strstr(before, "files") != NULL];
-    return ask_word(
-        s,
-        _("may a fund also have copies of its files? Faces and voices remain in them: 0 no, 1 yes"),
-        may, 2, &as->may, err);
+    return ask_word(s,
+                    _("may a funder also have copies of this testimony's files? Faces and voices "
+                      "remain in them: 0 no, 1 yes"),
+                    may, 2, &as->may, err);
 }
 
 static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
@@ -296,7 +300,7 @@ sl_rc sl_cli_record_sort(struct sl_cli *c, const struct sl_cli_record *w, const 
         rc = sl_record_sort_as(c->sl, &job, err);
     free(s.text);
     if (rc == SL_OK)
-        sl_cli_print(&c->out, _("%s has been reviewed\n"), id);
+        sl_cli_print(&c->out, _("testimony %s has been reviewed\n"), id);
     sl_json_word(sl_cli_pen(&c->out, "record"), "id", id);
     return rc;
 }

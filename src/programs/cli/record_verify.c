@@ -15,12 +15,15 @@ static void print_timestamp(struct sl_cli_out *o, const struct sl_record_timesta
                                       "Jul", "Aug", "Sep", "Oct", "Nov", "Dec" };
     struct sl_utc at;
 
-    if (sl_utc_of(by->time, &at))
+    if (sl_utc_of(by->time, &at)) /* check.sh prints the same line */
         sl_cli_print(o, _("  exists since %s %2u %02u:%02u:%02u %u GMT, says %s\n"),
                      MONTHS[at.month - 1], at.day, at.hour, at.minute, at.second, at.year,
                      by->signer);
     else
-        sl_cli_print(o, _("  exists since a time that is out of range, says %s\n"), by->signer);
+        sl_cli_print(o,
+                     _("  the time in this file's timestamp is out of range; the timestamp is "
+                       "signed by %s\n"),
+                     by->signer);
 }
 
 static void print_finding(struct sl_cli_out *o, const struct sl_record_finding *f)

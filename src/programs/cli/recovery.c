@@ -64,8 +64,10 @@ void sl_cli_come_back_film(struct sl_cli *c, struct sl_json_pen *pen, const stru
                      trustees.text);
     else
         sl_cli_print(&c->out, "%s", _("This is your production; it has no trustees.\n"));
-    sl_cli_print(&c->out, _("  original keepers that answered: %u of %u\n"), a->answered,
-                 a->keepers);
+    sl_cli_print(
+        &c->out,
+        _("  keepers that answered, of those that the production was created with: %u of %u\n"),
+        a->answered, a->keepers);
     if (a->trustee && a->number == 0 && !a->ordered && a->replaced)
         sl_cli_print(&c->out, "%s",
                      _("You were a trustee, but the trustees were replaced, so your share is no "
@@ -120,8 +122,8 @@ static void show_card(struct sl_cli *c, const struct sl_back *job, struct sl_jso
     sl_cli_print_words(&c->out, _("verification code:"), card->words);
     sl_cli_print(
         &c->out, "%s",
-        _("Send it to any member of the production, and call them. They will reply with an\n"
-          "invitation (safelight invite).\n"));
+        _("Send this contact file to any member of the production, and call them. They will\n"
+          "reply with an invitation (safelight invite).\n"));
     sl_cli_pen_name(pen, "name", "name64", card->name);
     sl_cli_pen_words(pen, "words", card->words);
     sl_json_word(pen, "recipient", card->recipient);

@@ -57,9 +57,9 @@ sl_rc sl_cli_show_key_words(struct sl_cli *c, struct sl_json_pen *pen, struct sl
     explicit_bzero(&words, sizeof words);
     SL_TRY(rc);
     sl_cli_sentence(&c->out, "%s",
-                    _("Write them down by hand, or memorise four a day. Do not photograph, print "
-                      "or email them. You can write the number after each word instead: numbers "
-                      "reveal less to someone who finds the paper.\n"));
+                    _("Write the 24 words down by hand, or memorise four a day. Do not photograph, "
+                      "print or email them. Instead of each word, you can write the number shown "
+                      "next to it: numbers reveal less to someone who finds the paper.\n"));
     return SL_OK;
 }
 

@@ -163,8 +163,9 @@ static sl_rc make_or_collect(struct sl_cli *c, struct sl_release_make *job,
     if (full.film == NULL)
         SL_TRY(sl_cli_ask_text(c, _("title of the film, as it is shown"), VALUE_MOST, film, err));
     if (full.cut == NULL)
-        SL_TRY(sl_cli_ask_text(c, _("which cut it is, such as: festival, 168 min"), VALUE_MOST, cut,
-                               err));
+        SL_TRY(sl_cli_ask_text(
+            c, _("which cut (version) of the film this is, such as: festival, 168 min"), VALUE_MOST,
+            cut, err));
     full.film = full.film != NULL ? full.film : film;
     full.cut = full.cut != NULL ? full.cut : cut;
     return sl_make_release(c->sl, &full, ret, err);
@@ -189,13 +190,17 @@ static void show_objection(struct sl_cli *c, const struct sl_release_against *jo
                            const struct sl_said_letter *got)
 {
     if (job->dry_run)
-        sl_cli_print(&c->out, "%s", _("you can object; nothing was written\n"));
+        sl_cli_print(&c->out, "%s",
+                     _("you can object to the film's withdrawal; nothing was written\n"));
     else
         sl_cli_print(&c->out,
-                     got->known ? _("you have already objected: '%s'\n")
-                                : _("you object to every withdrawal of this film: '%s'\n"),
+                     got->known ? _("you have already objected to the film's withdrawal; your "
+                                    "objection is in '%s'\n")
+                                : _("you object to every withdrawal of this film; your signed "
+                                    "objection is in '%s'\n"),
                      sl_cli_show(got->signature).text);
-    sl_cli_print(&c->out, _("  send it, with '%s', to everyone who has the film\n"),
+    sl_cli_print(&c->out,
+                 _("  send this signed objection, with '%s', to everyone who has the film\n"),
                  sl_cli_show(got->text).text);
 }
 

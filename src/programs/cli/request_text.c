@@ -45,7 +45,7 @@ static void add_day(struct sl_cli_request_text *t, int64_t written)
 
     if (written != 0 && gmtime_r(&seconds, &tm) != NULL &&
         strftime(day, sizeof day, "%Y-%m-%d", &tm) > 0)
-        add(t, _("    written on %s, as its author claims\n"), day);
+        add(t, _("    statement written on %s, as its author claims\n"), day);
 }
 
 static void add_author(struct sl_cli_request_text *t, const struct sl_request_subject *s)
@@ -72,7 +72,9 @@ static void add_author(struct sl_cli_request_text *t, const struct sl_request_su
             s->author_words, numbers);
     }
     if (s->disputed)
-        add(t, "%s", _("    SEVERAL KEYS CLAIM THIS STATEMENT, OR ITS AUTHOR WAS RENAMED\n"));
+        add(t, "%s",
+            _("    SEVERAL KEYS CLAIM THIS STATEMENT, OR ITS AUTHOR WAS RENAMED:\n"
+              "    THE AUTHOR'S NAME MAY BE FALSE\n"));
     if (s->namesakes > 0)
         add(t, _("    ANOTHER KEY HAS THE SAME NAME AS THE AUTHOR: THE AUTHOR WAS ADDED ON %s\n"),
             sl_cli_date(s->named).text);
@@ -80,8 +82,9 @@ static void add_author(struct sl_cli_request_text *t, const struct sl_request_su
         add(t, "%s", _("    THE AUTHOR'S KEY IS REVOKED: SOMEBODY ELSE MAY HAVE USED IT\n"));
     if (s->from_request)
         add(t, "%s",
-            _("    without its journal entry, this key folder cannot check whether the author\n"
-              "    is a member, has the same name as someone else, or was revoked\n"));
+            _("    without the statement's journal entry, this key folder\n"
+              "    cannot check whether the author is a member, has the same name as someone\n"
+              "    else, or was revoked\n"));
 }
 
 static void add_times(struct sl_cli_request_text *t, const struct sl_request_line *line)
@@ -95,7 +98,7 @@ static void add_times(struct sl_cli_request_text *t, const struct sl_request_lin
     else
         add(t, _("; expires %s\n"), sl_cli_date(line->expires).text);
     if (line->expired)
-        add(t, "%s", _("  it has expired, by this machine's clock\n"));
+        add(t, "%s", _("  this request has expired, by this machine's clock\n"));
 }
 
 void sl_cli_request_text(const struct sl_request_line *line,
@@ -123,8 +126,12 @@ void sl_cli_request_text(const struct sl_request_line *line,
         add_author(ret, subject);
     if (subject->later)
         add(ret, "%s", _("  this locker was added after the production was set up\n"));
+    if (subject->later && subject->revoked)
+        add(ret, "%s",
+            _("  this locker is untrusted: its creator was replaced as administrator, and the new "
+              "administrator cancelled it\n"));
     if (line->sent > SL_ASKED_NEWEST)
-        add(ret, _("  they have made %u requests; to see all: safelight requests --all\n"),
+        add(ret, _("  this requester has made %u requests; to see all: safelight requests --all\n"),
             line->sent);
     add_reason(ret, line->reason, subject->statement);
     add_times(ret, line);
@@ -136,9 +143,9 @@ void sl_cli_request_text(const struct sl_request_line *line,
           "    in numbers: %s\n"),
         line->words, numbers);
     add(ret,
-        _("  all approvals for the same locker and epoch (key version) add up, no matter\n"
-          "  who asked or when: once %u of %u trustees have approved any such request,\n"
-          "  epoch %u of this locker is unlocked\n"),
+        _("  all approvals for the same version of a locker's key add up, no matter who\n"
+          "  asked or when: once %u of %u trustees have approved any such request,\n"
+          "  version %u of this locker's key is unlocked\n"),
         line->need, line->trustees, (unsigned)line->epoch);
     if (line->others > 0)
         add(ret,
@@ -146,11 +153,11 @@ void sl_cli_request_text(const struct sl_request_line *line,
                "  there are %u other requests for this locker\n", line->others),
             line->others);
     if (line->said_yes)
-        add(ret, "%s", _("  you have approved this one\n"));
+        add(ret, "%s", _("  you have approved this request\n"));
     if (line->said_no)
-        add(ret, "%s", _("  you have refused this one\n"));
+        add(ret, "%s", _("  you have refused this request\n"));
     if (line->answered && !line->said_yes && !line->said_no)
-        add(ret, "%s", _("  you have answered this one, from another machine\n"));
+        add(ret, "%s", _("  you have answered this request, from another machine\n"));
 }
 
 static void statement_json(struct sl_json_pen *p, const struct sl_request_subject *s)
@@ -179,6 +186,8 @@ void sl_cli_request_json(struct sl_json_pen *p, const struct sl_request_line *li
     if (subject->statement)
         statement_json(p, subject);
     sl_json_bool(p, "later", subject->later);
+    if (subject->later)
+        sl_json_bool(p, "locker_trusted", !subject->revoked);
     sl_json_bool(p, "from_request", subject->from_request);
     sl_json_u64(p, "epoch", line->epoch);
     sl_cli_pen_name(p, "reason", "reason64", line->reason);

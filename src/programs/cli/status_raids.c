@@ -39,7 +39,8 @@ static void print_raid(struct sl_cli_out *o, const struct sl_status *s,
             strcmp(r->what, "country") == 0
                 ? _("  a raid in country %s would take %u of %u keepers: %u left, %u needed: %s\n")
             : strcmp(r->what, "operator") == 0
-                ? _("  a raid on operator %s would take %u of %u keepers: %u left, %u needed: %s\n")
+                ? _("  a raid on the storage provider %s would take %u of %u keepers: %u left, %u "
+                    "needed: %s\n")
                 : _("  seizing device %s would take %u of %u keepers: %u left, %u needed: %s\n"),
             name.text, r->taken, sl_cli_counted(s), r->left, s->need, then);
 }
@@ -55,6 +56,7 @@ struct steps {
     const struct sl_cli *cli;
     each_command *each;
     void *who;
+    uint32_t distrusted; /* keepers with damage, which filling does not mend */
 };
 
 void sl_cli_command(const struct sl_cli *c, const char *words, const char *name, char *ret)
@@ -99,8 +101,10 @@ static void next_steps(const struct steps *to, const struct sl_status *s)
         waits |= (s->here >> i & 1) != 0 && s->lines[i].waiting > 0;
     if (waits)
         step(to, "send", "", NULL);
+    if ((to->distrusted & s->here) != 0)
+        step(to, "repair", "", NULL);
     for (unsigned i = 0; i < s->keeper_count && s->can_read; i++)
-        if ((s->here >> i & 1) != 0 && s->lines[i].waiting == 0 && (s->have_all >> i & 1) == 0)
+        if (((s->here & ~s->have_all & ~to->distrusted) >> i & 1) != 0 && s->lines[i].waiting == 0)
             step(to, "keeper fill ", sl_typed(s->keepers[i].alias).text, NULL);
     if (!survives_any(s))
         step(to, "keeper add ", "NAME=PLACE", s->maker ? NULL : _("the administrator"));
@@ -111,20 +115,21 @@ static void next_steps(const struct steps *to, const struct sl_status *s)
 static void print_step(void *who, const char *command, const char *of_whom)
 {
     if (of_whom == NULL)
-        sl_cli_sentence(who, _("  next: %s\n"), command);
+        sl_cli_sentence(who, _("  next step: %s\n"), command);
     else
-        sl_cli_sentence(who, _("  next, by %s: %s\n"), of_whom, command);
+        sl_cli_sentence(who, _("  next step, by %s: %s\n"), of_whom, command);
 }
 
 static const char *meaning(const struct sl_status *s)
 {
     unsigned here = (unsigned)__builtin_popcount(s->here);
 
-    return survives_any(s)      ? _("the film would survive any one loss listed here")
+    return survives_any(s)      ? _("the film would survive any one of the raids listed here")
            : s->left > s->need  ? _("one raid could still destroy the film")
            : s->left == s->need ? _("one more loss would destroy the film")
-           : here < s->need     ? _("nothing can be restored now")
-                                : _("too few have all the data; to verify them: safelight check");
+           : here < s->need
+               ? _("nothing can be restored now")
+               : _("too few keepers have all the data; to verify them: safelight check");
 }
 
 /* Who is away may be a stick in somebody's pocket. */
@@ -136,13 +141,13 @@ static void print_away(struct sl_cli *c, const struct sl_status *s)
     for (unsigned i = 0; i < s->keeper_count; i++) {
         if (!s->keepers[i].away || s->keepers[i].lost)
             continue;
-        sl_cli_sentence(
-            o,
-            _("  unreachable: '%s'; does someone have it? It will count again when it is back\n"),
-            sl_cli_show(s->keepers[i].alias).text);
+        sl_cli_sentence(o,
+                        _("  unreachable: '%s'; does someone have it? This keeper will count again "
+                          "when it is reachable\n"),
+                        sl_cli_show(s->keepers[i].alias).text);
         sl_cli_command(c, "keeper lost ", sl_typed(s->keepers[i].alias).text, command);
         if (s->can_read) /* a kit cannot say so */
-            sl_cli_sentence(o, _("    if it is permanently lost: %s\n"), command);
+            sl_cli_sentence(o, _("    if the keeper is permanently lost: %s\n"), command);
     }
     if (s->left < s->need)
         sl_cli_sentence(o, "%s",
@@ -150,9 +155,9 @@ static void print_away(struct sl_cli *c, const struct sl_status *s)
                           "offloaded again\n"));
 }
 
-void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s)
+void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t distrusted)
 {
-    struct steps to = { c, print_step, &c->out };
+    struct steps to = { c, print_step, &c->out, distrusted };
 
     for (unsigned i = 0; i < s->raid_count; i++)
         if ((s->raids[i].keepers & s->here) != 0) /* nobody can take what is gone */
@@ -173,9 +178,10 @@ static void write_step(void *who, const char *command, const char *of_whom)
     sl_cli_pen_say(who, NULL, command);
 }
 
-void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s)
+void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
+                       uint32_t distrusted)
 {
-    struct steps to = { c, write_step, p };
+    struct steps to = { c, write_step, p, distrusted };
 
     sl_json_array(p, "raids");
     for (unsigned i = 0; i < s->raid_count; i++) {

@@ -37,29 +37,31 @@ static void write_vigil(const struct sl_text_line *l, char head[HEAD_ROOM])
         return;
     if (l->early)
         add(head,
-            _("  it may be signed after %u days without a check-in; this key folder has counted "
-              "%u\n"),
+            _("  this text may be signed after %u days without a check-in from its requester; this "
+              "key folder has counted %u such days so far\n"),
             l->wait_days, l->silent_days);
     else
         add(head,
-            _("  NO CHECK-IN FOR %u DAYS (you checked %u times); the text required %u days\n"
+            _("  NO CHECK-IN FOR %u DAYS from the requester (you checked %u times); the text may "
+              "be signed after %u days\n"
               "  is their network down? Were they arrested? Ask two people who would know\n"),
             l->silent_days, l->looks, l->wait_days);
     add(head,
-        _("  this key folder first saw it on %s; the requester has checked in %u times since\n"),
+        _("  this key folder first saw the request to sign on %s; the requester has checked in %u "
+          "times since\n"),
         sl_cli_date(l->first_seen).text, l->heard);
     if (l->heard == 0)
         add(head, "%s",
-            _("  someone who seized the requester's key folder could have written it: somebody "
-              "must watch the film first\n"));
+            _("  someone who seized the requester's key folder could have written this text: "
+              "somebody must watch the film before you sign\n"));
 }
 
 /* Who wants it signed, and what that would make of it. */
 static void write_head(const struct sl_text_line *l, char ret[HEAD_ROOM])
 {
-    const char *said = l->said_yes   ? _("  you have signed this one\n")
-                       : l->said_no  ? _("  you have refused this one\n")
-                       : l->answered ? _("  you have answered this one, from another machine\n")
+    const char *said = l->said_yes   ? _("  you have signed this text\n")
+                       : l->said_no  ? _("  you have refused this request\n")
+                       : l->answered ? _("  you have answered this request, from another machine\n")
                                      : "";
 
     ret[0] = '\0';
@@ -68,40 +70,42 @@ static void write_head(const struct sl_text_line *l, char ret[HEAD_ROOM])
             sl_cli_show(l->who).text, sl_cli_date(l->named).text);
     add(ret, _("text %s\n"), l->id);
     if (l->who[0] == '\0')
-        add(ret, "%s", _("  it came as a file\n"));
+        add(ret, "%s", _("  this request to sign came as a file\n"));
     else
         add(ret,
-            _("  '%s' wants it signed in the film-makers' name; requested on %s (their claim)\n"),
+            _("  '%s' wants this text signed in the film-makers' name; requested on %s (their "
+              "claim)\n"),
             sl_cli_show(l->who).text, sl_cli_date(l->claimed).text);
     if (l->revoked)
         add(ret, "%s",
             _("  THE ADMINISTRATOR HAS SINCE REVOKED THEIR KEY: SOMEONE ELSE MAY HAVE IT\n"
-              "  or they were arrested, and this text was prepared for that: sign only if you know "
-              "that it is theirs\n"));
+              "  or the requester was arrested, and this text was prepared in case of arrest: sign "
+              "only if you know that it is theirs\n"));
     if (l->sent > SL_ASKED_NEWEST)
         add(ret,
             _("  they have asked you to sign %u texts; to see all: safelight requests --all\n"),
             l->sent);
     if (l->hands_on)
         add(ret, "%s",
-            _("  IT TRANSFERS YOUR SIGNING AUTHORITY: everyone who trusted the current trustees "
-              "will trust these keys instead\n"));
+            _("  THIS TEXT TRANSFERS YOUR SIGNING AUTHORITY: everyone who trusted the current "
+              "trustees' signatures will trust the keys listed in this text instead\n"));
     else if (strcmp(l->purpose, "voice") == 0)
         add(ret, "%s",
-            _("  it will become the film-makers' signers file: these trustees have none yet\n"));
+            _("  this text will become the film-makers' signers file: the current trustees have no "
+              "signers file yet\n"));
     if (strcmp(l->purpose, "release") == 0)
         add(ret, "%s",
-            _("  it releases a film with exactly these files: sign only if you, or someone you\n"
-              "  trust, have watched it. To compare the list with the copy that was watched:\n"
+            _("  this text releases a film with exactly these files: sign only if you, or someone\n"
+              "  you trust, have watched it. To compare the list with the copy that was watched:\n"
               "  safelight approve ID --watched FOLDER\n"
               "  Or, in that folder, check that `sha256sum -c RELEASE.txt` finds every file\n"
               "  intact, and that `sha256sum RELEASE.txt` prints all 64 characters above\n"));
     write_vigil(l, ret);
     if (l->why_not[0] != '\0')
-        add(ret, _("  THIS KEY FOLDER WILL NOT SIGN IT: %s\n"), l->why_not);
+        add(ret, _("  THIS KEY FOLDER WILL NOT SIGN THIS TEXT: %s\n"), l->why_not);
     else
         add(ret,
-            _("  once %u of the %u trustees sign it, it is a permanent statement by the "
+            _("  once %u of the %u trustees sign this text, it is a permanent statement by the "
               "film-makers\n"
               "%s"),
             l->need, l->trustees, said);

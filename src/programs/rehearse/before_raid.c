@@ -163,12 +163,12 @@ static sl_rc offload_sound(struct sl_rehearsal *r, struct sl_err *err)
     file.fd = r->os->open(r->os->self, dir.fd, "T001.WAV", O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     sl_random(noise, sizeof noise);
     if (file.fd < 0 || sl_os_write_all(r->os, file.fd, noise, sizeof noise) != 0)
-        return sl_fail_errno(err, _("the sample sound card cannot be written"));
+        return sl_fail_errno(err, _("the sample audio recorder's card cannot be written"));
     sl_fd_clear(&file);
     sl_rc rc = sl_offload_card(r->quiet, &job, &verdict, err);
     if (rc == SL_E_UNSAFE && !r->place.can_prove)
         return SL_OK;
-    return sl_note(err, rc, _("offloading the sample sound card"));
+    return sl_note(err, rc, _("offloading the sample audio recorder's card"));
 }
 
 sl_rc sl_act_offload(struct sl_rehearsal *r, struct sl_err *err)
@@ -198,8 +198,8 @@ static sl_rc look_at_keeper(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(sl_raid_sight(r->os, r->place.fd, SL_IN_KEEPERS "/1", s, err));
     if (s->others > 0 || s->fulls == 0 || s->slips == 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a keeper should hold objects of 4 MiB and of 64 KiB, and nothing else, "
-                         "but does not"));
+                       _("the rehearsal failed: a keeper should hold files of exactly two sizes, 4 "
+                         "MiB and 64 KiB, but it has another size or lacks one of them"));
     sl_tell(r->sl, SL_SAY_INFO,
             _("someone who seizes one keeper sees only this:\n"
               "  a folder named %s\n"
@@ -247,8 +247,9 @@ static sl_rc nobody_opens(struct sl_rehearsal *r, const struct sl_keys *keys, st
         struct looking l = { .keys = keys };
         SL_TRY(sl_locker_list(r->quiet, &r->at[people[i]], try_keys, &l, err));
         if (l.lockers != 2 || l.open > 0)
-            return sl_fail(err, SL_E_BROKEN,
-                           _("a locker is unlocked although no trustee approved"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the rehearsal failed: a locker is unlocked although no trustee approved"));
         SL_TRY(sl_cannot_read(r, people[i], SL_THE_LOCKER "/" SL_THE_ROLL, err));
     }
     sl_tell(r->sl, SL_SAY_INFO,
@@ -264,12 +265,15 @@ static sl_rc look_for_keys(struct sl_rehearsal *r, struct sl_keys *keys, struct 
     SL_TRY(sl_keys_collect(r->os, r->place.fd, SL_IN_PEOPLE, keys, err));
     SL_TRY(sl_keys_seek(r->os, r->place.fd, SL_IN_PEOPLE, keys, &control, err));
     if (keys->count < SL_TRUSTEES + 2 || control < keys->count) /* or the search is blind */
-        return sl_fail(err, SL_E_BROKEN, _("the key folders do not contain the expected keys"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the rehearsal's key folders do not contain the expected keys"));
     SL_TRY(sl_keys_collect(r->os, r->place.fd, SL_IN_MAKER, keys, err));
     r->keys_kept = keys->count;
     SL_TRY(sl_keys_seek(r->os, r->place.fd, SL_IN_CAPTURE, keys, &r->keys_on_set, err));
     if (r->keys_on_set > 0)
-        return sl_fail(err, SL_E_BROKEN, _("someone's private key was found on the laptop on set"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the rehearsal found someone's private key on the simulated laptop on "
+                         "set, where none may be"));
     sl_tell(r->sl, SL_SAY_INFO,
             N_("the laptop on set is searched for the team's %u private key: it is not there",
                "the laptop on set is searched for the team's %u private keys: none is there",

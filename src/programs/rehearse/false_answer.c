@@ -69,7 +69,7 @@ static sl_rc identity_of(struct sl_rehearsal *r, enum sl_who who, struct sl_age_
         at != NULL && strlen(at) >= SL_AGE_IDENTITY_TEXT - 1
             ? sl_age_identity_read(
                   (struct sl_view){ (const uint8_t *)at, SL_AGE_IDENTITY_TEXT - 1 }, ret, err)
-            : sl_fail(err, SL_E_BROKEN, _("'%s' contains no identity"), name);
+            : sl_fail(err, SL_E_BROKEN, _("'%s' contains no private key (age identity)"), name);
     sl_wipe(text, sizeof text);
     return rc;
 }
@@ -154,8 +154,9 @@ static sl_rc open_answer(struct sl_rehearsal *r, struct sl_age_identity *editor,
             if (strncmp(entries[i].name, "k-", 2) == 0 &&
                 open_with(r, entries[i].name, editor, sealed, ret, NULL) == SL_OK)
                 return SL_OK;
-    return sl_fail(err, SL_E_BROKEN,
-                   _("none of the editor's request keys can decrypt the trustee's answer"));
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("in the rehearsal, the editor cannot decrypt the trustee's answer to their request"));
 }
 
 /* ---- the lie ---- */

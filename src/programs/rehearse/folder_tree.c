@@ -33,7 +33,10 @@ sl_rc sl_tree_folder(const struct sl_os *os, int dir, const char *path, int *ret
             len = end != NULL ? (size_t)(end - path) : len;
         }
         if (len >= sizeof hop)
-            return sl_fail(err, SL_E_SYSTEM, _("a name is longer than %u bytes"), SL_NAME_MAX);
+            return sl_fail(
+                err, SL_E_SYSTEM,
+                _("in the rehearsal's folder, a file or folder name is longer than %u bytes"),
+                SL_NAME_MAX);
         memcpy(hop, path, len);
         hop[len] = '\0';
         int next = os->open(os->self, at.fd >= 0 ? at.fd : dir, hop, AS_FOLDER, 0, BENEATH);
@@ -73,7 +76,8 @@ static sl_rc wipe_files(const struct sl_os *os, int folder, char inner[SL_NAME_M
             if (os->unlinkat(os->self, folder, names[i].name, 0) == 0)
                 continue;
             if (errno != EISDIR && errno != EPERM)
-                return sl_fail_errno(err, _("'%s' cannot be deleted"), names[i].name);
+                return sl_fail_errno(err, _("the rehearsal cannot delete its file '%s'"),
+                                     names[i].name);
             memcpy(inner, names[i].name, SL_NAME_MAX + 1);
             return SL_OK;
         }
@@ -117,8 +121,10 @@ sl_rc sl_tree_wipe(const struct sl_os *os, int dir, const char *name, bool leave
         size_t len = strlen(path);
         if (inner[0] != '\0') {
             if (len + 1 + strlen(inner) >= room)
-                return sl_fail(err, SL_E_SYSTEM, _("'%s' is nested too deeply to be deleted"),
-                               inner);
+                return sl_fail(
+                    err, SL_E_SYSTEM,
+                    _("the rehearsal cannot delete '%s': its folders are nested too deeply"),
+                    inner);
             (void)snprintf(path + len, room - len, "/%s", inner);
         } else if (len == top) {
             break;
@@ -144,7 +150,9 @@ sl_rc sl_tree_copy_bytes(const struct sl_os *os, int from, int to, struct sl_err
         rc = got > 0 ? sl_os_pwrite_all(os, to, piece, (size_t)got, at) : (int)got;
     }
     free(piece);
-    return rc < 0 ? sl_fail_errno(err, _("a copy for the rehearsal cannot be made")) : SL_OK;
+    return rc < 0
+               ? sl_fail_errno(err, _("the rehearsal cannot write a copy of one of its own files"))
+               : SL_OK;
 }
 
 static sl_rc copy_file(const struct sl_os *os, int from_dir, int to_dir, const char *name,
@@ -160,7 +168,7 @@ static sl_rc copy_file(const struct sl_os *os, int from_dir, int to_dir, const c
         return sl_fail_errno(err, _("cannot read '%s'"), name);
     to.fd = os->open(os->self, to_dir, name, O_RDWR | O_CREAT | O_EXCL, 0600, BENEATH);
     if (to.fd < 0)
-        return sl_fail_errno(err, _("'%s' cannot be copied"), name);
+        return sl_fail_errno(err, _("the rehearsal cannot copy '%s'"), name);
     return sl_tree_copy_bytes(os, from.fd, to.fd, err);
 }
 

@@ -78,7 +78,9 @@ static sl_rc collect_from(struct sl_keys *keys, const uint8_t *in, size_t len, s
             memcpy(keys->secret[keys->count++], secret, sizeof secret);
         sl_wipe(secret, sizeof secret);
         if (!known && !room)
-            return sl_fail(err, SL_E_SYSTEM, _("the key folders contain more than %u keys"),
+            return sl_fail(err, SL_E_SYSTEM,
+                           _("the rehearsal cannot check that the laptop on set has no private "
+                             "keys: there are more than %u keys to search for"),
                            SL_KEYS_MAX);
         i += IDENTITY_CHARS - 1;
     }

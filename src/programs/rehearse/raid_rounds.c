@@ -36,7 +36,8 @@ static sl_rc lay_back(struct sl_rehearsal *r, const char *from, const char *to, 
 {
     SL_TRY(sl_tree_wipe(r->os, r->place.fd, to, false, err));
     if (r->os->renameat(r->os->self, r->place.fd, from, r->place.fd, to, false) != 0)
-        return sl_fail_errno(err, _("'%s' cannot be put back"), to);
+        return sl_fail_errno(
+            err, _("the rehearsal's folder '%s' cannot be put back in its original place"), to);
     return SL_OK;
 }
 
@@ -52,8 +53,9 @@ static sl_rc make_lie(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_er
     SL_TRY(lay_back(r, SL_ONE_ASIDE, name, err));
     SL_TRY(sl_raid_lie(r->os, r->place.fd, name, &raid->lies, err));
     if (raid->lies.altered_fulls == 0 || raid->lies.altered_slips == 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the keeper chosen to return altered data has no data to alter"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the rehearsal cannot simulate tampering: the chosen keeper holds no data to alter"));
     return SL_OK;
 }
 
@@ -100,7 +102,8 @@ static void tell_opening(struct sl_rehearsal *r, const struct sl_raid *raid)
                   "%s approves too, and the editor can restore the footage"),
                 SL_THE_LOCKER, sl_who_alias(raid->yes[0]), sl_who_alias(raid->yes[1]));
     else if (!raid->false_named)
-        sl_tell(r->sl, SL_SAY_WARNING, _("the false answer of trustee '%s' was not detected"),
+        sl_tell(r->sl, SL_SAY_WARNING,
+                _("the rehearsal did not detect the simulated false answer of trustee '%s'"),
                 sl_who_alias(raid->false_by));
     else
         sl_tell(r->sl, SL_SAY_INFO,

@@ -68,10 +68,10 @@ static sl_rc flip(struct liar *l, int fd, uint64_t bytes, struct sl_err *err)
         return sl_fail_errno(err, _("cannot get random numbers"));
     off_t at = (off_t)((drawn >> 3) % bytes);
     if (sl_os_pread_all(l->os, fd, &byte, 1, at) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("an object cannot be read"));
+        return sl_fail(err, SL_E_SYSTEM, _("a keeper's file cannot be read to simulate tampering"));
     byte ^= (uint8_t)(1u << (drawn & 7u));
     if (sl_os_pwrite_all(l->os, fd, &byte, 1, at) != 0)
-        return sl_fail_errno(err, _("an object cannot be altered"));
+        return sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"));
     return SL_OK;
 }
 
@@ -89,13 +89,15 @@ static sl_rc put_other(struct liar *l, int fd, const char *from, uint64_t bytes,
     SL_TRY(sl_tree_folder(l->os, l->top, path, &folder.fd, err));
     other.fd = l->os->open(l->os->self, folder.fd, slash + 1, O_RDONLY | O_NOFOLLOW, 0, 0);
     if (other.fd < 0)
-        return sl_fail_errno(err, _("an object cannot be read"));
+        return sl_fail_errno(err, _("a keeper's file cannot be read to simulate tampering"));
     uint8_t *copy = malloc(bytes);
     int rc = copy != NULL && sl_os_pread_all(l->os, other.fd, copy, bytes, 0) >= 0
                  ? sl_os_pwrite_all(l->os, fd, copy, bytes, 0)
                  : -1;
     free(copy);
-    return rc != 0 ? sl_fail_errno(err, _("an object cannot be altered")) : SL_OK;
+    return rc != 0
+               ? sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"))
+               : SL_OK;
 }
 
 static sl_rc lengthen(struct liar *l, int fd, uint64_t bytes, struct sl_err *err)
@@ -103,7 +105,7 @@ static sl_rc lengthen(struct liar *l, int fd, uint64_t bytes, struct sl_err *err
     static const uint8_t more[4096];
 
     if (sl_os_pwrite_all(l->os, fd, more, sizeof more, (off_t)bytes) != 0)
-        return sl_fail_errno(err, _("an object cannot be altered"));
+        return sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"));
     return SL_OK;
 }
 
@@ -115,16 +117,18 @@ static sl_rc alter(struct liar *l, const struct sl_tree_file *file, enum lie how
 
     fd.fd = l->os->open(l->os->self, file->dir, file->name, O_RDWR | O_NOFOLLOW, 0, 0);
     if (fd.fd < 0 || l->os->fstat(l->os->self, fd.fd, &st) != 0)
-        return sl_fail_errno(err, _("an object cannot be altered"));
+        return sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"));
     if (st.st_nlink != 1) /* the offload must stay as it was for whoever looks at it again */
-        return sl_fail(err, SL_E_SYSTEM, _("an object to be altered has another hard link"));
+        return sl_fail(err, SL_E_SYSTEM,
+                       _("the rehearsal cannot simulate tampering: a keeper's file has another "
+                         "hard link, so altering it would alter another file too"));
     if (how == LIE_OTHER && before[0] != '\0')
         return put_other(l, fd.fd, before, file->bytes, err);
     if (how == LIE_LONG)
         return lengthen(l, fd.fd, file->bytes, err);
     if (how == LIE_SHORT) {
         if (l->os->ftruncate(l->os->self, fd.fd, (off_t)(file->bytes / 2)) != 0)
-            return sl_fail_errno(err, _("an object cannot be altered"));
+            return sl_fail_errno(err, _("a keeper's file cannot be altered to simulate tampering"));
         return SL_OK;
     }
     return flip(l, fd.fd, file->bytes, err);

@@ -29,8 +29,8 @@ static sl_rc play(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(sl_act_table(r, err));
     SL_TRY(sl_act_release(r, err));
     sl_tell(r->sl, SL_SAY_INFO,
-            _("rehearsal passed: the footage was restored bit for bit three times, and the forced "
-              "withdrawal had no effect"));
+            _("rehearsal passed: the footage was restored bit for bit three times, and forcing the "
+              "director to withdraw the film had no effect"));
     return SL_OK;
 }
 

@@ -65,7 +65,10 @@ static sl_rc choose_film(struct sl_card *back, struct sl_card_item *ret, struct 
         if (now.type == SL_CARD_FILE && is_better(&now, ret))
             *ret = now;
     }
-    return ret->path_bytes > 0 ? SL_OK : sl_fail(err, SL_E_BROKEN, _("no footage was restored"));
+    return ret->path_bytes > 0
+               ? SL_OK
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the rehearsal has no restored footage to release as a film"));
 }
 
 /* A clip that came back stands for the finished film. */
@@ -83,7 +86,7 @@ static sl_rc cut_film(struct sl_rehearsal *r, struct sl_err *err)
     from.fd = sl_card_reach(card, sl_card_path(&clip), 0);
     to.fd = r->os->open(r->os->self, night.fd, "film", O_WRONLY | O_CREAT | O_EXCL, 0600, 0);
     if (from.fd < 0 || to.fd < 0)
-        return sl_fail_errno(err, _("the film to be released cannot be written"));
+        return sl_fail_errno(err, _("the rehearsal's sample film cannot be written"));
     return sl_tree_copy_bytes(r->os, from.fd, to.fd, err);
 }
 
@@ -107,10 +110,10 @@ static sl_rc must_lack(sl_rc rc, const struct sl_said_letter *text, unsigned sig
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail(err, rc, "%s", why->text);
     if (rc == SL_OK || text->signers != signers || text->need != SL_PRETEND_QUORUM)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("a statement was counted wrongly when it had %u of the %u required signatures"),
-            signers, SL_PRETEND_QUORUM);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the rehearsal failed: a text with %u of the %u required signatures was "
+                         "wrongly accepted, or its signatures were miscounted"),
+                       signers, SL_PRETEND_QUORUM);
     return SL_OK;
 }
 
@@ -184,7 +187,8 @@ sl_rc sl_act_release(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(festival_checks(r, night.path, &got, err));
     if (!got.asked_back || got.withdrawn || got.counted != 1)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the festival's check counted the forced withdrawal wrongly"));
+                       _("in the rehearsal, the festival's check miscounted the signatures on a "
+                         "forced letter that withdraws the film"));
     sl_tell(r->sl, SL_SAY_INFO,
             _("the raiders, who have the administrator's key folder, force the director to write "
               "to the festival, and force %s to sign: \"%s\"\n"

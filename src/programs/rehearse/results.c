@@ -88,26 +88,30 @@ static void judge_raid(const struct sl_rehearsal *r, const struct sl_raid *raid,
     const struct sl_restored *res = &raid->restored;
 
     if (!raid->done) {
-        add_line(faults, "\n  %s", _("a raid did not take place"));
+        add_line(faults, "\n  %s", _("the rehearsal did not complete one of its simulated raids"));
         return;
     }
     if (raid->false_by != 0 && !raid->false_named)
         add_line(faults, "\n  %s", _("a trustee's false answer was not detected"));
     if (!sl_facts_agree(&raid->facts)) {
         add_line(faults, "\n  ");
-        add_line(faults, _("%llu missing, %llu different, %llu extra"),
+        add_line(faults, _("restored files: %llu missing, %llu different, %llu extra"),
                  (unsigned long long)raid->facts.missing, (unsigned long long)raid->facts.differ,
                  (unsigned long long)raid->facts.extra);
         for (unsigned i = 0; i < raid->facts.told; i++)
             sl_tell(r->sl, SL_SAY_WARNING, "  %s", raid->facts.tell[i]);
     }
     if (res->files != r->card.files || res->bytes != r->card.bytes || res->failed_files != 0)
-        add_line(faults, "\n  %s", _("the restore reported the wrong number of files or bytes"));
+        add_line(faults, "\n  %s",
+                 _("in the rehearsal, the restore reported the wrong number of files or bytes"));
     for (unsigned i = 1; i <= SL_PRETEND_KEEPERS; i++) {
         if (named_rightly(raid, i))
             continue;
         add_line(faults, "\n  ");
-        add_line(faults, _("the restore reported the state of keeper pretend-%u wrongly"), i);
+        add_line(faults,
+                 _("in the rehearsal, the restore misreported whether keeper pretend-%u was "
+                   "intact, erased or altered"),
+                 i);
     }
 }
 

@@ -150,7 +150,8 @@ static sl_rc take_up(struct sl_rehearsal *r, enum sl_who who, const char *words,
     sl_rc rc = sl_accept_invitation(r->quiet, &job, &got, err);
     SL_TRY(sl_note(err, rc, _("'%s' accepts the invitation"), sl_who_alias(who)));
     if (got.granted != 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' has access to a locker that nobody granted"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("in the rehearsal, '%s' has access to a locker that nobody granted"),
                        sl_who_alias(who));
     return compare_words(words, got.words, who, err);
 }
@@ -184,10 +185,10 @@ static sl_rc refused_a_kit(struct sl_rehearsal *r, unsigned accepted, struct sl_
     if (rc != SL_OK && rc != SL_E_REFUSED)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->place.fd, SL_IN_KIT, &st) == 0)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("a kit was made although only %u of the %u required trustees had accepted"), accepted,
-            SL_PRETEND_QUORUM);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("in the rehearsal, a kit was made although only %u of the %u required "
+                         "trustees had accepted"),
+                       accepted, SL_PRETEND_QUORUM);
     return SL_OK;
 }
 
@@ -197,9 +198,9 @@ static sl_rc made_a_kit(struct sl_rehearsal *r, struct sl_err *err)
 
     SL_TRY(make_kit(r, &made, err));
     if (!made.opened || made.accepted != SL_TRUSTEES || made.need != SL_PRETEND_QUORUM)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("the kit was made, but not all trustees had passed the test of their key share"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the rehearsal failed: the kit was made before all trustees had proved "
+                         "that their key shares work"));
     return SL_OK;
 }
 
@@ -223,8 +224,8 @@ sl_rc sl_act_production(struct sl_rehearsal *r, struct sl_err *err)
 
     /* The trustees accept one after the other; the kit waits for them. */
     if (done.invited != SL_TRUSTEES)
-        return sl_fail(err, SL_E_BROKEN, _("%u invitations were written, not %u"), done.invited,
-                       SL_TRUSTEES);
+        return sl_fail(err, SL_E_BROKEN, _("the rehearsal wrote %u invitations, but expected %u"),
+                       done.invited, SL_TRUSTEES);
     SL_TRY(refused_a_kit(r, 0, err));
     for (unsigned i = 0; i < SL_TRUSTEES; i++) {
         enum sl_who who = SL_WHO_ANA + i;

@@ -89,7 +89,8 @@ static sl_rc check_line(const struct sl_opening *asked, const struct sl_request_
         strcmp(line->id, asked->request) == 0 && strcmp(line->words, asked->words) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
-                   _("a trustee sees a different request from the one that the editor made"));
+                   _("in the rehearsal, a trustee sees a different request from the one that the "
+                     "editor made"));
 }
 
 static void answer_name(enum sl_who who, char ret[NAME_ROOM])
@@ -132,16 +133,20 @@ static sl_rc must_wait(struct sl_rehearsal *r, struct sl_raid *raid, const char 
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || now.open)
         return sl_fail(err, SL_E_BROKEN,
-                       _("locker '%s' was unlocked with only one of the %u required approvals"),
+                       _("the rehearsal failed: locker '%s' was unlocked with only one of the %u "
+                         "required approvals"),
                        SL_THE_LOCKER, SL_PRETEND_QUORUM);
     if (now.yes != 1 || !now.trustees[raid->yes[0] - SL_WHO_ANA].yes)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("%u approvals were counted, but exactly one trustee approved"), now.yes);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("in the rehearsal, %u approvals were counted, but exactly one trustee approved"),
+            now.yes);
     if (raid->false_by != 0)
         raid->false_named = now.lied == 1 && now.trustees[raid->false_by - SL_WHO_ANA].lied;
     else if (now.lied != 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("an honest trustee was reported as giving a false answer"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("in the rehearsal, an honest trustee was reported as giving a false answer"));
     return SL_OK;
 }
 
@@ -205,17 +210,18 @@ sl_rc sl_stays_shut(struct sl_rehearsal *r, struct sl_err *err)
 
     SL_TRY(sl_locker_list(r->quiet, &r->at[SL_WHO_EDITOR], count_locker, &l, err));
     if (l.open != 1 || l.shut != 1)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("the editor's key folder should list only locker '%s' as unlocked, but does not"),
-            SL_THE_LOCKER);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("in the rehearsal, the editor's key folder should list only locker '%s' "
+                         "as unlocked, but does not"),
+                       SL_THE_LOCKER);
     SL_TRY(open_with(r, &job, NULL, &now, err));
     sl_rc rc = now.open ? SL_OK : open_with(r, &collect, NULL, &now, &why);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail(err, rc, "%s", why.text);
     if (rc == SL_OK || now.open || now.yes > 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("an approval for locker '%s' also counted for locker '%s'"), SL_THE_LOCKER,
-                       SL_SHUT_LOCKER);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("in the rehearsal, an approval for locker '%s' wrongly counted for locker '%s' too"),
+            SL_THE_LOCKER, SL_SHUT_LOCKER);
     return sl_cannot_read(r, SL_WHO_EDITOR, SL_SHUT_LOCKER "/" SL_SHUT_ROLL, err);
 }

@@ -71,7 +71,8 @@ static sl_rc check_empty(struct sl_rehearsal *r, struct sl_err *err)
     ssize_t count = r->os->list(r->os->self, r->place.fd, &one, 1);
 
     if (count < 0)
-        return sl_fail_errno(err, _("'%s' cannot be listed"), sl_show(r->place.path).text);
+        return sl_fail_errno(err, _("the contents of folder '%s' cannot be listed"),
+                             sl_show(r->place.path).text);
     if (count > 0)
         return sl_fail(
             err, SL_E_USAGE,

@@ -44,6 +44,15 @@ static const struct web_errand ERRANDS[] = {
     { "seal", WEB_SHARED, { "hand-over", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
     { "ask", 0, { "open", "--again", "--reason-file={text}", "--", "{locker}" } },
     { "collect", 0, { "open", "--", "{locker}" } },
+    /* health */
+    { "repair", WEB_SHARED, { "repair" } },
+    { "try-add-keeper", 0, { "keeper", "add", "--dry-run", "--", "{keeper}={disk}" } },
+    { "add-keeper", WEB_SHARED, { "keeper", "add", "--", "{keeper}={disk}" } },
+    { "lose-keeper", 0, { "keeper", "lost", "--", "{keeper}" } },
+    { "people", 0, { "person", "list" } },
+    { "kits", 0, { "kit", "list" } },
+    { "try-seized", 0, { "seized", "--dry-run", "--", "{holder}" } },
+    { "seized", 0, { "seized", "--", "{holder}" } },
     /* for others */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
@@ -143,6 +152,8 @@ static bool put_field(const struct filling *f, const char *key)
     if (!web_field(f->asked->fields, key, value))
         return false;
     if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))
+        return false;
+    if (strcmp(key, "keeper") == 0 && strpbrk(value, "=,") != NULL) /* it would name a place */
         return false;
     if (strcmp(key, "roll") == 0 || strcmp(key, "what") == 0)
         memcpy(f->run->name, value, sizeof value);

@@ -56,11 +56,11 @@ sl_rc web_place_open(const struct sl_os *os, const char *runtime, struct web_pla
 
     int len = snprintf(p.path, sizeof p.path, "%s/safelight-%u", above, geteuid());
     if (len < 0 || (size_t)len >= sizeof p.path || !lies_in_memory(os, above))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("'%s' is not an in-memory folder, so a browser would leave footage on a disk\n"
-              "  log in at the desktop, or set XDG_RUNTIME_DIR to an in-memory folder"),
-            sl_show(above).text);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("'%s' is not an in-memory folder, so the browser could leave decrypted "
+                         "footage on a disk\n"
+                         "  log in at the desktop, or set XDG_RUNTIME_DIR to an in-memory folder"),
+                       sl_show(above).text);
     if (os->mkdirat(os->self, SL_OS_CWD, p.path, 0700) != 0 && errno != EEXIST)
         return sl_fail_errno(err, _("cannot write to the folder '%s'"), sl_show(above).text);
     p.dir.fd = os->open(os->self, SL_OS_CWD, p.path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0);
@@ -167,7 +167,7 @@ sl_rc web_place_turn(const struct web_place *p, struct sl_fd *ret, struct sl_err
     for (unsigned i = 0; os->lock(os->self, ret->fd) != 0; i++) {
         if (i == TURN_TRIES)
             return sl_fail(err, SL_E_RETRY,
-                           _("another safelight web is starting or stopping\n"
+                           _("another Safelight window (safelight web) is starting or stopping\n"
                              "  try again in a moment"));
         os->sleep_ms(os->self, TURN_MS);
     }

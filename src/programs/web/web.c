@@ -72,7 +72,8 @@ static sl_rc wish_for(struct sl *sl, const struct sl_web *job, struct web_wish *
                (at->from.command != NULL && strlen(at->from.command) > SL_PATH_MAX)) {
         return sl_fail(
             err, SL_E_USAGE,
-            _("the window needs the passphrase again for every card\n"
+            _("the window needs the passphrase again for every card, and cannot reuse it in the "
+              "form that you gave\n"
               "  type it in the window, or use --passphrase-file or a short --passphrase-command"));
     } else if (at->from.command != NULL) {
         (void)snprintf(ret->passphrase, sizeof ret->passphrase, "--passphrase-command=%s",

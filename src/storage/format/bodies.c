@@ -19,7 +19,9 @@
 static sl_rc judge_role(uint32_t role, struct sl_err *err)
 {
     if (role < 1 || role > SL_ROLE_LAST) /* BODY-6 */
-        return sl_fail(err, SL_E_BROKEN, _("unknown author role %u"), role);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is invalid: it gives its author the unknown role %u"),
+                       role);
     return SL_OK;
 }
 
@@ -28,7 +30,10 @@ static sl_rc judge_given(uint32_t role, struct sl_err *err)
 {
     SL_TRY(judge_role(role, err));
     if (role != SL_ROLE_CAPTURE && role != SL_ROLE_MEMBER)
-        return sl_fail(err, SL_E_BROKEN, _("role %u cannot be assigned to an author"), role);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is invalid: it gives a new member or kit role %u, which "
+                         "is not allowed"),
+                       role);
     return SL_OK;
 }
 
@@ -40,7 +45,8 @@ static sl_rc judge_opened(const struct sl_opened *o, struct sl_err *err)
     SL_TRY(judge_role(o->role, err));
     if (!o->goes_on && !nothing) /* BODY-7 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a session names a previous session but does not resume it"));
+                       _("a journal entry is invalid: it says that it does not resume an "
+                         "interrupted offload, but has the details of one"));
     return SL_OK;
 }
 
@@ -60,7 +66,7 @@ sl_rc sl_opened_write(const struct sl_opened *o, struct sl_buf *out, struct sl_e
 
 sl_rc sl_opened_read(struct sl_view in, struct sl_opened *ret, struct sl_err *err)
 {
-    const char *what = _("the first entry of a session");
+    const char *what = _("the journal entry that records the start of a Safelight command");
     struct sl_cur c = sl_cur_over(in);
     struct sl_opened o = { 0 };
 
@@ -72,7 +78,9 @@ sl_rc sl_opened_read(struct sl_view in, struct sl_opened *ret, struct sl_err *er
     o.left_packs = sl_cur_u64(&c);
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
     if (goes_on > 1)                   /* BODY-7 */
-        return sl_fail(err, SL_E_BROKEN, _("a session has an invalid resume flag"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is invalid: the field that says whether it resumes an "
+                         "interrupted offload is neither yes nor no"));
     o.goes_on = goes_on == 1;
     SL_TRY(judge_opened(&o, err));
     *ret = o;
@@ -91,7 +99,7 @@ sl_rc sl_closed_write(const struct sl_closed *closed, struct sl_buf *out, struct
 
 sl_rc sl_closed_read(struct sl_view in, struct sl_closed *ret, struct sl_err *err)
 {
-    const char *what = _("the last entry of a session");
+    const char *what = _("the journal entry that records the end of a Safelight command");
     struct sl_cur c = sl_cur_over(in);
     struct sl_closed closed = { 0 };
 
@@ -110,7 +118,7 @@ sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_e
 
     SL_TRY(judge_given(a->role, err));
     if (alias_bytes < 1 || alias_bytes > SL_ALIAS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("an author's name must be 1 to %u bytes long"),
+        return sl_fail(err, SL_E_USAGE, _("the name of a member or kit must be 1 to %u bytes long"),
                        SL_ALIAS_MAX);
     sl_pen_stamp(&p, AUTHOR_MAGIC);
     sl_pen_u32(&p, a->role);
@@ -123,7 +131,7 @@ sl_rc sl_author_write(const struct sl_author *a, struct sl_buf *out, struct sl_e
 
 sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *err)
 {
-    const char *what = _("an entry that adds an author");
+    const char *what = _("the journal entry that adds a member or kit");
     struct sl_cur c = sl_cur_over(in);
     struct sl_author a = { 0 };
 
@@ -131,10 +139,14 @@ sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *er
     a.role = sl_cur_u32(&c);
     uint16_t suite = sl_cur_u16(&c);
     sl_cur_copy(&c, a.key, sizeof a.key);
-    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias, _("an author's name"), err));
+    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, a.alias,
+                        _("the name of a member or kit"), err));
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-1 */
     if (suite != SL_SUITE_ED25519)     /* BODY-4 */
-        return sl_fail(err, SL_E_BROKEN, _("an author's key uses unknown cipher suite %u"), suite);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the key of a member or kit uses an unknown encryption method (cipher suite %u)"),
+            suite);
     SL_TRY(judge_given(a.role, err));
     *ret = a;
     return SL_OK;
@@ -148,12 +160,14 @@ static sl_rc judge_checkpoint(const struct sl_checkpoint *k, struct sl_err *err)
     if (k->entries < 1 || k->entries > SL_CHECKPOINT_ENTRIES_MAX || k->bytes < 1 ||
         k->bytes > SL_CHECKPOINT_BYTES_MAX)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a checkpoint has an invalid size: %llu entries in %llu bytes"),
+                       _("a journal entry is invalid: it describes a snapshot of the journal with "
+                         "an impossible size, %llu entries in %llu bytes"),
                        (unsigned long long)k->entries, (unsigned long long)k->bytes);
     if (k->pack_count < 1 || k->pack_count > SL_CHECKPOINT_PACKS_MAX ||
         __builtin_add_overflow(k->first_pack, k->pack_count, &end))
         return sl_fail(err, SL_E_BROKEN,
-                       _("a checkpoint is stored in %llu packs; expected 1 to %u"),
+                       _("a journal entry is invalid: it says that a snapshot of the journal is "
+                         "stored in %llu packs; expected 1 to %u"),
                        (unsigned long long)k->pack_count, SL_CHECKPOINT_PACKS_MAX);
     return SL_OK;
 }
@@ -161,12 +175,18 @@ static sl_rc judge_checkpoint(const struct sl_checkpoint *k, struct sl_err *err)
 static sl_rc judge_verdict(const struct sl_verdict_care *v, struct sl_err *err)
 {
     if ((v->flags & ~SL_VERDICT_ALL) != 0) /* BODY-18 */
-        return sl_fail(err, SL_E_BROKEN, _("a verdict has unknown flags: 0x%x"), v->flags);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal entry with an offload's result has unknown flags: 0x%x"),
+                       v->flags);
     if (v->need < 1 || v->need > SL_NEED_MAX) /* BODY-19 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a verdict has an invalid number of required keepers: %u"), v->need);
+                       _("the journal entry with an offload's result has an invalid number of "
+                         "required keepers: %u"),
+                       v->need);
     if (v->parts == 0 || v->packs >= (UINT64_C(1) << 40)) /* BODY-20 */
-        return sl_fail(err, SL_E_BROKEN, _("a verdict covers no parts, or too many packs"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal entry with an offload's result is invalid: it covers none of "
+                         "the roll, or too many packs"));
     return SL_OK;
 }
 
@@ -188,7 +208,7 @@ sl_rc sl_verdict_care_write(const struct sl_verdict_care *v, struct sl_buf *out,
 
 sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struct sl_err *err)
 {
-    const char *what = _("a verdict");
+    const char *what = _("the journal entry with an offload's result");
     struct sl_cur c = sl_cur_over(in);
     struct sl_verdict_care v = { 0 };
 
@@ -213,8 +233,10 @@ static sl_rc judge_qualification(const struct sl_qualification *q, struct sl_err
 
     if (source != SL_QUALIFIED_CARD && source != SL_QUALIFIED_FOLDER &&
         source != SL_QUALIFIED_PROXIES)
-        return sl_fail(err, SL_E_BROKEN, _("a verdict's qualification has invalid flags 0x%x"),
-                       q->flags);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the journal entry with the details of an offload's result has invalid flags 0x%x"),
+            q->flags);
     return SL_OK;
 }
 
@@ -232,7 +254,7 @@ sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *ou
 
 sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, struct sl_err *err)
 {
-    const char *what = _("a verdict's qualification");
+    const char *what = _("the journal entry with the details of an offload's result");
     struct sl_cur c = sl_cur_over(in);
     struct sl_qualification q = { 0 };
 
@@ -254,7 +276,7 @@ bool sl_name_is_of_proxies(const char *roll)
 
 sl_rc sl_checkpoint_read(struct sl_view in, struct sl_checkpoint *ret, struct sl_err *err)
 {
-    const char *what = _("a checkpoint");
+    const char *what = _("the journal entry that describes a saved copy (snapshot) of the journal");
     struct sl_cur c = sl_cur_over(in);
     struct sl_checkpoint k = { 0 };
 

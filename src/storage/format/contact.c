@@ -110,8 +110,9 @@ sl_rc sl_card_read(struct sl_view in, struct sl_person_card *ret, struct sl_err 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* PEOPLE-4 */
     uint16_t suite = sl_cur_u16(&c);
     if (!c.spoilt && suite != SUITE_PERSON) /* PEOPLE-4, before what the suite lays out */
-        return sl_fail(err, SL_E_BROKEN, _("a contact file has keys of unknown cipher suite %u"),
-                       suite);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a contact file has keys for an unknown encryption method (cipher suite %u)"), suite);
     SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_PERSON_NAME_MAX, card.name,
                         _("the name in a contact file"), err)); /* PEOPLE-5 */
     struct sl_view recipient = sl_cur_take(&c, sl_cur_u16(&c));

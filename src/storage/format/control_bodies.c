@@ -29,8 +29,9 @@
 static sl_rc judge_carried(struct sl_view in, size_t least, const char *what, struct sl_err *err)
 {
     if (in.len < least || in.len > SL_CARRIED_MAX) /* DEED-3 */
-        return sl_fail(err, SL_E_BROKEN, _("%s has a field of %zu bytes; expected %zu to %u"), what,
-                       in.len, least, SL_CARRIED_MAX);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s is invalid: a field has %zu bytes; expected %zu to %u"), what, in.len,
+                       least, SL_CARRIED_MAX);
     return SL_OK;
 }
 
@@ -38,16 +39,19 @@ static sl_rc judge_carried(struct sl_view in, size_t least, const char *what, st
 
 static sl_rc judge_locker(const struct sl_locker_deed *d, struct sl_err *err)
 {
-    const char *what = _("a locker's entry");
+    const char *what = _("the journal entry that creates a locker");
     bool test = d->purpose == SL_LOCKER_TEST;
 
     if (!test && d->purpose != SL_LOCKER_REAL) /* DEED-4 */
-        return sl_fail(err, SL_E_BROKEN, _("a locker has unknown purpose %u"), d->purpose);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a locker's journal entry is invalid: it has unknown purpose %u"),
+                       d->purpose);
     SL_TRY(judge_carried(d->sealed, 1, what, err));
     SL_TRY(judge_carried(d->request, 0, what, err));
     if (test != (d->request.len > 0)) /* DEED-5 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a test locker has no request, or an ordinary locker has one"));
+                       _("the journal entry that creates a locker is invalid: it must include a "
+                         "request to unlock for a test locker, and for no other locker"));
     return SL_OK;
 }
 
@@ -65,7 +69,7 @@ sl_rc sl_locker_deed_write(const struct sl_locker_deed *d, struct sl_buf *out, s
 
 sl_rc sl_locker_deed_read(struct sl_view in, struct sl_locker_deed *ret, struct sl_err *err)
 {
-    const char *what = _("a locker's entry");
+    const char *what = _("the journal entry that creates a locker");
     struct sl_cur c = sl_cur_over(in);
     struct sl_locker_deed d = { 0 };
 
@@ -96,14 +100,15 @@ sl_rc sl_grant_care_write(const struct sl_grant_care *g, struct sl_buf *out, str
 static sl_rc judge_suite(uint16_t suite, const char *what, struct sl_err *err)
 {
     if (suite != SL_SUITE_ED25519) /* DEED-6 */
-        return sl_fail(err, SL_E_BROKEN, _("%s contains a key of unknown cipher suite %u"), what,
-                       suite);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s contains a key for an unknown encryption method (cipher suite %u)"),
+                       what, suite);
     return SL_OK;
 }
 
 sl_rc sl_grant_care_read(struct sl_view in, struct sl_grant_care *ret, struct sl_err *err)
 {
-    const char *what = _("a grant");
+    const char *what = _("a grant of access to a locker");
     struct sl_cur c = sl_cur_over(in);
     struct sl_grant_care g = { 0 };
 
@@ -127,7 +132,8 @@ static sl_rc judge_identity(struct sl_view text, struct sl_err *err)
         odd |= text.at[i] < '!' || text.at[i] > '~';
     if (odd)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the key in a grant must be 1 to %u printable characters without spaces"),
+                       _("a grant of access to a locker is invalid: its key must be 1 to %u "
+                         "printable characters without spaces"),
                        SL_IDENTITY_TEXT_MAX);
     return SL_OK;
 }
@@ -146,7 +152,7 @@ sl_rc sl_grant_body_write(const struct sl_grant_body *g, struct sl_buf *out, str
 
 sl_rc sl_grant_body_read(struct sl_view in, struct sl_grant_body *ret, struct sl_err *err)
 {
-    const char *what = _("a granted key");
+    const char *what = _("a locker's key that was granted to a member");
     struct sl_cur c = sl_cur_over(in);
     struct sl_grant_body g = { 0 };
 
@@ -175,7 +181,7 @@ sl_rc sl_request_care_write(const struct sl_request_care *r, struct sl_buf *out,
 
 sl_rc sl_request_care_read(struct sl_view in, struct sl_request_care *ret, struct sl_err *err)
 {
-    const char *what = _("the journal entry of a request");
+    const char *what = _("the journal entry with a request to the trustees");
     struct sl_cur c = sl_cur_over(in);
     struct sl_request_care r = { 0 };
 
@@ -201,7 +207,7 @@ sl_rc sl_answer_care_write(const struct sl_answer_care *a, struct sl_buf *out, s
 
 sl_rc sl_answer_care_read(struct sl_view in, struct sl_answer_care *ret, struct sl_err *err)
 {
-    const char *what = _("the journal entry of an answer");
+    const char *what = _("the journal entry with a trustee's answer to a request");
     struct sl_cur c = sl_cur_over(in);
     struct sl_answer_care a = { 0 };
 
@@ -219,7 +225,7 @@ sl_rc sl_accepted_deed_write(const struct sl_accepted_deed *a, struct sl_buf *ou
 {
     struct sl_pen p = sl_pen_to(out, err);
 
-    SL_TRY(judge_carried(a->answer, 1, _("a trustee's acceptance"), err));
+    SL_TRY(judge_carried(a->answer, 1, _("a trustee's acceptance of their invitation"), err));
     sl_pen_stamp(&p, ACCEPTED_MAGIC);
     sl_pen_carried(&p, a->answer);
     return sl_pen_done(&p);
@@ -227,7 +233,7 @@ sl_rc sl_accepted_deed_write(const struct sl_accepted_deed *a, struct sl_buf *ou
 
 sl_rc sl_accepted_deed_read(struct sl_view in, struct sl_accepted_deed *ret, struct sl_err *err)
 {
-    const char *what = _("a trustee's acceptance");
+    const char *what = _("a trustee's acceptance of their invitation");
     struct sl_cur c = sl_cur_over(in);
     struct sl_accepted_deed a = { 0 };
 
@@ -244,16 +250,22 @@ sl_rc sl_accepted_deed_read(struct sl_view in, struct sl_accepted_deed *ret, str
 static sl_rc judge_revoked(const struct sl_revoked_deed *r, struct sl_err *err)
 {
     if (r->count > SL_REVOKED_SESSIONS_MAX) /* DEED-9 */
-        return sl_fail(err, SL_E_BROKEN, _("a key revocation lists %zu sessions; the limit is %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal entry that revokes a key is invalid: its list of the key's "
+                         "earlier work that stays trusted has %zu items; the limit is %u"),
                        r->count, SL_REVOKED_SESSIONS_MAX);
     for (size_t i = 0; i < r->count; i++) {
         if (r->sessions[i].entries == 0) /* DEED-10 */
-            return sl_fail(err, SL_E_BROKEN,
-                           _("a key revocation lists a session with no trusted entries"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the journal entry that revokes a key is invalid: in its list of the key's "
+                  "earlier work that stays trusted, an item has no entries to keep trusting"));
         if (i > 0 && memcmp(r->sessions[i - 1].session, r->sessions[i].session, SL_SESSION_BYTES) >=
                          0) /* DEED-9 */
-            return sl_fail(err, SL_E_BROKEN,
-                           _("a key revocation lists a session twice, or out of order"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the journal entry that revokes a key is invalid: its list of the key's earlier "
+                  "work that stays trusted has an item twice, or out of order"));
     }
     return SL_OK;
 }
@@ -262,7 +274,8 @@ static sl_rc judge_believed(const struct sl_revoked_deed *b, struct sl_err *err)
 {
     if (b->count == 0) /* DEED-16 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an entry that marks a roll as trusted lists no session"));
+                       _("the journal entry that marks a revoked kit's roll as trusted is invalid: "
+                         "it does not say which offload to trust"));
     return SL_OK;
 }
 
@@ -300,7 +313,7 @@ sl_rc sl_believed_deed_write(const struct sl_revoked_deed *b, struct sl_buf *out
 static sl_rc read_revoked(struct sl_view in, const char *magic, struct sl_revoked_deed *r,
                           struct sl_err *err)
 {
-    const char *what = _("a key revocation");
+    const char *what = _("the journal entry that revokes a key");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, magic, what, err)); /* DEED-1 */
@@ -385,16 +398,16 @@ sl_rc sl_keeper_deed_write(const struct sl_keeper_deed *k, struct sl_buf *out, s
 
 sl_rc sl_keeper_deed_read(struct sl_view in, struct sl_keeper_deed *ret, struct sl_err *err)
 {
-    return read_keeper(in, KEEPER_MAGIC, _("the entry of an added keeper"), ret, err);
+    return read_keeper(in, KEEPER_MAGIC, _("the journal entry that adds a keeper"), ret, err);
 }
 
 /* DEED-20: another address is no other account. */
 static sl_rc judge_moved(const struct sl_keeper_deed *m, struct sl_err *err)
 {
-    return m->access.len == 0
-               ? SL_OK
-               : sl_fail(err, SL_E_BROKEN,
-                         _("the entry of a moved keeper must not contain credentials"));
+    return m->access.len == 0 ? SL_OK
+                              : sl_fail(err, SL_E_BROKEN,
+                                        _("the journal entry that changes a keeper's address is "
+                                          "invalid: it must not contain credentials"));
 }
 
 sl_rc sl_moved_deed_write(const struct sl_keeper_deed *m, struct sl_buf *out, struct sl_err *err)
@@ -407,7 +420,8 @@ sl_rc sl_moved_deed_read(struct sl_view in, struct sl_keeper_deed *ret, struct s
 {
     struct sl_keeper_deed m = { 0 };
 
-    SL_TRY(read_keeper(in, MOVED_MAGIC, _("the entry of a moved keeper"), &m, err));
+    SL_TRY(read_keeper(in, MOVED_MAGIC, _("the journal entry that changes a keeper's address"), &m,
+                       err));
     SL_TRY(judge_moved(&m, err));
     *ret = m;
     return SL_OK;
@@ -428,7 +442,7 @@ sl_rc sl_right_deed_write(const struct sl_right_deed *r, struct sl_buf *out, str
 
 sl_rc sl_right_deed_read(struct sl_view in, struct sl_right_deed *ret, struct sl_err *err)
 {
-    const char *what = _("the right to add entries");
+    const char *what = _("the access token for writing to a keeper's journal");
     struct sl_cur c = sl_cur_over(in);
     struct sl_right_deed r = { 0 };
 

@@ -16,7 +16,7 @@
 
 bool sl_entry_kind_known(uint32_t kind)
 {
-    return kind >= SL_ENTRY_FOUNDING && kind <= SL_ENTRY_KIND_LAST && kind != SL_ENTRY_RESERVED;
+    return kind >= SL_ENTRY_FOUNDING && kind <= SL_ENTRY_KIND_LAST;
 }
 
 void sl_entry_record_write(const struct sl_entry_record *r, uint8_t ret[SL_ENTRY_RECORD_BYTES])
@@ -42,7 +42,7 @@ void sl_entry_record_write(const struct sl_entry_record *r, uint8_t ret[SL_ENTRY
 
 sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struct sl_err *err)
 {
-    const char *what = _("an entry's record");
+    const char *what = _("the signed part of a journal entry");
     struct sl_cur c = sl_cur_over(in);
     struct sl_entry_record r = { 0 };
 
@@ -61,7 +61,7 @@ sl_rc sl_entry_record_read(struct sl_view in, struct sl_entry_record *ret, struc
     bool first = sl_all_zero((struct sl_view){ r.previous, sizeof r.previous });
     if ((r.number == 0) != first) /* ENTRY-4 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("entry %llu of a session has an invalid link to the previous entry"),
+                       _("journal entry %llu is invalid: its link to the previous entry is wrong"),
                        (unsigned long long)r.number);
     *ret = r;
     return SL_OK;

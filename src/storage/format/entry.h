@@ -43,9 +43,9 @@ enum sl_entry_kind {
     SL_ENTRY_WAY_BACK = 23, /* recovery record, for a person who has only their recovery phrase */
     SL_ENTRY_YES = 24,   /* a trustee's vote for a motion, or for the new trustees' public block */
     SL_ENTRY_ORDER = 25, /* a motion to replace the administrator or the trustees */
-    SL_ENTRY_TELLING = 26,  /* a testimony, encrypted to a locker or a person */
-    SL_ENTRY_DATED = 27,    /* a page of hashes with timestamp proofs */
-    SL_ENTRY_RESERVED = 28, /* reserved for lockers added after setup; treated as unknown */
+    SL_ENTRY_TELLING = 26,     /* a testimony, encrypted to a locker or a person */
+    SL_ENTRY_DATED = 27,       /* a page of hashes with timestamp proofs */
+    SL_ENTRY_LOCKER_NAME = 28, /* announces a locker that was created after setup */
     /* qualifies the next verdict: the source is not a card, or the user declared something */
     SL_ENTRY_QUALIFICATION = 29,
     SL_ENTRY_KIND_LAST = 29, /* at most 31: sets of kinds are bits of a uint32_t */

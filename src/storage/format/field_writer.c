@@ -103,7 +103,10 @@ sl_rc sl_stamp_read_upto(struct sl_cur *c, const char *magic, uint32_t newest, c
     sl_cur_copy(c, found, sizeof found);
     *version = sl_cur_u32(c);
     if (c->spoilt || memcmp(found, magic, sizeof found) != 0) /* FORMAT-2 */
-        return sl_fail(err, SL_E_BROKEN, _("%s does not begin with the expected header"), what);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("%s is damaged or of another kind: it does not begin with the expected header"),
+            what);
     if (*version < SL_FORMAT_VERSION || *version > newest) /* FORMAT-3 */
         return sl_fail(err, SL_E_BROKEN,
                        _("%s has format version %u, but the newest supported version is %u"), what,
@@ -121,7 +124,7 @@ sl_rc sl_stamp_read(struct sl_cur *c, const char *magic, const char *what, struc
 sl_rc sl_zeros_read(struct sl_cur *c, size_t len, const char *what, struct sl_err *err)
 {
     if (!sl_all_zero(sl_cur_take(c, len)))
-        return sl_fail(err, SL_E_BROKEN, _("%s has reserved bytes that are not zero"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"), what);
     return SL_OK;
 }
 
@@ -130,7 +133,8 @@ sl_rc sl_cur_end(const struct sl_cur *c, const char *what, struct sl_err *err)
     if (c->spoilt)
         return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     if (c->left > 0)
-        return sl_fail(err, SL_E_BROKEN, _("%s has %zu extra bytes at the end"), what, c->left);
+        return sl_fail(err, SL_E_BROKEN, _("%s is invalid: it has %zu extra bytes at the end"),
+                       what, c->left);
     return SL_OK;
 }
 
@@ -156,8 +160,8 @@ sl_rc sl_text_read(struct sl_cur *c, size_t len, size_t least, size_t max, char 
     if (c->spoilt)
         return sl_fail(err, SL_E_BROKEN, _("%s is incomplete"), what);
     if (len < least || len > max)
-        return sl_fail(err, SL_E_BROKEN, _("%s is %zu bytes long; expected %zu to %zu"), what, len,
-                       least, max);
+        return sl_fail(err, SL_E_BROKEN, _("%s has the wrong size: %zu bytes; expected %zu to %zu"),
+                       what, len, least, max);
     if (!sl_utf8_valid(in) || (len > 0 && memchr(in.at, 0, len) != NULL))
         return sl_fail(err, SL_E_BROKEN, _("%s contains a NUL byte, or is not UTF-8"), what);
     if (len > 0)

@@ -27,7 +27,8 @@ sl_rc sl_heads_write(const struct sl_head *heads, size_t count, struct sl_buf *o
 
     if (count > SL_HEADS_MAX || !sorted(heads, count))
         return sl_fail(err, SL_E_USAGE,
-                       _("the list of %zu session heads is longer than %u, or is not sorted"),
+                       _("a journal entry cannot be written: its list of %zu links to earlier "
+                         "entries is longer than %u, or is not sorted"),
                        count, SL_HEADS_MAX);
     for (size_t i = 0; i < count; i++) {
         sl_pen_bytes(&p, heads[i].session, sizeof heads[i].session);
@@ -46,17 +47,19 @@ sl_rc sl_heads_read(struct sl_view in, struct sl_head ret[SL_HEADS_MAX], size_t 
 
     if (in.len % HEAD_BYTES != 0 || found > SL_HEADS_MAX) /* SLIP-6 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("%zu bytes is not a valid size for a list of at most %u session heads"),
+                       _("a journal entry is invalid: %zu bytes is the wrong size for its list of "
+                         "at most %u links to earlier entries"),
                        in.len, SL_HEADS_MAX);
     for (size_t i = 0; i < found; i++) {
         sl_cur_copy(&c, heads[i].session, sizeof heads[i].session);
         heads[i].number = sl_cur_u64(&c);
         sl_cur_copy(&c, heads[i].hash, sizeof heads[i].hash);
     }
-    SL_TRY(sl_cur_end(&c, _("the list of session heads"), err));
+    SL_TRY(sl_cur_end(&c, _("a journal entry's list of links to earlier entries"), err));
     if (!sorted(heads, found)) /* SLIP-6 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the list of session heads is not sorted, or contains a session twice"));
+                       _("a journal entry is invalid: its links to earlier entries are not sorted, "
+                         "or repeat"));
     memcpy(ret, heads, found * sizeof heads[0]);
     *count = found;
     return SL_OK;

@@ -27,12 +27,15 @@ static sl_rc judge_identity(struct sl_view text, const struct sl_age_recipient *
 
     sl_rc rc = sl_age_identity_read(text, &identity, err);
     if (rc == SL_E_USAGE)
-        return sl_fail(err, SL_E_BROKEN, _("%s in the invitation is not a valid age key"), what);
+        return sl_fail(err, SL_E_BROKEN, _("the invitation is damaged: %s is not a valid key"),
+                       what);
     SL_TRY(rc);
     sl_age_identity_recipient(identity, &have);
     if (memcmp(have.point, to->point, sizeof to->point) != 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("%s in the invitation does not match the production's setup entry"), what);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the invitation is invalid: %s differs from what the production was created with"),
+            what);
     return SL_OK;
 }
 
@@ -64,20 +67,24 @@ static sl_rc judge_quorum(const struct sl_invitation *i, const struct sl_foundin
 
     /* PEOPLE-12; of later trustees the journal knows (BACK-2) */
     if (trustee && !i->handed_on && !is_trustee(f, i->to))
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the invitation is invalid: it is for a trustee who was not named when "
+                         "the production was created"));
+    if (!no_share && (!trustee || i->share.len != SHARE_CARRIED)) /* PEOPLE-12 */
         return sl_fail(
             err, SL_E_BROKEN,
-            _("the invitation is for a trustee whose key is not in the production's setup entry"));
-    if (!no_share && (!trustee || i->share.len != SHARE_CARRIED)) /* PEOPLE-12 */
-        return sl_fail(err, SL_E_BROKEN, _("the invitation has a share of %zu bytes; expected %u"),
-                       i->share.len, trustee ? SHARE_CARRIED : 0);
+            _("the invitation is invalid: the trustee's share has %zu bytes; expected %u"),
+            i->share.len, trustee ? SHARE_CARRIED : 0);
     if (quorum ? !test : !none) /* PEOPLE-13 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("an invitation must have a test locker and a test request if there are "
-                         "trustees, and neither otherwise"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the invitation is invalid: if the production has trustees, the invitation must have "
+              "a test locker and a request to unlock that locker, and neither otherwise"));
     if (!no_room && i->sealed_count != (quorum ? f->locker_count : 0)) /* PEOPLE-14 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the invitation has %zu encrypted locker keys; expected %zu"),
-                       i->sealed_count, quorum ? f->locker_count : 0);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the invitation is invalid: it has %zu encrypted locker keys; expected %zu"),
+            i->sealed_count, quorum ? f->locker_count : 0);
     for (size_t at = 0; at < i->sealed_count; at++)
         if (!carried(i->sealed[at])) /* PEOPLE-14 */
             return sl_fail(err, SL_E_BROKEN,
@@ -104,11 +111,12 @@ static sl_rc judge_grants(const struct sl_invitation *i, const struct sl_foundin
         for (size_t before = 0; before < at; before++)
             if (sl_id_same(&i->grants[before].locker, &g->locker) &&
                 i->grants[before].epoch == g->epoch) /* PEOPLE-15 */
-                return sl_fail(err, SL_E_BROKEN, _("the invitation grants the same locker twice"));
+                return sl_fail(err, SL_E_BROKEN,
+                               _("the invitation is invalid: it grants the same locker twice"));
         if (locker == NULL) /* PEOPLE-16 */
-            return sl_fail(
-                err, SL_E_BROKEN,
-                _("the invitation grants a locker that is not in the production's setup entry"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the invitation is invalid: it grants a locker that the production "
+                             "was not created with"));
         SL_TRY(judge_identity(g->identity, &locker->recipient, _("a locker's key"), err));
     }
     return SL_OK;
@@ -120,7 +128,8 @@ static sl_rc judge_keepers(const struct sl_invitation *i, const struct sl_foundi
 {
     if (i->keeper_count <= f->need) /* PEOPLE-19 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the invitation has only %zu keepers; it must have more than %u"),
+                       _("the invitation is invalid: it has only %zu keepers, and must have more "
+                         "than the %u needed to restore"),
                        i->keeper_count, f->need);
     for (size_t at = 0; at < i->keeper_count; at++) {
         const struct sl_invited_keeper *k = &i->keepers[at];
@@ -134,7 +143,8 @@ static sl_rc judge_keepers(const struct sl_invitation *i, const struct sl_foundi
             if (sl_id_same(&other->id, &k->info.id) || other->shard == k->info.shard ||
                 strcmp(other->alias, k->info.alias) == 0) /* PEOPLE-20 */
                 return sl_fail(err, SL_E_BROKEN,
-                               _("the invitation lists the same keeper or shard twice"));
+                               _("the invitation is invalid: it lists the same keeper twice, or "
+                                 "assigns the same shard to two keepers"));
         }
     }
     return SL_OK;
@@ -165,11 +175,13 @@ static sl_rc judge(const struct sl_invitation *i, struct sl_founding *founding, 
 {
     if (i->founding.len <= SL_SALT_BYTES || i->founding.len > SL_SLIP_BYTES) /* PEOPLE-10 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the setup entry in the invitation has an invalid size: %zu bytes"),
+                       _("the invitation is invalid: the production's settings in it have the "
+                         "wrong size, %zu bytes"),
                        i->founding.len);
     struct sl_view unsalted = { i->founding.at + SL_SALT_BYTES, i->founding.len - SL_SALT_BYTES };
     SL_TRY(sl_founding_read(unsalted, founding, err)); /* PEOPLE-10 */
-    SL_TRY(judge_identity(i->care_identity, &founding->care, _("the journal key"), err));
+    SL_TRY(judge_identity(i->care_identity, &founding->care, _("the key that decrypts the journal"),
+                          err));
     SL_TRY(judge_quorum(i, founding, err));
     SL_TRY(judge_keepers(i, founding, err));
     return judge_grants(i, founding, err);

@@ -136,7 +136,9 @@ sl_rc sl_keep_range_read(struct sl_view text, uint64_t size, uint64_t *from, uin
 
     if (!take_text(&c, "bytes=") || !take_number(&c, &first) || !take_text(&c, "-") ||
         !take_number(&c, &last) || !sl_cur_done(&c) || first > last || last >= size) /* KEEP-9 */
-        return sl_fail(err, SL_E_BROKEN, _("invalid range: expected bytes=FIRST-LAST"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the request to the keeper server has an invalid byte range: expected "
+                         "bytes=FIRST-LAST"));
     *from = first;
     *count = last - first + 1;
     return SL_OK;
@@ -288,7 +290,8 @@ sl_rc sl_keep_proof_read(struct sl_view text, uint8_t ret[SL_SHA256_BYTES], bool
     else
         good = good && take_text(&c, " memory\n");
     if (!good || !sl_cur_done(&c))
-        return sl_fail(err, SL_E_BROKEN, _("the keeper's proof is malformed"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the keeper's proof that it holds the data is malformed"));
     memcpy(ret, mac, sizeof mac);
     *medium = past;
     return SL_OK;

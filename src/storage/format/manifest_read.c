@@ -80,8 +80,10 @@ static sl_rc note_earlier(struct sl_manifest_walk *w, const struct sl_extent *x,
         if (memcmp(w->earlier[i - 1], x->entry, sizeof x->entry) == 0)
             return SL_OK;
     if (w->earlier_count == SL_PART_EARLIER_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("a manifest refers to more than %u earlier parts"),
-                       SL_PART_EARLIER_MAX);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a roll's file list is invalid: it refers to more than %u parts of earlier rolls"),
+            SL_PART_EARLIER_MAX);
     memcpy(w->earlier[w->earlier_count++], x->entry, sizeof x->entry);
     return SL_OK;
 }
@@ -93,10 +95,13 @@ static sl_rc judge_earlier(struct sl_manifest_walk *w, size_t at, struct sl_err 
     uint64_t room = sl_pack_content_bytes(SL_NEED_MAX);
 
     if (x->offset > room || x->bytes > room - x->offset) /* MANIFEST-15 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent ends beyond its pack's content"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a roll's file list is invalid: a piece of a file ends beyond the end of its pack"));
     if (!goes_on(&w->line, at))
         return sl_fail(err, SL_E_BROKEN,
-                       _("extents in an earlier part are not in ascending order"));
+                       _("a roll's file list is invalid: a file reuses pieces from an earlier "
+                         "offload, and they are out of order"));
     return note_earlier(w, x, err);
 }
 
@@ -110,13 +115,17 @@ static sl_rc judge_extent(struct sl_manifest_walk *w, const struct sl_extent *x,
     }
     if (w->pack == part->pack_count || part->packs[w->pack].number != x->pack) /* MANIFEST-14 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an extent is in pack %llu, which is out of order or not in this part"),
+                       _("a roll's file list is invalid: a piece of a file is in pack %llu, which "
+                         "is out of order or not in this part of the roll"),
                        (unsigned long long)x->pack);
     if (x->offset < w->end) /* MANIFEST-14 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent starts before the end of the previous one"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a roll's file list is invalid: two pieces of files overlap"));
     uint64_t room = pack_room(w, w->pack);
     if (x->offset > room || x->bytes > room - x->offset) /* MANIFEST-15 */
-        return sl_fail(err, SL_E_BROKEN, _("an extent ends beyond its pack's content"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a roll's file list is invalid: a piece of a file ends beyond the end of its pack"));
     w->end = x->offset + x->bytes;
     return SL_OK;
 }
@@ -127,10 +136,13 @@ static sl_rc judge_cut(struct sl_manifest_walk *w, struct sl_err *err)
     if (w->line.type != SL_MANIFEST_FILE)
         return SL_OK;
     if (w->cut)
-        return sl_fail(err, SL_E_BROKEN, _("a file follows one that continues in the next part"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a roll's file list is invalid: a file follows one that continues in the "
+                         "next part of the roll"));
     if (w->files && w->line.from > 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a file that continues from the previous part is not the first"));
+                       _("a roll's file list is invalid: the pieces of a large file are "
+                         "in the wrong order"));
     w->files = true;
     w->cut = w->line.until < w->line.size;
     return SL_OK;
@@ -143,7 +155,8 @@ static sl_rc judge_order(struct sl_manifest_walk *w, struct sl_err *err)
 
     if (w->made && !made)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a file from the card is listed after a generated file"));
+                       _("a roll's file list is invalid: a file from the card is listed after a "
+                         "file that Safelight generated"));
     w->made = made;
     return SL_OK;
 }
@@ -165,7 +178,8 @@ static sl_rc use_line(struct sl_manifest_walk *w, struct sl_view text, struct sl
     w->lines++;
     sl_rc rc = judge_line(w, text, err);
     if (rc != SL_OK)
-        return sl_note(err, rc, _("reading line %llu of a manifest"), (unsigned long long)w->lines);
+        return sl_note(err, rc, _("reading line %llu of a roll's file list"),
+                       (unsigned long long)w->lines);
     return w->each(w->who, &w->line, err);
 }
 
@@ -175,7 +189,8 @@ static sl_rc use_begun(struct sl_manifest_walk *w, struct sl_view rest, struct s
     sl_rc rc = sl_buf_put(&w->begun, rest, err);
 
     if (rc == SL_E_BROKEN) /* MANIFEST-4 */
-        return sl_fail(err, rc, _("line %llu of a manifest is longer than %u bytes"),
+        return sl_fail(err, rc,
+                       _("a roll's file list is invalid: line %llu is longer than %u bytes"),
                        (unsigned long long)w->lines + 1, SL_MANIFEST_LINE_MAX);
     return rc;
 }
@@ -202,7 +217,7 @@ static sl_rc use_piece(struct sl_manifest_walk *w, struct sl_view piece, struct 
 
 static sl_rc fail_zstd(const char *why, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("a manifest is not a single valid zstd frame: %s"), why);
+    return sl_fail(err, SL_E_BROKEN, _("a roll's file list cannot be decompressed: %s"), why);
 }
 
 /* MANIFEST-1 to 3, before anything is unpacked. */
@@ -215,19 +230,23 @@ static sl_rc judge_frame(struct sl_view packed, const struct sl_part *part, stru
     if (packed.len != part->manifest_bytes ||
         memcmp(hash, part->manifest_hash, sizeof hash) != 0) /* MANIFEST-1 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a manifest does not match the size or hash recorded in its part"));
+                       _("a roll's file list is damaged: it does not match the size or checksum "
+                         "recorded in its journal entry"));
     if (part->manifest_raw > SL_MANIFEST_RAW_MAX) /* PART-9 */
-        return sl_fail(err, SL_E_BROKEN, _("a manifest is larger than %u bytes when uncompressed"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a roll's file list is larger than %u bytes when uncompressed"),
                        SL_MANIFEST_RAW_MAX);
     if (ZSTD_getFrameHeader(&head, packed.at, packed.len) != 0 ||
         head.frameType != ZSTD_frame) /* MANIFEST-2 */
-        return fail_zstd(_("its header is invalid"), err);
+        return fail_zstd(_("the file list's compression header is invalid"), err);
     if (head.frameContentSize != part->manifest_raw) /* MANIFEST-2 */
-        return fail_zstd(_("its uncompressed size differs from the size recorded in its part"),
+        return fail_zstd(_("the file list's uncompressed size differs from the size recorded in "
+                           "its journal entry"),
                          err);
     /* MANIFEST-3: zstd itself looks only when it takes memory for one. */
     if (head.windowSize > 1u << SL_MANIFEST_WINDOW_LOG)
-        return fail_zstd(_("its window is larger than 8 MiB"), err);
+        return fail_zstd(_("decompressing the file list would need more than 8 MiB of memory"),
+                         err);
     return SL_OK;
 }
 
@@ -244,18 +263,19 @@ static sl_rc unpack(struct sl_manifest_walk *w, struct sl_view packed, struct sl
         if (ZSTD_isError(left))
             return fail_zstd(ZSTD_getErrorName(left), err);
         if (left > 0 && to.pos == 0 && in.pos == in.size)
-            return fail_zstd(_("it is incomplete"), err);
+            return fail_zstd(_("the compressed file list is incomplete"), err);
         w->raw += to.pos;
         if (w->raw > w->part->manifest_raw)
-            return fail_zstd(_("it contains more data than it declares"), err);
+            return fail_zstd(_("the file list contains more data than it declares"), err);
         SL_TRY(use_piece(w, (struct sl_view){ piece, to.pos }, err));
     }
     if (in.pos != in.size)
-        return fail_zstd(_("extra data follows it"), err);
+        return fail_zstd(_("extra data follows the compressed file list"), err);
     if (w->raw != w->part->manifest_raw)
-        return fail_zstd(_("it contains less data than it declares"), err);
+        return fail_zstd(_("the file list contains less data than it declares"), err);
     if (w->begun.len > 0) /* MANIFEST-4 */
-        return sl_fail(err, SL_E_BROKEN, _("the last line of a manifest has no newline"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a roll's file list is incomplete: its last line has no newline"));
     return SL_OK;
 }
 
@@ -269,7 +289,7 @@ sl_rc sl_manifest_walk(struct sl_view packed, const struct sl_part *part, unsign
     if (w != NULL)
         w->zstd = ZSTD_createDCtx();
     if (w == NULL || w->zstd == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a manifest"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a roll's file list"));
     w->part = part;
     w->content = sl_pack_content_bytes(need);
     w->each = each;

@@ -57,7 +57,7 @@ sl_rc sl_manifest_writer_new(struct sl_manifest_writer **ret, struct sl_err *err
     struct sl_manifest_writer *w = calloc(1, sizeof *w);
 
     if (w == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a manifest"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a roll's file list"));
     w->raw = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     *ret = w;
     return SL_OK;
@@ -79,7 +79,8 @@ sl_rc sl_manifest_add(struct sl_manifest_writer *w, const struct sl_manifest_lin
                       struct sl_err *err)
 {
     if (w->raw.len > SL_MANIFEST_RAW_MAX - LINE_ROOM)
-        return sl_fail(err, SL_E_USAGE, _("a part's manifest is full: it has %zu of %u bytes"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("the file list for this part of the roll is full: it has %zu of %u bytes"),
                        w->raw.len, SL_MANIFEST_RAW_MAX);
     return sl_manifest_line_write(line, &w->raw, err);
 }
@@ -91,7 +92,8 @@ uint64_t sl_manifest_raw_bytes(const struct sl_manifest_writer *w)
 
 static sl_rc fail_zstd(size_t code, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_SYSTEM, _("cannot compress a manifest: %s"), ZSTD_getErrorName(code));
+    return sl_fail(err, SL_E_SYSTEM, _("cannot compress a roll's file list: %s"),
+                   ZSTD_getErrorName(code));
 }
 
 static sl_rc pack(ZSTD_CCtx *zstd, struct sl_view raw, struct sl_buf *out, struct sl_err *err)
@@ -124,7 +126,7 @@ sl_rc sl_manifest_finish(struct sl_manifest_writer *w, struct sl_buf *out, struc
     ZSTD_CCtx *zstd = ZSTD_createCCtx_advanced((ZSTD_customMem){ take_room, leave_room, NULL });
 
     if (zstd == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a manifest"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a roll's file list"));
     sl_rc rc = pack(zstd, sl_buf_view(&w->raw), out, err);
     (void)ZSTD_freeCCtx(zstd);
     if (rc != SL_OK) {

@@ -8,6 +8,7 @@ sources = files(
   'heads.c',
   'invitation.c',
   'keep_protocol.c',
+  'locker_name.c',
   'manifest_line.c',
   'manifest_read.c',
   'manifest_write.c',

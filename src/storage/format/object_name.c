@@ -102,13 +102,17 @@ sl_rc sl_object_read(struct sl_view text, struct sl_object *ret, struct sl_err *
 
     if (text.len != TEXT_BYTES || !known_kind(text.at[0]) || text.at[1] != '/' ||
         text.at[4] != '/') /* NAME-3 */
-        return sl_fail(err, SL_E_BROKEN, _("not the name of a stored object"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a keeper holds an unexpected file: its name is not the name of a shard "
+                         "or journal entry"));
     if (!sl_hex_read((struct sl_view){ text.at + 2, 2 }, &folder, 1) ||
         !sl_hex_read((struct sl_view){ text.at + 5, SL_HEX_TEXT(SL_NAME_BYTES) }, o.name,
                      SL_NAME_BYTES)) /* NAME-3 */
-        return sl_fail(err, SL_E_BROKEN, _("the name of a stored object is not in lower-case hex"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a file at a keeper has an invalid name: it is not in lower-case hex"));
     if (folder != o.name[0]) /* NAME-2 */
-        return sl_fail(err, SL_E_BROKEN, _("a stored object is in the wrong folder"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a shard or journal entry is in the wrong folder at its keeper"));
     o.kind = (enum sl_object_kind)text.at[0];
     *ret = o;
     return SL_OK;
@@ -135,7 +139,9 @@ sl_rc sl_id_read(struct sl_view text, struct sl_id *ret, struct sl_err *err)
     struct sl_id id;
 
     if (!sl_hex_read(text, id.bytes, sizeof id.bytes)) /* NAME-4 */
-        return sl_fail(err, SL_E_BROKEN, _("an id is not %u bytes in lower-case hex"), SL_ID_BYTES);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an id is invalid: it must be %u bytes, written in lower-case hex"),
+                       SL_ID_BYTES);
     *ret = id;
     return SL_OK;
 }

@@ -24,20 +24,27 @@
 static sl_rc judge_packs(const struct sl_part *p, struct sl_err *err)
 {
     if (p->pack_count > SL_PART_PACKS_MAX + 1) /* PART-5 */
-        return sl_fail(err, SL_E_BROKEN, _("a part lists %zu packs, over the limit of %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a roll's journal entry lists %zu packs, over the limit of %u"),
                        p->pack_count, SL_PART_PACKS_MAX + 1);
     for (size_t i = 0; i < p->pack_count; i++) {
         const struct sl_part_pack *pack = &p->packs[i];
         size_t header = 0;
         if (i > 0 && pack->number <= p->packs[i - 1].number) /* PART-6 */
-            return sl_fail(err, SL_E_BROKEN, _("a part's packs are not in ascending order"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("a roll's journal entry is invalid: its packs are not in ascending order"));
         if (pack->number - p->packs[0].number >= SL_PART_SPAN_MAX) /* PART-6 */
-            return sl_fail(err, SL_E_BROKEN, _("a part's packs span more than %u numbers"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a roll's journal entry is invalid: its pack numbers span a range of "
+                             "more than %u"),
                            SL_PART_SPAN_MAX);
         if (pack->header.len > SL_PART_PACK_HEADER_MAX ||
             sl_age_header_length(pack->header, &header, NULL) != SL_OK ||
             header != pack->header.len) /* PART-7 */
-            return sl_fail(err, SL_E_BROKEN, _("pack %llu of a part has no complete age header"),
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a roll's journal entry is invalid: the encryption header of pack "
+                             "%llu is incomplete"),
                            (unsigned long long)pack->number);
     }
     return SL_OK;
@@ -50,19 +57,24 @@ static sl_rc judge_manifest(const struct sl_part *p, unsigned need, struct sl_er
 
     if (p->manifest_raw > SL_MANIFEST_RAW_MAX) /* PART-9 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a part's manifest is larger than %u bytes when uncompressed"),
+                       _("a roll's journal entry is invalid: its file list is larger than %u bytes "
+                         "when uncompressed"),
                        SL_MANIFEST_RAW_MAX);
     if (p->manifest_bytes == 0) /* PART-8 */
-        return sl_fail(err, SL_E_BROKEN, _("a part has no manifest"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a roll's journal entry is invalid: it has no file list"));
     if (p->inline_manifest.len > 0) { /* PART-8 */
         if (p->manifest_offset != 0 || p->manifest_bytes != p->inline_manifest.len)
             return sl_fail(err, SL_E_BROKEN,
-                           _("a part gives conflicting locations for its manifest"));
+                           _("a roll's journal entry is invalid: it gives conflicting locations "
+                             "for the roll's file list"));
         return SL_OK;
     }
     if (p->pack_count == 0 || p->manifest_offset > room ||
         p->manifest_bytes > room - p->manifest_offset) /* PART-8 */
-        return sl_fail(err, SL_E_BROKEN, _("a part's manifest is outside its last pack"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a roll's journal entry is invalid: it places its file list outside its last pack"));
     return SL_OK;
 }
 
@@ -75,11 +87,13 @@ static sl_rc judge(const struct sl_part *p, struct sl_err *err)
     if ((p->number == 0) !=
         sl_all_zero((struct sl_view){ p->after, sizeof p->after })) /* PART-13 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("part %llu of a roll has an invalid link to the previous part"),
+                       _("a roll's journal entry is invalid: part %llu of the roll has a wrong "
+                         "link to the previous part"),
                        (unsigned long long)p->number);
     if (!p->last && (p->files != 0 || p->bytes != 0)) /* PART-10 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a part has totals for the roll but is not the last part"));
+                       _("a roll's journal entry is invalid: it gives the roll's totals, which "
+                         "only the roll's last entry may do"));
     return judge_packs(p, err);
 }
 
@@ -134,7 +148,7 @@ static void read_packs(struct sl_cur *c, struct sl_part *part)
 /* All fields as they stand; *flags are judged, the rest is not. */
 static sl_rc read_fields(struct sl_view in, struct sl_part *part, struct sl_err *err)
 {
-    const char *what = _("a part of a roll");
+    const char *what = _("the journal entry for a part of a roll");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* PART-1 */
@@ -160,9 +174,10 @@ static sl_rc read_fields(struct sl_view in, struct sl_part *part, struct sl_err 
         part->inline_manifest = sl_cur_take(&c, (size_t)part->manifest_bytes);
     SL_TRY(sl_cur_end(&c, what, err));             /* PART-2 */
     if ((flags & ~(FLAG_LAST | FLAG_INLINE)) != 0) /* PART-3 */
-        return sl_fail(err, SL_E_BROKEN, _("a part has unknown flags: 0x%x"), flags);
+        return sl_fail(err, SL_E_BROKEN, _("a roll's journal entry has unknown flags: 0x%x"),
+                       flags);
     if ((flags & FLAG_INLINE) != 0 && part->inline_manifest.len == 0) /* PART-8 */
-        return sl_fail(err, SL_E_BROKEN, _("a part's manifest is missing"));
+        return sl_fail(err, SL_E_BROKEN, _("the file list of a part of a roll is missing"));
     part->last = (flags & FLAG_LAST) != 0;
     return SL_OK;
 }
@@ -232,7 +247,8 @@ static sl_rc judge_earlier(const struct sl_part_care *p, struct sl_err *err)
 {
     if (p->earlier_count > SL_PART_EARLIER_MAX) /* PART-14 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a part refers to more than %u ranges of packs in earlier parts"),
+                       _("a roll's journal entry is invalid: its list of the roll's earlier packs "
+                         "has more than %u ranges of pack numbers"),
                        SL_PART_EARLIER_MAX);
     for (size_t i = 0; i < p->earlier_count; i++) {
         const struct sl_part_earlier *e = &p->earlier[i];
@@ -245,7 +261,9 @@ static sl_rc judge_earlier(const struct sl_part_care *p, struct sl_err *err)
                    (memcmp(e[-1].entry, e->entry, sizeof e->entry) != 0 ||
                     e[-1].first_pack + e[-1].pack_count < e->first_pack);
         if (!fits) /* PART-14 */
-            return sl_fail(err, SL_E_BROKEN, _("a part refers to an invalid range of packs"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("a roll's journal entry is invalid: it refers to an impossible range of packs"));
     }
     return SL_OK;
 }
@@ -256,9 +274,10 @@ static sl_rc judge_care(const struct sl_part_care *p, struct sl_err *err)
 
     if (p->pack_count > SL_PART_SPAN_MAX ||
         __builtin_add_overflow(p->first_pack, p->pack_count, &end)) /* PART-12 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a part's journal entry lists %llu packs, over the limit of %u"),
-                       (unsigned long long)p->pack_count, SL_PART_SPAN_MAX);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a roll's journal entry is invalid: it lists %llu packs, over the limit of %u"),
+            (unsigned long long)p->pack_count, SL_PART_SPAN_MAX);
     return judge_earlier(p, err);
 }
 
@@ -281,7 +300,7 @@ sl_rc sl_part_care_write(const struct sl_part_care *care, struct sl_buf *out, st
 
 sl_rc sl_part_care_read(struct sl_view in, struct sl_part_care *ret, struct sl_err *err)
 {
-    const char *what = _("a part's journal entry");
+    const char *what = _("a roll's journal entry");
     struct sl_cur c = sl_cur_over(in);
     struct sl_part_care care = { 0 };
 

@@ -153,18 +153,22 @@ bool sl_roll_number_read(const char *typed, char ret[SL_ROLL_NUMBER_TEXT])
 static sl_rc judge(const struct sl_session *s, struct sl_err *err)
 {
     if (s->need < 1 || s->need > SL_NEED_MAX) /* SESSION-3 */
-        return sl_fail(err, SL_E_BROKEN, _("a session needs %u shards per pack; expected 1 to %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is invalid: it says that %u shards are needed to restore "
+                         "a pack; expected 1 to %u"),
                        s->need, SL_NEED_MAX);
     if (s->seat_count <= s->need || s->seat_count > SL_KEEPERS_MAX) /* SESSION-4 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("a session that needs %u keepers has %u in total; expected %u to %u"),
+                       _("a journal entry is invalid: it says that %u keepers are needed to "
+                         "restore data, but lists %u in total; expected %u to %u"),
                        s->need, s->seat_count, s->need + 1u, SL_KEEPERS_MAX);
     for (size_t i = 0; i < s->seat_count; i++)
         for (size_t j = 0; j < i; j++)
             if (sl_id_same(&s->seats[i].keeper, &s->seats[j].keeper) ||
                 s->seats[i].shard == s->seats[j].shard) /* SESSION-5 */
-                return sl_fail(err, SL_E_BROKEN,
-                               _("a session lists the same keeper or shard twice"));
+                return sl_fail(
+                    err, SL_E_BROKEN,
+                    _("a journal entry is invalid: it lists the same keeper or shard twice"));
     return SL_OK;
 }
 
@@ -181,7 +185,7 @@ sl_rc sl_session_write(const struct sl_session *s, struct sl_buf *out, struct sl
 /* Fields as they stand, judged apart from the certificate. */
 static sl_rc read_block(struct sl_view in, struct sl_session *s, struct sl_err *err)
 {
-    const char *what = _("the description of a session");
+    const char *what = _("the list of author and keepers in a journal entry");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* SESSION-1 */
@@ -191,9 +195,13 @@ static sl_rc read_block(struct sl_view in, struct sl_session *s, struct sl_err *
     if (c.spoilt)
         return sl_cur_end(&c, what, err);
     if (suite != SL_SUITE_ED25519) /* SESSION-2 */
-        return sl_fail(err, SL_E_BROKEN, _("a session has keys of unknown cipher suite %u"), suite);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is unreadable: its keys are for an unknown encryption "
+                         "method (cipher suite %u)"),
+                       suite);
     if (s->seat_count > SL_KEEPERS_MAX) /* SESSION-4, before the loop */
-        return sl_fail(err, SL_E_BROKEN, _("a session has %u keepers, over the limit of %u"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is invalid: it lists %u keepers, over the limit of %u"),
                        s->seat_count, SL_KEEPERS_MAX);
     sl_cur_copy(&c, s->author, sizeof s->author);
     sl_cur_copy(&c, s->name_key, sizeof s->name_key);
@@ -230,7 +238,9 @@ sl_rc sl_session_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_
 
     sl_rc rc = sl_session_read_again(in, production, session, &s, err);
     if (rc == SL_OK && !sl_session_certified(&s)) /* SESSION-6 */
-        rc = sl_fail(err, SL_E_BROKEN, _("a session is not signed by the author that it names"));
+        rc = sl_fail(err, SL_E_BROKEN,
+                     _("a journal entry is not authentic and may be forged: the author that it "
+                       "names did not certify the key that signed it"));
     if (rc == SL_OK)
         *ret = s;
     sl_wipe(&s, sizeof s);

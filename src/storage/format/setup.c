@@ -51,8 +51,9 @@ static sl_rc read_recipient(struct sl_cur *c, struct sl_age_recipient *ret, stru
     struct sl_view text = sl_cur_take(c, sl_cur_u16(c));
 
     if (c->spoilt)
-        return sl_cur_end(c, _("the production's setup entry"), err);
-    return sl_recipient_read(text, _("the production's setup entry"), ret, err); /* BODY-5 */
+        return sl_cur_end(c, _("the production's first journal entry"), err);
+    return sl_recipient_read(text, _("the production's first journal entry"), ret,
+                             err); /* BODY-5 */
 }
 
 static sl_rc judge_counts(const struct sl_founding *f, struct sl_err *err)
@@ -60,15 +61,19 @@ static sl_rc judge_counts(const struct sl_founding *f, struct sl_err *err)
     if (f->need < 1 || f->need > SL_NEED_MAX || f->keeper_count <= f->need ||
         f->keeper_count > SL_KEEPERS_MAX) /* BODY-10 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the setup entry has %zu keepers, of which %u are needed; 1 to %u may be "
-                         "needed, of at most %u, and one must be spare"),
+                       _("the production's settings are invalid: %zu keepers, of which %u are "
+                         "needed to restore; a production may need 1 to %u of at most %u keepers, "
+                         "and must have one more than it needs"),
                        f->keeper_count, f->need, SL_NEED_MAX, SL_KEEPERS_MAX);
     if (f->locker_count < 1 || f->locker_count > SL_LOCKERS_MAX) /* BODY-11 */
-        return sl_fail(err, SL_E_BROKEN, _("the setup entry has %zu lockers; expected 1 to %u"),
-                       f->locker_count, SL_LOCKERS_MAX);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the production's settings are invalid: they list %zu lockers; expected 1 to %u"),
+            f->locker_count, SL_LOCKERS_MAX);
     if (f->quorum_suite > QUORUM_SUITE) /* BODY-12 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the setup entry has a quorum of unknown cipher suite %u"),
+                       _("the production's settings are invalid: the trustees' key uses an unknown "
+                         "encryption method (cipher suite %u)"),
                        f->quorum_suite);
     return SL_OK;
 }
@@ -81,10 +86,10 @@ static sl_rc judge_block(const uint8_t *block, size_t bytes, struct sl_err *err)
 
     if (need < 1 || need > count || count > SL_TRUSTEES_MAX ||
         bytes != BLOCK_FIXED + BLOCK_POINT * (size_t)need + SL_SIGN_PUBLIC_BYTES * (size_t)count)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("the setup entry has %zu bytes of quorum data, which is wrong for %u of %u trustees"),
-            bytes, need, count);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the production's settings are invalid: the list of the trustees' public "
+                         "keys has %zu bytes, which is wrong for %u of %u trustees"),
+                       bytes, need, count);
     return SL_OK;
 }
 
@@ -104,24 +109,30 @@ static sl_rc judge_trustees(const struct sl_founding *f, struct sl_err *err)
 {
     if (f->quorum_suite == 0) { /* BODY-16 */
         if (f->quorum_bytes > 0 || f->trustee_count > 0)
-            return sl_fail(err, SL_E_BROKEN, _("the setup entry has trustees but no quorum"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the production's settings are invalid: they name trustees, but not "
+                             "how many must approve"));
         return SL_OK;
     }
     if (f->quorum_bytes > sizeof f->quorum)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the setup entry has %zu bytes of quorum data; the limit is %zu"),
+                       _("the production's settings are invalid: the list of the trustees' public "
+                         "keys has %zu bytes; the limit is %zu"),
                        f->quorum_bytes, sizeof f->quorum);
     SL_TRY(judge_block(f->quorum, f->quorum_bytes, err));
     if (f->trustee_count != f->quorum[BLOCK_AT_COUNT]) /* BODY-16 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the setup entry names %zu trustees, but its quorum has %u"),
+                       _("the production's settings are invalid: they name %zu trustees, but the "
+                         "key is shared among %u"),
                        f->trustee_count, f->quorum[BLOCK_AT_COUNT]);
     for (size_t i = 0; i < f->trustee_count; i++)
         for (size_t j = 0; j < i; j++)
             if (strcmp(f->trustees[i].alias, f->trustees[j].alias) == 0 ||
                 memcmp(f->trustees[i].recipient.point, f->trustees[j].recipient.point,
                        SL_AGE_X25519_BYTES) == 0) /* BODY-17 */
-                return sl_fail(err, SL_E_BROKEN, _("the setup entry lists the same trustee twice"));
+                return sl_fail(
+                    err, SL_E_BROKEN,
+                    _("the production's settings are invalid: they list the same trustee twice"));
     return SL_OK;
 }
 
@@ -134,12 +145,15 @@ static sl_rc judge(const struct sl_founding *f, struct sl_err *err)
                 f->keepers[i].shard == f->keepers[j].shard ||
                 strcmp(f->keepers[i].alias, f->keepers[j].alias) == 0) /* BODY-10 */
                 return sl_fail(err, SL_E_BROKEN,
-                               _("the setup entry lists the same keeper or shard twice"));
+                               _("the production's settings are invalid: they list the same keeper "
+                                 "or shard twice"));
     for (size_t i = 0; i < f->locker_count; i++)
         for (size_t j = 0; j < i; j++)
             if (sl_id_same(&f->lockers[i].id, &f->lockers[j].id) ||
                 strcmp(f->lockers[i].alias, f->lockers[j].alias) == 0) /* BODY-11 */
-                return sl_fail(err, SL_E_BROKEN, _("the setup entry lists the same locker twice"));
+                return sl_fail(
+                    err, SL_E_BROKEN,
+                    _("the production's settings are invalid: they list the same locker twice"));
     return judge_trustees(f, err);
 }
 
@@ -226,14 +240,17 @@ static sl_rc read_quorum(struct sl_cur *c, struct sl_founding *f, struct sl_err 
     f->quorum_bytes = sl_cur_u16(c);
     if (f->quorum_bytes > sizeof f->quorum) /* BODY-15 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the setup entry has %zu bytes of quorum data; the limit is %zu"),
+                       _("the production's settings are invalid: the list of the trustees' public "
+                         "keys has %zu bytes; the limit is %zu"),
                        f->quorum_bytes, sizeof f->quorum);
     sl_cur_copy(c, f->quorum, f->quorum_bytes);
     SL_TRY(judge_block(f->quorum, f->quorum_bytes, err));
     f->trustee_count = sl_cur_u8(c);
     if (f->trustee_count > SL_TRUSTEES_MAX) /* BODY-16, before the loop */
-        return sl_fail(err, SL_E_BROKEN, _("the setup entry has %zu trustees; the limit is %u"),
-                       f->trustee_count, SL_TRUSTEES_MAX);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the production's settings are invalid: they list %zu trustees; the limit is %u"),
+            f->trustee_count, SL_TRUSTEES_MAX);
     for (size_t i = 0; i < f->trustee_count; i++) {
         struct sl_trustee_info *t = &f->trustees[i];
         SL_TRY(
@@ -246,7 +263,7 @@ static sl_rc read_quorum(struct sl_cur *c, struct sl_founding *f, struct sl_err 
 /* Into a struct that the caller throws away on failure. */
 static sl_rc read_fields(struct sl_view in, struct sl_founding *f, struct sl_err *err)
 {
-    const char *what = _("the production's setup entry");
+    const char *what = _("the production's first journal entry");
     struct sl_cur c = sl_cur_over(in);
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* BODY-1 */
@@ -259,8 +276,10 @@ static sl_rc read_fields(struct sl_view in, struct sl_founding *f, struct sl_err
     if (c.spoilt)
         return sl_cur_end(&c, what, err);
     if (suite != SL_SUITE_ED25519) /* BODY-4 */
-        return sl_fail(err, SL_E_BROKEN, _("the administrator's key uses unknown cipher suite %u"),
-                       suite);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the administrator's key uses an unknown encryption method (cipher suite %u)"),
+            suite);
     SL_TRY(judge_counts(f, err)); /* before the loops */
     SL_TRY(read_recipient(&c, &f->care, err));
     for (size_t i = 0; i < f->keeper_count; i++)

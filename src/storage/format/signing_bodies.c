@@ -98,7 +98,8 @@ sl_rc sl_voice_deed_read(struct sl_view in, struct sl_voice_deed *ret, struct sl
     sl_cur_copy(&c, d.signature, sizeof d.signature);
     SL_TRY(sl_cur_end(&c, what, err));
     if (suite != SL_SUITE_ED25519)
-        return sl_fail(err, SL_E_BROKEN, _("%s uses unknown cipher suite %u"), what, suite);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s uses an unknown encryption method (cipher suite %u)"), what, suite);
     SL_TRY(judge_number(d.number, what, err));
     *ret = d;
     return SL_OK;
@@ -157,7 +158,7 @@ sl_rc sl_text_care_read(struct sl_view in, struct sl_text_care *ret, struct sl_e
     SL_TRY(sl_cur_end(&c, what, err));
     sl_sha256_of(t.voice, hash);
     if (t.voice.len > 0 && memcmp(hash, t.text, sizeof hash) != 0) /* VOICE-10 */
-        return sl_fail(err, SL_E_BROKEN, _("%s contains a text that does not match its hash"),
+        return sl_fail(err, SL_E_BROKEN, _("%s was altered: its text does not match its checksum"),
                        what);
     *ret = t;
     return SL_OK;

@@ -75,9 +75,10 @@ static sl_rc seal_behind(const struct sl_slip *s, struct sl_view header,
 
     if (header.len > SL_SLIP_BYTES - SEALING_BYTES ||
         have > SL_SLIP_BYTES - SEALING_BYTES - header.len) /* SLIP-1 */
-        return sl_fail(err, SL_E_USAGE,
-                       _("an entry of %zu bytes does not fit into a stored entry of %u bytes"),
-                       have, SL_SLIP_BYTES);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("a journal entry of %zu bytes is too large: entries are stored in files of %u bytes"),
+            have, SL_SLIP_BYTES);
     size_t len = SL_SLIP_BYTES - SEALING_BYTES - header.len;
     SL_TRY(sl_secret_blank(len, &plain, err));
     sl_rc rc = write_plain(s, sl_secret_fill(plain), len, err);
@@ -116,7 +117,7 @@ sl_rc sl_slip_seal(const struct sl_slip *s, const struct sl_age_recipient *care,
 
 sl_rc sl_slip_read(struct sl_view plain, struct sl_slip *ret, struct sl_err *err)
 {
-    const char *what = _("the content of a stored entry");
+    const char *what = _("the content of a stored journal entry");
     struct sl_cur c = sl_cur_over(plain);
     struct sl_slip s = { 0 };
     struct sl_view *pieces[PIECES] = { &s.session, &s.heads, &s.body, &s.care_body };
@@ -150,8 +151,8 @@ static sl_rc read_opened(struct sl_buf *plain, size_t begin, struct sl_slip *ret
 static sl_rc judge_length(struct sl_view in, struct sl_err *err)
 {
     if (in.len != SL_SLIP_BYTES) /* SLIP-1 */
-        return sl_fail(err, SL_E_BROKEN, _("a stored entry is %zu bytes long; expected %u"), in.len,
-                       SL_SLIP_BYTES);
+        return sl_fail(err, SL_E_BROKEN, _("a stored journal entry is %zu bytes long; expected %u"),
+                       in.len, SL_SLIP_BYTES);
     return SL_OK;
 }
 
@@ -173,7 +174,8 @@ static sl_rc header_of(struct sl_view in, struct sl_view *ret, struct sl_err *er
     SL_TRY(judge_length(in, err));
     sl_rc rc = sl_age_header_length(in, &len, err);
     if (rc == SL_E_RETRY || (rc == SL_OK && len + SEALING_BYTES > in.len))
-        return sl_fail(err, SL_E_BROKEN, _("a stored entry ends inside its header"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a stored journal entry is damaged: it ends inside its header"));
     SL_TRY(rc);
     *ret = (struct sl_view){ in.at, len };
     return SL_OK;

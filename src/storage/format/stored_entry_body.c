@@ -18,7 +18,8 @@ sl_rc sl_care_body_write(struct sl_view body, struct sl_buf *out, uint8_t hash[S
 
     if (body.len > SL_SLIP_BYTES)
         return sl_fail(err, SL_E_USAGE,
-                       _("a body of %zu bytes does not fit into a stored entry of %u bytes"),
+                       _("a journal entry is too large: its content of %zu bytes does not fit into "
+                         "the fixed size of %u bytes"),
                        body.len, SL_SLIP_BYTES);
     sl_random(salt, sizeof salt);
     sl_pen_bytes(&p, salt, sizeof salt);
@@ -67,12 +68,15 @@ sl_rc sl_slip_body(const struct sl_slip *s, const struct sl_entry_record *record
     SL_AUTO_FREE(secret) *room = NULL;
 
     if (s->body.len == 0)
-        return sl_fail(err, SL_E_MISSING, _("this entry has no body"));
+        return sl_fail(err, SL_E_MISSING,
+                       _("cannot decrypt the journal entry: it has no encrypted content"));
     SL_TRY(sl_secret_blank(SL_SLIP_BYTES, &room, err));
     struct sl_buf salted = sl_buf_fixed(sl_secret_fill(room), SL_SLIP_BYTES);
     SL_TRY(sl_age_open(s->body, with, count, &salted, err));
     if (salted.len == 0 || !salted_fits(sl_buf_view(&salted), record->body)) /* SLIP-10 */
-        return sl_fail(err, SL_E_BROKEN, _("an entry's body is not the one that was signed"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a journal entry was altered: its content is not the one that was signed"));
     return sl_buf_put(
         body, (struct sl_view){ salted.at + SL_SALT_BYTES, salted.len - SL_SALT_BYTES }, err);
 }
@@ -94,7 +98,8 @@ static sl_rc judge_heads(struct sl_view in, const uint8_t hash[SL_SHA256_BYTES],
         sl_sha256_of(in, made);
     if (memcmp(made, hash, sizeof made) != 0) /* SLIP-8 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an entry's list of session heads is not the one that was signed"));
+                       _("a journal entry was altered: its links to earlier entries are not the "
+                         "ones that were signed"));
     return sl_heads_read(in, heads, &count, err);
 }
 
@@ -114,15 +119,18 @@ sl_rc sl_slip_judge_but(const struct sl_slip *s, struct sl_slip_known known,
     SL_TRY(
         sl_entry_record_read((struct sl_view){ s->record_bytes, SL_ENTRY_RECORD_BYTES }, &r, err));
     if (!known.record && !sl_entry_record_signed(s->record_bytes, s->signature)) /* SLIP-7 */
-        return sl_fail(err, SL_E_BROKEN, _("an entry is not signed by its session"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry was altered or forged: its signature is wrong"));
     SL_TRY(judge_heads(s->heads, r.heads, err));
     if (!salted_fits(s->care_body, r.care_body)) /* SLIP-9 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an entry's journal body is not the one that was signed"));
+                       _("a journal entry was altered: the content that all members can read is "
+                         "not the one that was signed"));
     bool none = sl_all_zero((struct sl_view){ r.body, sizeof r.body });
     if (none != (s->body.len == 0)) /* SLIP-10 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("an entry has an unexpected body, or its body is missing"));
+                       _("a journal entry was altered: its encrypted content was added or removed "
+                         "after it was signed"));
     SL_TRY(known.session /* SLIP-7 */
                ? sl_session_read_again(s->session, r.production, r.session, &who, err)
                : sl_session_read(s->session, r.production, r.session, &who, err));

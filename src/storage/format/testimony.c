@@ -31,7 +31,8 @@ sl_rc sl_telling_judge_text(struct sl_view text, struct sl_err *err)
     size_t len = 0;
 
     if (text.len > SL_TELLING_TEXT_MAX)
-        return sl_fail(err, SL_E_USAGE, _("the text is %zu bytes long; the limit is %u"), text.len,
+        return sl_fail(err, SL_E_USAGE,
+                       _("the text of the testimony is %zu bytes long; the limit is %u"), text.len,
                        SL_TELLING_TEXT_MAX);
     while (c.left > 0) {
         uint32_t point = sl_utf8_point((struct sl_view){ c.at, c.left }, &len);
@@ -85,7 +86,9 @@ static sl_rc judge_words(const struct sl_telling *t, sl_rc how, struct sl_err *e
         struct sl_view value = sl_view_until(&rest, '\n'), name = sl_view_until(&value, '=');
         if (!is_name(name) || value.len == 0 || (before.len > 0 && compare(before, name) >= 0) ||
             sl_telling_judge_text(value, NULL) != SL_OK)
-            return sl_fail(err, how, _("a testimony has an invalid field"));
+            return sl_fail(err, how,
+                           _("a testimony has an invalid field: one of its name=value lines is "
+                             "malformed, repeated or out of order"));
         before = name;
     }
     if (t->words.len == 0 || t->words.at[t->words.len - 1] != '\n' ||
@@ -104,7 +107,8 @@ sl_rc sl_telling_write(const struct sl_telling *t, struct sl_buf *out, struct sl
     SL_TRY(judge_words(t, SL_E_USAGE, err));
     SL_TRY(sl_telling_judge_text(t->text, err));
     if (t->text.len > 0 && t->text.at[t->text.len - 1] == '\n')
-        return sl_fail(err, SL_E_USAGE, _("the text must not end with an empty line"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the text of a testimony must not end with an empty line"));
     sl_pen_stamp(&p, MAGIC);
     sl_pen_view(&p, t->words);
     sl_pen_u8(&p, '\n');
@@ -121,19 +125,26 @@ sl_rc sl_telling_read(struct sl_view in, struct sl_telling *ret, struct sl_err *
 
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
     if ((in.len + SL_SALT_BYTES) % STEP != 0 || in.len + SL_SALT_BYTES > SL_TELLING_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("%s has incorrect padding: it is %zu bytes long"), what,
-                       in.len); /* TELL-2 */
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("%s is invalid: it is %zu bytes long, which is not one of the allowed sizes"), what,
+            in.len); /* TELL-2 */
     struct sl_view rest = sl_cur_take(&c, c.left);
     const uint8_t *gap = memmem(rest.at, rest.len, "\n\n", 2);
     if (gap == NULL)
-        return sl_fail(err, SL_E_BROKEN, _("%s has no empty line after its fields"), what);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("%s is invalid: it has no empty line between its header fields and its text"), what);
     struct sl_telling t = { .words = { rest.at, (size_t)(gap + 1 - rest.at) } };
     t.text = (struct sl_view){ gap + 2, rest.len - t.words.len - 1 };
     while (t.text.len > 0 && t.text.at[t.text.len - 1] == '\n')
         t.text.len--;
     SL_TRY(judge_words(&t, SL_E_BROKEN, err));
     if (sl_telling_judge_text(t.text, NULL) != SL_OK)
-        return sl_fail(err, SL_E_BROKEN, _("%s contains text that is not allowed"), what);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s contains text that is not allowed: invisible characters, or bytes "
+                         "that are not UTF-8"),
+                       what);
     *ret = t;
     return SL_OK;
 }
@@ -177,7 +188,8 @@ sl_rc sl_telling_words(const struct sl_telling_word *words, size_t count, struct
     struct sl_pen p = sl_pen_to(out, err);
 
     if (count > WORDS_MOST)
-        return sl_fail(err, SL_E_USAGE, _("a testimony has too many fields"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a testimony has too many fields (name=value lines before its text)"));
     for (size_t i = 0; i < count; i++)
         order[i] = &words[i];
     qsort(order, count, sizeof(void *), by_name);

@@ -38,7 +38,9 @@ sl_rc sl_dated_write(const struct sl_dated *d, struct sl_buf *out, struct sl_err
     for (size_t i = 0; i < d->count && i < SL_DATED_PROOFS_MAX; i++)
         bytes += d->proofs[i].bytes.len;
     if (!is_sorted(d) || d->count > SL_DATED_PROOFS_MAX || bytes > SL_DATED_PROOFS_BYTES)
-        return sl_fail(err, SL_E_USAGE, _("the lines or proofs do not fit on a timestamp page"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("too many checksums of testimonies, or too many timestamps, for one journal entry"));
     sl_pen_stamp(&p, MAGIC);
     sl_pen_u32(&p, (uint32_t)d->count);
     for (size_t i = 0; i < SL_DATED_LINES; i++)
@@ -53,7 +55,7 @@ sl_rc sl_dated_write(const struct sl_dated *d, struct sl_buf *out, struct sl_err
 
 sl_rc sl_dated_read(struct sl_view in, struct sl_dated *ret, struct sl_err *err)
 {
-    const char *what = _("a timestamp page");
+    const char *what = _("a timestamped list of testimonies' checksums");
     struct sl_cur c = sl_cur_over(in);
     struct sl_dated d = { 0 };
     size_t bytes = 0;
@@ -61,7 +63,8 @@ sl_rc sl_dated_read(struct sl_view in, struct sl_dated *ret, struct sl_err *err)
     SL_TRY(sl_stamp_read(&c, MAGIC, what, err));
     d.count = sl_cur_u32(&c);
     if (d.count > SL_DATED_PROOFS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("%s has too many proofs: %zu"), what, d.count);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s is invalid: it has %zu timestamps, which is too many"), what, d.count);
     for (size_t i = 0; i < SL_DATED_LINES; i++)
         sl_cur_copy(&c, d.lines[i], sizeof d.lines[i]);
     for (size_t i = 0; i < d.count; i++) {
@@ -71,7 +74,10 @@ sl_rc sl_dated_read(struct sl_view in, struct sl_dated *ret, struct sl_err *err)
     }
     SL_TRY(sl_cur_end(&c, what, err));
     if (!is_sorted(&d) || bytes > SL_DATED_PROOFS_BYTES)
-        return sl_fail(err, SL_E_BROKEN, _("%s is not sorted, or its proofs are too large"), what);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("%s is invalid: its items are not sorted, or its timestamps take too many bytes"),
+            what);
     *ret = d;
     return SL_OK;
 }
@@ -80,15 +86,18 @@ sl_rc sl_dated_fill(const uint8_t (*lines)[SL_SHA256_BYTES], size_t count, struc
                     struct sl_err *err)
 {
     if (count > SL_DATED_LINES)
-        return sl_fail(err, SL_E_USAGE, _("the lines or proofs do not fit on a timestamp page"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("too many checksums of testimonies, or too many timestamps, for one journal entry"));
     *ret = (struct sl_dated){ 0 };
     sl_random(ret->lines, sizeof ret->lines); /* DATED-4 */
     for (size_t i = 0; i < count; i++)
         memcpy(ret->lines[i], lines[i], sizeof ret->lines[i]);
     qsort(ret->lines, SL_DATED_LINES, sizeof *ret->lines, by_bytes);
-    return is_sorted(ret)
-               ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("a timestamp page contains the same line twice"));
+    return is_sorted(ret) ? SL_OK
+                          : sl_fail(err, SL_E_USAGE,
+                                    _("a timestamped list of testimonies' checksums is invalid: it "
+                                      "contains the same line twice"));
 }
 
 bool sl_dated_has(const struct sl_dated *d, const uint8_t line[SL_SHA256_BYTES])

@@ -8,6 +8,7 @@
  *   productions/ALIAS/vault.txt   the same in plaintext, if the user gave --no-passphrase
  *   productions/ALIAS/share-*.age a trustee's share (keys.h)
  *   productions/ALIAS/open/       lockers that were unlocked, granted or locked (locker_keys.h)
+ *   productions/ALIAS/lockers/    lockers that were created after setup (later_lockers.h)
  *   productions/ALIAS/asked/      keys of requests; files exchanged offline (secret_files.h)
  *   productions/ALIAS/state/      what an offload needs to resume after a kill (state.h)
  *   productions/ALIAS/spool/      encrypted objects that wait for a keeper (transfer/spool.h)
@@ -27,6 +28,7 @@
 #include "base/own.h"
 #include "crypto/age.h"
 #include "crypto/secret.h"
+#include "format/locker_name.h"
 #include "format/setup.h"
 #include "keeper/credentials.h"
 #include "net/net.h"
@@ -40,6 +42,20 @@ struct sl_vault_heirs {
     uint8_t quorum[SL_QUORUM_BLOCK_MAX];
     size_t count;
     struct sl_trustee_info trustees[SL_TRUSTEES_MAX];
+};
+
+/* What a home remembers about a locker that was created after setup (later_lockers.h). */
+struct sl_later_locker {
+    bool is; /* false: the locker is from setup, and the rest is zero */
+    struct sl_locker_name said;
+    char shown[SL_ALIAS_MAX + 1]; /* its name in this home: said.name, or NAME~DIGITS */
+    struct sl_id family; /* the first locker of its chain of replacements; its own id if none */
+    char first[SL_ALIAS_MAX + 1]; /* the name of that locker, under which kits store this one */
+    uint32_t depth;  /* 0: it replaces no locker; 1: it replaces the first; and so on */
+    int64_t claimed; /* when it was created */
+    bool own;        /* this home created it */
+    bool ready;      /* enough keepers had its entries (LOCKER-5) */
+    bool asked;      /* this home's user asked for it by name */
 };
 
 /* A production's settings, keys and keepers as this home knows them: the parsed vault file. */
@@ -68,6 +84,9 @@ struct sl_vault {
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     /* NULL for lockers that this home cannot read */
     struct sl_age_identity *locker_identities[SL_LOCKERS_MAX];
+    struct sl_later_locker later[SL_LOCKERS_MAX]; /* by index; these are not in the vault file */
+    struct sl_later_locker *remembered; /* all that the home has, even if not in `lockers` */
+    size_t remembered_count, remembered_room;
     struct sl_age_identity *person; /* the owner's key; NULL in kits and in homes on set */
     /* The key that signed texts, for a former trustee whose contact file's identity was wiped and
      * replaced by a new one for this home (DEAL-8). Otherwise it is empty, and the signing key is

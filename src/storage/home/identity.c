@@ -102,7 +102,8 @@ sl_rc sl_person_text(const char *name, const struct sl_age_identity *person, str
                        "# safelight person: %s\n# public key: %s\n%s\n", name, public,
                        (const char *)sl_secret_expose(key).at);
     if (len < 0 || (size_t)len >= TEXT_ROOM)
-        return sl_fail(err, SL_E_USAGE, _("this name is too long"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("cannot save the personal key: the person's name is too long"));
     return sl_secret_copy((struct sl_view){ sl_secret_expose(whole).at, (size_t)len }, ret, err);
 }
 

@@ -37,7 +37,10 @@ static sl_rc judge(const struct sl_vault *v, int locker, const struct sl_age_ide
     sl_age_identity_recipient(identity, &r);
     if (sl_same(r.point, l->recipient.point, sizeof r.point))
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("this key does not belong to locker '%s'"), l->alias);
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("this key does not belong to locker '%s', so it cannot decrypt the locker's footage"),
+        l->alias);
 }
 
 sl_rc sl_opened_keep(struct sl_home *h, const struct sl_vault *v, int locker,
@@ -105,6 +108,16 @@ bool sl_opened_is_closed(struct sl_home *h, const struct sl_vault *v, int locker
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
     return sl_opened_load(h, v, locker, &identity, NULL) == SL_OK && identity == NULL;
+}
+
+bool sl_opened_id_is_closed(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id)
+{
+    SL_AUTO_FREE(secret) *text = NULL;
+    char name[NAME_ROOM];
+
+    name_by_id(id, 0, name);
+    return sl_drawer_get(h, v, SL_DRAWER_OPEN, name, &text, NULL) == SL_OK &&
+           sl_view_is(sl_secret_expose(text), CLOSED);
 }
 
 bool sl_opened_is_open(struct sl_home *h, const struct sl_vault *v, int locker)

@@ -24,6 +24,8 @@ bool sl_opened_has_key(struct sl_home *h, const struct sl_vault *v, const struct
 /* Atomically deletes a locker's key and marks the locker as locked. */
 sl_rc sl_opened_close(struct sl_home *h, const struct sl_vault *v, int locker, struct sl_err *err);
 bool sl_opened_is_closed(struct sl_home *h, const struct sl_vault *v, int locker);
+/* The same for a later locker, which need not be in the vault. */
+bool sl_opened_id_is_closed(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id);
 /* Returns true if this home, as currently on disk, can still read the locker. */
 bool sl_opened_is_open(struct sl_home *h, const struct sl_vault *v, int locker);
 /* Removes the locked mark at the owner's request. Nothing else removes it. */

@@ -184,9 +184,9 @@ static unsigned points(struct sl_view all)
 const char *sl_passphrase_weakness(struct sl_view words)
 {
     if (letters(words) < SL_PASSPHRASE_LETTERS)
-        return _("it has fewer than 10 characters");
+        return _("the passphrase has fewer than 10 characters");
     if (points(words) < POINTS_MIN)
-        return _("it consists of things that attackers try first: common words, rows of keys, "
-                 "dates, repetitions");
+        return _("the passphrase consists of what attackers try first: common words, keyboard "
+                 "rows, dates, repetitions");
     return NULL;
 }

@@ -61,7 +61,8 @@ static sl_rc open_note(struct sl_home *h, const struct sl_vault *v, const char *
     SL_TRY(sl_drawer_get(h, v, SL_DRAWER_ASKED, name, room, err));
     struct sl_view all = sl_secret_expose(*room);
     if (all.len < HEAD_BYTES || all.at[0] != KINDS[kind].kind)
-        return sl_fail(err, SL_E_BROKEN, _("a note in this key folder is damaged"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this key folder's record of a request to the trustees is damaged"));
     *hash = (struct sl_view){ all.at + 1, SL_SHA256_BYTES };
     *plain = (struct sl_view){ all.at + HEAD_BYTES, all.len - HEAD_BYTES };
     return SL_OK;
@@ -75,7 +76,9 @@ sl_rc sl_noted_get(struct sl_home *h, const struct sl_vault *v, enum sl_noted ki
     char name[NAME_ROOM];
 
     if (v->person == NULL)
-        return sl_fail(err, SL_E_MISSING, _("nothing is stored under this name"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("the key folder does not contain the saved information that this command needs"));
     SL_TRY(name_of(v, kind, hash, name, err));
     sl_rc rc = open_note(h, v, name, kind, &room, &of, &plain, err);
     if (rc == SL_OK)

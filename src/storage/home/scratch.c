@@ -159,7 +159,8 @@ static sl_rc open_chunk(const struct sl_scratch *s, uint64_t chunk, uint64_t cou
 
     ssize_t got = sl_os_pread_all(s->os, s->file.fd, ret, len, (off_t)(chunk * len));
     if (got < 0)
-        return sl_fail_errno(err, _("cannot read back temporary data from the key folder"));
+        return sl_fail_errno(
+            err, _("cannot read back a temporary file in the key folder: its disk may be failing"));
     nonce_of(count, nonce);
     if (got != (ssize_t)len || !sl_aead_open_one(sl_secret_expose(s->key).at, nonce,
                                                  (struct sl_view){ ret, bytes }, ret + bytes, ret))

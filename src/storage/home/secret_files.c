@@ -16,7 +16,10 @@
 #define SUFFIX     ".age"
 
 static const char *const FOLDERS[] = {
-    [SL_DRAWER_OPEN] = "open", [SL_DRAWER_ASKED] = "asked", [SL_DRAWER_BEGUN] = "begun"
+    [SL_DRAWER_OPEN] = "open",
+    [SL_DRAWER_ASKED] = "asked",
+    [SL_DRAWER_BEGUN] = "begun",
+    [SL_DRAWER_LOCKERS] = "lockers",
 };
 
 static void path_of(const struct sl_vault *v, enum sl_drawer d, const char *name,
@@ -67,7 +70,8 @@ sl_rc sl_drawer_put(struct sl_home *h, const struct sl_vault *v, enum sl_drawer 
 {
     if (v->person == NULL)
         return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder has no personal key, so it cannot store private data"));
+                       _("cannot save private data in this key folder: it has no personal key to "
+                         "encrypt the data with"));
     return put(h, v, d, name, plain, NULL, err);
 }
 
@@ -79,7 +83,9 @@ sl_rc sl_drawer_get(struct sl_home *h, const struct sl_vault *v, enum sl_drawer 
     char path[SL_HOME_INSIDE];
 
     if (v->person == NULL)
-        return sl_fail(err, SL_E_MISSING, _("nothing is stored under this name"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("the key folder does not contain the saved information that this command needs"));
     path_of(v, d, name, path);
     SL_TRY(sl_shelf_read(h->shelf, path, &sealed, err));
     return sl_note(err, sl_age_open_secret(sl_buf_view(&sealed), with, 1, ret, err),

@@ -5,6 +5,7 @@
  *   - "open": lockers that were unlocked or granted (locker_keys.h)
  *   - "asked": keys of requests, and what was exchanged offline as files
  *   - "begun": operations that the administrator's commands began (members/resume.h)
+ *   - "lockers": lockers that were created after setup (later_lockers.h)
  */
 #pragma once
 
@@ -14,7 +15,7 @@
 #define SL_DRAWER_NAME_MAX  80u
 #define SL_DRAWER_BYTES_MAX 16384u
 
-enum sl_drawer { SL_DRAWER_OPEN, SL_DRAWER_ASKED, SL_DRAWER_BEGUN };
+enum sl_drawer { SL_DRAWER_OPEN, SL_DRAWER_ASKED, SL_DRAWER_BEGUN, SL_DRAWER_LOCKERS };
 
 /* Derives a file name for the item with this hash: `mark`, then 32 hex digits that require the
  * person's key to compute. An intercepted or public item therefore cannot be linked to a seized

@@ -59,7 +59,9 @@ static sl_rc open_one(struct sl_home *h, const struct sl_vault *v, const char *p
     if (words != NULL)
         return sl_home_open_sealed(h, path, words, ret, err);
     if (v->person == NULL)
-        return sl_fail(err, SL_E_MISSING, _("this key folder has no personal key"));
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("cannot decrypt the trustee's share: this key folder has no personal key"));
     SL_TRY(sl_shelf_read(h->shelf, path, &file, err));
     return sl_age_open_secret(sl_buf_view(&file), with, 1, ret, err);
 }

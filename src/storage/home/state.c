@@ -430,7 +430,8 @@ static sl_rc forget_one(struct sl_state_place *p, const char *name, bool dry_run
     (void)snprintf(p->lock_file, sizeof p->lock_file, "%s.lock", name);
     SL_TRY(sl_state_place_lock(p, &at_it, err));
     if (!at_it)
-        return sl_fail(err, SL_E_RETRY, _("an offload of this roll is running"));
+        return sl_fail(err, SL_E_RETRY,
+                       _("an offload of this roll is running in another Safelight command"));
     sl_rc rc = dry_run ? SL_OK : sl_state_drop(p, err);
     *dropped += rc == SL_OK ? 1 : 0;
     sl_state_place_leave(p);

@@ -38,8 +38,7 @@ sl_rc sl_state_add_session(struct sl_roll_state *s, const struct sl_name_key *na
     if (count > 0 && s->part_entries == 0) /* the last one finished no part */
         old.len -= SESSION_BYTES;
     if (old.len / SESSION_BYTES >= SL_STATE_SESSIONS_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("too many offload sessions have written parts of this roll"));
+        return sl_fail(err, SL_E_USAGE, _("this roll's offload was resumed too many times"));
     SL_TRY(sl_secret_blank(old.len + SESSION_BYTES, &now, err));
     uint8_t *to = sl_secret_fill(now);
     if (old.len > 0) {
@@ -101,8 +100,9 @@ static sl_rc read_end(struct sl_cur *c, struct sl_roll_state *s, struct sl_err *
     uint64_t count = sl_cur_u64(c);
 
     if (count > SL_STATE_SESSIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the saved progress of the offload lists too many sessions"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the saved progress of the offload is invalid: it lists too many interrupted runs"));
     struct sl_view all = sl_cur_take(c, (size_t)count * SESSION_BYTES);
     read_card(c, s);
     if (c->spoilt)

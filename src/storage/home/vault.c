@@ -40,6 +40,7 @@ void sl_vault_free(struct sl_vault *v)
         sl_age_identity_free(v->locker_identities[i]);
         sl_buf_clear(&v->sealed[i]);
     }
+    free(v->remembered);
     sl_buf_clear(&v->test_locker);
     sl_buf_clear(&v->test_request);
     sl_wipe(v->net.proxy, sizeof v->net.proxy); /* it may hold a password */
@@ -144,6 +145,25 @@ static void put_trustees(struct sl_pen *p, const char *before, const struct sl_t
     }
 }
 
+/* Only the lockers from setup (LOCKER-8), with identities only where no trustees are needed. */
+static sl_rc put_lockers(struct sl_pen *p, const struct sl_vault *v, struct sl_err *err)
+{
+    for (size_t i = 0; i < v->locker_count; i++) {
+        const struct sl_locker_info *l = &v->lockers[i];
+        if (v->later[i].is)
+            continue;
+        put_hex(p, "\nlocker ", (struct sl_view){ l->id.bytes, sizeof l->id.bytes });
+        put_number(p, " ", l->epoch);
+        put_text(p, " ", l->alias);
+        put_recipient(p, " ", &l->recipient);
+        if (v->locker_identities[i] != NULL && sl_vault_holds_lockers(v))
+            SL_TRY(put_identity(p, " ", v->locker_identities[i], err));
+        if (v->sealed[i].len > 0)
+            put_hex(p, "\nsealed ", sl_buf_view(&v->sealed[i]));
+    }
+    return SL_OK;
+}
+
 sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *whole = NULL;
@@ -183,19 +203,7 @@ sl_rc sl_vault_write(const struct sl_vault *v, struct sl_secret **ret, struct sl
             put_hex(&p, "\nvoice ", sl_secret_expose(v->voice.bytes));
     }
 
-    /* The lockers. Identities stand there only where no trustees are needed. */
-    for (size_t i = 0; i < v->locker_count; i++) {
-        const struct sl_locker_info *l = &v->lockers[i];
-        put_hex(&p, "\nlocker ", (struct sl_view){ l->id.bytes, sizeof l->id.bytes });
-        put_number(&p, " ", l->epoch);
-        put_text(&p, " ", l->alias);
-        put_recipient(&p, " ", &l->recipient);
-        if (v->locker_identities[i] != NULL && sl_vault_holds_lockers(v))
-            SL_TRY(put_identity(&p, " ", v->locker_identities[i], err));
-        if (v->sealed[i].len > 0)
-            put_hex(&p, "\nsealed ", sl_buf_view(&v->sealed[i]));
-    }
-
+    SL_TRY(put_lockers(&p, v, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
         const struct sl_keeper_info *k = &v->keepers[i];
         put_hex(&p, "\nkeeper ", (struct sl_view){ k->id.bytes, sizeof k->id.bytes });
@@ -474,7 +482,9 @@ sl_rc sl_vault_read(struct sl_view text, struct sl_vault **ret, struct sl_err *e
 
     bool second = sl_view_is(first, FIRST_OF_HEIRED);
     if (!second && !sl_view_is(first, FIRST_LINE))
-        return sl_fail(err, SL_E_BROKEN, _("this is not a key folder of format version 1 or 2"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this key folder is damaged, or from a newer Safelight: it is not in "
+                         "format version 1 or 2"));
     SL_TRY(sl_vault_new(&v, err));
     while (text.len > 0) {
         number++;

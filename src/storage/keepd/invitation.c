@@ -79,7 +79,7 @@ sl_rc sl_keepd_invitation_read(struct sl_view text, struct keepd_invitation *ret
     struct sl_view first = sl_cur_take(&c, strlen(FIRST));
 
     if (first.len == 0 || memcmp(first.at, FIRST, first.len) != 0 || !read_fields(&c, &i))
-        return sl_fail(err, SL_E_BROKEN, _("an invitation file is damaged"));
+        return sl_fail(err, SL_E_BROKEN, _("an invitation file of this keeper server is damaged"));
     *ret = i;
     return SL_OK;
 }

@@ -65,6 +65,11 @@ sl_rc sl_keepd_list(const struct sl_os *os, const char *root, sl_keepd_each *eac
 sl_rc sl_keepd_revoke(const struct sl_os *os, const char *root, const char *name,
                       struct sl_err *err);
 
+/* Gives the named invitation new tokens for the same stored objects, even if it was revoked. The
+ * caller frees *ret. Returns SL_E_REFUSED while a daemon is running. */
+sl_rc sl_keepd_renew(const struct sl_os *os, const char *root, const char *name,
+                     struct sl_secret **ret, struct sl_err *err);
+
 /* sl_keepd_page() gets the URL of the owner's status page, for a browser on this machine. It
  * contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds no keeper,
  * or the keeper has never run. */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Commands for the keeper daemon's owner: create, list and revoke invitations. They use only the
- * root folder, and work whether or not a daemon is running.
+ * Commands for the keeper daemon's owner: create, list, revoke and renew invitations. They use only
+ * the root folder. All except renewing also work while a daemon is running.
  */
 #include <stdio.h>
 #include <string.h>
@@ -97,19 +97,30 @@ static sl_rc search_one(void *who, const struct sl_keepd_line *line, struct sl_e
     return SL_OK;
 }
 
+static sl_rc find(const struct keepd_root *r, struct search *s, struct sl_err *err)
+{
+    char plain[300];
+
+    SL_TRY(list(r, search_one, s, err));
+    (void)sl_plain(sl_view_of(s->name), plain, sizeof plain);
+    if (s->id[0] == '\0')
+        return sl_fail(err, SL_E_MISSING,
+                       _("this keeper server has no invitation named '%s'\n"
+                         "  to see the names, run: safelight keep list --root DIR"),
+                       plain);
+    return SL_OK;
+}
+
 sl_rc sl_keepd_revoke(const struct sl_os *os, const char *root, const char *name,
                       struct sl_err *err)
 {
     __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock = -1 };
     struct search s = { .name = name };
     struct sl_view nothing = { (const uint8_t *)"revoked\n", 8 };
-    char path[KEEPD_PATH], plain[300];
+    char path[KEEPD_PATH];
 
     SL_TRY(keepd_root_open(os, root, false, &r, err));
-    SL_TRY(list(&r, search_one, &s, err));
-    (void)sl_plain(sl_view_of(name), plain, sizeof plain);
-    if (s.id[0] == '\0')
-        return sl_fail(err, SL_E_MISSING, _("there is no invitation named '%s'"), plain);
+    SL_TRY(find(&r, &s, err));
     keepd_path(path, s.id, "revoked");
     return sl_shelf_put(r.shelf, path, &nothing, 1, err);
 }
@@ -149,9 +160,10 @@ static sl_rc name_it(const struct keepd_root *r, const char *name, struct keepd_
     SL_TRY(sl_alias_check(sl_view_of(name), _("invitation"), err));
     SL_TRY(list(r, search_one, &s, err));
     if (s.id[0] != '\0')
-        return sl_fail(err, SL_E_USAGE, _("an invitation named '%s' already exists"), name);
+        return sl_fail(err, SL_E_USAGE,
+                       _("an invitation named '%s' already exists: choose another name"), name);
     if (s.count >= SL_KEEPD_INVITED_MAX)
-        return sl_fail(err, SL_E_REFUSED, _("a keeper can have at most %u invitations"),
+        return sl_fail(err, SL_E_REFUSED, _("a keeper server can invite at most %u productions"),
                        SL_KEEPD_INVITED_MAX);
     (void)snprintf(i->name, sizeof i->name, "%s", name);
     return SL_OK;
@@ -182,5 +194,53 @@ sl_rc sl_keepd_invite(const struct sl_os *os, const char *root, const char *name
     SL_TRY(sl_shelf_put(r.shelf, path, &bytes, 1, err));
     made.words = SL_TAKE(words);
     *ret = made;
+    return SL_OK;
+}
+
+/* ---- renewing ---- */
+
+static sl_rc remove_if_there(const struct keepd_root *r, const char *id, const char *leaf,
+                             struct sl_err *err)
+{
+    char path[KEEPD_PATH];
+    struct sl_err why = { 0 };
+
+    keepd_path(path, id, leaf);
+    const sl_rc rc = sl_shelf_remove(r->shelf, path, &why);
+    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
+}
+
+/* A daemon reads an invitation once, so it would go on accepting the old tokens. The revocation is
+ * lifted last: after a kill at any point, no revoked token is valid again. */
+sl_rc sl_keepd_renew(const struct sl_os *os, const char *root, const char *name,
+                     struct sl_secret **ret, struct sl_err *err)
+{
+    __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock = -1 };
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(KEEPD_TEXT_MAX);
+    SL_AUTO_FREE(secret) *words = NULL;
+    struct keepd_invitation i = { 0 };
+    struct search s = { .name = name };
+    char path[KEEPD_PATH];
+
+    SL_TRY(keepd_root_open(os, root, false, &r, err));
+    SL_TRY(find(&r, &s, err));
+    const sl_rc locked = keepd_root_lock(&r, err);
+    if (locked == SL_E_REFUSED)
+        return sl_fail(err, locked,
+                       _("the access tokens cannot be renewed while the keeper server is running\n"
+                         "  stop the server, run this again, and then start the server"));
+    SL_TRY(locked);
+    SL_TRY(keepd_load(&r, s.id, &i, err));
+    SL_TRY(remove_if_there(&r, s.id, "entry", err));
+    SL_TRY(draw(&r, s.id, &i, &words, err));
+    SL_TRY(sl_keepd_invitation_write(&i, &text, err));
+    keepd_path(path, s.id, "invitation");
+    const struct sl_view bytes = sl_buf_view(&text);
+    SL_TRY(sl_shelf_replace(r.shelf, path, &bytes, 1, err));
+    SL_TRY(remove_if_there(&r, s.id, "revoked", err));
+    uint8_t *at = sl_secret_fill(words);
+    for (size_t n = 0; n < WORDS_BYTES; n++) /* a credentials file has one on each line */
+        at[n] = at[n] == ' ' ? '\n' : at[n];
+    *ret = SL_TAKE(words);
     return SL_OK;
 }

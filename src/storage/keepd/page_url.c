@@ -20,8 +20,10 @@ static sl_rc load(const struct keepd_root *r, struct sl_secret **ret, struct sl_
 
     SL_TRY(sl_shelf_bytes(r->shelf, PAGE, &bytes, err));
     if (bytes < SECRET_TEXT || bytes >= SL_KEEPD_PAGE_TEXT)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the file '%s' does not contain the address of a status page"), PAGE);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the file '%s' does not contain the address of the keeper server's status page"),
+            PAGE);
     SL_TRY(sl_secret_blank((size_t)bytes, &text, err));
     SL_TRY(sl_shelf_read_into(r->shelf, PAGE, sl_secret_fill(text), (size_t)bytes, err));
     *ret = SL_TAKE(text);

@@ -162,7 +162,7 @@ static sl_rc bind_now(struct sl_keepd *k, struct keepd_tenant *t, const struct s
         return sl_id_same(&t->folder, folder)
                    ? SL_OK
                    : sl_fail(err, SL_E_REFUSED,
-                             _("this invitation is already bound to another folder"));
+                             _("this keeper's invitation is already in use by another production"));
     sl_id_text(folder, text);
     /* The folder first: what `folder` names is there. A kill in between leaves one that is empty
      * and that nothing names. */

@@ -169,16 +169,16 @@ static sl_rc too_much(struct sl_err *err)
 static sl_rc no_file(const struct reading *r, struct sl_err *err)
 {
     return sl_fail_errno(err,
-                         _("cannot read the file named after '@' in line %u (if the value itself "
-                           "begins with '@', write '@@')"),
+                         _("cannot read the file named after '@' in line %u of the credentials (if "
+                           "the value itself begins with '@', write '@@')"),
                          r->line);
 }
 
 static sl_rc odd_file(const struct reading *r, struct sl_err *err)
 {
     return sl_fail(err, SL_E_USAGE,
-                   _("the file named after '@' in line %u is not a regular file, is empty, or is "
-                     "larger than %u bytes\n"
+                   _("the file named after '@' in line %u of the credentials is not a regular "
+                     "file, is empty, or is larger than %u bytes\n"
                      "  if the value itself begins with '@', write '@@'"),
                    r->line, SL_ACCESS_FILE_MAX);
 }
@@ -297,18 +297,19 @@ static sl_rc read_word(struct reading *r, struct sl_view line, struct sl_err *er
     if (!split_given(line, &name, &value))
         return sl_fail(
             err, SL_E_USAGE,
-            _("line %u is not of the form name=value\n"
+            _("line %u of the credentials is not of the form name=value\n"
               "  a name has lower-case letters, digits and '-', for example access-key=..."),
             r->line);
     struct word w = { name, name.len };
     if (!is_value(value))
         return sl_fail(err, SL_E_USAGE,
-                       _("the value in line %u is empty, begins or ends with a space, or contains "
-                         "control characters"),
+                       _("the value in line %u of the credentials is empty, begins or ends with a "
+                         "space, or contains control characters"),
                        r->line);
     for (size_t i = 0; i < r->count; i++)
         if (by_name(&r->words[i], &w) == 0)
-            return sl_fail(err, SL_E_USAGE, _("line %u repeats a name that was already given"),
+            return sl_fail(err, SL_E_USAGE,
+                           _("line %u of the credentials repeats a name that was already given"),
                            r->line);
     if (r->count == SL_ACCESS_WORDS_MAX)
         return too_much(err);
@@ -352,11 +353,15 @@ static sl_rc read_address(const struct reading *r, struct sl_view in, char *ret,
 {
     for (size_t i = 0; i < in.len; i++)
         if (in.at[i] <= ' ' || in.at[i] > '~')
-            return sl_fail(err, SL_E_USAGE, _("the address in line %u contains invalid characters"),
-                           r->line);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("the keeper's address in line %u of the credentials contains invalid characters"),
+                r->line);
     if (in.len >= room)
-        return sl_fail(err, SL_E_USAGE, _("the address in line %u is over %zu bytes long"), r->line,
-                       room - 1);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the keeper's address in line %u of the credentials is over %zu bytes long"), r->line,
+            room - 1);
     memcpy(ret, in.at, in.len);
     ret[in.len] = '\0';
     return SL_OK;
@@ -392,7 +397,9 @@ static sl_rc read_all(struct reading *r, struct sl_view text, char *url, size_t 
         size_t address = address_in(line);
         if (address > 0 && !first)
             return sl_fail(err, SL_E_USAGE,
-                           _("line %u begins with an address; only the first line may"), r->line);
+                           _("line %u of the credentials begins with an address; only the first "
+                             "line may contain the keeper's address"),
+                           r->line);
         if (address > 0)
             SL_TRY(read_invitation(r, line, address, url, room, err));
         else
@@ -426,7 +433,9 @@ static sl_rc put_late(struct reading *r, struct sl_err *err)
         if (rc != SL_OK && sl_secret_expose(r->late[i].key).len <= SL_ACCESS_FILE_MAX)
             return too_much(err); /* a short key, among too many words */
         if (rc != SL_OK)
-            return sl_note(err, rc, _("storing the key named in line %u"), r->late[i].line);
+            return sl_note(err, rc,
+                           _("storing the private key named in line %u of the credentials"),
+                           r->late[i].line);
         size_t len = SL_BASE64_PADDED(sl_secret_expose(key).len);
         if (name.len + len + 2 > SL_ACCESS_MAX - from)
             return no_room(r->late[i].line, err);

@@ -180,7 +180,9 @@ sl_rc sl_dav_find(struct dav_keeper *d, enum sl_access_part as, const char *path
 
     SL_TRY(sl_dav_ask(d, &q, &a, err));
     if (a.status >= 200 && a.status < 300 && a.status != 207)
-        return sl_fail(err, SL_E_BROKEN, _("the response is not WebDAV (HTTP %u instead of 207)"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the server's response is not WebDAV (HTTP %u instead of 207): check the "
+                         "keeper's address"),
                        a.status);
     if (a.status != 207)
         return sl_dav_no(d, &a, err);
@@ -368,12 +370,14 @@ static sl_rc judge_plain(const struct sl_keeper_at *at, const struct sl_net_trus
 
     SL_TRY(sl_keeper_tls_off(at->labels, &off, err));
     if (tls && off)
-        return sl_fail(err, SL_E_USAGE, _("davs:// uses TLS, but the label tls=no turns TLS off"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the keeper's address, davs://, asks for an encrypted connection (TLS), "
+                         "but its label tls=no turns that off"));
     if (!tls && (trust->has_pin || trust->has_key_pin || trust->ca.len > 0))
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("dav:// does not use TLS, so it cannot use a pin or a certificate authority\n"
-              "  use davs://"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a dav:// address is not encrypted (TLS), so the server's certificate "
+                         "cannot be checked\n"
+                         "  use davs://"));
     if (!tls && !off && !here)
         return sl_fail(err, SL_E_USAGE,
                        _("dav:// does not use TLS: anyone on the network can see and change the "

@@ -21,8 +21,9 @@ static sl_rc other_length(const struct sl_object *o, uint64_t bytes, struct sl_e
     char text[SL_OBJECT_TEXT];
 
     sl_object_text(o, text);
-    return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes at the keeper instead of %zu"),
-                   text, (unsigned long long)bytes, sl_object_bytes(o->kind));
+    return sl_fail(err, SL_E_BROKEN,
+                   _("the stored file %s has %llu bytes at the keeper instead of %zu"), text,
+                   (unsigned long long)bytes, sl_object_bytes(o->kind));
 }
 
 /* ---- reading ---- */
@@ -46,7 +47,7 @@ static sl_rc missing(const struct sl_object *o, struct sl_err *err)
     char text[SL_OBJECT_TEXT];
 
     sl_object_text(o, text);
-    return sl_fail(err, SL_E_MISSING, _("object %s is missing"), text);
+    return sl_fail(err, SL_E_MISSING, _("the stored file %s is missing at the keeper"), text);
 }
 
 /* Of the right length, as the server says it? */
@@ -61,7 +62,8 @@ static sl_rc check_length(struct dav_keeper *d, const struct sl_object *o, struc
         return missing(o, err);
     SL_TRY(rc);
     if (thing.is_folder)
-        return sl_fail(err, SL_E_REFUSED, _("the keeper has a folder where an object should be"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the keeper has a folder where a stored file should be"));
     return thing.bytes == sl_object_bytes(o->kind) ? SL_OK : other_length(o, thing.bytes, err);
 }
 
@@ -154,13 +156,14 @@ static sl_rc fetch_part(struct dav_keeper *d, const struct sl_object *o, uint64_
     if (a.status == 404 || a.status == 410)
         return missing(o, err);
     if (a.status == 416)
-        return sl_fail(err, SL_E_BROKEN, _("the keeper's copy of the object is too short"));
+        return sl_fail(err, SL_E_BROKEN, _("the keeper's copy of the stored file is too short"));
     if (a.status == 200)
         return a.bytes == bytes ? SL_OK : other_length(o, a.bytes, err);
     if (a.status != 206)
         return sl_dav_no(d, &a, err);
     if (!is_range(a.range, from, count, &total) || a.bytes != count)
-        return sl_fail(err, SL_E_BROKEN, _("the server returned the wrong part of the object"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the server returned the wrong part of the stored file"));
     if (total == UINT64_MAX)
         return check_length(d, o, err);
     return total == bytes ? SL_OK : other_length(o, total, err);
@@ -215,7 +218,8 @@ static sl_rc upload_once(struct dav_keeper *d, const char *draft, const struct s
                        a.status);
     sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, draft, &thing, err);
     if (rc == SL_E_MISSING)
-        return sl_fail(err, SL_E_BROKEN, _("the server accepted an object but does not have it"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the server accepted an upload but does not have the file"));
     SL_TRY(rc);
     if (thing.is_folder || thing.bytes != bytes)
         return sl_fail(err, SL_E_RETRY, _("the server stored only %llu of %zu bytes"),
@@ -273,10 +277,10 @@ static sl_rc same_stands_there(struct dav_keeper *d, const struct sl_object *o,
         char text[SL_OBJECT_TEXT];
         sl_object_text(o, text);
         return sl_fail(err, SL_E_REFUSED,
-                       _("object %s already exists on the server with different content"), text);
+                       _("the file %s already exists on the server with different content"), text);
     }
     return rc == SL_E_MISSING
-               ? sl_fail(err, SL_E_RETRY, _("an uploaded object has disappeared from the server"))
+               ? sl_fail(err, SL_E_RETRY, _("an uploaded file has disappeared from the server"))
                : rc;
 }
 
@@ -306,8 +310,8 @@ static sl_rc not_our_turn(struct dav_keeper *d, const struct sl_object *o,
     *there = rc != SL_E_RETRY;
     return *there ? rc
                   : sl_fail(err, SL_E_RETRY,
-                            _("another command is uploading the same object, or was interrupted "
-                              "while doing so"));
+                            _("another command is uploading the same file to this keeper, or was "
+                              "interrupted while doing so"));
 }
 
 /* From the draft to its name, where nothing may stand. *moved: the draft is no more. */

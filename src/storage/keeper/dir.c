@@ -215,8 +215,9 @@ static sl_rc open_object(struct dir_keeper *k, const struct sl_object *name, boo
         SL_TRY(sl_shelf_open(k->shelf, text, 0, &bytes, &f.fd, err));
     }
     if (bytes != sl_object_bytes(name->kind))
-        return sl_fail(err, SL_E_BROKEN, _("object %s has %llu bytes at the keeper instead of %zu"),
-                       text, (unsigned long long)bytes, sl_object_bytes(name->kind));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the stored file %s has %llu bytes at the keeper instead of %zu"), text,
+                       (unsigned long long)bytes, sl_object_bytes(name->kind));
     *ret = f.fd;
     f.fd = -1;
     return SL_OK;
@@ -233,10 +234,32 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
     sl_object_text(name, text);
     ssize_t got = sl_os_pread_all(f.os, f.fd, to, count, (off_t)from);
     if (got < 0)
-        return sl_fail_errno(err, _("object %s cannot be read"), text);
+        return sl_fail_errno(err, _("the stored file %s cannot be read at the keeper"), text);
     if ((size_t)got != count)
-        return sl_fail(err, SL_E_BROKEN, _("object %s became shorter while it was read"), text);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the stored file %s became shorter while it was read from the keeper"),
+                       text);
     return SL_OK;
+}
+
+/* If *direct is false afterwards, nothing was read, and the caller must use dir_get(). */
+static sl_rc dir_get_direct(struct sl_keeper *keeper, const struct sl_object *name, uint8_t *to,
+                            bool *direct, struct sl_err *err)
+{
+    struct dir_keeper *k = mine(keeper);
+    SL_AUTO_FD f = { k->os, -1 };
+    const size_t bytes = sl_object_bytes(name->kind);
+
+    *direct = !k->in_memory && !k->cached_below;
+    if (*direct)
+        SL_TRY(open_object(k, name, direct, &f.fd, err));
+    if (!*direct)
+        return SL_OK;
+    const ssize_t got = sl_os_pread_all(f.os, f.fd, to, bytes, 0);
+    *direct = got == (ssize_t)bytes;
+    if (got >= 0 || errno == EINVAL) /* EINVAL: the file system refuses O_DIRECT after all */
+        return SL_OK;
+    return sl_fail_errno(err, _("a stored file cannot be read from the keeper's disk"));
 }
 
 /* Read the whole object back and compare. *refused (NULL: cannot be) says that the file system
@@ -254,10 +277,10 @@ static sl_rc compare(struct dir_keeper *k, int fd, const struct sl_object *name,
     }
     sl_object_text(name, text);
     if (same < 0)
-        return sl_fail_errno(err, _("object %s cannot be read"), text);
+        return sl_fail_errno(err, _("the stored file %s cannot be read at the keeper"), text);
     return same == 1 ? SL_OK
-                     : sl_fail(err, SL_E_BROKEN, _("object %s differs from the data that was sent"),
-                               text);
+                     : sl_fail(err, SL_E_BROKEN,
+                               _("the keeper's file %s differs from the data that was sent"), text);
 }
 
 /* Without direct reads: drop the cached pages, show that they are gone, then read. Clean pages
@@ -272,7 +295,7 @@ static sl_rc prove_by_forgetting(struct dir_keeper *k, const struct sl_object *n
 
     SL_TRY(open_object(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
-        return sl_fail_errno(err, _("cannot flush an object to disk"));
+        return sl_fail_errno(err, _("cannot flush a stored file to the keeper's disk"));
     bool gone = !k->in_memory && (sl_os_forget_whole(k->os, f.fd, bytes) ||
                                   (k->zfs && k->keeper.uncached)); /* ZFS itself forgets nothing */
     SL_TRY(compare(k, f.fd, name, pieces, count, scratch, NULL, err));
@@ -405,13 +428,14 @@ static sl_rc dir_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_e
     (void)err;
     if (mine(k)->in_memory)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("is on a RAM disk: a power cut erases everything"));
+                       _("this keeper is on a RAM disk: a power cut erases everything"));
     else if (k->copy[0] != '\0')
-        (void)snprintf(ret, SL_KEEPER_NOTE,
-                       _("exists twice, so nothing is written to it: '%s', '%s'"), k->plain,
-                       k->copy);
+        (void)snprintf(
+            ret, SL_KEEPER_NOTE,
+            _("two folders are copies of this keeper, so nothing is written to either: '%s', '%s'"),
+            k->plain, k->copy);
     else if (mine(k)->within.number != 0)
-        (void)snprintf(ret, SL_KEEPER_NOTE, _("its disk is at '%s'"), k->plain);
+        (void)snprintf(ret, SL_KEEPER_NOTE, _("this keeper's disk is at '%s'"), k->plain);
     return SL_OK;
 }
 
@@ -425,6 +449,7 @@ const struct sl_keeper_kind sl_keeper_dir = {
     .put = dir_put,
     .prove = dir_prove,
     .get = dir_get,
+    .get_direct = dir_get_direct,
     .list = sl_keeper_dir_list,
     .space = dir_space,
     .powers = dir_powers,

@@ -143,7 +143,8 @@ static sl_rc choose_one(void *who, struct dir_copy *copy, struct sl_err *err)
         (void)snprintf(aside + len, sizeof aside - (size_t)len, "%u", n);
     if (os->renameat(os->self, copy->root, c->name, copy->root, aside, true) != 0 ||
         os->fsync(os->self, copy->root) != 0)
-        return sl_fail_errno(err, _("cannot rename the copy in '%s'"), copy->plain);
+        return sl_fail_errno(err, _("cannot rename the duplicate of the keeper's folder in '%s'"),
+                             copy->plain);
     return SL_OK;
 }
 
@@ -161,7 +162,7 @@ sl_rc sl_keeper_choose(const struct sl_keeper_at *at, const char *root, unsigned
     struct choice c = { .os = os, .name = name, .root = id_of(os, fd.fd) };
     SL_TRY(sl_keeper_dir_find(at, choose_one, &c, err)); /* before anything changes */
     if (c.chosen == 0)
-        return sl_fail(err, SL_E_MISSING, _("this keeper has no folder in '%s'"), plain);
+        return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"), plain);
     c.others = 0;
     c.renames = true;
     SL_TRY(sl_keeper_dir_find(at, choose_one, &c, err));

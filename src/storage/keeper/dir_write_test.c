@@ -20,7 +20,9 @@ static sl_rc store_one(const struct sl_os *os, int top, const char *name, struct
     SL_AUTO_FD dir = { os, os->open(os->self, top, name, DIR_FLAGS, 0, 0) };
 
     if (dir.fd < 0)
-        return sl_fail_errno(err, _("a new folder cannot be opened"));
+        return sl_fail_errno(
+            err,
+            _("the test folder that was just created at the keeper's location cannot be opened"));
     SL_TRY(sl_shelf_new(os, dir.fd, &shelf, err));
     dir.fd = -1; /* the shelf owns it now */
     uint8_t *zeros = calloc(1, SL_FULL_BYTES);
@@ -39,11 +41,11 @@ sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struc
     struct sl_id id;
 
     if (top.fd < 0)
-        return sl_fail_errno(err, _("the folder cannot be opened"));
+        return sl_fail_errno(err, _("the folder given as the keeper's location cannot be opened"));
     sl_id_draw(&id);
     sl_id_text(&id, name + strlen(TEST_PREFIX));
     if (os->mkdirat(os->self, top.fd, name, 0700) != 0)
-        return sl_fail_errno(err, _("no folder can be created there"));
+        return sl_fail_errno(err, _("cannot create a test folder at the keeper's location"));
     sl_rc rc = store_one(os, top.fd, name, err);
     if (os->unlinkat(os->self, top.fd, name, AT_REMOVEDIR) != 0 && rc == SL_OK)
         return sl_fail_errno(err, _("the test folder '%s' cannot be removed"), name);

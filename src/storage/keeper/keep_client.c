@@ -95,11 +95,12 @@ static sl_rc judge(unsigned status, struct sl_err *err)
     switch (status) {
     case 401:
         return sl_fail(err, SL_E_REFUSED,
-                       _("the server does not recognise this token: was the invitation revoked?"));
+                       _("the keeper server does not recognise this access token: did its owner "
+                         "revoke the invitation?"));
     case 403:
         return sl_fail(err, SL_E_REFUSED,
-                       _("the server does not allow this action with this token"));
-    case 404: return sl_fail(err, SL_E_MISSING, _("the keeper has no such object"));
+                       _("the keeper server does not allow this action with this access token"));
+    case 404: return sl_fail(err, SL_E_MISSING, _("the keeper does not have the requested file"));
     case 409:
         return sl_fail(
             err, SL_E_REFUSED,
@@ -123,7 +124,9 @@ static sl_rc judge(unsigned status, struct sl_err *err)
 
 static sl_rc no_token(const char *what, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_REFUSED, _("this computer has no token with permission to %s"), what);
+    return sl_fail(err, SL_E_REFUSED,
+                   _("this computer has no access token for this keeper with permission to %s"),
+                   what);
 }
 
 /* Of the tokens that may do it the least that is held. */
@@ -220,7 +223,7 @@ static sl_rc ask_space(struct keep_keeper *k, uint64_t *ret, struct sl_err *err)
     struct asking a = { .method = "GET", .grow = &text };
     struct sl_net_answer answer = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("query the keeper"), &a.token, err));
+    SL_TRY(pick(k, ANY_MAY, _("ask the keeper for its status"), &a.token, err));
     a.target = (struct sl_keep_target){ .what = SL_KEEP_FOLDER, .folder = k->folder };
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 404)
@@ -235,7 +238,7 @@ static sl_rc make_folder(struct keep_keeper *k, struct sl_err *err)
     struct asking a = { .method = "PUT" };
     struct sl_net_answer answer = { 0 };
 
-    SL_TRY(pick(k, MAY(TOKEN_WRITE), _("write"), &a.token, err));
+    SL_TRY(pick(k, MAY(TOKEN_WRITE), _("write files"), &a.token, err));
     a.target = (struct sl_keep_target){ .what = SL_KEEP_FOLDER, .folder = k->folder };
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 409)
@@ -279,7 +282,7 @@ static sl_rc keep_put(struct sl_keeper *keeper, const struct sl_object *name,
 
     if (keeper->says && name->kind == SL_OBJECT_SLIP)
         may |= MAY(TOKEN_ENTRY);
-    SL_TRY(pick(k, may, _("write"), &a.token, err));
+    SL_TRY(pick(k, may, _("write files"), &a.token, err));
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 404)
         return sl_fail(err, SL_E_RETRY,
@@ -340,7 +343,7 @@ static sl_rc keep_holds(struct sl_keeper *keeper, const struct sl_object *name, 
     struct asking a = { .method = "POST", .target = object_at(k, name), .grow = &text };
     struct sl_net_answer answer = { 0 };
 
-    SL_TRY(pick(k, ANY_MAY, _("verify"), &a.token, err));
+    SL_TRY(pick(k, ANY_MAY, _("verify stored files"), &a.token, err));
     SL_TRY(ask(k, &a, &answer, err)); /* without a nonce: it reads nothing for that */
     *ret = answer.status == 200;
     return *ret || answer.status == 404 || answer.status == 410 ? SL_OK : judge(answer.status, err);
@@ -354,7 +357,7 @@ static sl_rc keep_says_so(struct sl_keeper *keeper, const struct sl_object *name
 
     SL_TRY(keep_holds(keeper, name, &there, err));
     if (!there)
-        return sl_fail(err, SL_E_MISSING, _("the keeper has no such object"));
+        return sl_fail(err, SL_E_MISSING, _("the keeper does not have the requested file"));
     *ret = SL_PROOF_NONE;
     return SL_OK;
 }
@@ -371,7 +374,7 @@ static sl_rc keep_prove(struct sl_keeper *keeper, const struct sl_object *name,
     unsigned status = 0;
 
     (void)scratch;
-    SL_TRY(pick(k, ANY_MAY, _("verify"), &token, err));
+    SL_TRY(pick(k, ANY_MAY, _("verify stored files"), &token, err));
     sl_rc rc = prove_with(k, token, name, pieces, count, &status, ret, err);
     if (rc != SL_E_REFUSED || status != 403 || token != TOKEN_WRITE)
         return rc;
@@ -400,7 +403,8 @@ static sl_rc get(struct keep_keeper *k, const struct sl_object *name, uint64_t f
     if (answer.status != 206)
         return judge(answer.status, err);
     if (answer.bytes != count || strcmp(answer.range, range) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("the keeper returned the wrong part of the object"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the keeper returned the wrong part of the stored file"));
     return SL_OK;
 }
 
@@ -454,14 +458,15 @@ static sl_rc list(struct keep_keeper *k, struct sl_keep_target *at, struct listi
     struct asking a = { .method = "GET", .target = *at, .grow = &page };
     struct sl_net_answer answer = { 0 };
 
-    SL_TRY(pick(k, MAY(TOKEN_AUDIT) | MAY(TOKEN_READ), _("list"), &a.token, err));
+    SL_TRY(pick(k, MAY(TOKEN_AUDIT) | MAY(TOKEN_READ), _("list stored files"), &a.token, err));
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status != 200)
         return judge(answer.status, err);
     SL_TRY(sl_keep_page_read(sl_buf_view(&page), at, see, l, at, more, err));
-    return l->count <= LIST_MAX
-               ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("the keeper's list of objects does not end"));
+    return l->count <= LIST_MAX ? SL_OK
+                                : sl_fail(err, SL_E_BROKEN,
+                                          _("the keeper's list of stored files is impossibly long: "
+                                            "the server may be faulty"));
 }
 
 static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_each each,
@@ -493,8 +498,9 @@ static sl_rc keep_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE], struct sl_
 {
     (void)err;
     if (mine(k)->memory && !k->uncached)
-        (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("its copies cannot be verified on disk: its cache cannot be bypassed"));
+        (void)snprintf(
+            ret, SL_KEEPER_NOTE, "%s",
+            _("this keeper's copies cannot be verified on disk: its cache cannot be bypassed"));
     return SL_OK;
 }
 
@@ -514,7 +520,7 @@ static sl_rc give_entry(struct keep_keeper *k, uint8_t token[SL_KEEP_TOKEN_BYTES
     struct sl_net_answer answer = { 0 };
 
     if (k->token[TOKEN_WRITE] == NULL || k->token[TOKEN_READ] == NULL)
-        return no_token(_("write and read"), err);
+        return no_token(_("write and read stored files"), err);
     (void)sl_keep_token_read(sl_secret_expose(k->token[TOKEN_WRITE]), write);
     (void)sl_keep_token_read(sl_secret_expose(k->token[TOKEN_READ]), read);
     sl_rc rc = ask(k, &a, &answer, err);
@@ -525,8 +531,8 @@ static sl_rc give_entry(struct keep_keeper *k, uint8_t token[SL_KEEP_TOKEN_BYTES
     SL_TRY(rc);
     if (answer.status == 404 || answer.status == 405)
         return sl_fail(err, SL_E_MISSING,
-                       _("the keeper runs an older version, which needs write permission to add "
-                         "journal entries"));
+                       _("the keeper server runs an older version of Safelight, which cannot allow "
+                         "adding journal entries without also allowing footage to be written"));
     return answer.status == 200 ? SL_OK : judge(answer.status, err);
 }
 

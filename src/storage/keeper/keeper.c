@@ -145,6 +145,21 @@ sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t 
     return sl_keeper_named(k, k->kind->get(k, name, from, count, to, err), err);
 }
 
+sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
+                             enum sl_proof *ret, struct sl_err *err)
+{
+    bool direct = false;
+
+    assert((uintptr_t)to % SL_PAGE_BYTES == 0);
+    /* With two copies of the folder connected, a read from one of them verifies nothing. */
+    if (k->kind->get_direct != NULL && k->copy[0] == '\0')
+        SL_TRY(sl_keeper_named(k, k->kind->get_direct(k, name, to, &direct, err), err));
+    if (!direct)
+        SL_TRY(sl_keeper_get(k, name, 0, sl_object_bytes(name->kind), to, err));
+    *ret = direct ? SL_PROOF_MEDIUM : sl_keeper_is_far(k) ? SL_PROOF_FAR : SL_PROOF_MEMORY;
+    return SL_OK;
+}
+
 sl_rc sl_keeper_holds(struct sl_keeper *k, const struct sl_object *name, bool *ret,
                       struct sl_err *err)
 {
@@ -163,10 +178,11 @@ sl_rc sl_keeper_holds(struct sl_keeper *k, const struct sl_object *name, bool *r
 
 sl_rc sl_keeper_entry_right(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err)
 {
-    return k->kind->entry != NULL ? sl_keeper_named(k, k->kind->entry(k, ret, err), err)
-                                  : sl_fail(err, SL_E_MISSING,
-                                            _("this kind of keeper has no separate permission for "
-                                              "adding journal entries"));
+    return k->kind->entry != NULL
+               ? sl_keeper_named(k, k->kind->entry(k, ret, err), err)
+               : sl_fail(err, SL_E_MISSING,
+                         _("this kind of keeper cannot allow adding journal entries without also "
+                           "allowing footage to be written"));
 }
 
 sl_rc sl_keeper_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each, void *who,
@@ -304,7 +320,7 @@ sl_rc sl_keeper_must_take(struct sl_keeper *k, struct sl_err *err)
         return sl_fail(err, SL_E_REFUSED, "%s", pace.no.text);
     if (pace.write_ns == 0)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the keeper does not accept objects of %u MiB, the size in which all "
+                       _("the keeper does not accept files of %u MiB, the size in which all "
                          "footage is stored\n"
                          "  check that it has free space and that this account may write there"),
                        SL_FULL_BYTES >> 20);

@@ -132,6 +132,9 @@ struct sl_keeper_kind {
     /* NULL: a read of zero bytes is used instead */
     sl_rc (*holds)(struct sl_keeper *k, const struct sl_object *name, bool *ret,
                    struct sl_err *err);
+    /* NULL: this kind has no cache on this machine to bypass */
+    sl_rc (*get_direct)(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
+                        bool *direct, struct sl_err *err);
 };
 
 /* Returns the kind of keeper that a URL names. For any other text, or an unsupported kind, returns
@@ -190,6 +193,12 @@ sl_rc sl_keeper_prove(struct sl_keeper *k, const struct sl_object *name,
  * its kind. SL_E_REFUSED: it is a link or not a regular file. */
 sl_rc sl_keeper_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
                     uint8_t *to, struct sl_err *err);
+
+/* Reads a whole object into `to`, which must be aligned to a page, and bypasses this machine's
+ * caches where it can. *ret says whether the read counts as a verification. Fails like
+ * sl_keeper_get(). */
+sl_rc sl_keeper_get_uncached(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
+                             enum sl_proof *ret, struct sl_err *err);
 
 /* Registers a token at the keeper that can only add entries. *ret receives its bytes for
  * sl_access_with_entry(), and is the same on every call. Requires both write and read credentials.

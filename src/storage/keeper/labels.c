@@ -48,10 +48,10 @@ static sl_rc judge_cache(const struct sl_keeper_info *k, struct sl_err *err)
                          "primarycache=metadata if ZFS caches none of the keeper's files"),
                        k->alias);
     if (strstr(k->url, "://") != NULL && strncmp(k->url, "keep", 4) != 0)
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("keeper '%s': primarycache= applies only to a folder on ZFS or to keep://"),
-            k->alias);
+        return sl_fail(err, SL_E_USAGE,
+                       _("keeper '%s': the cache setting primarycache= applies only to a folder on "
+                         "ZFS or to keep://"),
+                       k->alias);
     return SL_OK;
 }
 

@@ -62,7 +62,8 @@ static sl_rc read_place(struct s3_keeper *k, const struct sl_url *u, const struc
     int root = snprintf(k->root, sizeof k->root, "%.*s%s%s/", (int)prefix_len, prefix,
                         prefix_len > 0 ? "/" : "", hex);
     if (root < 0 || (size_t)root + SL_OBJECT_TEXT > sizeof k->root)
-        return sl_fail(err, SL_E_USAGE, _("the prefix of an S3 keeper is too long"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the path after the bucket's name in an S3 keeper's address is too long"));
     return SL_OK;
 }
 
@@ -74,14 +75,17 @@ static sl_rc read_labels(struct s3_keeper *k, const char *labels, struct sl_err 
     sl_keeper_label(labels, "lock-days", days, sizeof days);
     sl_keeper_label(labels, "region", region, sizeof region);
     if (style[0] != '\0' && strcmp(style, "virtual") != 0 && strcmp(style, "path") != 0)
-        return sl_fail(err, SL_E_USAGE, _("the label 'style' must be 'path' or 'virtual'"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("an S3 keeper's label 'style' must be 'path' or 'virtual'"));
     uint64_t count = sl_view_number(sl_view_of(days));
     if (days[0] != '\0' && (count == 0 || count > S3_LOCK_DAYS_MAX))
-        return sl_fail(err, SL_E_USAGE, _("the label 'lock-days' must be a number from 1 to %u"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("an S3 keeper's label 'lock-days', the days for which nothing can be "
+                         "deleted, must be a number from 1 to %u"),
                        S3_LOCK_DAYS_MAX);
     if (strlen(region) > SL_S3_REGION_MAX || strpbrk(region, "/ ") != NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("the label 'region' must be one word, such as eu-central-1"));
+                       _("an S3 keeper's label 'region' must be one word, such as eu-central-1"));
     (void)snprintf(k->region, sizeof k->region, "%s", region[0] != '\0' ? region : "us-east-1");
     k->lock_days = days[0] != '\0' ? (unsigned)count : 0;
     k->bucket_in_host = strcmp(style, "virtual") == 0;
@@ -117,7 +121,7 @@ static sl_rc write_host(struct s3_keeper *k, const struct sl_url *u, bool tls, s
     if (k->bucket_in_host && is_address(u->host))
         return sl_fail(
             err, SL_E_USAGE,
-            _("with style=virtual, the keeper's host must be a name, not an IP address"));
+            _("with style=virtual, an S3 keeper's host must be a name, not an IP address"));
     if (u->port != 0 && u->port != (tls ? 443u : 80u))
         (void)snprintf(port, sizeof port, ":%u", u->port);
     (void)snprintf(k->scheme, sizeof k->scheme, "%s", tls ? "https" : "http");

@@ -77,7 +77,7 @@ static sl_rc read_key(struct reading *r, struct sl_view text, struct sl_err *err
         if (read_rest(text, how, r->root, r->rest))
             return SL_OK;
     return sl_fail(err, SL_E_BROKEN,
-                   _("the server's list contains objects outside the requested prefix"));
+                   _("the S3 server's file list contains files outside the requested folder"));
 }
 
 static sl_rc end_entry(struct reading *r, struct sl_err *err)
@@ -86,7 +86,8 @@ static sl_rc end_entry(struct reading *r, struct sl_err *err)
     struct s3_page *p = &r->page;
 
     if (!r->has_key || r->size == UINT64_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("an item in the server's list has no name or no size"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("an item in the S3 server's file list has no name or no size"));
     struct sl_view key = sl_view_of(r->rest);
     if (sl_object_read(key, &e.name, NULL) != SL_OK || e.name.kind != r->kind) {
         p->odd++;
@@ -105,14 +106,15 @@ static sl_rc end_of_list_field(struct reading *r, const char *name, struct sl_vi
     if (strcmp(name, "IsTruncated") == 0) {
         if (r->has_more || (!sl_view_is(text, "true") && !sl_view_is(text, "false")))
             return sl_fail(err, SL_E_BROKEN,
-                           _("the server's list does not say whether more pages follow"));
+                           _("the S3 server's file list does not say whether more pages follow"));
         r->has_more = true;
         r->page.more = sl_view_is(text, "true");
     }
     if (strcmp(name, "NextContinuationToken") == 0) {
         if (text.len > S3_TOKEN_MAX || memchr(text.at, '\0', text.len) != NULL)
             return sl_fail(err, SL_E_BROKEN,
-                           _("the server's list has a continuation token of over %u bytes"),
+                           _("the S3 server's file list is invalid: its marker for the next page "
+                             "is over %u bytes"),
                            S3_TOKEN_MAX);
         memcpy(r->page.next, text.at, text.len);
         r->page.next[text.len] = '\0';
@@ -127,7 +129,7 @@ static sl_rc see(void *who, const char *space, const char *name, unsigned depth,
 
     (void)space; /* some stores leave it out, and some say their own */
     if (depth == 1 && text.at == NULL && strcmp(name, "ListBucketResult") != 0)
-        return sl_fail(err, SL_E_BROKEN, _("the server did not return the requested list"));
+        return sl_fail(err, SL_E_BROKEN, _("the S3 server did not return the requested file list"));
     if (depth == 2 && text.at == NULL && strcmp(name, "Contents") == 0) {
         r->in_list = true;
         r->has_key = false;
@@ -156,10 +158,11 @@ sl_rc sl_keeper_s3_page(struct sl_view in, const char *root, enum sl_object_kind
 
     if (rc == SL_OK && !r.has_more)
         rc = sl_fail(err, SL_E_BROKEN,
-                     _("the server's list does not say whether more pages follow"));
+                     _("the S3 server's file list does not say whether more pages follow"));
     if (rc == SL_OK && r.page.more && r.page.next[0] == '\0')
-        rc = sl_fail(err, SL_E_BROKEN,
-                     _("the server's list has more pages but no continuation token"));
+        rc = sl_fail(
+            err, SL_E_BROKEN,
+            _("the S3 server's file list has more pages, but does not say how to get them"));
     if (rc != SL_OK)
         sl_keeper_s3_page_clear(&r.page);
     *ret = r.page;
@@ -214,9 +217,10 @@ static sl_rc tell(struct listing *l, const struct s3_page *p, struct sl_err *err
         const struct s3_entry *e = &p->entries[i];
         if (l->seen > 0 && memcmp(e->name.name, l->last.name, sizeof l->last.name) <= 0)
             return sl_fail(err, SL_E_BROKEN,
-                           _("the server's list repeats itself or is not sorted"));
+                           _("the S3 server's file list repeats itself or is not sorted"));
         if (l->seen++ >= S3_NAMES_MAX)
-            return sl_fail(err, SL_E_BROKEN, _("the server's list does not end"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the S3 server's file list does not end: the server may be faulty"));
         l->last = e->name;
         SL_TRY(l->each(l->who, &e->name, e->bytes, err));
     }
@@ -228,9 +232,10 @@ static sl_rc judge_next(struct listing *l, const struct s3_page *p, struct sl_er
 {
     l->empty = p->count > 0 ? 0 : l->empty + 1;
     if (strcmp(l->token, p->next) == 0)
-        return sl_fail(err, SL_E_BROKEN, _("the server's list repeats the same page"));
+        return sl_fail(err, SL_E_BROKEN, _("the S3 server's file list repeats the same page"));
     if (l->empty > S3_EMPTY_PAGES)
-        return sl_fail(err, SL_E_BROKEN, _("the server's list does not end"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the S3 server's file list does not end: the server may be faulty"));
     memcpy(l->token, p->next, sizeof l->token);
     return SL_OK;
 }

@@ -49,7 +49,7 @@ static sl_rc other_length(const struct sl_object *name, struct sl_err *err)
 
     sl_object_text(name, text);
     return sl_fail(err, SL_E_BROKEN,
-                   _("object %s at the keeper does not have the expected %zu bytes"), text,
+                   _("the stored file %s at the keeper does not have the expected %zu bytes"), text,
                    sl_object_bytes(name->kind));
 }
 
@@ -61,7 +61,7 @@ static sl_rc hidden(const struct sl_object *name, struct sl_err *err)
 
     sl_object_text(name, text);
     return sl_fail(err, SL_E_MISSING,
-                   _("object %s is missing, or these S3 keys are denied access to it\n"
+                   _("the stored file %s is missing, or these S3 keys are denied access to it\n"
                      "  to find out which, use keys that may list the bucket (s3:ListBucket)"),
                    text);
 }
@@ -120,7 +120,7 @@ static sl_rc must_stay(const struct s3_said *said, struct sl_err *err)
     if (strcmp(said->a.storage, "GLACIER") == 0 || strcmp(said->a.storage, "DEEP_ARCHIVE") == 0)
         return sl_fail(
             err, SL_E_SYSTEM,
-            _("the bucket stores data in an archive (%s) that cannot be read immediately\n"
+            _("the S3 bucket uses archive storage (%s), so its data cannot be read immediately\n"
               "  use another storage class"),
             said->a.storage);
     return SL_OK;
@@ -249,7 +249,8 @@ sl_rc sl_keeper_s3_prove(struct sl_keeper *k, const struct sl_object *name,
     SL_TRY(compare(s3_mine(k), name, pieces, count, scratch, &same, err));
     sl_object_text(name, text);
     if (same == OTHER)
-        return sl_fail(err, SL_E_BROKEN, _("object %s differs from the data that was sent"), text);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the keeper's file %s differs from the data that was sent"), text);
     k->can_prove = same == SAME;
     *ret = same == SAME ? SL_PROOF_FAR : SL_PROOF_NONE;
     return SL_OK;
@@ -291,7 +292,8 @@ static sl_rc judge_what_stands(struct s3_keeper *k, const struct sl_object *name
     else if (rc == SL_E_MISSING) /* gone again */
         return sl_fail(
             err, SL_E_RETRY,
-            _("the server first reported that object %s exists, then that it is missing"), text);
+            _("the server first reported that the stored file %s exists, then that it is missing"),
+            text);
     else if (rc != SL_OK)
         return rc;
     if (same == OTHER)

@@ -313,20 +313,24 @@ sl_rc sl_keeper_s3_says(struct sl_keeper *keeper, char ret[SL_KEEPER_NOTE], stru
     SL_TRY(ask_bucket(k, "versioning", &versions_told, &b, err));
     if (b.locks && k->lock_days > 0)
         (void)snprintf(ret, SL_KEEPER_NOTE,
-                       N_("its bucket locks objects: nobody can delete one for %u day",
-                          "its bucket locks objects: nobody can delete one for %u days",
+                       N_("this keeper's bucket locks objects: nobody can delete one for %u day",
+                          "this keeper's bucket locks objects: nobody can delete one for %u days",
                           k->lock_days),
                        k->lock_days);
     else if (b.locks)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("its bucket can lock objects, but lock-days is not set"));
+                       _("this keeper's bucket can lock objects against deletion, but the label "
+                         "lock-days is not set"));
     else if (b.versions)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("its bucket keeps old versions but does not lock objects"));
+                       _("this keeper's S3 bucket keeps old versions, but does not protect files "
+                         "against deletion"));
     else if (k->keeps == S3_OVERWRITES)
         (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
-                       _("it overwrites existing objects, so Safelight checks before each upload"));
+                       _("this server would overwrite existing files, so Safelight checks before "
+                         "each upload"));
     else if (lock_told)
-        (void)snprintf(ret, SL_KEEPER_NOTE, "%s", _("its bucket does not lock objects"));
+        (void)snprintf(ret, SL_KEEPER_NOTE, "%s",
+                       _("this keeper's S3 bucket does not protect files against deletion"));
     return SL_OK;
 }

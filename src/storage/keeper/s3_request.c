@@ -80,7 +80,8 @@ static sl_rc clock_off(const struct s3_keeper *k, const struct s3_said *said, st
                          "  set the clock of this machine"));
     int64_t off = here - there, minutes = (off < 0 ? -off : off) / 60;
     if ((off < 0 ? -off : off) < S3_CLOCK_S) /* the clocks agree: the request was on its way long */
-        return sl_fail(err, SL_E_RETRY, _("a request took too long to reach the keeper"));
+        return sl_fail(err, SL_E_RETRY,
+                       _("a network request took too long to reach the keeper, which rejected it"));
     return sl_fail(
         err, SL_E_REFUSED,
         off < 0 ? _("the clock of this machine is %lld minutes behind the keeper's\n"
@@ -231,8 +232,9 @@ static sl_rc sign(const struct s3_keeper *k, const struct s3_call *call, struct 
                                .seconds = sl_keeper_s3_now(k) };
 
     if (!sl_keeper_s3_keys(k, call->as, &keys))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder has no access-key and secret-key for this action"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("this key folder has no S3 credentials (access-key and secret-key) for this action"));
     sl_sha256_of_pieces(call->body, call->body_count, q.body_sha256);
     const char *key = call->key != NULL ? call->key : "";
     if (k->bucket_in_host)

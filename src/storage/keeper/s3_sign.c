@@ -30,7 +30,8 @@ void sl_s3_stamp(int64_t seconds, char ret[SL_S3_STAMP])
 
 static sl_rc too_long(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE, _("a request to this keeper is too long to be sent"));
+    return sl_fail(err, SL_E_USAGE,
+                   _("cannot send a network request to this S3 keeper: the request is too long"));
 }
 
 /* ---- query ---- */
@@ -70,8 +71,9 @@ static sl_rc write_query(const struct sl_s3_request *q, struct sl_buf *ret, stru
             }
         }
         if (!found)
-            return sl_fail(err, SL_E_USAGE,
-                           _("a request contains the same parameter or header twice"));
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("a request to the S3 server contains the same parameter or header twice"));
         SL_TRY(sl_buf_put(ret, sl_view_of(n > 0 ? "&" : ""), err));
         SL_TRY(sl_buf_put(ret, sl_view_of(next.text), err));
         last = next;
@@ -114,8 +116,9 @@ static sl_rc write_headers(const struct sl_s3_pair *all, size_t count, struct sl
                 (next == NULL || strcmp(all[i].name, next->name) < 0))
                 next = &all[i];
         if (next == NULL)
-            return sl_fail(err, SL_E_USAGE,
-                           _("a request contains the same parameter or header twice"));
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("a request to the S3 server contains the same parameter or header twice"));
         if (!trim(next->value, value))
             return too_long(err);
         SL_TRY(sl_buf_put(lines, sl_view_of(next->name), err));
@@ -245,7 +248,7 @@ sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *q,
     };
 
     if (key->id.len > SL_S3_KEY_MAX || key->secret.len > SL_S3_KEY_MAX)
-        return sl_fail(err, SL_E_USAGE, _("an access-key or secret-key is over %u bytes"),
+        return sl_fail(err, SL_E_USAGE, _("an S3 access-key or secret-key is over %u bytes"),
                        SL_S3_KEY_MAX);
     if (key->token.len >= SL_S3_VALUE)
         return too_long(err);

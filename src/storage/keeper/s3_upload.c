@@ -41,7 +41,8 @@ static sl_rc add_sum(enum s3_sum sum, struct words *w, struct s3_call *call, str
     if (sum == S3_SUM_MD5) {
         if (!sl_md5_of_pieces(call->body, call->body_count, md5))
             return sl_fail(err, SL_E_SYSTEM,
-                           _("the keeper requires MD5, which is not available on this machine"));
+                           _("the keeper requires MD5 checksums for uploads, but MD5 is not "
+                             "available on this machine"));
         write_sum(md5, sizeof md5, w);
         add(call, "content-md5", w->sum);
         add(call, "x-amz-meta-md5", "sent");

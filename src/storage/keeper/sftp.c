@@ -444,9 +444,9 @@ static sl_rc say_syncs(struct sftp_keeper *k, void *what, struct sl_err *err)
     (void)snprintf(what, SL_KEEPER_NOTE, "%s",
                    !sl_ssh_syncs(k->ssh) ? _("this server cannot flush data to disk (fsync): a "
                                              "power cut may lose the latest uploads")
-                   : k->no_folder_sync ? _("flushes files to disk but not folders: a power cut may "
-                                           "lose the names of the latest uploads")
-                                       : _("flushes stored data to disk"));
+                   : k->no_folder_sync   ? _("this server flushes files to disk but not folders: a "
+                                               "power cut may lose the names of the latest uploads")
+                                         : _("this server flushes stored data to disk"));
     return SL_OK;
 }
 

@@ -41,8 +41,10 @@ struct sl_view sl_sftp_word(const struct sl_secret *access, enum sftp_as as, con
 
 sl_rc sl_sftp_not_base64(const char *name, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE, _("the credential '%s' is not base64: write %s=@FILE"), name,
-                   name);
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("the credential '%s' is not base64 text: to read it from a file, write %s=@FILE"), name,
+        name);
 }
 
 sl_rc sl_sftp_known(const struct sl_secret *access, struct sl_buf *ret, struct sl_err *err)

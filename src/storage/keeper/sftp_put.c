@@ -107,7 +107,7 @@ static sl_rc read_to(struct sftp_keeper *k, const char *rest, uint64_t length, u
     SL_TRY(sl_ssh_read(k->ssh, path, length, from, count, to, &bytes, err));
     if (bytes != length)
         return sl_fail(err, SL_E_BROKEN,
-                       _("object %s has %llu bytes at the keeper instead of %llu"), rest,
+                       _("the stored file %s has %llu bytes at the keeper instead of %llu"), rest,
                        (unsigned long long)bytes, (unsigned long long)length);
     return SL_OK;
 }
@@ -144,7 +144,8 @@ sl_rc sl_sftp_prove(struct sftp_keeper *k, void *store, struct sl_err *err)
     sl_rc rc =
         read_to(k, o->name, bytes, 0, bytes, (struct sl_ssh_taker){ compare_block, &c }, err);
     if (rc == SL_OK && c.same != bytes)
-        rc = sl_fail(err, SL_E_BROKEN, _("object %s differs from the data that was sent"), o->name);
+        rc = sl_fail(err, SL_E_BROKEN,
+                     _("the keeper's file %s differs from the data that was sent"), o->name);
     o->forbidden = rc == SL_E_SYSTEM && sl_ssh_forbade(k->ssh);
     return rc;
 }
@@ -160,7 +161,8 @@ static sl_rc judge_length(struct sftp_keeper *k, const struct sftp_store *o, str
     return st.sort == SL_SSH_FILE && st.bytes == sl_object_bytes(o->kind)
                ? SL_OK
                : sl_fail(err, SL_E_BROKEN,
-                         _("object %s has the wrong size or is not a regular file"), o->name);
+                         _("the keeper's file %s has the wrong size or is not a regular file"),
+                         o->name);
 }
 
 /* Something stands under our name: fine if it is the same. */
@@ -171,7 +173,8 @@ static sl_rc judge_standing(struct sftp_keeper *k, struct sftp_store *o, struct 
     if (o->forbidden)
         rc = judge_length(k, o, err);
     if (rc == SL_E_BROKEN && !sl_ssh_is_lost(k->ssh))
-        return sl_fail(err, SL_E_REFUSED, _("object %s already exists with different content"),
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the file %s already exists at the keeper with different content"),
                        o->name);
     return rc;
 }
@@ -210,7 +213,8 @@ static sl_rc give_name(struct sftp_keeper *k, const char *temp, const struct sft
     }
     if (rc == SL_E_MISSING)
         rc = sl_fail(err, SL_E_RETRY,
-                     _("an upload disappeared before it could be given its final name"));
+                     _("an upload disappeared from the server before it could be renamed from its "
+                       "temporary name to its final name"));
     if (rc != SL_OK && !sl_ssh_is_lost(k->ssh))
         (void)sl_ssh_remove(k->ssh, from, NULL);
     return rc;

@@ -40,7 +40,8 @@ static sl_rc read_pin(const char *labels, const char *label, bool *has,
         return SL_OK;
     if (!read_fingerprint(text, ret))
         return sl_fail(err, SL_E_USAGE,
-                       _("the label '%s' must be a SHA-256 fingerprint of 64 hex digits"), label);
+                       _("the keeper's label '%s' must be a SHA-256 fingerprint of 64 hex digits"),
+                       label);
     *has = true;
     return SL_OK;
 }
@@ -65,13 +66,15 @@ static sl_rc read_ca(const struct sl_secret *access, struct sl_keeper_trust *t, 
     if (t->ca == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), room);
     if (!sl_base64_read_padded(text, t->ca, room, &len))
-        return sl_fail(err, SL_E_USAGE, _("the credential 'ca' is not base64: write ca=@FILE.pem"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("the keeper's certificate authority is not given as a file or as base64: "
+                         "write ca=@FILE.pem in its credentials"));
     t->net.ca = (struct sl_view){ t->ca, len };
     if (len > SL_NET_CA_MAX || !has_text(t->net.ca, "-----BEGIN CERTIFICATE-----"))
-        return sl_fail(
-            err, SL_E_USAGE,
-            _("the credential 'ca' must contain PEM certificates, at most %u bytes of them"),
-            SL_NET_CA_MAX);
+        return sl_fail(err, SL_E_USAGE,
+                       _("the keeper's certificate authority (ca=) must be PEM certificates, at "
+                         "most %u bytes of them"),
+                       SL_NET_CA_MAX);
     return SL_OK;
 }
 
@@ -103,7 +106,9 @@ sl_rc sl_keeper_tls_off(const char *labels, bool *ret, struct sl_err *err)
 
     sl_keeper_label(labels, "tls", text, sizeof text);
     if (text[0] != '\0' && strcmp(text, "no") != 0 && strcmp(text, "yes") != 0)
-        return sl_fail(err, SL_E_USAGE, _("the label 'tls' must be 'yes' or 'no'"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("the keeper's label 'tls' (encrypt the connection) must be 'yes' or 'no'"));
     *ret = strcmp(text, "no") == 0;
     return SL_OK;
 }

@@ -76,7 +76,7 @@ static sl_rc check_head(struct sl_pack_opener *o, const struct sl_pack_head *wan
         !sl_id_same(&is.locker, &want->locker) || is.epoch != want->epoch ||
         is.number != want->number)
         return sl_fail(err, SL_E_BROKEN,
-                       _("pack %ju identifies itself as a different pack (number %ju)"),
+                       _("pack %ju of the footage is wrong: its header says that it is pack %ju"),
                        (uintmax_t)want->number, (uintmax_t)is.number);
     return SL_OK;
 }
@@ -114,7 +114,8 @@ static sl_rc check_range(const struct sl_pack_opener *o, uint64_t offset, uint64
     uint64_t content = o->plain_bytes - SL_PACK_HEAD_BYTES;
 
     if (offset > content || bytes > content - offset)
-        return sl_fail(err, SL_E_BROKEN, _("%ju bytes at offset %ju do not fit within a pack"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("cannot read %ju bytes at offset %ju: that is beyond the end of the pack"),
                        (uintmax_t)bytes, (uintmax_t)offset);
     return SL_OK;
 }
@@ -193,9 +194,10 @@ static sl_rc must_be_zero(void *who, uint64_t offset, struct sl_view plain, stru
     (void)who;
     /* Each byte like the one before it, and the first one 0: as quick as memory can be read. */
     if (plain.len > 0 && (plain.at[0] != 0 || memcmp(plain.at, plain.at + 1, plain.len - 1) != 0))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("unexpected data after the content of a pack, near offset %ju"),
-                       (uintmax_t)offset);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a pack of footage is invalid: unexpected data follows its content, near offset %ju"),
+            (uintmax_t)offset);
     return SL_OK;
 }
 
@@ -204,6 +206,9 @@ sl_rc sl_pack_read_rest(struct sl_pack_opener *o, uint64_t content, struct sl_er
     uint64_t all = o->plain_bytes - SL_PACK_HEAD_BYTES;
 
     if (content > all)
-        return sl_fail(err, SL_E_BROKEN, _("a pack cannot hold %ju bytes"), (uintmax_t)content);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a pack of footage is too small for the %ju bytes that it is said to contain"),
+            (uintmax_t)content);
     return sl_pack_read(o, content, all - content, must_be_zero, NULL, err);
 }

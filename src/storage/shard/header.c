@@ -277,12 +277,12 @@ static sl_rc parse_head(const struct sl_shard_id *id, struct sl_view in, struct 
     struct sl_view rest = sl_cur_take(&c, SL_SHARD_HEAD_BYTES - AT_REST);
     if (!sl_cur_done(&c)) /* SHARD-6 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("the header of shard %u of pack %llu is %zu bytes, not %u"), id->number,
-                       pack, in.len, SL_SHARD_HEAD_BYTES);
+                       _("shard %u of pack %llu is damaged: its header is %zu bytes, not %u"),
+                       id->number, pack, in.len, SL_SHARD_HEAD_BYTES);
     if (memcmp(magic.at, MAGIC, AT_VERSION) != 0) /* SHARD-7 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("shard %u of pack %llu does not begin with a shard header"), id->number,
-                       pack);
+                       _("shard %u of pack %llu is damaged: it does not begin with a shard header"),
+                       id->number, pack);
     if (version != SL_SHARD_VERSION) /* SHARD-9 */
         return sl_fail(
             err, SL_E_BROKEN,
@@ -291,7 +291,7 @@ static sl_rc parse_head(const struct sl_shard_id *id, struct sl_view in, struct 
     if (reserved != 0 || !sl_all_zero(rest)) /* SHARD-10 */
         return sl_fail(
             err, SL_E_BROKEN,
-            _("the header of shard %u of pack %llu has reserved bytes that are not zero"),
+            _("shard %u of pack %llu is invalid: the reserved bytes in its header are not zero"),
             id->number, pack);
     return SL_OK;
 }
@@ -331,8 +331,9 @@ sl_rc sl_shard_leaf_check(struct sl_aead *a, const struct sl_shard_id *id,
                           struct sl_err *err)
 {
     if (leaf >= SL_LEAVES)
-        return sl_fail(err, SL_E_USAGE, _("a shard has pieces 0 to %u, not %u"), SL_LEAVES - 1,
-                       leaf);
+        return sl_fail(err, SL_E_USAGE,
+                       _("internal error: a shard has pieces 0 to %u, but piece %u was requested"),
+                       SL_LEAVES - 1, leaf);
     if (in.len != sl_shard_leaf_bytes(leaf))
         return sl_fail(err, SL_E_BROKEN,
                        _("piece %u of shard %u of pack %llu is %zu bytes, not %u"), leaf,
@@ -370,4 +371,19 @@ sl_rc sl_shard_check(struct sl_aead *a, const struct sl_shard_id *id, struct sl_
     SL_TRY(read_head(a, id, (struct sl_view){ object.at, SL_SHARD_HEAD_BYTES }, &head, err));
     *bad = bad_leaves(a, &head, object);
     return *bad == 0 ? SL_OK : fail_leaf(id, (unsigned)__builtin_ctzll(*bad), err);
+}
+
+uint64_t sl_shard_valid_leaves(struct sl_aead *a, const struct sl_shard_id *id,
+                               const uint8_t *object, uint64_t leaves)
+{
+    uint64_t valid = 0;
+
+    key_for(a, id);
+    for (unsigned i = 0; i < SL_LEAVES; i++) {
+        const struct sl_view leaf = { object + sl_shard_leaf_at(i), sl_shard_leaf_bytes(i) };
+        const uint8_t *tag = object + AT_LEAF_TAGS + (size_t)i * SL_SHARD_TAG_BYTES;
+        if ((leaves >> i & 1) != 0 && tag_fits(a, i, leaf, tag))
+            valid |= UINT64_C(1) << i;
+    }
+    return valid;
 }

@@ -19,13 +19,15 @@ sl_rc sl_matrix_have(unsigned need, const uint8_t *have, uint8_t *ret, struct sl
 
     if (need < 1 || need > SL_NEED_MAX) /* SHARD-1 */
         return sl_fail(err, SL_E_USAGE,
-                       _("a pack cannot have %u slices: the number must be from 1 to %u"), need,
-                       SL_NEED_MAX);
+                       _("the number of shards needed to restore a pack cannot be %u: it must be "
+                         "from 1 to %u"),
+                       need, SL_NEED_MAX);
     for (unsigned i = 0; have != NULL && i < need; i++) {
         if (seen[have[i]])
             return sl_fail(err, SL_E_USAGE,
-                           _("shard %u is given twice: %u different shards are needed"), have[i],
-                           need);
+                           _("cannot rebuild the pack: shard %u is given twice, and %u different "
+                             "shards are needed"),
+                           have[i], need);
         seen[have[i]] = true;
     }
     for (unsigned i = 0; i < need; i++)

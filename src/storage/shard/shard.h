@@ -147,3 +147,8 @@ sl_rc sl_shard_leaf_check(struct sl_aead *a, const struct sl_shard_id *id,
  * i, and all bits are set if the length or header is wrong. It is 0 on success. */
 sl_rc sl_shard_check(struct sl_aead *a, const struct sl_shard_id *id, struct sl_view object,
                      uint64_t *bad, struct sl_err *err);
+
+/* Returns those of `leaves` (bit i: leaf i) that match their tags in `object` (SL_FULL_BYTES),
+ * whether or not its header is valid. Only for SHARD-12. */
+uint64_t sl_shard_valid_leaves(struct sl_aead *a, const struct sl_shard_id *id,
+                               const uint8_t *object, uint64_t leaves);

@@ -145,12 +145,45 @@ static sl_rc fetch(struct hand *h, const struct shard_request *e, const struct s
     return SL_OK;
 }
 
+static sl_rc fetch_uncached(struct hand *h, const struct shard_request *e,
+                            const struct sl_object *name, uint8_t *to, enum sl_held *ret,
+                            struct sl_err *err)
+{
+    const struct sl_shard_id id = { &h->key, e->pack.number, e->number };
+    enum sl_proof proof = SL_PROOF_NONE;
+
+    sl_keyring_unwrap(&e->pack.tags, sl_secret_fill(h->key.bytes));
+    SL_TRY(sl_keeper_get_uncached(h->keeper, name, to, &proof, err));
+    SL_TRY(sl_shard_check(h->tags, &id, (struct sl_view){ to, SL_FULL_BYTES }, NULL, err));
+    *ret = sl_proof_counts(proof) ? SL_HELD_PROVED : SL_HELD_MEMORY;
+    return SL_OK;
+}
+
+/* A shard that fails the comparison is read, because only its tags show whether it has rotted or
+ * contradicts the others (REPAIR-3). */
+static sl_rc prove(struct hand *h, const struct shard_request *e, const struct sl_object *name,
+                   uint8_t *room, struct sl_said *ret, struct sl_err *err)
+{
+    const struct sl_view bytes = { e->proves, SL_FULL_BYTES };
+    const struct sl_pages scratch = { room, SL_FULL_BYTES };
+    enum sl_held unused = SL_HELD_LIES;
+    struct sl_err why = { 0 };
+
+    const sl_rc rc = sl_prove_held(h->keeper, name, bytes, scratch, &ret->held, err);
+    if (rc != SL_E_BROKEN)
+        return rc;
+    const sl_rc read = fetch(h, e, name, room, &unused, &why);
+    if (read != SL_OK && sl_held_of(read) == SL_HELD_UNHEARD)
+        return sl_fail(err, read, "%s", why.text);
+    ret->contradicts |= read == SL_OK && memcmp(room, e->proves, SL_FULL_BYTES) != 0;
+    return rc;
+}
+
 /* Under whichever attempt's name. The first that is right counts, else the worst. */
 static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_request *e,
                      uint8_t *room, struct sl_said *ret)
 {
-    struct sl_view bytes = { e->proves, SL_FULL_BYTES };
-    struct sl_pages scratch = { room, SL_FULL_BYTES };
+    const bool uncached = g->in.uncached && e->leaves == 0;
     sl_rc worst = SL_E_MISSING;
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
@@ -158,9 +191,9 @@ static sl_rc try_all(struct sl_gather *g, struct hand *h, const struct shard_req
         struct sl_object name;
         sl_object_by_wrapped(&e->pack.names, SL_OBJECT_FULL, &g->vault->keepers[e->place].id,
                              e->pack.number, e->number, attempt, &name);
-        sl_rc rc = e->proves != NULL
-                       ? sl_prove_held(h->keeper, &name, bytes, scratch, &ret->held, &why)
-                       : fetch(h, e, &name, room, &ret->held, &why);
+        sl_rc rc = e->proves != NULL ? prove(h, e, &name, room, ret, &why)
+                   : uncached        ? fetch_uncached(h, e, &name, room, &ret->held, &why)
+                                     : fetch(h, e, &name, room, &ret->held, &why);
         if (rc != SL_OK && rc != SL_E_MISSING)
             sl_first_line(ret->trouble, sizeof ret->trouble, why.text);
         if (rc == SL_OK || sl_held_of(rc) == SL_HELD_UNHEARD)
@@ -272,7 +305,7 @@ static unsigned candidates(const struct sl_gather *g, const struct sl_pack_at *p
         unsigned place = (unsigned)((p->number + i) % n);
         struct shard_request e = { .pack = *p, .place = place, .standing = standing_of(g, place) };
         bool given = false;
-        if (said[place].asked || (g->in.never >> place & 1) != 0 ||
+        if (said[place].asked || ((g->in.never | p->skip) >> place & 1) != 0 ||
             !sl_shard_of(&p->session, &g->vault->keepers[place], &e.number, &given))
             continue;
         e.added = !given;
@@ -296,7 +329,7 @@ static sl_rc begin(struct sl_gather *g, struct sl_err *err)
     g->memory =
         g->in.lean ? sl_pages_new_small(all * SL_FULL_BYTES) : sl_pages_new(all * SL_FULL_BYTES);
     if (g->rooms == NULL || g->memory == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards in transit"));
+        return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
     for (; g->room_count < all; g->room_count++)
         g->rooms[g->room_count] = g->memory + g->room_count * SL_FULL_BYTES;
     return g->in.one_thread ? SL_OK : sl_gather_start(g, err);

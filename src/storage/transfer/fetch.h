@@ -50,6 +50,9 @@ struct sl_gather_in {
     bool lean;   /* unused buffers take no memory; a buffer's holder may drop its pages */
     bool eager;  /* shards will be needed, so connect to every keeper immediately */
     bool seldom; /* at most one thread fetches; memory and workers are set up at its first pack */
+    /* Whole shards are read past the page cache, so that fetching one also verifies it. Not for use
+     * with sl_gather_rest(). */
+    bool uncached;
 };
 /* The caller owns *ret. */
 sl_rc sl_gather_new(const struct sl_gather_in *in, struct sl_gather **ret, struct sl_err *err);
@@ -61,7 +64,8 @@ struct sl_pack_at { /* a pack to fetch; the seats and the keyring must outlive t
     struct sl_session_brief session; /* how many shards suffice, and which keeper has which */
     struct sl_wrapped_key names, tags;
     uint64_t number;
-    size_t turn; /* see sl_gather_turn() */
+    size_t turn;   /* see sl_gather_turn() */
+    uint32_t skip; /* keepers not to fetch this pack from (bit i: keeper i) */
 };
 
 struct sl_said {      /* one keeper's result for one pack */
@@ -69,6 +73,9 @@ struct sl_said {      /* one keeper's result for one pack */
     enum sl_held held;
     bool unfilled; /* the shard is missing, but was never promised: the keeper was added later */
     bool unread;   /* the keeper has the shard, but its disk cannot read it */
+    /* Set by a verification: the keeper has a different shard whose tags are valid. Either that
+     * shard or the one that it was compared with is forged. */
+    bool contradicts;
     char trouble[160]; /* first line of the first error, or "" */
 };
 

@@ -92,7 +92,8 @@ static sl_rc get(const struct sl_inventory *inv, uint64_t from, uint64_t until,
     errno = EIO; /* where it ends early */
     if (sl_os_pread_all(inv->file.os, inv->file.fd, ret, *got * MARK, (off_t)(from * MARK)) !=
         (ssize_t)(*got * MARK))
-        return sl_fail_errno(err, _("cannot read back temporary data from the key folder"));
+        return sl_fail_errno(
+            err, _("cannot read back a temporary file in the key folder: its disk may be failing"));
     return SL_OK;
 }
 

@@ -48,7 +48,8 @@ sl_rc sl_old_time_read(struct sl_view in, int64_t *ret, struct sl_err *err)
     uint64_t when = sl_cur_u64(&c);
 
     if (!sl_cur_done(&c) || when > INT64_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the stored time is invalid"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this computer's record of verified copies has an invalid time"));
     *ret = (int64_t)when;
     return SL_OK;
 }
@@ -62,7 +63,9 @@ sl_rc sl_old_roll_read(struct sl_view in, struct sl_old_roll *ret, struct sl_err
         r.at[r.count].word = sl_cur_u8(&c);
         sl_cur_copy(&c, r.at[r.count].keeper.bytes, SL_ID_BYTES);
         if (r.at[r.count].word == 0 || r.at[r.count].word >= SL_OLD_WORDS)
-            return sl_fail(err, SL_E_BROKEN, _("a keeper's stored status is invalid"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("this computer's record of verified copies has an invalid status for a keeper"));
         r.count++;
     }
     if (!sl_cur_done(&c))

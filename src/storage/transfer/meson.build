@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'fetch.c',
+  'fetch_salvage.c',
   'fetch_workers.c',
+  'findings.c',
+  'findings_format.c',
   'handle_pool.c',
   'inventory.c',
   'ledger.c',

@@ -54,8 +54,8 @@ static void warn_of_others(const struct loading *l, const struct sl_reporter *vo
             l->os->fstatat(l->os->self, disk, folder, &st) != 0)
             continue;
         (void)snprintf(text, sizeof text,
-                       _("this disk also holds shards for '%s': anyone who takes it gets the "
-                         "shards of two keepers; use a separate disk for each"),
+                       _("this disk also holds shards for keeper '%s': anyone who takes it gets "
+                         "the shards of two keepers; use a separate disk for each"),
                        v->keepers[i].alias);
         voice->say(voice->who, SL_SAY_WARNING, text);
     }
@@ -185,8 +185,8 @@ static sl_rc must_have_folders(const struct sl_keeper_info *keeper, struct sl_er
     return strncmp(keeper->url, "s3:", 3) != 0
                ? SL_OK
                : sl_fail(err, SL_E_USAGE,
-                         _("'%s' is an S3 bucket, so a folder cannot be copied into it: its data "
-                           "must be sent over the network"),
+                         _("keeper '%s' is an S3 bucket, so its data cannot be carried there on a "
+                           "disk: it must be sent over the network"),
                          keeper->alias);
 }
 

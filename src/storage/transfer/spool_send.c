@@ -48,8 +48,9 @@ static bool is_spoilt(struct sl_sending *s, const struct parcel *p)
         return false;
     (void)sl_fail(&why, SL_E_BROKEN, /* who fills a keeper seals every entry afresh */
                   p->name.kind == SL_OBJECT_SLIP
-                      ? _("the keeper's copy of a journal entry is encrypted differently, which is "
-                          "normal after a fill; if nobody filled it, run: safelight keeper fill %s")
+                      ? _("the keeper's copy of a journal entry differs from this machine's, which "
+                          "is normal if it was rebuilt from other keepers; if nobody rebuilt it, "
+                          "run: safelight keeper fill %s")
                       : _("the keeper's copy differs from the data that was sent; run: safelight "
                           "keeper fill %s"),
                   sl_typed(l->info->alias).text);

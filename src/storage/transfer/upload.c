@@ -454,7 +454,7 @@ static sl_rc make_rooms(struct sl_sending *s, struct sl_err *err)
     while (s->room_count < s->in.rooms && s->room_count < SL_KEEPERS_MAX) {
         s->rooms[s->room_count] = sl_pages_new(SL_SPOOL_ROOM);
         if (s->rooms[s->room_count++] == NULL)
-            return sl_fail(err, SL_E_SYSTEM, _("out of memory for shards in transit"));
+            return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
     }
     if (s->in.make == NULL || s->in.one_thread)
         return SL_OK;

@@ -183,7 +183,7 @@ sl_rc sl_memory_row(struct sl_memory *m, const struct sl_remembered *r, struct s
     const struct sl_row_place at = { .chunk = r->chunk, .at = r->at };
 
     if (sheet == NULL)
-        return sl_fail(err, SL_E_MISSING, _("the entry is not in the journal cache"));
+        return sl_fail(err, SL_E_MISSING, _("this journal entry is not in the key folder's cache"));
     return sl_sheet_again(sheet, &at, ret, err);
 }
 
@@ -191,7 +191,7 @@ sl_rc sl_memory_body(struct sl_memory *m, const struct sl_remembered *r,
                      const struct sl_row_place *body, struct sl_view *ret, struct sl_err *err)
 {
     if (body->bytes == 0)
-        return sl_fail(err, SL_E_MISSING, _("the entry is not in the journal cache"));
+        return sl_fail(err, SL_E_MISSING, _("this journal entry is not in the key folder's cache"));
     return sl_sheet_body(m->held[r->sheet - 1].sheet, body, ret, err);
 }
 

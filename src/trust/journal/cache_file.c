@@ -178,7 +178,8 @@ sl_rc sl_sheet_add(struct sl_sheet_out *s, struct sl_row *row, struct sl_view bo
                    uint32_t *number, struct sl_err *err)
 {
     if (row->bytes.len + ROW_FIXED_BYTES > SL_AGE_CHUNK_BYTES || body.len > SL_AGE_CHUNK_BYTES)
-        return sl_fail(err, SL_E_USAGE, _("an entry is too long to be cached"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("a journal entry is too long to be cached in the key folder"));
     if (row->kind == SL_ROW_ENTRY)
         SL_TRY(add_body(s, body, &row->body, err));
     SL_TRY(make_room(s, &s->rows, row->bytes.len + ROW_FIXED_BYTES, err));
@@ -257,7 +258,8 @@ static sl_rc read_head(struct sl_sheet *s, const struct sl_vault *v, int locker,
     sl_cur_copy(&c, random, sizeof random);
     SL_TRY(sl_cur_end(&c, what, err));
     if (reserved != 0)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file has reserved bytes that are not zero"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal's cache file is damaged: its reserved bytes are not zero"));
     return make_seal(v, locker, random, &s->seal, err);
 }
 
@@ -273,7 +275,7 @@ static sl_rc read_end(struct sl_sheet *s, struct sl_err *err)
     uint64_t bytes = (uint64_t)st.st_size - HEAD_BYTES; /* the head was read */
     uint64_t chunks = bytes > 0 ? (bytes - 1) / SL_AGE_SEALED_CHUNK : 0;
     if (chunks >= UINT32_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file is too large"));
+        return sl_fail(err, SL_E_BROKEN, _("the journal's cache file is too large"));
     s->chunks = s->asked_rows.chunk = s->asked_body.chunk = (uint32_t)chunks;
     size_t last = (size_t)(bytes - chunks * SL_AGE_SEALED_CHUNK);
     SL_TRY(read_chunk(s, end, s->chunks, true, last, err));
@@ -286,7 +288,8 @@ static sl_rc read_end(struct sl_sheet *s, struct sl_err *err)
     }
     return right && sl_cur_done(&c)
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("the cache file has an invalid index"));
+               : sl_fail(err, SL_E_BROKEN,
+                         _("the journal's cache file is damaged: its index is invalid"));
 }
 
 sl_rc sl_sheet_open(const struct sl_os *os, int fd, const struct sl_vault *v, int locker,
@@ -333,7 +336,8 @@ sl_rc sl_sheet_next(struct sl_sheet *s, struct sl_row *ret, struct sl_row_place 
         if (ret->kind != SL_ROW_END) {
             if ((ret->kind == SL_ROW_PART) != (s->locker != SL_SHEET_OF_HOME))
                 return sl_fail(err, SL_E_BROKEN,
-                               _("the cache file has a row that belongs in another file"));
+                               _("the journal's cache file is damaged: it has a record that "
+                                 "belongs in another file"));
             if (at != NULL)
                 *at = (struct sl_row_place){ s->table[s->turn - 1], from, 0 };
             return SL_OK;
@@ -354,7 +358,9 @@ static sl_rc look_at(const struct sl_sheet *s, struct asked *a, const struct sl_
 {
     if (at->chunk >= s->chunks || at->at > SL_AGE_CHUNK_BYTES ||
         at->bytes > SL_AGE_CHUNK_BYTES - at->at)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file refers to a position outside the file"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the journal's cache file is damaged: it refers to a position outside the file"));
     if (a->chunk != at->chunk) {
         a->chunk = s->chunks;
         SL_TRY(read_into(s, &a->room, at->chunk, err));

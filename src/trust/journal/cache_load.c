@@ -125,7 +125,8 @@ static sl_rc take_row(struct reading *r, const struct sl_row *row, const struct 
         return know_heads(r, row, err);
     if (row->session >= r->sessions.count || row->heads > r->heads.count) {
         (void)sl_fail(&r->why, SL_E_BROKEN,
-                      _("the cache file has an entry whose session is missing"));
+                      _("the journal's cache file is damaged: an entry in it refers to data that "
+                        "is missing from the file"));
         return SL_OK;
     }
     SL_TRY(sl_memory_has(r->j->memory, row->key, err));

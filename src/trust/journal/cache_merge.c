@@ -99,7 +99,9 @@ static sl_rc copy_entry(struct merging *g, struct sl_row *row, struct sl_err *er
     bool over = false;
 
     if (row->session >= g->sessions.count || row->heads > g->heads.count)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file has an entry whose session is missing"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal's cache file is damaged: an entry in it refers to data that "
+                         "is missing from the file"));
     SL_TRY(is_over(g, row, copied_at(&g->sessions, row->session).session, &over, err));
     if (over)
         return SL_OK;

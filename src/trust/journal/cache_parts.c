@@ -82,7 +82,8 @@ static sl_rc read_body(struct sl_view bytes, struct sl_part_body *ret, struct sl
     ret->bytes = sl_cur_u64(&c);
     struct sl_view name = sl_cur_take(&c, c.left);
     if (c.spoilt || name.len == 0 || name.len > SL_ALIAS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file has an invalid row for a part"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal's cache file is damaged: its record of a roll is invalid"));
     memcpy(ret->roll_name, name.at, name.len);
     return SL_OK;
 }
@@ -98,7 +99,9 @@ static sl_rc keep_row(struct sl_parts *p, struct sl_places *l, const struct sl_r
     if (row->bytes.len > 0) {
         SL_TRY(read_body(row->bytes, &body, err));
         if (sl_alias_check(sl_view_of(body.roll_name), "", NULL) != SL_OK)
-            return sl_fail(err, SL_E_BROKEN, _("the cache file has an invalid row for a part"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("the journal's cache file is damaged: its record of a roll is invalid"));
         memcpy(said->bytes, row->bytes.at, row->bytes.len);
     }
     memcpy(said->entry, row->key, sizeof said->entry);
@@ -118,7 +121,8 @@ static sl_rc read_rows(struct sl_parts *p, struct sl_places *l, struct sl_sheet 
         if (row.kind == SL_ROW_END)
             return SL_OK;
         if (l->count > 0 && memcmp(said.entry, row.key, sizeof row.key) >= 0)
-            return sl_fail(err, SL_E_BROKEN, _("the rows of the cache file are not sorted"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("the journal's cache file is damaged: its records are not sorted"));
         SL_TRY(keep_row(p, l, &row, &said, err));
     }
 }

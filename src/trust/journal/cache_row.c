@@ -63,7 +63,8 @@ sl_rc sl_row_read(struct sl_cur *c, struct sl_row *ret, struct sl_err *err)
     uint8_t kind = c->left > 0 ? sl_cur_u8(c) : SL_ROW_END;
 
     if (kind > SL_ROW_PART)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file has a row of unknown kind %u"), kind);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal's cache file has a record of unknown kind %u"), kind);
     r.kind = (enum sl_row_kind)kind;
     if (r.kind == SL_ROW_ENTRY) {
         read_entry(c, &r);
@@ -72,7 +73,8 @@ sl_rc sl_row_read(struct sl_cur *c, struct sl_row *ret, struct sl_err *err)
         r.bytes = sl_cur_take(c, sl_cur_u16(c));
     }
     if (c->spoilt)
-        return sl_fail(err, SL_E_BROKEN, _("the cache file has an incomplete row"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the journal's cache file is damaged: a record is incomplete"));
     *ret = r;
     return SL_OK;
 }

@@ -206,16 +206,16 @@ sl_rc sl_journal_everybody(const struct sl_journal *j, struct sl_namesake **ret,
     return SL_OK;
 }
 
-static bool means(const char *name, const struct author *a)
+bool sl_name_means(const char *name, const char *alias, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
-    char key[SL_HEX_TEXT(SL_SIGN_PUBLIC_BYTES) + 1] = "";
+    char hex[SL_HEX_TEXT(SL_SIGN_PUBLIC_BYTES) + 1] = "";
     size_t len = strlen(name);
 
-    sl_hex_write((struct sl_view){ a->who.key, sizeof a->who.key }, key);
-    if (len >= SL_KEY_DIGITS_LEAST && strncmp(key, name, len) == 0)
+    sl_hex_write((struct sl_view){ key, SL_SIGN_PUBLIC_BYTES }, hex);
+    if (len >= SL_KEY_DIGITS_LEAST && strncmp(hex, name, len) == 0)
         return true;
-    bool whole = len == strlen(key) && strspn(name, "0123456789abcdef") == len;
-    return !whole && strcmp(a->who.alias, name) == 0;
+    bool whole = len == strlen(hex) && strspn(name, "0123456789abcdef") == len;
+    return !whole && strcmp(alias, name) == 0;
 }
 
 size_t sl_journal_called(const struct sl_journal *j, const char *name, enum sl_role role,
@@ -225,8 +225,8 @@ size_t sl_journal_called(const struct sl_journal *j, const char *name, enum sl_r
 
     for (size_t i = 0; i < j->told->author_count && count < room; i++) {
         const struct author *a = &j->told->authors[i];
-        if (a->who.role != role || !means(name, a) || !sl_journal_makers_word(j, &a->word) ||
-            has_key(ret, 0, count, a->who.key))
+        if (a->who.role != role || !sl_name_means(name, a->who.alias, a->who.key) ||
+            !sl_journal_makers_word(j, &a->word) || has_key(ret, 0, count, a->who.key))
             continue;
         struct sl_namesake n = { .role = role, .named = a->claimed, .session = a->word.session };
         (void)snprintf(n.alias, sizeof n.alias, "%s", a->who.alias);

@@ -35,8 +35,11 @@ sl_rc sl_journal_everybody(const struct sl_journal *j, struct sl_namesake **ret,
 
 #define SL_KEY_DIGITS_LEAST 8u
 
-/* Finds the keys that an administrator added in this role and that match `name`. Because two keys
- * may share an alias, `name` may also be a key prefix in hex; 64 hex digits always mean a key. Each
- * key is listed once. Returns the number found, at most `room`. */
+/* Returns whether `name` means the person or kit with this alias and key. Because two keys may
+ * share an alias, `name` may also be a key prefix in hex; 64 hex digits always mean a key. */
+bool sl_name_means(const char *name, const char *alias, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+
+/* Finds the keys that an administrator added in this role and that `name` means. Each key is listed
+ * once. Returns the number found, at most `room`. */
 size_t sl_journal_called(const struct sl_journal *j, const char *name, enum sl_role role,
                          struct sl_namesake *ret, size_t room);

@@ -26,12 +26,15 @@ struct sl_entry_says { /* content of entries other than parts */
     struct sl_remembered remembered;
     /* REQUEST, ANSWER: hash of the request; TEXT, SAID: hash of the text */
     uint8_t request[SL_SHA256_BYTES];
-    /* GRANT: the grantee's signing key; REVOKED: the revoked key; VOICE: the declared key */
+    /* GRANT: the grantee's signing key; REVOKED: the revoked key; VOICE: the declared key;
+     * LOCKER: the C of the encrypted key */
     uint8_t to[SL_SIGN_PUBLIC_BYTES];
-    uint32_t epoch;  /* VOICE: epoch of the trustee's quorum */
-    uint8_t trustee; /* VOICE, SAID: the trustee's number */
-    bool is_voice;   /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
-    struct {         /* the author, copied from the session */
+    struct sl_id locker; /* GRANT, REQUEST, LOCKER, LOCKER_NAME: the locker's id */
+    uint32_t row;        /* LOCKER_NAME: its row in the journal's later.parsed, while loading */
+    uint32_t epoch;      /* VOICE: epoch of the trustee's quorum */
+    uint8_t trustee;     /* VOICE, SAID: the trustee's number */
+    bool is_voice;       /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
+    struct {             /* the author, copied from the session */
         uint8_t key[SL_SIGN_PUBLIC_BYTES];
         const char *alias;
         enum sl_role role;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/entry_copy.h"
 #include "journal/internal.h"
 
 /* From one keeper, whichever attempt's name it is right under: *name. */
@@ -17,7 +18,9 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
     uint8_t hash[SL_SHA256_BYTES];
 
     SL_TRY(sl_journal_hash(j, e, hash, err));
-    sl_rc rc = sl_fail(err, SL_E_MISSING, _("the keeper does not list a journal entry"));
+    sl_rc rc =
+        sl_fail(err, SL_E_MISSING,
+                _("the keeper does not have the requested journal entry in its list of files"));
 
     for (bool tried = false;
          sl_journal_where(j, k, e, NULL, &there) && !(tried && there.at.state == LISTED_WRONG);
@@ -26,7 +29,9 @@ static sl_rc fetch_from(struct sl_journal *j, struct sl_journal_keeper *k,
         memcpy(name->name, there.at.name, SL_NAME_BYTES);
         rc = sl_journal_fetch(j, k, name, slip, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
-            rc = sl_fail(err, SL_E_BROKEN, _("a different entry is stored under this name"));
+            rc = sl_fail(err, SL_E_BROKEN,
+                         _("the keeper stores a different journal entry under this name than the "
+                           "one expected"));
         if (rc == SL_OK || (rc != SL_E_BROKEN && rc != SL_E_REFUSED))
             return rc;
         sl_journal_wrong_at(&there);
@@ -65,8 +70,10 @@ static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
         k->lied += lie && j->compared ? 1 : 0; /* else that counts it */
     }
     SL_TRY(sl_journal_sound(j, err));
-    return sl_fail(err, SL_E_BROKEN,
-                   _("no keeper returns an entry that was available a moment ago: %s"), why.text);
+    return sl_fail(
+        err, SL_E_BROKEN,
+        _("a journal entry was available a moment ago, but now no keeper returns it: %s"),
+        why.text);
 }
 
 struct openers {
@@ -115,7 +122,9 @@ static sl_rc open_by(const struct sl_slip *slip, const struct sl_entry_record *r
         if (rc != SL_E_REFUSED)
             return rc;
     }
-    return sl_fail(err, SL_E_REFUSED, _("the entry is encrypted to other keys"));
+    return sl_fail(
+        err, SL_E_REFUSED,
+        _("the journal entry is encrypted to other keys, so this key folder cannot decrypt it"));
 }
 
 sl_rc sl_journal_body_by(struct sl_journal *j, const struct sl_journal_entry *e,
@@ -186,20 +195,33 @@ sl_rc sl_journal_care(struct sl_journal *j, const struct sl_journal_entry *e, st
     return rc;
 }
 
-sl_rc sl_journal_slip_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
-                         struct sl_slip_room *room, struct sl_object *name, struct sl_view *bytes,
-                         struct sl_err *err)
+sl_rc sl_journal_copy_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
+                         struct sl_slip_room *room, struct sl_entry_copy *ret, struct sl_err *err)
 {
     struct sl_journal_keeper *k = &j->keepers[place];
     AUTO_OPENED opened = { 0 };
 
     if (k->handle == NULL)
         return sl_fail(err, SL_E_RETRY, "%s", k->trouble);
-    sl_rc rc = fetch_from(j, k, e, name, room->slip, &room->plain, &opened, err);
+    sl_rc rc = fetch_from(j, k, e, &ret->name, room->slip, &room->plain, &opened, err);
+    if (rc == SL_OK)
+        sl_sha256_of(opened.slip.body, ret->body);
     sl_journal_forget_plain(room);
     if (rc == SL_E_REFUSED) /* it does not open, or is of another production */
-        return sl_note(err, SL_E_BROKEN, _("reading an entry"));
-    *bytes = (struct sl_view){ room->slip, SL_SLIP_BYTES };
+        return sl_note(err, SL_E_BROKEN, _("reading a journal entry"));
+    ret->bytes = (struct sl_view){ room->slip, SL_SLIP_BYTES };
+    return rc;
+}
+
+sl_rc sl_journal_slip_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
+                         struct sl_slip_room *room, struct sl_object *name, struct sl_view *bytes,
+                         struct sl_err *err)
+{
+    struct sl_entry_copy copy = { 0 };
+    const sl_rc rc = sl_journal_copy_at(j, place, e, room, &copy, err);
+
+    *name = copy.name;
+    *bytes = copy.bytes;
     return rc;
 }
 

@@ -172,6 +172,12 @@ static bool is_decision(const struct sl_journal_entry *e)
     return e->belief == SL_BELIEF_YES && (footage >> e->kind & 1) == 0;
 }
 
+/* LOCKER-7: footage may depend on a locker whose entry was cancelled. */
+static bool names_locker(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    return e->kind == SL_ENTRY_LOCKER_NAME && sl_session_at(j, e->session).role == SL_ROLE_MAKER;
+}
+
 /* Whatever others have seen, or what their parts refer to; and what people have decided. */
 static sl_rc hear_others(struct sieve *s, struct sl_err *err)
 {
@@ -185,7 +191,7 @@ static sl_rc hear_others(struct sieve *s, struct sl_err *err)
         s->refers = e.session;
         if (e.belief == SL_BELIEF_YES)
             SL_TRY(sl_journal_each_earlier(j, &e, note_referred, s, NULL, err));
-        if (is_decision(&e))
+        if (is_decision(&e) || names_locker(j, &e))
             vouch(s, e.session);
     }
     sl_journal_each_ballot(j, note_ballot, s);

@@ -15,8 +15,10 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
+#include "journal/later_lockers.h"
 #include "journal/rollback_check.h"
 #include "transfer/fetch.h"
+#include "transfer/findings.h"
 
 void sl_journal_trouble(struct sl_journal_keeper *k, const char *text)
 {
@@ -71,7 +73,7 @@ sl_rc sl_journal_open_slip(struct sl_journal *j, const uint8_t *bytes, struct sl
     SL_TRY(known_of(j, ret, &known, err));
     SL_TRY(sl_slip_judge_but(&ret->slip, known, &ret->record, &ret->session, err));
     if (memcmp(ret->record.production, j->vault->production, SL_PRODUCTION_BYTES) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("this entry belongs to another production"));
+        return sl_fail(err, SL_E_REFUSED, _("this journal entry belongs to another production"));
     return SL_OK;
 }
 
@@ -180,7 +182,7 @@ static sl_rc take_in(struct sl_journal *j, const struct entry_request *e,
     }
     const uint32_t attempt = attempt_of(j, session, e->k, s->record.number, e->at.name);
     if (attempt == SL_ATTEMPTS_MAX) {
-        sl_journal_trouble(e->k, _("an entry is stored under the wrong name"));
+        sl_journal_trouble(e->k, _("a journal entry is stored under the wrong name at the keeper"));
         return SL_OK;
     }
     if (attempt > 0)
@@ -547,7 +549,8 @@ static sl_rc put_together(struct sl_journal *j, bool thorough, struct sl_err *er
     SL_TRY(sl_journal_sort_parts(j, err));
     if (!j->people)
         SL_TRY(sl_journal_make_rolls(j, err));
-    return sl_words_read(j, ~(uint32_t)SL_KINDS_MANY, &j->words, err);
+    SL_TRY(sl_words_read(j, ~(uint32_t)SL_KINDS_MANY, &j->words, err));
+    return sl_journal_list_later(j, err);
 }
 
 sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, struct sl_past *past,
@@ -559,13 +562,14 @@ sl_rc sl_journal_load_but(const struct sl_os *os, const struct sl_vault *v, stru
     if (v->care_identity == NULL)
         return sl_fail(err, SL_E_REFUSED,
                        _("this key folder is write-only: it has no key for reading the journal\n"
-                         "  use a key folder that has this key, such as the one kept abroad"));
+                         "  use a key folder that can decrypt, such as the one kept abroad"));
     SL_TRY(sl_have(j, err));
     j->os = os;
     j->vault = v;
     j->people = past->people && !thorough;
     SL_TRY(sl_slip_room_make(&j->room, err));
     SL_TRY(sl_journal_make_told(j, past->home, err));
+    j->later.parsed = sl_table_new(j->pager, sizeof(struct sl_locker_name));
     sl_past_give(past, j);
     j->keeper_count = v->keeper_count;
     for (size_t i = 0; i < v->keeper_count; i++)
@@ -596,6 +600,7 @@ static sl_rc load_at(struct sl_home *home, const struct sl_vault *v, bool thorou
     sl_past_clear(&past);
     sl_pages_return();
     SL_TRY(sl_journal_unless_lost(j, rc, err));
+    SL_TRY(sl_findings_new(home, v, voice, &j->findings, err));
     *ret = SL_TAKE(j);
     return SL_OK;
 }
@@ -632,9 +637,12 @@ void sl_journal_free(struct sl_journal *j)
         sl_listing_free(j->keepers[i].listing);
     }
     sl_hands_free(j->hands);
+    sl_findings_free(j->findings);
     sl_memory_free(j->memory);
     sl_parts_free(j->parts);
     sl_words_clear(&j->words);
+    free(j->later.at);
+    sl_table_clear(&j->later.parsed);
     sl_journal_free_told(j->told);
     sl_slip_room_clear(&j->room);
     free(j);

@@ -120,6 +120,12 @@ struct sl_slip_room { /* one thread's buffers for fetching and decrypting a stor
 sl_rc sl_slip_room_make(struct sl_slip_room *ret, struct sl_err *err);
 void sl_slip_room_clear(struct sl_slip_room *r);
 
+struct sl_later_list {           /* lockers that were created after setup (later_lockers.h) */
+    struct sl_journal_later *at; /* sorted by id */
+    size_t count;
+    struct sl_table parsed; /* while loading: the body of each LOCKER_NAME entry */
+};
+
 struct sl_journal {
     const struct sl_os *os;
     const struct sl_vault *vault;
@@ -132,6 +138,7 @@ struct sl_journal {
     size_t roll_count, shut_count, revoked_count;
     struct sl_journal_keeper keepers[SL_KEEPERS_MAX];
     struct sl_words words; /* control entries: all kinds except SL_KINDS_MANY */
+    struct sl_later_list later;
     /* for its tables, and anything else that grows with it; usable from any thread */
     struct sl_pager *pager;
     uint64_t packs;     /* in all parts, trusted or not */
@@ -158,6 +165,8 @@ struct sl_journal {
     /* Connections to the keepers, which the command can reuse. A thorough load opens extra ones to
      * remote keepers. */
     struct sl_hands *hands;
+    /* damage that this home found earlier (transfer/findings.h); NULL without a home */
+    struct sl_findings *findings;
     struct sl_memory *memory; /* this home's journal cache, or NULL */
     struct sl_parts *parts;   /* cached fields of parts in unlocked lockers; freed after reading */
     /* Only control entries were loaded (sl_journal_load_people()): there are no rolls, and most
@@ -293,6 +302,8 @@ sl_rc sl_journal_packs(const struct sl_journal *j, const struct sl_roll *roll,
 struct sl_pack_runs sl_pack_runs_none(const struct sl_journal *j);
 sl_rc sl_pack_runs_add(struct sl_pack_runs *r, const struct sl_journal *j,
                        const struct sl_journal_entry *part, struct sl_err *err);
+/* Adds a run as it is. If the runs are not settled afterwards, the caller counts r->packs. */
+sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err);
 sl_rc sl_pack_runs_settle(struct sl_pack_runs *r, struct sl_err *err);
 struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number);
 void sl_pack_runs_clear(struct sl_pack_runs *r);

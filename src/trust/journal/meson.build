@@ -25,6 +25,7 @@ sources = files(
   'intern.c',
   'keeper_use.c',
   'retried_entries.c',
+  'later_lockers.c',
   'listing.c',
   'load.c',
   'load_control.c',

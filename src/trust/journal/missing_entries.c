@@ -47,8 +47,8 @@ static void say_disagreement(struct sl_journal *j, size_t session, uint64_t numb
     if (j->disagreements++ > 0)
         return;
     (void)snprintf(j->disagreement_text, sizeof j->disagreement_text,
-                   _("%s saw a version of entry %llu in a session of %s that differs from the "
-                     "keepers' version"),
+                   _("%s saw a different version of journal entry %llu by %s than the keepers now "
+                     "return: one of the two may be forged"),
                    who_saw(j, by, who), (unsigned long long)number, whose(j, session, author));
 }
 
@@ -60,20 +60,21 @@ static void say_missing(struct sl_journal *j, size_t session, uint64_t entries, 
     if (j->missing_text[0] != '\0')
         return;
     if (session == j->session_count) {
-        (void)snprintf(j->missing_text, sizeof j->missing_text,
-                       _("%s saw a session, but no keeper returns any of its entries"),
-                       who_saw(j, by, who));
+        (void)snprintf(
+            j->missing_text, sizeof j->missing_text,
+            _("%s saw journal entries that no keeper returns: part of the journal is missing"),
+            who_saw(j, by, who));
         return;
     }
     while (number < entries && sl_journal_find(j, session, number) < j->entry_count)
         number++;
     if (by == session) /* the chain itself */
         (void)snprintf(j->missing_text, sizeof j->missing_text,
-                       _("entry %llu in a session of %s is missing, although later entries exist"),
+                       _("journal entry %llu by %s is missing, although later entries exist"),
                        (unsigned long long)number, whose(j, session, author));
     else
         (void)snprintf(j->missing_text, sizeof j->missing_text,
-                       _("entry %llu in a session of %s is missing, although %s saw it"),
+                       _("journal entry %llu by %s is missing, although %s saw it"),
                        (unsigned long long)number, whose(j, session, author), who_saw(j, by, who));
 }
 

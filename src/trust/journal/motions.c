@@ -124,10 +124,11 @@ sl_rc sl_motion_find(const struct sl_journal *j, const char *id, struct sl_journ
         if (strncmp(text, id, strlen(id)) == 0)
             SL_TRY(sl_motion_get(j, hash, &m, err));
         if (m != NULL && found != NULL)
-            return sl_fail(err, SL_E_USAGE,
-                           _("more than one motion begins with '%s': type more digits\n"
-                             "  for the full ids, see: safelight --json order"),
-                           id);
+            return sl_fail(
+                err, SL_E_USAGE,
+                _("more than one motion has an id that begins with '%s': type more digits\n"
+                  "  for the full ids, see: safelight --json order"),
+                id);
         if (m != NULL)
             found = SL_TAKE(m);
     }

@@ -196,7 +196,8 @@ static sl_rc read_part_body(struct reading *r, struct sl_err *err)
         elsewhere = true;
     }
     return elsewhere ? sl_fail(err, SL_E_BROKEN,
-                               _("a part is encrypted to a different locker than the one it names"))
+                               _("a roll is invalid: part of it is encrypted to a different locker "
+                                 "than the one it names"))
                      : SL_OK;
 }
 
@@ -231,8 +232,25 @@ static sl_rc read_qualification(struct reading *r, struct sl_err *err)
 static sl_rc read_locker(struct reading *r, struct sl_err *err)
 {
     struct sl_locker_deed d;
+    struct sl_sealed_locker key;
 
-    return sl_locker_deed_read(r->care, &d, err);
+    SL_TRY(sl_locker_deed_read(r->care, &d, err));
+    if (d.purpose == SL_LOCKER_REAL && sl_locker_read(d.sealed, &key, NULL) == SL_OK) {
+        r->says->locker = key.locker;
+        memcpy(r->says->to, key.c.bytes, sizeof r->says->to);
+    }
+    return SL_OK;
+}
+
+/* Kept until later_lockers.c knows who wrote it, so that no keeper is asked for it again. */
+static sl_rc read_locker_name(struct reading *r, struct sl_err *err)
+{
+    struct sl_locker_name said;
+
+    SL_TRY(sl_locker_name_read(r->care, &said, err));
+    r->says->locker = said.id;
+    r->says->row = (uint32_t)r->j->later.parsed.count;
+    return sl_table_add(&r->j->later.parsed, &said, err);
 }
 
 static sl_rc read_grant(struct reading *r, struct sl_err *err)
@@ -241,6 +259,7 @@ static sl_rc read_grant(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_grant_care_read(r->care, &g, err));
     r->e->locker = (int16_t)sl_vault_locker_of(r->j->vault, &g.locker, g.epoch);
+    r->says->locker = g.locker;
     memcpy(r->says->to, g.to, sizeof r->says->to);
     return SL_OK;
 }
@@ -251,6 +270,7 @@ static sl_rc read_request(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_request_care_read(r->care, &q, err));
     r->e->locker = (int16_t)sl_vault_locker_of(r->j->vault, &q.locker, q.epoch);
+    r->says->locker = q.locker;
     memcpy(r->says->request, q.request, sizeof r->says->request);
     return SL_OK;
 }
@@ -359,7 +379,9 @@ static sl_rc read_voice(struct reading *r, struct sl_err *err)
 
     SL_TRY(sl_voice_deed_read(r->care, &d, err));
     if (!is_signed(r, &d, &r->says->epoch))
-        return sl_fail(err, SL_E_BROKEN, _("a signing key is not signed by its trustee"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry that announces a trustee's signing key is invalid: it is "
+                         "not signed by that trustee"));
     r->says->trustee = d.number;
     memcpy(r->says->to, d.key, sizeof r->says->to);
     return SL_OK;
@@ -438,7 +460,8 @@ static sl_rc read_way_back(struct reading *r, struct sl_err *err)
     return r->care.len == 0
                ? SL_OK
                : sl_fail(err, SL_E_BROKEN,
-                         _("a recovery record contains data that other people can read"));
+                         _("a record for recovering a person's keys is invalid: it must be "
+                           "readable only by its owner, but others can read part of it"));
 }
 
 /* TELL-3. What it says is for its recipient alone; where trustees are to open it, that one's key
@@ -457,16 +480,19 @@ static sl_rc read_telling(struct reading *r, struct sl_err *err)
         free(key);
         SL_TRY(rc);
         if (!own)
-            return sl_fail(err, SL_E_BROKEN, _("a testimony has a key that does not belong to it"));
+            return sl_fail(err, SL_E_BROKEN,
+                           _("a testimony's journal entry is invalid: it contains a key that does "
+                             "not belong to the testimony"));
     }
     if (r->s->slip.body.len == 0 && r->e->has_body)
         return SL_OK; /* remembered, in a home that opens none: it was judged when it came */
     if (sl_age_header_length(r->s->slip.body, &header, NULL) == SL_OK)
         SL_TRY(sl_age_header_recipients((struct sl_view){ r->s->slip.body.at, header }, &recipients,
                                         err));
-    return recipients == 1
-               ? SL_OK
-               : sl_fail(err, SL_E_BROKEN, _("a testimony is not encrypted to exactly one key"));
+    return recipients == 1 ? SL_OK
+                           : sl_fail(err, SL_E_BROKEN,
+                                     _("a testimony's journal entry is invalid: it is not "
+                                       "encrypted to exactly one key"));
 }
 
 /* Only judged: what a page dates is found by whoever holds the keys (testimony/timestamps.c). */
@@ -481,20 +507,35 @@ sl_rc sl_journal_read_entry(struct sl_journal *j, const struct opened_slip *s, s
                             struct sl_err *err)
 {
     static sl_rc (*const readers[SL_ENTRY_KIND_LAST + 1])(struct reading *, struct sl_err *) = {
-        [SL_ENTRY_FOUNDING] = read_founding, [SL_ENTRY_OPENED] = read_opened,
-        [SL_ENTRY_CLOSED] = read_closed,     [SL_ENTRY_PART] = read_part,
-        [SL_ENTRY_AUTHOR] = read_author,     [SL_ENTRY_LOCKER] = read_locker,
-        [SL_ENTRY_KEEPER] = read_keeper,     [SL_ENTRY_CHECKPOINT] = read_checkpoint,
-        [SL_ENTRY_GRANT] = read_grant,       [SL_ENTRY_REQUEST] = read_request,
-        [SL_ENTRY_ANSWER] = read_answer,     [SL_ENTRY_ACCEPTED] = read_accepted,
-        [SL_ENTRY_REVOKED] = read_revoked,   [SL_ENTRY_VERDICT] = read_verdict,
-        [SL_ENTRY_VOICE] = read_voice,       [SL_ENTRY_TEXT] = read_text,
-        [SL_ENTRY_SAID] = read_said,         [SL_ENTRY_ALIVE] = read_alive,
-        [SL_ENTRY_BELIEVED] = read_revoked,  [SL_ENTRY_RIGHT] = read_right,
-        [SL_ENTRY_MOVED] = read_keeper,      [SL_ENTRY_WAY_BACK] = read_way_back,
-        [SL_ENTRY_YES] = read_yes,           [SL_ENTRY_ORDER] = read_order,
-        [SL_ENTRY_DEALT] = read_dealt,       [SL_ENTRY_TELLING] = read_telling,
-        [SL_ENTRY_DATED] = read_dated,       [SL_ENTRY_QUALIFICATION] = read_qualification,
+        [SL_ENTRY_FOUNDING] = read_founding,
+        [SL_ENTRY_OPENED] = read_opened,
+        [SL_ENTRY_CLOSED] = read_closed,
+        [SL_ENTRY_PART] = read_part,
+        [SL_ENTRY_AUTHOR] = read_author,
+        [SL_ENTRY_LOCKER] = read_locker,
+        [SL_ENTRY_KEEPER] = read_keeper,
+        [SL_ENTRY_CHECKPOINT] = read_checkpoint,
+        [SL_ENTRY_GRANT] = read_grant,
+        [SL_ENTRY_REQUEST] = read_request,
+        [SL_ENTRY_ANSWER] = read_answer,
+        [SL_ENTRY_ACCEPTED] = read_accepted,
+        [SL_ENTRY_REVOKED] = read_revoked,
+        [SL_ENTRY_VERDICT] = read_verdict,
+        [SL_ENTRY_VOICE] = read_voice,
+        [SL_ENTRY_TEXT] = read_text,
+        [SL_ENTRY_SAID] = read_said,
+        [SL_ENTRY_ALIVE] = read_alive,
+        [SL_ENTRY_BELIEVED] = read_revoked,
+        [SL_ENTRY_RIGHT] = read_right,
+        [SL_ENTRY_MOVED] = read_keeper,
+        [SL_ENTRY_WAY_BACK] = read_way_back,
+        [SL_ENTRY_YES] = read_yes,
+        [SL_ENTRY_ORDER] = read_order,
+        [SL_ENTRY_DEALT] = read_dealt,
+        [SL_ENTRY_TELLING] = read_telling,
+        [SL_ENTRY_DATED] = read_dated,
+        [SL_ENTRY_QUALIFICATION] = read_qualification,
+        [SL_ENTRY_LOCKER_NAME] = read_locker_name,
     };
     struct reading r = { j, s, sl_slip_care_body(&s->slip), &e->is, &e->row.other, &e->row };
     const uint32_t kind = e->is.kind;

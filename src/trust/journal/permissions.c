@@ -21,7 +21,7 @@ static const uint32_t ALLOWED[SL_ROLE_LAST + 1] = {
                       MAY(VERDICT) | MAY(VOICE) /* passed on, too */ | MAY(TEXT) | MAY(ALIVE) |
                       MAY(BELIEVED) | MAY(RIGHT) | MAY(MOVED) | MAY(WAY_BACK) |
                       MAY(YES) /* passed on, too */ | MAY(ORDER) | MAY(TELLING) | MAY(DATED) |
-                      MAY(QUALIFICATION),
+                      MAY(QUALIFICATION) | MAY(LOCKER_NAME),
     [SL_ROLE_CAPTURE] =
         MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TELLING) | MAY(QUALIFICATION),
     [SL_ROLE_MEMBER] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(CHECKPOINT) | MAY(GRANT) |

@@ -7,6 +7,7 @@
  */
 #include "base/message.h"
 #include "format/field_writer.h"
+#include "journal/entry_copy.h"
 #include "journal/internal.h"
 #include "transfer/fetch.h"
 
@@ -135,6 +136,14 @@ static sl_rc put_anywhere(struct sl_journal *j, size_t place, const struct sl_jo
             there = false;
     }
     return rc;
+}
+
+void sl_journal_note_copy(struct sl_journal *j, size_t entry, size_t place)
+{
+    struct sl_journal_entry e = sl_entry_at(j, entry);
+
+    e.held |= 1u << place;
+    sl_entry_keep(j, &e);
 }
 
 sl_rc sl_journal_carry(struct sl_journal *j, size_t place, struct sl_journal_entry *e,

@@ -129,7 +129,7 @@ sl_rc sl_pack_runs_settle(struct sl_pack_runs *r, struct sl_err *err)
 }
 
 /* Most go on where the one before ended: the parts of a roll take one place. */
-static sl_rc add_run(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err)
+sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err)
 {
     if (run.count == 0)
         return SL_OK;
@@ -159,7 +159,8 @@ static sl_rc add_earlier(struct sl_pack_runs *r, const struct sl_journal *j,
         r->lost += x.pack_count;
         return SL_OK;
     }
-    return add_run(r, (struct sl_pack_run){ e.session, x.first_pack, x.pack_count }, err);
+    return sl_pack_runs_append(r, (struct sl_pack_run){ e.session, x.first_pack, x.pack_count },
+                               err);
 }
 
 sl_rc sl_pack_runs_add(struct sl_pack_runs *r, const struct sl_journal *j,
@@ -168,8 +169,8 @@ sl_rc sl_pack_runs_add(struct sl_pack_runs *r, const struct sl_journal *j,
     struct sl_part_says says;
 
     SL_TRY(sl_journal_part_says(j, part, &says, err));
-    SL_TRY(
-        add_run(r, (struct sl_pack_run){ part->session, says.first_pack, part->pack_count }, err));
+    SL_TRY(sl_pack_runs_append(
+        r, (struct sl_pack_run){ part->session, says.first_pack, part->pack_count }, err));
     for (size_t i = 0; i < says.earlier_count; i++)
         SL_TRY(add_earlier(r, j, sl_part_refers_to(j, &says, i), err));
     return SL_OK;

@@ -15,6 +15,7 @@
 #include "base/message.h"
 #include "durable/store.h"
 #include "format/field_writer.h"
+#include "home/seen_folder.h"
 #include "journal/internal.h"
 
 #define MAGIC        "SLSEEN\n\0"
@@ -23,10 +24,6 @@
 #define PASSED_NAME  "passed.age"
 #define DOUBTED_NAME "doubted.age"
 #define ASIDE_NAME   "damaged.age"
-#define LOCK_NAME    "lock"
-#define SEALED_MAX   (SL_SEEN_BYTES_MAX + (64u << 10)) /* header, and a tag every 64 KiB */
-#define LOCK_TRIES   100u
-#define LOCK_WAIT_MS 20u
 
 /* ---- the content ---- */
 
@@ -82,7 +79,8 @@ static sl_rc judge_rows(const struct sl_seen *s, struct sl_err *err)
     free(rows);
     if (!right)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the list contains a session twice, or a session without entries"));
+                       _("this key folder's list of the journal entries that it has seen is "
+                         "damaged: an item is repeated or empty"));
     return SL_OK;
 }
 
@@ -114,10 +112,13 @@ sl_rc sl_seen_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYT
     sl_cur_copy(&c, of, sizeof of);
     if (c.spoilt || s.count > SL_SEEN_SESSIONS_MAX)
         return sl_fail(err, SL_E_BROKEN,
-                       _("the list is incomplete, or has too many sessions (%zu; the limit is %u)"),
+                       _("this key folder's list of the journal entries that it has seen is "
+                         "incomplete, or too long (%zu items; the limit is %u)"),
                        s.count, SL_SEEN_SESSIONS_MAX);
     if (memcmp(of, production, sizeof of) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("the list belongs to another production"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this key folder's list of the journal entries that it has seen belongs "
+                         "to another production"));
     sl_rc rc = read_rows(&c, &s, err);
     if (rc == SL_OK)
         *ret = s;
@@ -128,74 +129,22 @@ sl_rc sl_seen_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYT
 
 /* ---- the place ---- */
 
-struct place {
-    const struct sl_os *os;
-    struct sl_shelf *shelf;
-    struct sl_fd lock;
-    bool locked;
-};
-
-static void place_clear(struct place *p)
-{
-    sl_fd_clear(&p->lock);
-    sl_shelf_free(p->shelf);
-}
-
-#define AUTO_PLACE __attribute__((cleanup(place_clear))) struct place
-
-/* Two runs at once wait for each other, so that neither forgets what the other has seen. */
-static sl_rc lock_place(struct place *p, struct sl_err *err)
-{
-    int fd = p->os->open(p->os->self, sl_shelf_dir(p->shelf), LOCK_NAME,
-                         O_RDWR | O_CREAT | O_NOFOLLOW, 0600, 0);
-    if (fd < 0)
-        return sl_fail_errno(err, _("cannot write to the key folder"));
-    p->lock = (struct sl_fd){ p->os, fd };
-    for (unsigned tries = 0; tries < LOCK_TRIES; tries++) {
-        if (p->os->lock(p->os->self, fd) == 0) {
-            p->locked = true;
-            return SL_OK;
-        }
-        if (errno != EWOULDBLOCK)
-            return sl_fail_errno(err, _("cannot lock a file in the key folder"));
-        p->os->sleep_ms(p->os->self, LOCK_WAIT_MS);
-    }
-    return sl_fail(err, SL_E_RETRY, _("another Safelight command is updating the list"));
-}
-
-static sl_rc enter(struct place *p, struct sl_home *home, const struct sl_vault *v,
-                   struct sl_err *err)
-{
-    int dir = -1;
-
-    *p = (struct place){ .os = sl_home_os(home), .lock = { NULL, -1 } };
-    SL_TRY(sl_home_folder(home, v, "seen", &dir, err));
-    sl_rc rc = sl_shelf_new(p->os, dir, &p->shelf, err);
-    if (rc != SL_OK)
-        (void)p->os->close(p->os->self, dir);
-    return rc;
-}
-
-static sl_rc load(const struct place *p, const char *name, const struct sl_vault *v,
+static sl_rc load(const struct sl_seen_folder *p, const char *name, const struct sl_vault *v,
                   struct sl_seen *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SEALED_MAX), plain = sl_buf_upto(SL_SEEN_BYTES_MAX);
-    struct sl_age_identity *const care[] = { v->care_identity };
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SEEN_BYTES_MAX);
 
-    SL_TRY(sl_shelf_read(p->shelf, name, &sealed, err));
-    SL_TRY(sl_age_open(sl_buf_view(&sealed), care, 1, &plain, err));
+    SL_TRY(sl_seen_folder_read(p, name, &plain, err));
     return sl_seen_read(sl_buf_view(&plain), v->production, ret, err);
 }
 
-static sl_rc store(const struct place *p, const char *name, const struct sl_vault *v,
+static sl_rc store(const struct sl_seen_folder *p, const char *name, const struct sl_vault *v,
                    const struct sl_seen *s, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SEALED_MAX), plain = sl_buf_upto(SL_SEEN_BYTES_MAX);
+    SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_SEEN_BYTES_MAX);
 
     SL_TRY(sl_seen_write(s, v->production, &plain, err));
-    SL_TRY(sl_age_seal(&v->care, 1, sl_buf_view(&plain), &sealed, err));
-    struct sl_view whole = sl_buf_view(&sealed);
-    return sl_shelf_replace(p->shelf, name, &whole, 1, err);
+    return sl_seen_folder_replace(p, name, sl_buf_view(&plain), err);
 }
 
 /* ---- joining ---- */
@@ -369,7 +318,7 @@ static void warn(const struct sl_reporter *voice, const char *what, const struct
 }
 
 /* Out of the way of the next one. */
-static sl_rc set_aside(const struct place *p, const char *name, struct sl_err *err)
+static sl_rc set_aside(const struct sl_seen_folder *p, const char *name, struct sl_err *err)
 {
     int dir = sl_shelf_dir(p->shelf);
 
@@ -379,7 +328,7 @@ static sl_rc set_aside(const struct place *p, const char *name, struct sl_err *e
 }
 
 /* What was remembered, or nothing. *keep: whatever stands there must not be replaced. */
-static void remember(const struct place *p, const char *name, const struct sl_vault *v,
+static void remember(const struct sl_seen_folder *p, const char *name, const struct sl_vault *v,
                      const struct sl_reporter *voice, struct sl_seen *ret, bool *keep)
 {
     struct sl_err why = { 0 };
@@ -394,7 +343,10 @@ static void remember(const struct place *p, const char *name, const struct sl_va
     rc = p->locked ? set_aside(p, name, &why) : SL_E_RETRY;
     *keep = rc != SL_OK;
     if (p->locked && rc != SL_OK)
-        warn(voice, _("cannot rename the damaged list"), &why);
+        warn(voice,
+             _("this key folder's list of the journal entries that it has seen is damaged, and "
+               "cannot be renamed to make way for a new one"),
+             &why);
 }
 
 static sl_rc compare(struct sl_journal *j, const struct sl_seen *old, struct sl_err *err)
@@ -405,9 +357,9 @@ static sl_rc compare(struct sl_journal *j, const struct sl_seen *old, struct sl_
 }
 
 /* `locked` says why the place is not. */
-static sl_rc recall_one(struct sl_journal *j, const struct place *p, const struct kept *kept,
-                        const struct sl_reporter *voice, const struct sl_err *locked,
-                        struct sl_err *err)
+static sl_rc recall_one(struct sl_journal *j, const struct sl_seen_folder *p,
+                        const struct kept *kept, const struct sl_reporter *voice,
+                        const struct sl_err *locked, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen) old = { 0 }, now = { 0 };
     SL_AUTO_CLEAR(table) joined = sl_table_new(j->pager, sizeof(struct sl_head));
@@ -431,14 +383,14 @@ static sl_rc recall_one(struct sl_journal *j, const struct place *p, const struc
 sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct sl_reporter *voice,
                         struct sl_err *err)
 {
-    AUTO_PLACE p = { 0 };
+    SL_AUTO_CLEAR(seen_folder) p = { 0 };
     struct sl_err why = { 0 };
 
-    if (enter(&p, home, j->vault, &why) != SL_OK) {
+    if (sl_seen_folder_open(&p, home, j->vault, true, &why) != SL_OK) {
         warn(voice, _("cannot save the list of journal entries seen so far"), &why);
         return SL_OK;
     }
-    (void)lock_place(&p, &why);
+    (void)sl_seen_folder_lock(&p, &why);
     for (size_t i = 0; i < sizeof ALL_KEPT / sizeof *ALL_KEPT; i++)
         SL_TRY(recall_one(j, &p, &ALL_KEPT[i], voice, &why, err));
     return SL_OK;
@@ -448,15 +400,17 @@ sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct
 
 /* Without it the next load reads more than it needs, or trusts a name once more: no trouble is
  * told. */
-static void store_if_new(const struct place *p, const char *name, const struct sl_journal *j,
-                         const struct sl_seen *before, const struct sl_seen *now)
+static void store_if_new(const struct sl_seen_folder *p, const char *name,
+                         const struct sl_journal *j, const struct sl_seen *before,
+                         const struct sl_seen *now)
 {
     if (now->count != before->count ||
         (now->count > 0 && memcmp(now->rows, before->rows, now->count * sizeof *now->rows) != 0))
         (void)store(p, name, j->vault, now, NULL);
 }
 
-static bool remember_all(const struct place *p, struct sl_journal *j, const struct sl_past *past)
+static bool remember_all(const struct sl_seen_folder *p, struct sl_journal *j,
+                         const struct sl_past *past)
 {
     struct sl_seen now = { 0 };
 
@@ -474,9 +428,9 @@ static bool remember_all(const struct place *p, struct sl_journal *j, const stru
 void sl_past_open(struct sl_past *past, struct sl_home *home, const struct sl_vault *v,
                   bool thorough, const struct sl_reporter *voice)
 {
-    AUTO_PLACE p = { 0 };
+    SL_AUTO_CLEAR(seen_folder) p = { 0 };
 
-    if (v->care_identity == NULL || enter(&p, home, v, NULL) != SL_OK)
+    if (v->care_identity == NULL || sl_seen_folder_open(&p, home, v, true, NULL) != SL_OK)
         return;
     past->home = home;
     if (!thorough)
@@ -498,10 +452,11 @@ void sl_past_give(struct sl_past *past, struct sl_journal *j)
 void sl_past_keep(const struct sl_past *past, struct sl_home *home, struct sl_journal *j,
                   const struct sl_reporter *voice)
 {
-    AUTO_PLACE p = { 0 };
+    SL_AUTO_CLEAR(seen_folder) p = { 0 };
     struct sl_err why = { 0 };
 
-    if (j->vault->care_identity == NULL || enter(&p, home, j->vault, NULL) != SL_OK)
+    if (j->vault->care_identity == NULL ||
+        sl_seen_folder_open(&p, home, j->vault, true, NULL) != SL_OK)
         return;
     if (remember_all(&p, j, past) && past->recalls && sl_parts_keep(home, j, &why) != SL_OK)
         warn(voice, _("cannot save the journal cache, so the entries will be fetched again"), &why);

@@ -15,7 +15,7 @@
 static sl_rc not_all(struct sl_err *err)
 {
     return sl_fail(err, SL_E_RETRY,
-                   _("some entries of this roll are not at any reachable keeper\n"
+                   _("some journal entries of this roll are not at any reachable keeper\n"
                      "  run the command again when the other keepers are reachable"));
 }
 
@@ -31,7 +31,9 @@ static sl_rc name_session(const struct sl_journal *j, size_t session, uint64_t e
     if (last == j->entry_count)
         return not_all(err);
     if (ret->count == SL_REVOKED_SESSIONS_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("this roll was resumed more than %u times"),
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this roll was interrupted and resumed more than %u times, which is "
+                         "Safelight's limit"),
                        SL_REVOKED_SESSIONS_MAX);
     const struct sl_session_brief brief = sl_session_at(j, session).explained;
     const struct sl_journal_entry e = sl_entry_at(j, last);

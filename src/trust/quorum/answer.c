@@ -111,7 +111,10 @@ static sl_rc begin(const struct sl_quorum *q, const struct sl_about *about, unsi
     SL_TRY(sl_number_judge(number, q->count, err));
     sl_sign_key_public(key, public);
     if (!sl_same(public, q->keys[number - 1], sizeof public))
-        return sl_fail(err, SL_E_REFUSED, _("this key does not belong to trustee %u"), number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("cannot sign the answer: the key that was used does not belong to trustee %u"),
+            number);
     *ret = (struct sl_answer){ .quorum_epoch = q->epoch,
                                .number = (uint8_t)number,
                                .locker = about->locker,
@@ -178,14 +181,17 @@ static sl_rc read_yes(struct sl_cur *c, struct sl_answer *a, struct sl_err *err)
 
     if (a->says == SL_ANSWER_SAYS_NO) {
         if (!sl_all_zero(sl_cur_take(&yes, YES_ONLY_BYTES))) /* QUORUM-23 */
-            return sl_fail(err, SL_E_BROKEN,
-                           _("an answer is a refusal but contains approval data"));
+            return sl_fail(
+                err, SL_E_BROKEN,
+                _("a trustee's answer is invalid: it is a refusal but contains approval data"));
         return SL_OK;
     }
     bool point = sl_point_take(&yes, &a->part);
     bool proof = sl_proof_take(&yes, &a->proof);
     if (!point || !proof) /* QUORUM-10 */
-        return sl_fail(err, SL_E_BROKEN, _("an answer contains an invalid curve point or scalar"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("a trustee's answer is damaged: it contains an invalid cryptographic value"));
     return SL_OK;
 }
 
@@ -193,21 +199,23 @@ static sl_rc read_yes(struct sl_cur *c, struct sl_answer *a, struct sl_err *err)
 static sl_rc judge_head(uint16_t suite, uint16_t signing, const struct sl_answer *a, bool zero,
                         struct sl_err *err)
 {
-    SL_TRY(sl_suites_judge(suite, signing, _("an answer"), err)); /* QUORUM-21 */
-    if (a->number < 1 || a->number > SL_TRUSTEES_MAX)             /* QUORUM-22 */
-        return sl_fail(err, SL_E_BROKEN, _("an answer names trustee %u; expected 1 to %u"),
+    SL_TRY(sl_suites_judge(suite, signing, _("a trustee's answer"), err)); /* QUORUM-21 */
+    if (a->number < 1 || a->number > SL_TRUSTEES_MAX)                      /* QUORUM-22 */
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a trustee's answer is invalid: it names trustee %u; expected 1 to %u"),
                        a->number, SL_TRUSTEES_MAX);
     if (a->says != SL_ANSWER_SAYS_YES && a->says != SL_ANSWER_SAYS_NO) /* QUORUM-22 */
-        return sl_fail(err, SL_E_BROKEN, _("an answer is neither an approval nor a refusal"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a trustee's answer is invalid: it is neither an approval nor a refusal"));
     if (!zero) /* QUORUM-21 */
-        return sl_fail(err, SL_E_BROKEN, _("%s has reserved bytes that are not zero"),
-                       _("an answer"));
+        return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"),
+                       _("a trustee's answer"));
     return SL_OK;
 }
 
 sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *err)
 {
-    const char *what = _("an answer");
+    const char *what = _("a trustee's answer");
     struct sl_cur c = sl_cur_over(in);
     struct sl_answer a = { 0 };
 
@@ -238,10 +246,11 @@ sl_rc sl_answer_signed(const struct sl_quorum *q, const struct sl_answer *a, str
 {
     SL_TRY(sl_number_judge(a->number, q->count, err));
     if (!sl_same(a->production, q->production, sizeof a->production)) /* QUORUM-24 */
-        return sl_fail(err, SL_E_REFUSED, _("an answer belongs to another production"));
+        return sl_fail(err, SL_E_REFUSED, _("a trustee's answer belongs to another production"));
     if (a->quorum_epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,
-                       _("an answer is from another set of trustees (epoch %u, not %u)"),
+                       _("this answer does not count: it is from another set of trustees (set "
+                         "number %u, not %u)"),
                        a->quorum_epoch, q->epoch);
     if (!sl_sign_check(q->keys[a->number - 1], PURPOSE, (struct sl_view){ a->bytes, SIGNED_BYTES },
                        a->bytes + SIGNED_BYTES)) /* QUORUM-24 */
@@ -258,10 +267,14 @@ sl_rc sl_answer_fits(const struct sl_asked *asked, const struct sl_answer *a, st
     SL_TRY(sl_request_check(asked->quorum, asked->locker, asked->request, err));
     if (!sl_id_same(&a->locker, &asked->locker->locker) || a->locker_epoch != asked->locker->epoch)
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u answered for another locker, or another version of its key"),
+                       _("trustee %u answered for another locker, or another version of its key, "
+                         "so the answer does not count"),
                        a->number);
     if (!sl_same(a->request, asked->request->hash, sizeof a->request))
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u answered another request"), a->number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("trustee %u answered another request than this one, so the answer does not count"),
+            a->number);
     return SL_OK;
 }
 
@@ -285,9 +298,10 @@ sl_rc sl_answer_true(const struct sl_asked *asked, const struct sl_answer *a, st
     assert(a->says == SL_ANSWER_SAYS_YES);
     SL_TRY(sl_about_proved(asked->quorum, &about, a, &proved, err));
     if (!proved)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u signed an answer with a false proof\n"
-                         "  it is not counted; other trustees can unlock the locker without it"),
-                       a->number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("trustee %u sent a false answer: it was not made with their share of the key\n"
+              "  it is not counted; other trustees can unlock the locker without this answer"),
+            a->number);
     return SL_OK;
 }

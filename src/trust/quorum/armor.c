@@ -78,8 +78,8 @@ sl_rc sl_post_write(enum sl_post_kind kind, struct sl_view what, struct sl_buf *
     assert(what.len > 0);
     if (what.len > WHAT_MAX || text_bytes(w, what.len) > SL_POST_TEXT_MAX) /* QUORUM-27 */
         return sl_fail(err, SL_E_USAGE,
-                       _("this does not fit into a text of %u characters\n"
-                         "  shorten the reason, or send it through a keeper"),
+                       _("the request or answer does not fit into a text of %u characters\n"
+                         "  shorten the request's reason, or send the request through a keeper"),
                        SL_POST_TEXT_MAX);
     memcpy(all, what.at, what.len);
     sum_of(kind, what, all + what.len);
@@ -126,8 +126,8 @@ static const char *name_of(enum sl_post_kind kind)
 {
     switch (kind) {
     case SL_POST_REQUEST: return _("a request");
-    case SL_POST_ANSWER: return _("an answer");
-    case SL_POST_LOCKER: return _("the second part of a request");
+    case SL_POST_ANSWER: return _("a trustee's answer");
+    case SL_POST_LOCKER: return _("the part of a request that identifies the locker");
     case SL_POST_CARD:
     case SL_POST_KINDS: break;
     }
@@ -138,14 +138,19 @@ static sl_rc say_missing(enum sl_post_kind kind, struct sl_view bare, size_t ind
                          struct sl_err *err)
 {
     if (index > 0)
-        return sl_fail(err, SL_E_MISSING, _("there is no further Safelight text in this message"));
+        return sl_fail(err, SL_E_MISSING,
+                       _("the text that you gave contains no further request to the trustees, "
+                         "trustee's answer or contact file"));
     for (enum sl_post_kind other = 0; other < SL_POST_KINDS; other++) {
         struct sl_cur c = sl_cur_over(bare);
         struct sl_view before;
         if (other != kind && seek(&c, WORDS[other].bare_begin, &before))
-            return sl_fail(err, SL_E_USAGE, _("this is %s, not %s"), name_of(other), name_of(kind));
+            return sl_fail(err, SL_E_USAGE, _("wrong kind of text: this is %s, not %s"),
+                           name_of(other), name_of(kind));
     }
-    return sl_fail(err, SL_E_MISSING, _("there is no Safelight text in this message"));
+    return sl_fail(err, SL_E_MISSING,
+                   _("the text that you gave contains no request to the trustees, trustee's answer "
+                     "or contact file"));
 }
 
 sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, struct sl_buf *ret,
@@ -155,11 +160,14 @@ sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, 
     struct sl_view body = { 0 };
 
     if (index >= SL_POST_TEXTS_MAX)
-        return sl_fail(err, SL_E_MISSING, _("at most %u Safelight texts are read from one message"),
-                       SL_POST_TEXTS_MAX);
+        return sl_fail(
+            err, SL_E_MISSING,
+            _("a text may contain at most %u requests, trustees' answers or contact files"),
+            SL_POST_TEXTS_MAX);
     if (letter.len > SL_POST_INPUT_MAX) /* QUORUM-29 */
         return sl_fail(err, SL_E_USAGE,
-                       _("the message is too large to search: %zu bytes; the limit is %u"),
+                       _("the text is too large to search for a request, answer or contact file: "
+                         "%zu bytes; the limit is %u"),
                        letter.len, SL_POST_INPUT_MAX);
     SL_TRY(sl_text_letter(letter, &bare, err));
     struct sl_cur c = sl_cur_over(sl_buf_view(&bare));

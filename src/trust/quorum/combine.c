@@ -36,12 +36,14 @@ static sl_rc judge_numbers(const uint8_t *numbers, size_t count, unsigned most, 
     uint32_t seen = 0;
 
     if (count < 1 || count > most || most > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_REFUSED, _("cannot combine %zu answers from a set of %u trustees"),
-                       count, most);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("cannot unlock the locker with %zu answers: there are %u trustees"), count,
+                       most);
     for (size_t k = 0; k < count; k++) {
         SL_TRY(sl_number_judge(numbers[k], most, err));
         if ((seen & 1u << numbers[k]) != 0)
-            return sl_fail(err, SL_E_REFUSED, _("trustee %u can be counted only once"), numbers[k]);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("the approval of trustee %u can be counted only once"), numbers[k]);
         seen |= 1u << numbers[k];
     }
     return SL_OK;
@@ -61,7 +63,9 @@ sl_rc sl_combine(const uint8_t *numbers, const struct sl_point *parts, size_t co
     bool some = sl_sum_point(&sum, ret);
     sl_wipe(&sum, sizeof sum);
     if (!some)
-        return sl_fail(err, SL_E_REFUSED, _("these answers cancel each other"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("these trustees' answers cannot unlock the locker: combined, they do not "
+                         "give a valid key"));
     return SL_OK;
 }
 

@@ -29,8 +29,9 @@ sl_rc sl_suites_judge(unsigned suite, unsigned signing, const char *what, struct
 {
     if (suite != SL_QUORUM_SUITE || signing != SL_SUITE_ED25519)
         return sl_fail(err, SL_E_BROKEN,
-                       _("%s uses cipher suites %u and %u; only 1 and 1 are supported"), what,
-                       suite, signing);
+                       _("%s uses unsupported encryption methods (cipher suites %u and %u; only 1 "
+                         "and 1 are supported)"),
+                       what, suite, signing);
     return SL_OK;
 }
 
@@ -48,7 +49,7 @@ sl_rc sl_quorum_write(const struct sl_quorum *q, struct sl_buf *out, struct sl_e
 {
     struct sl_pen p = sl_pen_to(out, err);
 
-    SL_TRY(judge_numbers(q->need, q->count, _("a quorum"), err));
+    SL_TRY(judge_numbers(q->need, q->count, _("the list of the trustees' public keys"), err));
     SL_TRY(judge_keys(q, err));
     sl_pen_stamp(&p, QUORUM_MAGIC);
     sl_pen_u16(&p, SL_QUORUM_SUITE);
@@ -69,18 +70,20 @@ static sl_rc read_lists(struct sl_cur *c, struct sl_quorum *q, struct sl_err *er
 
     for (size_t i = 0; i < q->count; i++)
         sl_cur_copy(c, q->keys[i], SL_SIGN_PUBLIC_BYTES);
-    SL_TRY(sl_cur_end(c, _("a quorum"), err)); /* QUORUM-2 */
+    SL_TRY(sl_cur_end(c, _("the list of the trustees' public keys"), err)); /* QUORUM-2 */
     for (unsigned i = 0; i < q->need; i++)
         if (!sl_point_take(&points, &q->commitments[i])) /* QUORUM-3 */
             return sl_fail(err, SL_E_BROKEN,
-                           _("commitment %u of a quorum is not a valid curve point"), i + 1);
+                           _("the list of the trustees' public keys is damaged: value %u for "
+                             "verifying their shares is invalid"),
+                           i + 1);
     return judge_keys(q, err);
 }
 
 sl_rc sl_quorum_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                      struct sl_quorum *ret, struct sl_err *err)
 {
-    const char *what = _("a quorum");
+    const char *what = _("the list of the trustees' public keys");
     struct sl_cur c = sl_cur_over(in);
     struct sl_quorum q = { 0 };
 
@@ -104,10 +107,11 @@ static sl_rc write_share(const char *magic, const struct sl_share *s, struct sl_
 {
     SL_AUTO_FREE(secret) *whole = NULL;
 
-    SL_TRY(judge_numbers(s->need, s->count, _("a share"), err));
+    SL_TRY(judge_numbers(s->need, s->count, _("a trustee's share"), err));
     if (s->number < 1 || s->number > s->count) /* QUORUM-6 */
-        return sl_fail(err, SL_E_USAGE, _("a share has an invalid number: %u of %u"), s->number,
-                       s->count);
+        return sl_fail(err, SL_E_USAGE,
+                       _("a trustee's share is invalid: it claims to be number %u of %u"),
+                       s->number, s->count);
     SL_TRY(sl_secret_blank(SL_SHARE_BYTES, &whole, err));
     struct sl_buf out = sl_buf_fixed(sl_secret_fill(whole), SL_SHARE_BYTES);
     struct sl_pen p = sl_pen_to(&out, err);
@@ -143,14 +147,15 @@ static sl_rc read_share(const char *magic, const char *what, struct sl_view in,
     struct sl_view key = sl_cur_take(&c, SL_SCALAR_BYTES);
     SL_TRY(sl_cur_end(&c, what, err)); /* QUORUM-5 */
     if (!sl_all_zero(zeros))           /* QUORUM-5 */
-        return sl_fail(err, SL_E_BROKEN, _("%s has reserved bytes that are not zero"), what);
+        return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"), what);
     SL_TRY(sl_suites_judge(suite, SL_SUITE_ED25519, what, err));
     SL_TRY(judge_numbers(s.need, s.count, what, err));
     if (s.number < 1 || s.number > s.count) /* QUORUM-6 */
         return sl_fail(err, SL_E_BROKEN, _("%s has an invalid number: %u of %u"), what, s.number,
                        s.count);
     if (sl_all_zero(key)) /* QUORUM-7 */
-        return sl_fail(err, SL_E_BROKEN, _("%s contains no secret"), what);
+        return sl_fail(err, SL_E_BROKEN,
+                       _("%s contains no secret key, only zeros, so it cannot be used"), what);
     SL_TRY(sl_scalar_secret_read(key, &s.key.bytes, err)); /* QUORUM-7 */
     *ret = s;
     return SL_OK;
@@ -163,7 +168,7 @@ sl_rc sl_share_write(const struct sl_share *s, struct sl_secret **ret, struct sl
 
 sl_rc sl_share_read(struct sl_view in, struct sl_share *ret, struct sl_err *err)
 {
-    return read_share(SHARE_MAGIC, _("a share"), in, ret, err);
+    return read_share(SHARE_MAGIC, _("a trustee's share"), in, ret, err);
 }
 
 sl_rc sl_value_write(const struct sl_share *v, struct sl_secret **ret, struct sl_err *err)
@@ -173,5 +178,5 @@ sl_rc sl_value_write(const struct sl_share *v, struct sl_secret **ret, struct sl
 
 sl_rc sl_value_read(struct sl_view in, struct sl_share *ret, struct sl_err *err)
 {
-    return read_share(VALUE_MAGIC, _("a piece of a new share"), in, ret, err);
+    return read_share(VALUE_MAGIC, _("a piece of a new trustee's share"), in, ret, err);
 }

@@ -182,7 +182,8 @@ static sl_rc read_identity(const struct sl_sealed_locker *l, struct sl_view plai
     sl_age_identity_recipient(identity, &to);
     sl_age_recipient_text(&to, text);
     if (strcmp(text, l->recipient) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("the key belongs to another locker"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("the encrypted locker key cannot be used: it belongs to another locker"));
     *ret = SL_TAKE(identity);
     return SL_OK;
 }
@@ -261,8 +262,9 @@ static sl_rc read_points(struct sl_cur *c, struct sl_sealed_locker *l, struct sl
     if (c->spoilt)
         return sl_cur_end(c, _("an encrypted locker key"), err);
     if (!points || !proof) /* QUORUM-10 */
-        return sl_fail(err, SL_E_BROKEN,
-                       _("an encrypted locker key contains an invalid curve point or scalar"));
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("an encrypted locker key is damaged: it contains an invalid cryptographic value"));
     return SL_OK;
 }
 
@@ -283,8 +285,10 @@ sl_rc sl_locker_read(struct sl_view in, struct sl_sealed_locker *ret, struct sl_
     if (c.spoilt)
         return sl_cur_end(&c, what, err);
     if (suite != SL_QUORUM_SUITE || reserved != 0) /* QUORUM-11 */
-        return sl_fail(err, SL_E_BROKEN, _("%s uses cipher suite %u; only %u is supported"), what,
-                       suite, SL_QUORUM_SUITE);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("%s uses an unsupported encryption method (cipher suite %u; only %u is supported)"),
+            what, suite, SL_QUORUM_SUITE);
     SL_TRY(judge_lengths(recipient_bytes, l.sealed_bytes, err));
     SL_TRY(read_points(&c, &l, err));
     SL_TRY(sl_text_read(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, l.recipient,

@@ -49,7 +49,7 @@ static size_t key_bytes(struct sl_cur c)
 
 sl_rc sl_locker_text_read(struct sl_view in, struct sl_locker_text *ret, struct sl_err *err)
 {
-    const char *what = _("the key that comes with a request");
+    const char *what = _("the encrypted locker key that comes with a request");
     struct sl_cur c = sl_cur_over(in);
     struct sl_locker_text t = { 0 };
 
@@ -68,37 +68,6 @@ sl_rc sl_locker_text_read(struct sl_view in, struct sl_locker_text *ret, struct 
     SL_TRY(sl_cur_end(&c, what, err));
     *ret = t;
     return SL_OK;
-}
-
-/* ---- a locker created after the founding: LTEXT-3 ---- */
-
-void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, struct sl_id *ret)
-{
-    static const char purpose[] = "safelight/1 locker id"; /* and its zero byte */
-    const size_t a = strlen(key->recipient), b = strlen(name);
-    const uint8_t recipient_bytes[] = { (uint8_t)a, (uint8_t)(a >> 8) };
-    const uint8_t name_bytes[] = { (uint8_t)b, (uint8_t)(b >> 8) };
-    const struct sl_view pieces[] = {
-        { (const uint8_t *)purpose, sizeof purpose },
-        { key->production, sizeof key->production },
-        { key->c.bytes, sizeof key->c.bytes },
-        { recipient_bytes, sizeof recipient_bytes },
-        sl_view_of(key->recipient),
-        { name_bytes, sizeof name_bytes },
-        sl_view_of(name),
-    };
-    uint8_t hash[SL_SHA256_BYTES];
-
-    sl_sha256_of_pieces(pieces, sizeof pieces / sizeof *pieces, hash);
-    memcpy(ret->bytes, hash, sizeof ret->bytes);
-}
-
-static bool is_later_locker(const struct sl_locker_text *t)
-{
-    struct sl_id id;
-
-    sl_later_locker_id(&t->key, t->name, &id);
-    return t->name[0] != '\0' && sl_id_same(&id, &t->key.locker);
 }
 
 /* ---- a statement: TELL-16, LTEXT-4 ---- */
@@ -188,7 +157,7 @@ static sl_rc verify(const struct sl_quorum *q, const struct sl_locker_text *t, s
     SL_TRY(sl_locker_check(q, &t->key, err));
     if (t->key.epoch == 0 &&
         (t->name[0] == '\0' || sl_alias_check(sl_view_of(t->name), "", NULL) == SL_OK) &&
-        (t->statement ? is_statement(t) : is_later_locker(t)))
+        (t->statement ? is_statement(t) : sl_later_locker_named(&t->key, t->name)))
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("the key that comes with this request does not belong to the locker or author "
@@ -218,7 +187,7 @@ sl_rc sl_locker_text_find(struct sl_view letter, const struct sl_quorum *q,
         }
     }
     return sl_fail(err, damaged ? SL_E_BROKEN : SL_E_MISSING,
-                   _("this key folder does not know that locker or testimony, and the second part "
-                     "of the request, BEGIN SAFELIGHT LOCKER, is missing or damaged\n"
+                   _("this key folder does not know the requested locker or testimony, and the "
+                     "second part of the request, BEGIN SAFELIGHT LOCKER, is missing or damaged\n"
                      "  ask for the whole file again"));
 }

@@ -8,7 +8,7 @@
 #pragma once
 
 #include "format/session.h"
-#include "quorum/locker_key.h"
+#include "quorum/later_locker.h"
 #include "quorum/request.h"
 
 struct sl_locker_text {
@@ -29,9 +29,6 @@ sl_rc sl_locker_text_read(struct sl_view in, struct sl_locker_text *ret, struct 
 sl_rc sl_locker_text_find(struct sl_view letter, const struct sl_quorum *q,
                           const struct sl_request *r, struct sl_locker_text *ret,
                           struct sl_err *err);
-
-/* Computes the id that a locker created after setup must have (LTEXT-3). */
-void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, struct sl_id *ret);
 
 /* ---- the author of a testimony ---- */
 

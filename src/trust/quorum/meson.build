@@ -5,6 +5,7 @@ sources = files(
   'combine.c',
   'dleq.c',
   'encoding.c',
+  'later_locker.c',
   'locker_key.c',
   'locker_text.c',
   'motion.c',

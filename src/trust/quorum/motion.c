@@ -50,8 +50,10 @@ static bool is_alias(const char *alias)
 static sl_rc judge_makers(const struct sl_quorum_order *o, sl_rc bad, struct sl_err *err)
 {
     if (o->maker_count < 1 || o->maker_count > SL_ORDER_MAKERS_MAX)
-        return sl_fail(err, bad, _("a motion lists %zu current administrators; expected 1 to %u"),
-                       o->maker_count, SL_ORDER_MAKERS_MAX);
+        return sl_fail(
+            err, bad,
+            _("a motion is invalid: it lists %zu current administrators; expected 1 to %u"),
+            o->maker_count, SL_ORDER_MAKERS_MAX);
     for (size_t i = 0; i < o->maker_count; i++) {
         if (o->of_trustees && !is_alias(o->makers[i].alias))
             return sl_fail(err, bad, _("a motion has an invalid name for an administrator"));
@@ -109,12 +111,15 @@ static sl_rc judge_trustees(const struct sl_quorum_order *o, sl_rc bad, struct s
     uint32_t numbers = (2u << SL_TRUSTEES_MAX) - 2u;
 
     if (o->need < 2 || o->need > o->count || o->count > SL_TRUSTEES_MAX)
-        return sl_fail(err, bad,
-                       _("a quorum of %u of %u new trustees is not possible: it must be 2 or more, "
-                         "of at most %u"),
-                       o->need, o->count, SL_TRUSTEES_MAX);
+        return sl_fail(
+            err, bad,
+            _("cannot require %u of %u new trustees to unlock: the number required must be from 2 "
+              "to the number of trustees, and there can be at most %u trustees"),
+            o->need, o->count, SL_TRUSTEES_MAX);
     if (o->dealers == 0 || (o->dealers & ~numbers) != 0)
-        return sl_fail(err, bad, _("a motion names no dealers, or invalid ones"));
+        return sl_fail(err, bad,
+                       _("a motion to replace the trustees is invalid: it does not correctly name "
+                         "the current trustees who will make the new shares"));
     for (size_t i = 0; i < o->count; i++)
         SL_TRY(judge_trustee(o, i, bad, err));
     return SL_OK;
@@ -124,8 +129,9 @@ static sl_rc judge_trustees(const struct sl_quorum_order *o, sl_rc bad, struct s
 static sl_rc judge(const struct sl_quorum_order *o, sl_rc bad, struct sl_err *err)
 {
     if (o->epoch == UINT32_MAX)
-        return sl_fail(
-            err, bad, _("a motion has the highest possible quorum epoch, so no quorum can follow"));
+        return sl_fail(err, bad,
+                       _("the trustees cannot be replaced again: the counter of their replacements "
+                         "has reached its maximum"));
     SL_TRY(judge_makers(o, bad, err));
     return o->of_trustees ? judge_trustees(o, bad, err) : SL_OK;
 }
@@ -372,7 +378,9 @@ sl_rc sl_quorum_order_read(struct sl_view in, struct sl_quorum_order *ret, struc
         SL_TRY(put_all(&o, &again, err));
     }
     if (!taken || !sl_field_same(sl_buf_view(&again), in)) /* ORDER-1 */
-        return sl_fail(err, SL_E_BROKEN, _("this is not a motion exactly as Safelight writes it"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this motion was altered, or is not a motion: it is not exactly as "
+                         "Safelight writes it"));
     sl_sha256_of(in, o.hash);
     *ret = o;
     return SL_OK;
@@ -387,8 +395,8 @@ sl_rc sl_quorum_order_check(const struct sl_quorum_order *o, const struct sl_quo
         return sl_fail(err, SL_E_REFUSED, _("the motion belongs to another production"));
     if (o->epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the motion is for another set of trustees (epoch %u, not %u)"), o->epoch,
-                       q->epoch);
+                       _("the motion is for another set of trustees (set number %u, not %u)"),
+                       o->epoch, q->epoch);
     if (!o->of_trustees) {
         if (sl_quorum_number(q, o->maker.key) > 0)
             return sl_fail(err, SL_E_REFUSED,
@@ -398,8 +406,9 @@ sl_rc sl_quorum_order_check(const struct sl_quorum_order *o, const struct sl_quo
     }
     if (o->dealers >> q->count > 1 || (unsigned)__builtin_popcount(o->dealers) != q->need)
         return sl_fail(err, SL_E_REFUSED,
-                       _("a motion must name exactly %u of the %u trustees as dealers"), q->need,
-                       q->count);
+                       _("a motion to replace the trustees must name exactly %u of the %u current "
+                         "trustees to make the new shares"),
+                       q->need, q->count);
     for (size_t i = 0; i < o->count; i++)
         if (sl_quorum_number(q, o->trustees[i].card.sign) > 0)
             return sl_fail(err, SL_E_REFUSED,

@@ -136,12 +136,13 @@ sl_rc sl_request_check(const struct sl_quorum *q, const struct sl_sealed_locker 
     if (r->quorum_epoch != q->epoch)
         return sl_fail(
             err, SL_E_REFUSED,
-            _("the request is for another set of trustees (epoch %u; the current epoch is %u)\n"
+            _("the request is for another set of trustees (set number %u; the current set is %u)\n"
               "  make a new request: safelight open"),
             r->quorum_epoch, q->epoch);
     if (!sl_id_same(&r->locker, &l->locker) || r->locker_epoch != l->epoch)
         return sl_fail(err, SL_E_REFUSED,
-                       _("the request is for another locker, or another version of its key"));
+                       _("the request to unlock cannot be used: it is for another locker, or "
+                         "another version of its key"));
     return SL_OK;
 }
 

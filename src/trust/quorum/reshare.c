@@ -31,7 +31,8 @@ static sl_rc judge_order(const struct sl_quorum_order *o, const struct sl_quorum
                          struct sl_err *err)
 {
     if (!o->of_trustees)
-        return sl_fail(err, SL_E_REFUSED, _("this motion names no new trustees"));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("cannot make shares for new trustees: this motion names no new trustees"));
     return sl_quorum_order_check(o, q, err);
 }
 
@@ -100,7 +101,8 @@ sl_rc sl_dealing_write(const struct sl_quorum_order *o, const struct sl_quorum *
     SL_TRY(judge_order(o, q, err));
     SL_TRY(sl_share_check(q, share, err));
     if ((o->dealers >> share->number & 1) == 0)
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u is not one of this motion's dealers"),
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this motion did not choose trustee %u to make the new trustees' shares"),
                        share->number);
     struct sl_quorum dealt = new_quorum(o);
     SL_TRY(draw(o, share, &p, err));
@@ -119,17 +121,17 @@ static sl_rc read_lists(struct sl_cur *c, struct sl_dealing *d, struct sl_err *e
     for (size_t i = 0; i < d->count; i++) {
         d->values[i] = sl_cur_take(c, sl_cur_u16(c));
         if (!c->spoilt && (d->values[i].len == 0 || d->values[i].len > SL_VALUE_SEALED_MAX))
-            return sl_fail(
-                err, SL_E_BROKEN,
-                _("an encrypted piece of a new share is %zu bytes long; expected 1 to %u"),
-                d->values[i].len, SL_VALUE_SEALED_MAX);
+            return sl_fail(err, SL_E_BROKEN,
+                           _("an encrypted piece of a new trustee's share has the wrong size: %zu "
+                             "bytes; expected 1 to %u"),
+                           d->values[i].len, SL_VALUE_SEALED_MAX);
     }
-    return sl_cur_end(c, _("an entry with new shares"), err);
+    return sl_cur_end(c, _("the journal entry with the new trustees' shares"), err);
 }
 
 sl_rc sl_dealing_read(struct sl_view in, struct sl_dealing *ret, struct sl_err *err)
 {
-    const char *what = _("an entry with new shares");
+    const char *what = _("the journal entry with the new trustees' shares");
     struct sl_cur c = sl_cur_over(in);
     struct sl_dealing d = { 0 };
 
@@ -147,8 +149,9 @@ sl_rc sl_dealing_read(struct sl_view in, struct sl_dealing *ret, struct sl_err *
     if (d.number < 1 || d.number > SL_TRUSTEES_MAX || d.need < 2 || d.need > d.count ||
         d.count > SL_TRUSTEES_MAX)
         return sl_fail(err, SL_E_BROKEN,
-                       _("%s has invalid numbers: from trustee %u, for a quorum of %u of %u"), what,
-                       d.number, d.need, d.count);
+                       _("%s is invalid: it gives an impossible trustee number (%u), or an "
+                         "impossible rule that %u of %u new trustees must approve"),
+                       what, d.number, d.need, d.count);
     SL_TRY(read_lists(&c, &d, err));
     *ret = d;
     return SL_OK;
@@ -183,7 +186,9 @@ sl_rc sl_dealings_begin(const struct sl_quorum_order *o, const struct sl_quorum 
     if (person != NULL) {
         d.mine = number_of(o, person);
         if (d.mine == 0)
-            return sl_fail(err, SL_E_REFUSED, _("this motion does not include your contact file"));
+            return sl_fail(err, SL_E_REFUSED,
+                           _("this motion to replace the trustees does not include your contact "
+                             "file, so you get no new share"));
         SL_TRY(sl_secret_blank(SL_SCALAR_BYTES, &d.share.bytes, err));
     }
     *ret = d;
@@ -214,22 +219,22 @@ static sl_rc judge_public(const struct sl_dealings *d, const struct sl_dealing *
     struct sl_point share;
 
     if (one->need != dealt.need || one->count != dealt.count || one->epoch != dealt.epoch)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("trustee %u made shares for %u of %u in epoch %u, which does not match the motion"),
-            one->number, one->need, one->count, one->epoch);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %u made new shares for any %u of %u trustees in set number %u, "
+                         "which does not match the motion"),
+                       one->number, one->need, one->count, one->epoch);
     for (unsigned i = 0; i < dealt.need; i++)
         if (!sl_point_take(&c, &dealt.commitments[i]))
-            return sl_fail(
-                err, SL_E_REFUSED,
-                _("trustee %u published commitment %u, which is not a valid curve point"),
-                one->number, i + 1);
+            return sl_fail(err, SL_E_REFUSED,
+                           _("trustee %u made invalid shares for the new trustees: value %u for "
+                             "verifying them is malformed"),
+                           one->number, i + 1);
     SL_TRY(sl_quorum_share_point(d->quorum, one->number, &share, err));
     if (!sl_point_same(&share, &dealt.commitments[0]))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("trustee %u made the new shares from something other than their own share"),
-            one->number);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %u made false shares for the new trustees: they are not derived "
+                         "from that trustee's own share"),
+                       one->number);
     *ret = dealt;
     return SL_OK;
 }
@@ -250,8 +255,8 @@ static sl_rc open_value(const struct sl_dealings *d, const struct sl_dealing *on
         return rc; /* nobody's fault */
     if (rc != SL_OK || value.number != d->mine)
         return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u sent you a piece of your share that does not match their "
-                         "published commitments"),
+                       _("trustee %u sent you a false piece of your new share: it does not match "
+                         "the verification values that they published"),
                        one->number);
     *ret = SL_TAKE(value.key.bytes);
     return SL_OK;
@@ -270,7 +275,9 @@ static sl_rc add(struct sl_dealings *d, const struct sl_dealing *one, struct sl_
     SL_TRY(judge_public(d, one, &dealt, err));
     sl_sha256_of(one->commitments, hash);
     if (!first && memcmp(public, hash, sizeof hash) != 0) /* DEAL-3 */
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u made two different sets of new shares"),
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %u made two different sets of shares for the new trustees, so "
+                         "neither can be trusted"),
                        one->number);
     if (d->mine > 0)
         SL_TRY(open_value(d, one, &dealt, &value, err));
@@ -292,12 +299,17 @@ sl_rc sl_dealings_add(struct sl_dealings *d, unsigned by, struct sl_view body, s
 
     SL_TRY(sl_dealing_read(body, &one, err));
     if (memcmp(one.order, d->order->hash, sizeof one.order) != 0)
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u made shares for another motion"), by);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %u made the new trustees' shares for another motion"), by);
     if (one.number != by)
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u made shares in the name of trustee %u"), by,
-                       one.number);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %u made the new trustees' shares in the name of trustee %u, so "
+                         "they are rejected"),
+                       by, one.number);
     if ((d->order->dealers >> by & 1) == 0) /* DEAL-3 */
-        return sl_fail(err, SL_E_REFUSED, _("trustee %u is not one of this motion's dealers"), by);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("this motion did not choose trustee %u to make the new trustees' shares"),
+                       by);
     sl_rc rc = add(d, &one, err);
     if (rc == SL_E_REFUSED)
         d->false_by |= 1u << by;
@@ -315,20 +327,23 @@ sl_rc sl_dealings_block(const struct sl_dealings *d, struct sl_quorum *ret, stru
     uint32_t missing = sl_dealings_missing(d);
 
     if (d->false_by != 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("trustee %d made false shares: a new motion without this dealer is needed"),
-            __builtin_ctz(d->false_by));
+        return sl_fail(err, SL_E_REFUSED,
+                       _("trustee %d made false shares: a new motion is needed, in which other "
+                         "trustees make the new shares"),
+                       __builtin_ctz(d->false_by));
     if (missing != 0)
-        return sl_fail(err, SL_E_MISSING, _("trustee %d has not made the new shares yet"),
+        return sl_fail(err, SL_E_MISSING,
+                       _("trustee %d has not made the shares for the new trustees yet"),
                        __builtin_ctz(missing));
     for (size_t i = 0; i < q.need; i++)
         if (!sl_sum_point(&d->sums[i], &q.commitments[i])) /* DEAL-5 */
             return sl_fail(err, SL_E_REFUSED,
-                           _("the dealers' commitments cancel each other: one of the dealers did "
-                             "this on purpose"));
+                           _("the new trustees' shares are unusable: one of the trustees who made "
+                             "them sabotaged them"));
     if (!sl_point_same(&q.commitments[0], &d->quorum->commitments[0])) /* DEAL-5 */
-        return sl_fail(err, SL_E_BROKEN, _("this machine made a calculation error: do not use it"));
+        return sl_fail(err, SL_E_BROKEN,
+                       _("this machine made a calculation error while checking the new trustees' "
+                         "shares: do not use this machine"));
     *ret = q;
     return SL_OK;
 }

@@ -25,11 +25,11 @@ void sl_poly_clear(struct sl_poly *p)
 sl_rc sl_quorum_possible(unsigned need, unsigned count, struct sl_err *err)
 {
     if (count < 1 || count > SL_TRUSTEES_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a quorum must have 1 to %u trustees, not %u"),
+        return sl_fail(err, SL_E_USAGE, _("there must be 1 to %u trustees, not %u"),
                        SL_TRUSTEES_MAX, count);
     if (need < 1 || need > count)
         return sl_fail(err, SL_E_USAGE,
-                       _("a quorum of %u of %u trustees is not possible: choose 1 to %u"), need,
+                       _("it is not possible to require %u of %u trustees: choose 1 to %u"), need,
                        count, count);
     return SL_OK;
 }
@@ -76,7 +76,7 @@ static sl_rc deal_one(const struct sl_poly *p, const struct sl_quorum *q, uint8_
     memcpy(ret->production, q->production, sizeof ret->production);
     SL_TRY(sl_poly_at(p, number, &ret->key.bytes, err));
     sl_rc rc = sl_share_check(q, ret, err);
-    return sl_note(err, rc, _("generating share %u"), number);
+    return sl_note(err, rc, _("generating the share of trustee %u"), number);
 }
 
 sl_rc sl_poly_deal(const struct sl_poly *p, struct sl_quorum *q,
@@ -88,8 +88,9 @@ sl_rc sl_poly_deal(const struct sl_poly *p, struct sl_quorum *q,
     SL_TRY(sl_quorum_possible(q->need, q->count, err));
     if (p->count != q->need)
         return sl_fail(err, SL_E_USAGE,
-                       _("%zu coefficients is the wrong number for a quorum of %u"), p->count,
-                       q->need);
+                       _("internal error: cannot split the key into shares, because %zu random "
+                         "values is the wrong number when %u trustees are needed"),
+                       p->count, q->need);
     SL_TRY(commit(p, whole.commitments, err));
     for (unsigned number = 1; number <= q->count; number++) {
         sl_rc rc = deal_one(p, &whole, (uint8_t)number, &dealt[number - 1], err);
@@ -166,16 +167,19 @@ sl_rc sl_share_check(const struct sl_quorum *q, const struct sl_share *s, struct
         return sl_fail(err, SL_E_REFUSED, _("share %u belongs to another production"), s->number);
     if (s->epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,
-                       _("share %u is for another set of trustees (epoch %u, not %u)"), s->number,
-                       s->epoch, q->epoch);
+                       _("share %u is for another set of trustees (set number %u, not %u)"),
+                       s->number, s->epoch, q->epoch);
     if (s->need != q->need || s->count != q->count)
-        return sl_fail(err, SL_E_REFUSED, _("share %u is for a quorum of %u of %u, not %u of %u"),
-                       s->number, s->need, s->count, q->need, q->count);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("share %u was made for any %u of %u trustees, but this production needs %u of %u"),
+            s->number, s->need, s->count, q->need, q->count);
     SL_TRY(sl_quorum_share_point(q, s->number, &want, err));
     if (!sl_point_base_times_secret(s->key.bytes, &have) || !sl_point_same(&want, &have))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("share %u does not match the quorum's published commitments\n"
-                         "  this trustee was given a false share: do not accept it"),
-                       s->number);
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("share %u does not match the published values for verifying the trustees' shares\n"
+              "  this trustee was given a false share: do not accept it"),
+            s->number);
     return SL_OK;
 }

@@ -76,7 +76,8 @@ static sl_rc read_block(struct sl_view in, const uint8_t production[SL_PRODUCTIO
     sl_sha256_of(in, cites); /* YES-1 */
     if (memcmp(cites, y->answer.request, sizeof cites) != 0)
         return sl_fail(err, SL_E_BROKEN,
-                       _("a trustee's vote does not match the subject that it names"));
+                       _("a trustee's vote is invalid: its signature is not for the motion and the "
+                         "trustees that the vote names"));
     return SL_OK;
 }
 
@@ -95,7 +96,9 @@ sl_rc sl_yes_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTE
     if (y.answer.says != SL_ANSWER_SAYS_YES || y.answer.locker_epoch != 0 ||
         !sl_all_zero((struct sl_view){ y.answer.locker.bytes, SL_ID_BYTES })) /* YES-1 */
         return sl_fail(err, SL_E_BROKEN,
-                       _("%s is invalid: it is a refusal, or an answer about a locker"), what);
+                       _("%s is invalid: it is a refusal, or an answer about a locker, rather than "
+                         "a vote in favour"),
+                       what);
     if (block.len > 0)
         SL_TRY(read_block(block, production, &y, err));
     else

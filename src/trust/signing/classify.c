@@ -38,8 +38,8 @@ static sl_rc check_lines(struct sl_view text, struct sl_text_class *ret, struct 
             continue;
         ret->kind = SL_KIND_LOOKALIKE;
         return sl_fail(err, SL_E_REFUSED,
-                       _("line %u looks like '%s', which has a special meaning, but this text is "
-                         "not exactly as Safelight writes it\n"
+                       _("line %u looks like '%s', which marks a document made by Safelight, but "
+                         "this text is not exactly in that format\n"
                          "  use the unchanged file, or reword that line"),
                        number, imitated);
     }
@@ -82,6 +82,6 @@ const char *sl_text_caveat(const struct sl_text_class *class, sl_rc classified)
     if (classified == SL_OK ||
         (class->kind != SL_KIND_LOOKALIKE && class->kind != SL_KIND_NAME_LIST))
         return NULL;
-    return _("This text resembles a list of names, a release or another special text, but does "
-             "not follow its rules. Read it as an ordinary letter.");
+    return _("This text imitates a joint letter's list of names, a film release or another "
+             "Safelight document, but is not a valid one. Read it as an ordinary letter.");
 }

@@ -48,7 +48,9 @@ sl_rc sl_promise_write(const struct sl_promise *p, struct sl_buf *letter, struct
     char line[LINE_ROOM];
 
     if (!can_be_promised(p->names))
-        return sl_fail(err, SL_E_USAGE, _("a letter must promise %u to %u names: use --at NUMBER"),
+        return sl_fail(err, SL_E_USAGE,
+                       _("a joint letter must set how many people have to sign before their names "
+                         "are published, from %u to %u: use --at NUMBER"),
                        SL_JOINT_LEAST, SL_JOINT_MOST);
     promise_text(p, line);
     return sl_buf_put(letter, sl_view_of(line), err);
@@ -159,12 +161,14 @@ sl_rc sl_joint_enough(unsigned remain, unsigned promised, struct sl_err *err)
         return SL_OK;
     if (remain == 1) /* a page knows no plurals */
         return sl_fail(err, SL_E_REFUSED,
-                       _("Only one name remains, but %u were promised. No name will be published. "
-                         "Collect names again with a new letter, or give up and delete them."),
+                       _("Only one name remains on the joint letter, but its signers were promised "
+                         "at least %u. No name will be published. Collect names again with a new "
+                         "letter, or give up and delete them."),
                        promised);
     return sl_fail(err, SL_E_REFUSED,
-                   _("Only %u names remain, but %u were promised. No name will be published. "
-                     "Collect names again with a new letter, or give up and delete them."),
+                   _("Only %u names remain, but the signers of the joint letter were promised at "
+                     "least %u. No name will be published. Collect names again with a new letter, "
+                     "or give up and delete them."),
                    remain, promised);
 }
 
@@ -227,7 +231,8 @@ static sl_rc check_distinct(struct sl_view lines, size_t count, struct sl_err *e
     free(all);
     return distinct ? SL_OK
                     : sl_fail(err, SL_E_REFUSED,
-                              _("this list has the same name twice, or a line without a name"));
+                              _("the joint letter's list of names has the same name twice, or a "
+                                "line without a name"));
 }
 
 static void head_text(const struct sl_joint_list *l, char ret[LINE_ROOM])

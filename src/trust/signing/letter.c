@@ -88,9 +88,11 @@ sl_rc sl_letter_judge(struct sl_view letter, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE,
                        _("the text is empty, or its last line does not end with a newline"));
     if (sl_field_begins(letter, OURS)) /* TEXT-2 */
-        return sl_fail(err, SL_E_USAGE,
-                       _("a letter must not begin with '%s': such texts have a special meaning"),
-                       OURS);
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("a letter must not begin with '%s': such texts have a special meaning to Safelight\n"
+              "  reword the first line"),
+            OURS);
     return judge_signs(letter, err); /* TEXT-5 */
 }
 

@@ -144,9 +144,12 @@ static sl_rc judge_files(const struct sl_release *r, struct sl_err *err)
                              "rename it or remove it"),
                            path);
         if (sl_release_is_about(path) || !lie_apart("RELEASE.txt", path))
-            return sl_fail(err, SL_E_USAGE, _("the name '%s' is reserved in a release"), path);
+            return sl_fail(err, SL_E_USAGE,
+                           _("the name '%s' is reserved in a release of a film: rename that file"),
+                           path);
         if (i > 0 && strcmp(r->files[i - 1].path, path) >= 0)
-            return sl_fail(err, SL_E_USAGE, _("'%s' is out of order in the list"), path);
+            return sl_fail(err, SL_E_USAGE,
+                           _("'%s' is out of order in the release's sorted list of files"), path);
         for (size_t k = 0; k < i; k++)
             if (!lie_apart(r->files[k].path, path))
                 return sl_fail(
@@ -258,12 +261,15 @@ sl_rc sl_release_read(struct sl_view in, struct sl_release *ret, struct sl_err *
     SL_AUTO_FREE(release) *r = NULL;
 
     if (!sl_release_is(in))
-        return sl_fail(err, SL_E_USAGE,
-                       _("this is not a release: its first line is not that of a RELEASE.txt"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("this is not the release of a film: its first line is not that of a RELEASE.txt"));
     SL_TRY(sl_release_new(&r, err));
     if (!read_all(in, r) || sl_release_write(r, &again, NULL) != SL_OK ||
         !sl_field_same(sl_buf_view(&again), in)) /* RELEASE-4 */
-        return sl_fail(err, SL_E_USAGE, _("this release is not exactly as Safelight writes it"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("this film's RELEASE.txt is not valid: it is not exactly as Safelight writes it"));
     *ret = *r;
     return SL_OK;
 }

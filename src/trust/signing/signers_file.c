@@ -51,12 +51,14 @@ static sl_rc judge(const struct sl_voice_file *v, struct sl_err *err)
 
     if (v->count < 1 || v->count > SL_TRUSTEES_MAX || v->need < 1 || v->need > v->count ||
         v->has >> v->count >> 1 != 0 || (v->has & 1) != 0 || (v->own && v->count != 1))
-        return sl_fail(err, SL_E_USAGE, _("a signers file cannot require %u of %u keys"), v->need,
+        return sl_fail(err, SL_E_USAGE,
+                       _("a signers file cannot require signatures from %u of %u keys"), v->need,
                        v->count);
     if (have < v->need)
         return sl_fail(err, SL_E_USAGE,
-                       _("too few signing keys: %u present, %u needed for a valid statement"), have,
-                       v->need);
+                       _("the signers file has too few signing keys: %u present, %u needed for a "
+                         "valid statement"),
+                       have, v->need);
     for (unsigned i = 1; i <= v->count; i++)
         for (unsigned k = 1; k < i; k++)
             if ((v->has >> i & v->has >> k & 1) != 0 &&

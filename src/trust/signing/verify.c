@@ -157,7 +157,10 @@ void sl_weighed_sentence(const struct sl_weighed *w, char ret[SL_WEIGHED_TEXT])
     case SL_WEIGHED_PERSON:
         says = _("Signed by the person to whom this page or signers file belongs.");
         break;
-    case SL_WEIGHED_ALTERED: says = _("This text is not the one that they signed."); break;
+    case SL_WEIGHED_ALTERED:
+        says =
+            _("This text is not the one that they signed: it differs from the signers' original.");
+        break;
     case SL_WEIGHED_DAMAGED:
         says = _("No signature arrived intact. Get new copies of the text and its signatures.");
         break;

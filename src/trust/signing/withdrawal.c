@@ -59,8 +59,9 @@ sl_rc sl_withdrawal_read(struct sl_view in, struct sl_withdrawal *ret, struct sl
         *ret = w;
         return SL_OK;
     }
-    return sl_fail(err, SL_E_USAGE,
-                   _("this is not a withdrawal or an objection as Safelight writes them"));
+    return sl_fail(
+        err, SL_E_USAGE,
+        _("this text is not a valid request to withdraw a film, or a valid objection to one"));
 }
 
 sl_rc sl_withdrawal_weigh(const struct sl_voice_file *v, struct sl_view file,

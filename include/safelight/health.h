@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: the health of a production, as `status` and `repair` report it. Include safelight.h,
+ * not this file.
+ */
+#include <safelight.h> /* outside the guard: it needs these structs for repair.h */
+
+#ifndef SAFELIGHT_HEALTH_H
+#define SAFELIGHT_HEALTH_H
+
+/* From best to worst. */
+enum sl_health_level {
+    SL_HEALTH_GOOD,
+    SL_HEALTH_UNKNOWN,  /* this home has not verified some keeper in the last 12 months */
+    SL_HEALTH_WEAK,     /* a pack or entry has fewer than k + 1 good copies on different disks */
+    SL_HEALTH_DAMAGED,  /* one cannot be rebuilt, even if every unreachable keeper returns */
+    SL_HEALTH_DISPUTED, /* copies with valid authentication tags disagree */
+};
+
+/* What to do next. */
+enum sl_health_step {
+    SL_STEP_NONE,
+    SL_STEP_REPAIR,
+    SL_STEP_SEND,      /* run `send` on the machine that offloaded `roll` */
+    SL_STEP_RECONNECT, /* bring `keeper` back, or replace it */
+    SL_STEP_ADD_KEEPER,
+    SL_STEP_SALVAGE,   /* restore what is left of `roll`, then give the roll up */
+    SL_STEP_RESTORE,   /* restore `roll`, to see which keeper lies */
+    SL_STEP_MARK_LOST, /* `keeper` forged a shard */
+};
+
+struct sl_health {
+    enum sl_health_level level;
+    enum sl_health_step next;
+    unsigned keepers;            /* not marked lost */
+    unsigned may_be_lost;        /* for the pack or entry with the fewest good copies */
+    int64_t verified_since;      /* everything was verified since then; 0: something never was */
+    unsigned unverified_percent; /* not verified in the last 12 months */
+    uint64_t rolls;              /* that are at this level, if it is weak or worse */
+    uint64_t given_up;           /* rolls that are not counted */
+    /* The worst roll, if the level is weak or worse; "": entries that belong to no roll. `roll` is
+     * LOCKER/ROLL, or the number if this home cannot read the name. */
+    char roll[146], number[12];
+    uint64_t packs, entries; /* of that roll, at this level */
+    bool restorable;         /* the reachable keepers suffice to restore it */
+    char keeper[65];         /* the keeper that `next` is about, or "" */
+    int64_t keeper_reached;  /* when this home last verified anything there; 0: never */
+    uint32_t distrusted;     /* bit i: keeper i has a copy that is damaged or disputed */
+};
+
+struct sl_roll_health {
+    enum sl_health_level level; /* never SL_HEALTH_UNKNOWN */
+    bool given_up;
+    uint64_t packs; /* that the roll needs, including packs of earlier rolls that it refers to */
+    /* For each keeper: the shards that it lists and that are not known to be damaged, and those
+     * that are. An unreachable keeper lists none. */
+    uint64_t held[32], damaged[32];
+    uint32_t distrusted; /* bit i: keeper i's copy of a pack or entry is damaged or disputed */
+};
+
+/* Call these during the `show` callback of sl_status_show(). sl_status_health() returns NULL in a
+ * write-only home. */
+const struct sl_health *sl_status_health(const struct sl_status_rolls *rolls);
+sl_rc sl_status_roll_health(const struct sl_status_rolls *rolls, size_t number,
+                            struct sl_roll_health *ret, struct sl_err *err);
+
+/* SL_OK if the level is good, SL_E_UNSAFE if it is unknown or weak, otherwise SL_E_BROKEN. */
+sl_rc sl_health_rc(const struct sl_health *h);
+
+#endif

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The health screen: the health that `status` reports and its next step, a table of which keeper
+// holds how much of which roll, and the progress of a repair. A repair continues if the window is
+// closed.
+"use strict";
+
+/* global _, afterSeizure, awayWords, bar, begin, big, button, calendars, chooseKey, digits, draw,
+   go, heading, hear, itSaid, listed, locale, make, moment, named, noteOldKits, oldKitsWarning,
+   post, progressOf, readers, replaceDisk, run, say, show, soft, stopButton, timeLeft, trouble,
+   unlock, unmountedDisks, warning, whatFailed, within, world */
+/* exported startJob */
+
+const LEVELS = ["good", "unknown", "weak", "damaged", "disputed"]; // from best to worst
+const FIRST_ROLLS = 50; // the table is drawn again several times a second
+
+// ---- the health ----
+
+/** @param {Told} health */
+function levelWords(health) {
+    /** @type {Object<string, string>} */
+    const words = {
+        good: _("The film is in good health"), unknown: _("The film needs to be verified"),
+        weak: _("The film has too few copies"), damaged: _("Part of the film is damaged"),
+        disputed: _("The keepers disagree"),
+    };
+    return words[health.level];
+}
+
+/** @param {Told} health */
+function reasonWords(health) {
+    if (health.level === "good")
+        return say(_("Any %s of %s keepers may be lost. Everything was verified since %s."),
+            health.may_be_lost, health.keepers,
+            calendars(new Date(health.verified_since * 1000), {})[0]);
+    if (health.level === "unknown")
+        return say(_("%s percent was not verified with this key in the last 12 months."),
+            health.unverified_percent);
+    if (health.roll === "")
+        return _("This concerns the journal, which lists the rolls, people and keys.");
+    if (health.level === "disputed")
+        return say(_("Somebody has altered a copy of the roll %s."), health.roll);
+    if (health.level === "damaged")
+        return say(_("Part of the roll %s cannot be rebuilt."), health.roll);
+    return say(!health.restorable ? _("The connected keepers have too little of the roll %s.")
+        : _("One more loss could destroy the roll %s."), health.roll);
+}
+
+/** @param {Told} health */
+function nextWords(health) {
+    /** @type {Object<string, any>} */
+    const words = {
+        "repair": _("Connect every keeper, and start the repair."),
+        "send": _("On the laptop that backed up this roll, send the waiting data."),
+        "reconnect": say(_("Connect the keeper %s. If it is gone for ever, replace it."),
+            health.keeper),
+        "add-keeper": _("Add a keeper on another disk."),
+        "salvage": health.roll === "" ? _("Connect every keeper, and start the repair.")
+            : _("Try to save this roll to a disk, and back up what you get again."),
+        "restore": _("Save this roll to a disk. That shows which keeper has the altered copy."),
+        "mark-lost": say(_("The keeper %s has the altered copy. Replace it."), health.keeper),
+    };
+    return words[health.next];
+}
+
+/** @param {Told} health */
+function healthBanner(health) {
+    const next = nextWords(health);
+    const urgent = LEVELS.indexOf(health.level) >= LEVELS.indexOf("damaged");
+    return make(urgent ? "div tape" : health.level === "good" ? "div box" : "div warning",
+        { id: "health", "data-level": health.level }, heading(levelWords(health)),
+        big(reasonWords(health)),
+        health.rolls > 1 && make("p", {}, say(_("Rolls affected: %s."), health.rolls)),
+        next && big(make("b", {}, next)));
+}
+
+// ---- which keeper holds what ----
+
+/**
+ * The words say everything; the bar only repeats them.
+ * @param {Told} roll
+ * @param {Told} keeper
+ * @param {number} place of the keeper in the status
+ */
+function holdingCell(roll, keeper, place) {
+    const { packs, held, damaged } = roll.health;
+    const percent = new Intl.NumberFormat(locale(), { style: "percent" });
+    const state = keeper.away ? "away" : damaged[place] > 0 ? "damaged"
+        : held[place] < packs ? "part" : "all";
+    // Rounded down, so that only a complete copy shows as 100 %.
+    const share = packs === 0 ? 1 : Math.floor(100 * held[place] / packs) / 100;
+    return make("td", { "data-state": state }, keeper.away ? _("not connected") : [
+        make("progress", { value: share, max: 1, "aria-hidden": "true" }), percent.format(share),
+        state === "damaged" && [" ", make("b", {}, _("damaged"))]]);
+}
+
+/**
+ * @param {Told} roll
+ * @param {Told[]} keepers
+ */
+function holdingRow(roll, keepers) {
+    /** @type {Object<string, string>} */
+    const notes = { weak: _("too few copies"), damaged: _("damaged"), disputed: _("disputed") };
+    const note = roll.health.given_up ? _("given up") : notes[roll.health.level];
+    return make("tr", {}, make("th", { scope: "row" },
+        named(roll.readable ? roll.locker + "/" + roll.roll : roll.number),
+        note && make("span", {}, note)),
+    keepers.map((keeper, place) => !keeper.lost && holdingCell(roll, keeper, place)));
+}
+
+/** @param {Told} seen */
+function holdings(seen) {
+    const { keepers, rolls } = seen.status;
+    const rank = (/** @type {Told} */ roll) =>
+        roll.health.given_up ? -1 : LEVELS.indexOf(roll.health.level);
+    const sorted = [...rolls].sort((a, b) => rank(b) - rank(a) || b.claimed - a.claimed);
+    const shown = seen.allRolls ? sorted : sorted.slice(0, FIRST_ROLLS);
+    return rolls.length > 0 && make("section", {},
+        make("h2", { id: "holdings-title" }, _("How much of each roll each keeper holds")),
+        make("div holdings", { role: "region", tabindex: 0, "aria-labelledby": "holdings-title" },
+            make("table", {}, make("thead", {}, make("tr", {},
+                make("th", { scope: "col" }, _("Roll")),
+                keepers.map((/** @type {Told} */ keeper) => !keeper.lost &&
+                    make("th", { scope: "col" }, named(keeper.name))))),
+            make("tbody", {}, shown.map((roll) => holdingRow(roll, keepers))))),
+        shown.length < rolls.length &&
+            button("all-rolls", [_("Show all rolls"), " (", digits(rolls.length), ")"], () => {
+                seen.allRolls = true;
+                draw();
+            }));
+}
+
+// ---- repairing, and filling a new keeper ----
+
+function healthJobs() {
+    return world.runs.filter((one) => ["repair", "add-keeper"].includes(one.errand));
+}
+
+/** @param {Parameters<typeof begin>} what */
+async function startJob(...what) {
+    const begun = await within(begin(...what));
+    await (begun.run ? within(hear()) : trouble(() => _("The work was not finished"), begun));
+}
+
+/** @param {Told} answer of `repair`, if it ran to its end */
+function repaired(answer) {
+    /** @type {Told[]} */
+    const keepers = answer.keepers;
+    const rebuilt = keepers.filter((one) => one.rebuilt_shards + one.copied_entries > 0);
+    const blocked = keepers.filter((one) => one.obstacle !== "none");
+    return [heading(_("The repair has ended")),
+        big(rebuilt.length === 0 ? _("Nothing was rebuilt.")
+            : say(_("Data was rebuilt at: %s."), listed(rebuilt.map((one) => one.name)))),
+        blocked.length > 0 && warning(say(_("Cannot store footage: %s."),
+            listed(blocked.map((one) => one.name))))];
+}
+
+/** @param {Told} answer of `keeper add` */
+function keeperAdded(answer) {
+    return [heading(_("The new keeper is filled")), answer.kits.length > 0 && warning(
+        say(_("These kits cannot write to the new keeper, and must be replaced: %s."),
+            listed(answer.kits.map((/** @type {Told} */ one) => one.kit))))];
+}
+
+/** @param {Told} one */
+function jobBox(one) {
+    const answer = world.answers.get(one.run), at = progressOf(one), id = "run-" + one.run;
+    if (answer === undefined)
+        return make("section box", { id }, heading(_("Leave all disks plugged in")),
+            bar(one.errand === "repair" && at.task !== "rebuild" ? _("Verifying") : _("Rebuilding"),
+                at.done_bytes || 0, at.all_bytes || 0, timeLeft(at)), stopButton(one));
+    const result = one.errand === "repair" ? answer.health && repaired(answer)
+        : answer.exit === 0 && keeperAdded(answer);
+    return make("section box", { id }, result || [heading(_("The work was not finished")),
+        one.stopped ? big(_("You have stopped it.")) : whatFailed(answer),
+        big(_("A repair continues where this work stopped."))],
+    button("read", _("OK"), () => post("/forget", { run: one.run }).then(hear)));
+}
+
+// ---- the screen ----
+
+function lastEndedJob() {
+    return Math.max(0, ...healthJobs().filter((one) => one.ended).map((one) => one.run));
+}
+
+/**
+ * @param {Told} seen the status, and the last job that had ended before it was read
+ * @param {Told} key
+ * @returns {any[]}
+ */
+function healthView(seen, key) {
+    const { status } = seen, next = status.health.next;
+    const away = status.keepers.filter((/** @type {Told} */ one) => one.away && !one.lost);
+    const jobs = healthJobs().reverse();
+    const then = (/** @type {Promise<any>} */ asked) => asked.then(() => go(theHealth, key));
+    if (lastEndedJob() > seen.after) { // the job has changed the health
+        seen.after = lastEndedJob();
+        Promise.resolve().then(() => go(theHealth, key));
+    }
+    return [healthBanner(status.health), jobs.map(jobBox), oldKitsWarning(status),
+        away.length > 0 &&
+            [warning(awayWords(away.map((/** @type {Told} */ one) => one.name))), unmountedDisks()],
+        make("div", { id: "actions" }, jobs.every((one) => one.ended) && [
+            button("repair", _("Verify and repair"), () => startJob("repair", {}, key)
+                .then(() => show("health", () => healthView(seen, key))),
+            next === "repair" ? "main" : ""),
+            button("replace", _("Replace or add a disk"), () => then(replaceDisk(status, key)),
+                ["add-keeper", "mark-lost"].includes(next) ? "main" : "")],
+        button("seized", _("A laptop or key was taken"), () => then(afterSeizure(key))),
+        button("again", _("Check again"), () => go(theHealth, key))),
+        holdings(seen), status.health.level !== "good" && make("details", {},
+            make("summary", {}, _("Details, in English")), itSaid([status.health.says])),
+        soft(_("This screen does not say whether a card is safe to format."))];
+}
+
+function noHealthKey() {
+    return [heading(_("Plug in the USB stick with the film's key")),
+        big(_("A kit cannot read what the keepers hold.")), unmountedDisks()];
+}
+
+/** @param {Told} [again] the key that it was shown with a moment ago */
+async function theHealth(again) {
+    const key = (again && await unlock(again)) ||
+        await chooseKey(readers, "no-reader", noHealthKey);
+    moment();
+    const after = lastEndedJob();
+    const status = await run("status", {}, key);
+    if (status.exit !== 0) {
+        await trouble(() => _("The health cannot be determined"), status);
+        return go(theHealth);
+    }
+    if (!status.health) // a write-only key folder
+        return show("no-reader", noHealthKey);
+    noteOldKits(status);
+    const seen = { status, after };
+    return show("health", () => healthView(seen, key));
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Determines the health of a production, for the commands that report it.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "audit/health_survey.h"
+#include "context/production.h"
+
+/* Asks the keepers which shards they have; `all` is as for sl_holdings_look(). The copies of
+ * entries are taken from `j`. The caller clears *survey, even after a failure. */
+sl_rc sl_health_look(const struct sl_vault_open *o, struct sl_journal *j, bool all,
+                     struct sl_survey *survey, struct sl_health *ret, struct sl_err *err);
+
+/* Does not let *h ask for a new keeper if this command has just learnt of one. Only the next
+ * command connects to that keeper. */
+void sl_health_expect_keepers(const struct sl_vault_open *o, struct sl_health *h);

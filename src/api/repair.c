@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight repair`: runs the repair, and then judges the production's health.
+ */
+#include "audit/repair.h"
+
+#include "api/health.h"
+#include "base/message.h"
+#include "context/production.h"
+#include "home/seen_folder.h"
+#include "transfer/findings.h"
+
+/* Two runs would read everything twice, and use up two names for each damaged entry. A home that
+ * cannot be written still repairs, and warns when it cannot save its findings. */
+static sl_rc run_alone(const struct sl_vault_open *o, struct sl_seen_folder *lock,
+                       struct sl_err *err)
+{
+    if (sl_seen_folder_open(lock, o->home, o->vault, true, NULL) != SL_OK ||
+        !sl_seen_folder_is_busy(lock, "repairing"))
+        return SL_OK;
+    return sl_fail_kind(err,
+                        sl_fail(err, SL_E_RETRY,
+                                _("another repair is running with this key folder, so this one "
+                                  "did nothing\n"
+                                  "  wait until the other one has finished")),
+                        "repair-running");
+}
+
+/* An old disk may turn up. A roll that is whole again must count again, or its next damage would
+ * go unreported. */
+static sl_rc take_back_rolls(struct sl *sl, struct sl_survey *survey, struct sl_health *health,
+                             struct sl_err *err)
+{
+    const struct sl_journal *j = survey->journal;
+
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        const struct sl_item item = sl_roll_item(j, &roll);
+        struct sl_roll_health found;
+        if (!sl_findings_given_up(j->findings, item))
+            continue;
+        SL_TRY(sl_survey_roll(survey, &roll, &found, err));
+        if (found.level != SL_HEALTH_GOOD)
+            continue;
+        SL_TRY(sl_findings_give_up(j->findings, item, false, err));
+        sl_tell(sl, SL_SAY_INFO,
+                _("roll %s was given up as lost, but is whole again and counts again in the "
+                  "production's health"),
+                roll.number);
+    }
+    sl_findings_save_or_warn(j->findings);
+    return sl_survey_production(survey, health, err);
+}
+
+/* Likewise, entries that have come back must not hide the loss of others. */
+static sl_rc take_back_entries(const struct sl_survey *survey, struct sl_err *err)
+{
+    struct sl_findings *f = survey->journal->findings;
+
+    if (survey->unreadable_entries >= sl_findings_given_up_entries(f))
+        return SL_OK;
+    SL_TRY(sl_findings_give_up_entries(f, survey->unreadable_entries, err));
+    sl_findings_save_or_warn(f);
+    return SL_OK;
+}
+
+/* Another repair would meet the same obstacle, so it is no next step. */
+static void correct_next_step(struct sl_repaired *r)
+{
+    if (r->health.level != SL_HEALTH_WEAK || r->health.next != SL_STEP_REPAIR)
+        return;
+    for (unsigned i = 0; i < r->keeper_count; i++) {
+        if (r->keepers[i].obstacle == SL_OBSTACLE_NAMES)
+            r->health.next = SL_STEP_ADD_KEEPER;
+        else if (r->keepers[i].obstacle != SL_OBSTACLE_NONE && r->health.next == SL_STEP_REPAIR)
+            r->health.next = SL_STEP_NONE;
+    }
+}
+
+static sl_rc judge(const struct sl_repaired *r, struct sl_err *err)
+{
+    if (r->health.level != SL_HEALTH_GOOD)
+        return sl_fail(err, sl_health_rc(&r->health),
+                       _("the production's health is not good: some stored data is not verified, "
+                         "at risk, damaged or possibly forged"));
+    for (unsigned i = 0; i < r->keeper_count; i++)
+        if (r->keepers[i].obstacle != SL_OBSTACLE_NONE)
+            return sl_fail_kind(err,
+                                sl_fail(err, SL_E_UNSAFE, _("keeper '%s' could not be repaired"),
+                                        sl_show(r->keepers[i].alias).text),
+                                "not-repaired");
+    return SL_OK;
+}
+
+sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repaired *ret,
+                    struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_CLEAR(seen_folder) lock = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(survey) survey = { 0 };
+
+    *ret = (struct sl_repaired){ 0 };
+    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
+    if (!job->dry_run && open.vault->care_identity != NULL)
+        SL_TRY(run_alone(&open, &lock, err));
+    /* Not sl_vault_journal(), which forwards entries without comparing their copies. */
+    SL_TRY(sl_vault_journal_within(sl, &open, false, SL_PATIENCE_ANSWER, &j, err));
+    const struct sl_care_in in = { .os = sl_os_of(sl),
+                                   .voice = &open.voice,
+                                   .home = open.home,
+                                   .vault = open.vault,
+                                   .journal = j,
+                                   .one_thread = job->one_thread,
+                                   .low_memory = job->at.low_memory };
+    SL_TRY(sl_care_repair(&in, job, ret, err));
+    SL_TRY(sl_health_look(&open, j, true, &survey, &ret->health, err));
+    if (ret->health.given_up > 0 && !job->dry_run)
+        SL_TRY(take_back_rolls(sl, &survey, &ret->health, err));
+    if (!job->dry_run)
+        SL_TRY(take_back_entries(&survey, err));
+    correct_next_step(ret);
+    sl_health_expect_keepers(&open, &ret->health);
+    ret->ran = true;
+    return judge(ret, err);
+}

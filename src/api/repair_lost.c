@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight repair --lost` and `--lost-entries`: take a roll, or journal entries, that are beyond
+ * repair out of this home's health, so that they do not hide the state of the rest for ever.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "api/command_helpers.h"
+#include "api/health.h"
+#include "base/message.h"
+#include "transfer/findings.h"
+
+/* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */
+static sl_rc find_damaged(const struct sl_survey *survey, const char *typed, struct sl_roll *ret,
+                          struct sl_err *err)
+{
+    const struct sl_journal *j = survey->journal;
+    struct sl_roll numbered[2];
+    const bool is_number = sl_journal_numbered(j, typed, numbered) > 0;
+    size_t named = 0, damaged = 0;
+    bool all_given_up = true;
+
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        struct sl_roll_health health;
+        if (is_number ? strcmp(roll.number, numbered[0].number) != 0
+                      : !sl_vault_means(j, &roll, typed))
+            continue;
+        named++;
+        SL_TRY(sl_survey_roll(survey, &roll, &health, err));
+        if (health.level != SL_HEALTH_DAMAGED)
+            continue;
+        if (damaged++ > 0 && strcmp(roll.number, ret->number) != 0)
+            return sl_fail(err, SL_E_USAGE,
+                           _("several damaged rolls are called '%s'\n"
+                             "  give the number of one of them: %s or %s"),
+                           sl_show(typed).text, ret->number, roll.number);
+        if (all_given_up) /* of several with one number, each run takes the next */
+            *ret = roll;
+        all_given_up &= health.given_up;
+    }
+    if (named == 0)
+        return sl_fail_kind(err,
+                            sl_fail(err, SL_E_MISSING,
+                                    _("this key folder knows of no trusted roll '%s'\n"
+                                      "  to list the rolls: safelight status"),
+                                    sl_show(typed).text),
+                            "no-roll");
+    if (damaged == 0)
+        return sl_fail(err, SL_E_REFUSED,
+                       _("roll '%s' was not given up as lost: it is not known to be beyond repair\n"
+                         "  connect all keepers, or mark those that are gone as lost, then run: "
+                         "safelight repair"),
+                       sl_show(typed).text);
+    return SL_OK;
+}
+
+static sl_rc check_entries_lost(const struct sl_survey *survey, struct sl_err *err)
+{
+    if (survey->lost_entries > 0 && survey->lost_entries == survey->unreadable_entries)
+        return SL_OK;
+    return sl_fail(err, SL_E_REFUSED,
+                   _("no journal entries were given up: they are not known to be beyond repair\n"
+                     "  connect all keepers, or mark those that are gone as lost, then run: "
+                     "safelight repair"));
+}
+
+sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,
+                        struct sl_err *err)
+{
+    SL_AUTO_CLEAR(vault_open) open = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(survey) survey = { 0 };
+    struct sl_given_up done = { 0 };
+    struct sl_roll roll = { 0 };
+
+    SL_TRY(sl_vault_open(sl, &job->at, &open, err));
+    SL_TRY(sl_vault_journal_within(sl, &open, false, SL_PATIENCE_ANSWER, &j, err));
+    SL_TRY(sl_health_look(&open, j, true, &survey, &done.health, err));
+    SL_TRY(job->roll != NULL ? find_damaged(&survey, job->roll, &roll, err)
+                             : check_entries_lost(&survey, err));
+    if (!job->dry_run) {
+        SL_TRY(job->roll != NULL
+                   ? sl_findings_give_up(j->findings, sl_roll_item(j, &roll), true, err)
+                   : sl_findings_give_up_entries(j->findings, survey.lost_entries, err));
+        SL_TRY(sl_findings_save(j->findings, err));
+        SL_TRY(sl_survey_production(&survey, &done.health, err));
+    }
+    (void)snprintf(done.number, sizeof done.number, "%s", roll.number);
+    *ret = done;
+    return SL_OK;
+}

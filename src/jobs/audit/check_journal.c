@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Verifies the entries that belong to no roll (entry_round.h), counts the results for each keeper,
+ * and decides whether the damage endangers an entry.
+ */
+#include "audit/check_journal.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "audit/entry_round.h"
+#include "base/message.h"
+#include "home/lost_keepers.h"
+
+/* The check of a roll has just read every entry of these sessions. */
+static sl_rc mark_rolls(const struct sl_journal *j, struct sl_table *ret, struct sl_err *err)
+{
+    SL_TRY(sl_table_grow(ret, j->session_count, err));
+    for (size_t i = 0; i < sl_journal_believed_rolls(j); i++) {
+        const struct sl_roll roll = sl_roll_at(j, i);
+        for (size_t part = 0; part < roll.part_count; part++)
+            sl_table_set_number(ret, sl_roll_part(j, &roll, part).session, 1);
+    }
+    return sl_journal_sound(j, err);
+}
+
+static sl_rc count_entry(struct care *c, void *who, const struct sl_entry_copies *copies,
+                         struct sl_err *err)
+{
+    struct sl_checked_journal *ret = who;
+    const unsigned left = (unsigned)__builtin_popcount(copies->good | copies->away);
+
+    (void)err;
+    if (!copies->trusted) /* a stolen key must not be able to make every check fail */
+        return SL_OK;
+    ret->entries++;
+    if (copies->disputed)
+        ret->disputed++;
+    else if (left == 0)
+        ret->lost++;
+    else if ((copies->damaged | copies->missing) != 0 && left <= c->in->vault->need)
+        ret->weak++;
+    for (unsigned i = 0; i < ret->keeper_count; i++) {
+        ret->keepers[i].away |= (copies->away >> i & 1) != 0;
+        ret->keepers[i].lied_slips += copies->damaged >> i & 1;
+        ret->keepers[i].lacks_slips += copies->missing >> i & 1;
+    }
+    return SL_OK;
+}
+
+static sl_rc verify(struct care *c, struct sl_checked_journal *ret, struct sl_err *err)
+{
+    const struct sl_journal *j = c->in->journal;
+    SL_AUTO_CLEAR(table) of_rolls = sl_table_of_numbers(j->pager);
+    struct sl_entry_round round = { .to = UINT64_MAX,
+                                    .budget = UINT64_MAX,
+                                    .skipped = &of_rolls,
+                                    .visited = count_entry,
+                                    .who = ret };
+    bool all_answered = true;
+
+    SL_TRY(mark_rolls(j, &of_rolls, err));
+    SL_TRY(sl_care_verify_entries(c, &round, err));
+    for (unsigned i = 0; i < ret->keeper_count; i++) {
+        struct sl_keeper_report *k = &ret->keepers[i];
+        (void)snprintf(k->alias, sizeof k->alias, "%s", c->in->vault->keepers[i].alias);
+        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", c->trouble[i]);
+        k->lost = sl_vault_lost(c->in->vault, i);
+        k->away |= j->keepers[i].away;
+        all_answered &= k->lost || !k->away;
+    }
+    /* An entry that this home has never read is known only from the entries that refer to it. */
+    if (all_answered && __builtin_add_overflow(ret->lost, j->missing, &ret->lost))
+        ret->lost = UINT64_MAX;
+    return SL_OK;
+}
+
+static sl_rc judge(const struct sl_checked_journal *found, struct sl_err *err)
+{
+    if (found->disputed > 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       N_("the keepers disagree about the content of %ju journal entry: somebody "
+                          "who has the journal key has altered a copy\n"
+                          "  keep every keeper as it is, and run: safelight repair",
+                          "the keepers disagree about the content of %ju journal entries: somebody "
+                          "who has the journal key has altered copies\n"
+                          "  keep every keeper as it is, and run: safelight repair",
+                          found->disputed),
+                       (uintmax_t)found->disputed);
+    if (found->lost > 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       N_("%ju journal entry is damaged or missing at every keeper\n"
+                          "  if you have an older copy of a keeper, connect it and run: safelight "
+                          "repair",
+                          "%ju journal entries are damaged or missing at every keeper\n"
+                          "  if you have an older copy of a keeper, connect it and run: safelight "
+                          "repair",
+                          found->lost),
+                       (uintmax_t)found->lost);
+    if (found->weak > 0)
+        return sl_fail(err, SL_E_UNSAFE,
+                       N_("%ju journal entry has too few good copies left\n"
+                          "  to replace the damaged and missing copies, run: safelight repair",
+                          "%ju journal entries have too few good copies left\n"
+                          "  to replace the damaged and missing copies, run: safelight repair",
+                          found->weak),
+                       (uintmax_t)found->weak);
+    return SL_OK;
+}
+
+sl_rc sl_care_check_journal(const struct sl_care_in *in, struct sl_checked_journal *ret,
+                            struct sl_err *err)
+{
+    struct sl_checked_journal found = { .checked = true,
+                                        .keeper_count = (unsigned)in->vault->keeper_count };
+    struct care *c = calloc(1, sizeof *c);
+
+    SL_TRY(sl_have(c, err));
+    c->task = "check";
+    sl_rc rc = sl_care_begin(c, in, err);
+    if (rc == SL_OK)
+        rc = verify(c, &found, err);
+    sl_care_end(c);
+    free(c);
+    SL_TRY(rc);
+    *ret = found;
+    return judge(ret, err);
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Verifies journal entries of every kind at every keeper. Entries are visited in the order of their
+ * hashes, which is the same in every load of the journal, so a later run can continue a round.
+ * Nothing is written to any keeper.
+ */
+#pragma once
+
+#include "audit/internal.h"
+#include "journal/entry_copy.h"
+
+/* The copies of one entry. In each set, bit i is keeper i. Only `good` can have a keeper that is
+ * marked lost, and only if no other keeper has a good copy. */
+struct sl_entry_copies {
+    /* Its `held` is `good`, so that sl_journal_reseal() reads only a copy just verified. */
+    struct sl_journal_entry entry;
+    uint64_t position; /* in the round: the first eight bytes of its hash */
+    uint32_t good;     /* signed and complete */
+    uint32_t cached;   /* those of `good` that may have been read from memory */
+    uint32_t damaged;  /* other bytes, under every name of the entry that the keeper lists */
+    uint32_t missing;  /* absent or unreadable, although the keeper was given it */
+    uint32_t unfilled; /* absent: the keeper was added later, or the author could not write there */
+    uint32_t away;     /* the keeper did not answer */
+    bool disputed;     /* the good copies have different bodies, so none may be copied */
+    bool trusted;      /* false: for example, written after its author's key was revoked */
+};
+
+/* Called for every visited entry, in the caller's thread, while no keeper is being read. It may
+ * write to keepers. A failure ends the run. */
+typedef sl_rc sl_entry_visited(struct care *c, void *who, const struct sl_entry_copies *copies,
+                               struct sl_err *err);
+
+struct sl_entry_round {
+    uint64_t from, to; /* the first and last position to visit; 0 and UINT64_MAX: all entries */
+    /* Bytes to read; UINT64_MAX: no limit. Unless it is 0, at least one entry is visited. */
+    uint64_t budget;
+    /* One number for each session, not 0 if its entries are to be left out; or NULL. */
+    const struct sl_table *skipped;
+    bool (*wanted)(void *who, const struct sl_journal_entry *e); /* NULL: no further choice */
+    sl_entry_visited *visited;
+    void *who;
+    /* Results, also after a failure. To continue, call again with the `from` that a run leaves. */
+    uint64_t bytes; /* read by this run */
+    bool finished;  /* every entry up to `to` has been visited */
+};
+
+/* Visits the entries of all authorised and formerly authorised authors. `c` comes from
+ * sl_care_begin(). A keeper that fails to answer is not asked again in this run. */
+sl_rc sl_care_verify_entries(struct care *c, struct sl_entry_round *round, struct sl_err *err);
+
+/* check_entries.c: reads and verifies one keeper's copy, and fills *copy if it is good. Only one
+ * thread at a time may call it for a keeper. */
+enum sl_held sl_care_prove_copy(struct care *c, const struct sl_journal_entry *e, size_t place,
+                                struct sl_slip_room *room, struct sl_entry_copy *copy);

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The rules of a production's health. Each pack and entry gets a grade from its copies, and the
+ * worst grade decides. If all are good, the age of each keeper's last round decides.
+ */
+#include "audit/health.h"
+
+#define CLOCK_SLACK_SECONDS (INT64_C(24) * 3600)
+
+/* ---- one pack or entry ---- */
+
+/* Two keepers with the same shard number hold the same shard, so only the first counts. */
+static uint32_t different(const struct sl_copies *c, uint32_t keepers)
+{
+    bool seen[UINT8_MAX + 1] = { false };
+
+    for (unsigned i = 0; !c->entry && i < SL_KEEPERS_MAX; i++) {
+        if ((keepers >> i & 1) == 0)
+            continue;
+        keepers &= seen[c->shard[i]] ? ~(1u << i) : UINT32_MAX;
+        seen[c->shard[i]] = true;
+    }
+    return keepers;
+}
+
+static unsigned count_copies(const struct sl_copies *c, uint32_t keepers)
+{
+    return (unsigned)__builtin_popcount(different(c, keepers));
+}
+
+static bool suffice(const struct sl_copies *c, uint32_t keepers)
+{
+    return count_copies(c, keepers) >= (c->entry ? 1 : c->need);
+}
+
+static int count_disks(const struct sl_health_keepers *k, const struct sl_copies *c,
+                       uint32_t keepers)
+{
+    struct sl_disk_seat seats[SL_KEEPERS_MAX];
+    struct sl_disk_counts counts;
+    size_t count = 0;
+
+    keepers = different(c, keepers);
+    for (unsigned i = 0; i < k->count; i++)
+        if ((keepers >> i & 1) != 0)
+            seats[count++] = k->seats[i];
+    return count > 0 ? (int)sl_disk_count(seats, count, &counts) : 0;
+}
+
+/* A dispute is over for the user once every known forger is marked lost (REPAIR-5). */
+static bool is_disputed(const struct sl_health_keepers *k, const struct sl_copies *c)
+{
+    return c->disputed && (c->forged == 0 || (c->forged & ~k->lost) != 0);
+}
+
+uint32_t sl_health_distrusted(const struct sl_health_keepers *k, const struct sl_copies *c)
+{
+    if (c->disputed && c->forged == 0) /* nobody knows which side is true */
+        return c->eligible;
+    return c->eligible & (c->damaged | c->forged | k->overflowed);
+}
+
+/* `readable` and `absent` are the keepers that have, or may have, an undamaged copy. */
+static void advise_weak(const struct sl_health_keepers *k, const struct sl_copies *c,
+                        uint32_t readable, uint32_t absent, struct sl_grade *g)
+{
+    const uint32_t writable = c->eligible & ~k->away & ~k->lost, away = k->away & ~k->lost;
+    /* REPAIR-4: with just k shards, repair waits until every keeper has answered. */
+    const bool may_write = c->entry || away == 0 || count_copies(c, readable) > c->need;
+
+    if (g->restorable && may_write && count_disks(k, c, writable) > g->margin + (int)c->need) {
+        g->next = SL_STEP_REPAIR;
+    } else if (!suffice(c, readable | absent)) {
+        g->next = SL_STEP_SEND;
+    } else if (away != 0) {
+        g->next = SL_STEP_RECONNECT;
+        g->keeper = (unsigned)__builtin_ctz(absent != 0 ? absent : away);
+    } else {
+        g->next = SL_STEP_ADD_KEEPER;
+    }
+}
+
+struct sl_grade sl_health_grade(const struct sl_health_keepers *k, const struct sl_copies *c)
+{
+    const uint32_t sound = c->eligible & ~c->damaged & ~c->forged;
+    const uint32_t readable = sound & c->listed & ~k->away; /* a lost keeper is still read */
+    const uint32_t absent = sound & k->away & ~k->lost;
+    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted(k, c);
+    struct sl_grade g = { .margin = count_disks(k, c, good) - (int)c->need,
+                          .entry = c->entry,
+                          .restorable = suffice(c, readable) };
+
+    if (is_disputed(k, c)) {
+        g.level = SL_HEALTH_DISPUTED;
+        g.next = c->forged != 0 ? SL_STEP_MARK_LOST : c->entry ? SL_STEP_NONE : SL_STEP_RESTORE;
+        g.keeper = c->forged != 0 ? (unsigned)__builtin_ctz(c->forged & ~k->lost) : 0;
+    } else if (!suffice(c, readable | absent | (sound & c->unsent & ~k->lost))) {
+        g.level = SL_HEALTH_DAMAGED;
+        g.next = SL_STEP_SALVAGE;
+    } else if (g.margin < 1) {
+        g.level = SL_HEALTH_WEAK;
+        advise_weak(k, c, readable, absent, &g);
+    }
+    return g;
+}
+
+/* ---- several of them ---- */
+
+static bool is_empty(const struct sl_tally *t)
+{
+    return t->packs == 0 && t->entries == 0;
+}
+
+/* An entry needs only one copy, so a weak pack is in more danger than a weak entry. */
+static bool is_worse(struct sl_grade a, struct sl_grade b)
+{
+    if (a.level != b.level)
+        return a.level > b.level;
+    if (a.restorable != b.restorable)
+        return b.restorable;
+    if (a.entry != b.entry)
+        return b.entry;
+    return a.margin != b.margin ? a.margin < b.margin : a.next < b.next;
+}
+
+void sl_tally_add(struct sl_tally *t, struct sl_grade g, uint64_t count)
+{
+    if (count == 0)
+        return;
+    if (is_empty(t))
+        *t = (struct sl_tally){ .worst = g, .least_margin = g.margin };
+    if (g.level > t->worst.level)
+        t->packs = t->entries = 0;
+    if (is_worse(g, t->worst))
+        t->worst = g;
+    if (g.margin < t->least_margin)
+        t->least_margin = g.margin;
+    uint64_t *sum = g.entry ? &t->entries : &t->packs;
+    if (g.level == t->worst.level && __builtin_add_overflow(*sum, count, sum))
+        *sum = UINT64_MAX;
+}
+
+bool sl_tally_worse(const struct sl_tally *a, const struct sl_tally *b)
+{
+    return !is_empty(a) && (is_empty(b) || is_worse(a->worst, b->worst));
+}
+
+/* ---- the production ---- */
+
+/* A time in the future comes from a wrong clock, and would otherwise count for too long. */
+static bool is_recent(int64_t time, int64_t now)
+{
+    return time > 0 && time <= now + CLOCK_SLACK_SECONDS && time >= now - SL_HEALTH_ROUND_SECONDS;
+}
+
+static unsigned percent_left(const struct sl_round *r, int64_t now)
+{
+    if (!is_recent(r->began, now) || r->total == 0)
+        return 100;
+    return r->done >= r->total ? 1 : 100 - (unsigned)(100.0 * (double)r->done / (double)r->total);
+}
+
+/* Returns the keepers without a recent complete round. */
+static uint32_t judge_rounds(const struct sl_health_keepers *k, struct sl_health *ret)
+{
+    uint32_t stale = 0;
+    unsigned percent = 0;
+
+    for (unsigned i = 0; i < k->count; i++) {
+        const struct sl_round *r = &k->rounds[i];
+        if ((k->lost >> i & 1) != 0)
+            continue;
+        if (ret->keepers++ == 0 || r->verified_since < ret->verified_since)
+            ret->verified_since = r->verified_since;
+        if (!is_recent(r->verified_since, k->now)) {
+            stale |= 1u << i;
+            percent += percent_left(r, k->now);
+        }
+    }
+    ret->unverified_percent = ret->keepers > 0 ? (percent + ret->keepers - 1) / ret->keepers : 0;
+    return stale;
+}
+
+int sl_health_judge(const struct sl_health_keepers *k, const struct sl_tally *worst,
+                    int least_margin, struct sl_health *ret)
+{
+    const struct sl_grade *g = &worst->worst;
+
+    *ret = (struct sl_health){ .may_be_lost = least_margin > 0 ? (unsigned)least_margin : 0,
+                               .restorable = true };
+    const uint32_t stale = judge_rounds(k, ret);
+    if (g->level != SL_HEALTH_GOOD) {
+        ret->level = g->level;
+        ret->next = g->next;
+        ret->packs = worst->packs;
+        ret->entries = worst->entries;
+        ret->restorable = g->restorable;
+        return g->next == SL_STEP_RECONNECT || g->next == SL_STEP_MARK_LOST ? (int)g->keeper : -1;
+    }
+    if (stale == 0)
+        return -1;
+    ret->level = SL_HEALTH_UNKNOWN;
+    ret->next = (stale & ~k->away) != 0 ? SL_STEP_REPAIR : SL_STEP_RECONNECT;
+    return ret->next == SL_STEP_RECONNECT ? __builtin_ctz(stale) : -1;
+}
+
+sl_rc sl_health_rc(const struct sl_health *h)
+{
+    return h->level == SL_HEALTH_GOOD      ? SL_OK
+           : h->level >= SL_HEALTH_DAMAGED ? SL_E_BROKEN
+                                           : SL_E_UNSAFE;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Decides the health of a production (REPAIR-8), without I/O, clock or state. The caller describes
+ * the keepers and the copies of each pack and entry (audit/health_survey.h). In every set of
+ * keepers, bit i is keeper i.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "keeper/failure_domains.h"
+#include "transfer/findings.h"
+
+#define SL_HEALTH_ROUND_SECONDS (INT64_C(365) * 24 * 3600) /* how long a verification counts */
+
+struct sl_health_keepers {
+    unsigned count;
+    uint32_t away, lost;
+    uint32_t overflowed; /* see sl_findings_overflowed() */
+    struct sl_disk_seat seats[SL_KEEPERS_MAX];
+    struct sl_round rounds[SL_KEEPERS_MAX];
+    int64_t now;
+};
+
+struct sl_copies { /* of one pack or entry */
+    bool entry;    /* any one copy is enough to read it */
+    bool disputed;
+    unsigned need;
+    uint32_t eligible;             /* keepers that can have a copy */
+    uint32_t listed;               /* reachable keepers that list a copy */
+    uint32_t damaged;              /* the copy was found damaged */
+    uint32_t forged;               /* decryption showed that the copy is false */
+    uint32_t unsent;               /* the copy may still wait on the machine that offloaded it */
+    uint8_t shard[SL_KEEPERS_MAX]; /* of a pack: each eligible keeper's shard number */
+};
+
+struct sl_grade {
+    enum sl_health_level level; /* never SL_HEALTH_UNKNOWN */
+    enum sl_health_step next;
+    unsigned keeper; /* for SL_STEP_RECONNECT and SL_STEP_MARK_LOST */
+    int margin;      /* good copies on different disks, minus k */
+    bool entry;
+    bool restorable; /* from the reachable keepers */
+};
+
+/* The grades of several packs and entries. A zeroed tally is empty. */
+struct sl_tally {
+    struct sl_grade worst;
+    uint64_t packs, entries; /* at the level of `worst` */
+    int least_margin;
+};
+
+struct sl_grade sl_health_grade(const struct sl_health_keepers *k, const struct sl_copies *c);
+/* Returns the keepers whose copy must not be counted because of what this home has found. */
+uint32_t sl_health_distrusted(const struct sl_health_keepers *k, const struct sl_copies *c);
+
+void sl_tally_add(struct sl_tally *t, struct sl_grade g, uint64_t count);
+/* Returns whether `a` needs attention before `b`. */
+bool sl_tally_worse(const struct sl_tally *a, const struct sl_tally *b);
+
+/* Fills the level, the next step and the figures of *ret, from the tally of the worst roll and the
+ * least margin of the whole production. The caller adds the rolls and the keeper's name. Returns
+ * the keeper that the next step is about, or -1. */
+int sl_health_judge(const struct sl_health_keepers *k, const struct sl_tally *worst,
+                    int least_margin, struct sl_health *ret);

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Applies the rules of health (audit/health.h) to every pack and entry, using the keepers' lists
+ * and this home's findings. No keeper is contacted.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "audit/health.h"
+#include "journal/load.h"
+
+struct sl_survey {
+    /* The caller fills these in, and then calls sl_survey_production(). */
+    struct sl_home *home;
+    const struct sl_journal *journal;
+    uint32_t away; /* bit i: keeper i did not answer */
+    struct sl_keeper_place where[SL_KEEPERS_MAX];
+    /* For each keeper, settled: the packs of trusted rolls whose shard it does not list. */
+    struct sl_pack_runs absent[SL_KEEPERS_MAX];
+
+    struct sl_health_keepers keepers;
+    /* For each trusted roll: the keepers whose copy of some of it is damaged or disputed. */
+    struct sl_table distrusted;
+    /* Entries of no known roll, including those that were given up: how many no reachable keeper
+     * can return, and how many of these no unreachable keeper can have either. */
+    uint64_t unreadable_entries, lost_entries;
+};
+void sl_survey_clear(struct sl_survey *s);
+
+/* Rolls of revoked keys, and untrusted entries, play no part. */
+sl_rc sl_survey_production(struct sl_survey *s, struct sl_health *ret, struct sl_err *err);
+/* Describes one trusted roll. Call it after sl_survey_production(). */
+sl_rc sl_survey_roll(const struct sl_survey *s, const struct sl_roll *roll,
+                     struct sl_roll_health *ret, struct sl_err *err);
+
+struct sl_item sl_entry_item(const struct sl_journal *j, const struct sl_journal_entry *e);
+/* Returns the roll's first entry, by which sl_findings_give_up() knows the roll. */
+struct sl_item sl_roll_item(const struct sl_journal *j, const struct sl_roll *roll);

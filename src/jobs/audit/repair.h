@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Repairs a production with the journal key alone (repair.c).
+ */
+#pragma once
+
+#include "audit/audit.h"
+
+/* Fills *ret, except for its health. Damage, disputes and keepers that are unreachable or full are
+ * results, not failures. */
+sl_rc sl_care_repair(const struct sl_care_in *in, const struct sl_repair *job,
+                     struct sl_repaired *ret, struct sl_err *err);

@@ -1,0 +1,75 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Uses lockers that were created after setup: adds those that a command can read or names to the
+ * open production, and decides which locker new footage is encrypted to. The journal alone never
+ * decides that, so no entry can redirect anybody's footage (LOCKER-6).
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* ---- reading (later_lockers.c) ---- */
+
+/* Notes which of the later lockers that this home writes to have reached enough keepers. */
+void sl_later_update(struct sl_vault_open *o, struct sl_journal *j);
+/* Does the same, after adding the later lockers that were granted to this person. Sets *taken if
+ * more can be read: the journal must then be loaded again. */
+sl_rc sl_later_take_granted(struct sl *sl, struct sl_vault_open *o, struct sl_journal *j,
+                            bool *taken, struct sl_err *err);
+/* Finds a locker by name like sl_vault_find_locker(), and adds it to the vault if only the home's
+ * records or the journal have it. `j` may be NULL. With `ask`, the home keeps it in its table from
+ * now on, with its encrypted key, so that answers can be used without a keeper. */
+sl_rc sl_later_take_named(struct sl_vault_open *o, struct sl_journal *j, const char *name, bool ask,
+                          int *ret, struct sl_err *err);
+/* Returns SL_E_REFUSED, with advice, if `name` is a later locker that is not in the vault, and
+ * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
+sl_rc sl_later_refuse_locked(const struct sl_vault *v, const struct sl_journal *j, const char *name,
+                             struct sl_err *err);
+/* If `word` is a whole locker that was replaced, names each replacement and its number of rolls
+ * (LOCKER-10). For a pattern, or if the command has `included` them anyway, it names only the
+ * replacements that this home cannot read. */
+void sl_later_tell_replacements(struct sl *sl, const struct sl_journal *j, const char *word,
+                                bool included);
+
+/* Decrypts the key in a GRANT entry for this person. The caller owns *ret. */
+sl_rc sl_grant_identity(struct sl_journal *j, const struct sl_journal_entry *e,
+                        struct sl_age_identity **ret, struct sl_err *err);
+
+/* ---- writing (locker_target.c) ---- */
+
+/* Returns whether this home may ever encrypt footage to locker number `locker` (LOCKER-6). */
+bool sl_later_may_write(const struct sl_vault *v, int locker);
+/* Returns the deepest locker that this home may write to and that replaces one of this family at
+ * `depth` or deeper, or -1. With `ready`, only one that has reached enough keepers. */
+int sl_later_newest(const struct sl_vault *v, const struct sl_id *family, uint32_t depth,
+                    bool ready);
+
+struct sl_later_proof {
+    unsigned proved;  /* keepers that have the locker's entries */
+    unsigned missing; /* keepers that lack them or did not answer, and are not marked lost */
+};
+/* Counts the copies of a later locker's entries, and marks it ready for good once there are enough
+ * (LOCKER-5). */
+sl_rc sl_later_prove(struct sl_vault_open *o, struct sl_journal *j, int locker,
+                     struct sl_later_proof *ret, struct sl_err *err);
+/* Returns SL_E_RETRY, with the reason code "locker-unproved". */
+sl_rc sl_later_unproved(const struct sl_vault *v, int locker, struct sl_err *err);
+
+/* Returns the name of the only locker that this home writes to, not counting replacements, or NULL
+ * if there are several. */
+const char *sl_locker_only(const struct sl_vault *v);
+/* Finds the locker that an offload or a testimony to `name` is encrypted to: its newest replacement
+ * that this home may write to, or else itself (LOCKER-9). Keepers are contacted only while a
+ * replacement is not ready. */
+sl_rc sl_locker_target(struct sl *sl, struct sl_vault_open *o, const char *name, int *ret,
+                       struct sl_err *err);
+
+struct sl_kit_lockers {
+    const char *names[SL_LOCKERS_MAX]; /* borrowed from the vault */
+    size_t count;
+};
+/* Does the same for the lockers of a new kit; without names, for all of them. A kit is used for
+ * months, so it waits for a replacement that is not ready. `j` may be NULL. */
+sl_rc sl_locker_targets(struct sl *sl, const struct sl_vault_open *o, const struct sl_journal *j,
+                        const char *const *names, size_t count, struct sl_kit_lockers *ret,
+                        struct sl_err *err);

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Replaces a locker in a production that is already open. sl_new_locker() is the public form.
+ */
+#pragma once
+
+#include "context/production.h"
+
+/* Lets one command at a time create lockers in a home: two would each create one with the same
+ * name. Call it before opening the production, and keep *ret open until the end. SL_E_RETRY:
+ * another command is at work. A home that cannot be opened is left for the caller to report. */
+sl_rc sl_locker_work_alone(struct sl *sl, const struct sl_home_at *at, struct sl_fd *ret,
+                           struct sl_err *err);
+
+/* Creates a replacement of the locker `old`, unless sl_locker_replacement() has one, which is then
+ * only completed. `o` is the administrator's home. *j is loaded again, so pointers into it become
+ * invalid. SL_E_RETRY with the reason code "locker-unproved": too few keepers have the new locker
+ * yet (LOCKER-5), and *ret is filled. */
+sl_rc sl_locker_replace(struct sl *sl, struct sl_vault_open *o, struct sl_journal **j,
+                        const struct sl_id *old, struct sl_locker_made *ret, struct sl_err *err);
+
+/* Returns the index in the vault of this home's newest replacement of `old`, if no revoked key was
+ * granted it or has requested it; otherwise -1. */
+int sl_locker_replacement(const struct sl_journal *j, const struct sl_id *old);

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds the kits that may still encrypt to a replaced locker, and the rolls that were encrypted to
+ * it after it was replaced (LOCKER-12). The caller clears *use, even after a failure.
+ */
+#pragma once
+
+#include <safelight/seized.h>
+
+#include "journal/later_lockers.h"
+#include "journal/load.h"
+
+/* Adds the kits that are older than `replacement` and not revoked, each once. If `replacement` is
+ * NULL it does not exist yet, so every kit is older. `replaced` is the name of the old locker. */
+sl_rc sl_old_kits_add(struct sl_journal *j, const char *replaced,
+                      const struct sl_journal_later *replacement, struct sl_old_key_use *use,
+                      struct sl_err *err);
+
+/* Finds the kits and the rolls for every trusted replacement in the journal. */
+sl_rc sl_old_key_use_find(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err);

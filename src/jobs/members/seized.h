@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The steps of sl_seized_respond() that only read the journal: whose key was seized
+ * (seized_key.c), and which lockers it could read (seized_lockers.c).
+ */
+#pragma once
+
+#include <safelight/seized.h>
+
+#include "context/production.h"
+
+/* Finds the one key that `name` means, and sets the alias, key, role and revocation in *ret.
+ * Returns SL_E_MISSING if there is none, and SL_E_USAGE if there are several. */
+sl_rc sl_seized_find_key(const struct sl_journal *j, const char *name,
+                         uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_seized_done *ret,
+                         struct sl_err *err);
+/* Returns SL_E_REFUSED, with advice, for a key that the administrator cannot revoke. */
+sl_rc sl_seized_check_role(const struct sl_seized_done *done, struct sl_err *err);
+
+struct sl_exposed_locker {
+    struct sl_id id;
+    struct sl_id family; /* the first locker in its chain of replacements */
+    unsigned depth;      /* its place in that chain */
+    bool doubtful;       /* only an untrusted entry says that the key could read it */
+};
+struct sl_exposed_lockers {
+    struct sl_exposed_locker *at;
+    size_t count, room;
+};
+void sl_exposed_lockers_clear(struct sl_exposed_lockers *list);
+
+/* Lists the lockers that the key could read according to the journal, and those that the job names,
+ * each once, oldest first. The caller clears *ret, even after a failure. */
+sl_rc sl_exposed_lockers_find(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                              const struct sl_seized *job, struct sl_exposed_lockers *ret,
+                              struct sl_err *err);

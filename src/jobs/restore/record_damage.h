@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Records the damage that a restore meets, so that `status` and `repair` know it (REPAIR-7).
+ */
+#pragma once
+
+#include "journal/load.h"
+#include "transfer/fetch.h"
+
+/* Returns whether the pack is recorded as disputed. A restore then reads all its shards. */
+bool sl_restore_is_disputed(const struct sl_journal *j, const struct sl_pack_at *pack);
+
+/* `misfits`: the keepers whose shard decryption showed to be false. `compared`: the pack was
+ * decrypted, and every shard in `got` was compared with it. */
+void sl_restore_record(const struct sl_journal *j, const struct sl_pack_at *pack,
+                       const struct sl_gathered *got, uint32_t misfits, bool compared);
+
+/* For a mount, which reads single leaves and may run for days: these save at once. */
+void sl_restore_record_damaged(const struct sl_journal *j, const struct sl_pack_at *pack,
+                               size_t place);
+void sl_restore_record_disputed(const struct sl_journal *j, const struct sl_pack_at *pack);

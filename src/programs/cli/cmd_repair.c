@@ -1,0 +1,290 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * safelight repair: verifies the keepers' data, rebuilds what is missing or damaged, and says what
+ * is left for a person to do.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+#include "cli/health_line.h"
+
+const char *sl_cli_repair_page(void)
+{
+    return _("find and rebuild missing or damaged data at the keepers\n"
+             "\n"
+             "usage: safelight repair [--budget SIZE] [--dry-run]\n"
+             "       safelight repair --lost ROLL [--dry-run]\n"
+             "       safelight repair --lost-entries [--dry-run]\n"
+             "\n"
+             "First rebuilds everything that is known to be missing or damaged. Then reads all\n"
+             "other data, and rebuilds what turns out to be damaged. Uses only the journal\n"
+             "key: no footage is decrypted. Nothing at a keeper is overwritten or deleted. If\n"
+             "the keepers disagree about a pack, it is reported and never copied. You can stop\n"
+             "it at any time; the next run continues there. Run it at least once a year.\n"
+             "\n"
+             "  --budget SIZE   stop verifying after reading this much, such as 500M or 20G;\n"
+             "                  with 0, only rebuild what is known to be missing or damaged\n"
+             "  --lost ROLL     stop counting a roll that is beyond repair; deletes nothing\n"
+             "  --lost-entries  stop counting the journal entries that every keeper has lost\n"
+             "  --dry-run       show what would be done, and change nothing\n"
+             "\n"
+             "The last line is the production's health. Exit 0: good; 7: weak, not verified\n"
+             "yet, or a keeper could not be repaired; 4: damaged or disputed.\n");
+}
+
+static void warn_of_absence(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
+{
+    const struct sl_cli_shown name = sl_cli_show(k->alias);
+    char first[sizeof name.text + 300];
+
+    if (k->reached != 0)
+        (void)snprintf(first, sizeof first, _("keeper '%s' is unreachable; it last answered on %s"),
+                       name.text, sl_cli_date(k->reached).text);
+    else
+        (void)snprintf(first, sizeof first, _("keeper '%s' is unreachable"), name.text);
+    sl_cli_warn(o,
+                _("%s%s%s\n"
+                  "  connect it and run repair again; if it is gone for good, replace it:\n"
+                  "    safelight keeper lost %s\n"
+                  "    safelight keeper add NAME=PLACE"),
+                first, k->trouble[0] != '\0' ? "\n  " : "", k->trouble, sl_typed(k->alias).text);
+}
+
+static void warn_of_obstacle(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
+{
+    const struct sl_cli_shown name = sl_cli_show(k->alias);
+
+    if (k->obstacle == SL_OBSTACLE_CREDENTIALS)
+        sl_cli_warn(o,
+                    _("keeper '%s' needs repair, but this key folder may not write there%s%s\n"
+                      "  ask the administrator to run: safelight repair"),
+                    name.text, k->trouble[0] != '\0' ? "\n  " : "", k->trouble);
+    else if (k->obstacle == SL_OBSTACLE_STORAGE)
+        sl_cli_warn(o,
+                    _("keeper '%s' needs repair, but cannot store anything\n"
+                      "  %s\n"
+                      "  give it free space and write access, then run repair again"),
+                    name.text, k->trouble);
+    else if (k->obstacle == SL_OBSTACLE_NAMES)
+        sl_cli_warn(o,
+                    _("keeper '%s' has damaged the same file four times, and cannot be repaired\n"
+                      "  replace it:\n"
+                      "    safelight keeper add NAME=PLACE\n"
+                      "    safelight keeper lost %s"),
+                    name.text, sl_typed(k->alias).text);
+}
+
+/* For the health, a lost keeper that still answers is a source, because `keeper fill` reads it. */
+static bool needs_lost_keeper(const struct sl_repaired *r)
+{
+    bool any_lost = false;
+
+    for (unsigned i = 0; i < r->keeper_count; i++)
+        any_lost |= r->keepers[i].lost;
+    return any_lost && r->unbuilt_packs > 0 && r->health.level == SL_HEALTH_WEAK &&
+           r->health.restorable && r->health.given_up == 0;
+}
+
+static void warn(struct sl_cli_out *o, const struct sl_repaired *r)
+{
+    for (unsigned i = 0; i < r->keeper_count; i++) {
+        const struct sl_repaired_keeper *k = &r->keepers[i];
+        if (k->away)
+            warn_of_absence(o, k);
+        warn_of_obstacle(o, k);
+        if (k->cached)
+            sl_cli_warn(o,
+                        _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed, so "
+                          "damage on its disk may go unnoticed"),
+                        sl_cli_show(k->alias).text);
+    }
+    if (r->waiting_packs + r->waiting_entries > 0)
+        sl_cli_warn(
+            o,
+            _("not rebuilt yet: %s, because too few keepers answer to rule out a forgery of the "
+              "remaining copies\n"
+              "  connect the unreachable keepers or mark them as lost, then run repair again"),
+            sl_packs_of(r->waiting_packs, r->waiting_entries).text);
+    /* If the health is good nevertheless, they belong to rolls that were given up. */
+    if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
+        sl_cli_warn(o, _("%s cannot be rebuilt from the reachable keepers"),
+                    sl_packs_of(r->unbuilt_packs, r->lost_entries).text);
+    if (needs_lost_keeper(r))
+        sl_cli_warn(o, "%s",
+                    _("some shards can be rebuilt only from a keeper that is marked as lost, and "
+                      "repair does not read such a keeper\n"
+                      "  leave it connected, and run for each keeper that lacks shards: safelight "
+                      "keeper fill NAME"));
+    if (r->disputed_packs + r->disputed_entries > 0)
+        sl_cli_warn(o,
+                    _("not copied: %s, because the keepers disagree about the content; somebody "
+                      "who has the journal key has altered a copy"),
+                    sl_packs_of(r->disputed_packs, r->disputed_entries).text);
+    if (r->revoked_rolls > 0)
+        sl_cli_warn(o,
+                    N_("%ju roll was written with a revoked key and is not repaired\n"
+                       "  if it is your own crew's, see 'safelight status', then run: safelight "
+                       "kit believe",
+                       "%ju rolls were written with a revoked key and are not repaired\n"
+                       "  if they are your own crew's, see 'safelight status', then run: safelight "
+                       "kit believe",
+                       r->revoked_rolls),
+                    (uintmax_t)r->revoked_rolls);
+}
+
+static void print_keeper(struct sl_cli_out *o, const struct sl_repaired_keeper *k, bool dry_run)
+{
+    const uint64_t shards = k->missing_shards + k->damaged_shards,
+                   entries = k->missing_entries + k->damaged_entries;
+    char found[400];
+
+    (void)snprintf(found, sizeof found,
+                   dry_run ? _("missing or damaged: %s; would be rebuilt: %s")
+                           : _("missing or damaged: %s; rebuilt: %s"),
+                   sl_shards_of(shards, entries).text,
+                   sl_shards_of(k->rebuilt_shards, k->copied_entries).text);
+    sl_cli_print(o, "  %-16s %s\n", sl_cli_show(k->alias).text,
+                 k->lost                ? _("permanently lost")
+                 : shards + entries > 0 ? found
+                 : k->away              ? _("unreachable")
+                                        : _("no damage found"));
+}
+
+static void print(struct sl_cli_out *o, const struct sl_repaired *r, bool dry_run)
+{
+    sl_cli_sentence(o,
+                    dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
+                            : _("verified: %s (%s read, %s written)\n"),
+                    sl_packs_of(r->verified_packs, r->verified_entries).text,
+                    sl_amount_of(r->read_bytes).text, sl_amount_of(r->written_bytes).text);
+    for (unsigned i = 0; i < r->keeper_count; i++)
+        print_keeper(o, &r->keepers[i], dry_run);
+    if (!r->finished && !dry_run)
+        sl_cli_sentence(
+            o,
+            _("this repair stopped at its --budget limit; the next repair continues from there\n"));
+}
+
+static void write_keeper(struct sl_json_pen *p, const struct sl_repaired_keeper *k)
+{
+    static const char *const OBSTACLES[] = { "none", "credentials", "storage", "names" };
+
+    sl_json_object(p, NULL);
+    sl_cli_pen_name(p, "name", "name64", k->alias);
+    sl_json_bool(p, "away", k->away);
+    sl_json_bool(p, "lost", k->lost);
+    sl_json_bool(p, "cached", k->cached);
+    sl_json_i64(p, "reached", k->reached);
+    sl_json_word(p, "obstacle", OBSTACLES[k->obstacle]);
+    sl_json_u64(p, "missing_shards", k->missing_shards);
+    sl_json_u64(p, "damaged_shards", k->damaged_shards);
+    sl_json_u64(p, "rebuilt_shards", k->rebuilt_shards);
+    sl_json_u64(p, "missing_entries", k->missing_entries);
+    sl_json_u64(p, "damaged_entries", k->damaged_entries);
+    sl_json_u64(p, "copied_entries", k->copied_entries);
+    sl_cli_pen_say(p, "trouble", k->trouble);
+    sl_json_end(p);
+}
+
+static void write_json(struct sl_json_pen *p, const struct sl_repaired *r, bool dry_run)
+{
+    sl_json_bool(p, "dry_run", dry_run);
+    sl_json_bool(p, "finished", r->finished);
+    sl_json_u64(p, "verified_packs", r->verified_packs);
+    sl_json_u64(p, "verified_entries", r->verified_entries);
+    sl_json_u64(p, "read_bytes", r->read_bytes);
+    sl_json_u64(p, "written_bytes", r->written_bytes);
+    sl_json_u64(p, "unbuilt_packs", r->unbuilt_packs);
+    sl_json_u64(p, "lost_entries", r->lost_entries);
+    sl_json_u64(p, "disputed_packs", r->disputed_packs);
+    sl_json_u64(p, "disputed_entries", r->disputed_entries);
+    sl_json_u64(p, "waiting_packs", r->waiting_packs);
+    sl_json_u64(p, "waiting_entries", r->waiting_entries);
+    sl_json_u64(p, "revoked_rolls", r->revoked_rolls);
+    sl_json_array(p, "keepers");
+    for (unsigned i = 0; i < r->keeper_count; i++)
+        write_keeper(p, &r->keepers[i]);
+    sl_json_end(p);
+}
+
+static sl_rc run(struct sl_cli *c, const struct sl_repair *job, struct sl_err *err)
+{
+    struct sl_json_pen *p = sl_cli_pen(&c->out, "repair");
+    const bool prints = !c->out.quiet || job->dry_run; /* cron mails any output */
+    char line[SL_CLI_HEALTH_BYTES];
+    struct sl_repaired r;
+
+    const sl_rc rc = sl_repair_run(c->sl, job, &r, err);
+    if (!r.ran)
+        return rc;
+    sl_cli_bar_off(&c->out);
+    warn(&c->out, &r);
+    if (prints) {
+        print(&c->out, &r, job->dry_run);
+        sl_cli_print_health(c, &r.health);
+    }
+    write_json(p, &r, job->dry_run);
+    sl_cli_health_json(c, p, &r.health);
+    if (r.health.level == SL_HEALTH_GOOD)
+        return rc;
+    sl_cli_health_text(c, &r.health, line, sizeof line);
+    if (prints)
+        sl_cli_printed(&c->out, line);
+    return sl_fail(err, rc, "%s", line);
+}
+
+static sl_rc give_up(struct sl_cli *c, const struct sl_give_up *job, struct sl_err *err)
+{
+    struct sl_json_pen *p = sl_cli_pen(&c->out, "repair");
+    struct sl_given_up done;
+
+    SL_TRY(sl_repair_give_up(c->sl, job, &done, err));
+    sl_cli_bar_off(&c->out);
+    if (job->roll != NULL)
+        sl_cli_sentence(&c->out,
+                        job->dry_run
+                            ? _("roll %s is beyond repair, and would be given up: no longer "
+                                "counted in the film's health\n")
+                            : _("roll %s is given up: this key folder no longer counts it when it "
+                                "reports the film's health. Nothing was deleted\n"),
+                        done.number);
+    else
+        sl_cli_sentence(&c->out, "%s",
+                        job->dry_run ? _("the lost journal entries would be given up\n")
+                                     : _("the lost journal entries are given up: this key folder "
+                                         "no longer counts them. Nothing was deleted\n"));
+    sl_cli_print_health(c, &done.health);
+    sl_json_bool(p, "dry_run", job->dry_run);
+    sl_json_word(p, "number", done.number);
+    sl_cli_health_json(c, p, &done.health);
+    return SL_OK;
+}
+
+sl_rc sl_cli_repair(struct sl_cli *c, struct sl_err *err)
+{
+    struct sl_repair job = { 0 };
+    const char *budget = NULL, *lost = NULL;
+    bool lost_entries = false;
+    const struct sl_cli_option own[] = {
+        { "budget", .word = &budget },
+        { "lost", .word = &lost },
+        { "lost-entries", .yes = &lost_entries },
+        { "dry-run", .yes = &job.dry_run },
+        { 0 },
+    };
+
+    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_fits(budget != NULL, lost == NULL, "--budget", "--lost", err));
+    SL_TRY(sl_cli_fits(budget != NULL, !lost_entries, "--budget", "--lost-entries", err));
+    SL_TRY(sl_cli_fits(lost != NULL, !lost_entries, "--lost", "--lost-entries", err));
+    if (lost != NULL || lost_entries)
+        return give_up(c, &(struct sl_give_up){ c->at, lost, job.dry_run }, err);
+    job.at = c->at;
+    job.limited = budget != NULL;
+    if (job.limited && strcmp(budget, "0") != 0)
+        SL_TRY(sl_cli_size(budget, "--budget", &job.budget, err));
+    return run(c, &job, err);
+}

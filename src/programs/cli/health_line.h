@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Reports the health of a production, for `status` and `repair`.
+ */
+#pragma once
+
+#include <safelight.h>
+
+#include "cli/cli.h"
+
+#define SL_CLI_HEALTH_BYTES 4096u
+
+/* Writes the line, without a newline. It is cut if `size` is too small. */
+void sl_cli_health_text(const struct sl_cli *c, const struct sl_health *h, char *ret, size_t size);
+void sl_cli_print_health(struct sl_cli *c, const struct sl_health *h);
+/* Writes the key "health" into the open JSON object. */
+void sl_cli_health_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_health *h);
+/* Writes the key "health" into the open JSON object of a roll. */
+void sl_cli_roll_health_json(struct sl_json_pen *p, const struct sl_roll_health *r,
+                             unsigned keepers);

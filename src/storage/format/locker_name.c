@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Encodes and decodes the entry that announces a later locker.
+ */
+#include "format/locker_name.h"
+
+#include <string.h>
+
+#include "base/message.h"
+#include "format/field_writer.h"
+
+#define MAGIC "SLLNAME\n"
+
+static sl_rc check_fields(const struct sl_locker_name *n, struct sl_err *err)
+{
+    if (sl_alias_check(sl_view_of(n->name), "", NULL) != SL_OK) /* LATER-2 */
+        return sl_fail(err, SL_E_BROKEN, _("a locker in the journal has an invalid name"));
+    if (sl_id_same(&n->id, &n->replaces)) /* LATER-2 */
+        return sl_fail(err, SL_E_BROKEN,
+                       _("a journal entry is invalid: it names a locker as its own replacement"));
+    return SL_OK;
+}
+
+sl_rc sl_locker_name_write(const struct sl_locker_name *n, struct sl_buf *out, struct sl_err *err)
+{
+    struct sl_pen p = sl_pen_to(out, err);
+    char recipient[SL_AGE_RECIPIENT_TEXT];
+
+    SL_TRY(check_fields(n, err));
+    sl_age_recipient_text(&n->recipient, recipient);
+    sl_pen_stamp(&p, MAGIC);
+    sl_pen_bytes(&p, n->id.bytes, sizeof n->id.bytes);
+    sl_pen_bytes(&p, n->replaces.bytes, sizeof n->replaces.bytes);
+    sl_pen_u8(&p, (uint8_t)strlen(n->name));
+    sl_pen_view(&p, sl_view_of(n->name));
+    sl_pen_carried(&p, sl_view_of(recipient));
+    return sl_pen_done(&p);
+}
+
+sl_rc sl_locker_name_read(struct sl_view in, struct sl_locker_name *ret, struct sl_err *err)
+{
+    const char *what = _("the journal entry that names a locker");
+    struct sl_cur c = sl_cur_over(in);
+    struct sl_locker_name n = { 0 };
+    char canonical[SL_AGE_RECIPIENT_TEXT] = "";
+
+    SL_TRY(sl_stamp_read(&c, MAGIC, what, err)); /* LATER-1 */
+    sl_cur_copy(&c, n.id.bytes, sizeof n.id.bytes);
+    sl_cur_copy(&c, n.replaces.bytes, sizeof n.replaces.bytes);
+    SL_TRY(sl_text_read(&c, sl_cur_u8(&c), 1, SL_ALIAS_MAX, n.name, what, err));
+    const struct sl_view recipient = sl_cur_take(&c, sl_cur_u16(&c));
+    SL_TRY(sl_cur_end(&c, what, err)); /* LATER-1 */
+    if (sl_age_recipient_read(recipient, &n.recipient, NULL) == SL_OK)
+        sl_age_recipient_text(&n.recipient, canonical);
+    if (canonical[0] == '\0' || !sl_view_is(recipient, canonical)) /* LATER-2 */
+        return sl_fail(err, SL_E_BROKEN, _("a locker in the journal has an invalid public key"));
+    SL_TRY(check_fields(&n, err));
+    *ret = n;
+    return SL_OK;
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Fetches one keeper's copy of an entry, for comparing it with the other keepers' copies
+ * (fetch_entry.c).
+ */
+#pragma once
+
+#include "journal/load.h"
+
+struct sl_entry_copy {
+    struct sl_object name; /* its name at this keeper */
+    struct sl_view bytes;  /* as received; stored in the room */
+    /* Hash of the encrypted body. The signature covers only the plaintext, so without the locker's
+     * key the copies of a body can only be compared with each other (SESSION-10). */
+    uint8_t body[SL_SHA256_BYTES];
+};
+
+/* Records that the caller has stored a good copy at this keeper. The keeper's listing stays as it
+ * was, so the new copy cannot be fetched until the journal is loaded again. */
+void sl_journal_note_copy(struct sl_journal *j, size_t entry, size_t place);
+
+/* Works like sl_journal_slip_at(). */
+sl_rc sl_journal_copy_at(struct sl_journal *j, size_t place, const struct sl_journal_entry *e,
+                         struct sl_slip_room *room, struct sl_entry_copy *ret, struct sl_err *err);

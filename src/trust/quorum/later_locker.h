@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Lockers that are created after setup (docs/format/locker-text.md). The id of such a locker is a
+ * hash of its keys and its name. Whoever knows the id can therefore verify both, whichever entry or
+ * email they came from.
+ */
+#pragma once
+
+#include "quorum/locker_key.h"
+
+/* Computes the id that a later locker must have (LTEXT-3). `c` is the C of its encrypted key, or
+ * NULL in a production without trustees. `recipient` is in age's text form. */
+void sl_later_locker_id_of(const uint8_t production[SL_PRODUCTION_BYTES], const struct sl_point *c,
+                           const char *recipient, const char *name, struct sl_id *ret);
+/* The same, with the production, C and recipient of `key`. */
+void sl_later_locker_id(const struct sl_sealed_locker *key, const char *name, struct sl_id *ret);
+
+/* Returns whether `name` is a valid name, and `key` has epoch 0 and the id for that name. The proof
+ * is not verified: call sl_locker_check() too. */
+bool sl_later_locker_named(const struct sl_sealed_locker *key, const char *name);
+
+/* Generates a locker's identity, encrypts it to `q`, and wipes it: from then on it takes t trustees
+ * to read the locker. Footage would be lost if the result were wrong, so its encoding is first
+ * parsed, verified and decrypted with `at_setup`, the quorum in the setup entry. Returns SL_E_USAGE
+ * for an invalid name, and SL_E_REFUSED if `q` is not a successor of `at_setup`. */
+sl_rc sl_later_locker_make(const struct sl_quorum *q, const struct sl_quorum *at_setup,
+                           const char *name, struct sl_sealed_locker *ret, struct sl_err *err);

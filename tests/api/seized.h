@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Runs `seized` in the production of crew.h, where the editor was granted the locker "sound".
+ */
+#pragma once
+
+#include <safelight/seized.h>
+
+#include "api/crew_inside.h"
+#include "journal/later_lockers.h"
+
+/* The caller clears *ret. */
+static inline sl_rc crew_seized(struct crew *c, const struct sl_os *os, const char *name,
+                                struct sl_seized_done *ret)
+{
+    struct sl *sl = world_start(&c->w, os);
+    const struct sl_seized job = { .at = world_at(&c->w, "maker"), .name = name };
+
+    sl_seized_done_clear(ret);
+    return sl == NULL ? c->w.rc
+                      : world_finish(&c->w, sl, sl_seized_respond(sl, &job, ret, &c->w.err));
+}
+
+/* Counts the later lockers that the keepers show to a trustee. */
+static inline size_t crew_later_lockers(struct crew *c)
+{
+    struct sl_journal *j = NULL;
+    struct inside in;
+
+    inside_enter(&in, c, "t1");
+    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    const size_t count = j->later.count;
+    sl_journal_free(j);
+    inside_leave(&in);
+    return count;
+}

@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `seized` with journals that the program alone does not write: two keys with one name, and a
+ * revoked key that goes on requesting lockers. tests/story/72-new-keys.sh has the ordinary cases.
+ */
+#include "api/seized.h"
+#include "base/hex.h"
+#include "trustees/trustee_history.h"
+
+/* The editor's revoked key requests a later locker, and claims to grant it to itself. */
+static void request_and_grant(struct crew *c, const char *locker)
+{
+    SL_AUTO_CLEAR(buf) care = sl_buf_upto(4096);
+    SL_AUTO_CLEAR(buf) bytes = { 0 };
+    struct sl_journal *j = NULL;
+    struct sl_sealed_locker key;
+    struct sl_request request;
+    struct inside in;
+
+    inside_enter(&in, c, CREW_EDITOR);
+    inside_must(&in, sl_vault_journal(in.sl, &in.o, false, &j, &in.err), "journal");
+    inside_must(&in, sl_journal_later_key(j, sl_journal_later_named(j, locker), &key, &in.err),
+                locker);
+    sl_journal_free(j);
+    inside_ask(&in, &key, &in.o.vault->sign, &request, &bytes);
+    inside_say_request(&in, &request, &bytes);
+    sl_request_text(&request, c->request);
+
+    struct sl_grant_care grant = { .locker = key.locker };
+    sl_sign_key_public(&in.o.vault->sign, grant.to);
+    inside_must(&in, sl_grant_care_write(&grant, &care, &in.err), "grant");
+    inside_say(&in, &(struct sl_saying){ .kind = SL_ENTRY_GRANT,
+                                         .body = sl_view_of("no key"),
+                                         .to = &in.o.vault->care,
+                                         .to_count = 1,
+                                         .care = sl_buf_view(&care) });
+    inside_leave(&in);
+}
+
+static void revoked_key__cannot_have_a_new_locker_replaced(void)
+{
+    SL_AUTO_CLEAR(seized_done) done = { 0 };
+    struct crew c;
+
+    crew_whole(&c, 1, 1);
+    CHECK_EQ(crew_seized(&c, NULL, CREW_EDITOR, &done), SL_OK);
+    request_and_grant(&c, "sound-2");
+    const sl_rc approved = crew_answer(&c, NULL, "t1", true);
+    CHECK(approved == SL_E_MISSING || approved == SL_E_REFUSED);
+    CHECK_EQ(crew_seized(&c, NULL, CREW_EDITOR, &done), SL_OK);
+    CHECK(done.again && done.locker_count == 2 && done.lockers[0].again &&
+          strcmp(done.lockers[0].replacement, "sound-2") == 0 &&
+          done.lockers[1].state == SL_SEIZED_DOUBTFUL);
+    CHECK_EQ(crew_later_lockers(&c), 1);
+    crew_end(&c);
+}
+
+static void name_with_two_keys__is_refused_and_the_key_is_accepted(void)
+{
+    SL_AUTO_CLEAR(seized_done) done = { 0 };
+    struct sl_vault stranger = { .role = SL_ROLE_CAPTURE };
+    char key[sizeof done.key];
+    struct inside in;
+    struct crew c;
+
+    crew_whole(&c, 1, 1);
+    CHECK_EQ(crew_seized(&c, NULL, "t1", &done), SL_E_REFUSED);
+    CHECK_EQ(done.role, SL_SEIZED_TRUSTEE);
+    CHECK_EQ(sl_sign_key_new(&stranger.sign, NULL), SL_OK);
+    inside_enter(&in, &c, "maker");
+    inside_must(&in, sl_scribe_announce(in.sl, &in.o, NULL, &stranger, CREW_EDITOR, &in.err),
+                "kit");
+    inside_leave(&in);
+    CHECK_EQ(crew_seized(&c, NULL, CREW_EDITOR, &done), SL_E_USAGE);
+    CHECK(!done.revoked && done.role == SL_SEIZED_NOBODY);
+
+    uint8_t public[SL_SIGN_PUBLIC_BYTES];
+    inside_enter(&in, &c, CREW_EDITOR);
+    sl_sign_key_public(&in.o.vault->sign, public);
+    sl_hex_write((struct sl_view){ public, sizeof public }, key);
+    key[16] = '\0';
+    inside_leave(&in);
+    CHECK_EQ(crew_later_lockers(&c), 0);
+    CHECK_EQ(crew_seized(&c, NULL, key, &done), SL_OK);
+    CHECK(done.revoked && done.role == SL_SEIZED_MEMBER && done.locker_count == 1);
+    sl_secret_free(stranger.sign.bytes);
+    crew_end(&c);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(revoked_key__cannot_have_a_new_locker_replaced),
+        CASE(name_with_two_keys__is_refused_and_the_key_is_accepted),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
