@@ -244,6 +244,52 @@ struct sl_cleared { /* result of clearing */
  * `roll`. */
 typedef sl_rc sl_queue_begun(void *who, size_t which, const char *roll, struct sl_err *err);
 
+/* The steps of a guided offload, in which the user unplugs the card and each disk, so that what is
+ * read afterwards cannot come from a cache (docs/crew/unplugging.md). */
+enum sl_unplug_step {
+    SL_UNPLUG_CONNECT,     /* `keepers` are missing. Yes: look again. No: leave them out */
+    SL_UNPLUG_SOURCE,      /* is the folder the top of a card? */
+    SL_UNPLUG_ONE_DRIVE,   /* did the card appear as one drive? */
+    SL_UNPLUG_BEGIN,       /* start copying to `keepers`? */
+    SL_UNPLUG_PULL_CARD,   /* eject the card and pull it out */
+    SL_UNPLUG_PULL_DISK,   /* eject and pull the disk of any one of `keepers` */
+    SL_UNPLUG_RETURN_DISK, /* plug in the disk of `keepers` again */
+    SL_UNPLUG_RETURN_CARD, /* put the card in again */
+    SL_UNPLUG_EJECT,       /* eject `keepers` once more, after the last write */
+};
+struct sl_unplug_request {
+    enum sl_unplug_step step;
+    bool again; /* the user said yes to this step, but the program did not see it happen */
+    bool card;  /* false: the source is a phone or a folder */
+    const char *const *keepers;
+    size_t keeper_count;
+    unsigned need;                /* keepers needed to restore */
+    uint64_t files, clips, bytes; /* of the card; 0 before it is listed */
+    uint64_t bytes_each;          /* about so many go to each keeper */
+};
+enum sl_unplug_reply {
+    SL_UNPLUG_STOP,   /* give up */
+    SL_UNPLUG_NO,     /* no, or skip this step */
+    SL_UNPLUG_YES,    /* yes, or done */
+    SL_UNPLUG_FOLDER, /* only to SL_UNPLUG_SOURCE: it is not a card, and will be called "kept" */
+};
+struct sl_unplug_answer {
+    enum sl_unplug_reply reply;
+    char card[1024]; /* only to SL_UNPLUG_RETURN_CARD: the card's new path; "": the same */
+};
+/* Shows one step to the user and waits for the answer. A failure counts as SL_UNPLUG_STOP. */
+typedef sl_rc sl_unplug_ask(void *who, const struct sl_unplug_request *request,
+                            struct sl_unplug_answer *ret, struct sl_err *err);
+
+/* What a verdict takes from the user of a guided offload. All zero for any other offload. */
+struct sl_unplugged {
+    bool card;      /* safe only if the user really pulled the card, and it is one drive */
+    unsigned disks; /* ... and really pulled this many different disks */
+    /* ... and this many disks are what the user declared (device=, primarycache=) */
+    unsigned labelled_disks;
+    bool copied; /* not safe, but the whole card was copied: only steps are missing */
+};
+
 struct sl_offload {
     struct sl_home_at at;
     const char *card, *locker, *roll; /* locker NULL: the only one */
@@ -274,6 +320,9 @@ struct sl_offload {
     /* the user's own folder: a folder inside it counts as a card only if a camera wrote it; NULL:
      * every folder counts as a card */
     const char *person;
+    /* If set, this is a guided offload. It takes one card, and neither `clear` nor `proxies`. */
+    sl_unplug_ask *unplug;
+    void *unplug_who;
 };
 
 #define SL_REASON_MAX  24u
@@ -322,13 +371,14 @@ struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-form
     char reason_kinds[SL_REASON_MAX][24];
     char number[12]; /* the roll's reference number, "412-093-785"; "": unknown on this machine */
     /* the roll is safe only if this many disks are what the user declared (device=, primarycache=);
-     * 0: the verdict does not depend on such a claim */
+     * 0: the verdict does not depend on any claim. Never 0 if `unplugged.card` is set */
     unsigned said_disks;
     /* The source was not a card, so nothing should be formatted because of this verdict. It was one
      * of the user's folders, or the proxy clips of a card whose originals are another roll. A check
      * sets this only if nothing is missing. */
     bool kept;
     struct sl_cleared cleared;
+    struct sl_unplugged unplugged;
 };
 /* Offload one card. SL_OK: it is safe to format. SL_E_UNSAFE: everything possible was done, and the
  * verdict says what is missing. *verdict is complete in both cases, and filled as far as possible
@@ -506,6 +556,7 @@ struct sl_status_roll {
     bool safe_by_lists;
     bool kept;           /* the same, but the source was not a card: see struct sl_verdict */
     unsigned said_disks; /* `safe_by_lists` depends on the user's claim about this many disks */
+    struct sl_unplugged unplugged; /* as in struct sl_verdict */
 };
 /* A roll written with a key that had been revoked. A thief may have written it, or the key's owner,
  * who may have been told that the card is safe to format. The roll is untrusted until the

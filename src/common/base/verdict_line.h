@@ -2,10 +2,12 @@
  *
  * Builds the verdict: the last line of a run, and perhaps the only one that the user reads. It
  * begins with exactly "safe to format" or "do not format", and covers all cards together. If the
- * sources were the user's own folders and not cards, "kept" replaces "safe to format".
+ * sources were the user's own folders and not cards, "kept" replaces "safe to format". Only a
+ * guided offload whose steps are incomplete puts "copied, not proved" before "do not format".
  */
 #pragma once
 
+#include <safelight.h>
 #include <stdbool.h>
 
 #define SL_VERDICT_LINE_NAMES 320u /* bytes; names that do not fit are only counted */
@@ -18,6 +20,7 @@ struct sl_verdict_line {                      /* initialise with { 0 } */
     struct sl_verdict_line_names all, unsafe; /* both cards and kept folders */
     struct sl_verdict_line_names cards, kept, uncleared;
     unsigned said_disks;
+    struct sl_unplugged unplugged;
 };
 enum sl_verdict_line_says { SL_VERDICT_LINE_NOT, SL_VERDICT_LINE_SAFE_IF, SL_VERDICT_LINE_SAFE };
 struct sl_verdict_line_text {
@@ -32,6 +35,9 @@ void sl_verdict_line_keep(struct sl_verdict_line *o, const char *name, bool safe
 /* Records that a source is safe only if `said_disks` disks are what the user declared them to be.
  * The verdict states this condition. */
 void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks);
+/* Records all conditions of a source: the members of struct sl_verdict with these names. */
+void sl_verdict_line_conditions(struct sl_verdict_line *o, unsigned said_disks,
+                                const struct sl_unplugged *unplugged);
 
 /* Records that this card should have been overwritten but was not, so footage can still be
  * recovered from it. */
