@@ -58,6 +58,9 @@ struct sl_os_space { /* describes the file system that holds a folder */
     char device[64]; /* the mounted device: "/dev/sdb1", or "" */
     bool ntfs;       /* mounted by one of the kernel's NTFS drivers */
     bool read_only;
+    /* A folder that a browser gave to the app page. The browser reports no free space (free_bytes
+     * is UINT64_MAX, all_bytes is 0), sets no dates, and cannot flush or bypass a cache. */
+    bool in_browser;
 };
 
 #define SL_OS_VOLUMES_MAX 64u /* per disk; further partitions are not reported */
