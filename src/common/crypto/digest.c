@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * MD5, SHA-1 and SHA-2 using OpenSSL, and SipHash using libsodium.
+ * MD5, SHA-1 and SHA-2 using OpenSSL.
  */
 #include "crypto/digest.h"
 
 #include <assert.h>
 #include <openssl/evp.h>
-#include <sodium.h>
 #include <stdlib.h>
 
 #include "base/message.h"
@@ -67,26 +66,4 @@ void sl_digest_end(struct sl_digest *d, uint8_t ret[SL_DIGEST_BYTES_MAX])
 {
     static_assert(EVP_MAX_MD_SIZE <= SL_DIGEST_BYTES_MAX);
     sl_crypto_must(EVP_DigestFinal_ex(d->running, ret, NULL) == 1);
-}
-
-uint64_t sl_short_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in)
-{
-    static_assert(SL_SHORT_KEY_BYTES == crypto_shorthash_KEYBYTES);
-    static const uint8_t nothing;
-    uint8_t out[crypto_shorthash_BYTES];
-    uint64_t ret = 0;
-
-    (void)crypto_shorthash(out, in.len > 0 ? in.at : &nothing, in.len, key);
-    for (size_t i = sizeof out; i-- > 0;)
-        ret = ret << 8 | out[i];
-    return ret;
-}
-
-void sl_wide_hash(const uint8_t key[SL_SHORT_KEY_BYTES], struct sl_view in,
-                  uint8_t ret[SL_WIDE_HASH_BYTES])
-{
-    static_assert(SL_WIDE_HASH_BYTES == crypto_shorthash_siphashx24_BYTES);
-    static const uint8_t nothing;
-
-    (void)crypto_shorthash_siphashx24(ret, in.len > 0 ? in.at : &nothing, in.len, key);
 }
