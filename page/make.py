@@ -2,12 +2,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Make the pages: each one file for a browser, out of this project's own C rooms and a script.
 
-usage: make.py SOURCES OUT-FOLDER [PO-FOLDER]
+usage: make.py SOURCES OUT-FOLDER [PO-FOLDER] [--only PAGE]... [--quick]
 
 SOURCES holds the libraries' sources, as page/build fetches them; nothing is fetched here. What is
 between two @ in a page's HTML is filled in; @VOICE.txt@ stays for `safelight voice`, @age1...@
 for `safelight record page`, and @LETTER.txt@ for `safelight letter make`.
+
+--quick builds app.html in seconds, for development: it then needs a recent Chromium.
 """
+import argparse
 import base64
 import gettext
 import hashlib
@@ -15,12 +18,13 @@ import html
 import json
 import pathlib
 import re
-import subprocess
 import sys
-import tempfile
-from typing import Iterable, NamedTuple
+from typing import NamedTuple
 
-TOP = pathlib.Path(__file__).resolve().parents[1]
+sys.dont_write_bytecode = True
+import engine  # noqa: E402
+import libraries  # noqa: E402
+from toolchain import TOP, Toolchain, run  # noqa: E402
 
 
 class Page(NamedTuple):
@@ -32,6 +36,7 @@ class Page(NamedTuple):
     says: list[str]  # the C, besides its own, whose sentences people read there
 
 
+APP = "app.html"
 PAGES = {
     "voice.html": Page("voice", "page_judge", ["voice/voice.js", "voice/film.js"], [],
                        ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
@@ -44,6 +49,7 @@ PAGES = {
     "letter.html": Page("letter", "page_letter", ["common/seal.js", "common/hand_on.js",
                                                   "letter/letter.js"],
                         ["common/forms.css", "letter/letter.css"], []),
+    "app.html": Page("app", "", ["app/runner.js"], [], []),
 }
 COMMON = ["common/crypto.c", "common/page.c"]  # in every page
 # What any page may need; the linker takes what it does need.
@@ -71,42 +77,7 @@ MODULES = [
     "text/find_signatures.c", "text/mail_cleanup.c", "text/normalise.c", "text/passphrase.c",
     "text/phrase_input.c",
 ]
-# Everything is made small; but films go through these, and passphrases through the last.
-FAST = [
-    "crypto_hash/sha256/cp/hash_sha256_cp.c",
-    "crypto_onetimeauth/poly1305/donna/poly1305_donna.c",
-    "crypto_stream/chacha20/ref/chacha20_ref.c",
-    "crypto_pwhash/scryptsalsa208sha256/nosse/pwhash_scryptsalsa208sha256_nosse.c",
-]
-SODIUM = [
-    "crypto_aead/chacha20poly1305/sodium/aead_chacha20poly1305.c",
-    "crypto_auth/hmacsha256/auth_hmacsha256.c", "crypto_core/ed25519/core_ed25519.c",
-    "crypto_core/ed25519/core_ristretto255.c", "crypto_core/ed25519/ref10/ed25519_ref10.c",
-    "crypto_hash/sha512/cp/hash_sha512_cp.c", "crypto_onetimeauth/poly1305/onetimeauth_poly1305.c",
-    "crypto_pwhash/scryptsalsa208sha256/crypto_scrypt-common.c",
-    "crypto_pwhash/scryptsalsa208sha256/pbkdf2-sha256.c",
-    "crypto_pwhash/scryptsalsa208sha256/pwhash_scryptsalsa208sha256.c",
-    "crypto_pwhash/scryptsalsa208sha256/scrypt_platform.c", "crypto_scalarmult/crypto_scalarmult.c",
-    "crypto_scalarmult/curve25519/ref10/x25519_ref10.c",
-    "crypto_scalarmult/curve25519/scalarmult_curve25519.c",
-    "crypto_scalarmult/ristretto255/ref10/scalarmult_ristretto255_ref10.c",
-    "crypto_sign/crypto_sign.c", "crypto_sign/ed25519/ref10/keypair.c",
-    "crypto_sign/ed25519/ref10/open.c", "crypto_sign/ed25519/ref10/sign.c",
-    "crypto_sign/ed25519/sign_ed25519.c",
-    "crypto_stream/chacha20/stream_chacha20.c", "crypto_verify/sodium/verify.c", "sodium/codecs.c",
-    "sodium/core.c", "sodium/runtime.c", "sodium/utils.c",
-]
-# Whose code is in a page, beside our own, and the notice that asks to go with it.
-NOTICES = ["libsodium-*/LICENSE", "utf8proc-*/LICENSE.md", "system/lib/libc/musl/COPYRIGHT"]
 SENTENCE = re.compile(r'_\("([^"]*)"\)')
-
-
-def run(*command: str | pathlib.Path, cwd: pathlib.Path = TOP) -> None:
-    """Run a program that says something only when it fails."""
-    done = subprocess.run([*map(str, command)], cwd=cwd, capture_output=True, text=True,
-                          check=False)
-    if done.returncode != 0:
-        sys.exit(f"{done.stdout}{done.stderr}make.py: {command[0]} ended with {done.returncode}")
 
 
 def read(name: str) -> str:
@@ -116,73 +87,41 @@ def read(name: str) -> str:
 
 # ---- the C ----
 
-class Compiler:
-    """Makes objects; what all pages may need becomes one library."""
+class SmallPages:
+    """Compiles the pages other than the app. What all of them may need becomes one library."""
 
-    def __init__(self, sources: pathlib.Path, work: pathlib.Path) -> None:
-        self.sources, self.work = sources, work
-        sodium = next(sources.glob("libsodium-*/src/libsodium"))
-        utf8proc = next(sources.glob("utf8proc-*/"))
-        version = (sodium / "include/sodium/version.h.in").read_text("utf-8")
-        (work / "sodium").mkdir()
-        (work / "sodium/version.h").write_text(re.sub(r"@\w*MINIMAL_DEF@", "",
-                                                      re.sub(r"@\w*VERSION\w*@", "0", version)))
-        self.libraries = [f"-I{sodium}/include", f"-I{sodium}/include/sodium", f"-I{work}",
-                          f"-I{utf8proc}", "-DSODIUM_STATIC", "-DUTF8PROC_STATIC"]
-        self.ours = ["-std=gnu2x", "-D_GNU_SOURCE", "-Wall", "-Wextra", "-Werror",
-                     "-Dstrerrordesc_np=strerror", f"-I{TOP}/page/common/include",
-                     f"-I{TOP}/page", f"-I{TOP}/include",
-                     *(f"-I{layer}" for layer in sorted(TOP.glob("src/*")))]
-        theirs = ["-w", "-DCONFIGURED=1", "-DNATIVE_LITTLE_ENDIAN=1", f"-I{work}/sodium"]
-        made = [*self.compile(self.ours, [next(TOP.glob(f"src/*/{file}")) for file in MODULES]),
-                *self.compile(theirs, [*(sodium / file for file in SODIUM),
-                                       utf8proc / "utf8proc.c"]),
-                *self.compile(["-O3", *theirs], [sodium / file for file in FAST])]
-        self.library = work / "modules.a"
-        run("emar", "qcsD", self.library, *made)  # rooms may have files of one name
+    def __init__(self, tools: Toolchain, pages: list[Page]) -> None:
+        self.tools = tools
+        used = [library(tools, "small", ["-Oz"])
+                for library in (libraries.sodium, libraries.utf8proc)]
+        flags = ["-Oz", "-std=gnu2x", "-D_GNU_SOURCE", "-Wall", "-Wextra", "-Werror",
+                 "-Dstrerrordesc_np=strerror", "-Ipage/common/include", "-Ipage", "-Iinclude",
+                 *(f"-I{layer}" for layer in tools.find("src/*")),
+                 *(flag for library in used for flag in library.includes)]
+        modules = [tools.find(f"src/*/{file}")[0] for file in MODULES]
+        self.library = [*tools.objects("small", modules, flags),
+                        *(made for library in used for made in library.objects)]
+        self.own = {page.folder: tools.objects("small", self.files(page), flags) for page in pages}
 
-    def compile(self, flags: list[str], files: Iterable[pathlib.Path]) -> list[pathlib.Path]:
-        """Objects. As many files at a time as have names of their own: emcc begins slowly."""
-        batches: list[dict[str, pathlib.Path]] = []
-        for file in files:
-            if all(file.stem in batch for batch in batches):
-                batches.append({})
-            next(batch for batch in batches if file.stem not in batch)[file.stem] = file
-        made = []
-        for batch in batches:
-            place = pathlib.Path(tempfile.mkdtemp(dir=self.work))
-            run("emcc", "-Oz", f"-ffile-prefix-map={self.sources}=.",
-                f"-ffile-prefix-map={TOP}=.", *flags, *self.libraries, "-c", *batch.values(),
-                cwd=place)
-            made += [place / f"{name}.o" for name in batch]
-        return made
+    def files(self, page: Page) -> list[str]:
+        """A page's own C."""
+        shared = [name.replace(".js", ".c") for name in page.scripts if name.startswith("common/")]
+        return [*(f"page/{name}" for name in COMMON + shared if (TOP / "page" / name).exists()),
+                *self.tools.find(f"page/{page.folder}/*.c")]
 
     def link(self, page: Page) -> tuple[bytes, str]:
         """A page's C as WebAssembly, and that as JavaScript."""
-        shared = [TOP / "page" / name.replace(".js", ".c") for name in page.scripts
-                  if name.startswith("common/")]
-        files = [*(TOP / "page" / name for name in COMMON), *filter(pathlib.Path.exists, shared),
-                 *sorted((TOP / "page" / page.folder).glob("*.c"))]
-        objects = self.compile(self.ours, files)
-        wasm, script = self.work / f"{page.folder}.wasm", self.work / f"{page.folder}.js"
-        run("emcc", "-Oz", *objects, self.library, "--no-entry", "-sINITIAL_MEMORY=4MB",
-            "-sALLOW_MEMORY_GROWTH=1", "-sMAXIMUM_MEMORY=1GB", "-sTOTAL_STACK=1MB",
-            "-sERROR_ON_UNDEFINED_SYMBOLS=0", "-o", wasm)  # the script has them: start.js
-        run("wasm2js", "-Oz", "--emscripten", wasm, "-o", script)
-        text = re.sub(r"^\s+", "", script.read_text("utf-8"), flags=re.M)
-        return wasm.read_bytes(), text.replace("function instantiate(", "function compiled(", 1)
-
-
-def notices(sources: pathlib.Path) -> str:
-    """What the makers of foreign code in a page want to be said, as a comment at its end."""
-    found = subprocess.run(["em-config", "EMSCRIPTEN_ROOT"], capture_output=True, text=True,
-                           check=True)
-    texts = [file.read_text("utf-8") for place in (sources, pathlib.Path(found.stdout.strip()))
-             for name in NOTICES for file in place.glob(name)]
-    if len(texts) != len(NOTICES):
-        sys.exit("make.py: a library came without its notice")
-    said = "\n".join(re.sub(r"-{2,}", "", text) for text in texts)
-    return f"<!--\nCode of libsodium, utf8proc and musl is in this page.\n\n{said.strip()}\n-->\n"
+        inputs = [*self.own[page.folder], self.tools.archive("small.a", self.library)]
+        wasm, script = f"{page.folder}.wasm", f"{page.folder}.js"
+        module = self.tools.cached(
+            ["emcc", "-Oz", *inputs, "--no-entry", "-sINITIAL_MEMORY=4MB",
+             "-sALLOW_MEMORY_GROWTH=1", "-sMAXIMUM_MEMORY=1GB", "-sTOTAL_STACK=1MB",
+             "-sERROR_ON_UNDEFINED_SYMBOLS=0", "-o", wasm],  # start.js checks the imports
+            inputs, wasm)
+        text = self.tools.cached(["wasm2js", "-Oz", "--emscripten", wasm, "-o", script], [wasm],
+                                 script).decode()
+        text = re.sub(r"^\s+", "", text, flags=re.M)
+        return module, text.replace("function instantiate(", "function compiled(", 1)
 
 
 # ---- what people read ----
@@ -190,8 +129,9 @@ def notices(sources: pathlib.Path) -> str:
 def catalogue(page: Page, folder: pathlib.Path, work: pathlib.Path) -> dict[str, dict[str, str]]:
     """What po/ has of a page's sentences, by language."""
     said = set()
-    files = [f"page/{page.folder}/*", "page/common/*.[cjh]*", *page.says]
-    for name in sorted(file for pattern in files for file in TOP.glob(pattern)):
+    files = [f"page/{page.folder}/*", "page/common/*.[cjh]*", *page.says,
+             *(f"page/{name}" for name in page.scripts)]
+    for name in {file for pattern in files for file in TOP.glob(pattern) if file.is_file()}:
         text = re.sub(r'"\s*\n\s*"', "", name.read_text("utf-8"))
         found = re.findall(r'_\("((?:\\.|[^"\\])*)"\)', text)
         said |= {json.loads(f'"{sentence}"') for sentence in found}
@@ -217,38 +157,70 @@ def policy_hash(text: str) -> str:
     return "'sha256-" + base64.b64encode(hashlib.sha256(text.encode()).digest()).decode() + "'"
 
 
-def put_together(page: Page, wasm: bytes, compiled: str, words: dict[str, dict[str, str]]) -> str:
-    """The file."""
+def put_together(page: Page, words: dict[str, dict[str, str]], more: dict[str, str],
+                 allowed: str) -> str:
+    """The file. `more` has the pieces of its engine, and `allowed` the policy that they need."""
     text = read(f"{page.folder}/{page.folder}.html")
-    script = "".join(map(read, ["common/common.js", *page.scripts]))
-    style = "".join(map(read, ["common/common.css", *page.styles]))
+    script = "".join(map(read, page.scripts))
+    style = "".join(map(read, page.styles))
+    hashes = " ".join(policy_hash(one) for one in (more.get("compiled"), script) if one)
     pieces = {
         "policy": "default-src 'none'; base-uri 'none'; form-action 'none'; "
-                  f"script-src {policy_hash(compiled)} {policy_hash(script)} 'wasm-unsafe-eval'; "
-                  f"style-src {policy_hash(style)}; media-src blob:; "
+                  f"script-src {hashes} 'wasm-unsafe-eval'; "
+                  f"style-src {policy_hash(style)}; {allowed}; "
                   "require-trusted-types-for 'script'",
-        "bare": bare(text, words), "style": style, "script": script, "compiled": compiled,
-        "wasm": base64.b64encode(wasm).decode(),
+        "bare": bare(text, words), "style": style, "script": script, **more,
         "catalogue": json.dumps(words, ensure_ascii=False, sort_keys=True).replace("<", "\\u003c"),
     }
     text = SENTENCE.sub(lambda found: html.escape(found[1]), text)
     return re.sub(r"@(\w+)@", lambda found: pieces[found[1]], text)
 
 
+def small_page(page: Page, words: dict[str, dict[str, str]], compiler: SmallPages) -> str:
+    """It also runs where a browser has no WebAssembly."""
+    wasm, compiled = compiler.link(page)
+    whole = page._replace(scripts=["common/common.js", *page.scripts],
+                          styles=["common/common.css", *page.styles])
+    return put_together(whole, words,
+                        {"compiled": compiled, "wasm": base64.b64encode(wasm).decode()},
+                        "media-src blob:")
+
+
+def app_page(words: dict[str, dict[str, str]], module: bytes) -> str:
+    """The page that runs the whole command."""
+    return put_together(PAGES[APP], words, {"engine": engine.elements(module)},
+                        "worker-src blob:; media-src blob:; img-src data: blob:")
+
+
 def main() -> None:
     """Make them all."""
-    sources, out = pathlib.Path(sys.argv[1]).resolve(), pathlib.Path(sys.argv[2])
-    po = pathlib.Path(sys.argv[3]) if len(sys.argv) > 3 else TOP / "po"
-    with tempfile.TemporaryDirectory() as folder:
-        work = pathlib.Path(folder)
-        compiler = Compiler(sources, work)
-        foreign = notices(sources)
-        for name, page in PAGES.items():
-            wasm, compiled = compiler.link(page)
-            words = catalogue(page, po, work)
-            (out / name).write_text(put_together(page, wasm, compiled, words) + foreign, "utf-8")
-            run("node", TOP / "page/start.js", out / name, page.first)
+    parser = argparse.ArgumentParser()
+    parser.add_argument("sources", type=pathlib.Path)
+    parser.add_argument("out", type=pathlib.Path)
+    parser.add_argument("po", type=pathlib.Path, nargs="?", default=TOP / "po")
+    parser.add_argument("--only", action="append", choices=PAGES)
+    parser.add_argument("--quick", action="store_true")
+    given = parser.parse_args()
+    sources, out, names = given.sources.resolve(), given.out.resolve(), given.only or list(PAGES)
+    small = [name for name in names if name != APP]
+
+    tools = Toolchain(sources, out / "work")
+    compiler = SmallPages(tools, [PAGES[name] for name in small]) if small else None
+    app = engine.Engine(tools) if APP in names else None
+    tools.compile()
+    if compiler:
+        notices = libraries.notices(sources, libraries.NOTICES)
+        for name in small:
+            words = catalogue(PAGES[name], given.po.resolve(), tools.work)
+            (out / name).write_text(small_page(PAGES[name], words, compiler) + notices, "utf-8")
+            run("node", TOP / "page/start.js", out / name, PAGES[name].first)
             print(out / name)
+    if app:
+        words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
+        (out / APP).write_text(app_page(words, app.module(given.quick)) +
+                               libraries.notices(sources, libraries.APP_NOTICES), "utf-8")
+        (out / "simd_loops.wasm").write_bytes(app.test_module())
+        print(out / APP)
 
 
 if __name__ == "__main__":

@@ -58,7 +58,7 @@ def main() -> None:
     scripts = ["page"] if (top / "page").is_dir() else []
     bad = [*findings(top, PYTHON_TOOLS, python), *findings(top, SHELL_TOOLS, shell),
            *findings(top, SCRIPT_TOOLS, scripts)]
-    for page in sorted(top.glob("page/*/tsconfig.json")):
+    for page in sorted(top.glob("page/*/**/tsconfig.json")):
         bad += findings(top, PAGE_TOOLS, [str(page.relative_to(top))])
     c_text.verdict(bad, f"{len(python)} files of Python and {len(shell)} of shell, nothing found")
 

@@ -17,8 +17,11 @@ from typing import Any
 class Browser:
     """One Chromium with one page."""
 
-    def __init__(self, *flags: str) -> None:
+    def __init__(self, *flags: str, preferences: dict[str, Any] | None = None) -> None:
         self.profile = tempfile.mkdtemp()
+        if preferences:
+            pathlib.Path(self.profile, "Default").mkdir()
+            pathlib.Path(self.profile, "Default/Preferences").write_text(json.dumps(preferences))
         (theirs_in, self.to), (self.back, theirs_out) = os.pipe(), os.pipe()
         env = {**os.environ, "HOME": self.profile, "TMPDIR": self.profile}
 

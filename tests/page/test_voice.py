@@ -554,9 +554,10 @@ class Test:
         out = again / "voice.html"
         (po / "ar.po").write_text(PO, "utf-8")
         subprocess.run([sys.executable, PAGE.parents[1] / "page" / "make.py",
-                        PAGE.parent / "sources", again, po], check=True, stdout=subprocess.DEVNULL)
+                        PAGE.parent / "sources", again, po, "--only", "voice.html"], check=True,
+                       stdout=subprocess.DEVNULL)
         words = re.compile('(?<=id="catalogue">).*(?=</script>)|<p lang=.*?</p>')
-        for page in again.iterdir():
+        for page in again.glob("*.html"):
             one, other = (words.sub("", file.read_text("utf-8"))
                           for file in (page, PAGE.with_name(page.name)))
             if one != other:

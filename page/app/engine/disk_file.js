@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// An open file behind a handle. A browser writes into a second file ("NAME.crswap"), which replaces
+// the first when its stream is closed. Closing is slow, and a stream cannot be read. So small
+// changes are collected in memory, large ones go to a stream, and sync() finishes either.
+"use strict";
+
+/* global Bytes, CHUNK_BYTES, ERRNO, errnoOf, fail, isNamed, readBlob, writeGate */
+/* exported DiskFile */
+
+const STREAM_FROM_BYTES = 256 << 10; // one write of this size is not worth collecting
+const SLOW_CLOSE_BYTES = 64 << 20; // the browser reads a whole file again to hash it
+
+/** @implements {OpenFile} */
+class DiskFile {
+    /**
+     * @param {any} handle
+     * @param {boolean} isNew
+     * @param {() => void} onClosed
+     */
+    constructor(handle, isNew, onClosed) {
+        this.handle = handle;
+        this.onClosed = onClosed;
+        this.users = 0;
+        this.isEmpty = isNew; // known without asking the browser
+        /** @type {File | null} the state on the disk, as last seen */
+        this.snapshot = null;
+        /** @type {Bytes | null} all of the content, with changes that are not on the disk */
+        this.collected = null;
+        /** @type {any} */
+        this.stream = null;
+        this.streamSize = 0;
+        this.unlinked = false;
+        /** Once a change is lost, nothing may succeed that would hide the loss. */
+        this.lost = 0;
+        /** @type {Promise<unknown>} */
+        this.queue = Promise.resolve();
+    }
+
+    /**
+     * Several threads may use one file; their calls run one after the other.
+     * @template T
+     * @param {() => Promise<T>} work
+     * @param {boolean} [changes]
+     * @returns {Promise<T>}
+     */
+    inTurn(work, changes = false) {
+        const result = this.queue.then(() => this.lost ? fail(this.lost) : work()).catch((error) => {
+            // An open file that is not found any more is on a disk that was pulled.
+            const errno = isNamed(error, "NotFoundError") ? ERRNO.ENODEV : errnoOf(error);
+            this.lost = changes ? errno : this.lost;
+            return fail(errno);
+        });
+        this.queue = result.catch(() => {});
+        return result;
+    }
+
+    /** @returns {Promise<File>} */
+    async look() {
+        const file = this.unlinked ? fail(ERRNO.EIO) : await this.handle.getFile();
+        this.snapshot = file;
+        return file;
+    }
+
+    stat() {
+        return this.inTurn(async () => {
+            if (this.collected || this.stream)
+                return { folder: false, size: this.collected?.size ?? this.streamSize,
+                    modified: Date.now() };
+            const file = await this.look();
+            return { folder: false, size: file.size, modified: file.lastModified };
+        });
+    }
+
+    /** @type {OpenFile["read"]} */
+    async read(at, count) {
+        if (this.stream)
+            await this.sync();
+        return this.inTurn(async () => {
+            if (this.collected)
+                return this.collected.view(at, count).slice();
+            const known = this.snapshot;
+            if (known && at < known.size)
+                try {
+                    return await readBlob(known, at, count);
+                } catch (error) {
+                    if (!isNamed(error, "NotReadableError")) // a changed file gives that too
+                        throw error;
+                }
+            const file = await this.look();
+            return at < file.size ? readBlob(file, at, count) : new Uint8Array(0);
+        });
+    }
+
+    /** @param {boolean} keepExistingData */
+    async openStream(keepExistingData) {
+        this.stream = await writeGate.pass(() => this.handle.createWritable({ keepExistingData }));
+        this.snapshot = null;
+    }
+
+    /** @param {Bytes} collected */
+    async streamCollected(collected) {
+        await this.openStream(false);
+        for (let at = 0; at < collected.size; at += CHUNK_BYTES)
+            await this.stream.write(collected.view(at, CHUNK_BYTES));
+        this.streamSize = collected.size;
+        collected.resize(0);
+        this.collected = null;
+    }
+
+    /** @param {number} [keep] how much of the content is still needed */
+    async beginChange(keep = Infinity) {
+        if (this.collected || this.stream)
+            return;
+        const file = this.isEmpty || keep === 0 ? null : await this.look();
+        this.isEmpty = false;
+        if (file && file.size > CHUNK_BYTES) {
+            this.streamSize = file.size;
+            await this.openStream(true);
+            return;
+        }
+        const content = file ? await readBlob(file, 0, file.size) : new Uint8Array(0);
+        this.collected = new Bytes();
+        this.collected.write(0, content);
+    }
+
+    /** @type {OpenFile["write"]} */
+    write(at, view) {
+        return this.inTurn(async () => {
+            const count = view().length;
+            await this.beginChange();
+            if (this.collected && !this.unlinked &&
+                (count >= STREAM_FROM_BYTES || at + count > CHUNK_BYTES))
+                await this.streamCollected(this.collected);
+            if (this.collected)
+                return this.collected.write(at, view());
+            if (at > this.streamSize)
+                await this.stream.truncate(at);
+            let data;
+            do { // The view is not copied. If the C's memory grows first, it is empty.
+                data = view();
+                await this.stream.write({ type: "write", position: at, data });
+            } while (data.length !== count);
+            this.streamSize = Math.max(this.streamSize, at + count);
+        }, true);
+    }
+
+    /** @param {number} size */
+    truncate(size) {
+        return this.inTurn(async () => {
+            await this.beginChange(size);
+            if (this.collected && !this.unlinked && size > CHUNK_BYTES)
+                await this.streamCollected(this.collected);
+            if (this.collected)
+                return this.collected.resize(size);
+            await this.stream.truncate(size);
+            this.streamSize = size;
+        }, true);
+    }
+
+    async finishChanges() {
+        if (this.collected && !this.unlinked)
+            await this.streamCollected(this.collected);
+        if (!this.stream)
+            return;
+        await writeGate.pass(() => this.streamSize < SLOW_CLOSE_BYTES ? this.stream.close()
+            : writeGate.during("checking", this.stream.close()));
+        this.stream = null;
+    }
+
+    sync() {
+        return this.inTurn(() => this.finishChanges(), true);
+    }
+
+    /**
+     * @param {any} folder
+     * @param {string} name
+     */
+    async move(folder, name) {
+        await this.sync();
+        await this.inTurn(() => writeGate.pass(() => this.handle.move(folder, name)));
+        this.snapshot = null;
+    }
+
+    /** Deletes the browser's second file. A stream that has failed has done so itself. */
+    async dropStream() {
+        await this.stream?.abort().catch(() => {});
+        this.stream = null;
+    }
+
+    /**
+     * Before its name is removed. A file stays usable without a name, as a scratch file must; but
+     * here only in memory, so a large one does not.
+     */
+    async unlink() {
+        await this.inTurn(async () => {
+            if (this.stream || (!this.collected && !this.isEmpty &&
+                                (await this.look()).size > CHUNK_BYTES))
+                fail(ERRNO.EIO);
+            await this.beginChange();
+        }, true).catch(errnoOf); // the next use of the file reports it
+        this.unlinked = true;
+        await this.dropStream();
+    }
+
+    async close() {
+        try {
+            if (!this.unlinked)
+                await this.sync();
+        } finally {
+            if (--this.users === 0) {
+                this.onClosed();
+                this.collected?.resize(0);
+                await this.dropStream();
+            }
+        }
+    }
+}

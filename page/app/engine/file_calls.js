@@ -1,0 +1,356 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The calls on files that os_page.c makes: descriptors, paths and locks. The volumes (mounts.js) do
+// the rest. A descriptor of a folder is only its path, so it follows a disk that comes back.
+"use strict";
+
+/* global ERRNO, MemoryFile, askPage, errnoOf, fail, heap, memoryUse, mounts, release, standardInput,
+   tellPage, writeOutput */
+/* exported fileCalls */
+
+// As in os_page.c.
+const OPEN = {
+    create: 1, exclusive: 2, truncate: 4, folder: 8, unnamed: 16, write: 32, beneath: 64,
+    oneDevice: 128,
+};
+const IS_FILE = 1, IS_FOLDER = 2, IS_PIPE = 3, PATH_BYTES = 8192, WORKING_FOLDER = -100;
+
+const READ_AHEAD_BYTES = 1 << 20, READ_AHEAD_MS = 1000;
+
+/**
+ * @typedef {object} Descriptor
+ * @property {string[]} path
+ * @property {OpenFile | null} file null for a folder
+ * @property {boolean} writes
+ * @property {number} offset for read() and write()
+ * @property {number} next where the last read ended
+ * @property {Uint8Array | null} ahead what follows `next`
+ * @property {number} aheadSince
+ * @property {ReturnType<Volume["list"]> | null} listing
+ * @property {string | null} lock the path that it has locked
+ */
+
+/** @type {Map<number, Descriptor>} */
+const descriptors = new Map();
+let unnamedFiles = 0;
+
+/** @param {number} fd */
+function descriptorOf(fd) {
+    return descriptors.get(fd) || fail(ERRNO.EBADF);
+}
+
+/** @param {number} fd */
+function fileOf(fd) {
+    return descriptorOf(fd).file || fail(ERRNO.EISDIR);
+}
+
+/** @param {string[]} path */
+function textOfPath(path) {
+    return "/" + path.join("/");
+}
+
+// ---- paths ----
+
+/**
+ * There are no links, so ".." simply removes a name.
+ * @param {number} dir
+ * @param {number} address of a path in the C's memory
+ * @param {boolean} [beneath] the path must not leave `dir`
+ */
+function resolvePath(dir, address, beneath = false) {
+    const text = heap.string(address) || fail(ERRNO.ENOENT);
+    const start = text[0] === "/" || dir === WORKING_FOLDER ? [] : descriptorOf(dir).path;
+    const path = [...start];
+    for (const name of text.split("/")) {
+        if (beneath && (text[0] === "/" || (name === ".." && path.length === start.length)))
+            fail(ERRNO.EXDEV);
+        if (name === "..")
+            path.pop();
+        else if (name !== "" && name !== ".")
+            path.push(name);
+    }
+    return { start, path };
+}
+
+/**
+ * A browser says "not found" for a missing file and for a pulled disk alike. If the open folder
+ * itself is gone, it is the disk: its files must not count as missing.
+ * @template T
+ * @param {string[]} folder
+ * @param {() => Promise<T>} work
+ */
+async function below(folder, work) {
+    try {
+        return await work();
+    } catch (error) {
+        if (folder[0] === "media" && errnoOf(error) === ERRNO.ENOENT)
+            await statOf(folder).catch(() => fail(ERRNO.ENODEV));
+        throw error;
+    }
+}
+
+/** @param {string[]} path */
+async function statOf(path) {
+    const { volume, names } = await mounts.locate(path);
+    return volume.stat(names);
+}
+
+/** @param {string[]} path */
+async function locateToChange(path) {
+    const place = await mounts.locate(path);
+    if (await place.volume.isReadOnly())
+        fail(ERRNO.EROFS);
+    return place.names.length > 0 ? place : fail(ERRNO.EBUSY);
+}
+
+// ---- opening ----
+
+/**
+ * @param {string[]} path
+ * @param {number} flags
+ * @returns {Promise<OpenFile | null>}
+ */
+async function openPath(path, flags) {
+    const { volume, names } = await mounts.locate(path);
+    const write = (flags & OPEN.write) !== 0, create = (flags & OPEN.create) !== 0;
+    if ((flags & OPEN.folder) !== 0)
+        return (await volume.stat(names)).folder ? null : fail(ERRNO.ENOTDIR);
+    if ((write || create) && await volume.isReadOnly())
+        fail(ERRNO.EROFS);
+    const file = await volume.open(names,
+        { create, exclusive: create && (flags & OPEN.exclusive) !== 0, write });
+    if (!file && write)
+        fail(ERRNO.EISDIR);
+    if (file && (flags & OPEN.truncate) !== 0)
+        await file.truncate(0);
+    return file;
+}
+
+/**
+ * Only memory has files without a name.
+ * @param {string[]} path of the folder; the file's made-up name is added
+ */
+async function openUnnamed(path) {
+    const { volume, names } = await mounts.locate(path);
+    if (!volume.inMemory)
+        fail(ERRNO.ENOTSUP);
+    await volume.stat(names);
+    path.push(`/${++unnamedFiles}`);
+    return Object.assign(new MemoryFile(), { named: false, users: 1 });
+}
+
+// ---- reading ----
+
+/**
+ * Each read costs a message to the browser's main process, so small reads that follow each other
+ * are served from a larger one. No byte is served twice, or long after it was read.
+ * @param {Descriptor} from
+ * @param {OpenFile} file
+ * @param {number} at
+ * @param {number} count
+ */
+async function readOn(from, file, at, count) {
+    const follows = at === from.next;
+    let bytes = from.ahead;
+    if (!bytes || !follows || performance.now() - from.aheadSince > READ_AHEAD_MS) {
+        const more = follows && !from.writes && !(file instanceof MemoryFile);
+        bytes = await file.read(at, more ? Math.max(count, READ_AHEAD_BYTES) : count);
+        from.aheadSince = performance.now();
+    }
+    from.ahead = bytes.length > count ? bytes.subarray(count) : null;
+    from.next = at + Math.min(count, bytes.length);
+    return bytes.subarray(0, count);
+}
+
+// ---- locks: runner.js keeps them, for all commands of the page ----
+
+/** @param {Descriptor} holder */
+function unlock(holder) {
+    if (holder.lock !== null)
+        tellPage("unlock", { path: holder.lock });
+    holder.lock = null;
+}
+
+/**
+ * @param {Descriptor} holder
+ * @param {string[]} path
+ */
+async function lock(holder, path) {
+    const name = textOfPath(path), shared = !(await mounts.locate(path)).volume.inMemory;
+    if (holder.lock === name)
+        return true;
+    if (!await askPage("lock", { path: name, shared }))
+        return false;
+    unlock(holder);
+    holder.lock = name;
+    return true;
+}
+
+/**
+ * Open descriptors stay with their file when its name is changed or removed.
+ * @param {string[]} from
+ * @param {string[]} [to]
+ */
+async function followName(from, to) {
+    for (const open of descriptors.values()) {
+        if (!from.every((name, i) => open.path[i] === name))
+            continue;
+        const locked = open.lock !== null;
+        unlock(open);
+        open.path = to ? [...to, ...open.path.slice(from.length)]
+            : [...open.path.slice(0, -1), `/${++unnamedFiles}`];
+        if (locked && to)
+            await lock(open, open.path);
+    }
+}
+
+/** @type {Object<string, (...values: number[]) => Promise<number | void>>} */
+const fileCalls = {
+    async open(dir, address, flags) {
+        const { start, path } = resolvePath(dir, address, (flags & OPEN.beneath) !== 0);
+        if ((flags & OPEN.oneDevice) !== 0 && mounts.deviceOf(start) !== mounts.deviceOf(path))
+            fail(ERRNO.EXDEV);
+        const file = await below(start, () =>
+            (flags & OPEN.unnamed) !== 0 ? openUnnamed(path) : openPath(path, flags));
+        let fd = 3;
+        while (descriptors.has(fd))
+            fd++;
+        descriptors.set(fd, { path, file, writes: (flags & OPEN.write) !== 0, offset: 0, next: -1,
+            ahead: null, aheadSince: 0, listing: null, lock: null });
+        return fd;
+    },
+
+    async close(fd) {
+        if (fd >= 0 && fd < 3)
+            return;
+        const open = descriptorOf(fd);
+        descriptors.delete(fd);
+        try {
+            await open.file?.close();
+        } finally {
+            unlock(open);
+        }
+    },
+
+    // `vectors` is an array of struct iovec. A negative `at` means the descriptor's own offset.
+    async read(fd, vectors, count, _, at) {
+        const wanted = heap.vectors(vectors, count).reduce((sum, { length }) => sum + length, 0);
+        if (fd === 0)
+            return heap.scatter(vectors, count, 0, await standardInput.read(wanted));
+        const open = descriptorOf(fd), file = fileOf(fd), start = at < 0 ? open.offset : at;
+        let done = 0;
+        while (done < wanted) {
+            const bytes = await readOn(open, file, start + done, wanted - done);
+            if (bytes.length === 0)
+                break;
+            done += heap.scatter(vectors, count, done, bytes);
+            if (open.ahead?.buffer !== bytes.buffer)
+                release(bytes);
+        }
+        open.offset += at < 0 ? done : 0;
+        return done;
+    },
+
+    async write(fd, vectors, count, _, at) {
+        const open = fd === 1 || fd === 2 ? null : descriptorOf(fd);
+        if (open && !open.writes)
+            fail(ERRNO.EBADF);
+        let done = 0;
+        for (const { address, length } of heap.vectors(vectors, count)) {
+            const view = () => heap.bytes(address, length);
+            if (!open)
+                writeOutput(fd, view());
+            else if (length > 0)
+                await fileOf(fd).write((at < 0 ? open.offset : at) + done, view);
+            done += length;
+        }
+        if (open && at < 0)
+            open.offset += done;
+        return done;
+    },
+
+    async sync(fd) {
+        await descriptorOf(fd).file?.sync();
+    },
+
+    // Without a path, it describes `dir` itself.
+    async stat(dir, address, result) {
+        if (address === 0 && dir >= 0 && dir < 3) {
+            heap.putNumbers(result, [IS_PIPE, 0, 0, 0]);
+            return heap.putString(result + 32, `pipe ${dir}`, PATH_BYTES);
+        }
+        const open = address === 0 ? descriptorOf(dir) : null;
+        const { start, path } = open ? { start: open.path, path: open.path }
+            : resolvePath(dir, address);
+        const is = await (open?.file ? open.file.stat() : below(start, () => statOf(path)));
+        heap.putNumbers(result,
+            [is.folder ? IS_FOLDER : IS_FILE, is.size, is.modified, mounts.deviceOf(path)]);
+        heap.putString(result + 32, textOfPath(path), PATH_BYTES);
+    },
+
+    async truncate(fd, _b, _c, _d, size) {
+        await (descriptorOf(fd).writes ? fileOf(fd).truncate(size) : fail(ERRNO.EINVAL));
+    },
+
+    async mkdir(dir, address) {
+        const { start, path } = resolvePath(dir, address);
+        await below(start, async () => {
+            const { volume, names } = await mounts.locate(path);
+            if (names.length > 0 && !await volume.isReadOnly())
+                return volume.makeFolder(names);
+            fail(await volume.stat(names).then(() => ERRNO.EEXIST, () => ERRNO.EROFS));
+        });
+    },
+
+    async rename(fromDir, fromAddress, toDir, toAddress, replace) {
+        const { start, path: from } = resolvePath(fromDir, fromAddress);
+        const to = resolvePath(toDir, toAddress).path;
+        const source = await locateToChange(from), target = await locateToChange(to);
+        if (source.volume !== target.volume)
+            fail(ERRNO.EXDEV);
+        if (textOfPath(from) === textOfPath(to))
+            return;
+        await below(start, () => source.volume.rename(source.names, target.names, replace !== 0));
+        await followName(to);
+        await followName(from, to);
+    },
+
+    async unlink(dir, address, folder) {
+        const { start, path } = resolvePath(dir, address);
+        const { volume, names } = await locateToChange(path);
+        await below(start, () => volume.remove(names, folder !== 0));
+        await followName(path);
+    },
+
+    // Writes the path of the next entry, and returns its kind; 0 at the end.
+    async list(fd, result) {
+        const open = descriptorOf(fd);
+        const next = await below(open.path, async () => {
+            const { volume, names } = open.file ? fail(ERRNO.ENOTDIR)
+                : await mounts.locate(open.path);
+            open.listing = open.listing || volume.list(names);
+            return open.listing.next();
+        });
+        if (next.done)
+            return 0;
+        heap.putString(result, textOfPath([...open.path, next.value.name]), PATH_BYTES);
+        return next.value.folder ? IS_FOLDER : IS_FILE;
+    },
+
+    async lock(fd) {
+        const open = descriptorOf(fd);
+        if (!await lock(open, open.path))
+            fail(ERRNO.EAGAIN);
+    },
+
+    async space(fd, result) {
+        const { volume } = await mounts.locate(descriptorOf(fd).path);
+        const inMemory = volume.inMemory && volume !== mounts.media;
+        heap.putNumbers(result, [Number(inMemory), Number(await volume.isReadOnly()),
+            memoryUse.limit - memoryUse.bytes, inMemory ? memoryUse.limit : 0]);
+    },
+
+    async ready(fd, toWrite, _c, _d, ms) {
+        return Number(fd !== 0 || toWrite !== 0 || await standardInput.ready(ms));
+    },
+};

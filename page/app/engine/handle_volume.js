@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A folder on a disk, through its handle (File System Access API). A handle is only a path, and
+// every call asks the browser, so a disk that goes or comes back is noticed at once.
+// volume.d.ts describes the methods.
+"use strict";
+
+/* global DiskFile, ERRNO, fail, isNamed, writeGate */
+/* exported HandleVolume */
+
+const FOLDER_HANDLES_MAX = 2000;
+
+/**
+ * The browser refuses many names with a TypeError, among them ordinary Persian ones. Such a file
+ * may well exist, so the answer is never ENOENT.
+ * @param {Promise<any>} lookup
+ */
+function unlessRefused(lookup) {
+    return lookup.catch((error) => {
+        if (isNamed(error, "TypeError"))
+            fail(ERRNO.EINVAL);
+        throw error;
+    });
+}
+
+/** @implements {Volume} */
+class HandleVolume {
+    /** @param {any} top */
+    constructor(top) {
+        this.top = top;
+        this.inMemory = false;
+        this.mayWrite = false;
+        /** @type {Map<string, any>} */
+        this.folders = new Map();
+        /** @type {Map<string, DiskFile>} */
+        this.openFiles = new Map();
+        /** @type {Map<string, number>} closed files that lack what was written, with the errno */
+        this.incomplete = new Map();
+    }
+
+    async isReadOnly() {
+        if (!this.mayWrite) // the user may allow it later
+            this.mayWrite = await this.top.queryPermission({ mode: "readwrite" }) === "granted";
+        return !this.mayWrite;
+    }
+
+    /**
+     * The handle does not show that the folder is there now; using it does.
+     * @param {string[]} names
+     * @returns {Promise<any>}
+     */
+    async folder(names) {
+        const key = names.join("/");
+        let handle = names.length === 0 ? this.top : this.folders.get(key);
+        if (!handle) {
+            const parent = await this.folder(names.slice(0, -1));
+            handle = await unlessRefused(parent.getDirectoryHandle(names[names.length - 1]));
+            if (this.folders.size >= FOLDER_HANDLES_MAX)
+                this.folders.clear();
+            this.folders.set(key, handle);
+        }
+        return handle;
+    }
+
+    /**
+     * @param {string[]} names
+     * @returns {Promise<any>} a file's handle, "folder" or "missing"
+     */
+    async find(names) {
+        if (names.length === 0)
+            return this.top.keys().next().then(() => "folder");
+        const parent = await this.folder(names.slice(0, -1));
+        try {
+            return await unlessRefused(parent.getFileHandle(names[names.length - 1]));
+        } catch (error) {
+            if (isNamed(error, "TypeMismatchError"))
+                return "folder";
+            if (isNamed(error, "NotFoundError"))
+                return "missing";
+            throw error;
+        }
+    }
+
+    /** @type {Volume["stat"]} */
+    async stat(names) {
+        const found = await this.find(names);
+        if (found === "missing")
+            fail(ERRNO.ENOENT);
+        if (found === "folder")
+            return { folder: true, size: 0, modified: 0 };
+        const open = this.openFiles.get(names.join("/"));
+        if (open && !open.lost)
+            return open.stat();
+        const file = await found.getFile();
+        return { folder: false, size: file.size, modified: file.lastModified };
+    }
+
+    /** @type {Volume["list"]} */
+    async* list(names) {
+        for await (const [name, handle] of await this.folder(names))
+            yield { name, folder: handle.kind === "directory" };
+    }
+
+    /** @type {Volume["open"]} */
+    async open(names, how) {
+        let found = await this.find(names);
+        const isNew = found === "missing", key = names.join("/");
+        if (!isNew && how.exclusive)
+            fail(ERRNO.EEXIST);
+        if (found === "folder")
+            return null;
+        if (isNew) {
+            const parent = how.create ? await this.folder(names.slice(0, -1)) : fail(ERRNO.ENOENT);
+            found = await writeGate.pass(() =>
+                parent.getFileHandle(names[names.length - 1], { create: true }));
+            this.incomplete.delete(key);
+        }
+        let file = this.openFiles.get(key);
+        if (!file || file.lost)
+            this.openFiles.set(key, file = this.newFile(found, isNew));
+        file.users++;
+        return file;
+    }
+
+    /**
+     * @param {any} handle
+     * @param {boolean} isNew
+     */
+    newFile(handle, isNew) {
+        const file = new DiskFile(handle, isNew, () => {
+            for (const [key, open] of this.openFiles)
+                if (open === file) {
+                    this.openFiles.delete(key);
+                    if (file.lost)
+                        this.incomplete.set(key, file.lost);
+                }
+        });
+        return file;
+    }
+
+    /** @type {Volume["makeFolder"]} */
+    async makeFolder(names) {
+        if (await this.find(names) !== "missing")
+            fail(ERRNO.EEXIST);
+        const parent = await this.folder(names.slice(0, -1));
+        await writeGate.pass(() =>
+            parent.getDirectoryHandle(names[names.length - 1], { create: true }));
+    }
+
+    /** @param {string} key of a name that is about to be removed or replaced */
+    async forget(key) {
+        const file = this.openFiles.get(key);
+        this.openFiles.delete(key);
+        this.incomplete.delete(key);
+        this.folders.delete(key);
+        await file?.unlink();
+    }
+
+    /** @type {Volume["rename"]} */
+    async rename(from, to, replace) {
+        const fromKey = from.join("/"), toKey = to.join("/");
+        const lost = this.incomplete.get(fromKey);
+        if (lost) // it would get its final name without its content
+            fail(lost);
+        const open = this.openFiles.get(fromKey), found = open ? open.handle : await this.find(from);
+        if (typeof found === "string") // no browser moves a folder
+            fail(found === "folder" ? ERRNO.ENOTSUP : ERRNO.ENOENT);
+        await open?.sync();
+        const replaced = await this.find(to);
+        if (replaced !== "missing" && (!replace || replaced === "folder"))
+            fail(replace ? ERRNO.EISDIR : ERRNO.EEXIST);
+        await this.forget(toKey);
+        const parent = await this.folder(to.slice(0, -1)), name = to[to.length - 1];
+        if (!open)
+            return writeGate.pass(() => found.move(parent, name));
+        await open.move(parent, name);
+        this.openFiles.delete(fromKey);
+        this.openFiles.set(toKey, open);
+    }
+
+    /** @type {Volume["remove"]} */
+    async remove(names, folder) {
+        const found = await this.find(names);
+        if (found === "missing")
+            fail(ERRNO.ENOENT);
+        if ((found === "folder") !== folder)
+            fail(folder ? ERRNO.ENOTDIR : ERRNO.EISDIR);
+        const parent = await this.folder(names.slice(0, -1));
+        await this.forget(names.join("/"));
+        // Removing is reported to nobody, so a command that was stopped while online can tidy up.
+        await parent.removeEntry(names[names.length - 1]);
+    }
+}

@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The OS abstraction (base/os.h) in a browser, in place of base/os_real.c. It claims nothing that
+ * a browser cannot know: it has no direct reads, drops no cache, and names no disk.
+ */
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/openat2.h>
+#include <string.h>
+#include <xxhash.h>
+
+#include "base/os.h"
+#include "host.h"
+
+#define CALL(call, a, b, c)                                                                        \
+    ((int)page_call(call, (intptr_t)(a), (intptr_t)(b), (intptr_t)(c), 0, 0))
+#define CURRENT_OFFSET (-1)
+#define PATH_BYTES     8192 /* as in file_calls.js */
+
+/* As in file_calls.js. */
+enum { CREATE = 1, EXCLUSIVE = 2, TRUNCATE = 4, FOLDER = 8, UNNAMED = 16, WRITE = 32 };
+enum { BENEATH = 64, ONE_DEVICE = 128 };
+enum { IS_FILE = 1, IS_FOLDER = 2, IS_PIPE = 3 };
+
+static int fail(int why)
+{
+    errno = why;
+    return -1;
+}
+
+static struct timespec timespec_of(double ms)
+{
+    const double seconds = __builtin_floor(ms / 1000);
+
+    return (struct timespec){ (time_t)seconds, (long)(ms - seconds * 1000) * 1000000 };
+}
+
+/* A browser has no inode numbers. A hash of the path takes no memory, and is the same each time. */
+static uint64_t inode_of(const char *path)
+{
+    return XXH3_64bits(path, strlen(path));
+}
+
+/* ---- files ---- */
+
+static int page_open(void *, int dir, const char *path, int flags, mode_t, uint64_t resolve)
+{
+    const int how =
+        ((flags & O_CREAT) != 0 ? CREATE : 0) | ((flags & O_EXCL) != 0 ? EXCLUSIVE : 0) |
+        ((flags & O_TRUNC) != 0 ? TRUNCATE : 0) | ((flags & O_DIRECTORY) != 0 ? FOLDER : 0) |
+        ((flags & O_TMPFILE) == O_TMPFILE ? UNNAMED : 0) |
+        ((flags & (O_WRONLY | O_RDWR)) != 0 ? WRITE : 0) |
+        ((resolve & RESOLVE_BENEATH) != 0 ? BENEATH : 0) |
+        ((resolve & RESOLVE_NO_XDEV) != 0 ? ONE_DEVICE : 0);
+
+    if ((flags & (O_DIRECT | O_APPEND)) != 0)
+        return fail(EINVAL);
+    return CALL(CALL_OPEN, dir, path, how);
+}
+
+static int page_close(void *, int fd)
+{
+    return CALL(CALL_CLOSE, fd, 0, 0);
+}
+
+static ssize_t page_preadv(void *, int fd, const struct iovec *to, int count, off_t at)
+{
+    return (ssize_t)page_call(CALL_READ, fd, (intptr_t)to, count, 0, (double)at);
+}
+
+static ssize_t page_pwritev(void *, int fd, const struct iovec *from, int count, off_t at)
+{
+    return (ssize_t)page_call(CALL_WRITE, fd, (intptr_t)from, count, 0, (double)at);
+}
+
+static ssize_t page_read(void *self, int fd, void *to, size_t count)
+{
+    return page_preadv(self, fd, &(struct iovec){ to, count }, 1, CURRENT_OFFSET);
+}
+
+static ssize_t page_write(void *self, int fd, const void *from, size_t count)
+{
+    return page_pwritev(self, fd, &(struct iovec){ (void *)from, count }, 1, CURRENT_OFFSET);
+}
+
+/* Hands the file to the operating system. A browser cannot make it durable. */
+static int page_sync(void *, int fd)
+{
+    return CALL(CALL_SYNC, fd, 0, 0);
+}
+
+static int page_fstatat(void *, int dir, const char *path, struct stat *ret)
+{
+    struct {
+        double kind, bytes, modified_ms, device;
+        char path[PATH_BYTES];
+    } is;
+
+    if (CALL(CALL_STAT, dir, path, &is) < 0)
+        return -1;
+    *ret = (struct stat){ .st_mode = is.kind == IS_FOLDER ? S_IFDIR | 0700
+                                     : is.kind == IS_PIPE ? S_IFIFO | 0600
+                                                          : S_IFREG | 0600,
+                          .st_size = (off_t)is.bytes,
+                          .st_ino = inode_of(is.path),
+                          .st_dev = (dev_t)is.device,
+                          .st_nlink = 1,
+                          .st_blksize = 4096,
+                          .st_blocks = (blkcnt_t)((is.bytes + 511) / 512) };
+    ret->st_mtim = ret->st_ctim = ret->st_atim = timespec_of(is.modified_ms);
+    return 0;
+}
+
+static int page_fstat(void *self, int fd, struct stat *ret)
+{
+    return page_fstatat(self, fd, NULL, ret);
+}
+
+static int page_ftruncate(void *, int fd, off_t bytes)
+{
+    return (int)page_call(CALL_TRUNCATE, fd, 0, 0, 0, (double)bytes);
+}
+
+static int page_mkdirat(void *, int dir, const char *path, mode_t)
+{
+    return CALL(CALL_MKDIR, dir, path, 0);
+}
+
+static int page_renameat(void *, int dir_from, const char *from, int dir_to, const char *to,
+                         bool replace)
+{
+    return (int)page_call(CALL_RENAME, dir_from, (intptr_t)from, dir_to, (intptr_t)to, replace);
+}
+
+static int page_unlinkat(void *, int dir, const char *path, int flags)
+{
+    return CALL(CALL_UNLINK, dir, path, (flags & AT_REMOVEDIR) != 0);
+}
+
+static ssize_t page_list(void *, int fd, struct sl_os_entry *ret, size_t room)
+{
+    char path[PATH_BYTES];
+    size_t count = 0;
+
+    for (int kind; count < room && (kind = CALL(CALL_LIST, fd, path, 0)) != 0; count++) {
+        if (kind < 0)
+            return -1;
+        const char *slash = strrchr(path, '/');
+        if (slash == NULL || strlen(slash + 1) > SL_NAME_READ_MAX)
+            return fail(ENAMETOOLONG);
+        memcpy(ret[count].name, slash + 1, strlen(slash));
+        ret[count].type = kind == IS_FOLDER ? DT_DIR : DT_REG;
+        ret[count].number = inode_of(path);
+    }
+    return (ssize_t)count;
+}
+
+static int page_lock(void *, int fd)
+{
+    return CALL(CALL_LOCK, fd, 0, 0);
+}
+
+static int page_space(void *, int fd, struct sl_os_space *ret)
+{
+    struct {
+        double in_memory, read_only, free_bytes, all_bytes;
+    } is;
+
+    if (CALL(CALL_SPACE, fd, &is, 0) < 0)
+        return -1;
+    *ret = (struct sl_os_space){ .free_bytes =
+                                     is.in_memory != 0 ? (uint64_t)is.free_bytes : UINT64_MAX,
+                                 .all_bytes = (uint64_t)is.all_bytes,
+                                 .free_files = UINT64_MAX,
+                                 .in_memory = is.in_memory != 0,
+                                 .read_only = is.read_only != 0,
+                                 .in_browser = true };
+    return 0;
+}
+
+static int page_ready(void *, int fd, bool to_write, unsigned ms)
+{
+    return (int)page_call(CALL_READY, fd, to_write, 0, 0, ms == SL_OS_FOR_EVER ? -1.0 : ms);
+}
+
+/* ---- what a browser knows nothing of ---- */
+
+/* clang-format off */
+
+/* As on FAT, these succeed and change nothing; sl_os_space.in_browser tells callers so. */
+static int page_fchmod(void *, int, mode_t) { return 0; }
+static int page_futimens(void *, int, const struct timespec[2]) { return 0; }
+static void page_write_back(void *, int, off_t, size_t) {}
+
+static int page_linkat(void *, int, const char *, int, const char *) { return fail(EPERM); }
+static int page_forget(void *, int, off_t, size_t) { return fail(ENOSYS); }
+static ssize_t page_volumes(void *, int, struct sl_os_volume *, size_t) { return fail(ENOSYS); }
+static int page_medium(void *, int, struct sl_os_medium *) { return fail(ENOSYS); }
+static size_t page_removable(void *, struct sl_os_removable *, size_t) { return 0; }
+static uint64_t page_suspended_ns(void *) { return 0; }
+
+/* There are no other programs, no terminal and no core dumps. */
+static int page_run(void *, const char *const *, struct sl_buf *) { return fail(ENOENT); }
+static int page_start(void *, const struct sl_os_start *, struct sl_os_child *) { return fail(ENOENT); }
+static int page_wait(void *, int, unsigned) { return fail(ECHILD); }
+static int page_kill(void *, int) { return fail(ECHILD); }
+static ssize_t page_ask(void *, const char *, void *, size_t) { return fail(ENXIO); }
+static int page_no_dumps(void *) { return 0; }
+
+/* clang-format on */
+
+static int page_disk(void *, int, char ret[SL_OS_DISK_TEXT])
+{
+    ret[0] = '\0'; /* unknown */
+    return 0;
+}
+
+/* ---- time, randomness, the process ---- */
+
+static int page_clock(void *, struct timespec *ret)
+{
+    *ret = timespec_of(host_now(1));
+    return 0;
+}
+
+static uint64_t page_monotonic_ns(void *)
+{
+    return (uint64_t)(host_now(0) * 1e6);
+}
+
+static void page_sleep_ms(void *, unsigned ms)
+{
+    (void)page_call(CALL_SLEEP, 0, 0, 0, 0, ms);
+}
+
+static int page_random(void *, void *to, size_t count)
+{
+    host_random(to, count);
+    return 0;
+}
+
+static uint64_t page_peak_bytes(void *)
+{
+    return (uint64_t)__builtin_wasm_memory_size(0) << 16;
+}
+
+__attribute__((noreturn)) static void page_exit(void *, int)
+{
+    host_crash("the command ended without returning from main()");
+}
+
+const struct sl_os *sl_os_real(void)
+{
+    static const struct sl_os page = {
+        .open = page_open,
+        .close = page_close,
+        .read = page_read,
+        .write = page_write,
+        .preadv = page_preadv,
+        .pwritev = page_pwritev,
+        .fsync = page_sync,
+        .syncfs = page_sync,
+        .write_back = page_write_back,
+        .fstat = page_fstat,
+        .fstatat = page_fstatat,
+        .ftruncate = page_ftruncate,
+        .fchmod = page_fchmod,
+        .futimens = page_futimens,
+        .mkdirat = page_mkdirat,
+        .linkat = page_linkat,
+        .renameat = page_renameat,
+        .unlinkat = page_unlinkat,
+        .list = page_list,
+        .lock = page_lock,
+        .space = page_space,
+        .forget = page_forget,
+        .disk = page_disk,
+        .volumes = page_volumes,
+        .medium = page_medium,
+        .removable = page_removable,
+        .clock = page_clock,
+        .monotonic_ns = page_monotonic_ns,
+        .suspended_ns = page_suspended_ns,
+        .sleep_ms = page_sleep_ms,
+        .random = page_random,
+        .run = page_run,
+        .start = page_start,
+        .wait = page_wait,
+        .kill = page_kill,
+        .interrupt = page_kill,
+        .ask = page_ask,
+        .ready = page_ready,
+        .no_dumps = page_no_dumps,
+        .peak_bytes = page_peak_bytes,
+        .exit = page_exit,
+    };
+    return &page;
+}

@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Makes a worker look like a process: starts main(), and delivers a screen's Stop as Ctrl-C.
+ */
+#include <errno.h>
+#include <jansson.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "host.h"
+
+int main(int argc, char **argv);
+
+int page_main(char *arguments, int count)
+{
+    char **argv = calloc((size_t)count + 1, sizeof *argv);
+    size_t seed = 0;
+
+    if (argv == NULL)
+        host_crash("out of memory");
+    for (int i = 0; i < count; i++, arguments += strlen(arguments) + 1)
+        argv[i] = arguments;
+    host_random(&seed, sizeof seed); /* jansson finds no source of its own here */
+    json_object_seed(seed);
+    const int status = main(count, argv);
+    free(argv);
+    return status;
+}
+
+/* ---- SIGINT is the only signal that ever arrives ---- */
+
+static void (*volatile on_interrupt)(int);
+
+void (*signal(int number, void (*handler)(int)))(int)
+{
+    void (*before)(int) = number == SIGINT ? on_interrupt : SIG_DFL;
+
+    if (number == SIGINT)
+        on_interrupt = handler;
+    return before;
+}
+
+int sigaction(int number, const struct sigaction *action, struct sigaction *old)
+{
+    if (old != NULL)
+        *old = (struct sigaction){ .sa_handler = number == SIGINT ? on_interrupt : SIG_DFL };
+    if (action != NULL)
+        (void)signal(number, action->sa_handler);
+    return 0;
+}
+
+/* The command raises a signal only to end or suspend itself. */
+int raise(int)
+{
+    host_crash("the command raised a signal");
+}
+
+/* Runs as a thread of its own. A Stop that comes before the handler is installed waits for it. */
+EXPORT(page_interrupt) void page_interrupt(void)
+{
+    while (on_interrupt == SIG_DFL)
+        (void)page_call(CALL_SLEEP, 0, 0, 0, 0, 10);
+    on_interrupt(SIGINT);
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * ChaCha20 (RFC 8439) for WebAssembly's vectors, four blocks at a time. The linker's --wrap makes
+ * libsodium's AEAD call it; libsodium's own loop does the last, shorter piece.
+ * tests/page/simd_loops.c compares the two.
+ */
+#include <sodium.h>
+#include <stdint.h>
+#include <string.h>
+#include <wasm_simd128.h>
+
+#define STEP_BYTES 256u
+#define COUNTER    12 /* the word of the state that counts blocks */
+#define INLINE     static inline __attribute__((always_inline))
+
+/* One word of the state, in each of four blocks. */
+typedef uint32_t lanes __attribute__((vector_size(16), aligned(1), may_alias));
+
+INLINE lanes rotate(lanes v, int bits)
+{
+    if (bits == 16)
+        return (lanes)wasm_i16x8_shuffle((v128_t)v, (v128_t)v, 1, 0, 3, 2, 5, 4, 7, 6);
+    return v << bits | v >> (32 - bits);
+}
+
+INLINE void quarter_round(lanes x[16], int a, int b, int c, int d)
+{
+    x[a] += x[b];
+    x[d] = rotate(x[d] ^ x[a], 16);
+    x[c] += x[d];
+    x[b] = rotate(x[b] ^ x[c], 12);
+    x[a] += x[b];
+    x[d] = rotate(x[d] ^ x[a], 8);
+    x[c] += x[d];
+    x[b] = rotate(x[b] ^ x[c], 7);
+}
+
+/* Transposes four words of four blocks, and adds them to the text. Blocks are four vectors apart. */
+INLINE void add_words(const lanes x[4], const lanes *in, lanes *out)
+{
+    const lanes low01 = __builtin_shufflevector(x[0], x[1], 0, 4, 1, 5);
+    const lanes low23 = __builtin_shufflevector(x[2], x[3], 0, 4, 1, 5);
+    const lanes high01 = __builtin_shufflevector(x[0], x[1], 2, 6, 3, 7);
+    const lanes high23 = __builtin_shufflevector(x[2], x[3], 2, 6, 3, 7);
+
+    out[0] = in[0] ^ __builtin_shufflevector(low01, low23, 0, 1, 4, 5);
+    out[4] = in[4] ^ __builtin_shufflevector(low01, low23, 2, 3, 6, 7);
+    out[8] = in[8] ^ __builtin_shufflevector(high01, high23, 0, 1, 4, 5);
+    out[12] = in[12] ^ __builtin_shufflevector(high01, high23, 2, 3, 6, 7);
+}
+
+INLINE void four_blocks(const uint32_t state[16], uint32_t block, const uint8_t *in, uint8_t *out)
+{
+    const lanes counters = (lanes){ 0, 1, 2, 3 } + block;
+    lanes x[16];
+
+#pragma unroll
+    for (int i = 0; i < 16; i++)
+        x[i] = i == COUNTER ? counters : (lanes){ 0 } + state[i];
+    for (int round = 0; round < 20; round += 2) {
+        quarter_round(x, 0, 4, 8, 12);
+        quarter_round(x, 1, 5, 9, 13);
+        quarter_round(x, 2, 6, 10, 14);
+        quarter_round(x, 3, 7, 11, 15);
+        quarter_round(x, 0, 5, 10, 15);
+        quarter_round(x, 1, 6, 11, 12);
+        quarter_round(x, 2, 7, 8, 13);
+        quarter_round(x, 3, 4, 9, 14);
+    }
+#pragma unroll
+    for (int i = 0; i < 16; i++)
+        x[i] += i == COUNTER ? counters : (lanes){ 0 } + state[i];
+#pragma unroll
+    for (size_t i = 0; i < 4; i++)
+        add_words(x + 4 * i, (const lanes *)in + i, (lanes *)out + i);
+}
+
+/* NOLINTBEGIN: the linker's names */
+int __real_crypto_stream_chacha20_ietf_xor_ic(uint8_t *out, const uint8_t *in,
+                                              unsigned long long len, const uint8_t *nonce,
+                                              uint32_t block, const uint8_t *key);
+
+int __wrap_crypto_stream_chacha20_ietf_xor_ic(uint8_t *out, const uint8_t *in,
+                                              unsigned long long len, const uint8_t *nonce,
+                                              uint32_t block, const uint8_t *key)
+{
+    uint32_t state[16] = { 0 };
+
+    memcpy(state, "expand 32-byte k", 16);
+    memcpy(state + 4, key, 32);
+    memcpy(state + 13, nonce, 12);
+    /* libsodium refuses a counter that would overflow, so that case is left to it. */
+    for (; len >= STEP_BYTES && block <= UINT32_MAX - 4; block += 4) {
+        four_blocks(state, block, in, out);
+        len -= STEP_BYTES;
+        in += STEP_BYTES;
+        out += STEP_BYTES;
+    }
+    sodium_memzero(state, sizeof state);
+    return __real_crypto_stream_chacha20_ietf_xor_ic(out, in, len, nonce, block, key);
+}
+/* NOLINTEND */

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The inner loop of the erasure code, for WebAssembly's vectors; ISA-L has it only in assembly.
+ * tests/page/simd_loops.c compares it with ISA-L's portable loop.
+ */
+#include <isa-l/erasure_code.h>
+#include <stddef.h>
+#include <wasm_simd128.h>
+
+/* For each factor, ec_init_tables() writes its products with the 16 values of a byte's low half,
+ * and then with those of its high half. */
+#define TABLE_BYTES 32
+
+static v128_t multiply(const unsigned char *table, v128_t in)
+{
+    const v128_t half = wasm_i8x16_splat(15);
+
+    return wasm_i8x16_swizzle(wasm_v128_load(table), in & half) ^
+           wasm_i8x16_swizzle(wasm_v128_load(table + 16), wasm_u16x8_shr(in, 4) & half);
+}
+
+static void encode_row(int len, int k, const unsigned char *tables, unsigned char **data,
+                       unsigned char *out)
+{
+    int at = 0;
+
+    for (; at + 16 <= len; at += 16) {
+        v128_t sum = wasm_i8x16_splat(0);
+        for (ptrdiff_t i = 0; i < k; i++)
+            sum ^= multiply(tables + TABLE_BYTES * i, wasm_v128_load(data[i] + at));
+        wasm_v128_store(out + at, sum);
+    }
+    for (; at < len; at++) {
+        unsigned char sum = 0;
+        for (ptrdiff_t i = 0; i < k; i++) {
+            const unsigned char *table = tables + TABLE_BYTES * i;
+            sum ^= table[data[i][at] & 15] ^ table[16 + (data[i][at] >> 4)];
+        }
+        out[at] = sum;
+    }
+}
+
+void ec_encode_data(int len, int k, int rows, unsigned char *tables, unsigned char **data,
+                    unsigned char **coding)
+{
+    for (ptrdiff_t row = 0; row < rows; row++)
+        encode_row(len, k, tables + row * k * TABLE_BYTES, data, coding[row]);
+}

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Cooperative threads in one worker. Real ones need shared memory, which a page opened from a file
+ * does not get. Each thread is one call of page_thread(), with its own stack; threads.js suspends
+ * it in page_call(), and nowhere else.
+ */
+#include <errno.h>
+#include <pthread.h>
+#include <stdbool.h>
+#include <stdlib.h>
+
+#include "host.h"
+
+#define STACK_BYTES ((size_t)2 << 20)
+#define FOR_EVER    (-1.0)
+
+IMPORT(call)
+double host_call(int call, intptr_t a, intptr_t b, intptr_t c, intptr_t d, double number);
+IMPORT(spawn) void host_spawn(void *thread, void *stack_top);
+IMPORT(wake) void host_wake(const void *address);
+uintptr_t stackSave(void);
+void stackRestore(uintptr_t pointer);
+
+/* All threads share the stack pointer and errno, so each one puts its own back. */
+__attribute__((noinline)) double page_call(enum page_call call, intptr_t a, intptr_t b, intptr_t c,
+                                           intptr_t d, double number)
+{
+    const uintptr_t stack = stackSave();
+    const int before = errno;
+    const double answer = host_call(call, a, b, c, d, number);
+
+    stackRestore(stack);
+    errno = answer < 0 ? (int)-answer : before;
+    return answer < 0 ? -1 : answer;
+}
+
+/* Until host_wake(address), or for `ms`. */
+static void sleep_on(const void *address, double ms)
+{
+    (void)page_call(CALL_SLEEP, (intptr_t)address, 0, 0, 0, ms);
+}
+
+/* ---- threads ---- */
+
+struct thread {
+    void *(*work)(void *);
+    void *argument, *result;
+    char *stack;
+    volatile bool ended;
+};
+
+EXPORT(page_thread) void page_thread(struct thread *t)
+{
+    t->result = t->work(t->argument);
+    t->ended = true;
+    host_wake(t);
+}
+
+int pthread_create(pthread_t *ret, const pthread_attr_t *, void *(*work)(void *), void *argument)
+{
+    struct thread *t = malloc(sizeof *t);
+    char *stack = aligned_alloc(16, STACK_BYTES);
+
+    if (t == NULL || stack == NULL) {
+        free(t);
+        free(stack);
+        return EAGAIN;
+    }
+    *t = (struct thread){ .work = work, .argument = argument, .stack = stack };
+    host_spawn(t, stack + STACK_BYTES);
+    *ret = (pthread_t)t;
+    return 0;
+}
+
+int pthread_join(pthread_t thread, void **ret)
+{
+    struct thread *t = (struct thread *)thread;
+
+    while (!t->ended)
+        sleep_on(t, FOR_EVER);
+    if (ret != NULL)
+        *ret = t->result;
+    free(t->stack);
+    free(t);
+    return 0;
+}
+
+int pthread_attr_setstacksize(pthread_attr_t *, size_t bytes)
+{
+    return bytes <= STACK_BYTES ? 0 : EINVAL;
+}
+
+/* ---- mutexes: a thread may hold one while it is suspended ---- */
+
+enum { FREE, HELD, AWAITED };
+
+int pthread_mutex_init(pthread_mutex_t *mutex, const pthread_mutexattr_t *)
+{
+    *(int *)mutex = FREE;
+    return 0;
+}
+
+int pthread_mutex_lock(pthread_mutex_t *mutex)
+{
+    volatile int *state = (int *)mutex;
+
+    while (*state != FREE) {
+        *state = AWAITED;
+        sleep_on(mutex, FOR_EVER);
+    }
+    *state = HELD;
+    return 0;
+}
+
+int pthread_mutex_unlock(pthread_mutex_t *mutex)
+{
+    int *state = (int *)mutex;
+
+    if (*state == AWAITED)
+        host_wake(mutex);
+    *state = FREE;
+    return 0;
+}
+
+/* ---- condition variables: only their addresses are used ---- */
+
+static int wait_for(pthread_cond_t *condition, pthread_mutex_t *mutex, double ms)
+{
+    (void)pthread_mutex_unlock(mutex);
+    sleep_on(condition, ms);
+    return pthread_mutex_lock(mutex);
+}
+
+int pthread_cond_wait(pthread_cond_t *condition, pthread_mutex_t *mutex)
+{
+    return wait_for(condition, mutex, FOR_EVER);
+}
+
+int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *mutex,
+                           const struct timespec *until)
+{
+    const double end = (double)until->tv_sec * 1e3 + (double)until->tv_nsec / 1e6;
+    const double left = end - host_now(0);
+
+    (void)wait_for(condition, mutex, left > 0 ? left : 0);
+    return host_now(0) >= end ? ETIMEDOUT : 0;
+}
+
+int pthread_cond_broadcast(pthread_cond_t *condition)
+{
+    host_wake(condition);
+    return 0;
+}
+
+/* POSIX allows waking more than one. */
+int pthread_cond_signal(pthread_cond_t *condition)
+{
+    return pthread_cond_broadcast(condition);
+}
+
+int pthread_condattr_setclock(pthread_condattr_t *, clockid_t clock)
+{
+    return clock == CLOCK_MONOTONIC ? 0 : EINVAL;
+}
+
+/* ---- objects without state, and priorities, which a page lacks ---- */
+
+/* clang-format off */
+int pthread_attr_init(pthread_attr_t *) { return 0; }
+int pthread_attr_destroy(pthread_attr_t *) { return 0; }
+int pthread_mutex_destroy(pthread_mutex_t *) { return 0; }
+int pthread_cond_init(pthread_cond_t *, const pthread_condattr_t *) { return 0; }
+int pthread_cond_destroy(pthread_cond_t *) { return 0; }
+int pthread_condattr_init(pthread_condattr_t *) { return 0; }
+int pthread_condattr_destroy(pthread_condattr_t *) { return 0; }
+int pthread_getschedparam(pthread_t, int *, struct sched_param *) { return ENOTSUP; }
+int pthread_setschedparam(pthread_t, int, const struct sched_param *) { return ENOTSUP; }
+/* clang-format on */

@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * What the app page cannot do, because it has no network, no other programs and no OpenSSL. Each
+ * of these fails with an error that says so. page/engine.py lists the files that they replace.
+ */
+#include <stdlib.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+#include "keeper/internal.h"
+#include "signing/browser_pages.h"
+#include "ssh/ssh.h"
+
+/* ---- commands ---- */
+
+static const char *not_in_a_browser(void)
+{
+    return "this command does not work in a browser: use the installed program\n";
+}
+
+#define UNAVAILABLE_COMMAND(name)                                                                  \
+    const char *sl_cli_##name##_page(void)                                                         \
+    {                                                                                              \
+        return not_in_a_browser();                                                                 \
+    }                                                                                              \
+    sl_rc sl_cli_##name(struct sl_cli *, struct sl_err *err)                                       \
+    {                                                                                              \
+        (void)sl_fail(err, SL_E_REFUSED,                                                           \
+                      "'" #name "' does not work in a browser: use the installed program");        \
+        return sl_fail_kind(err, SL_E_REFUSED, "not-in-browser");                                  \
+    }
+
+UNAVAILABLE_COMMAND(app)
+UNAVAILABLE_COMMAND(keep)
+UNAVAILABLE_COMMAND(mount)
+UNAVAILABLE_COMMAND(record)
+UNAVAILABLE_COMMAND(rehearse)
+UNAVAILABLE_COMMAND(web)
+
+/* ---- keepers on servers: they count as away ---- */
+
+static sl_rc no_server(sl_rc rc, struct sl_err *err)
+{
+    return sl_fail(err, rc, "a page in a browser cannot reach servers");
+}
+
+static sl_rc open_remote(struct sl_keeper *, const struct sl_keeper_at *, struct sl_err *err)
+{
+    return no_server(SL_E_RETRY, err);
+}
+
+static void free_remote(struct sl_keeper *k)
+{
+    free(k);
+}
+
+#define REMOTE_KEEPER(name, empties)                                                               \
+    const struct sl_keeper_kind sl_keeper_##name = { .scheme = #name,                              \
+                                                     .account_empties = (empties),                 \
+                                                     .bytes = sizeof(struct sl_keeper),            \
+                                                     .open = open_remote,                          \
+                                                     .free = free_remote }
+
+REMOTE_KEEPER(dav, true);
+REMOTE_KEEPER(davs, true);
+REMOTE_KEEPER(keep, false);
+REMOTE_KEEPER(s3, true);
+REMOTE_KEEPER(sftp, true);
+
+sl_rc sl_ssh_shorten(struct sl_view, struct sl_view, struct sl_secret **, struct sl_err *err)
+{
+    return no_server(SL_E_REFUSED, err);
+}
+
+sl_rc sl_ssh_known_key(struct sl_view, const char *, unsigned, char[SL_SSH_PIN_TEXT],
+                       struct sl_err *err)
+{
+    return no_server(SL_E_REFUSED, err);
+}
+
+/* ---- what meson fills in for the installed program ---- */
+
+const char sl_cli_build_text[] = "app page";
+const char sl_cli_locale_dir[] = "/";
+
+/* The commands that write the other pages say that this build has none. */
+const char sl_trustee_page[] = "", sl_voice_page_head[] = "", sl_voice_page_tail[] = "",
+           sl_letter_page_head[] = "", sl_letter_page_tail[] = "", sl_tell_page_head[] = "",
+           sl_tell_page_tail[] = "";

@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Runs the command, safelight, inside the page: each run is a new worker (page/app/engine/). The
+// folders that the user has chosen appear to every run as /media/NAME.
+"use strict";
+
+/* exported confirmSafeBrowsingOff, engineProblem, mayWrite, removeFolder, setFolder,
+   startCommand */
+
+/**
+ * A folder or file that the user chose.
+ * @typedef {object} FolderChoice
+ * @property {any} [handle] of a folder or a file. Beside `files`, it adds what the list lacks:
+ *     empty folders, and files, which count as unreadable
+ * @property {Iterable<File>} [files] from <input webkitdirectory>
+ * @property {number} [depth] which name in each file's webkitRelativePath is the folder, or the
+ *     single file; the first is 0
+ * @property {Object<string, FolderChoice>} [entries] instead: a read-only folder of these, which
+ *     counts as one disk
+ * @property {string[]} [folders] more folders for the list, as paths below its top
+ * @property {string[]} [unreadable] more files for the list, which cannot be read
+ * @property {boolean} [inMemory] each command changes only its own copy
+ */
+
+/**
+ * @typedef {object} CommandResult
+ * @property {number} exit -1 if it was killed or refused, or has crashed
+ * @property {string} stdout
+ * @property {string} stderr its end, if it is very long
+ * @property {Object<string, Uint8Array>} kept the files that it wrote in memory, by path
+ * @property {string[]} removed the given `files` that it deleted or renamed
+ * @property {boolean} [refused] job_table.c has no such job, or refuses its fields
+ * @property {string} [crash] what went wrong, for a bug report
+ */
+
+/** @typedef {Map<string, File | "unreadable" | Map<string, any>>} ListedFolder */
+
+const STDERR_KEPT = 1 << 20;
+
+const engine = {
+    /**
+     * By path below /media. A single file of a list is `file`.
+     * @type {Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null, file?: File}>}
+     */
+    folders: new Map(),
+    choices: 0,
+    /** @type {Map<string, number>} by the first name below /media */
+    devices: new Map(),
+    /** @type {Set<(message: object) => void>} sends to each running command */
+    commands: new Set(),
+    /** @type {Set<string>} locked paths, of all commands */
+    locks: new Set(),
+    safeBrowsingOff: false,
+    /** @type {Promise<{module: WebAssembly.Module, script: any}> | null} */
+    loaded: null,
+};
+
+/** Returns the feature that this browser lacks, or "". */
+function engineProblem() {
+    // A module with one function that returns a vector.
+    const simd = [0, 97, 115, 109, 1, 0, 0, 0, 1, 5, 1, 96, 0, 1, 123, 3, 2, 1, 0, 10, 8, 1, 6, 0,
+        65, 0, 253, 15, 11];
+    if (typeof WebAssembly !== "object")
+        return "webassembly";
+    if (!WebAssembly.validate(new Uint8Array(simd)))
+        return "simd";
+    if (typeof Worker !== "function")
+        return "worker";
+    return "DecompressionStream" in window ? "" : "decompression";
+}
+
+async function loadEngine() {
+    const textIn = (/** @type {string} */ id) => document.getElementById(id)?.textContent || "";
+    const packed = Uint8Array.from(atob(textIn("engine-module")), (sign) => sign.charCodeAt(0));
+    const { DecompressionStream: Unpacker, trustedTypes } = /** @type {any} */ (window);
+    const bytes = await new Response(/** @type {any} */ (new Blob([packed]).stream())
+        .pipeThrough(new Unpacker("gzip"))).arrayBuffer();
+    const url = URL.createObjectURL(new Blob([textIn("engine-worker")], { type: "text/javascript" }));
+    const policy = trustedTypes?.createPolicy("engine", { createScriptURL: () => url });
+    return { module: await WebAssembly.compile(bytes), script: policy?.createScriptURL("") ?? url };
+}
+
+// ---- writing only while offline (engine/write_gate.js enforces it) ----
+
+function mayWrite() {
+    return !navigator.onLine || engine.safeBrowsingOff;
+}
+
+function confirmSafeBrowsingOff() {
+    engine.safeBrowsingOff = true;
+    engine.commands.forEach((send) => send({ type: "confirm" }));
+}
+
+// ---- folders ----
+
+/**
+ * @param {FolderChoice} choice
+ * @param {Iterable<File>} files
+ */
+function listOf({ depth = 0, folders = [], unreadable = [] }, files) {
+    /** @type {ListedFolder} */
+    const top = new Map();
+    const add = (/** @type {string} */ path, /** @type {File | "unreadable" | null} */ file) => {
+        const names = path.split("/"), last = file ? names.pop() : "";
+        let folder = top;
+        for (const name of names) {
+            if (!folder.has(name))
+                folder.set(name, new Map());
+            folder = /** @type {ListedFolder} */ (folder.get(name));
+        }
+        // Two names that are not UTF-8 may look alike here; neither may hide the other.
+        if (file && last)
+            folder.set(last, folder.has(last) ? "unreadable" : file);
+    };
+    for (const file of files)
+        add(file.webkitRelativePath.split("/").slice(depth + 1).join("/"), file);
+    folders.forEach((path) => add(path, null));
+    unreadable.forEach((path) => add(path, "unreadable"));
+    return top;
+}
+
+/**
+ * Adds to a list what only the folder's handle shows.
+ * @param {ListedFolder} folder
+ * @param {any} handle
+ */
+async function addFromHandle(folder, handle) {
+    for await (const [name, inner] of handle) {
+        if (!folder.has(name))
+            folder.set(name, inner.kind === "directory" ? new Map() : "unreadable");
+        const known = folder.get(name);
+        if (known instanceof Map && inner.kind === "directory")
+            await addFromHandle(known, inner);
+    }
+}
+
+/** @type {WeakMap<ListedFolder, Promise<void>>} */
+const completedLists = new WeakMap();
+
+/**
+ * @param {{folder: string, names: string[]}} question
+ * @returns {Promise<File | ListedFolder | "missing" | "unreadable">}
+ */
+async function findListed({ folder, names }) {
+    const { list, choice } = engine.folders.get(folder) || {};
+    if (!list || !choice)
+        return "missing";
+    if (choice.handle && !completedLists.has(list))
+        completedLists.set(list, addFromHandle(list, choice.handle));
+    try {
+        await completedLists.get(list);
+    } catch (error) {
+        completedLists.delete(list);
+        return "unreadable";
+    }
+    return names.reduce((/** @type {any} */ at, name) =>
+        at instanceof Map && at.get(name) || "missing", list);
+}
+
+/** The folders as the worker gets them (Chosen in engine/volume.d.ts). */
+function chosenFolders() {
+    return [...engine.folders].map(([name, { id, choice, list, file }]) => ({
+        name, id, device: engine.devices.get(name.split("/")[0]), inMemory: !!choice.inMemory,
+        listed: list !== null, handle: list ? undefined : choice.handle, file,
+    }));
+}
+
+function announceFolders() {
+    engine.commands.forEach((send) => send({ type: "folders", folders: chosenFolders() }));
+}
+
+/**
+ * @param {string} name
+ * @param {FolderChoice} choice
+ */
+function mountChoice(name, choice) {
+    const files = choice.files && [...choice.files], id = ++engine.choices;
+    if (files?.length === 1 && files[0].webkitRelativePath.split("/").length === (choice.depth || 0) + 1)
+        engine.folders.set(name, { id, choice, list: null, file: files[0] });
+    else
+        engine.folders.set(name, { id, choice, list: files ? listOf(choice, files) : null });
+    for (const [inner, entry] of Object.entries(choice.entries || {}))
+        mountChoice(`${name}/${inner}`, entry);
+}
+
+/** @param {string} name */
+function unmountChoice(name) {
+    for (const path of engine.folders.keys())
+        if (path === name || path.startsWith(name + "/"))
+            engine.folders.delete(path);
+}
+
+/**
+ * Mounts a folder at /media/NAME, also for commands that are running.
+ * @param {string} name
+ * @param {FolderChoice} choice
+ */
+function setFolder(name, choice) {
+    if (!engine.devices.has(name))
+        engine.devices.set(name, engine.devices.size + 3);
+    unmountChoice(name);
+    mountChoice(name, choice);
+    announceFolders();
+}
+
+/** @param {string} name */
+function removeFolder(name) {
+    unmountChoice(name);
+    announceFolders();
+}
+
+// ---- commands ----
+
+/** Collects one output stream, and reports its lines. */
+class CommandOutput {
+    /**
+     * @param {(line: string) => void} onLine
+     * @param {number} limit
+     */
+    constructor(onLine, limit) {
+        this.onLine = onLine;
+        this.limit = limit;
+        this.decoder = new TextDecoder();
+        this.text = "";
+        this.unfinished = "";
+    }
+
+    /** @param {Uint8Array} bytes */
+    add(bytes) {
+        const more = this.decoder.decode(bytes, { stream: true }), lines = more.split("\n");
+        this.text += more;
+        if (this.text.length > 2 * this.limit)
+            this.text = this.text.slice(this.text.indexOf("\n", this.text.length - this.limit) + 1);
+        lines[0] = this.unfinished + lines[0];
+        this.unfinished = lines.pop() || "";
+        lines.forEach((line) => this.onLine(line));
+    }
+}
+
+/** The locks of one command. Those on disks hold against the page's other commands too. */
+class CommandLocks {
+    constructor() {
+        /** @type {Map<string, boolean>} whether each is on a disk */
+        this.held = new Map();
+    }
+
+    /** @param {{path: string, shared: boolean}} request */
+    take({ path, shared }) {
+        if (this.held.has(path) || (shared && engine.locks.has(path)))
+            return false;
+        this.held.set(path, shared);
+        if (shared)
+            engine.locks.add(path);
+        return true;
+    }
+
+    /** @param {string} path */
+    release(path) {
+        if (this.held.get(path))
+            engine.locks.delete(path);
+        this.held.delete(path);
+    }
+}
+
+/**
+ * Starts `safelight ARGS`.
+ * @param {object} run
+ * @param {string[]} [run.args]
+ * @param {object} [run.job] instead of `args`: the fields of a job in web/job_table.c
+ * @param {string} [run.input] its standard input
+ * @param {boolean} [run.interactive] standard input stays open, for write()
+ * @param {Object<string, Blob | string | Uint8Array>} [run.files] in memory, by absolute path
+ *     outside /media; a path that ends with "/" is a folder
+ * @param {(line: string, stream: "stdout" | "stderr") => void} [run.onLine]
+ * @param {(state: "running" | "online" | "checking") => void} [run.onState] "online": it waits until
+ *     it may write; "checking": the browser reads a large file again
+ */
+function startCommand({ args, job, input = "", interactive = false, files = {}, onLine, onState }) {
+    const output = {
+        stdout: new CommandOutput((line) => onLine?.(line, "stdout"), Infinity),
+        stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
+    };
+    const locks = new CommandLocks();
+    /** @type {(result: CommandResult) => void} */
+    let resolve = () => {};
+    /** @type {Promise<CommandResult>} */
+    const done = new Promise((given) => { resolve = given; });
+    let stopped = false;
+
+    /** @param {Partial<CommandResult>} result */
+    function end({ exit = -1, kept = {}, removed = [], refused, crash }) {
+        engine.commands.delete(send);
+        started.then((worker) => worker.terminate(), () => {});
+        [...locks.held.keys()].forEach((path) => locks.release(path));
+        resolve({ exit, kept, removed, refused, crash, stdout: output.stdout.text,
+            stderr: output.stderr.text });
+    }
+
+    /** @param {object} message */
+    function send(message) {
+        started.then((worker) => worker.postMessage(message), () => {});
+    }
+
+    /** @type {Object<string, (message: any) => unknown>} */
+    const handlers = {
+        output: ({ stream, bytes }) => output[/** @type {"stdout"} */ (stream)].add(bytes),
+        state: ({ state }) => onState?.(state),
+        lock: (request) => locks.take(request),
+        unlock: ({ path }) => locks.release(path),
+        find: (question) => findListed(question).then((at) => at instanceof Map ? "folder" : at),
+        list: (question) => findListed(question).then((at) => at instanceof Map
+            ? [...at].map(([name, inner]) => [name, inner instanceof Map])
+            : at === "missing" ? at : "unreadable"),
+        end,
+    };
+
+    engine.loaded = engine.loaded || loadEngine();
+    const folders = chosenFolders();
+    const started = engine.loaded.then(({ module, script }) => {
+        const worker = new Worker(script);
+        worker.onerror = (event) => end({ crash: `the worker failed: ${event.message}` });
+        worker.onmessage = async ({ data }) => {
+            if (!engine.commands.has(send))
+                return;
+            const answer = await handlers[data.type](data);
+            if (data.question)
+                worker.postMessage({ type: "answer", question: data.question, answer });
+        };
+        worker.postMessage({ type: "input", text: input, ends: !interactive });
+        if (engine.safeBrowsingOff)
+            worker.postMessage({ type: "confirm" });
+        worker.postMessage({ type: "start", module, args, job, files, folders });
+        return worker;
+    });
+    started.catch((error) => end({ crash: `the engine did not start: ${error}` }));
+    engine.commands.add(send);
+
+    return {
+        done,
+        write: (/** @type {string} */ text) => send({ type: "input", text, ends: false }),
+        endInput: () => send({ type: "input", text: "", ends: true }),
+        /** As one Ctrl-C: the command ends soon, and reports what it has done. */
+        stop() {
+            if (!stopped)
+                send({ type: "stop" });
+            stopped = true;
+        },
+        kill: () => end({}),
+    };
+}

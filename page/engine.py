@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Builds the engine of app.html: the whole command as WebAssembly, and the worker that runs it."""
+import base64
+import gzip
+import re
+import sys
+
+import libraries
+from toolchain import TOP, Toolchain, run
+
+FOLDER = "page/app/engine"
+# In this order: a later script uses the earlier ones.
+WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volume.js", "disk_file.js",
+          "handle_volume.js", "listed_volume.js", "mounts.js", "standard_streams.js",
+          "file_calls.js", "threads.js", "worker.js"]
+# What needs a network, processes, the kernel or OpenSSL. The engine's C replaces it.
+LEFT_OUT = re.compile(r"""
+    /(ssh|httpd|keepd|mount|rehearse)/ | /net/(?!address|detect_suspend) | /web/(?!job_table)
+  | /base/os_(real|programs|storage|volumes)\.c
+  | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator
+             |rsa|timestamp|tls_pin)\.c
+  | /card/xxh128_avx2\.c | /keeper/(dav|s3|sftp(?!_pin)|keep_client|tls_trust)
+  | /cli/cmd_(app|keep|mount|record|rehearse|web)\.c""", re.X)
+LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
+             libraries.xxhash, libraries.isal, libraries.libxml2, libraries.zlib, libraries.libmd]
+FLAGS = ["-Os", "-mbulk-memory", "-include", f"{FOLDER}/include/page_libc.h"]
+OURS = ["-std=gnu2x", "-D_GNU_SOURCE", "-Wall", "-Wextra", "-Werror", "-fno-strict-overflow",
+        "-fno-delete-null-pointer-checks", "-ftrivial-auto-var-init=zero",
+        "-enable-trivial-auto-var-init-zero-knowing-it-will-be-removed-from-clang",
+        f"-I{FOLDER}/include", "-Ipage/common/include", "-Iinclude"]
+SIMD = ["-O3", "-msimd128"]
+# All that the module may import; worker.js has each of them.
+IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
+           "page.zone_offset"}
+LIST_IMPORTS = """const bytes = require("fs").readFileSync(process.argv[1]);
+for (const one of WebAssembly.Module.imports(new WebAssembly.Module(bytes)))
+    console.log(one.module + "." + one.name);"""
+
+
+class Engine:
+    """Names its objects when it is made, and links them after Toolchain.compile()."""
+
+    def __init__(self, tools: Toolchain) -> None:
+        self.tools = tools
+        used = [library(tools, "app", FLAGS) for library in LIBRARIES]
+        flags = [*FLAGS, *OURS, *(f"-I{layer}" for layer in tools.find("src/*")), "-Isrc",
+                 *(flag for library in used for flag in library.includes)]
+        modules = [file for file in tools.find("src/*/*.c") + tools.find("src/*/*/*.c")
+                   if not LEFT_OUT.search(file)]
+        self.library = [*tools.objects("app", modules, flags),
+                        *(made for library in used for made in library.objects)]
+        own = ["page/common/crypto.c", *tools.find(f"{FOLDER}/*.c")]
+        self.simd = tools.objects("app", (file for file in own if "/simd_" in file), flags + SIMD)
+        self.own = tools.objects("app", (file for file in own if "/simd_" not in file), flags)
+        self.simd_test = tools.objects("app", ["tests/page/simd_loops.c", f"{FOLDER}/libc.c"],
+                                       flags)
+
+    def link(self, objects: list[str], output: str, names: bool = False) -> bytes:
+        """Any undefined symbol fails the build, and so does any import that the worker lacks."""
+        tools, system = self.tools, self.tools.sysroot / "lib/wasm32-emscripten"
+
+        def check_imports() -> None:
+            unknown = set(run("node", "-e", LIST_IMPORTS, output, cwd=tools.work).split()) - IMPORTS
+            if unknown:
+                sys.exit(f"make.py: the worker does not provide {', '.join(sorted(unknown))}")
+
+        return tools.cached(
+            [f"wasm-ld{tools.suffix}", "-o", output, *objects, "app.a", f"-L{system}",
+             "-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", "--no-entry",
+             "--error-limit=0", "--stack-first", "-z", f"stack-size={2 << 20}", f"--max-memory={2 << 30}",
+             "--export=__wasm_call_ctors", "--export=malloc", "--export=stackSave",
+             "--export=stackRestore", "--wrap=crypto_stream_chacha20_ietf_xor_ic",
+             *([] if names else ["--strip-all"])], [*objects, "app.a"], output, check_imports)
+
+    def module(self, quick: bool) -> bytes:
+        """A quick module keeps its function names, and runs only where the browser has JSPI."""
+        self.tools.archive("app.a", self.library)
+        if quick:
+            return self.link(self.own + self.simd, "app.wasm", names=True)
+        self.link(self.own + self.simd, "app.wasm")
+        return self.tools.cached(
+            ["wasm-opt", "app.wasm", "--enable-simd", "--enable-bulk-memory",
+             "--enable-mutable-globals", "--asyncify", "--pass-arg=asyncify-imports@page.call",
+             "-O1", "-o", "app_asyncify.wasm"], ["app.wasm"], "app_asyncify.wasm")
+
+    def test_module(self) -> bytes:
+        """The SIMD loops with their test, for tests/page/test_app_engine.py. After module()."""
+        return self.link(self.simd_test + self.simd, "simd_loops.wasm")
+
+
+def elements(module: bytes) -> str:
+    """The engine as HTML: two elements that the browser does not run, and runner.js reads."""
+    worker = "".join((TOP / FOLDER / name).read_text("utf-8") for name in WORKER)
+    if re.search(r"</script|<!--", worker, re.I):
+        sys.exit("make.py: the worker's text would end its element")
+    packed = base64.b64encode(gzip.compress(module, 6, mtime=0)).decode()
+    return (f'<script type="text/plain" id="engine-worker">{worker}</script>\n'
+            f'<script type="application/gzip" id="engine-module">{packed}</script>')
