@@ -113,7 +113,11 @@ static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vaul
                                    .one_thread = job->one_thread,
                                    .low_memory = job->at.low_memory,
                                    .clear_ask = job->clear ? NULL : job->clear_ask,
-                                   .clear_who = job->clear_who };
+                                   .clear_who = job->clear_who,
+                                   .unplug = job->unplug,
+                                   .unplug_who = job->unplug_who };
+    if (job->unplug != NULL && (job->clear || job->proxies)) /* PAGE-9 */
+        return sl_fail(err, SL_E_USAGE, _("--unplug cannot be used with --clear or --proxies"));
     SL_TRY(sl_vault_open(sl, &job->at, open, err));
     if (open->vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
@@ -355,6 +359,8 @@ static sl_rc small_first(const struct sl_offload *job, struct sl_offload_in *in,
 {
     in->card = which->card;
     in->roll = which->roll;
+    if (in->unplug != NULL) /* proxy clips go first only for the sake of a server */
+        return SL_OK;
     SL_TRY(sl_small_new(in, job->proxies, ret, err));
     if (*ret != NULL)
         sl_small_first(*ret);
@@ -443,6 +449,8 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     struct sl_offload_in in;
 
     SL_TRY(look_over(sl_os_of(sl), cards, count, err));
+    if (job->unplug != NULL && count > 1)
+        return sl_fail(err, SL_E_USAGE, _("--unplug works with only one card: name that card"));
     SL_TRY(sl_unheard_new(count, &r, err));
     SL_TRY(prepare(sl, job, &r->open, &in, err));
     for (size_t i = 0; i < count; i++)

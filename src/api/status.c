@@ -130,6 +130,7 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
     r.safe_by_lists = is.verdict.passed;
     r.kept = is.verdict.kept;
     r.said_disks = is.verdict.said_disks;
+    r.unplugged = is.verdict.unplugged;
     *ret = r;
     return SL_OK;
 }

@@ -46,6 +46,16 @@ void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks)
     o->said_disks = said_disks > o->said_disks ? said_disks : o->said_disks;
 }
 
+void sl_verdict_line_conditions(struct sl_verdict_line *o, unsigned said_disks,
+                                const struct sl_unplugged *unplugged)
+{
+    sl_verdict_line_rests_on(o, unplugged->card ? unplugged->labelled_disks : said_disks);
+    o->unplugged.card |= unplugged->card;
+    o->unplugged.copied |= unplugged->copied;
+    if (unplugged->disks > o->unplugged.disks)
+        o->unplugged.disks = unplugged->disks;
+}
+
 void sl_verdict_line_not_cleared(struct sl_verdict_line *o, const char *name)
 {
     add_name(&o->uncleared, name);
@@ -66,6 +76,25 @@ static struct list list_of(const struct sl_verdict_line_names *names)
     return l;
 }
 
+/* PAGE-9 */
+static void add_unplugged(const struct sl_verdict_line *o, struct sl_verdict_line_text *ret)
+{
+    const size_t used = strlen(ret->text), room = sizeof ret->text - used;
+    const unsigned disks = o->unplugged.disks;
+
+    if (o->cards.count == 0)
+        (void)snprintf(ret->text + used, room, "%s", _(", if everything was really unplugged"));
+    else if (disks == 0)
+        (void)snprintf(ret->text + used, room, "%s",
+                       _(", if you pulled the card, and the card is one drive"));
+    else
+        (void)snprintf(ret->text + used, room,
+                       N_(", if you pulled %u disk and the card, and the card is one drive",
+                          ", if you pulled %u disks and the card, and the card is one drive",
+                          disks),
+                       disks);
+}
+
 /* What it rests on stands behind it: whoever reads only this line may not know who said that. */
 static void say_safe(const struct sl_verdict_line *o, struct sl_verdict_line_text *ret)
 {
@@ -78,9 +107,12 @@ static void say_safe(const struct sl_verdict_line *o, struct sl_verdict_line_tex
     else
         (void)snprintf(ret->text, sizeof ret->text, _("safe to format: %s; kept: %s"), cards.text,
                        kept.text);
+    if (o->unplugged.card)
+        add_unplugged(o, ret);
     size_t used = strlen(ret->text);
 
-    ret->says = o->said_disks == 0 ? SL_VERDICT_LINE_SAFE : SL_VERDICT_LINE_SAFE_IF;
+    ret->says =
+        o->said_disks == 0 && !o->unplugged.card ? SL_VERDICT_LINE_SAFE : SL_VERDICT_LINE_SAFE_IF;
     if (o->said_disks > 0)
         (void)snprintf(
             ret->text + used, sizeof ret->text - used,
@@ -103,6 +135,9 @@ struct sl_verdict_line_text sl_verdict_line_text(const struct sl_verdict_line *o
         (void)snprintf(line.text, sizeof line.text, "%s", _("do not format: no card was checked"));
     else if (ended_well && o->unsafe.count == 0)
         say_safe(o, &line);
+    else if (o->unplugged.copied && o->all.count == 1)
+        (void)snprintf(line.text, sizeof line.text, _("copied, not proved: do not format: %s"),
+                       all.text);
     else if (o->unsafe.count == 0 || o->unsafe.count == o->all.count)
         (void)snprintf(line.text, sizeof line.text, _("do not format: %s"), all.text);
     else

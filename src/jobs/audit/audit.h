@@ -57,6 +57,7 @@ struct sl_care_glanced {
     bool passed;         /* not a verdict that its card is safe to format */
     bool kept;           /* the source was not a card, and nothing is missing */
     unsigned said_disks; /* see struct sl_verdict */
+    struct sl_unplugged unplugged;
 };
 /* `lacking`: keepers (bit i: keeper i) that do not list all of the roll. */
 sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t lacking,

@@ -108,7 +108,9 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
     else if (f->source == SL_SOURCE_PROXIES)
         tell_copies(roll, f);
     else
-        sl_facts_take_word(f, roll->verdict_flags);
+        sl_facts_take_word(f, roll->verdict_flags | (roll->unplugged ? roll->declared_flags : 0));
+    f->was_guided = roll->unplugged;
+    f->pulled_disks = roll->pulled_disks;
     if (!roll->has_verdict && roll->locker >= 0 && !roll->whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
     if (roll->part_count == 0)

@@ -48,7 +48,8 @@ uint32_t sl_care_on_card(struct care *c, const struct sl_roll *roll)
     if (looks)
         c->in_cards = c->in->in_cards(c->in->os, c->in->vault, &c->unplaced);
     c->cards_looked = true;
-    return known_here(c, roll).on_card | (c->in_cards & ~roll->proved);
+    return known_here(c, roll).on_card | roll->on_card |
+           (c->in_cards & ~(roll->proved | roll->read_back));
 }
 
 /* Returns the keepers with a shard of these packs that was found damaged or forged, or all of them
@@ -76,7 +77,7 @@ static uint32_t found_damaged(const struct sl_journal *j, const struct sl_pack_r
 void sl_care_recall_packs(struct care *c, const struct sl_roll *roll)
 {
     struct sl_proved_roll here = known_here(c, roll);
-    const uint32_t there = roll->proved;
+    const uint32_t there = roll->proved | roll->read_back;
     const uint32_t doubted = c->in->lacking | found_damaged(c->in->journal, &c->packs);
 
     here.all |= caught_up(c, here.all_but);

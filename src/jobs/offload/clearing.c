@@ -87,16 +87,6 @@ static enum sl_clear_no offer(const struct offload *o, const struct sl_verdict *
                : SL_CLEAR_UNASKED;
 }
 
-/* The card can be unmounted once nobody has anything on it open. */
-static void let_go(struct offload *o)
-{
-    sl_reading_free(SL_TAKE(o->reader.reading));
-    sl_card_walk_free(SL_TAKE(o->reader.walk));
-    for (size_t i = 0; i <= CHECK_WORKERS; i++)
-        sl_second_free(SL_TAKE(o->seconds[i]));
-    sl_card_free(SL_TAKE(o->card));
-}
-
 /* The last look comes after the keepers, for they may take hours to answer. */
 static sl_rc clear(struct offload *o, struct sl_verdict *v, struct deed *d, enum sl_clear_no *no,
                    struct sl_err *err)
@@ -115,7 +105,7 @@ static sl_rc clear(struct offload *o, struct sl_verdict *v, struct deed *d, enum
                         "it in the reader"));
     /* A cleared card cannot open its state, and a kill must not leave the roll "unfinished". */
     (void)sl_state_retire(o->place, NULL);
-    let_go(o);
+    sl_offload_close_card(o);
     return sl_clear_run(&in, &d->now, &d->begun, err);
 }
 

@@ -226,9 +226,12 @@ static sl_rc save_state(struct offload *o, const struct sl_entry_out *entry, str
     SL_TRY(sl_account_save_owed(o, err));
     note_weak(o);
     warn_of_spool(o);
-    for (size_t i = 0; i < entry->count; i++)
-        slips[i] = (struct sl_waiting_slip){ entry->keepers[i], entry->names[i],
-                                             entry->slips + i * SL_SLIP_BYTES };
+    for (size_t i = 0; i < entry->count; i++) {
+        const struct sl_view bytes = { entry->slips + i * SL_SLIP_BYTES, SL_SLIP_BYTES };
+        slips[i] = (struct sl_waiting_slip){ entry->keepers[i], entry->names[i], bytes.at };
+        SL_TRY(sl_checksum_note(o, i, SL_OBJECT_SLIP, entry->number, &bytes, 1, err));
+    }
+    SL_TRY(sl_checksums_save(o, err));
     return sl_state_save(o->place, &o->state, slips, entry->count, err);
 }
 
@@ -263,6 +266,7 @@ sl_rc sl_offload_open_session(struct offload *o, bool goes_on, struct sl_err *er
         memcpy(o->state.first_session, o->state.session, sizeof o->state.first_session);
     o->state.entries = 0;
     SL_TRY(sl_state_add_session(&o->state, &o->session->names, err));
+    SL_TRY(sl_checksum_note_session(o, err));
     return say(o, SL_ENTRY_OPENED, &body, err);
 }
 
@@ -288,7 +292,8 @@ void sl_offload_say_verdict(struct offload *o)
                                     .parts = o->state.all_parts,
                                     .packs = o->state.all_packs,
                                     .need = o->in->vault->need,
-                                    .proved = sl_offload_proved(o) };
+                                    .proved = o->unplug == NULL ? sl_offload_proved(o)
+                                                                : 0 }; /* PAGE-10 */
     struct sl_err why = { 0 };
 
     memcpy(says.last_part, o->state.last_part, sizeof says.last_part);

@@ -33,7 +33,9 @@ sl_rc sl_offload_make(void *who, const struct sl_load *l, size_t seat, uint8_t *
     const struct flight *f = l->memory;
     const struct sl_shard_new shard = shard_of(who, f, seat);
 
-    return sl_shard_again(f->pack->need, f->pack->payload, &shard, to, err);
+    SL_TRY(sl_shard_again(f->pack->need, f->pack->payload, &shard, to, err));
+    return sl_checksum_note(who, seat, SL_OBJECT_FULL, l->number,
+                            &(struct sl_view){ to, SL_FULL_BYTES }, 1, err);
 }
 
 sl_rc sl_offload_seal(void *job, void *item, struct sl_line *line, struct sl_err *err)

@@ -24,7 +24,7 @@ static struct sl_standing standing_of(const struct offload *o, const struct know
     const enum sl_disk_tie own = sl_disk_tie_of(&seat, &o->lies),
                            any = sl_disk_tie_to_any(&seat, o->in->cards, o->in->card_count);
 
-    return (struct sl_standing){
+    struct sl_standing ret = {
         .seat = seat,
         .tie = any > own ? any : own,
         .sent = k->held,
@@ -34,6 +34,10 @@ static struct sl_standing standing_of(const struct offload *o, const struct know
         .away = l->state == SL_LANE_AWAY,
         .before = memory && l->given != SL_HELD_MEMORY && !l->weak,
     };
+
+    if (o->unplug != NULL)
+        sl_unplug_tell_keeper(o->unplug, (size_t)(k - o->seats), &ret);
+    return ret;
 }
 
 /* In the order of the seats; whoever was left out comes after them. */
@@ -43,6 +47,7 @@ static void tell_keepers(const struct offload *o, struct sl_facts *f)
 
     f->speaker = SL_SPEAKER_HAD_CARD;
     f->kit = o->in->kit;
+    f->guided = o->unplug != NULL;
     f->need = v->need;
     for (size_t i = 0; i < o->seat_count; i++)
         f->keepers[f->keeper_count++] = standing_of(o, &o->seats[i]);
@@ -151,7 +156,7 @@ static void tell_volumes(const struct offload *o, bool mates, struct sl_facts *f
     ssize_t count =
         all != NULL ? o->os->volumes(o->os->self, sl_card_fd(o->card), all, SL_OS_VOLUMES_MAX) : -1;
 
-    if (count < 0)
+    if (count < 0 && o->unplug == NULL) /* PAGE-8: otherwise the user was asked */
         sl_facts_tell(
             f, SL_WHY_VOLUMES,
             _("cannot check whether the card has more partitions: is it still inserted?"));
@@ -181,7 +186,8 @@ static void tell_card(const struct offload *o, struct sl_facts *f)
         sl_facts_tell(
             f, SL_WHY_BESIDE,
             _("this roll holds only proxy clips: the card's original clips are in another roll"));
-    tell_cache(o, f);
+    if (o->unplug == NULL) /* PAGE-7: otherwise it is read again after it was pulled */
+        tell_cache(o, f);
     sl_lists_tell(o, f);
     sl_bad_tell(o, f);
     tell_beside(o, f);
@@ -192,6 +198,22 @@ static void tell_card(const struct offload *o, struct sl_facts *f)
                       o->skipped - SKIPPED_SHOWN);
     if (!o->state.whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
+}
+
+void sl_offload_card_facts(const struct offload *o, struct sl_facts *f)
+{
+    tell_card(o, f);
+    tell_volumes(o, true, f);
+}
+
+static void tell_source(const struct offload *o, bool mates, struct sl_facts *f)
+{
+    if (o->unplug != NULL) {
+        sl_unplug_tell_card(o->unplug, f);
+        return;
+    }
+    tell_card(o, f);
+    tell_volumes(o, mates, f);
 }
 
 /* ---- what is true, and no hindrance ---- */
@@ -226,7 +248,7 @@ static void remark_others(const struct offload *o, struct sl_facts *f)
 
 static void remark_rest(const struct offload *o, struct sl_facts *f)
 {
-    const char *read = sl_card_remark(o->card);
+    const char *read = o->card != NULL ? sl_card_remark(o->card) : NULL;
     struct timespec now = { 0 };
 
     if (read != NULL)
@@ -257,7 +279,8 @@ static void remark_rest(const struct offload *o, struct sl_facts *f)
 /* The user's own files: no camera wrote them, and nobody formats their disk. */
 static bool is_folder(const struct offload *o)
 {
-    return o->in->given != NULL || (o->in->own && strcmp(o->maker.id, "unknown") == 0);
+    return o->in->given != NULL || (o->unplug != NULL && o->unplug->folder) ||
+           (o->in->own && strcmp(o->maker.id, "unknown") == 0);
 }
 
 static void judge(const struct offload *o, struct sl_facts *f, struct sl_verdict *v)
@@ -271,15 +294,34 @@ static void judge(const struct offload *o, struct sl_facts *f, struct sl_verdict
 
 /* ---- who asks ---- */
 
-uint32_t sl_offload_conditions(const struct offload *o)
+/* The flags that hold if all that the user declared is true. */
+static uint32_t declared_conditions(const struct offload *o)
 {
     struct sl_facts f = { 0 };
 
-    tell_card(o, &f);
-    tell_volumes(o, true, &f);
+    tell_source(o, true, &f);
     if (o->in->mate_count > 0) /* only this run knows both, and can say the order for the card */
         sl_facts_know(&f, SL_WHY_VOLUMES);
     return sl_verdict_word(&f);
+}
+
+/* PAGE-10 */
+uint32_t sl_offload_conditions(const struct offload *o)
+{
+    return declared_conditions(o) & ~(o->unplug != NULL ? SL_VERDICT_DECLARABLE : 0u);
+}
+
+static void note_unplugged(const struct offload *o, struct sl_qualification *ret)
+{
+    struct sl_facts f = { 0 };
+
+    tell_keepers(o, &f);
+    ret->flags |= SL_QUALIFIED_UNPLUGGED;
+    ret->declared_flags = declared_conditions(o) & SL_VERDICT_DECLARABLE;
+    ret->read_back = sl_verdict_proved(&f);
+    ret->pulled_disks = sl_verdict_pulled_disks(&f, ret->read_back);
+    for (size_t i = 0; i < o->seat_count; i++)
+        ret->on_card |= f.keepers[i].tie == SL_DISK_ON_CARD ? 1u << i : 0;
 }
 
 /* A check cannot see the card, and counts the keepers on its disk as one disk more. That hides the
@@ -302,11 +344,14 @@ bool sl_offload_qualification(const struct offload *o, struct sl_qualification *
     const bool looks_like_proxies =
         sl_name_is_of_proxies(o->in->roll) && (sl_offload_conditions(o) & SL_VERDICT_NOTHING) == 0;
 
+    *ret = (struct sl_qualification){ 0 };
     ret->flags = o->in->copies != NULL ? SL_QUALIFIED_PROXIES
                  : is_folder(o)        ? SL_QUALIFIED_FOLDER
                                        : SL_QUALIFIED_CARD;
     ret->flags |= o->lists.deleted > 0 ? SL_QUALIFIED_DELETED : 0;
     ret->declared_apart = declared_apart(o);
+    if (o->unplug != NULL)
+        note_unplugged(o, ret);
     return ret->flags != SL_QUALIFIED_CARD || ret->declared_apart != 0 || looks_like_proxies;
 }
 
@@ -343,6 +388,8 @@ struct sl_proved_roll sl_offload_proofs(const struct offload *o)
         const uint32_t bit = 1u << o->seats[i].lane.place;
         if (k->tie == SL_DISK_ON_CARD)
             ret.on_card |= bit;
+        else if (o->unplug != NULL) /* the ledger cannot record an "if" */
+            continue;
         else if ((proved >> i & 1) != 0)
             ret.all |= bit;
         else if (k->sent == SL_HELD_PROVED && k->earlier == SL_HELD_PROVED)
@@ -356,8 +403,7 @@ static void judge_with(const struct offload *o, bool mates, struct sl_verdict *v
     struct sl_facts f = { 0 };
 
     tell_keepers(o, &f);
-    tell_card(o, &f);
-    tell_volumes(o, mates, &f);
+    tell_source(o, mates, &f);
     if (o->in->doubt != NULL && o->in->doubt[0] != '\0')
         sl_facts_tell(&f, SL_WHY_LOCKER, "%s", o->in->doubt);
     if (o->in->key_in_memory)

@@ -28,6 +28,7 @@
 #include "offload/mhl_manifests.h"
 #include "offload/offload.h"
 #include "offload/reports.h"
+#include "offload/unplug.h"
 #include "offload/unreadable.h"
 #include "pack/pack.h"
 #include "pipeline/pipeline.h"
@@ -160,6 +161,7 @@ struct offload {
     struct rescue rescue;
     struct lists lists;
     struct reports reports;
+    struct unplug *unplug; /* NULL unless this is a guided offload */
     struct sl_writing *session;
     struct sl_state_place *place;
     struct sl_roll_state state;
@@ -252,8 +254,12 @@ void sl_reader_count(struct reader *r);
 /* sl_reader_digest_item() adds the reader's finished item to the digest of everything read.
  * sl_reader_digest_now() returns that digest for a part that ends at offset `cut` of a file. */
 void sl_reader_digest_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES]);
+void sl_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item, bool steady,
+                         const uint8_t sha256[SL_SHA256_BYTES]);
 void sl_reader_digest_now(const struct sl_sha256 *digest, uint64_t cut,
                           const uint8_t so_far[SL_SHA256_BYTES], uint8_t ret[SL_SHA256_BYTES]);
+/* Closes everything that is open on the card, so that it can be unmounted. */
+void sl_offload_close_card(struct offload *o);
 /* Skips the current item: reports it, records it, and exempts it from the MHL check. */
 sl_rc sl_reader_skip(struct offload *o, struct sl_err *err);
 
@@ -393,7 +399,10 @@ void sl_offload_count(struct offload *o);
 void sl_offload_judge(const struct offload *o, struct sl_verdict *v);
 /* Gives the verdict for a dry run, in which each keeper would receive `bytes_each` bytes. */
 void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, struct sl_verdict *v);
-uint32_t sl_offload_conditions(const struct offload *o); /* returns SL_VERDICT_... flags */
+/* Adds what is known about the card. It must still be open. */
+void sl_offload_card_facts(const struct offload *o, struct sl_facts *f);
+/* Returns the SL_VERDICT_... flags that hold whatever the user declared. */
+uint32_t sl_offload_conditions(const struct offload *o);
 /* Fills in the qualifications of the verdict that a later check must know. Returns false if there
  * are none, so that no entry is needed (BODY-28). */
 bool sl_offload_qualification(const struct offload *o, struct sl_qualification *ret);

@@ -18,6 +18,8 @@ sources = files(
   'proxies_chain.c',
   'proxies_generate.c',
   'read.c',
+  'read_back.c',
+  'read_back_card.c',
   'reports.c',
   'reports_clips.c',
   'rescue.c',
@@ -27,5 +29,7 @@ sources = files(
   'reuse.c',
   'send.c',
   'thumbnails.c',
+  'unplug.c',
+  'unplug_steps.c',
   'unreadable.c',
 )

@@ -11,7 +11,7 @@
  *
  * Before the pipeline, it resumes an interrupted run (resume.c) and finds files that earlier rolls
  * already hold (reuse.c). Afterwards, it gives the verdict (facts.c) and clears the card if
- * requested (clearing.c).
+ * requested (clearing.c). A guided offload reads everything back before its verdict (unplug.h).
  */
 #include "offload/offload.h"
 
@@ -157,8 +157,10 @@ void sl_offload_count(struct offload *o)
 
 static bool needs_more(void *who)
 {
-    sl_offload_count(who);
-    return sl_offload_has_too_few(who);
+    struct offload *o = who;
+
+    sl_offload_count(o);
+    return (o->unplug == NULL || !o->unplug->finished) && sl_offload_has_too_few(o);
 }
 
 static sl_rc start_lanes(struct offload *o, struct sl_err *err)
@@ -242,6 +244,15 @@ static sl_rc card_unchanged(struct offload *o, struct sl_err *err)
     return sl_fail_kind(err, SL_E_BROKEN, "card-changed");
 }
 
+/* The upload queues hold the disks open, so they are closed while the user unplugs. */
+static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
+{
+    sl_sending_free(SL_TAKE(o->sending));
+    SL_TRY(sl_unplug_steps(o, err));
+    SL_TRY(sl_looks_at_keepers(o, true, err));
+    return start_lanes(o, err);
+}
+
 /* What this machine can say of the roll, once keepers were given all that they took; then the
  * session's end goes to them as well. */
 static sl_rc end_session(struct offload *o, struct sl_err *err)
@@ -255,6 +266,8 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
         same = card_unchanged(o, err); /* that may have taken hours */
     }
     sl_offload_count(o);
+    if (same == SL_OK && o->unplug != NULL)
+        SL_TRY(unplug_and_read_back(o, err));
     if (same == SL_OK)
         sl_offload_say_verdict(o);
     sl_offload_close_session(o);
@@ -268,6 +281,10 @@ static sl_rc end_session(struct offload *o, struct sl_err *err)
     (void)sl_spool_tidy(o->spool, NULL); /* what stays is only clutter */
     sl_offload_count(o);
     sl_offload_show(o); /* how it ended, for whoever reads only the last line */
+    if (o->unplug != NULL) {
+        sl_sending_free(SL_TAKE(o->sending));
+        sl_unplug_eject(o);
+    }
     return SL_OK;
 }
 
@@ -406,12 +423,17 @@ static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err
     bool found = false;
 
     SL_TRY(know_card(o, err));
+    if (o->in->unplug != NULL) {
+        SL_TRY(sl_unplug_new(o, err));
+        SL_TRY(sl_unplug_begin(o, err));
+    }
     sl_clearing_begin(o);
     SL_TRY(sl_reader_begin(o, err));
     SL_TRY(sl_offload_resume(o, &found, err));
     SL_TRY(sl_refer_find(o, err));
     sl_show_goes_on(o);
     SL_TRY(sl_looks_at_keepers(o, found, err));
+    SL_TRY(sl_unplug_want_keepers(o, err));
     sl_offload_tell_memory(o);
     SL_TRY(start_lanes(o, err));
     SL_TRY(draw_session(o, err));
@@ -476,6 +498,7 @@ static void clear(struct offload *o)
     sl_state_place_free(o->place);
     sl_earlier_free(o->earlier);
     sl_card_free(o->card);
+    sl_unplug_free(o->unplug);
     sl_wipe(o, sizeof *o); /* the card's identity, names that were left out */
     free(o);
 }
@@ -490,12 +513,11 @@ static sl_rc only_look(struct offload *o, struct sl_verdict *v, struct sl_err *e
     return SL_OK;
 }
 
-sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict, struct sl_err *err)
+static sl_rc run(const struct sl_offload_in *in, struct sl_verdict *verdict, struct sl_err *err)
 {
     struct offload *o = calloc(1, sizeof *o);
 
     SL_TRY(sl_have(o, err));
-    *verdict = (struct sl_verdict){ 0 };
     o->in = in;
     o->os = in->os;
     o->lists.places = sl_mhl_places_none(&o->lists.pager);
@@ -532,4 +554,16 @@ sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict,
         sl_offload_see_room(o, err);
     clear(o);
     return rc;
+}
+
+sl_rc sl_offload_run(const struct sl_offload_in *in, struct sl_verdict *verdict, struct sl_err *err)
+{
+    *verdict = (struct sl_verdict){ 0 };
+    if (in->unplug == NULL || in->dry_run)
+        return run(in, verdict, err);
+    struct sl_offload_in guided = *in;
+    guided.send_all = true; /* PAGE-6: the packs of earlier rolls have no recorded checksums */
+    guided.clear_ask = NULL;
+    SL_TRY(sl_unplug_connect(&guided, err));
+    return run(&guided, verdict, err);
 }

@@ -90,6 +90,8 @@ struct sl_offload_in {
     const struct sl_clear_wish *clears;
     sl_clear_ask *clear_ask; /* NULL: do not offer clearing */
     void *clear_who;
+    sl_unplug_ask *unplug; /* makes this a guided offload (offload/unplug.h); or NULL */
+    void *unplug_who;
     const struct sl_offload_copies *copies; /* NULL for an ordinary card */
     bool kit;                               /* `vault` comes from a kit, which `send` also needs */
     bool send_all;                          /* also send files that earlier rolls hold */

@@ -25,17 +25,14 @@ static void put_number(struct sl_sha256 *h, uint64_t n)
 }
 
 /* What may change between two runs of one card is not in it: home/state.h, `steady`. */
-void sl_reader_digest_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES])
+void sl_digest_card_item(struct sl_sha256 *digest, const struct sl_card_item *item, bool steady,
+                         const uint8_t sha256[SL_SHA256_BYTES])
 {
-    struct sl_sha256 *digest = o->reader.digest;
-    const struct sl_card_item *item = o->reader.item;
     struct sl_card_stamp stamp = item->stamp;
 
-    if (o->state.steady && item->of_system)
+    if (steady && item->of_system)
         return;
-    if (o->reader.at_made != NULL && o->reader.at_made->varies)
-        return;
-    if (o->state.steady) {
+    if (steady) {
         stamp.mtime_s = item->type == SL_CARD_FILE ? stamp.mtime_s : 0;
         stamp.mtime_ns = 0;
     }
@@ -46,6 +43,14 @@ void sl_reader_digest_item(const struct offload *o, const uint8_t sha256[SL_SHA2
     put_number(digest, (uint64_t)stamp.mtime_s);
     put_number(digest, stamp.mtime_ns);
     sl_sha256_put(digest, (struct sl_view){ sha256, SL_SHA256_BYTES });
+}
+
+void sl_reader_digest_item(const struct offload *o, const uint8_t sha256[SL_SHA256_BYTES])
+{
+    const struct reader *r = &o->reader;
+
+    if (r->at_made == NULL || !r->at_made->varies)
+        sl_digest_card_item(r->digest, r->item, o->state.steady, sha256);
 }
 
 void sl_reader_digest_now(const struct sl_sha256 *digest, uint64_t cut,
@@ -400,6 +405,15 @@ sl_rc sl_reader_begin(struct offload *o, struct sl_err *err)
     uint64_t most = sl_pack_content_bytes(o->in->vault->need) / 2;
     r->raw_max = most < sl_offload_manifest_bytes(o) ? (size_t)most : sl_offload_manifest_bytes(o);
     return SL_OK;
+}
+
+void sl_offload_close_card(struct offload *o)
+{
+    sl_reading_free(SL_TAKE(o->reader.reading));
+    sl_card_walk_free(SL_TAKE(o->reader.walk));
+    for (size_t i = 0; i <= CHECK_WORKERS; i++)
+        sl_second_free(SL_TAKE(o->seconds[i]));
+    sl_card_free(SL_TAKE(o->card));
 }
 
 void sl_reader_clear(struct offload *o)

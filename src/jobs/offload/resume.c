@@ -242,6 +242,11 @@ static sl_rc go_on(struct offload *o, const struct left *left, bool *goes_on, st
                             _("this offload was interrupted too often to track what the keepers "
                               "received: it starts again from the beginning"),
                             err);
+    if (sl_checksums_are_missing(o))
+        return start_afresh(o,
+                            _("an earlier run without --unplug sent data that cannot be read back "
+                              "now: the offload starts again from the beginning"),
+                            err);
     SL_TRY(sl_begun_see(o, left, &fits, err));
     if (!fits)
         return start_afresh(o,

@@ -49,6 +49,7 @@ static sl_rc give(struct offload *o, struct flight *f, struct part_plan *p, stru
         l.to[i].pieces[0] =
             (struct sl_view){ f->heads + i * SL_SHARD_HEAD_BYTES, SL_SHARD_HEAD_BYTES };
         l.to[i].pieces[1] = (struct sl_view){ f->slices[i], SL_SLICE_BYTES };
+        SL_TRY(sl_checksum_note(o, i, SL_OBJECT_FULL, l.number, l.to[i].pieces, 2, err));
     }
     return sl_sending_give(o->sending, &l, err);
 }
@@ -62,6 +63,7 @@ sl_rc sl_offload_hand(void *job, void *item, struct sl_line *line, struct sl_err
 
     (void)line;
     SL_TRY(sl_reporter_go_on(o->in->voice, err));
+    SL_TRY(sl_unplug_want_keepers(o, err));
     if (!bare)
         SL_TRY(describe_pack(p, f, err));
     line_up(o, f, p);

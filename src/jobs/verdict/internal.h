@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Functions shared by the two halves of the verdict: verdict.c (conditions on the card and roll)
- * and keepers.c (conditions on the keepers).
+ * Functions shared by the parts of the verdict: verdict.c (conditions on the card and roll),
+ * keepers.c (conditions on the keepers) and unplugged.c (conditions of a guided offload).
  */
 #pragma once
 
@@ -15,3 +15,9 @@ void sl_verdict_add(struct sl_verdict *v, const char *word, const char *fmt, ...
 /* Counts the keepers whose copies are verified, and adds a sentence for each problem of the others.
  * Returns the number of different disks that hold verified copies. */
 unsigned sl_verdict_keepers(const struct sl_facts *f, struct sl_verdict *v);
+
+/* Adds a sentence if a step of a guided offload is missing for this keeper, or found damage. */
+void sl_verdict_say_pull(const struct sl_facts *f, const struct sl_standing *k, bool enough,
+                         struct sl_verdict *v);
+/* Call this once `safe` is decided. Records what it takes from the user of a guided offload. */
+void sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks, struct sl_verdict *v);

@@ -14,7 +14,8 @@
 static bool counts(const struct sl_facts *f, const struct sl_standing *k)
 {
     return (f->known >> SL_WHY_HOMELESS & 1) == 0 && !k->left_out && k->tie != SL_DISK_ON_CARD &&
-           k->sent == SL_HELD_PROVED && k->waits == 0 && k->earlier == SL_HELD_PROVED;
+           k->sent == SL_HELD_PROVED && k->waits == 0 && k->earlier == SL_HELD_PROVED &&
+           (!f->guided || k->pull == SL_PULL_BACK);
 }
 
 uint32_t sl_verdict_proved(const struct sl_facts *f)
@@ -85,6 +86,20 @@ static unsigned count_said(const struct sl_facts *f)
     return sl_disk_count(seen, seen_count, &c) > f->need ? 0 : sl_disk_count(said, said_count, &c);
 }
 
+/* PAGE-5 */
+static unsigned count_pulled(const struct sl_facts *f, struct sl_verdict *v)
+{
+    const unsigned disks = sl_verdict_pulled_disks(f, sl_verdict_proved(f));
+
+    v->may_be_lost = disks > f->need ? disks - f->need : 0;
+    v->said_disks = 0;
+    if (disks < v->proved)
+        sl_verdict_add(v, NULL,
+                       _("some keepers are on one disk, or were unplugged together, so they count "
+                         "as one: unplug only one disk at a time"));
+    return disks;
+}
+
 static unsigned count_disks(const struct sl_facts *f, struct sl_verdict *v)
 {
     struct sl_disk_seat seats[SL_KEEPERS_MAX];
@@ -102,6 +117,8 @@ static unsigned count_disks(const struct sl_facts *f, struct sl_verdict *v)
         cache += k->seat.where->word ? 1 : 0;
         card += k->tie == SL_DISK_BY_WORD ? 1 : 0;
     }
+    if (f->guided)
+        return count_pulled(f, v);
     unsigned disks = sl_disk_count(seats, v->proved, &c);
     v->may_be_lost = disks > f->need ? disks - f->need : 0;
     v->said_disks = disks > f->need ? count_said(f) : 0;
@@ -283,7 +300,9 @@ static void say_standing(const struct sl_facts *f, const struct sl_standing *k, 
     }
     if (k->waits > 0)
         say_waits(f, k, withholds(f, k, SL_HELD_WAITS, enough), v);
-    if (k->waits == 0 || k->sent != SL_HELD_UNHEARD)
+    if (f->guided && (k->pull == SL_PULL_BACK || k->sent < SL_HELD_LACKS))
+        sl_verdict_say_pull(f, k, enough, v);
+    else if (k->waits == 0 || k->sent != SL_HELD_UNHEARD)
         say_sent(f, k, withholds(f, k, k->sent, enough), v);
     if (k->earlier != SL_HELD_PROVED)
         sl_verdict_add(

@@ -2,5 +2,6 @@
 sources = files(
   'clearing.c',
   'keepers.c',
+  'unplugged.c',
   'verdict.c',
 )

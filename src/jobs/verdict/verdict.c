@@ -86,6 +86,13 @@ static struct row row_of(enum sl_why why)
         [SL_WHY_FORGOTTEN] = { "cannot-prove", 0,
                                _("this machine has no record of an unfinished offload of this "
                                  "roll") },
+        [SL_WHY_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READING,
+                                     _("the card was not pulled out, so nothing was read back: run "
+                                       "the same offload again, and do every step") },
+        [SL_WHY_CARD_NOT_READ] = { "card-not-read", SL_VERDICT_READING,
+                                   _("the same card was not put in and read again: run the same "
+                                     "offload again, and do every step") },
+        [SL_WHY_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READING, NULL },
     };
 
     return why < SL_WHYS ? rows[why] : (struct row){ 0 };
@@ -241,9 +248,13 @@ static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
 static void say_sentence(struct sl_verdict *v)
 {
     (void)snprintf(v->sentence, sizeof v->sentence,
-                   v->kept   ? _("kept: %s; %s")
-                   : v->safe ? _("safe to format: %s; %s")
-                             : _("%s: do not format this card"),
+                   v->unplugged.card && v->kept
+                       ? _("kept, if everything was really unplugged: %s; %s")
+                   : v->unplugged.card ? _("safe to format, if everything was really unplugged and "
+                                           "the card is one drive: %s; %s")
+                   : v->kept           ? _("kept: %s; %s")
+                   : v->safe           ? _("safe to format: %s; %s")
+                                       : _("%s: do not format this card"),
                    v->margin, v->place);
 }
 
@@ -252,6 +263,7 @@ void sl_verdict_take_back(struct sl_verdict *v, const char *word, const char *ma
 {
     v->safe = v->kept = false;
     v->said_disks = 0;
+    v->unplugged = (struct sl_unplugged){ 0 };
     v->place[0] = '\0';
     sl_verdict_add(v, word, "%s", says);
     (void)snprintf(v->margin, sizeof v->margin, "%s", margin);
@@ -292,7 +304,8 @@ void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
     v->left_out = f->speaker == SL_SPEAKER_LOOKED;
     judge_card(f, v);
     say(f, SL_REMARK, v);
-    const bool enough = sl_verdict_keepers(f, v) > f->need;
+    const unsigned disks = sl_verdict_keepers(f, v);
+    const bool enough = disks > f->need;
     if (f->speaker == SL_SPEAKER_WRITES)
         sl_verdict_add(v, "cannot-prove",
                        _("to learn whether the card may be formatted, run the same offload again "
@@ -308,6 +321,7 @@ void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
     v->kept = f->source == SL_SOURCE_PROXIES ? may_say && enough && only_lacks_the_card(v)
                                              : f->source == SL_SOURCE_FOLDER && v->safe;
     v->said_disks = v->safe ? v->said_disks : 0;
+    sl_verdict_note_unplugged(f, disks, v);
     say_margin(f, v);
     v->place[0] = '\0';
     if (v->safe || v->kept)

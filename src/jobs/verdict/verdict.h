@@ -42,6 +42,9 @@ enum sl_why {
     SL_WHY_VOLUMES,  /* caller's text */
     SL_WHY_LEFT_OUT, /* caller's text, unless another machine reported it */
     SL_WHY_UNFINISHED,
+    SL_WHY_CARD_NOT_PULLED, /* this and the next two: in a guided offload */
+    SL_WHY_CARD_NOT_READ,
+    SL_WHY_CARD_DIFFERS, /* caller's text */
     SL_WHY_EMPTY,
     SL_WHY_DISPUTED,
     SL_WHY_LOCKER, /* caller's text */
@@ -59,6 +62,14 @@ enum sl_why {
     SL_REMARK_ON_CARD,   /* a remark about the card's content, shown last */
 };
 
+/* What a guided offload saw of a keeper's disk. */
+enum sl_pull {
+    SL_PULL_NONE,         /* it never disappeared */
+    SL_PULL_UNRESPONSIVE, /* it failed while another disk or the card was out */
+    SL_PULL_GONE,         /* it disappeared, and did not return */
+    SL_PULL_BACK,         /* it disappeared and returned; `sent` is the result of reading it then */
+};
+
 struct sl_standing {          /* one keeper's status for this roll */
     struct sl_disk_seat seat; /* the keeper and its location; both borrowed */
     enum sl_disk_tie tie;     /* how its disk relates to the card's */
@@ -69,7 +80,9 @@ struct sl_standing {          /* one keeper's status for this roll */
     uint64_t shards, slips;   /* missing or altered objects; 0 if not counted */
     bool here;                /* all of its unverified data is also on this machine, encrypted */
     bool away;                /* unreachable, or accepted nothing */
-    bool before; /* the status in `sent` was found by an earlier run, not by this one */
+    bool before;        /* the status in `sent` was found by an earlier run, not by this one */
+    enum sl_pull pull;  /* this and the next: only in a guided offload */
+    uint32_t went_with; /* bit i: keeper i of these facts disappeared together with it */
 };
 
 #define SL_TOLD_MAX 64u
@@ -77,7 +90,11 @@ struct sl_standing {          /* one keeper's status for this roll */
 struct sl_facts {
     enum sl_speaker speaker;
     enum sl_source source;
-    bool kit;      /* suggested commands need --kit */
+    bool kit; /* suggested commands need --kit */
+    /* `guided`: this is a guided offload, in which only what was read after unplugging counts.
+     * `was_guided`: the roll's offload was one, and its user unplugged `pulled_disks` disks. */
+    bool guided, was_guided;
+    unsigned pulled_disks;
     unsigned need; /* shards needed to rebuild a pack */
     size_t keeper_count;
     struct sl_standing keepers[SL_KEEPERS_MAX];
@@ -110,6 +127,9 @@ void sl_verdict_take_back(struct sl_verdict *v, const char *word, const char *ma
 /* Returns a bit mask, by index, of the keepers whose copies are fully verified and would survive
  * formatting the card. */
 uint32_t sl_verdict_proved(const struct sl_facts *f);
+/* Returns the number of different disks that the keepers in the mask `counted` are on, according
+ * to a guided offload. Keepers that are left out must be last. */
+unsigned sl_verdict_pulled_disks(const struct sl_facts *f, uint32_t counted);
 /* sl_verdict_word() returns the flags (SL_VERDICT_...) with which the machine that read the card
  * tells other machines which conditions hold. sl_facts_take_word() records a reason for each flag
  * that is not set. */

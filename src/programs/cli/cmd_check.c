@@ -178,8 +178,8 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&one, name, kept || roll->verdict.safe);
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name,
                                                         kept || roll->verdict.safe);
-    sl_verdict_line_rests_on(&one, roll->verdict.said_disks);
-    sl_verdict_line_rests_on(&s->cards, roll->verdict.said_disks);
+    sl_verdict_line_conditions(&one, roll->verdict.said_disks, &roll->verdict.unplugged);
+    sl_verdict_line_conditions(&s->cards, roll->verdict.said_disks, &roll->verdict.unplugged);
     sl_cli_bar_off(s->out);
     sl_cli_order(s->out, &s->cards);
     warn_of_keepers(s->out, roll);

@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/find_card.h"
+#include "cli/unplug_prompt.h"
 
 #define PLACE_LONG  60u
 #define NAMED_BYTES (SL_ALIAS_MAX + SL_PATH_MAX + 32u)
@@ -73,6 +74,9 @@ static const char HELP[] = gettext_noop(
     "                        that have none, as the roll NAME-proxies. The camera's\n"
     "                        own proxy clips are sent first if a keeper is remote\n"
     "      --send-all        also send clips that earlier rolls already hold\n"
+    "      --unplug          guide you through unplugging the card and each disk,\n"
+    "                        then read everything back. For systems whose cache\n"
+    "                        cannot be bypassed; the verdict depends on your answers\n"
     "      --dry-run         check the card, key folder and keepers; write nothing\n"
     "\n"
     "The roll's ASC MHL history gets a new generation. By default it names nobody:\n"
@@ -189,6 +193,7 @@ static sl_rc forget(struct sl_cli *c, const struct sl_offload *job, const char *
     SL_TRY(sl_cli_fits(job->deleted_count > 0, false, "--deleted", "--forget", err));
     SL_TRY(sl_cli_fits(job->clear, false, "--clear", "--forget", err));
     SL_TRY(sl_cli_fits(job->proxies, false, "--proxies", "--forget", err));
+    SL_TRY(sl_cli_fits(job->unplug != NULL, false, "--unplug", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
     sl_verdict_line_add(&card, roll, false); /* nobody will say that it is safe */
     sl_cli_order(&c->out, &card);
@@ -211,6 +216,7 @@ struct fate { /* of one card */
     bool safe, kept;
     bool uncleared; /* though that was wanted */
     unsigned said_disks;
+    struct sl_unplugged unplugged;
 };
 
 struct queue {
@@ -233,7 +239,7 @@ static void add(struct sl_verdict_line *to, const struct queue *q, size_t i, boo
     (void)snprintf(name, sizeof name, _("%s (card '%s')"), card->roll, place);
     (q->fates[i].kept ? sl_verdict_line_keep
                       : sl_verdict_line_add)(to, with_place ? name : card->roll, q->fates[i].safe);
-    sl_verdict_line_rests_on(to, q->fates[i].said_disks);
+    sl_verdict_line_conditions(to, q->fates[i].said_disks, &q->fates[i].unplugged);
     if (q->fates[i].uncleared)
         sl_verdict_line_not_cleared(to, card->roll);
 }
@@ -346,8 +352,9 @@ static sl_rc tell(void *who, const struct sl_queued *card, const struct sl_verdi
 
     (void)err; /* a reader who left is no reason to leave a card behind */
     sl_cli_bar_off(o);
-    q->fates[q->told++] = (struct fate){ v->safe && outcome->rc == SL_OK, v->kept,
-                                         v->cleared.end == SL_CLEARED_REFUSED, v->said_disks };
+    q->fates[q->told++] =
+        (struct fate){ v->safe && outcome->rc == SL_OK, v->kept,
+                       v->cleared.end == SL_CLEARED_REFUSED, v->said_disks, v->unplugged };
     order(q);
     if (q->count > 1)
         print_card(q, q->told - 1);
@@ -526,6 +533,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
                         struct sl_err *err)
 {
     const char *hash = NULL;
+    bool unplug = false;
     const struct sl_cli_option own[] = {
         { "to", .word = &job->locker },
         { "roll", .list = &w->rolls, .count = &w->roll_count },
@@ -538,6 +546,7 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
         { "send-all", .yes = &job->send_all },
         { "clear", .yes = &job->clear },
         { "proxies", .yes = &job->proxies },
+        { "unplug", .yes = &unplug },
         { "mhl-hash", .word = &hash },
         { "mhl-author", .word = &job->mhl.author },
         { "mhl-location", .word = &job->mhl.location },
@@ -555,6 +564,8 @@ static sl_rc read_words(struct sl_cli *c, struct sl_offload *job, struct words *
     SL_TRY(sl_cli_read(c, own, err));
     if (hash != NULL)
         SL_TRY(read_hash(hash, &job->mhl, err));
+    job->unplug = unplug ? sl_cli_unplug_ask : NULL;
+    job->unplug_who = c;
     job->at = c->at;
     job->person = c->person;
     return SL_OK;
@@ -617,6 +628,7 @@ sl_rc sl_cli_offload(struct sl_cli *c, struct sl_err *err)
         return forget(c, &job, w.forgets, err);
     }
     SL_TRY(sl_cli_fits(job.clear, !job.proxies, "--clear", "--proxies", err));
+    SL_TRY(sl_cli_fits(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
     if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies)) /* they are made from the card */
         job.clear_ask = ask_clear;
     if (optind == c->argc && w.roll_count < 2 && sl_cli_can_ask(&c->out))

@@ -63,7 +63,7 @@ sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
     sl_cli_bar_off(&c->out);
     (got.verdict.kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, job.roll,
                                                                     got.verdict.safe);
-    sl_verdict_line_rests_on(&card, got.verdict.said_disks);
+    sl_verdict_line_conditions(&card, got.verdict.said_disks, &got.verdict.unplugged);
     c->out.order_is_optional = true;
     sl_cli_order(&c->out, &card);
     if (job.out != NULL)

@@ -217,6 +217,7 @@ static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct s
 static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const struct roll *roll)
 {
     const struct sl_status_roll *r = &roll->is;
+    const unsigned labelled = r->unplugged.card ? r->unplugged.labelled_disks : r->said_disks;
     char name[2 * sizeof(struct sl_cli_shown)];
 
     sl_cli_sentence(
@@ -226,14 +227,18 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
         r->kept            ? _("kept")
         : r->safe_by_lists ? _("safe")
                            : _("not safe yet"));
-    if (r->said_disks > 0)
+    if (r->unplugged.card)
+        sl_cli_sentence(o, "%s",
+                        _("    only if its card and disks were really unplugged, and the card is "
+                          "one drive; Safelight has not checked that\n"));
+    if (labelled > 0)
         sl_cli_print(o,
                      N_("    only if %u disk is what you said in the keeper's settings\n"
                         "    (device=, primarycache=); Safelight has not checked that\n",
                         "    only if %u disks are what you said in the keepers' settings\n"
                         "    (device=, primarycache=); Safelight has not checked that\n",
-                        r->said_disks),
-                     r->said_disks);
+                        labelled),
+                     labelled);
     (void)snprintf(name, sizeof name, "%s/%s", sl_cli_show(r->locker).text,
                    sl_cli_show(r->roll).text);
     sl_cli_sentence(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
@@ -375,6 +380,7 @@ static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err 
         sl_json_bool(p, "safe_by_lists", r.is.safe_by_lists);
         sl_json_bool(p, "kept", r.is.kept);
         sl_json_u64(p, "said_disks", r.is.said_disks);
+        sl_cli_pen_unplugged(p, &r.is.unplugged);
         sl_json_bool(p, "small_copies", r.small_copies);
         sl_cli_roll_health_json(p, &r.health, all.s->keeper_count);
         sl_json_end(p);

@@ -95,6 +95,7 @@ sources = files(
   'suggest.c',
   'terminal_line.c',
   'text_to_sign.c',
+  'unplug_prompt.c',
   'verdict.c',
   'wrap.c',
 ) + [build_c]

@@ -80,6 +80,13 @@ static void drop_blanks(char *text)
     text[len - from] = '\0';
 }
 
+sl_rc sl_cli_read_line(struct sl_cli *c, char ret[SL_CLI_TYPED], struct sl_err *err)
+{
+    SL_TRY(hear(c, ret, err));
+    drop_blanks(ret);
+    return SL_OK;
+}
+
 sl_rc sl_cli_question(struct sl_cli *c, const char *question, const char *proposed,
                       sl_cli_judge *judge, void *who, char ret[SL_CLI_TYPED], struct sl_err *err)
 {
@@ -92,8 +99,7 @@ sl_rc sl_cli_question(struct sl_cli *c, const char *question, const char *propos
         else
             sl_cli_explain(&c->out, "%s:", question);
         sl_cli_tell(&c->out, " ");
-        SL_TRY(hear(c, typed, err));
-        drop_blanks(typed);
+        SL_TRY(sl_cli_read_line(c, typed, err));
         if (typed[0] == '\0' && proposed != NULL)
             (void)snprintf(typed, sizeof typed, "%s", proposed);
         if (judge == NULL || judge(who, typed, &wrong) == SL_OK)

@@ -18,6 +18,10 @@ bool sl_cli_can_ask(struct sl_cli_out *o);
  * words, and keeps its indentation. */
 void sl_cli_explain(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
 
+/* Reads one line from standard input, without the spaces around it. Fails like
+ * sl_cli_question(). */
+sl_rc sl_cli_read_line(struct sl_cli *c, char ret[SL_CLI_TYPED], struct sl_err *err);
+
 /* Validates an answer. On failure, the error is shown and the question is asked again. A NULL
  * validator accepts anything. */
 typedef sl_rc sl_cli_judge(void *who, const char *typed, struct sl_err *err);

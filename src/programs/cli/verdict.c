@@ -94,6 +94,17 @@ static void write_texts(struct sl_json_pen *p, const char *key, const char *firs
     sl_json_end(p);
 }
 
+void sl_cli_pen_unplugged(struct sl_json_pen *p, const struct sl_unplugged *u)
+{
+    if (u->copied)
+        sl_json_bool(p, "copied", true);
+    if (!u->card)
+        return;
+    sl_json_bool(p, "pulled_card", true);
+    sl_json_u64(p, "pulled_disks", u->disks);
+    sl_json_u64(p, "labelled_disks", u->labelled_disks);
+}
+
 void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v)
 {
     sl_json_word(p, "number", v->number);
@@ -107,4 +118,5 @@ void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v)
     sl_json_u64(p, "may_be_lost", v->may_be_lost);
     sl_json_u64(p, "far", v->far);
     sl_json_u64(p, "said_disks", v->said_disks);
+    sl_cli_pen_unplugged(p, &v->unplugged);
 }

@@ -226,13 +226,15 @@ sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struc
     return SL_OK;
 }
 
-/* BODY-22 */
+/* BODY-22, BODY-29 */
 static sl_rc judge_qualification(const struct sl_qualification *q, struct sl_err *err)
 {
-    const uint32_t source = q->flags & ~SL_QUALIFIED_DELETED;
+    const uint32_t source = q->flags & ~(SL_QUALIFIED_DELETED | SL_QUALIFIED_UNPLUGGED);
 
-    if (source != SL_QUALIFIED_CARD && source != SL_QUALIFIED_FOLDER &&
-        source != SL_QUALIFIED_PROXIES)
+    if ((source != SL_QUALIFIED_CARD && source != SL_QUALIFIED_FOLDER &&
+         source != SL_QUALIFIED_PROXIES) ||
+        (q->declared_flags & ~SL_VERDICT_DECLARABLE) != 0 ||
+        q->pulled_disks > (uint32_t)__builtin_popcount(q->read_back))
         return sl_fail(
             err, SL_E_BROKEN,
             _("the journal entry with the details of an offload's result has invalid flags 0x%x"),
@@ -249,6 +251,12 @@ sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *ou
     sl_pen_stamp(&p, QUALIFY_MAGIC);
     sl_pen_u32(&p, q->flags);
     sl_pen_u32(&p, q->declared_apart);
+    if ((q->flags & SL_QUALIFIED_UNPLUGGED) != 0) {
+        sl_pen_u32(&p, q->declared_flags);
+        sl_pen_u32(&p, q->read_back);
+        sl_pen_u32(&p, q->on_card);
+        sl_pen_u32(&p, q->pulled_disks);
+    }
     return sl_pen_done(&p);
 }
 
@@ -261,6 +269,12 @@ sl_rc sl_qualification_read(struct sl_view in, struct sl_qualification *ret, str
     SL_TRY(sl_stamp_read(&c, QUALIFY_MAGIC, what, err)); /* BODY-1 */
     q.flags = sl_cur_u32(&c);
     q.declared_apart = sl_cur_u32(&c);
+    if ((q.flags & SL_QUALIFIED_UNPLUGGED) != 0) {
+        q.declared_flags = sl_cur_u32(&c);
+        q.read_back = sl_cur_u32(&c);
+        q.on_card = sl_cur_u32(&c);
+        q.pulled_disks = sl_cur_u32(&c);
+    }
     SL_TRY(sl_cur_end(&c, what, err)); /* BODY-2 */
     SL_TRY(judge_qualification(&q, err));
     *ret = q;

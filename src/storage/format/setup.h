@@ -100,11 +100,13 @@ sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *er
 /* Verdict flags: what the offloading machine has established about the card (SAFE-18 in
  * docs/crew/safe-to-format.md). */
 /* both reads agree, bypassing the cache; so does the card's own manifest, if any */
-#define SL_VERDICT_READING 1u
-#define SL_VERDICT_PACKS   2u /* every pack was decoded, decrypted and compared */
-#define SL_VERDICT_NOTHING 4u /* nothing was skipped */
-#define SL_VERDICT_WHOLE   8u /* the last part is written, and the card was unchanged afterwards */
-#define SL_VERDICT_ALL     15u
+#define SL_VERDICT_READING    1u
+#define SL_VERDICT_PACKS      2u /* every pack was decoded, decrypted and compared */
+#define SL_VERDICT_NOTHING    4u /* nothing was skipped */
+#define SL_VERDICT_WHOLE      8u /* the last part is written, and the card was unchanged afterwards */
+#define SL_VERDICT_ALL        15u
+/* the flags that a guided offload takes from its user, and leaves to the qualification */
+#define SL_VERDICT_DECLARABLE (SL_VERDICT_READING | SL_VERDICT_NOTHING)
 
 struct sl_verdict_care { /* journal body of VERDICT; contains no name of a person or film */
     uint32_t flags;
@@ -119,16 +121,22 @@ sl_rc sl_verdict_care_write(const struct sl_verdict_care *v, struct sl_buf *out,
 sl_rc sl_verdict_care_read(struct sl_view in, struct sl_verdict_care *ret, struct sl_err *err);
 
 /* The source of a roll. Exactly one of the first three flags is set. */
-#define SL_QUALIFIED_CARD    1u
-#define SL_QUALIFIED_FOLDER  2u /* the user's own files */
-#define SL_QUALIFIED_PROXIES 4u /* proxy clips; the card's clips are another roll */
-#define SL_QUALIFIED_DELETED 8u /* the user declared that listed files were deleted on purpose */
+#define SL_QUALIFIED_CARD      1u
+#define SL_QUALIFIED_FOLDER    2u  /* the user's own files */
+#define SL_QUALIFIED_PROXIES   4u  /* proxy clips; the card's clips are another roll */
+#define SL_QUALIFIED_DELETED   8u  /* the user declared that listed files were deleted on purpose */
+#define SL_QUALIFIED_UNPLUGGED 16u /* a guided offload */
 
 struct sl_qualification { /* journal body of QUALIFICATION */
     uint32_t flags;
     /* Bit i: keeper i of this session seemed to be on the card's disk, but its device= label
      * declares that it is not. */
     uint32_t declared_apart;
+    /* The rest is stored only with SL_QUALIFIED_UNPLUGGED, and is zero otherwise. */
+    uint32_t declared_flags; /* SL_VERDICT_... flags that hold if the user's answers are true */
+    uint32_t read_back;      /* bit i: keeper i was unplugged, and then returned the whole roll */
+    uint32_t on_card;        /* bit i: keeper i would be lost with the card */
+    uint32_t pulled_disks;   /* the number of different disks in `read_back` */
 };
 sl_rc sl_qualification_write(const struct sl_qualification *q, struct sl_buf *out,
                              struct sl_err *err);

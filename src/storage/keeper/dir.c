@@ -394,6 +394,21 @@ static sl_rc dir_powers(struct sl_keeper *k, struct sl_keeper_powers *ret, struc
     return SL_OK;
 }
 
+sl_rc sl_keeper_dir_probe(struct sl_keeper *k, struct sl_err *err)
+{
+    char path[SL_KEEPER_TEMP], back[SL_KEEPER_TEMP];
+
+    assert(k->kind == &sl_keeper_dir);
+    sl_keeper_draw_temp(path);
+    const struct sl_view bytes = sl_view_of(path); /* its own random name */
+    SL_TRY(sl_shelf_put(mine(k)->shelf, path, &bytes, 1, err));
+    const sl_rc rc = sl_shelf_read_into(mine(k)->shelf, path, (uint8_t *)back, bytes.len, err);
+    (void)sl_shelf_drop(mine(k)->shelf, path, NULL); /* t/ is emptied now and then */
+    if (rc == SL_OK && memcmp(back, path, bytes.len) != 0)
+        return sl_fail(err, SL_E_BROKEN, _("cannot read back the data that was just written"));
+    return rc;
+}
+
 static sl_rc read_cold(struct dir_keeper *k, const char *path, uint8_t *back, struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };

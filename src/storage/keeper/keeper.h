@@ -271,6 +271,9 @@ sl_rc sl_keeper_must_take(struct sl_keeper *k, struct sl_err *err);
 /* Tests whether a keeper in `folder` could store a shard. Leaves nothing behind. */
 sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struct sl_err *err);
 
+/* Stores a small new file under `t/` of a folder keeper, reads it back, and removes it. */
+sl_rc sl_keeper_dir_probe(struct sl_keeper *k, struct sl_err *err);
+
 /* Chooses between copies of a keeper's folder. The one in `root` remains the keeper's. Every other
  * connected copy is renamed durably, with its content untouched; *ret counts them. SL_E_MISSING:
  * `root` has no copy. */

@@ -93,6 +93,10 @@ struct sl_roll {     /* one offload, assembled from its parts */
     /* The qualification of these verdicts (BODY-24): SL_QUALIFIED_... flags, or 0; and the keepers
      * (by index) that are separate from the card's disk only according to their device= label. */
     uint32_t qualified, declared_apart;
+    /* If `unplugged`, its latest verdict is of a guided offload (BODY-30), and these are as in
+     * struct sl_qualification, with keepers by index. Otherwise the last three are zero. */
+    uint32_t declared_flags, read_back, on_card, pulled_disks;
+    bool unplugged;
     bool qualification_unknown;       /* the entry before its verdict is missing or unreadable */
     int locker;                       /* index in the vault; -1: one that this home cannot read */
     bool has_verdict;                 /* it has a valid verdict */

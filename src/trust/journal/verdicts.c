@@ -104,8 +104,10 @@ static uint32_t places_of(const struct sl_journal *j, const struct verdict *v, u
 
 /* BODY-23 to BODY-25: add the verdict's qualification to the roll. A verdict does not say whether
  * it has one, so false means that this cannot be known. */
-static bool qualify(const struct sl_journal *j, const struct verdict *v, struct sl_roll *roll)
+static bool qualify(const struct sl_journal *j, const struct verdict *v, struct sl_roll *roll,
+                    struct sl_qualification *said)
 {
+    *said = (struct sl_qualification){ 0 };
     if (v->entry.number == 0)
         return true;
     const size_t at = sl_journal_find(j, v->entry.session, v->entry.number - 1);
@@ -116,10 +118,28 @@ static bool qualify(const struct sl_journal *j, const struct verdict *v, struct 
         return !before.unread;
     if (before.malformed)
         return false;
-    const struct sl_qualification said = sl_entry_row(j, &before).qualification.said;
-    roll->qualified |= said.flags;
-    roll->declared_apart |= places_of(j, v, said.declared_apart);
+    *said = sl_entry_row(j, &before).qualification.said;
+    roll->qualified |= said->flags;
+    roll->declared_apart |= places_of(j, v, said->declared_apart);
     return true;
+}
+
+/* BODY-30: for a verdict that no other supersedes. If there are several, a declaration counts only
+ * where none of them contradicts it. */
+static void note_unplugged(const struct sl_journal *j, const struct verdict *v,
+                           const struct sl_qualification *said, struct sl_roll *roll)
+{
+    const uint32_t flags = v->said.flags | said->declared_flags;
+
+    roll->declared_flags = roll->has_verdict ? roll->declared_flags & flags : flags;
+    if ((said->flags & SL_QUALIFIED_UNPLUGGED) == 0)
+        return;
+    const uint32_t read_back = places_of(j, v, said->read_back);
+    roll->read_back = roll->unplugged ? roll->read_back & read_back : read_back;
+    roll->on_card |= places_of(j, v, said->on_card);
+    if (said->pulled_disks > roll->pulled_disks)
+        roll->pulled_disks = said->pulled_disks;
+    roll->unplugged = true;
 }
 
 /* A later run read the card again, and may have seen more on it: its word counts, whatever an
@@ -136,10 +156,12 @@ struct sl_verdict_care sl_journal_hear_verdicts(const struct sl_journal *j, stru
         if (!speaks_of(j, &v, roll))
             continue;
         roll->proved |= places_of(j, &v, v.said.proved);
-        const bool known = qualify(j, &v, roll);
+        struct sl_qualification said;
+        const bool known = qualify(j, &v, roll, &said);
         if (is_overtaken(j, roll, first, &v))
             continue;
         roll->qualification_unknown |= !known;
+        note_unplugged(j, &v, &said, roll);
         if (roll->has_verdict && __builtin_popcount(v.said.flags) >= __builtin_popcount(last.flags))
             continue;
         last = v.said;

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The conditions of a guided offload: how many different disks the user unplugged, which step is
+ * missing for each keeper, and what a "safe" verdict takes from the user (PAGE-5, PAGE-9).
+ */
+#include <string.h>
+
+#include "base/message.h"
+#include "verdict/internal.h"
+
+/* Keepers are one loss if they disappeared together, or if the usual rule says so (SAFE-11). So a
+ * device= label can join keepers, but cannot separate those that went together. */
+unsigned sl_verdict_pulled_disks(const struct sl_facts *f, uint32_t counted)
+{
+    struct sl_disk_seat seats[SL_KEEPERS_MAX];
+    uint32_t with[SL_KEEPERS_MAX], seen = 0;
+    size_t count = 0;
+    unsigned disks = 0;
+
+    for (; count < f->keeper_count && !f->keepers[count].left_out; count++)
+        seats[count] = f->keepers[count].seat;
+    sl_disk_losses(seats, count, with);
+    for (size_t i = 0; i < count; i++)
+        with[i] |= f->keepers[i].went_with;
+    for (size_t by = 0; by < count; by++)
+        for (size_t i = 0; i < count; i++)
+            with[i] |= (with[i] >> by & 1) != 0 ? with[by] : 0;
+    for (size_t i = 0; i < count; i++)
+        if (((counted & ~seen) >> i & 1) != 0) {
+            seen |= with[i];
+            disks++;
+        }
+    return disks;
+}
+
+static void say_read(const struct sl_standing *k, bool enough, struct sl_verdict *v)
+{
+    if (k->sent >= SL_HELD_LACKS) /* SAFE-14 */
+        sl_verdict_add(v, k->sent == SL_HELD_LIES ? "keeper-lies" : "keeper-lacks",
+                       _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
+                         "the same offload again, and replace the disk if this happens twice"),
+                       k->seat.info->alias);
+    else if (k->sent != SL_HELD_PROVED)
+        sl_verdict_add(v, enough ? NULL : "not-read-back",
+                       _("keeper '%s' does not count: its disk was not read back to the end"),
+                       k->seat.info->alias);
+}
+
+void sl_verdict_say_pull(const struct sl_facts *f, const struct sl_standing *k, bool enough,
+                         struct sl_verdict *v)
+{
+    const char *alias = k->seat.info->alias;
+
+    if ((f->known >> SL_WHY_CARD_NOT_PULLED & 1) != 0) /* the disks' turn never came */
+        return;
+    switch (k->pull) {
+    case SL_PULL_NONE:
+        sl_verdict_add(v, enough ? NULL : "not-pulled",
+                       _("keeper '%s' does not count: its disk was not unplugged"), alias);
+        break;
+    case SL_PULL_UNRESPONSIVE:
+        sl_verdict_add(v, enough ? NULL : "unresponsive",
+                       _("keeper '%s' does not count: it could not store a test file while another "
+                         "disk or the card was unplugged, so it is full, or on that same disk"),
+                       alias);
+        break;
+    case SL_PULL_GONE:
+        sl_verdict_add(v, enough ? NULL : "not-back",
+                       _("keeper '%s' does not count: its disk was not plugged in again"), alias);
+        break;
+    case SL_PULL_BACK: say_read(k, enough, v); break;
+    }
+}
+
+static bool only_lacks_steps(const struct sl_verdict *v)
+{
+    static const char *const steps[] = { "too-few",  "card-not-pulled", "card-not-read",
+                                         "not-back", "not-pulled",      "not-read-back" };
+
+    for (unsigned i = 0; i < v->reason_count; i++) {
+        bool found = false;
+        for (size_t k = 0; k < sizeof steps / sizeof *steps; k++)
+            found |= strcmp(v->reason_kinds[i], steps[k]) == 0;
+        if (!found)
+            return false;
+    }
+    return true;
+}
+
+void sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks, struct sl_verdict *v)
+{
+    v->unplugged = (struct sl_unplugged){ .copied = f->guided && !v->safe && only_lacks_steps(v) };
+    if (!v->safe || (!f->guided && !f->was_guided))
+        return;
+    v->unplugged.card = true;
+    v->unplugged.disks = f->guided ? disks : f->pulled_disks;
+    v->unplugged.labelled_disks = v->said_disks;
+    /* A program that knows only `said_disks` must see that this verdict has a condition too. */
+    if (v->said_disks < v->unplugged.disks)
+        v->said_disks = v->unplugged.disks;
+    if (v->said_disks == 0)
+        v->said_disks = 1;
+    sl_verdict_add(v, NULL,
+                   _("not checked: whether the card and the disks were really unplugged, and "
+                     "whether the whole card was offered as one drive; the person who offloaded it "
+                     "said so"));
+}
