@@ -37,6 +37,8 @@ class Page(NamedTuple):
 
 
 APP = "app.html"
+APP_FILES = (TOP / "page/app/scripts.txt").read_text("utf-8") if (
+    TOP / "page/app/scripts.txt").exists() else "app/runner.js"
 PAGES = {
     "voice.html": Page("voice", "page_judge", ["voice/voice.js", "voice/film.js"], [],
                        ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
@@ -49,7 +51,8 @@ PAGES = {
     "letter.html": Page("letter", "page_letter", ["common/seal.js", "common/hand_on.js",
                                                   "letter/letter.js"],
                         ["common/forms.css", "letter/letter.css"], []),
-    "app.html": Page("app", "", ["app/runner.js"], [], []),
+    "app.html": Page("app", "", re.findall(r"^\S+\.js$", APP_FILES, re.M),
+                     re.findall(r"^\S+\.css$", APP_FILES, re.M), []),
 }
 COMMON = ["common/crypto.c", "common/page.c"]  # in every page
 # What any page may need; the linker takes what it does need.
@@ -188,7 +191,8 @@ def small_page(page: Page, words: dict[str, dict[str, str]], compiler: SmallPage
 
 def app_page(words: dict[str, dict[str, str]], module: bytes) -> str:
     """The page that runs the whole command."""
-    return put_together(PAGES[APP], words, {"engine": engine.elements(module)},
+    jobs = __import__("job_table").as_json() if (TOP / "page/job_table.py").exists() else "[]"
+    return put_together(PAGES[APP], words, {"engine": engine.elements(module), "jobs": jobs},
                         "worker-src blob:; media-src blob:; img-src data: blob:")
 
 

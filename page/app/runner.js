@@ -13,6 +13,8 @@
  * @property {any} [handle] of a folder or a file. Beside `files`, it adds what the list lacks:
  *     empty folders, and files, which count as unreadable
  * @property {Iterable<File>} [files] from <input webkitdirectory>
+ * @property {File} [file] a single file
+ * @property {string} [below] only this folder of the list, as a path below its top
  * @property {number} [depth] which name in each file's webkitRelativePath is the folder, or the
  *     single file; the first is 0
  * @property {Object<string, FolderChoice>} [entries] instead: a read-only folder of these, which
@@ -97,7 +99,7 @@ function confirmSafeBrowsingOff() {
  * @param {FolderChoice} choice
  * @param {Iterable<File>} files
  */
-function listOf({ depth = 0, folders = [], unreadable = [] }, files) {
+function listOf({ depth = 0, below = "", folders = [], unreadable = [] }, files) {
     /** @type {ListedFolder} */
     const top = new Map();
     const add = (/** @type {string} */ path, /** @type {File | "unreadable" | null} */ file) => {
@@ -112,8 +114,9 @@ function listOf({ depth = 0, folders = [], unreadable = [] }, files) {
         if (file && last)
             folder.set(last, folder.has(last) ? "unreadable" : file);
     };
-    for (const file of files)
-        add(file.webkitRelativePath.split("/").slice(depth + 1).join("/"), file);
+    for (const file of [...files].filter((one) => !below ||
+        one.webkitRelativePath.startsWith(below + "/", one.webkitRelativePath.indexOf("/") + 1)))
+        add(file.webkitRelativePath.split("/").slice((below ? below.split("/").length : depth) + 1).join("/"), file);
     folders.forEach((path) => add(path, null));
     unreadable.forEach((path) => add(path, "unreadable"));
     return top;
@@ -178,7 +181,8 @@ function mountChoice(name, choice) {
     if (files?.length === 1 && files[0].webkitRelativePath.split("/").length === (choice.depth || 0) + 1)
         engine.folders.set(name, { id, choice, list: null, file: files[0] });
     else
-        engine.folders.set(name, { id, choice, list: files ? listOf(choice, files) : null });
+        engine.folders.set(name, { id, choice, list: files ? listOf(choice, files) : null,
+            file: choice.file });
     for (const [inner, entry] of Object.entries(choice.entries || {}))
         mountChoice(`${name}/${inner}`, entry);
 }
@@ -196,8 +200,9 @@ function unmountChoice(name) {
  * @param {FolderChoice} choice
  */
 function setFolder(name, choice) {
-    if (!engine.devices.has(name))
-        engine.devices.set(name, engine.devices.size + 3);
+    const disk = name.split("/")[0];
+    if (!engine.devices.has(disk))
+        engine.devices.set(disk, engine.devices.size + 3);
     unmountChoice(name);
     mountChoice(name, choice);
     announceFolders();
