@@ -26,6 +26,7 @@ sources = files(
   'mhl.c',
   'mhl_roll.c',
   'offload.c',
+  'passphrase_advice.c',
   'person_restore.c',
   'report.c',
   'restore.c',
@@ -34,6 +35,7 @@ sources = files(
   'seal.c',
   'send.c',
   'sibling_partitions.c',
+  'split.c',
   'status.c',
   'trustee_requests.c',
 )

@@ -74,6 +74,7 @@ foreach story, suites : {
   '94-new-words': ['long'],
   '67-invited-once': ['long'],
   '68-hand-over': ['long'],
+  '68-split': ['long'],
   '73-in-your-language': ['main'],
   '98-put-back': ['long'],
   '95-keepers-anywhere': ['long'],

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight passphrase: changes the passphrase of all keys in this home, or of one kit.
+ * safelight passphrase: changes the passphrase of all keys in this home, or of one kit. It also
+ * suggests and tests new ones.
  */
+#include <safelight/passphrase.h>
+
 #include "base/message.h"
 #include "cli/cmd.h"
 
@@ -10,12 +13,17 @@ const char *sl_cli_passphrase_page(void)
     return _("change the passphrase of this key folder, or of a kit\n"
              "\n"
              "usage: safelight passphrase change [--kit FILE]\n"
+             "       safelight passphrase suggest\n"
+             "       safelight passphrase test\n"
              "\n"
              "Encrypts the keys in this key folder with a new passphrase: those of every\n"
              "production, and your personal keys. It asks for the old passphrase first. If it\n"
              "is interrupted, each file has either the old or the new passphrase; run it again\n"
              "with the old one. Any copy made earlier can still be decrypted with the old\n"
              "passphrase.\n"
+             "\n"
+             "suggest prints six random words. test reads a passphrase, and says whether it is\n"
+             "easy to guess. Neither uses a key folder.\n"
              "\n"
              "      --kit FILE                  change only this kit, not the key folder\n"
              "      --new-passphrase-file FILE  new passphrase: the single line of FILE\n"
@@ -24,9 +32,36 @@ const char *sl_cli_passphrase_page(void)
              "      --new-no-passphrase         store the keys without a passphrase\n");
 }
 
+enum what { WHAT_CHANGE, WHAT_SUGGEST, WHAT_TEST };
+
+static void show_suggestion(void *who, const char *words)
+{
+    struct sl_cli *c = who;
+
+    sl_cli_print(&c->out, "%s\n", words);
+    sl_json_word(sl_cli_pen(&c->out, "passphrase"), "passphrase", words);
+}
+
+static sl_rc advise(struct sl_cli *c, unsigned which, struct sl_err *err)
+{
+    const char *weakness = NULL;
+
+    if (which == WHAT_SUGGEST) {
+        sl_passphrase_suggest(c->sl, show_suggestion, c);
+        return SL_OK;
+    }
+    SL_TRY(sl_passphrase_test(c->sl, &c->at.from, &weakness, err));
+    if (weakness != NULL)
+        sl_cli_print(&c->out, _("this passphrase is easy to guess: %s\n"), weakness);
+    else
+        sl_cli_print(&c->out, "%s", _("no common weakness was found in this passphrase\n"));
+    sl_json_bool(sl_cli_pen(&c->out, "passphrase"), "weak", weakness != NULL);
+    return SL_OK;
+}
+
 sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
 {
-    static const char *const what[] = { "change", NULL };
+    static const char *const what[] = { "change", "suggest", "test", NULL };
     struct sl_passphrase_new job = { .new_from.fd = -1 };
     const struct sl_cli_option own[] = {
         { "kit", .word = &c->at.kit },
@@ -41,6 +76,13 @@ sl_rc sl_cli_passphrase(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_fits_new(&job.new_from, job.new_no_passphrase, err));
     SL_TRY(sl_cli_which(c, what, &which, err));
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    if (which != WHAT_CHANGE &&
+        (c->at.kit != NULL || job.new_no_passphrase || job.new_from.file != NULL ||
+         job.new_from.fd >= 0 || job.new_from.command != NULL))
+        return sl_fail(err, SL_E_USAGE, _("--kit and the --new options are only for: %s"),
+                       "safelight passphrase change");
+    if (which != WHAT_CHANGE)
+        return advise(c, which, err);
     job.at = c->at;
     SL_TRY(sl_passphrase_change(c->sl, &job, &got, err));
     sl_cli_print(&c->out,

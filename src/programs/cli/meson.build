@@ -26,6 +26,7 @@ sources = files(
   'cmd_repair.c',
   'cmd_entry.c',
   'cmd_hand_over.c',
+  'cmd_split.c',
   'cmd_help.c',
   'cmd_home.c',
   'cmd_init.c',
