@@ -20,7 +20,10 @@ sys.path.append(str(TOP / "page"))
 import make  # noqa: E402
 from make_page import literal  # noqa: E402
 
-PAGE = make.Page("web", "", ["common/common.js", "web/draw.js", "web/server.js", "web/keys.js",
+PAGE = make.Page("web", "", ["common/common.js", "web/draw.js", "web/server.js",
+                             "web/transport.js", "web/keys.js", "web/progress.js",
+                             "web/passphrase.js", "web/search.js", "web/window_film.js",
+                             "web/encrypt_clip.js",
                              "web/warnings.js", "web/disk_trouble.js", "web/verdict.js",
                              "web/set.js", "web/evening.js", "web/film.js", "web/give.js",
                              "web/raid.js", "web/health.js", "web/replace_disk.js",

@@ -6,7 +6,7 @@
 "use strict";
 
 /* global _, digits, locale, part, warningsPanel */
-/* exported alias, amount, bar, big, button, clockTime, field, form, itSaid, listed, moment,
+/* exported alias, amount, back, bar, big, clockTime, field, form, itSaid, listed, moment,
    noAlias, question, reveal, say, soft, submit, typed, warning, wrong */
 
 /** @typedef {Node | string | false | undefined} One */
@@ -154,6 +154,11 @@ function button(does, words, then, kind = "") {
     return make("button " + kind, { type: "button", "data-does": does, onclick: then }, words);
 }
 
+/** @param {(answer: any) => void} done */
+function back(done) {
+    return button("back", _("Back"), () => done(-1), "link");
+}
+
 /**
  * No browser remembers what stands in it.
  * @param {string} id
@@ -251,10 +256,14 @@ function liken(now, next) {
     follow(now, next);
 }
 
-/** What is shown. `above` stays over every screen of a journey. */
+/**
+ * What is shown. `above` stays over every screen of a journey, and `always` over all screens.
+ * `titled`: the heading is also the title, which a browser records in its history.
+ */
 const stage = {
     journey: 0, name: "", view: /** @type {View} */ (() => []),
-    above: /** @type {View} */ (() => []), toReveal: "",
+    above: /** @type {View} */ (() => []), always: /** @type {View} */ (() => []), toReveal: "",
+    titled: true,
 };
 
 /**
@@ -269,11 +278,12 @@ function draw() {
     const screen = part("screen");
     const other = screen.dataset.name !== stage.name;
     headings = 0;
-    follow(screen, make("main", {}, make("div", { id: "above" }, stage.above()),
+    follow(screen, make("main", {}, make("div", { id: "above" }, stage.always(), stage.above()),
         make("div", { id: "at-" + stage.name }, stage.view()), warningsPanel()));
     screen.dataset.name = stage.name;
     const first = screen.querySelector("h1");
-    document.title = first === null ? "Safelight" : first.textContent + APART + "Safelight";
+    if (stage.titled)
+        document.title = first === null ? "Safelight" : first.textContent + APART + "Safelight";
     if (other)
         (screen.querySelector("input, textarea") ? /** @type {HTMLElement} */ (
             screen.querySelector("input, textarea")) : first)?.focus({ preventScroll: true });

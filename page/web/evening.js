@@ -5,10 +5,10 @@
 // final confirmation. Trustees and remote keepers need the terminal.
 "use strict";
 
-/* global _, alias, amount, answerOf, big, blankDisks, button, bytesOf, diskWarnings, draw, field,
-   form, go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make, moment, named,
-   noAlias, onSet, picture, post, question, readers, remedyFor, run, say, shelfOf, soft, submit,
-   trouble, typed, unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world,
+/* global _, alias, amount, back, big, blankDisks, button, bytesOf, diskWarnings, draw, field, form,
+   go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make, moment, named,
+   newPassphrase, noAlias, onSet, picture, question, readers, remedyFor, run, say, shelfOf, soft,
+   submit, trouble, typed, unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world,
    writing, wrong */
 /* exported carryOn, copyKey, firstEvening */
 
@@ -21,11 +21,6 @@ const HOME_BYTES = 8e6;
  *   lost: number, name: string, film: string, laptop: string}} Plan
  */
 /** @typedef {(plan: Plan) => Promise<number> | undefined} Step 1: on; -1: back; nothing: no need */
-
-/** @param {(answer: any) => void} done */
-function back(done) {
-    return button("back", _("Back"), () => done(-1), "link");
-}
 
 /** @param {(Told | undefined)[]} but */
 function roomy(...but) {
@@ -163,34 +158,6 @@ function askName(plan) {
     field("name",
         _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
         { value: plan.name || "film" }), submit(_("Continue")), back(done))]);
-}
-
-/**
- * @param {string} name of the screen
- * @param {View} what it is for
- * @param {string} [other] that it must not be
- * @returns {Promise<string | number>} -1: back
- */
-async function newPassphrase(name, what, other) {
-    const { drawn } = answerOf((await within(post("/passphrase", {}))).text);
-    let problem = () => "";
-    return question(name, (done) => [form(name, async () => {
-        const chosen = typed("first"), twice = typed("twice");
-        const { weak } = answerOf((await within(post("/passphrase", {}, chosen))).text);
-        if (chosen !== twice)
-            problem = () => _("The two passphrases differ. Type them again.");
-        else if (chosen === other)
-            problem = () => _("That is the passphrase of the film. Choose another one.");
-        else if (weak !== false)
-            problem = () => _("That passphrase is too easy to guess. Use the suggested words.");
-        else
-            return done(chosen);
-        return draw();
-    }, what(), make("p paper", { lang: "en", dir: "ltr" }, drawn), wrong(problem()),
-    field("first", _("Type these words from your paper, or a passphrase of your own"),
-        { type: "password", required: true, maxlength: 200 }),
-    field("twice", _("Type it again"), { type: "password", required: true, maxlength: 200 }),
-    submit(_("Continue")), back(done))]);
 }
 
 /** @type {Step} */

@@ -1,29 +1,48 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The film screen: lists lockers and rolls, plays a clip from `safelight mount`, and asks the
-// trustees to unlock a locker. The mount ends when the user leaves this screen.
+// The film screen, in the window and in the app: lists lockers and rolls, plays a clip, and asks
+// the trustees to unlock a locker. What differs between the two is in `footage`.
 "use strict";
 
-/* global _, amount, APART, begin, big, button, chooseKey, date, digits, draw, ending, field, form,
-   givingAbove, go, heading, itSaid, make, named, nameOf, pathOf, pause, post, readers, run,
-   saveRoll, say, sealClip, show, soft, stage, submit, trouble, typed, unlock, unmountedDisks,
-   warning, whatFailed, within */
+/* global _, amount, APART, big, button, date, draw, field, footage, form, givingAbove, go, heading,
+   itSaid, keeperReport, make, named, nameOf, pathOf, question, run, saveClip, saveCut, saveProxies,
+   saveRoll, say, searchForm, searchView, show, sixNumbers, soft, stage, submit, tooFewKeepers,
+   typed, unlock, warning, whatFailed, within */
 /* exported leaveFilm */
+
+/**
+ * What window_film.js and app/film.js each provide.
+ * @typedef {Object} Footage
+ * @property {() => Promise<Told>} chooseKey an unlocked one
+ * @property {(key: Told) => Promise<void>} open before the first clip is played
+ * @property {() => void} close
+ * @property {(file: Told, key: Told) => Promise<Told>} fetch gives `address`, `failed`, or
+ *     `unplayed`, perhaps with `tooLarge`
+ * @property {() => any} fetching is shown meanwhile
+ * @property {(address: string) => Promise<boolean>} isReachable
+ * @property {(order: Order, key: Told) => Promise<any>} destination a disk; -1: none
+ * @property {(order: Order, disk: Told) => void} noteSaved
+ * @property {(file: Told) => boolean} isSaved it can be played from a disk
+ * @property {(path: string) => string} shownPath
+ * @property {(then: () => any) => any} moreKeepers a button, if the user must name the disks
+ * @property {(key: Told) => any} shelfActions buttons that change the keepers or the key
+ * @property {(key: Told) => Promise<any>} mayAsk before the trustees are asked; -1: no
+ * @property {(clip: Told, key: Told) => any} clipActions more buttons
+ */
 
 const SOUND = /\.(wav|bwf|mp3|m4a|aac|flac|ogg|opus)$/i;
 const PICTURES = /\.(mp4|mov|mxf|mts|m2ts?|m4v|mkv|webm|avi|r3d|braw|crm|nev|insv|lr[vf])$/i;
 const SMALL = /\x2f(proxy|sub)\x2f[^\x2f]*$|\.lr[vf]$|_proxy\.\w+$/i;
 
 /**
- * What this journey has: `key`, `rolls`, `mount`; and `locker`, or `roll` with `files` and `clip`.
+ * What this journey has: `key` and `rolls`; and `locker`, `found`, or `roll` with `files` and
+ * `playing`.
  * @type {Told}
  */
 let watching = {};
 
 function leaveFilm() {
-    const mount = watching.mount;
-    if (mount?.run)
-        post("/stop", { run: mount.run }).then(() => ending(mount));
+    footage.close();
     watching = {};
 }
 
@@ -65,27 +84,28 @@ function isCopyOf(clip, file) {
 /**
  * @param {Told} clip
  * @param {Told} [file] what is played for it
+ * @param {boolean} [tooLarge] that is why the clip itself is not played
  */
-async function play(clip, file = clip) {
+async function play(clip, file = clip, tooLarge = false) {
     /** @type {Told} */
-    const playing = { clip, small: file !== clip };
+    const playing = { clip, small: file !== clip, tooLarge };
     watching.playing = playing;
     window.scrollTo(0, 0);
     draw();
-    const mount = watching.mount;
-    for (;;) {
-        const { status, text } = await within(post("/ticket",
-            { run: mount.run, path: btoa(file.path) }));
-        if (status === 200)
-            playing.address = "/ticket/" + JSON.parse(text).ticket;
-        else if (status === 410)
-            playing.failed = mount.answer = mount.answer || await within(ending(mount));
-        else if (status !== 202)
-            playing.failed = { exit: 6 };
-        if (status !== 202 || watching.playing !== playing)
-            return draw();
-        await pause(100);
-    }
+    Object.assign(playing, await within(footage.fetch(file, watching.key)));
+    playProxy(playing);
+}
+
+/**
+ * Plays the proxy clip if the original cannot be played.
+ * @param {Told} playing
+ */
+function playProxy(playing) {
+    const small = watching.playing === playing && playing.unplayed && !playing.small &&
+        watching.files.find((/** @type {Told} */ one) => isCopyOf(playing.clip, one));
+    if (small)
+        play(playing.clip, small, playing.tooLarge);
+    draw();
 }
 
 /**
@@ -94,50 +114,53 @@ async function play(clip, file = clip) {
  * @param {number} [code] of its error
  */
 async function noPicture(playing, code) {
-    const comes = (/** @type {string} */ Range) => fetch(playing.address, { headers: { Range } })
-        .then((reply) => reply.arrayBuffer().then(() => reply.ok)).catch(() => false);
-    if (code === MediaError.MEDIA_ERR_NETWORK ||
-        (code && !(await comes("bytes=0-65535") && await comes("bytes=-65536"))))
-        playing.failed = { exit: 6 };
-    if (watching.playing !== playing)
-        return;
-    const small = watching.files.find((/** @type {Told} */ one) => isCopyOf(playing.clip, one));
-    playing.unplayed = !playing.failed;
-    if (playing.unplayed && small && !playing.small)
-        play(playing.clip, small);
-    draw();
+    const lost = code === MediaError.MEDIA_ERR_NETWORK ||
+        (code && !await footage.isReachable(playing.address));
+    Object.assign(playing, lost ? { failed: { exit: 6 } } : { unplayed: true });
+    playProxy(playing);
 }
 
 /** @param {Told} playing */
 function player(playing) {
     const failed = playing.failed;
+    const fromDisk = playing.tooLarge && footage.isSaved(playing.clip) &&
+        button("play-saved", _("Play the saved clip"), () => play(playing.clip), "main");
     if (failed && /(?<!re)fuse/i.test(failed.error || ""))
         return make("div box", {},
             heading(_("This laptop cannot play clips, because FUSE is not available.")),
             big(_("Save the roll to a disk, and play it from there.")), itSaid([failed.error]));
     if (failed)
-        return make("div box", {}, heading(_("The clip cannot be fetched.")), whatFailed(failed),
+        return make("div box", { id: "unfetched" }, heading(_("The clip cannot be fetched.")),
+            tooFewKeepers(failed) || whatFailed(failed), keeperReport(failed),
+            footage.moreKeepers(() => aside(Promise.resolve()).then(() => play(playing.clip))),
             button("again", _("Try again"), () => go(theFilm, watching.key)));
+    if (playing.unplayed && playing.tooLarge)
+        return make("div box", { id: "too-large" },
+            heading(_("This clip is too large for memory.")),
+            fromDisk || big(_("Save the clip to a disk, and play it from there.")));
     if (playing.unplayed)
-        return make("div box", {}, heading(_("The browser cannot play this clip.")),
-            big(_("Save the roll to a disk, and open it in your editing program.")));
+        return make("div box", { id: "unplayed" }, heading(_("The browser cannot play this clip.")),
+            big(_("Save the clip to a disk, and open it in your editing program.")));
     if (!playing.address)
-        return big(_("One moment."));
+        return footage.fetching();
     return [make("video", {
         id: "clip-" + playing.address.slice(-8), src: playing.address, controls: true,
         autoplay: true, controlslist: "nodownload", disableremoteplayback: true,
         onerror: (/** @type {any} */ event) => noPicture(playing, event.target.error.code),
         onloadedmetadata: (/** @type {any} */ event) => event.target.videoWidth === 0 &&
             !SOUND.test(playing.clip.path) && noPicture(playing),
-    }), playing.small &&
-        warning(_("The browser cannot play the original. This is its proxy clip."))];
+    }), playing.small && make("p warning", { id: "proxy" }, playing.tooLarge
+        ? _("The original is too large for memory. This is its proxy clip.")
+        : _("The browser cannot play the original. This is its proxy clip.")), fromDisk,
+    keeperReport(playing.answer || {})];
 }
 
 // ---- a roll ----
 
 /** @param {Told} roll */
 async function openRoll(roll) {
-    Object.assign(watching, { roll, locker: undefined, files: undefined, playing: undefined });
+    Object.assign(watching, { roll, locker: undefined, found: undefined, files: undefined,
+        playing: undefined });
     draw();
     if (!roll.readable)
         return;
@@ -170,9 +193,10 @@ function rollView(roll) {
         !roll.whole && warning(_("Not all of this roll has arrived yet.")),
         make("div", { id: "player" }, playing ? player(playing) : film.length > 0 &&
             big(_("Click on a clip to play it."))),
+        playing && button("save-clip", _("Save this clip"),
+            () => aside(saveClip(playing.clip, watching.key))),
         button("save", _("Save this roll to a disk"), () => aside(saveRoll(roll, watching.key))),
-        playing && button("seal", _("Encrypt this clip for someone"),
-            () => aside(sealClip(playing.clip, watching.key))),
+        playing && footage.clipActions(playing.clip, watching.key),
         make("div clips", { id: "clips" }, (whole.length > 0 ? whole : film).map(
             (/** @type {Told} */ clip) => make("button", {
                 type: "button", "data-does": "clip", onclick: () => play(clip),
@@ -183,7 +207,7 @@ function rollView(roll) {
 
 /** @param {Promise<any>} questions after which the film is shown again */
 async function aside(questions) {
-    await questions;
+    await within(questions);
     show("film", filmView);
 }
 
@@ -194,9 +218,16 @@ async function aside(questions) {
  * @param {string} [reason] else answers are collected
  */
 async function openLocker(locker, reason) {
-    Object.assign(watching, { locker, roll: undefined, playing: undefined, asking: undefined });
+    Object.assign(watching, { locker, roll: undefined, found: undefined, playing: undefined,
+        asking: undefined });
     draw();
     if (!locker.quorum)
+        return;
+    const may = await within(footage.mayAsk(watching.key));
+    if (may === -1)
+        Object.assign(watching, { asking: { declined: true } });
+    show("film", filmView);
+    if (may === -1)
         return;
     const name = { locker: pathOf(locker, "locker") };
     const asking = await (reason ? run("ask", { ...name, text: reason }, watching.key)
@@ -216,6 +247,8 @@ function lockerView(locker) {
         return [title, big(_("Ask the production's administrator to grant it to you."))];
     if (asking === undefined)
         return [title, big(_("One moment."))];
+    if (asking.declined)
+        return [title, button("ask", _("Ask the trustees"), () => openLocker(locker), "main")];
     const may = asking.trustees?.length - asking.no - asking.lied >= asking.quorum;
     if (!asking.request || !may)
         return [title, asking.request ? warning(_("Too many trustees have refused."))
@@ -231,15 +264,9 @@ function lockerView(locker) {
     asking.trustees.map((/** @type {Told} */ one) => make("div raid", {},
         make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet"))),
     big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking),
+    watching.key.memory && warning(
+        _("Your key is only in memory. If this page is closed or locked, you must ask again.")),
     button("again", _("Check for answers"), () => openLocker(locker), "main")];
-}
-
-/** @param {Told} answer */
-function sixNumbers(answer) {
-    const words = answer.words.split(" ");
-    const numbers = String(answer.words_numbers).match(/\d+/g) || [];
-    return make("div paper", {}, numbers.map((number, i) =>
-        make("div", {}, digits(number), "\u2003", make("bdi", { lang: "en" }, words[i]))));
 }
 
 // ---- all of it ----
@@ -262,30 +289,42 @@ function lockerShelf(locker) {
             make("span", {}, roll.revoked ? _("revoked") : amount(roll.bytes))))];
 }
 
-function filmView() {
-    const { roll, locker } = watching;
-    return [make("div film", {}, make("div", { id: "chosen" }, roll ? rollView(roll)
-        : locker ? lockerView(locker) : heading(_("No roll has arrived yet"))),
-    make("div shelf", { id: "shelf" }, watching.key.lockers.map(lockerShelf)))];
+/** Saves that take files from many rolls. */
+function editingShelf() {
+    const { key, rolls } = watching;
+    const proxies = rolls.filter((/** @type {Told} */ one) => one.readable &&
+        /-proxies(~\d+)?$/.test(one.path));
+    const bytes = proxies.reduce((/** @type {number} */ sum, /** @type {Told} */ one) =>
+        sum + one.bytes, 0);
+    return [heading(_("For editing")), proxies.length > 0 &&
+        button("save-proxies", _("Save all proxy clips"), () => aside(saveProxies(bytes, key))),
+    button("save-cut", _("Save the originals of a cut"), () => aside(saveCut(key)))];
 }
 
-function noReader() {
-    return [heading(_("Plug in the USB stick with the film's key")),
-        big(_("Without the key, this laptop cannot show the film to you or to anyone else.")),
-        unmountedDisks()];
+function filmView() {
+    const { roll, locker, found, key } = watching;
+    const readable = watching.rolls.some((/** @type {Told} */ one) => one.readable);
+    return [make("div film", {}, make("div", { id: "chosen" }, roll ? rollView(roll)
+        : locker ? lockerView(locker) : found ? searchView(found)
+            : heading(_("No roll has arrived yet"))),
+    make("div shelf", { id: "shelf" }, readable && searchForm(), key.lockers.map(lockerShelf),
+        readable && editingShelf(), make("div foot", {}, footage.shelfActions(key))))];
 }
 
 /** @param {Told} [again] the key that it was shown with a moment ago */
 async function theFilm(again) {
     stage.above = givingAbove;
-    const key = (again && await unlock(again)) || await chooseKey(readers, "no-reader", noReader);
+    const key = (again && await unlock(again)) || await footage.chooseKey();
     const list = await run("rolls", {}, key);
     if (list.exit !== 0) {
-        await trouble(() => _("The rolls cannot be listed"), list);
+        await question("trouble", (done) => [heading(_("The rolls cannot be listed")),
+            make("div box", {}, tooFewKeepers(list) || whatFailed(list)),
+            button("again", _("Try again"), done, "main"), footage.shelfActions(key)]);
         return go(theFilm);
     }
     const rolls = entriesOf(list, "roll");
-    watching = { key, rolls, mount: await within(begin("mount", {}, key)) };
+    await footage.open(key);
+    watching = { key, rolls };
     show("film", filmView);
     const small = rolls.flatMap(smallRolls);
     const first = rolls.find((roll) => roll.readable && !small.includes(roll));

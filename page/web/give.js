@@ -1,123 +1,245 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Exports footage from the production: saves a roll to a disk, or encrypts a clip for one person.
-// Both continue if the window is closed.
+// Saves footage to a disk: a clip, a roll, all proxy clips, or the originals of a cut. It shows
+// each save's progress and result. In the window, a save continues if the window is closed.
 "use strict";
 
-/* global _, amount, back, bar, begin, big, blankDisks, button, bytesOf, field, form, heading, hear,
-   itSaid, make, moment, named, nameOf, pathOf, picture, post, progressOf, question, run, say,
-   shelfOf, sixNumbers, stopButton, submit, timeLeft, trouble, typed, unmountedDisks, warning,
-   whatFailed, within, world, wrong */
-/* exported givingAbove, saveRoll, sealClip */
-
-const CARD_BYTES = 16000; // of a person's card, with a mail around it
-
-/** Neither on a card, nor beside the film's own shards. */
-function plainDisks() {
-    return blankDisks().filter((disk) => disk.keepers === 0);
-}
+/* global _, amount, aside, back, bar, begin, big, button, bytesOf, field, footage, heading, hear,
+   itSaid, listed, make, moment, named, nameOf, pathOf, post, progressOf, question, run, say, soft,
+   stopButton, timeLeft, trouble, UPLOAD_BYTES, warning, whatFailed, within, world, wrong */
+/* exported forgetSaves, givingAbove, notEncrypted, saveClip, saveCut, saveProxies, saveRoll */
 
 /**
- * @param {Promise<Told>} begun
+ * What is to be saved. `paths` are the job's fields, without the disk.
+ * @typedef {{job: string, paths: Told, title: () => string, bytes: number, clip?: Told}} Order
  */
+
+const GIVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
+
+/**
+ * The saves that were started here, by run, so that they can be resumed.
+ * @type {Map<number, {order: Order, disk: Told, key: Told, noted?: boolean}>}
+ */
+const saves = new Map();
+
+function forgetSaves() {
+    saves.clear();
+}
+
+function notEncrypted() {
+    return warning(
+        _("The saved footage is not encrypted: anyone who takes that disk can watch it."));
+}
+
+/** @param {Promise<Told>} begun */
 async function handOff(begun) {
     const answer = await within(begun);
     await (answer.run ? within(hear()) : trouble(() => _("It was not saved"), answer));
 }
 
 /**
+ * @param {Order} order
+ * @param {Told} disk
+ * @param {Told} key
+ */
+async function startSave(order, disk, key) {
+    const begun = await begin(order.job, { ...order.paths, disk: disk.path }, key);
+    if (begun.run)
+        saves.set(begun.run, { order, disk, key });
+    return begun;
+}
+
+/**
+ * @param {Order} order
+ * @param {Told} key
+ */
+async function saveOrder(order, key) {
+    const disk = await footage.destination(order, key);
+    if (disk !== -1)
+        await handOff(startSave(order, disk, key));
+}
+
+/**
  * @param {Told} roll
  * @param {Told} key
  */
-async function saveRoll(roll, key) {
-    const disk = await question("save", (done) => [heading(plainDisks().length > 0
-        ? say(_("Choose a disk for %s"), roll.name) : _("Plug in a disk to save the roll on")),
-    big(say(_("The roll needs %s of free space."), amount(roll.bytes))),
-    warning(_("The saved footage is not encrypted: anyone who takes that disk can watch it.")),
-    shelfOf(plainDisks().map((one) => one.free_bytes < roll.bytes
-        ? picture(one, _("too small for footage"))
-        : picture(one, "", { onclick: () => done(one) }))),
-    unmountedDisks(), back(done)]);
-    if (disk !== -1)
-        await handOff(begin("restore",
-            { what: roll.path, disk: disk.path, name: bytesOf(roll.name) }, key));
+function saveRoll(roll, key) {
+    return saveOrder({ job: "restore", paths: { what: roll.path, name: bytesOf(roll.name) },
+        title: () => roll.name, bytes: roll.bytes }, key);
 }
 
 /**
- * @param {Told | undefined} refused what the command said of the one before
- * @returns {Promise<string | number>} its text; -1: back
- */
-function askCard(refused) {
-    return question("whose-card", (done) => [form("whose-card", () => done(typed("card")),
-        heading(_("Who is the clip for?")),
-        big(
-          _("You need the contact file that this person made in safelight.html and sent to you.")),
-        refused && [wrong(_("That is not a valid contact file. Ask them to send it again.")),
-            itSaid([refused.error?.split("\n")[0]])],
-        field("card-file", _("Choose the contact file"), {
-            type: "file", onchange: async (/** @type {any} */ event) => {
-                const bytes = new Uint8Array(await event.target.files[0].slice(0, CARD_BYTES)
-                    .arrayBuffer());
-                const wide = bytes[0] === 255 ? "utf-16le" : bytes[0] === 254 && "utf-16be";
-                done(new TextDecoder(wide || "utf-8").decode(bytes).replace(/\0/g, ""));
-            },
-        }), field("card", _("Or paste its text"), { rows: 4, required: true, dir: "ltr" }),
-        submit(_("Continue")), back(done))]);
-}
-
-/**
- * The file's name says when it was made, and nothing of the film.
+ * It goes where a save of its whole roll would put it.
  * @param {Told} clip
  * @param {Told} key
  */
-async function sealClip(clip, key) {
-    const name = new Date().toISOString().replace(/\D/g, "").slice(0, 14) + ".age";
-    const some = () => world.person || plainDisks()[0]?.path || "";
-    let tried, text;
-    do {
-        text = await askCard(tried);
-        if (typeof text === "number")
-            return;
-        moment();
-        tried = await run("try-seal", { what: clip.path, text, place: some(), name }, key);
-    } while (tried.exit === 2 || tried.exit === 4);
-    const whose = tried;
-    if (whose.exit !== 0)
-        return trouble(() => _("It was not saved"), whose);
-    if (await question("compare", (done) => [heading(say(_("Call %s"), whose.name)),
-        big(_("Ask them to read out the verification code of their contact file. Does it match?")),
-        sixNumbers(whose), button("yes", _("Yes, it matches"), done, "main"),
-        button("no", _("No: cancel"), () => done(-1))]) === -1)
-        return;
-    const place = await question("seal",
-        (done) => [heading(_("Where do you want to save the encrypted clip?")),
-        big(say(_("Only %s can decrypt it. You can send it in any way."), whose.name)),
-        !whose.page_opens &&
-            warning(_("The clip is too large for a browser: the recipient needs the program age.")),
-        world.person && button("here", _("In my home folder"), () => done(world.person), "main"),
-        shelfOf(plainDisks().map((one) => picture(one, "", { onclick: () => done(one.path) }))),
-        back(done)]);
-    if (place !== -1)
-        await handOff(begin("seal", { what: clip.path, text, place, name }, key));
+function saveClip(clip, key) {
+    return saveOrder({ job: "restore", paths: { what: clip.path, name: clip.path.split("/")[1] },
+        title: () => clip.name, bytes: clip.bytes, clip }, key);
 }
 
-/** What is being saved or sealed, or was, until somebody has read that; the newest first. */
+/**
+ * @param {number} bytes
+ * @param {Told} key
+ */
+function saveProxies(bytes, key) {
+    return saveOrder({ job: "restore-proxies", paths: {}, title: () => _("the proxy clips"),
+        bytes }, key);
+}
+
+/** @param {Told} key */
+async function saveCut(key) {
+    /** @type {Told | undefined} */
+    let problem;
+    for (;;) {
+        const file = await question("cut", (done) => [heading(_("Choose the file of your cut")),
+            big(_("In your editing program, export the cut as XML or EDL. Then choose it here.")),
+            soft(_("Only the original clips that the cut uses are saved.")),
+            problem && (problem.exit === 2 || problem.exit === 3
+                ? [wrong(_("That file names no clip of this film. Export the cut as XML or EDL.")),
+                    itSaid([problem.error])] : make("div box", {}, whatFailed(problem))),
+            field("cut", _("The XML or EDL file"), { type: "file",
+                onchange: (/** @type {any} */ event) => done(event.target.files[0]) }),
+            back(done)]);
+        if (file === -1)
+            return undefined;
+        moment();
+        // A copy: the editing program may write the file again before a save is resumed.
+        const bytes = file.size <= UPLOAD_BYTES && await within(file.arrayBuffer().catch(() => 0));
+        const paths = { upload: new Blob([bytes || ""]) };
+        const answer = bytes ? await run("try-cut", paths, key) : { exit: 2 };
+        if (answer.files > 0)
+            return saveOrder({ job: "restore-cut", paths, bytes: answer.bytes,
+                title: () => _("the originals of the cut") }, key);
+        problem = answer.exit === 0 ? { exit: 3 } : answer;
+    }
+}
+
+// ---- progress and results ----
+
+/**
+ * What the command says of the keepers that it has asked.
+ * @param {Told} answer
+ */
+function keeperReport(answer) {
+    const names = (/** @type {(keeper: Told) => any} */ which) =>
+        listed((answer.keepers || []).filter(which).map((/** @type {Told} */ one) => one.name));
+    const lied = names((one) => one.lied_shards + one.lied_slips > 0);
+    const lack = names((one) => !one.away && one.lacks_shards + one.lacks_slips > 0);
+    const away = names((one) => one.away && !one.lost);
+    return [lied && make("p warning", { id: "lied" },
+        say(_("These keepers returned altered data, which was not used: %s."), lied), " ",
+        _("Tell the production team.")),
+    lack && make("p warning", { id: "lack" }, say(_("These keepers lack data: %s."), lack), " ",
+        _("Tell the production team.")),
+    away && make("p soft", { id: "away" }, say(_("Not connected or unreachable: %s."), away))];
+}
+
+/**
+ * Advice, if data could not be rebuilt while some keepers were not connected.
+ * @param {Told} answer
+ */
+function tooFewKeepers(answer) {
+    const away = answer.keepers?.some((/** @type {Told} */ one) => one.away && !one.lost);
+    return (answer.exit === 6 || (answer.exit === 4 && away)) && [
+        make("p big", { "data-cause": "keepers" }, _("Too few keepers are reachable."), " ",
+            _("Plug in more of their disks.")), itSaid([answer.error])];
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function whyNotSaved(one, answer) {
+    const said = [answer.error, ...one.warnings].join("\n");
+    const cause = (/** @type {string} */ kind, /** @type {string} */ words) =>
+        [make("p big", { "data-cause": kind }, words), itSaid([answer.error])];
+    if (one.stopped)
+        return big(_("You have stopped it."));
+    if (/No space left|quota exceeded|free some space/i.test(said))
+        return cause("full", _("The disk is full. Free some space, or save to another disk."));
+    if (answer.exit !== 4 && answer.exit !== 6 && /No such (device|file or dir)/.test(said))
+        return cause("unplugged", _("A disk was unplugged. Plug it in again."));
+    if (tooFewKeepers(answer))
+        return tooFewKeepers(answer);
+    if (/disk (does not allow|cannot store)|FAT allows/.test(said))
+        return cause("names", _("This disk cannot store some of the files. Save to another disk."));
+    return whatFailed(answer);
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function notSaved(one, answer) {
+    const save = saves.get(one.run);
+    const resume = async () => {
+        await post("/forget", { run: one.run });
+        if (save && saves.delete(one.run))
+            await handOff(startSave(save.order, save.disk, save.key));
+    };
+    return [whyNotSaved(one, answer), answer.failed_files > 0 && !one.stopped &&
+        warning(say(_("Files that are missing: %s. The warnings below name them."),
+            answer.failed_files)),
+    one.errand !== "seal" &&
+        soft(_("Files that were saved are verified, and are not fetched again.")),
+    keeperReport(answer),
+    save && button("resume", _("Continue saving"), () => aside(resume()), "main"),
+    save && !one.stopped && answer.keepers?.some((/** @type {Told} */ keeper) => keeper.away) &&
+        footage.moreKeepers(() => aside(resume()))];
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function wasSaved(one, answer) {
+    const save = saves.get(one.run);
+    if (save && !save.noted)
+        footage.noteSaved(Object.assign(save, { noted: true }).order, save.disk);
+    return [big(_("Every byte matches the original card. It is saved here:")),
+        make("p paper", { dir: "ltr" }, named(footage.shownPath(answer.dest ?? answer.out ?? ""))),
+        answer.kept_files > 0 &&
+            soft(say(_("Files that were already there: %s."), answer.kept_files)),
+        one.warnings.some((/** @type {string} */ line) => / it is restored as /.test(line)) &&
+            make("p warning", { id: "renamed" },
+                _("Some files got another name on this disk. The warnings below list them.")),
+        keeperReport(answer)];
+}
+
+/**
+ * @param {Told} one
+ * @returns {any[]} its headings: while it runs, after a failure, and after success
+ */
+function givingHeadings(one) {
+    const name = nameOf(pathOf(one, "name"));
+    if (one.errand === "restore-proxies")
+        return [_("The proxy clips are being saved"), _("Not all proxy clips were saved"),
+            _("The proxy clips are saved")];
+    if (one.errand === "restore-cut")
+        return [_("The originals of the cut are being saved"),
+            _("Not all originals of the cut were saved"), _("The originals of the cut are saved")];
+    return [say(_("%s is being saved"), name),
+        say(one.errand === "seal" ? _("%s was not saved") : _("%s is not completely saved"), name),
+        say(one.errand === "seal" ? _("%s is encrypted") : _("%s is saved"), name)];
+}
+
+/** What is being saved or encrypted, or was, until somebody has read that; the newest first. */
 function givingAbove() {
-    const runs = world.runs.filter((one) => ["restore", "seal"].includes(one.errand));
-    return runs.reverse().map((one) => {
-        const answer = world.answers.get(one.run), at = progressOf(one);
-        const name = nameOf(pathOf(one, "name")), id = "run-" + one.run;
+    return world.runs.filter((one) => GIVING_JOBS.includes(one.errand)).reverse().map((one) => {
+        const answer = world.answers.get(one.run), at = progressOf(one), id = "run-" + one.run;
+        const [running, failed, saved] = givingHeadings(one);
         if (answer === undefined)
-            return make("section box", { id }, heading(say(_("%s is being saved"), name)),
-                bar(named(name), at.done_bytes || 0, at.all_bytes || 0, timeLeft(at)),
-                stopButton(one));
-        const where = answer.dest ?? answer.out ?? "";
-        return make("section box", { id }, answer.exit !== 0
-            ? [heading(say(_("%s was not saved"), name)),
-                one.stopped ? big(_("You have stopped it.")) : whatFailed(answer)]
-            : [heading(say(one.errand === "seal" ? _("%s is encrypted") : _("%s is saved"), name)),
-                big(_("Every byte matches the original card. It is saved here:")),
-                make("p paper", { dir: "ltr" }, named(where))],
-        button("read", _("OK"), () => post("/forget", { run: one.run }).then(hear)));
+            return make("section box", { id, "data-save": "running" }, heading(running),
+                bar(say(_("%s of %s"), amount(at.done_bytes || 0), amount(at.all_bytes || 0)),
+                    at.done_bytes || 0, at.all_bytes || 0, one.state === "checking"
+                        ? _("The browser is checking a file.") : timeLeft(at)), stopButton(one));
+        const read = () => {
+            saves.delete(one.run);
+            return post("/forget", { run: one.run }).then(hear);
+        };
+        return make("section box", { id, "data-save": answer.exit === 0 ? "saved" : "failed" },
+            answer.exit === 0 ? [heading(saved), wasSaved(one, answer)]
+                : [heading(failed), notSaved(one, answer)], button("read", _("OK"), read));
     });
 }

@@ -4,10 +4,10 @@
 // only in the window's memory, until the session ends; the server keeps none.
 "use strict";
 
-/* global _, amount, big, button, field, form, heading, isKnown, itSaid, make, moment, named,
-   nameOf, pathOf, question, run, say, submit, typed, world, wrong */
+/* global _, amount, big, button, digits, field, form, heading, isKnown, itSaid, make, moment,
+   named, nameOf, pathOf, question, run, say, submit, typed, world, wrong */
 /* exported blankDisks, chooseKey, keyOf, kitLocker, offloadLockers, picture, readers, shelfOf,
-   writers */
+   sixNumbers, writers */
 
 /** What is unlocked, by its paths. @type {Map<string, Told>} */
 const held = new Map();
@@ -116,7 +116,7 @@ function whatFailed(answer) {
         return [big(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
             itSaid([answer.error])];
     return answer.error ? itSaid([answer.error])
-        : big(_("The operation stopped unexpectedly. Nothing is lost."));
+        : [big(_("The operation stopped unexpectedly. Nothing is lost.")), itSaid([answer.crash])];
 }
 
 /**
@@ -145,7 +145,7 @@ async function unlock(key) {
                 : _("Type the passphrase of the film")),
             wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
             field("passphrase", keyWords(key), { type: "password", required: true }),
-            submit(_("Continue")), world.keys.length > 1 &&
+            submit(_("Continue")), (world.keys.length > 1 || world.choosesDisks) &&
                 button("back", _("Back"), () => done(""), "link"))]);
         if (passphrase === "")
             return undefined;
@@ -173,6 +173,14 @@ async function chooseKey(among, name, none) {
         if (open)
             return open;
     }
+}
+
+/** @param {Told} answer */
+function sixNumbers(answer) {
+    const words = answer.words.split(" ");
+    const numbers = String(answer.words_numbers).match(/\d+/g) || [];
+    return make("div paper", {}, numbers.map((number, i) =>
+        make("div", {}, digits(number), "\u2003", make("bdi", { lang: "en" }, words[i]))));
 }
 
 // ---- disks as pictures ----

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The window's requests to its server (src/programs/web/), and the state that it has received. The
-// window's key is only in this script's memory. A path can hold any bytes, so it is a byte string
-// here, and is sent as base64.
+// Starts jobs and follows their state, through post(): transport.js in the window, app/host.js in
+// the app. A path can hold any bytes, so it is a byte string here, and is sent as base64.
 "use strict";
 
-/* global addWarning, draw, keyOf, leftAlone, noteRunWarnings, noteWarnings, stage, textOf,
-   theEnd */
-/* exported hear, isKnown, progressOf, run */
+/* global draw, leftAlone, lookAround, noteRunWarnings, noteWarnings, post, stage, textOf, upload */
+/* exported hear, nameOf, pathOf, progressOf, run, UPLOAD_BYTES */
 
 /**
  * An object from --json (docs/reference/json.md) or from the server.
@@ -21,10 +19,12 @@ const world = {
     disks: /** @type {Told[]} */ ([]), // as `cards` says them
     unmounted: /** @type {Told[]} */ ([]), // likewise
     volumeChanges: -1,
+    choosesDisks: false, // the user names each disk, as in the app
     keys: /** @type {Told[]} */ ([]), // kits and homes
 };
 
 const AUTOMOUNT_MS = 1500; // a desktop has mounted a new disk by then, if it can
+const UPLOAD_BYTES = 64 << 20; // WEB_UPLOAD_MAX
 
 /** @param {string} text */
 function bytesOf(text) {
@@ -61,30 +61,6 @@ function never() {
 }
 
 /**
- * Once the server was missed nothing is sent any more: somebody else may have its port by then.
- * @param {string} route
- * @param {Told} fields
- * @param {string} [input] for the command
- * @returns {Promise<{status: number, text: string}>}
- */
-async function post(route, fields, input = "") {
-    try {
-        if (world.ended)
-            return never();
-        const reply = await fetch(route, {
-            method: "POST", headers: { Authorization: "Bearer " + world.key },
-            body: JSON.stringify(fields) + "\n" + input, keepalive: route === "/leave",
-        });
-        if (reply.status !== 401)
-            return { status: reply.status, text: await reply.text() };
-        theEnd("used");
-    } catch (away) {
-        theEnd("ended");
-    }
-    return never();
-}
-
-/**
  * What was killed has said nothing, or half of it.
  * @param {string} text
  * @returns {Told}
@@ -100,7 +76,7 @@ function answerOf(text) {
 /**
  * Starts one of the jobs in src/programs/web/job_table.c.
  * @param {string} errand
- * @param {Object<string, string>} paths and names, as bytes; `text` is text
+ * @param {Told} paths and names, as bytes; `text` is text, and `upload` one Blob or several
  * @param {Told} [key] a kit or a home, with its passphrase
  * @param {string[]} [lines] what the command reads after that
  * @returns {Promise<Told>} `run`; or `exit` and `status`, where it was not
@@ -109,7 +85,8 @@ async function begin(errand, paths, key = {}, lines = []) {
     /** @type {Told} */
     const fields = { errand, session: world.session };
     for (const [name, value] of Object.entries({ ...key.paths, ...paths }))
-        fields[name] = name === "text" ? value : btoa(value);
+        fields[name] = name === "text" ? value : name === "upload" ? await upload([value].flat())
+            : btoa(value);
     const input = [key.passphrase, ...lines].filter(Boolean).map((line) => line + "\n").join("");
     const { status, text } = await post("/run", fields, input);
     return status === 200 ? JSON.parse(text) : { exit: -1, status };
@@ -144,41 +121,6 @@ async function within(promised) {
  */
 function run(...what) {
     return within(begin(...what).then(ending));
-}
-
-/** A card is walked through for this, so it is done only when something was plugged or pulled. */
-async function lookAround() {
-    const plugs = world.plugs;
-    const cards = await ending(await begin("cards", {}));
-    const found = answerOf((await post("/keys", {})).text);
-    if (plugs === world.plugs)
-        noteAround(cards, found);
-}
-
-/**
- * @param {Told} cards
- * @param {Told} found
- */
-function noteAround(cards, found) {
-    looked = world.plugs;
-    if (cards.status === 410) // a session has just ended
-        world.plugs = -1;
-    world.disks = (cards.plugged || []).map((/** @type {Told} */ disk) =>
-        ({ ...disk, path: pathOf(disk, "folder"), name: nameOf(pathOf(disk, "folder")) }));
-    world.unmounted = cards.unmounted || [];
-    if (cards.error && cards.code !== "missing") // "missing": nothing is plugged in
-        addWarning(cards.error);
-    world.person = pathOf(found, "person");
-    world.keys = (found.keys || []).map(keyOf);
-    draw();
-}
-
-/** Of which `plugs` the disks are. */
-let looked = -2;
-
-/** Whether disks and keys are those that are plugged in now. */
-function isKnown() {
-    return looked === world.plugs;
 }
 
 let asked = 0, heard = 0;

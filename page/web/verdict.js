@@ -5,11 +5,9 @@
 "use strict";
 
 /* global _, again, amount, APART, awayWords, bar, big, button, clockTime, copyKey, diskOf, draw,
-   go, heading, hear, itSaid, listed, locale, make, named, nameOf, onSet, pathOf, post, progressOf,
-   remedyFor, reveal, say, soft, unmountedDisks, warning, warningsOf, world, writing */
+   go, heading, isSlow, itSaid, listed, make, named, nameOf, onSet, pathOf, progressOf, remedyFor,
+   reveal, say, soft, stopButton, timeLeft, unmountedDisks, warning, warningsOf, world, writing */
 /* exported cardsAbove, earlierCards, forgetCards */
-
-const SLOW_MS = 10000; // for so long nothing has moved
 
 const clicks = {
     newest: 0, // the last run that was begun, in any window
@@ -52,20 +50,6 @@ function cardWords(card) {
 
 // ---- working ----
 
-/** Since when something stands where it stands. @type {Map<string, [number, number]>} */
-const standing = new Map();
-
-/**
- * @param {string} what
- * @param {number} at
- */
-function isSlow(what, at) {
-    const [was, since] = standing.get(what) || [-1, 0];
-    if (was !== at)
-        standing.set(what, [at, performance.now()]);
-    return was === at && performance.now() - since > SLOW_MS;
-}
-
 /**
  * @param {Told} one
  * @param {Told} keeper
@@ -89,13 +73,6 @@ function keeperBars(one) {
         bar(named(keeper.name), keeper.done_bytes, keeper.all_bytes, keeperState(one, keeper)));
 }
 
-/** @param {Told} at */
-function timeLeft(at) {
-    const minutes = new Intl.NumberFormat(locale(),
-        { style: "unit", unit: "minute", unitDisplay: "long" });
-    return at.left_s > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(at.left_s / 60)))];
-}
-
 /**
  * @param {Told} one
  * @param {...any} words
@@ -103,18 +80,6 @@ function timeLeft(at) {
 function redTape(one, ...words) {
     return make("div tape banner", {}, heading(say(_("%s: red tape stays on"), one.name), true),
         words.length > 0 && make("p", {}, words));
-}
-
-/** @param {Told} one */
-function stopButton(one) {
-    const stop = () => {
-        if (one.errand === "offload")
-            clicks.last = one.run;
-        return post("/stop", { run: one.run }).then(hear);
-    };
-    return one.stopped ? big(_("Stopping in a few seconds."))
-        : [button("stop", _("Stop for now"), stop),
-            make("span soft", {}, _("You can resume later from where it stopped."))];
 }
 
 /** @param {Told} one */
@@ -129,7 +94,7 @@ function working(one) {
             _("Leave everything plugged in. Safelight keeps trying.")]),
         bar(_("Read from the card"), done, at.all_bytes || 0,
             at.all_bytes > 0 && say(_("%s of %s"), amount(done), amount(at.all_bytes))),
-        keeperBars(one), stopButton(one)];
+        keeperBars(one), stopButton(one, () => Object.assign(clicks, { last: one.run }))];
 }
 
 // ---- the verdict ----

@@ -4,9 +4,9 @@
 // ended session. The window makes no decisions: it has `safelight` run, and shows the results.
 "use strict";
 
-/* global _, big, button, draw, firstEvening, follow, forgetCards, forgetWarnings, forOthers,
-   heading, hear, held, leaveFilm, make, moment, offerLanguages, oldKits, oneRaid, onSet, part,
-   pause, post, show, stage, theFilm, theHealth, translate, world, writing */
+/* global _, big, button, draw, firstEvening, follow, forgetCards, forgetSaves, forgetWarnings,
+   forOthers, heading, hear, held, leaveFilm, make, moment, offerLanguages, oldKits, oneRaid, onSet,
+   part, pause, post, show, stage, theFilm, theHealth, translate, world, writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -44,6 +44,7 @@ function forgetAll() {
     held.clear();
     oldKits.clear();
     forgetCards();
+    forgetSaves();
     forgetWarnings();
     world.answers.clear();
     writing.cards.clear();

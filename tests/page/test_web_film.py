@@ -143,7 +143,7 @@ def a_clip_that_no_browser_plays(laptop: Laptop) -> None:
     plays(window, 0.2)
     window.click("theFilm")
     window.reads("Click on a clip")
-    until(lambda: list(laptop.place.glob(f"film-{window.run('watching.mount.run')}/camera")))
+    until(lambda: list(laptop.place.glob(f"film-{window.run('filmMount.run')}/camera")))
     for city in ("Paris", "Oslo", "Berlin"):
         shutil.rmtree(laptop.top / city)
     window.click("clip")
@@ -160,7 +160,7 @@ def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
     window.reads("because FUSE is not available")
     window.look("no-fuse")
     window.click("save")
-    window.reads("Plug in a disk to save the roll on")
+    window.reads("Plug in a disk to save the footage on")
     laptop.plug("EDIT")
     window.has("[data-does=disk-EDIT]")
     window.look("save")

@@ -32,6 +32,7 @@ void web_run_clear(struct web *w, struct web_run *r)
     sl_child_clear(&r->child);
     web_run_name(r, name);
     web_place_remove(w->place, name);
+    web_upload_remove(w, r);
     if (r->answer.len > 0)
         sl_wipe(r->answer.at, r->answer.len);
     sl_buf_clear(&r->answer);
@@ -192,7 +193,7 @@ unsigned web_run_begin(const struct web_asked *a)
         return 503;
     r->id = ++w->runs_begun;
     r->session = w->session;
-    if (a->input.len > WEB_INPUT_MAX || !web_errand_read(a, r, &words))
+    if (a->input.len > WEB_INPUT_MAX || !web_errand_read(a, r, &words) || !web_upload_take(a, r))
         status = 400;
     else
         r->window = (r->errand->is & WEB_SHARED) != 0 ? NULL : a->window;

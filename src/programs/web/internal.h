@@ -16,6 +16,8 @@
 #define WEB_RUNS_MAX    64u
 #define WEB_TICKETS_MAX 16u /* only the newest are kept */
 #define WEB_BODY_MAX    65536u
+#define WEB_UPLOADS_MAX 16u         /* files that one job reads */
+#define WEB_UPLOAD_MAX  (64u << 20) /* bytes of them together */
 /* of the body, for the command's stdin: a pipe holds this much unread */
 #define WEB_INPUT_MAX   4096u
 
@@ -43,6 +45,7 @@ struct web_window {
     uint64_t heard_ns;
     struct web_wish wish;
     struct web_warnings warnings; /* from its own runs, until it next polls the state */
+    struct sl_buf upload;         /* the files that its next job reads, one after another */
 };
 
 struct web_run {
@@ -61,6 +64,7 @@ struct web_run {
     /* stdout; the unfinished stderr line; the newest progress line */
     struct sl_buf answer, line, progress;
     struct web_warnings warnings; /* only for a shared run */
+    unsigned uploads;             /* files that were written for it */
 };
 
 struct web_ticket {
@@ -150,6 +154,14 @@ void web_run_interrupt(struct web_run *r);
 /* Detaches a run from its window: nobody is waiting for it any more. */
 void web_run_orphan(struct web_run *r);
 void web_run_clear(struct web *w, struct web_run *r);
+
+/* ---- upload.c ---- */
+
+web_route web_upload;
+/* Writes the files that the request lists under "upload" for its run, and empties the window's
+ * buffer. Returns false if the window has not sent exactly these. */
+bool web_upload_take(const struct web_asked *a, struct web_run *r);
+void web_upload_remove(const struct web *w, const struct web_run *r);
 
 /* ---- warnings.c ---- */
 

@@ -36,8 +36,12 @@ static const struct web_errand ERRANDS[] = {
     /* the film */
     { "rolls", 0, { "ls" } },
     { "files", 0, { "ls", "-r", "--", "{what}" } },
+    { "search", 0, { "ls", "--", "{pattern}" } },
     { "mount", WEB_MOUNT, { "mount", "{folder}" } },
     { "restore", WEB_SHARED, { "restore", "--", "{what}", "{disk}/{name}" } },
+    { "restore-proxies", WEB_SHARED, { "restore", "--proxies", "--", "{disk}" } },
+    { "try-cut", 0, { "restore", "--dry-run", "--used-in={upload}", "--", "{file}" } },
+    { "restore-cut", WEB_SHARED, { "restore", "--used-in={upload}", "--", "{disk}" } },
     { "try-seal",
       0,
       { "hand-over", "--dry-run", "--to={text}", "--out={place}/{name}", "--", "{what}" } },
@@ -138,6 +142,12 @@ static bool put_own(const struct filling *f, const char *what)
     return put(f, w->place->path) && put(f, "/") && put(f, name);
 }
 
+/* One of the files that the window has sent (upload.c); `number` is "" for the first. */
+static bool put_upload(const struct filling *f, const char *number)
+{
+    return put_own(f, "file") && put(f, ".") && put(f, number[0] != '\0' ? number : "0");
+}
+
 /* A first kit is put into a home that is not there yet. What fails here, the command says. */
 static bool put_home(const struct filling *f)
 {
@@ -158,6 +168,8 @@ static bool put_field(const struct filling *f, const char *key)
         return put_home(f);
     if (strcmp(key, "folder") == 0 || strcmp(key, "file") == 0 || strcmp(key, "text") == 0)
         return put_own(f, key);
+    if (strncmp(key, "upload", strlen("upload")) == 0)
+        return put_upload(f, key + strlen("upload"));
     if (!web_field(f->asked->fields, key, value))
         return false;
     if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))

@@ -12,6 +12,7 @@ sources = files(
   'command_runs.c',
   'runtime_dir.c',
   'session.c',
+  'upload.c',
   'warnings.c',
   'web.c',
 ) + [window_c]

@@ -10,6 +10,7 @@
  *     window-ID/   a browser's profile, locked by its process
  *     film-N/      a mount
  *     file-N       a file that a run reads or writes
+ *     file-N.I     a file that a window has sent for that run
  */
 #pragma once
 

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The film screens (film.js, give.js) in the window: a clip plays from `safelight mount`, and is
+// saved to a disk that is plugged in. app/film.js is the app's counterpart.
+"use strict";
+
+/* global _, amount, aside, back, begin, big, blankDisks, button, chooseKey, ending, heading,
+   notEncrypted, pause, picture, post, question, readers, say, sealClip, shelfOf, unmountedDisks,
+   within */
+/* exported footage */
+
+/** It ends when the user leaves the film screen. */
+let filmMount = /** @type {Told} */ ({});
+
+/** Neither on a card, nor beside the film's own shards. */
+function plainDisks() {
+    return blankDisks().filter((disk) => disk.keepers === 0);
+}
+
+function noReader() {
+    return [heading(_("Plug in the USB stick with the film's key")),
+        big(_("Without the key, this laptop cannot show the film to you or to anyone else.")),
+        unmountedDisks()];
+}
+
+/** @type {Footage} */
+const footage = {
+    chooseKey: () => chooseKey(readers, "no-reader", noReader),
+    async open(key) {
+        filmMount = await within(begin("mount", {}, key));
+    },
+    close() {
+        const mount = filmMount;
+        if (mount.run)
+            post("/stop", { run: mount.run }).then(() => ending(mount));
+        filmMount = {};
+    },
+    async fetch(file) {
+        for (const mount = filmMount; ; await pause(100)) {
+            const { status, text } = await within(post("/ticket",
+                { run: mount.run, path: btoa(file.path) }));
+            if (status === 200)
+                return { address: "/ticket/" + JSON.parse(text).ticket };
+            if (status === 410)
+                return { failed: mount.answer = mount.answer || await within(ending(mount)) };
+            if (status !== 202)
+                return { failed: { exit: 6 } };
+        }
+    },
+    fetching: () => big(_("One moment.")),
+    async isReachable(address) {
+        const comes = (/** @type {string} */ Range) => fetch(address, { headers: { Range } })
+            .then((reply) => reply.arrayBuffer().then(() => reply.ok)).catch(() => false);
+        return await comes("bytes=0-65535") && await comes("bytes=-65536");
+    },
+    isSaved: () => false,
+    noteSaved: () => {},
+    destination: (order) => question("save", (done) => [heading(plainDisks().length > 0
+        ? say(_("Choose a disk for %s"), order.title())
+        : _("Plug in a disk to save the footage on")),
+    big(say(_("This needs %s of free space."), amount(order.bytes))),
+    notEncrypted(),
+    shelfOf(plainDisks().map((one) => one.free_bytes < order.bytes
+        ? picture(one, _("too small for footage"))
+        : picture(one, "", { onclick: () => done(one) }))),
+    unmountedDisks(), back(done)]),
+    shownPath: (path) => path,
+    moreKeepers: () => false,
+    shelfActions: () => false,
+    mayAsk: async () => true,
+    clipActions: (clip, key) => button("seal", _("Encrypt this clip for someone"),
+        () => aside(sealClip(clip, key))),
+};
