@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The film screens (web/film.js, web/give.js) in the app: how it finds a key, plays a clip and
+// chooses where to save. web/window_film.js is the window's counterpart.
+"use strict";
+
+/* global _, addJobs, addWay, allowWriting, amount, askFolder, askKeepers, askKey, back, bar, begin,
+   big, button, canWriteFolders, downloadClip, ending, firstScreen, forgetSaves, go, heading,
+   hostRun, nameOf, never, notEncrypted, post, progressOf, question, readers, say, soft, theFilm,
+   timeLeft, useChrome */
+/* exported footage */
+
+const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
+
+const limits = {
+    playBytes: 200e6, // a larger clip in memory might be paged out to the browser's profile
+    pieceBytes: 500e6, // of one download
+};
+
+/** What was saved in this session, the newest first. */
+const savedClips = /** @type {{what: string, disk: Told, name: string}[]} */ ([]);
+
+addJobs({
+    "rolls": { is: ["READS"] }, "files": { is: ["READS"] }, "search": { is: ["READS"] },
+    "try-cut": { is: ["READS"] }, "restore": { is: ["READS", "SHARED"] },
+    "restore-proxies": { is: ["READS", "SHARED"] }, "restore-cut": { is: ["READS", "SHARED"] },
+    "fetch-clip": { is: ["READS", "PAGE"], words: ["restore", "--", "{what}", "/tmp/clip"] },
+});
+
+addWay({
+    start: theFilm, order: 10, title: () => _("Get the film back"),
+    about: () => _("Find a clip, watch it, or save footage to a disk."),
+    forget: () => savedClips.splice(0) && forgetSaves(),
+});
+
+/** The fetch that is running, and the address of the clip that is playing. */
+let fetched = /** @type {Told} */ ({});
+
+function dropFetched() {
+    if (fetched.begun)
+        post("/stop", fetched.begun);
+    if (fetched.address)
+        URL.revokeObjectURL(fetched.address);
+    fetched = {};
+}
+
+/**
+ * Restores a clip into memory.
+ * @param {Told} file
+ * @param {Told} key
+ * @param {Told} state gets `begun`
+ * @returns {Promise<Told>} the command's answer, with `blob` if it succeeded
+ */
+async function fetchClip(file, key, state) {
+    const begun = state.begun = await begin("fetch-clip", { what: file.path }, key);
+    const answer = await ending(begun);
+    const bytes = Object.entries(hostRun(begun)?.kept || {}).find(([path, one]) =>
+        path.startsWith("/tmp/clip/") && one.length === file.bytes)?.[1];
+    await post("/forget", begun);
+    if (answer.exit !== 0)
+        return answer;
+    return bytes ? { ...answer, blob: new Blob([bytes]) } : { exit: -1 };
+}
+
+/** @param {Told} [begun] */
+function fetchProgress(begun) {
+    const at = progressOf((begun && hostRun(begun)) || {});
+    return bar(_("Decrypting"), at.done_bytes || 0, at.all_bytes || 0, timeLeft(at));
+}
+
+/**
+ * The save that has put this clip on a disk, and verified it.
+ * @param {Told} file
+ */
+function saveWith(file) {
+    return savedClips.find((one) => (file.path + "/").startsWith(one.what + "/"));
+}
+
+/**
+ * @param {Told} file
+ * @returns {Promise<Blob | undefined>}
+ */
+async function savedCopy(file) {
+    const save = saveWith(file), names = file.path.split("/").slice(2, -1).map(nameOf);
+    try {
+        let folder = save?.disk.handle;
+        for (const name of [save?.name, ...names])
+            folder = await folder.getDirectoryHandle(name);
+        const copy = await (await folder.getFileHandle(file.name)).getFile();
+        return copy.size === file.bytes ? copy : undefined;
+    } catch (away) { // never saved, saved under another name, or its disk is gone
+        return undefined;
+    }
+}
+
+/** @type {Footage} */
+const footage = {
+    async chooseKey() {
+        for (let again = false; await askKeepers(again) !== -1; again = true) {
+            const key = await askKey();
+            if (key !== -1)
+                return key;
+        }
+        go(firstScreen);
+        return never();
+    },
+    open: async () => {},
+    close: dropFetched,
+    async fetch(file, key) {
+        dropFetched();
+        const state = fetched;
+        if (NO_BROWSER_PLAYS.test(file.name))
+            return { unplayed: true };
+        const copy = await savedCopy(file);
+        if (!copy && file.bytes > limits.playBytes)
+            return { unplayed: true, tooLarge: true };
+        const answer = copy ? { blob: copy } : await fetchClip(file, key, state);
+        if (!answer.blob || state !== fetched)
+            return { failed: answer };
+        state.address = URL.createObjectURL(answer.blob);
+        return { address: state.address, answer };
+    },
+    fetching: () => fetchProgress(fetched.begun),
+    isReachable: async () => true,
+    isSaved: (file) => saveWith(file) !== undefined,
+    noteSaved(order, disk) {
+        if (order.paths.what)
+            savedClips.unshift({ what: order.paths.what, disk, name: nameOf(order.paths.name) });
+    },
+    async destination(order, key) {
+        if (canWriteFolders)
+            return askFolder("save", () => [heading(say(_("Choose a disk for %s"), order.title())),
+                big(say(_("This needs %s of free space."), amount(order.bytes))),
+                notEncrypted(),
+                soft(_("To continue an interrupted save, choose the same folder as before."))],
+            { write: true, refuse: (disk) => disk.keepers > 0 && say(
+                _("%s holds a keeper, and must hold only encrypted data. Choose another disk."),
+                disk.name) });
+        await (order.clip ? downloadClip(order.clip, key) : question("use-chrome", (done) => [
+            useChrome(), big(_("In this browser, you can save one clip at a time.")), back(done)]));
+        return -1;
+    },
+    shownPath: (path) => path.replace("/media/", ""),
+    moreKeepers: (then) => button("more-keepers", _("Choose more keepers' disks"),
+        () => askKeepers(true).then(then)),
+    shelfActions: (key) => [
+        button("keepers", _("Choose more keepers' disks"),
+            () => askKeepers(true).then(() => go(theFilm, key)), "link"),
+        button("other-key", _("Use another key"), () => askKey(readers, undefined, true)
+            .then((other) => go(theFilm, other === -1 ? key : other)), "link")],
+    async mayAsk(key) {
+        if (!canWriteFolders || key.disk?.files)
+            return question("use-chrome", (done) => [useChrome(), back(done)]);
+        return allowWriting();
+    },
+    clipActions: () => [],
+};

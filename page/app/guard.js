@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Protects work and keys: locks the page after a period without activity, keeps the computer awake
+// during work, warns before the tab is closed, and allows only one tab.
+"use strict";
+
+/* global _, big, canWriteFolders, endSession, engineProblem, heading, hear, held, isWorking, show,
+   soft, world */
+/* exported browserProblem, guardWork, lockNow, stayAwake, waitForOtherTab, warnOfClosing */
+
+const IDLE_MS = 600 * 1000; // SL_WEB_ALONE_S
+
+const guard = {
+    touched: Date.now(), // the wall clock, which does not stop while a laptop sleeps
+    holders: 0, // callers of stayAwake()
+    wakeLock: /** @type {Promise<any> | undefined} */ (undefined),
+};
+
+function lockNow() {
+    endSession();
+    return hear();
+}
+
+/** @returns {() => void} ends it */
+function stayAwake() {
+    let released = false;
+    guard.holders++;
+    return () => {
+        guard.holders -= released ? 0 : 1;
+        released = true;
+    };
+}
+
+function isBusy() {
+    return guard.holders > 0 || isWorking("SHARED");
+}
+
+/** A browser drops the lock whenever the tab is hidden, so it is requested again and again. */
+function keepWakeLock() {
+    const wanted = isBusy() && !document.hidden;
+    if (wanted && guard.wakeLock === undefined)
+        guard.wakeLock = /** @type {any} */ (navigator).wakeLock?.request("screen")
+            .catch(() => undefined);
+    if (!wanted) {
+        guard.wakeLock?.then((lock) => lock?.release());
+        guard.wakeLock = undefined;
+    }
+}
+
+/**
+ * Called every second, and with each click or key. The click that wakes a laptop comes too late.
+ * @param {boolean} touched
+ */
+function guardWork(touched) {
+    const playing = [...document.querySelectorAll("video")].some((video) =>
+        !video.paused && !video.ended && video.readyState > 2);
+    const needed = guard.holders > 0 || isWorking("CARD", "GUIDED"); // the user must answer
+    const secrets = held.size > 0 || world.runs.length > 0 || document.querySelector("textarea");
+    const idle = Date.now() - guard.touched > IDLE_MS && !needed;
+    if (touched || playing || needed || idle)
+        guard.touched = Date.now();
+    keepWakeLock();
+    if (idle && secrets)
+        lockNow();
+}
+
+/** @param {BeforeUnloadEvent} event */
+function warnOfClosing(event) {
+    if (!isBusy())
+        return;
+    event.preventDefault();
+    event.returnValue = "busy"; // older browsers ask only if it is set
+}
+
+/** @returns {string} the feature that this browser lacks, or "" */
+function browserProblem() {
+    return engineProblem() ||
+        (!("webkitdirectory" in document.createElement("input")) ? "webkitdirectory" : "") ||
+        (canWriteFolders && !("locks" in navigator) ? "locks" : "");
+}
+
+/**
+ * File locks hold only within one tab, so two tabs could write to one key folder or keeper at once.
+ * A browser that writes into no folder needs no such rule.
+ * @returns {Promise<void>} when this is the only tab
+ */
+function waitForOtherTab() {
+    const locks = /** @type {any} */ (navigator).locks;
+    return new Promise((alone, failed) => {
+        const hold = () => new Promise(() => alone());
+        const wait = () => {
+            show("other-tab", () => [heading(_("Safelight is already open in another tab")),
+                big(_("Use that tab, or close it. This page then continues by itself.")),
+                soft(_("Two tabs could damage each other's work on the same disk."))]);
+            return locks.request("safelight", hold);
+        };
+        if (!canWriteFolders)
+            alone();
+        else
+            locks.request("safelight", { ifAvailable: true },
+                (/** @type {any} */ lock) => lock ? hold() : wait()).catch(failed);
+    });
+}
