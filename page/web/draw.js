@@ -246,7 +246,7 @@ function follow(now, next) {
 function liken(now, next) {
     for (const name of new Set([...now.getAttributeNames(), ...next.getAttributeNames()])) {
         const value = next.getAttribute(name);
-        if (value === null && name !== "open") // that is the reader's own doing
+        if (value === null && name !== "open" && name !== "src") // by the reader, or player()
             now.removeAttribute(name);
         else if (value !== null && now.getAttribute(name) !== value)
             now.setAttribute(name, value);

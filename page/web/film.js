@@ -81,6 +81,8 @@ function isCopyOf(clip, file) {
 
 // ---- a clip ----
 
+let clipsPlayed = 0;
+
 /**
  * @param {Told} clip
  * @param {Told} [file] what is played for it
@@ -88,7 +90,7 @@ function isCopyOf(clip, file) {
  */
 async function play(clip, file = clip, tooLarge = false) {
     /** @type {Told} */
-    const playing = { clip, small: file !== clip, tooLarge };
+    const playing = { clip, small: file !== clip, tooLarge, number: ++clipsPlayed };
     watching.playing = playing;
     window.scrollTo(0, 0);
     draw();
@@ -143,8 +145,15 @@ function player(playing) {
             big(_("Save the clip to a disk, and open it in your editing program.")));
     if (!playing.address)
         return footage.fetching();
+    // Each redraw makes an element that is thrown away. With a `src`, that one would load as well.
+    const id = "clip-" + playing.number;
+    queueMicrotask(() => {
+        const video = document.getElementById(id);
+        if (video && !video.hasAttribute("src"))
+            video.setAttribute("src", playing.address);
+    });
     return [make("video", {
-        id: "clip-" + playing.address.slice(-8), src: playing.address, controls: true,
+        id, controls: true,
         autoplay: true, controlslist: "nodownload", disableremoteplayback: true,
         onerror: (/** @type {any} */ event) => noPicture(playing, event.target.error.code),
         onloadedmetadata: (/** @type {any} */ event) => event.target.videoWidth === 0 &&

@@ -201,7 +201,7 @@ function wasSaved(one, answer) {
         make("p paper", { dir: "ltr" }, named(footage.shownPath(answer.dest ?? answer.out ?? ""))),
         answer.kept_files > 0 &&
             soft(say(_("Files that were already there: %s."), answer.kept_files)),
-        one.warnings.some((/** @type {string} */ line) => / it is restored as /.test(line)) &&
+        / it is restored as /.test(one.warnings.join()) &&
             make("p warning", { id: "renamed" },
                 _("Some files got another name on this disk. The warnings below list them.")),
         keeperReport(answer)];

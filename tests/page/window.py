@@ -39,39 +39,8 @@ IN_VIEW = """((one) => { const box = one.getBoundingClientRect();
         one.contains(document.elementFromPoint(box.x + box.width / 2, y))); })"""
 
 
-class Window(Browser):
-    """One click on the icon."""
-
-    def __init__(self, laptop: Laptop, *words: Any) -> None:
-        chromium = shutil.which("chromium")
-        if chromium is None:
-            raise Skip("no chromium is here")
-        pipes = [laptop.top / f"{way}-{len(laptop.started)}" for way in ("to", "back")]
-        for pipe in pipes:
-            os.mkfifo(pipe)
-        (laptop.top / "bin/chromium").write_text(
-            f"#!/bin/sh\nunset DISPLAY\nexec {chromium} --headless --no-sandbox --disable-gpu "
-            "--autoplay-policy=no-user-gesture-required --remote-debugging-pipe "
-            f'"$@" 3<{pipes[0]} 4>{pipes[1]}\n')
-        (laptop.top / "bin/chromium").chmod(0o755)
-        self.to = os.open(pipes[0], os.O_RDWR)
-        self.verb = laptop.start("web", *words)
-        self.back = os.open(pipes[1], os.O_RDONLY)
-        self.rest, self.number, self.session = b"", 0, ""
-        self.requests: list[str] = []
-        self.complaints: list[str] = []
-        page = until(lambda: [one for one in self.call("Target.getTargets")["targetInfos"]
-                              if one["url"].startswith("http://127.0.0.1")])[0]["targetId"]
-        self.session = self.call("Target.attachToTarget", targetId=page, flatten=True)["sessionId"]
-        for part in ("Page", "Network", "Runtime", "Log"):
-            self.call(f"{part}.enable")
-        self.size(1300)
-        self.has("main h1")
-
-    def close(self) -> None:
-        """As a person closes it."""
-        self.session = ""
-        self.call("Browser.close")
+class Screens(Browser):
+    """Uses the screens of page/web/, in the window or in the app."""
 
     def size(self, width: int, height: int = 900) -> None:
         """A window of a laptop, however narrow."""
@@ -165,6 +134,41 @@ class Window(Browser):
                     self.picture(pathlib.Path(os.environ["SL_PICTURES"],
                                               f"{screen}-{language}-{width}.png"))
         wrong += [one for one in self.complaints if "Failed to load resource" not in one]
+
+
+class Window(Screens):
+    """One click on the icon."""
+
+    def __init__(self, laptop: Laptop, *words: Any) -> None:
+        chromium = shutil.which("chromium")
+        if chromium is None:
+            raise Skip("no chromium is here")
+        pipes = [laptop.top / f"{way}-{len(laptop.started)}" for way in ("to", "back")]
+        for pipe in pipes:
+            os.mkfifo(pipe)
+        (laptop.top / "bin/chromium").write_text(
+            f"#!/bin/sh\nunset DISPLAY\nexec {chromium} --headless --no-sandbox --disable-gpu "
+            "--autoplay-policy=no-user-gesture-required --remote-debugging-pipe "
+            f'"$@" 3<{pipes[0]} 4>{pipes[1]}\n')
+        (laptop.top / "bin/chromium").chmod(0o755)
+        self.to = os.open(pipes[0], os.O_RDWR)
+        self.verb = laptop.start("web", *words)
+        self.back = os.open(pipes[1], os.O_RDONLY)
+        self.rest, self.number, self.session = b"", 0, ""
+        self.requests: list[str] = []
+        self.complaints: list[str] = []
+        page = until(lambda: [one for one in self.call("Target.getTargets")["targetInfos"]
+                              if one["url"].startswith("http://127.0.0.1")])[0]["targetId"]
+        self.session = self.call("Target.attachToTarget", targetId=page, flatten=True)["sessionId"]
+        for part in ("Page", "Network", "Runtime", "Log"):
+            self.call(f"{part}.enable")
+        self.size(1300)
+        self.has("main h1")
+
+    def close(self) -> None:
+        """As a person closes it."""
+        self.session = ""
+        self.call("Browser.close")
 
 
 def every_screen_fits_and_speaks_every_language(_: Laptop) -> None:

@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A production that the native program has stored, and the steps of getting its film back in
+app.html. Its names, passphrase and footage are random, so that a search finds any trace of them."""
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import subprocess
+from typing import Any
+
+from app_screens import AppUser
+from laptop import until
+
+VIDEO = "document.querySelector('video')"
+H264 = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p"]
+
+
+def token(kind: str) -> str:
+    """A name that is nowhere else."""
+    return kind + os.urandom(6).hex().translate(str.maketrans("0123456789", "ghijklmnop"))
+
+
+def files_in(top: pathlib.Path) -> dict[str, bytes]:
+    """Every file but the checksum manifests that a restore adds."""
+    return {str(path.relative_to(top)): path.read_bytes() for path in top.rglob("*")
+            if path.is_file() and "ascmhl" not in path.parts}
+
+
+class Production:
+    """Three keepers, of which any two suffice. The first two disks have the same name, and the
+    third has its keeper in a subfolder. The key is on `stick`."""
+
+    def __init__(self, top: pathlib.Path) -> None:
+        self.top, self.passphrase, self.name = top, token("pass"), token("film")
+        self.disks = [top / "a/NO NAME", top / "b/NO NAME", top / "BLUE"]
+        places = [*self.disks[:2], self.disks[2] / "old/backup"]
+        self.stick, self.home = top / "STICK", top / "STICK/safelight"
+        for folder in (*places, self.stick):
+            folder.mkdir(parents=True)
+        (top / "passphrase").write_text(self.passphrase)
+        keepers = [f"--keeper=k{n}={place},device=d{n}" for n, place in enumerate(places)]
+        self.run("init", self.name, *keepers, "--need=2", "--locker=camera", "--low-memory")
+        self.keepers = [next(place.iterdir()) for place in places]
+
+    def run(self, *words: Any, home: pathlib.Path | None = None) -> Any:
+        """The native program's answer."""
+        done = subprocess.run(
+            [os.environ["SAFELIGHT"], "--json", "--home", home or self.home, *words,
+             *([] if home else ["--passphrase-file=passphrase"])],
+            cwd=self.top, capture_output=True, text=True, stdin=subprocess.DEVNULL, check=False)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return json.loads(done.stdout)
+
+    def put(self, path: str, content: bytes = b"") -> pathlib.Path:
+        """A file, and the folders above it."""
+        (self.top / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.top / path).write_bytes(content)
+        return self.top / path
+
+    def shoot(self, path: str, width: int, *how: str) -> pathlib.Path:
+        """A real clip of two seconds."""
+        clip = self.put(path)
+        subprocess.run(["ffmpeg", "-v", "error", "-y", "-f", "lavfi", "-i",
+                        f"testsrc2=s={width}x180:d=2:r=10", *(how or H264), clip], check=True)
+        return clip
+
+    def offload(self, card: str, roll: str) -> set[pathlib.Path]:
+        """Returns the shards that it has added."""
+        before = self.shards()
+        self.run("offload", card, "--to=camera", f"--roll={roll}")
+        return self.shards() - before
+
+    def shards(self) -> set[pathlib.Path]:
+        """At all keepers."""
+        return {shard for keeper in self.keepers for shard in keeper.glob("f/*/*")}
+
+    def folder(self, name: str) -> pathlib.Path:
+        """An empty one to save to."""
+        (self.top / "out" / name).mkdir(parents=True)
+        return self.top / "out" / name
+
+
+def choose_keepers(user: AppUser, *disks: pathlib.Path) -> None:
+    """From the first screen to the one that asks for the key."""
+    user.click("theFilm")
+    user.at("keepers")
+    user.drop_folders(*disks)
+    user.click("continue")
+
+
+def unlock(user: AppUser, film: Production) -> None:
+    """From the screen that asks for the key to the first roll."""
+    user.at("key")
+    user.drop_folders(film.stick)
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.has("[data-does=clip]")
+
+
+def click_clip(user: AppUser, name: str, kind: str = "clip") -> None:
+    """The button that has this name."""
+    find = (f"[...document.querySelectorAll('[data-does={kind}]')]"
+            f".findIndex((one) => one.firstChild.textContent === {json.dumps(name)}) + 1")
+    user.click(f"[data-does={kind}]:nth-child({until(lambda: user.run(find), user.text)})")
+
+
+def plays(user: AppUser, width: int) -> None:
+    """Waits for moving pictures of that width."""
+    until(lambda: user.run(f"{VIDEO}?.currentTime > 0 && {VIDEO}.videoWidth === {width}"),
+          user.text)
+
+
+def save_to(user: AppUser, folder: pathlib.Path) -> None:
+    """On the screen that asks where."""
+    user.at("save")
+    user.drop_folders(folder)
+
+
+def result(user: AppUser) -> str:
+    """How the newest save has ended: "saved" or "failed"."""
+    user.has("[data-save]")
+    user.gone("[data-save=running]")
+    return str(user.attribute("[data-save]", "data-save"))
+
+
+def dismiss(user: AppUser) -> None:
+    """Closes the result, with its warnings."""
+    user.click("read")
+    user.gone("[data-save]")

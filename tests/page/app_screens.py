@@ -1,0 +1,93 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Uses app.html as a person does, through its screens, and runs such cases as TAP."""
+from __future__ import annotations
+
+import json
+import pathlib
+import sys
+import traceback
+from typing import Any, Callable, Sequence
+
+from app import App
+from laptop import Skip, until
+from window import Screens
+
+
+class AppUser(Screens, App):
+    """The page on a laptop's screen."""
+
+    def __init__(self, *flags: str, **more: Any) -> None:
+        super().__init__("--autoplay-policy=no-user-gesture-required", *flags, **more)
+        self.size(1300)
+
+    def __enter__(self) -> AppUser:
+        return self
+
+    def at(self, screen: str) -> None:
+        """Waits for a screen."""
+        self.has(f"#at-{screen}")
+
+    def gone(self, what: str) -> None:
+        """Waits until there is no such element."""
+        until(lambda: self.count(what) == 0, lambda: (what, self.text(), self.complaints))
+
+    def _chooses(self, act: Callable[[], None]) -> None:
+        self.has(".drop")
+        before = self.run("[world.plugs, part('screen').innerText].join()")
+        act()
+        until(lambda: self.run("[world.plugs, part('screen').innerText].join()") != before and
+              self.count("[aria-busy=true]") == 0, self.text)
+
+    def drop_folders(self, *folders: pathlib.Path) -> None:
+        """Drags them onto the page, one after another."""
+        for folder in folders:
+            self._chooses(lambda: self.drop([folder.resolve()]))
+
+    def pick_folder(self, folder: pathlib.Path) -> None:
+        """With the button. Only the browser's own dialog is replaced."""
+        self.answer_picker(folder)
+        self._chooses(lambda: self.click("choose-folder"))
+
+    def list_folder(self, folder: pathlib.Path) -> None:
+        """Where the page asks for a list of files (<input webkitdirectory>)."""
+        self.has("#folder-list")
+        self._chooses(lambda: self.choose("#folder-list", [folder.resolve()]))
+
+    def again(self, before: str = "") -> None:
+        """Opens the page anew; `before` is a script that runs before the page's own."""
+        script = self.call("Page.addScriptToEvaluateOnNewDocument", source=before)
+        self.run("window.stale = true")
+        self.call("Page.reload")
+        until(self.is_new)
+        self.call("Page.removeScriptToEvaluateOnNewDocument", **script)
+        self.has("main h1")
+
+    def is_new(self) -> bool:
+        """Whether the page that was marked as stale has been loaded again."""
+        try:
+            return bool(self.run("!window.stale && document.readyState === 'complete'"))
+        except RuntimeError:  # between the two documents
+            return False
+
+    def attribute(self, what: str, name: str) -> Any:
+        """Of the first such element, once there is one."""
+        self.has(what)
+        return self.run(f"document.querySelector({json.dumps(what)}).getAttribute('{name}')")
+
+
+def run_cases(name: str, cases: Sequence[Callable[..., None]], *given: Any) -> int:
+    """Those that the command line names, or all. Each gets `given`."""
+    chosen = [case for case in cases if case.__name__ in sys.argv or len(sys.argv) == 1]
+    failed = 0
+    for number, case in enumerate(chosen, 1):
+        result, end = "ok", ""
+        try:
+            case(*given[:case.__code__.co_argcount])
+        except Skip as why:
+            end = f" # SKIP {why}"
+        except Exception:
+            print("# " + traceback.format_exc().replace("\n", "\n# "))
+            result, failed = "not ok", failed + 1
+        print(f"{result} {number} - {name}__{case.__name__}{end}", flush=True)
+    print(f"1..{len(chosen)}")
+    return 1 if failed else 0

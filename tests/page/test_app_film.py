@@ -1,0 +1,465 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Getting the film back in app.html: a real Chromium, from a file and offline, through the screens.
+One browser does all cases, and the last but two searches its profile. Prints TAP.
+
+usage: test_app_film.py [CASE...]     with SAFELIGHT and SL_SOURCE; it needs ffmpeg
+"""
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import sys
+import tempfile
+
+import app
+from app_film import (VIDEO, Production, choose_keepers, click_clip, dismiss, files_in, plays,
+                      result, save_to, token, unlock)
+from app_screens import AppUser, run_cases
+from laptop import until
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+PERSIAN = "می\u200cروم.WAV"  # a handle cannot create this name
+NO_PICKER = "delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker"
+# Keepers that are read from a list can be held up from here, before the shards named in `late`.
+HOLD = """((late) => {
+    const find = findListed, released = new Promise((done) => { window.release = done; });
+    findListed = async (question) => {
+        if (late.includes(question.names.at(-1)))
+            await released;
+        return find(question);
+    };
+})"""
+
+
+class Film(Production):
+    """A roll with real clips, its proxy clips, and a roll of three packs."""
+
+    def __init__(self, top: pathlib.Path) -> None:
+        super().__init__(top)
+        self.roll, self.clip, self.marker = token("A"), token("C") + "0043.MP4", token("M")
+        clip = self.shoot(f"one/CLIP/{self.clip}", 320)
+        filler = self.marker.encode() * 450_000  # over 5 MB: Chromium pages out no smaller Blob
+        clip.write_bytes(clip.read_bytes() + (len(filler) + 8).to_bytes(4, "big") + b"free" + filler)
+        self.shoot("one/CLIP/C0002.MOV", 320, "-c:v", "prores")
+        self.put("one/CLIP/C0003.MXF", os.urandom(5000))
+        self.shoot("small/CLIP/Proxy/C0002.MP4", 160)
+        for n in range(9):
+            self.put(f"two/CLIP/B{n}.MXF", os.urandom(2_000_000))
+        self.put(f"odd/{PERSIAN}", b"sound")
+        self.put("odd/plain.WAV", b"more sound")
+        self.offload("one", self.roll)
+        self.offload("small", self.roll + "-proxies")
+        self.long_shards = self.offload("two", "B002")
+        self.offload("odd", "S003")
+        self.phrase = self.phrase_of()
+        self.run("person", "words", "--way-back")
+
+    def phrase_of(self, home: pathlib.Path | None = None) -> str:
+        """The recovery phrase of a key folder."""
+        return " ".join(one["word"] for one in self.run("person", "words", home=home)["words"])
+
+
+def open_film(user: AppUser, film: Film, *disks: pathlib.Path) -> None:
+    """In a page that was opened anew, unless it shows the film with these disks already."""
+    if user.run("window.testDisks") == str(disks) and user.count("#at-film"):
+        return
+    user.again()
+    choose_keepers(user, *disks or film.disks)
+    unlock(user, film)
+    user.run(f"window.testDisks = {json.dumps(str(disks))}")
+
+
+def wrong_folders_and_passphrases_are_refused(user: AppUser, film: Film) -> None:
+    """And then a keeper is found by its own folder, its parent, or its disk."""
+    user.look("first")
+    user.click("theFilm")
+    user.at("keepers")
+    user.look("keepers")
+    for wrong in (film.top / "one", film.top / "passphrase"):
+        user.drop_folders(wrong)
+        assert user.count(".wrong") == 1 and user.count("[data-does=continue]") == 0
+    user.pick_folder(film.keepers[0])
+    user.drop_folders(film.disks[1], film.disks[2], film.disks[0], film.disks[0])
+    assert user.run("world.disks.map((one) => [one.name, one.keepers])") == [
+        ["NO NAME", 1], ["BLUE", 1], ["NO NAME 2", 1]]
+    user.look("keepers-chosen")
+    user.click("continue")
+    user.at("key")
+    user.drop_folders(film.top / "one")
+    user.has(".wrong")
+    user.look("key")
+    user.drop_folders(film.stick)
+    user.answer("passphrase", passphrase="wrong")
+    user.has("#at-passphrase .wrong")
+    user.look("passphrase")
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.has("[data-does=clip]")
+    assert user.count("#warnings") == 0, user.text("#warnings")
+    user.run("window.testDisks = '()'")
+
+
+def a_clip_is_found_and_played(user: AppUser, film: Film) -> None:
+    """Also by Persian digits. A proxy clip plays for what is unplayable or too large."""
+    open_film(user, film)
+    for text, count in (("[nothing", "0"), ("c000", "3"), ("۰۰۴۳", "1")):
+        user.run("part('search').value = ''")
+        user.write("#search", text)
+        user.click("search")
+        user.reads(text, "h1")
+        assert user.attribute("#found", "data-count") == count
+    user.look("search")
+    click_clip(user, film.clip, "result")
+    plays(user, 320)
+    user.look("playing")
+    click_clip(user, "C0002.MOV")
+    plays(user, 160)
+    user.has("#proxy")
+    click_clip(user, "C0003.MXF")
+    user.has("#unplayed")
+
+
+def a_large_clip_is_saved_and_plays_from_the_disk(user: AppUser, film: Film) -> None:
+    """Never onto a keeper's disk."""
+    open_film(user, film)
+    user.click(f"roll-{film.roll}")
+    limit = user.run("limits.playBytes")
+    user.run("limits.playBytes = 1e6")
+    click_clip(user, film.clip)
+    user.has("#too-large")
+    user.click("save-clip")
+    save_to(user, film.disks[0])
+    user.has(".wrong")
+    user.look("save")
+    save_to(user, out := film.folder("clip"))
+    assert result(user) == "saved", user.text()
+    assert files_in(out) == {
+        f"{film.roll}/CLIP/{film.clip}": (film.top / "one/CLIP" / film.clip).read_bytes()}
+    user.look("saved")
+    user.click("play-saved")
+    plays(user, 320)
+    user.run(f"limits.playBytes = {limit}")
+    dismiss(user)
+
+
+def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
+    """Into one folder, as an editor needs them."""
+    open_film(user, film)
+    one, out = files_in(film.top / "one"), film.folder("edit")
+    user.click("save-proxies")
+    save_to(user, out)
+    assert result(user) == "saved", user.text()
+    wanted = files_in(film.top / "small")
+    assert files_in(out / film.roll) == wanted
+    dismiss(user)
+    user.click("save-cut")
+    user.at("cut")
+    user.choose("#cut", [film.put("letter.txt", b"Dear Ana")])
+    user.has("#at-cut .wrong")
+    user.look("cut")
+    user.choose("#cut", [film.put("cut.edl", "* FROM CLIP NAME: C0002.MP4\r\n".encode())])
+    save_to(user, out)
+    assert result(user) == "saved", user.text()
+    assert files_in(out / film.roll) == {**wanted, "CLIP/C0002.MOV": one["CLIP/C0002.MOV"]}
+    dismiss(user)
+    user.click(f"roll-{film.roll}")
+    user.click("save")
+    save_to(user, out)
+    assert result(user) == "saved", user.text()
+    assert files_in(out / film.roll) == {**wanted, **one} and os.listdir(out) == [film.roll]
+    dismiss(user)
+
+
+def a_name_that_cannot_be_written_is_changed_and_reported(user: AppUser, film: Film) -> None:
+    """No file is passed over."""
+    open_film(user, film)
+    user.click("roll-S003")
+    user.click("save")
+    save_to(user, out := film.folder("names"))
+    assert result(user) == "saved", user.text()
+    assert sorted(files_in(out).values()) == [b"more sound", b"sound"]
+    assert user.count("#renamed") == 1 and "روم" in user.text("#warnings")
+    dismiss(user)
+
+
+def nothing_is_written_while_online(user: AppUser, film: Film) -> None:
+    """Reading needs no such care. The user's word that the reports are off also lets it go on."""
+    user.again()
+    user.set_online(True)
+    before = files_in(film.stick)
+    choose_keepers(user, *film.disks)
+    unlock(user, film)
+    assert files_in(film.stick) == before
+    user.click("roll-S003")
+    user.click("save")
+    user.at("offline")
+    user.click("[data-name] summary")
+    user.look("offline")
+    user.set_online(False)
+    user.at("save")
+    user.set_online(True)
+    save_to(user, out := film.folder("online"))
+    user.at("offline")
+    assert os.listdir(out) == []
+    user.click("[data-name] summary")
+    user.click("reports-off")
+    result(user)
+    assert b"more sound" in files_in(out).values()
+    user.set_online(False)
+
+
+def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
+    """Each is named, and the save goes on once there are enough."""
+    open_film(user, film, film.disks[0])
+    user.click("roll-B002")
+    user.click("save")
+    save_to(user, out := film.folder("few"))
+    assert result(user) == "failed" and user.count("[data-cause=keepers]") == 1, user.text()
+    assert "k1, k2" in user.text("#away") and files_in(out) == {}
+    user.look("too-few")
+    shards = {shard: shard.read_bytes() for shard in film.long_shards
+              if film.keepers[0] in shard.parents}
+    try:
+        for shard, content in shards.items():
+            shard.write_bytes(content[:5000] + bytes([content[5000] ^ 1]) + content[5001:])
+        user.click("more-keepers")
+        user.drop_folders(*film.disks[1:])
+        user.click("continue")
+        user.has("[data-save=saved]")
+    finally:
+        for shard, content in shards.items():
+            shard.write_bytes(content)
+    assert "k0" in user.text("#lied") and files_in(out / "B002") == files_in(film.top / "two")
+    user.look("lied")
+
+
+def begin_a_slow_save(user: AppUser, film: Film, out: pathlib.Path) -> None:
+    """Of the long roll, until some files are there. Its last pack waits for release()."""
+    user.again()
+    user.click("theFilm")
+    for disk in film.disks:
+        user.run(f"addFolder({{files: {user.listing_of(disk)}}}).then(() => true)")
+    user.click("continue")
+    unlock(user, film)
+    late = [max((shard for shard in film.long_shards if keeper in shard.parents),
+                key=lambda shard: shard.stat().st_mtime_ns).name for keeper in film.keepers]
+    user.run(f"{HOLD}({json.dumps(late)})")
+    user.click("roll-B002")
+    user.click("save")
+    save_to(user, out)
+    until(lambda: (out / "B002/CLIP/B0.MXF").exists(), user.text)
+
+
+def a_save_pauses_online_and_is_stopped_and_resumed(user: AppUser, film: Film) -> None:
+    """Meanwhile the computer stays awake."""
+    begin_a_slow_save(user, film, out := film.folder("stopped"))
+    user.wait("guard.wakeLock !== undefined")
+    user.set_online(True)
+    user.run("release()")
+    user.has("#online")
+    user.look("paused")
+    assert not (out / "B002/CLIP/B8.MXF").exists()
+    user.click("stop")
+    user.has("[data-does=resume]")
+    user.set_online(False)
+    user.look("stopped")
+    user.click("resume")
+    user.has("[data-save=saved]")
+    assert files_in(out / "B002") == files_in(film.top / "two")
+    user.wait("guard.wakeLock === undefined")
+
+
+def a_tab_that_is_closed_in_a_save_loses_nothing(user: AppUser, film: Film) -> None:
+    """The browser warns first. The same save then completes the folder."""
+    begin_a_slow_save(user, film, out := film.folder("closed"))
+    user.run("window.stale = true; setTimeout(() => location.reload())")
+    while user.hear().get("method") != "Page.javascriptDialogOpening":
+        pass
+    user.call("Page.handleJavaScriptDialog", accept=True)
+    until(user.is_new)
+    open_film(user, film)
+    user.click("roll-B002")
+    user.click("save")
+    save_to(user, out)
+    assert result(user) == "saved", user.text()
+    assert user.run("[...world.answers.values()][0].kept_files") > 0
+    assert files_in(out / "B002") == files_in(film.top / "two")
+
+
+def the_page_locks_when_it_is_left_alone(user: AppUser, film: Film) -> None:
+    """It shows no name, and asks for the passphrase again."""
+    open_film(user, film)
+    user.run("guard.touched -= IDLE_MS + 1")
+    user.at("alone")
+    assert "B002" not in user.text("body") and film.roll not in user.text("body")
+    user.look("alone")
+    user.click("theFilm")
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.has("[data-does=clip]")
+    user.click("lock")
+    user.at("alone")
+    assert user.run("held.size") == 0
+
+
+def the_recovery_phrase_is_enough(user: AppUser, film: Film) -> None:
+    """With no stick. A mistyped one stays in its field."""
+    user.again()
+    choose_keepers(user, film.keepers[2], film.disks[1])
+    user.click("phrase")
+    user.answer("phrase", phrase=film.phrase.rsplit(" ", 1)[0])
+    user.has("#at-phrase .wrong")
+    assert user.run("typed('phrase')") == film.phrase.rsplit(" ", 1)[0]
+    user.look("phrase")
+    user.answer("phrase", phrase=film.phrase.replace(" ", "\n").upper())
+    user.click(f"roll-{film.roll}")
+    click_clip(user, film.clip)
+    plays(user, 320)
+    user.click("lock")
+    user.at("alone")
+    assert user.run("memoryHomes.size + world.keys.length") == 0
+
+
+def an_invitation_opens_with_the_phrase(user: AppUser, film: Film) -> None:
+    """For somebody without a recovery record, after its code was compared."""
+    editor = film.top / "editor"
+    film.run("person", "new", "--name=Ed", "--out=ed.card", "--no-passphrase", home=editor)
+    invited = film.run("invite", "ed.card", "--grant=camera", "--out=ed.invite")
+    user.again()
+    choose_keepers(user, *film.disks[:2])
+    user.click("phrase")
+    user.answer("phrase", phrase=film.phrase_of(editor))
+    user.at("invitation-file")
+    user.choose("#invitation", [film.top / "ed.card"])
+    user.has("#at-invitation-file .wrong")
+    user.look("invitation-file")
+    user.choose("#invitation", [film.top / "ed.invite"])
+    user.at("invitation-code")
+    assert re.findall("[a-z]+", user.text(".paper")) == invited["words"].split()
+    assert user.run("world.keys.length") == 0
+    user.look("invitation-code")
+    user.click("yes")
+    user.click(f"roll-{film.roll}")
+    click_clip(user, film.clip)
+    plays(user, 320)
+
+
+def a_second_tab_waits_for_the_first(user: AppUser, film: Film) -> None:
+    """And goes on when that one is closed."""
+    first = user.call("Target.getTargetInfo")["targetInfo"]["targetId"]
+    second = user.call("Target.createTarget", url="about:blank")["targetId"]
+    user.session = ""
+    user.session = user.call("Target.attachToTarget", targetId=second, flatten=True)["sessionId"]
+    for part in ("Page", "Network", "Runtime", "Log"):
+        user.call(f"{part}.enable")
+    user.open(app.PAGE)
+    user.set_online(False)
+    user.at("other-tab")
+    assert user.count("button") == 0
+    user.look("other-tab")
+    user.call("Target.closeTarget", targetId=first)
+    user.at("first")
+
+
+def a_browser_that_lacks_a_feature_says_so(user: AppUser, film: Film) -> None:
+    """Without WebAssembly nothing works. Without the folder dialog, a clip comes in pieces."""
+    user.again("delete window.WebAssembly")
+    user.at("unsupported")
+    user.look("unsupported")
+    user.again(NO_PICKER)
+    user.click("theFilm")
+    for folder in (film.keepers[0], film.disks[2], film.stick):
+        user.list_folder(folder)
+    user.click("continue")
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.click("roll-B002")
+    user.click("save")
+    user.at("use-chrome")
+    user.look("use-chrome")
+    user.click("back")
+    user.call("Browser.setDownloadBehavior", behavior="allow",
+              downloadPath=str(out := film.folder("downloads")))
+    user.run("limits.pieceBytes = 1200000")
+    click_clip(user, "B4.MXF")
+    user.click("save-clip")
+    user.look("download")
+    user.click("continue")
+    pieces = [out / "B4.MXF.001", out / "B4.MXF.002"]
+    for number, piece in enumerate(pieces, 1):
+        user.click(f"piece-{number}")
+        until(piece.exists, user.text)
+    user.at("pieces")
+    user.choose("#pieces", pieces[:1])
+    user.has("#at-pieces .wrong")
+    user.look("pieces")
+    user.choose("#pieces", pieces[::-1])
+    user.at("downloaded")
+    user.look("downloaded")
+    until((out / "B4.MXF").exists)
+    assert (out / "B4.MXF").read_bytes() == (film.top / "two/CLIP/B4.MXF").read_bytes()
+
+
+def traces(profile: str, secrets: dict[str, str]) -> set[str]:
+    """Which of them are in which file of the profile."""
+    found = set()
+    for path in pathlib.Path(profile).rglob("*"):
+        try:
+            data = bytes(path) + (path.read_bytes() if path.is_file() else b"")
+        except OSError:  # the browser has just removed it
+            continue
+        found |= {f"{name} in {path.relative_to(profile)}" for name, text in secrets.items()
+                  if text.encode() in data or text.encode("utf-16-le") in data}
+    return found
+
+
+def nothing_readable_stays_in_the_profile(user: AppUser, film: Film) -> None:
+    """Neither while a clip plays and memory is short, nor after the browser was closed."""
+    secrets = {"footage": film.marker, "clip": film.clip[:13], "roll": film.roll,
+               "production": film.name, "passphrase": film.passphrase, "phrase": film.phrase[:24]}
+    control = {"control": token("T")}
+    user.again()
+    choose_keepers(user, *film.disks)
+    user.click("phrase")
+    user.at("phrase")
+    user.write("#phrase", film.phrase)
+    user.run("document.body.append(Object.assign(document.createElement('textarea'), "
+             f"{{value: '{control['control']}'}}))")
+    until(lambda: traces(user.profile, control), lambda: "the browser has stored no field")
+    found = traces(user.profile, secrets)
+    user.click("back")
+    unlock(user, film)
+    user.click(f"roll-{film.roll}")
+    click_clip(user, film.clip)
+    plays(user, 320)
+    user.run(f"{VIDEO}.loop = true; window.kept = new Blob(['PAGED'.repeat(2e6)]); "
+             "kept.slice(0, 1).text()")
+    user.call("Memory.simulatePressureNotification", level="critical")
+    import time; time.sleep(3); print("#", traces(user.profile, {"p": "PAGEDPAGED"}))
+    found |= traces(user.profile, secrets)
+    user.close()
+    assert not found | traces(user.profile, secrets)
+    assert traces(user.profile, {"the page's path": str(app.PAGE)})  # the history was searched
+
+
+def main() -> int:
+    """In this order: each case begins where the one before has ended."""
+    if why := app.missing() or ("" if shutil.which("ffmpeg") else "no ffmpeg is here"):
+        print(f"1..0 # SKIP {why}")
+        return 0
+    with tempfile.TemporaryDirectory() as top, AppUser() as user:
+        return run_cases("app", [
+            wrong_folders_and_passphrases_are_refused, a_clip_is_found_and_played,
+            a_large_clip_is_saved_and_plays_from_the_disk, proxies_a_cut_and_a_roll_are_saved,
+            a_name_that_cannot_be_written_is_changed_and_reported, nothing_is_written_while_online,
+            too_few_keepers_and_one_that_lies, a_save_pauses_online_and_is_stopped_and_resumed,
+            a_tab_that_is_closed_in_a_save_loses_nothing, the_page_locks_when_it_is_left_alone,
+            the_recovery_phrase_is_enough, an_invitation_opens_with_the_phrase,
+            a_second_tab_waits_for_the_first, a_browser_that_lacks_a_feature_says_so,
+            nothing_readable_stays_in_the_profile, every_screen_fits_and_speaks_every_language,
+            axe_finds_nothing_on_any_screen], user, Film(pathlib.Path(top)))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
