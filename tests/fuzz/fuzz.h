@@ -9,4 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* In start.c, for all targets. Called once, before the first input. */
+int LLVMFuzzerInitialize(int *argc, char ***argv);
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -84,6 +84,7 @@ int main(int argc, char **argv)
         printf("Bail out! usage: %s CORPUS-FOLDER\n", argv[0]);
         return EXIT_FAILURE;
     }
+    (void)LLVMFuzzerInitialize(&argc, &argv);
     folder = argv[1];
     int count = scandir(folder, &names, wanted, alphasort);
     if (count <= 0 || count > FILES_MAX) {
