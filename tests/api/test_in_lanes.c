@@ -6,6 +6,7 @@
  */
 #include <unistd.h>
 
+#include "api/reasons.h"
 #include "base/limits.h"
 #include "fake/world.h"
 
@@ -393,7 +394,7 @@ static void offload__asks_a_late_keeper_for_its_disk(void)
         late_world = NULL;
         CHECK_EQ(v.proved, 2);
         CHECK_EQ(v.may_be_lost, same ? 0 : 1);
-        CHECK(same == 0 || world_said(&w, "verified on only 1 disk"));
+        CHECK(same == 0 || has_reason(&v, "too-few", "only 1 disk"));
         world_end(&w);
     }
 }
