@@ -81,16 +81,29 @@ def install_second_tier() -> None:
         raise RuntimeError("the packages of the second tier could not be installed")
 
 
-def second_tier(runner: Runner) -> None:
+def sample_of(parts: int) -> dict[str, str]:
+    """The settings of tests/sample.h that choose this commit's part of each fault series."""
+    if parts == 1:
+        return {}
+    commits = subprocess.run(["git", "-C", TOP, "-c", "safe.directory=*", "rev-list", "--count",
+                              "HEAD"], capture_output=True, text=True, check=True).stdout
+    sample = {"SL_SAMPLE_PARTS": str(parts), "SL_SAMPLE_PART": str(int(commits) % parts)}
+    print("only a part of each long fault series runs:",
+          *(f"{name}={value}" for name, value in sample.items()), flush=True)
+    return sample
+
+
+def second_tier(runner: Runner, parts: int) -> None:
     """Everything else. Queues run side by side, so that waiting tests leave no core idle."""
     if not (runner.compile(GCC, "faults") and runner.compile(GCC, "long", ["benchmarks"]) and
             runner.compile(GCC, "root", ["tests/net/dial"])):
         return
+    sample = sample_of(parts)
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         try:
-            queues = [pool.submit(runner.test, GCC, "faults", CORES)]  # needs no other package
+            queues = [pool.submit(runner.test, GCC, "faults", CORES, sample)]  # needs no package
             install_second_tier()
-            queues += [pool.submit(runner.test, GCC, "long", CORES + 1),
+            queues += [pool.submit(runner.test, GCC, "long", CORES + 1, sample),
                        pool.submit(root_then_thread_sanitizer, runner),
                        pool.submit(address_sanitizer_and_tidy, runner)]
             for queue in queues:
@@ -108,7 +121,7 @@ def check(runner: Runner, chosen: argparse.Namespace) -> int:
         built = first_tier(runner, "unit" if chosen.quick else "main")
         if chosen.all and built:
             print(f"first tier done after {time.monotonic() - runner.began:.0f} s", flush=True)
-            second_tier(runner)
+            second_tier(runner, chosen.sample)
     except Exception:
         runner.tally.add("check", "runs to its end", "check", "fail", traceback.format_exc())
     runner.tally.report()
@@ -138,6 +151,8 @@ def main() -> int:
     tier = parser.add_mutually_exclusive_group()
     tier.add_argument("--quick", action="store_true", help="only unit tests and fast checkers")
     tier.add_argument("--all", action="store_true", help="the second tier too")
+    parser.add_argument("--sample", type=int, default=1, choices=range(1, 100), metavar="N",
+                        help="with --all: one of N parts of each long fault series")
     chosen = parser.parse_args()
     home = tempfile.mkdtemp(prefix="safelight-check-", dir="/var/tmp")
     try:

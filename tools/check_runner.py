@@ -92,7 +92,7 @@ class Runner:
         # Tests see nothing that differs between machines.
         self.env = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOME": home, "TMPDIR": home,
                     "LANG": "C.UTF-8", "TERM": "dumb", "CCACHE_DIR": str(CACHE / "ccache"),
-                    "CCACHE_MAXSIZE": "2G", "CCACHE_DEPEND": "1", **SANITIZER_OPTIONS}
+                    "CCACHE_MAXSIZE": "4G", "CCACHE_DEPEND": "1", **SANITIZER_OPTIONS}
         self.env |= {name: os.environ[name] for name in ("CI", "SL_SHARED") if name in os.environ}
 
     def cancel(self) -> None:
@@ -160,7 +160,8 @@ class Runner:
         return self.step(f"build {suite}", ["nice", "ninja", "-C", build.folder, "--quiet", "-k", 0,
                                             "-j", CORES + 1, *sorted(targets)])
 
-    def test(self, build: Build, suite: str, at_once: int) -> None:
+    def test(self, build: Build, suite: str, at_once: int,
+             env: Mapping[str, str] | None = None) -> None:
         """Run one suite. The suite 'root' keeps root, and is skipped without it."""
         began, is_root = time.monotonic(), os.geteuid() == 0
         if suite == "root" and not is_root:
@@ -174,7 +175,7 @@ class Runner:
         good, output = self.run(f"test {suite}", [
             *build.wrapper, *([] if suite == "root" else as_ordinary_user()), "meson", "test",
             "-C", build.folder, "--no-rebuild", "--logbase", suite, "--suite", suite,
-            "--timeout-multiplier", build.timeout_factor, "--num-processes", at_once], {})
+            "--timeout-multiplier", build.timeout_factor, "--num-processes", at_once], env or {})
         outcomes = self.tally.add_log(results, suite)
         if not outcomes or (not good and "fail" not in outcomes):
             self.tally.add("meson test", "runs to its end", suite, "fail", output)

@@ -5,6 +5,7 @@
  * into is sent; running it again without the trouble ends safe.
  */
 #include "api/again.h"
+#include "sample.h"
 
 #define CALLS_MAX 9000u
 
@@ -59,7 +60,7 @@ static void fail_everywhere(const struct trouble *t)
     struct tally tally = { 0 };
     struct world w;
     struct sl_verdict v;
-    uint64_t at = t->first;
+    uint64_t at = sample_first(t->first, EVERY);
 
     world_new(&w, 3, 2);
     w.home = "abroad";
@@ -67,7 +68,7 @@ static void fail_everywhere(const struct trouble *t)
     world_file(&w, "card/b", 2, 3);
     again_offload(&w, "A001", &v);
     world_freeze(&w);
-    for (bool came = true; came && check_failures == 0; at += EVERY * CHECK_SPARSE) {
+    for (bool came = true; came && check_failures == 0; at += sample_step(EVERY)) {
         came = in_trouble(&w, t, at, &tally);
         if (check_failures != 0)
             printf("# that was with %s at call %ju; %d %s\n# %s\n", t->what, (uintmax_t)at,

@@ -5,6 +5,7 @@
  * ends safe.
  */
 #include "fake/world.h"
+#include "sample.h"
 
 #define CALLS_MAX 4000u
 
@@ -62,14 +63,14 @@ static bool in_trouble(struct world *w, const struct trouble *t, uint64_t at)
 static void fail_everywhere(const struct trouble *t)
 {
     struct world w;
-    uint64_t at = t->first;
+    uint64_t at = sample_first(t->first, t->stride);
 
     world_new(&w, 3, 2);
     world_file(&w, "card/CLIP/a.bin", 1, 70000);
     world_file(&w, "card/b", 2, 3);
     world_folder(&w, "card/nothing");
     world_freeze(&w);
-    for (bool came = true; came && check_failures == 0; at += t->stride * CHECK_SPARSE) {
+    for (bool came = true; came && check_failures == 0; at += sample_step(t->stride)) {
         came = in_trouble(&w, t, at);
         if (check_failures != 0)
             printf("# that was with %s at call %ju; %d %s\n# %s\n", t->what, (uintmax_t)at,

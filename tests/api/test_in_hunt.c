@@ -24,6 +24,7 @@
 #include "fake/machine.h"
 #include "fake/near_keepd.h"
 #include "fake/plain_secrets.h"
+#include "sample.h"
 
 #define RUNS_MAX    2000u
 #define KEEPERS     4u
@@ -627,15 +628,20 @@ static void safe__is_never_said_wrongly(void)
              runs = one > 0 ? 1 : hunt_number("RUNS", CHECK_SPARSE > 1 ? RUNS_MAX / 2 : RUNS_MAX);
     uint64_t safe = 0, abroad = 0, revoked = 0, wrong = 0, lives = 0;
     uint64_t on_card = 0, vain = 0, hoped = 0, daemons = 0, safe_there = 0, lost = 0, opened = 0;
+    bool few = one > 0 || sample_parts() > 1; /* too few worlds to expect each kind among them */
+    uint64_t tried = 0;
 
     h.loud = one > 0;
     for (uint64_t i = 0, more = one > 0 ? 0 : ONCE_WRONG_COUNT + HUNT_CLEARS; i < runs + more;
          i++) {
         int before = check_failures;
         bool clears = i >= runs + ONCE_WRONG_COUNT;
+        if (one == 0 && (i < runs || clears) && i % sample_parts() != sample_part())
+            continue;
         hunt_clear.wanted = clears || hunt_number("CLEARS", 0) > 0;
         begin_world(&h, one > 0 ? one : i >= runs && !clears ? ONCE_WRONG[i - runs] : first + i);
         bool said = lives_until_safe(&h);
+        tried += i < runs ? 1 : 0;
         lives += h.life + 1;
         hoped += is_in_vain(&h) || hunt_card_is_spoilt(h.seed) ? 0 : h.life + 1;
         safe += said ? 1 : 0;
@@ -657,21 +663,21 @@ static void safe__is_never_said_wrongly(void)
     }
     printf("#> %ju worlds, %ju runs: %ju safe to format (%ju said abroad, %ju of a home that was "
            "revoked), %ju of them wrongly\n",
-           (uintmax_t)runs, (uintmax_t)lives, (uintmax_t)safe, (uintmax_t)abroad,
+           (uintmax_t)tried, (uintmax_t)lives, (uintmax_t)safe, (uintmax_t)abroad,
            (uintmax_t)revoked, (uintmax_t)wrong);
     printf("#> in %ju worlds keepers lay on the card, and in %ju of these too few elsewhere\n",
            (uintmax_t)on_card, (uintmax_t)vain);
     printf("#> in %ju worlds one keeper was our daemon, and %ju of these ended safe\n",
            (uintmax_t)daemons, (uintmax_t)safe_there);
-    hunt_clear_tell(one > 0);
+    hunt_clear_tell(few);
     printf("#> after %ju of these orders the reader's home was lost, after %ju trustees opened\n",
            (uintmax_t)lost, (uintmax_t)opened);
     CHECK_EQ(wrong, 0);
-    CHECK(one > 0 || (lost * 10 >= safe && opened > 0));
+    CHECK(few || (lost * 10 >= safe && opened > 0));
     CHECK(one > 0 || safe * 10 >= hoped * 3);
-    CHECK(one > 0 || abroad * 100 >= runs); /* some 20 of 1,000, by chance */
-    CHECK(one > 0 || revoked * 20 >= runs);
-    CHECK(one > 0 || safe_there * 2 >= daemons);
+    CHECK(few || abroad * 100 >= runs); /* some 20 of 1,000, by chance */
+    CHECK(few || revoked * 20 >= runs);
+    CHECK(few || safe_there * 2 >= daemons);
 }
 
 int main(void)

@@ -6,6 +6,7 @@
  * accuses nobody.
  */
 #include "fake/world.h"
+#include "sample.h"
 
 #define STEPS_MAX 4000u
 
@@ -82,12 +83,12 @@ static void goes_on(struct world *w)
 /* Every `stride`-th change; ends where the journey does. */
 static void die_everywhere(struct world *w, uint64_t stride, uint64_t jump_ns)
 {
-    uint64_t at = 1;
+    uint64_t at = sample_first(1, stride);
     int before = check_failures;
 
     world_freeze(w);
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && at < STEPS_MAX;
-         at += stride * CHECK_SPARSE) {
+         at += sample_step(stride)) {
         struct attempt a = { w, at, jump_ns };
         world_thaw(w);
         ended = world_apart(dying, &a);

@@ -4,8 +4,10 @@
  * are spread over the whole run; the same offload then goes on. Every byte comes back, and nothing
  * is sent twice but the one part that was under way. POINTS=N: so many instead of a thousand.
  */
+#include "api/reasons.h"
 #include "fake/kill_at.h"
 #include "fake/world.h"
+#include "sample.h"
 
 #define POINTS  1000u
 #define HELPERS 2u /* each with a world of its own */
@@ -40,7 +42,7 @@ static void goes_on(struct world *w)
     struct sl_verdict v;
 
     if (world_offload(w, NULL, "A001", &v) != SL_OK) /* which the killed run knew, and noted */
-        CHECK(w->rc == SL_E_UNSAFE && world_said(w, "because it was on a RAM disk"));
+        CHECK(w->rc == SL_E_UNSAFE && has_reason(&v, "keeper-memory", "earlier run"));
     size_t after = world_count(w, "keepers", "f");
     CHECK_EQ(v.packs, PACKS);
     /* The part is an entry, and nothing goes again; or it is not, and all of it does. */
@@ -64,7 +66,8 @@ static void kill_at_points(uint64_t first, uint64_t points)
     world_file(&w, "card/CLIP/b.bin", 2, 5000);
     world_freeze(&w);
     CHECK_EQ(offload_and_kill(&w, 0, &all), 7); /* done; a disk in memory is never safe */
-    for (uint64_t i = first; i < points && check_failures == 0; i += HELPERS, tried++) {
+    for (uint64_t i = sample_first(first, HELPERS); i < points && check_failures == 0;
+         i += sample_step(HELPERS), tried++) {
         world_thaw(&w);
         int how = offload_and_kill(&w, 1 + i * all / points, &calls);
         CHECK(how == 256 + SIGKILL || how == 7); /* threads: now and then it needs a few less */

@@ -5,6 +5,7 @@
  * proxy clip twice, and leaves nothing behind.
  */
 #include "fake/world.h"
+#include "sample.h"
 
 static struct world w;
 static unsigned safe_cards;
@@ -108,7 +109,7 @@ static void offload__killed_at_any_change_of_state_sends_nothing_twice(void)
 
     begin();
     world_freeze(&w);
-    for (dies_at = 1; check_failures == before; dies_at += CHECK_SPARSE) {
+    for (dies_at = sample_first(1, 1); check_failures == before; dies_at += sample_step(1)) {
         world_thaw(&w);
         int ended = world_apart(dying, NULL);
         if (ended != WORLD_KILLED) {

@@ -10,6 +10,7 @@
 #include "journal/later_lockers.h"
 #include "members/invite.h"
 #include "quorum/later_locker.h"
+#include "sample.h"
 
 #define FALSE_LOCKERS 200u
 
@@ -102,11 +103,11 @@ static void one_locker_with_its_key(struct crew *c, const char *who)
 
 static void killed_everywhere(struct crew *c, const char *who)
 {
-    struct attempt a = { c, who, 1 };
+    struct attempt a = { c, who, sample_first(1, 1) };
 
     crew_freeze(c);
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
-         a.at += CHECK_SPARSE) {
+         a.at += sample_step(1)) {
         crew_thaw(c);
         ended = world_apart(dying, &a);
         CHECK(ended == WORLD_KILLED || ended == 0);

@@ -8,6 +8,7 @@
 #include <pthread.h>
 
 #include "api/out.h"
+#include "sample.h"
 
 static struct world scene(void)
 {
@@ -86,9 +87,9 @@ static void run_doomed(void *who)
 static void kill_everywhere(uint64_t chosen, uint64_t step, uint64_t least)
 {
     struct world w = scene();
-    uint64_t at = 1;
+    uint64_t at = sample_first(1, step);
 
-    for (;; at += step * CHECK_SPARSE) {
+    for (;; at += sample_step(step)) {
         struct doomed d = { &w, chosen, at };
         w.threads = at % 3 == 0;
         int end = world_apart(run_doomed, &d);
@@ -272,9 +273,9 @@ static void fail_everywhere(uint64_t chosen, enum fault_how how, int why, uint64
 {
     struct world w = scene();
     static struct world_os os;
-    uint64_t at = 1;
+    uint64_t at = sample_first(1, 1);
 
-    for (;; at += CHECK_SPARSE) {
+    for (;; at += sample_step(1)) {
         (void)world_os_trouble(&os, chosen, how, at, why);
         sl_rc rc = world_restore(&w, &os.fault.os, "camera/A001", "back", NULL);
         bool hit = os_fault_hit(&os.fault);

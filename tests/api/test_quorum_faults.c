@@ -8,6 +8,7 @@
  */
 #include "api/crew.h"
 #include "home/keys.h"
+#include "sample.h"
 
 #define CALLS_MAX 3000u
 
@@ -71,9 +72,9 @@ static void fails_everywhere(struct crew *c, const struct journey *j, enum fault
 {
     uint64_t most = FAULT_ALL & ~FAULT_BIT(CALL_RANDOM) &
                     ~FAULT_BIT(CALL_FORGET); /* the two kinds of trouble meet different calls */
-    uint64_t at = how == FAULT_EVER ? 2 : 1;
+    uint64_t at = sample_first(how == FAULT_EVER ? 2 : 1, j->stride);
 
-    for (bool came = true; came && check_failures == 0; at += j->stride * CHECK_SPARSE) {
+    for (bool came = true; came && check_failures == 0; at += sample_step(j->stride)) {
         static struct world_os os;
         crew_thaw(c);
         sl_rc rc = j->run(c, world_os_trouble(&os, how == FAULT_EVER ? FAULT_WRITES : most, how, at,
@@ -107,10 +108,10 @@ static void dying(void *who)
 
 static void dies_everywhere(struct crew *c, const struct journey *j)
 {
-    uint64_t at = 3;
+    uint64_t at = sample_first(3, j->stride);
 
     for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
-         at += j->stride * CHECK_SPARSE) {
+         at += sample_step(j->stride)) {
         struct attempt a = { c, j, at };
         crew_thaw(c);
         ended = world_apart(dying, &a);

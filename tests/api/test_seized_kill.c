@@ -4,6 +4,7 @@
  * exactly one new locker.
  */
 #include "api/seized.h"
+#include "sample.h"
 
 struct attempt {
     struct crew *c;
@@ -26,11 +27,12 @@ static void seized__killed_at_any_write_creates_one_locker(void)
 {
     SL_AUTO_CLEAR(seized_done) done = { 0 };
     struct crew c;
-    struct attempt a = { &c, 1 };
+    struct attempt a = { &c, sample_first(1, 1) };
 
     crew_whole(&c, 1, 1);
     crew_freeze(&c);
-    for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0; a.at++) {
+    for (int ended = WORLD_KILLED; ended == WORLD_KILLED && check_failures == 0;
+         a.at += sample_step(1)) {
         crew_thaw(&c);
         ended = world_apart(die_in_seized, &a);
         CHECK(ended == WORLD_KILLED || ended == 0);
