@@ -5,6 +5,8 @@ test('checkers', find_program('test_checkers.py'), args: [meson.project_source_r
   suite: 'long', protocol: 'tap', timeout: 120)
 test('face', find_program('test_face.sh'), args: [meson.project_source_root()],
   suite: 'long', protocol: 'tap', timeout: 120)
+test('layout', find_program('test_layout.py'), args: [meson.project_source_root()],
+  suite: 'long', protocol: 'tap', timeout: 120)
 vectors = executable('vectors', 'vectors.c',
   dependencies: [module_dep['card'], module_dep['shard']])
 test('processors', find_program('test_processors.sh'), args: [vectors],
