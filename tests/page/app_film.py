@@ -14,6 +14,15 @@ from laptop import until
 
 VIDEO = "document.querySelector('video')"
 H264 = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p"]
+# Keepers that are read from a list can be held up from here, before the shards named in `late`.
+HOLD = """((late) => {
+    const find = findListed, released = new Promise((done) => { window.release = done; });
+    findListed = async (question) => {
+        if (late.includes(question.names.at(-1)))
+            await released;
+        return find(question);
+    };
+})"""
 
 
 def token(kind: str) -> str:
@@ -127,3 +136,21 @@ def dismiss(user: AppUser) -> None:
     """Closes the result, with its warnings."""
     user.click("read")
     user.gone("[data-save]")
+
+
+def begin_a_held_save(user: AppUser, film: Production, shards: set[pathlib.Path],
+                      out: pathlib.Path) -> None:
+    """Of the roll B002, until some files are there. Its last pack waits for release()."""
+    user.again()
+    user.click("theFilm")
+    for disk in film.disks:
+        user.run(f"addFolder({{files: {user.listing_of(disk)}}}).then(() => true)")
+    user.click("continue")
+    unlock(user, film)
+    late = [max((shard for shard in shards if keeper in shard.parents),
+                key=lambda shard: shard.stat().st_mtime_ns).name for keeper in film.keepers]
+    user.run(f"{HOLD}({json.dumps(late)})")
+    user.click("roll-B002")
+    user.click("save")
+    save_to(user, out)
+    until(lambda: (out / "B002/CLIP/B0.MXF").exists(), user.text)

@@ -6,6 +6,12 @@ if 'cli' in module_dep
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
+  # app.html, through its screens. One test mounts disks.
+  foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root'}
+    test('app ' + part, find_program('test_app_' + part + '.py'), suite: suite,
+      protocol: 'tap', timeout: 1200, depends: safelight,
+      env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
+  endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
   foreach part : ['server', 'disks', 'set', 'film', 'health']
     test('window ' + part, find_program('test_web_' + part + '.py'), suite: 'root',

@@ -16,23 +16,14 @@ import sys
 import tempfile
 
 import app
-from app_film import (VIDEO, Production, choose_keepers, click_clip, dismiss, files_in, plays,
-                      result, save_to, token, unlock)
+from app_film import (VIDEO, Production, begin_a_held_save, choose_keepers, click_clip, dismiss,
+                      files_in, plays, result, save_to, token, unlock)
 from app_screens import AppUser, run_cases
 from laptop import until
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 PERSIAN = "می\u200cروم.WAV"  # a handle cannot create this name
 NO_PICKER = "delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker"
-# Keepers that are read from a list can be held up from here, before the shards named in `late`.
-HOLD = """((late) => {
-    const find = findListed, released = new Promise((done) => { window.release = done; });
-    findListed = async (question) => {
-        if (late.includes(question.names.at(-1)))
-            await released;
-        return find(question);
-    };
-})"""
 
 
 class Film(Production):
@@ -236,26 +227,9 @@ def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
     user.look("lied")
 
 
-def begin_a_slow_save(user: AppUser, film: Film, out: pathlib.Path) -> None:
-    """Of the long roll, until some files are there. Its last pack waits for release()."""
-    user.again()
-    user.click("theFilm")
-    for disk in film.disks:
-        user.run(f"addFolder({{files: {user.listing_of(disk)}}}).then(() => true)")
-    user.click("continue")
-    unlock(user, film)
-    late = [max((shard for shard in film.long_shards if keeper in shard.parents),
-                key=lambda shard: shard.stat().st_mtime_ns).name for keeper in film.keepers]
-    user.run(f"{HOLD}({json.dumps(late)})")
-    user.click("roll-B002")
-    user.click("save")
-    save_to(user, out)
-    until(lambda: (out / "B002/CLIP/B0.MXF").exists(), user.text)
-
-
 def a_save_pauses_online_and_is_stopped_and_resumed(user: AppUser, film: Film) -> None:
     """Meanwhile the computer stays awake."""
-    begin_a_slow_save(user, film, out := film.folder("stopped"))
+    begin_a_held_save(user, film, film.long_shards, out := film.folder("stopped"))
     user.wait("guard.wakeLock !== undefined")
     user.set_online(True)
     user.run("release()")
@@ -274,7 +248,7 @@ def a_save_pauses_online_and_is_stopped_and_resumed(user: AppUser, film: Film) -
 
 def a_tab_that_is_closed_in_a_save_loses_nothing(user: AppUser, film: Film) -> None:
     """The browser warns first. The same save then completes the folder."""
-    begin_a_slow_save(user, film, out := film.folder("closed"))
+    begin_a_held_save(user, film, film.long_shards, out := film.folder("closed"))
     user.run("window.stale = true; setTimeout(() => location.reload())")
     while user.hear().get("method") != "Page.javascriptDialogOpening":
         pass

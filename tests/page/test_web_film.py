@@ -192,6 +192,38 @@ def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
     assert (laptop.top / "opened").read_bytes() == clip.read_bytes()
 
 
+def a_clip_is_found_and_a_cut_is_saved(laptop: Laptop) -> None:
+    """The cut is larger than one request. Then the proxy clips, and one more clip, join it."""
+    clips = [laptop.card("CARD", reel) for reel in ("A001", "A002", "A003")]
+    proxy = laptop.top / "SMALL/Proxy" / clips[0].name
+    proxy.parent.mkdir(parents=True)
+    proxy.write_bytes(b"small")
+    window = the_film(laptop)
+    laptop.say("", "offload", "SMALL", "--to", "camera", "--roll", "A001-proxies")
+    laptop.plug("EDIT")
+    window.click("theFilm")
+    window.has("[data-does=save-proxies]")
+    window.write("#search", "a003c")
+    window.click("search")
+    window.has("#found[data-count='1']")
+    window.look("search")
+    window.click("result")
+    (laptop.top / "cut.xml").write_text("<x/>" * 40000 + f"<name>{clips[1].name}</name>")
+    for button, added in (("save-clip", clips[2]), ("save-cut", clips[1]), ("save-proxies", proxy)):
+        before = set(laptop.top.glob("EDIT/A001/**/*.MP4"))
+        window.click(button)
+        if button == "save-cut":
+            window.has("#cut")
+            window.choose("#cut", [laptop.top / "cut.xml"])
+        window.click("disk-EDIT")
+        window.has("[data-save=saved]")
+        [new] = set(laptop.top.glob("EDIT/A001/**/*.MP4")) - before
+        assert new.read_bytes() == added.read_bytes()
+        window.click("read")
+        until(lambda: window.count("[data-save]") == 0)
+    assert list(laptop.place.glob("file-*")) == []
+
+
 def a_locker_is_asked_for(laptop: Laptop) -> None:
     """Two trustees say yes, and its rolls are there; that of a revoked kit is marked."""
     trustees = []
@@ -281,6 +313,7 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
-        without_fuse_a_roll_is_saved_and_a_clip_sealed, a_locker_is_asked_for,
+        without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
+        a_locker_is_asked_for,
         one_raid_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))
