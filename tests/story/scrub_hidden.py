@@ -164,7 +164,7 @@ def tracks__no_copy_is_silent_without_a_warning() -> None:
     assert "switched off" in scrub("muted.mov", code=2)[0]["why_not"]
     done = subprocess.run([SAFELIGHT, "scrub", "muted.mov", "--sound", "none", "--out", "silent"],
                           capture_output=True, text=True, check=True)
-    assert "the copy has no sound" in done.stderr and b"mp4a" not in read("silent/1.mp4")
+    assert "has no sound" in done.stderr and b"mp4a" not in read("silent/1.mp4")
 
 
 def tracks__cover_art_is_left_out() -> None:

@@ -289,7 +289,7 @@ static sl_rc plan_tracks(const struct sl_os *os, const struct sl_reporter *voice
         plan->sound_stream = sound->index;
         plan->channels = sound->channels;
     } else {
-        scrub_note(plan, "%s", _("the copy has no sound"));
+        scrub_note(plan, "%s", _("the copy without metadata has no sound"));
     }
     for (size_t i = 0; i < all->count; i++)
         cover |= all->at[i].cover;

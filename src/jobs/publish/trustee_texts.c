@@ -258,8 +258,8 @@ static sl_rc judge_text(const struct sl_vault_open *o, struct sl_journal *j, con
         if (withdrawal->objection || !sl_has_objected(o, withdrawal))
             return SL_OK;
         return sl_fail(err, SL_E_REFUSED, /* WITHDRAW-1 */
-                       _("you have objected to every withdrawal of this film's release, so your "
-                         "signature on a withdrawal would not count"));
+                       _("you once signed an objection to withdrawing this film; it applies to "
+                         "every withdrawal, so your signature on this one would not count"));
     default: return SL_OK;
     }
 }

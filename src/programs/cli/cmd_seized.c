@@ -73,10 +73,10 @@ static void print_key(struct sl_cli_out *o, const struct sl_seized_done *d)
                                   : _("'%s' would be revoked.\n"),
                      name.text);
     if (d->role == SL_SEIZED_KIT)
-        sl_cli_sentence(
-            o, "%s",
-            _("A kit cannot read footage. If a crew has another copy of this kit, that crew still "
-              "sees \"safe to format\", but its new rolls are untrusted.\n"));
+        sl_cli_sentence(o, "%s",
+                        _("The seized kit cannot read footage. Give a new kit to any crew that has "
+                          "a copy of it: that crew still sees \"safe to format\", but its new "
+                          "rolls are marked as untrusted.\n"));
 }
 
 static void print_locker(struct sl_cli_out *o, const struct sl_seized_locker *l)

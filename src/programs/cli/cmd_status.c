@@ -144,10 +144,10 @@ static void print_doubts(struct sl_cli_out *o, const struct sl_status *s)
                      (unsigned long long)s->convicted);
     if (s->over_sessions > 0)
         sl_cli_sentence(o,
-                        N_("  the journal entries of %llu run of Safelight are over the limit for "
-                           "one author, and left out; most are by %s\n",
-                           "  the journal entries of %llu runs of Safelight are over the limit for "
-                           "one author, and left out; most are by %s\n",
+                        N_("  one key has written too much to the journal, as a thief might: the "
+                           "entries of %llu command are ignored; most are by %s\n",
+                           "  one key has written too much to the journal, as a thief might: the "
+                           "entries of %llu commands are ignored; most are by %s\n",
                            s->over_sessions),
                         (unsigned long long)s->over_sessions, s->over_by);
     if (s->unknown_entries > 0)

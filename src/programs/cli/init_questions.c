@@ -259,8 +259,8 @@ static sl_rc ask_stick(struct planning *p, struct sl_err *err)
                        _("only two disks are plugged in: they will store the film, and without "
                          "trustees you need a third for the key folder\n"
                          "  plug in one more; a small USB stick is enough"));
-    return ask_number(p, _("number of the disk to carry away with the key folder"), smallest(p),
-                      (struct span){ 1, p->count }, &p->stick, err);
+    return ask_number(p, _("number of the disk to carry away, which will hold the key"),
+                      smallest(p), (struct span){ 1, p->count }, &p->stick, err);
 }
 
 /* With fewer disks than four, two would not be left for the film. */

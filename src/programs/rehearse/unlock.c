@@ -158,8 +158,10 @@ static sl_rc must_open(struct sl_rehearsal *r, const char *const *in, struct sl_
     sl_rc rc = open_with(r, &job, in, &now, err);
     SL_TRY(sl_note(err, rc, _("unlocking locker '%s'"), SL_THE_LOCKER));
     if (!now.open || now.yes != SL_PRETEND_QUORUM)
-        return sl_fail(err, SL_E_BROKEN, _("locker '%s' was not unlocked with %u approvals"),
-                       SL_THE_LOCKER, now.yes);
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("the rehearsal failed: locker '%s' did not unlock as expected, with %u approvals"),
+            SL_THE_LOCKER, now.yes);
     return SL_OK;
 }
 
