@@ -21,7 +21,9 @@ static sl_rc check(void)
 static void qualify(struct sl_writing *w, uint32_t flags, uint32_t declared_apart, uint32_t to)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
-    const struct sl_qualification q = { flags, declared_apart };
+    const struct sl_qualification q = { .flags = flags,
+                                        .declared_apart = declared_apart,
+                                        .declared_flags = SL_VERDICT_DECLARABLE };
 
     CHECK_EQ(sl_qualification_write(&q, &body, NULL), SL_OK);
     pen_care(&p.pen, w, SL_ENTRY_QUALIFICATION, sl_buf_view(&body), to);
@@ -140,6 +142,27 @@ static void declarations__are_repeated(void)
     packs_end(&p);
 }
 
+/* BODY-30 */
+static void guided_offload__counts_only_with_its_qualification_and_until_it_is_superseded(void)
+{
+    const uint32_t seen = SL_VERDICT_ALL & ~SL_VERDICT_DECLARABLE;
+    const uint32_t guided = SL_QUALIFIED_CARD | SL_QUALIFIED_UNPLUGGED;
+
+    packs_new(&p, seen);
+    CHECK_EQ(check(), SL_E_UNSAFE);
+    qualify(p.pen.maker, guided, 0, PEN_ALL);
+    judge(p.pen.maker, seen);
+    CHECK(check() == SL_OK && checked.verdict.unplugged.card && checked.verdict.said_disks > 0);
+    judge(p.pen.maker, seen);
+    CHECK_EQ(check(), SL_E_UNSAFE);
+    qualify(p.pen.maker, guided, 0, PEN_ALL);
+    judge(p.pen.maker, seen & ~SL_VERDICT_PACKS); /* nobody can declare that */
+    CHECK_EQ(check(), SL_E_UNSAFE);
+    judge(p.pen.maker, SL_VERDICT_ALL);
+    CHECK(check() == SL_OK && !checked.verdict.unplugged.card);
+    packs_end(&p);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -148,6 +171,7 @@ int main(void)
         CASE(verdict__is_withheld_where_the_entry_before_it_is_missing_or_malformed),
         CASE(qualification__of_another_author_changes_nothing),
         CASE(declarations__are_repeated),
+        CASE(guided_offload__counts_only_with_its_qualification_and_until_it_is_superseded),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -516,7 +516,8 @@ static void verdict__refuses_each_damaged_field(void)
 /* BODY-1, BODY-2, BODY-22 */
 static void qualification__reads_what_it_writes_and_nothing_else(void)
 {
-    const struct sl_qualification q = { SL_QUALIFIED_FOLDER, UINT32_MAX };
+    const struct sl_qualification q = { .flags = SL_QUALIFIED_FOLDER,
+                                        .declared_apart = UINT32_MAX };
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(256);
     struct sl_qualification back = { 0 };
 
@@ -532,6 +533,32 @@ static void qualification__reads_what_it_writes_and_nothing_else(void)
     }
     b.at[12] = SL_QUALIFIED_CARD;
     CHECK_EQ(sl_buf_put(&b, view_of("", 1), NULL), SL_OK);
+    CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
+}
+
+/* BODY-29 */
+static void qualification__of_a_guided_offload_has_four_more_fields(void)
+{
+    const struct sl_qualification q = { .flags = SL_QUALIFIED_CARD | SL_QUALIFIED_UNPLUGGED,
+                                        .declared_flags = SL_VERDICT_DECLARABLE,
+                                        .read_back = 13,
+                                        .on_card = 2,
+                                        .pulled_disks = 3 };
+    SL_AUTO_CLEAR(buf) b = sl_buf_upto(256);
+    struct sl_qualification back = { 0 };
+
+    CHECK(sl_qualification_write(&q, &b, NULL) == SL_OK && b.len == 36);
+    CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), SL_OK);
+    CHECK(memcmp(&back, &q, sizeof q) == 0);
+    for (size_t len = 0; len < b.len; len++)
+        CHECK_EQ(sl_qualification_read(view_of(b.at, len), &back, NULL), SL_E_BROKEN);
+    for (uint8_t flags = 0; flags < 32; flags++) {
+        b.at[20] = flags;
+        CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL),
+                 (flags & ~5u) == 0 ? SL_OK : SL_E_BROKEN);
+    }
+    b.at[20] = 0;
+    b.at[32] = 4; /* more disks than keepers */
     CHECK_EQ(sl_qualification_read(sl_buf_view(&b), &back, NULL), SL_E_BROKEN);
 }
 
@@ -555,6 +582,7 @@ int main(void)
         CASE(verdict__reads_what_it_writes_and_nothing_else),
         CASE(verdict__refuses_each_damaged_field),
         CASE(qualification__reads_what_it_writes_and_nothing_else),
+        CASE(qualification__of_a_guided_offload_has_four_more_fields),
     };
 
     fixed_start();

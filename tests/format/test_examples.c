@@ -436,7 +436,8 @@ static void example__verdict(void)
 static void example__qualification(void)
 {
     SL_AUTO_CLEAR(buf) b = sl_buf_upto(4096);
-    const struct sl_qualification q = { SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED, 5 };
+    const struct sl_qualification q = { .flags = SL_QUALIFIED_CARD | SL_QUALIFIED_DELETED,
+                                        .declared_apart = 5 };
 
     begin();
     CHECK_EQ(sl_qualification_write(&q, &b, NULL), SL_OK);

@@ -68,6 +68,8 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         { SL_WHY_UNSAID, "unsaid", "has not recorded the result of its checks" },
         /* SAFE-17 */ { SL_WHY_GOES_ON, "unfinished", "is unfinished on this machine" },
         { SL_WHY_FORGOTTEN, "cannot-prove", "no record of an unfinished offload" },
+        /* PAGE-7 */ { SL_WHY_CARD_NOT_PULLED, "card-not-pulled", "was not pulled out" },
+        { SL_WHY_CARD_NOT_READ, "card-not-read", "was not put in and read again" },
     };
     static const bool told[SL_WHYS] = {
         [SL_WHY_CACHED] = true, [SL_WHY_LISTS] = true,   [SL_WHY_BESIDE] = true,
