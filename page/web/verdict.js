@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Shows the progress and the verdict of each offloaded card. colourOf() is the only place where a
-// card becomes amber or green, and cardsAbove() decides which card comes first.
+// Shows each offloaded card in the window, with advice on what to do, from the parts in card.js.
+// cardsAbove() decides which card comes first.
 "use strict";
 
-/* global _, again, amount, APART, awayWords, bar, big, button, clockTime, copyKey, diskOf, draw,
-   go, heading, isSlow, itSaid, listed, make, named, nameOf, onSet, pathOf, progressOf, remedyFor,
-   reveal, say, soft, stopButton, timeLeft, unmountedDisks, warning, warningsOf, world, writing */
+/* global _, again, amount, APART, awayWords, big, button, colourOf, copyKey, diskOf, draw, go,
+   heading, itSaid, keeperBars, listed, make, named, nameOf, offloads, onSet, pathOf, progressOf,
+   redTape, remarks, remedyFor, reveal, safeLine, say, soft, timeOf, unmountedDisks, warningsOf,
+   working, world, writing */
 /* exported cardsAbove, earlierCards, forgetCards */
 
 const clicks = {
@@ -20,81 +21,10 @@ function forgetCards() {
     Object.assign(clicks, { newest: 0, last: 0, revealed: "", confirmed: new Set() });
 }
 
-/**
- * Only the answer of this very run counts, and never a bar. A verdict that rests on what somebody
- * declared is amber, also after it was confirmed: the laptop has still not checked it.
- * @param {Told} one
- */
-function colourOf(one) {
-    const answer = world.answers.get(one.run);
-    if (answer === undefined || answer.verb !== "offload" || answer.exit !== 0 ||
-        answer.safe !== true || answer.dry_run !== false || answer.reason_kinds.length > 0)
-        return "red";
-    return answer.said_disks === 0 ? "green" : "amber";
-}
-
-function offloads() {
-    return world.runs.filter((one) => one.errand === "offload");
-}
-
-/** @param {Told} one */
-function timeOf(one) {
-    return clockTime(one.ended_s * 1000);
-}
-
 /** @param {Told} card */
 function cardWords(card) {
     return [say(_("Card %s"), card.name), card.card && [APART, named(card.maker), APART,
         say(_("Clips: %s"), card.clips), APART, named(amount(card.bytes))]];
-}
-
-// ---- working ----
-
-/**
- * @param {Told} one
- * @param {Told} keeper
- */
-function keeperState(one, keeper) {
-    const all = keeper.all_bytes > 0 && keeper.done_bytes >= keeper.all_bytes;
-    if (keeper.refuses)
-        return _("cannot store footage");
-    if (keeper.away)
-        return one.ended ? _("not available") : _("unreachable, retrying");
-    if (all && keeper.waiting_bytes === 0 && !keeper.unproved)
-        return _("stored and verified");
-    if (one.ended)
-        return _("not verified");
-    return isSlow(one.run + "/" + keeper.name, keeper.done_bytes) ? _("slow") : _("in progress");
-}
-
-/** @param {Told} one */
-function keeperBars(one) {
-    return (progressOf(one).keepers || []).map((/** @type {Told} */ keeper) =>
-        bar(named(keeper.name), keeper.done_bytes, keeper.all_bytes, keeperState(one, keeper)));
-}
-
-/**
- * @param {Told} one
- * @param {...any} words
- */
-function redTape(one, ...words) {
-    return make("div tape banner", {}, heading(say(_("%s: red tape stays on"), one.name), true),
-        words.length > 0 && make("p", {}, words));
-}
-
-/** @param {Told} one */
-function working(one) {
-    const at = progressOf(one), done = at.read_bytes ?? at.done_bytes ?? 0;
-    const moved = (at.keepers || []).reduce((/** @type {number} */ sum, /** @type {Told} */ to) =>
-        sum + to.done_bytes, done + (at.checked_bytes || 0));
-    const sleeps = isSlow(String(one.run), moved);
-    return [redTape(one, _("Do not touch the card or the laptop."), !sleeps && timeLeft(at)),
-        sleeps &&
-            warning([_("A keeper or the card is not responding. It may be in sleep mode."), " ",
-            _("Leave everything plugged in. Safelight keeps trying.")]),
-        bar(_("Read from the card"), done, at.all_bytes || 0,
-            at.all_bytes > 0 && say(_("%s of %s"), amount(done), amount(at.all_bytes))),
-        keeperBars(one), stopButton(one, () => Object.assign(clicks, { last: one.run }))];
 }
 
 // ---- the verdict ----
@@ -179,11 +109,6 @@ function advice(one, answer) {
         _("You can resume later from where it stopped.")] : [];
 }
 
-/** @param {Told} answer */
-function remarks(answer) {
-    return answer.remarks?.length > 0 && [soft(_("Remarks")), itSaid(answer.remarks)];
-}
-
 /**
  * @param {Told} one
  * @param {Told} answer
@@ -218,16 +143,6 @@ function notYet(one, answer) {
     keepersOf(one, (to) => to.away).length > 0 && unmountedDisks()),
     retryButton(one, answer),
     answer.safe !== undefined && keeperBars(one), what && words, remarks(answer)];
-}
-
-/**
- * The verdict as one line, with its condition.
- * @param {Told} one
- */
-function safeLine(one) {
-    return colourOf(one) === "green" ? say(_("%s: safe to format"), one.name)
-        : say(_("%s: safe to format, if %s disks are what you said"), one.name,
-            world.answers.get(one.run)?.said_disks);
 }
 
 /**
@@ -340,8 +255,8 @@ function cardsAbove() {
         const card = (!one.pulled && diskOf(path)) || { name: nameOf(path) };
         return make("section", { id: "run-" + one.run }, soft(cardWords(card)),
             make("div", { "aria-live": answer ? "polite" : "off" }, answer === undefined
-                ? working(one) : colourOf(one) === "red" ? notYet(one, answer)
-                    : safe(one, answer, allGreen)));
+                ? working(one, () => Object.assign(clicks, { last: one.run }))
+                : colourOf(one) === "red" ? notYet(one, answer) : safe(one, answer, allGreen)));
     };
     if (shown.length > 0)
         keepInView(shown[0], namesRed);

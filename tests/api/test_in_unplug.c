@@ -465,6 +465,7 @@ static void resumed_offload__also_reads_back_what_the_killed_run_sent(void)
         desk.m.trouble = NULL;
         desk.user.returning = damaged ? first_shard_returns_changed : NULL;
         CHECK(desk_offload("A001") == (damaged ? SL_E_UNSAFE : SL_OK) && desk.v.resumed_bytes > 0);
+        desk_plug_all();
         CHECK(damaged ? desk_has_reason("keeper-lies") : desk_restores("camera/A001"));
     }
 }

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Backs up a card: asks for the kit, the disks, the card and the roll, runs `offload --unplug`, and
+// shows its verdict. offload_steps.js shows the steps in between. The command decides everything.
+"use strict";
+
+/* global _, addJobs, addWay, alias, allowWriting, APART, askCard, askKeepers, askKey, back, begin,
+   big, button, bytesOf, colourOf, field, firstScreen, followSteps, forgetCard, form, go, heading,
+   hear, isFolder, itSaid, make, moment, named, noAlias, offloadLockers, offloads, plain, question,
+   redTape, remarks, run, safeLine, say, setFolder, soft, submit, timeOf, typed, warning, way,
+   within, world, writers, wrong */
+
+addJobs({
+    offload: { is: ["GUIDED"],
+        words: ["offload", "--unplug", "--to={locker}", "--roll={roll}", "{disk}"] },
+});
+
+/** The runs whose result the user has left. @type {Set<number>} */
+const closedRuns = new Set();
+
+function openRun() {
+    return offloads().find((one) => !closedRuns.has(one.run));
+}
+
+// ---- the verdict ----
+
+/**
+ * What is wrong, and what to do: the first that applies.
+ * @param {Told} answer
+ * @returns {string[]}
+ */
+function cardAdvice(answer) {
+    const has = (/** @type {string[]} */ ...kinds) =>
+        kinds.some((kind) => (answer.reason_kinds || []).includes(kind));
+    const tell = _("Keep the card with you, and tell the production team.");
+    const again = _("Click “Try again”, and do every step. What was copied is not copied twice.");
+    if (has("card-differs", "card-read"))
+        return [_("The card cannot be read."), _("Try another reader, then another cable."),
+            _("Do not let the camera repair the card.")];
+    if (has("card-changed"))
+        return [
+            _("The card was changed or removed during the backup."), _("Put the card in again.")];
+    if (has("left-out"))
+        return [_("Some files of the card were not copied. They are named below."), tell];
+    if (has("lists"))
+        return [_("The card does not match its own checksum manifest (MHL)."), tell];
+    if (has("beside", "partition"))
+        return [_("This may be only a part of the card."), tell];
+    if (has("keeper-lies", "keeper-lacks"))
+        return [_("A disk has lost or changed data."),
+            _("Click “Try again” to copy the card again. Always eject a disk before you pull it.")];
+    if (has("keepers-away", "waits", "unresponsive"))
+        return [_("A disk is unplugged or full."),
+            _("Plug it in, or free some space on it. Then click “Try again”.")];
+    if (has("home-away", "disk-full"))
+        return [_("The USB stick with the kit is unplugged or full."),
+            _("Plug it in, or free some space on it. Then click “Try again”.")];
+    if (has("card-not-pulled", "card-not-read", "not-pulled", "not-back", "not-read-back"))
+        return [_("The card was copied, but the copy is not proved."), again];
+    if (has("too-few"))
+        return [_("There are too few different disks."),
+            _("Each keeper needs a disk of its own. Unplug only one disk at a time.")];
+    return answer.exit === -1 ? [_("The operation stopped unexpectedly. Nothing is lost.")] : [tell];
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function notSafeView(one, answer) {
+    const [what, ...steps] = one.stopped
+        ? [_("You have stopped it."), _("You can resume later from where it stopped.")]
+        : cardAdvice(answer);
+    return [redTape(one, _("Do not format this card.")),
+        make("div box", {}, heading(what), steps.map((step) => big(step)))];
+}
+
+/**
+ * A page can check nothing about a disk, so its verdict always has a condition (PAGE-9).
+ * @param {Told} one
+ * @param {Told} answer
+ */
+function safeView(one, answer) {
+    return [make("div safe banner " + colourOf(one), {}, heading(safeLine(one), true),
+        make("p", {}, isFolder(one) ? _("Do not delete the originals because of this.")
+            : [_("This page relies on your answers. If one was not true, keep the card."), " ",
+                say(_("Does the tape on the card say %s?"), one.name), " ",
+                _("Then take the tape off, and format the card in the camera.")])),
+    big(_("Write this on the card report:")),
+    make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one))),
+    one.steps.at(-1).reply !== "yes" && warning(
+        _("The disks are still plugged in. Eject each one before you pull it out.")),
+    soft(_("All copies are in one place. Take one disk elsewhere today."))];
+}
+
+/**
+ * @param {Told} one
+ * @returns {Promise<boolean>} whether to try the same card again
+ */
+function showVerdict(one) {
+    const answer = world.answers.get(one.run) || {}, red = colourOf(one) === "red";
+    return question(red ? "not-safe" : "safe", (done) => [
+        red ? notSafeView(one, answer) : safeView(one, answer),
+        red && button("again", _("Try again"), () => done(true), "main"),
+        button("next-card", _("Back up another card"), () => done(false), red ? "" : "main"),
+        red && itSaid(answer.reasons?.length > 0 ? answer.reasons : [answer.error, answer.crash]),
+        remarks(answer)]);
+}
+
+/** The last result for each roll of this session. */
+function earlierRolls() {
+    const last = new Map(offloads().filter((one) => closedRuns.has(one.run) &&
+        one.steps.some((/** @type {Told} */ step) => step.step === "begin"))
+        .map((one) => [one.name, one]));
+    return [...last.values()].reverse().map((one) => soft(colourOf(one) === "red"
+        ? say(_("%s: red tape stays on"), one.name) : [named(timeOf(one)), APART, safeLine(one)]));
+}
+
+// ---- before the command ----
+
+/**
+ * @param {Told} key
+ * @param {string} proposed
+ * @returns {Promise<any>} the roll and the locker; -1: back
+ */
+function askRoll(key, proposed) {
+    const lockers = offloadLockers(key);
+    let refused = false;
+    return question("roll", (done) => [form("roll-form", () => {
+        const roll = alias(typed("roll"));
+        refused = roll === "";
+        return refused ? hear()
+            : done({ roll, locker: lockers.length > 1 ? typed("locker") : lockers[0] });
+    }, heading(_("What is written on the card's tape?")), wrong(refused && noAlias()),
+    lockers.length > 1 && make("label", {}, _("Locker"), make("select", { id: "locker" },
+        lockers.map((name) => make("option", { value: name }, plain(name))))),
+    make("div roll", {}, field("roll", _("Roll"), { value: proposed, dir: "ltr" }),
+        submit(_("Continue"))),
+    soft(_("If you started this card before, type the same name. The backup then continues."))),
+    back(done)]);
+}
+
+/**
+ * An offload saves its progress beside the kit. Of some disks the commands see only the keepers and
+ * keys (folders.js), so that folder has to be added.
+ * @param {Told} key
+ */
+async function mountKitState({ kit, disk }) {
+    if (!kit || disk.mounts.includes(disk.name))
+        return;
+    const handle = await disk.handle.getDirectoryHandle("safelight-state", { create: true })
+        .catch(() => undefined); // the command then reports that it cannot save its state
+    if (handle)
+        setFolder(disk.name + "/safelight-state", { handle });
+}
+
+/** @returns {Promise<any>} the kit, once the page may write; -1: back */
+async function prepareOffload() {
+    const key = await askKey(writers, () => [heading(_("Choose the USB stick with the kit")),
+        big(_("A kit is a file from the production team. It backs up cards, but cannot read them.")),
+        big(_("Leave this stick plugged in until the end."))]);
+    if (key === -1 || openRun())
+        return key;
+    if (await askKeepers() === -1 || await allowWriting() === -1)
+        return -1;
+    await within(mountKitState(key));
+    return key;
+}
+
+/**
+ * @param {Told} key
+ * @param {string} proposed the roll's name
+ * @param {number} unfinished offloads that were started with this kit
+ * @returns {Promise<boolean>} false: back
+ */
+async function startCard(key, proposed, unfinished) {
+    const notes = () => [unfinished > 0 && warning([
+        say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
+            unfinished), " ", _("Choose such a card again to continue it.")]), earlierRolls()];
+    for (;;) {
+        const card = await askCard(notes);
+        if (card === -1)
+            return false;
+        const to = await askRoll(key, proposed);
+        if (to === -1)
+            continue;
+        moment();
+        await within(begin("offload",
+            { disk: card.path, roll: bytesOf(to.roll), locker: bytesOf(to.locker) }, key).then(hear));
+        return true;
+    }
+}
+
+async function offloadCards() {
+    for (let proposed = ""; ;) {
+        const key = openRun() ? undefined : await prepareOffload();
+        await within(hear()); // unlocking the kit shows its runs again
+        if (key === -1)
+            return go(firstScreen);
+        if (!openRun()) {
+            const first = offloads().length === 0; // otherwise earlierRolls() names them
+            const status = first ? await run("status", {}, key) : {};
+            if (!await startCard(key, proposed, status.unfinished))
+                return go(firstScreen);
+        }
+        const one = await followSteps(openRun()?.run);
+        const started = !world.answers.get(one.run)?.reason_kinds?.includes("not-started");
+        proposed = !started || await showVerdict(one) ? one.name : "";
+        closedRuns.add(one.run);
+    }
+}
+
+/** On other screens, the user must not forget a card that is waiting for an answer. */
+function openCardBanner() {
+    const one = openRun();
+    return one && way !== offloadCards && make("p warning", { id: "open-card" },
+        button("open-card", say(_("Go back to card %s"), one.name), () => go(offloadCards)));
+}
+
+addWay({
+    start: offloadCards, order: 20, writes: true, above: openCardBanner, forget: forgetCard,
+    title: () => _("Back up a card"),
+    about: () => _("Copy a camera card to the disks, and learn whether it is safe to format."),
+});

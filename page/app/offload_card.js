@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Lets the user choose a card (PAGE-2). Its files come from the list of <input webkitdirectory>,
+// because a folder's handle hides ordinary Persian names. That list omits empty folders, so the
+// user also gives a handle, which may only add empty folders, and files that count as unreadable.
+"use strict";
+
+/* global _, amount, APART, askFolder, back, big, button, draw, dropFolder, heading, make, named,
+   question, say, setFolder, soft, world, wrong */
+/* exported askCard, cardListing, forgetCard, takeCardAgain */
+
+/** @typedef {{folders: string[], unreadable: string[]}} Unlisted */
+
+const NAMES_SHOWN = 500;
+const CLIP_ENDING = /\.(mp4|mov|mxf|mts|m2ts|braw|r3d|crm|ari|arx|nev|insv|avi|mkv|wav|mp3|m4a)$/i;
+
+const chosenCard = {
+    files: /** @type {File[]} */ ([]),
+    unlisted: /** @type {Unlisted} */ ({ folders: [], unreadable: [] }),
+};
+
+function forgetCard() {
+    chosenCard.files = [];
+}
+
+/** @param {File} file */
+function pathOnCard(file) {
+    return file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1);
+}
+
+/**
+ * @param {any} handle
+ * @param {File[]} files
+ * @returns {Promise<Unlisted | undefined>} nothing: the handle is another folder's
+ */
+async function findUnlisted(handle, files) {
+    const listed = new Set(files.map(pathOnCard));
+    /** @type {Unlisted} */
+    const found = { folders: [], unreadable: [] };
+    let known = 0;
+    const walk = async (/** @type {any} */ folder, /** @type {string} */ above) => {
+        for await (const [name, inner] of folder)
+            if (inner.kind === "directory") {
+                found.folders.push(above + name);
+                await walk(inner, above + name + "/");
+            } else if (listed.has(above + name)) {
+                known++;
+            } else {
+                found.unreadable.push(above + name);
+            }
+    };
+    await walk(handle, "");
+    return known === 0 && found.unreadable.length > 0 ? undefined : found;
+}
+
+/**
+ * @param {File[]} files
+ * @returns {Promise<any>} what the list lacks; -1: back
+ */
+function askUnlisted(files) {
+    let refused = false;
+    const pick = async (/** @type {(answer: Unlisted) => void} */ done) => {
+        try {
+            const found = await findUnlisted(
+                await /** @type {any} */ (window).showDirectoryPicker({ mode: "read" }), files);
+            refused = found === undefined;
+            return found ? done(found) : draw();
+        } catch (why) {
+            refused = /** @type {Error} */ (why).name !== "AbortError";
+            return draw();
+        }
+    };
+    return question("card-twice", (done) => [heading(_("Choose the same card once more")),
+        big(_("The browser shows a card in two ways, and each way can miss something.")),
+        wrong(refused && _("That is another folder, or it cannot be read. Choose the same card.")),
+        button("choose-folder", _("Choose the card"), () => pick(done), "main"),
+        refused && button("skip", _("Continue without this: empty folders are not copied"),
+            () => done({ folders: [], unreadable: [] }), "link"), back(done)]);
+}
+
+/**
+ * Takes a new list of the card that is being backed up (PAGE-7).
+ * @param {Told} disk
+ */
+function takeCardAgain(disk) {
+    world.disks.filter((other) => other.card && other !== disk).forEach(dropFolder);
+    setFolder(disk.name, { files: disk.files, ...chosenCard.unlisted });
+}
+
+/**
+ * @param {() => any} notes are shown on the first screen
+ * @returns {Promise<any>} the disk; -1: back
+ */
+async function askCard(notes) {
+    for (;;) {
+        const disk = await askFolder("card", () => [
+            heading(_("Put a card into the reader, and choose it")),
+            big(_("Choose the card itself, not a folder on it.")), notes()], { list: true });
+        if (disk === -1)
+            return -1;
+        const unlisted = await askUnlisted(disk.files);
+        if (unlisted === -1)
+            continue;
+        Object.assign(chosenCard, { files: disk.files, unlisted });
+        takeCardAgain(disk);
+        return disk;
+    }
+}
+
+/**
+ * Counts and names, to be compared with what the camera shows.
+ * @param {Told} step
+ */
+function cardListing(step) {
+    const clips = chosenCard.files.filter((file) => CLIP_ENDING.test(file.name));
+    const shown = (clips.length > 0 ? clips : chosenCard.files).map((file) =>
+        ({ path: pathOnCard(file), size: file.size })).sort((a, b) => a.path < b.path ? -1 : 1);
+    const missing = chosenCard.unlisted.unreadable;
+    return [make("p paper", { id: "card-counts" },
+        step.clips > 0 && [say(_("Clips: %s"), step.clips), APART],
+        say(_("Files: %s"), step.files), APART, named(amount(step.bytes))),
+    missing.length > 0 && make("div wrong", { id: "card-missing" },
+        make("p", {}, _("The browser cannot read these files, so the card will not be safe:")),
+        missing.slice(0, NAMES_SHOWN).map((path) => make("p", {}, named(path)))),
+    make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },
+        shown.slice(0, NAMES_SHOWN).map(({ path, size }) =>
+            make("li", {}, named(path), make("span soft", {}, named(amount(size)))))),
+    shown.length > NAMES_SHOWN && soft(say(_("Names not shown: %s"), shown.length - NAMES_SHOWN))];
+}

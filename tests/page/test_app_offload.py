@@ -1,0 +1,320 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Backs up cards with app.html, through its screens, to disks that really go and come: file system
+images that are mounted and unmounted. tests/api/test_in_unplug.c has the rules of the verdict.
+"""
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import pathlib
+import random
+import shutil
+import subprocess
+import sys
+
+import app
+import window
+from app_screens import AppUser
+from laptop import SAFELIGHT, Laptop, Skip, run_cases, until
+
+KEEPERS = ("red", "green", "blue")
+CLIP = "PRIVATE/M4ROOT/CLIP/"
+# A folder's handle hides most of these. The first two are ordinary Persian, with U+200C.
+ODD_NAMES = ("مصاحبه\u200cها/نمی\u200cدانم.mp4", "فیلم\u200cبرداری.wav", "\u200fright to left.txt",
+             'a:b?c*d".txt', "ends with a space ", "ends~", "aux.wav", "\U0001f3ac.txt", "CON/x.lnk")
+CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
+
+
+class Desk:
+    """Three keepers on their own disks, a stick with a kit, and cards."""
+
+    def __init__(self, laptop: Laptop) -> None:
+        if not os.path.exists("/dev/loop-control") or shutil.which("mkfs.ext4") is None:
+            raise Skip("no loop devices, or no mkfs.ext4")
+        self.laptop = laptop
+        self.places: dict[str, pathlib.Path] = {}
+        self.stick = laptop.top / "STICK"
+        self.stick.mkdir()
+        keepers = [f"--keeper={name}={self.new_disk(name)},device={name}" for name in KEEPERS]
+        laptop.say("maker", "init", "film", *keepers, "--need=2", "--locker=camera",
+                   "--no-passphrase")
+        laptop.say("maker", "kit", "camera", "--out", self.stick / "set.kit", "--new-no-passphrase")
+
+    def new_disk(self, name: str) -> pathlib.Path:
+        """Formats one, and plugs it in."""
+        image = self.laptop.top / f"{name}.img"
+        image.touch()
+        os.truncate(image, 80 << 20)
+        subprocess.run(["mkfs.ext4", "-q", image], check=True)
+        (self.plug(name) / "lost+found").rmdir()
+        return self.places[name]
+
+    def plug(self, name: str, place: str = "") -> pathlib.Path:
+        """As a desktop does it."""
+        self.places[name] = pathlib.Path("/media/mina", place or name)
+        self.places[name].mkdir(parents=True)
+        self.laptop.mount("-o", "loop", f"{self.laptop.top}/{name}.img", str(self.places[name]))
+        return self.places[name]
+
+    def eject(self, name: str) -> None:
+        """It fails while anything on the disk is open."""
+        place = self.places.pop(name)
+        subprocess.run(["umount", place], check=True)
+        self.laptop.mounted.remove(str(place))
+        place.rmdir()
+
+    def card(self, name: str, size: int, *more: str) -> pathlib.Path:
+        """With one clip of this size, and small files of these names."""
+        card = self.new_disk(name)
+        for path in (f"{CLIP}{name}C001.MP4", *more):
+            (card / path).parent.mkdir(parents=True, exist_ok=True)
+            (card / path).write_bytes(
+                random.Random(path).randbytes(size if path.endswith("C001.MP4") else 900))
+        return card
+
+    def restored(self, roll: str) -> dict[str, bytes | None]:
+        """By the native program, without what Safelight has added to the roll."""
+        back = self.laptop.top / f"back-{roll}"
+        self.laptop.say("maker", "restore", roll, back)
+        assert list((back / "ascmhl").glob("0001_*.mhl"))
+        self.laptop.say("maker", "mhl", "verify", back)
+        return {path: data for path, data in content(back).items()
+                if not path.startswith(("ascmhl", "safelight-report"))}
+
+    def last_line(self, *words: str) -> str:
+        """Of the native program, in the administrator's key folder."""
+        return subprocess.run([SAFELIGHT, "--home", self.laptop.top / "maker", *words], text=True,
+                              capture_output=True, env=self.laptop.env,
+                              check=False).stdout.splitlines()[-1]
+
+
+def content(top: pathlib.Path) -> dict[str, bytes | None]:
+    """None stands for a folder."""
+    return {str(path.relative_to(top)): path.read_bytes() if path.is_file() else None
+            for path in top.rglob("*")}
+
+
+def write_mhl(card: pathlib.Path, *paths: str) -> None:
+    """A classic list, as another tool leaves it on a card."""
+    rows = "".join(f"<hash><file>{path}</file><size>{len(data)}</size>"
+                   f"<md5>{hashlib.md5(data).hexdigest()}</md5></hash>"
+                   for path in paths for data in [(card / path).read_bytes()])
+    (card / "list.mhl").write_text('<?xml version="1.0" encoding="UTF-8"?>'
+                                   f'<hashlist version="1.1">{rows}</hashlist>', "utf-8")
+
+
+class Assistant(AppUser):
+    """Follows the screens. Each screen is examined when it is first seen."""
+
+    def __init__(self, desk: Desk, *keepers: str) -> None:
+        if app.missing():
+            raise Skip(app.missing())
+        super().__init__()
+        self.desk = desk
+        self.click("offloadCards")
+        self.see("key", "kit")
+        self.drop_folders(desk.stick)
+        self.at("keepers")
+        self.drop_folders(*(desk.places[name] for name in keepers))
+        self.click("continue")
+
+    def __enter__(self) -> Assistant:
+        return self
+
+    def see(self, screen: str, name: str = "") -> None:
+        """Waits for it."""
+        self.at(screen)
+        if f"offload-{name or screen}" not in window.LOOKED:
+            self.look(f"offload-{name or screen}")
+
+    def step(self, name: str, does: str = "yes") -> None:
+        """Answers the command's question."""
+        self.see(f"step-{name}")
+        answered = "offloads().at(-1).steps.filter((step) => step.reply).length"
+        before = self.run(answered)
+        self.click(does)
+        until(lambda: self.run(answered) > before, self.text)
+
+    def choose_card(self, name: str, roll: str) -> None:
+        """Up to the command's first question."""
+        self.see("card")
+        self.list_folder(self.desk.places[name])
+        self.see("card-twice")
+        self.answer_picker(self.desk.places[name])
+        self.click("choose-folder")
+        self.see("roll")
+        self.answer("roll", roll=roll)
+
+    def start_copying(self) -> None:
+        """With the answers for a whole card."""
+        for name in ("source", "one-drive", "begin"):
+            self.step(name)
+
+    def pull(self, step: str, name: str) -> None:
+        """Once the page asks for it."""
+        self.see(f"step-{step}")
+        self.desk.eject(name)
+        self.step(step)
+
+    def cycle_disk(self, name: str) -> None:
+        """Out, and in at the same place."""
+        self.pull("pull-disk", name)
+        self.see("step-return-disk")
+        self.desk.plug(name)
+        self.step("return-disk")
+
+    def return_card(self, name: str, place: str = "") -> None:
+        """And lists it anew."""
+        self.see("step-return-card")
+        self.list_folder(self.desk.plug(name, place))
+
+    def result(self, screen: str, name: str = "") -> dict:
+        """The command's answer, once the page shows it."""
+        self.see(screen, name)
+        return dict(self.run("world.answers.get(offloads().at(-1).run)"))
+
+
+def a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not(laptop: Laptop) -> None:
+    """PAGE-2, PAGE-4, PAGE-6, PAGE-7, PAGE-9, PAGE-10"""
+    desk = Desk(laptop)
+    card = desk.card("A001", 9_000_000, *ODD_NAMES)
+    (card / "PRIVATE/M4ROOT/SUB").mkdir()
+    (card / "empty").touch()
+    write_mhl(card, f"{CLIP}A001C001.MP4", ODD_NAMES[0])
+    wanted = content(card)
+    with Assistant(desk, "red", "green") as page:
+        page.choose_card("A001", "A001")
+        page.see("step-connect")
+        assert "blue" in page.text() and "green" not in page.text()
+        page.drop_folders(desk.places["blue"])
+        page.at("step-source")
+        assert ODD_NAMES[0] in page.text("#card-names") and page.count("#card-missing") == 0
+        page.start_copying()
+        page.see("copying")
+        page.step("pull-card")  # without pulling it
+        page.has("#at-step-pull-card .wrong")
+        page.look("offload-pull-card-again")
+        desk.eject("A001")
+        page.step("pull-card")
+        page.see("looking")
+        page.cycle_disk("blue")
+        page.cycle_disk("red")
+        page.pull("pull-disk", "green")
+        page.at("step-return-disk")
+        desk.plug("green", "green 1")
+        page.step("return-disk")
+        page.has("#at-step-return-disk .wrong")
+        page.look("offload-return-disk-again")
+        page.drop_folders(desk.places["green"])
+        page.return_card("A001", "A001 1")
+        page.see("reading-back")
+        page.see("step-eject")
+        for name in KEEPERS:
+            desk.eject(name)
+        page.step("eject")
+        told = page.result("safe")
+        assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 2, told
+        assert page.filled() == {"amber"} and CONDITION in page.text("h1").replace("\n", " ")
+
+        for name in KEEPERS:
+            desk.plug(name, "green 1" if name == "green" else "")
+        assert desk.restored("A001") == wanted
+        assert desk.last_line("check", "A001").startswith(
+            f"safe to format: camera/A001, {CONDITION}")
+
+        card = desk.card("A002", 5000, "altered.txt")
+        write_mhl(card, "altered.txt")
+        (card / "altered.txt").write_bytes(bytes(900))
+        page.click("next-card")
+        page.choose_card("A002", "A002")
+        page.start_copying()
+        told = page.result("not-safe", "refused")
+        assert told["exit"] == 7 and "lists" in told["reason_kinds"] and not page.filled(), told
+        assert desk.last_line("check", "A002").startswith("do not format")
+
+
+def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
+    """PAGE-11"""
+    desk = Desk(laptop)
+    wanted = content(desk.card("B001", 3_000_000))
+    with Assistant(desk, *KEEPERS) as page:
+        page.choose_card("B001", "B001")
+        page.start_copying()
+        page.pull("pull-card", "B001")
+        page.cycle_disk("red")
+        page.at("step-pull-disk")
+        page.click("firstScreen")
+        page.click("open-card")
+        page.at("step-pull-disk")
+        page.process.kill()
+    assert desk.last_line("check", "B001").startswith("do not format")
+    desk.plug("B001")
+    with Assistant(desk, *KEEPERS) as page:
+        page.has("#at-card .warning")
+        page.choose_card("B001", "B001")
+        page.start_copying()
+        page.step("pull-card", "give-up")
+        told = page.result("not-safe", "given-up")
+        assert told["copied"] and "card-not-pulled" in told["reason_kinds"] and not page.filled()
+        page.click("again")
+        page.choose_card("B001", "B001")
+        page.start_copying()
+        page.pull("pull-card", "B001")
+        for name in KEEPERS:
+            page.cycle_disk(name)
+        page.return_card("B001")
+        page.step("eject", "no")
+        told = page.result("safe")
+        assert told["pulled_disks"] == 3 and told["resumed_bytes"] == 3_000_000, told
+    assert desk.restored("B001") == wanted
+
+
+def names_that_the_list_hides_are_named_as_missing(laptop: Laptop) -> None:
+    """PAGE-2"""
+    desk = Desk(laptop)
+    card = desk.card("C001", 5000, os.fsdecode(b"caf\xe9.mp4"))
+    (card / "link.mp4").symlink_to(f"{CLIP}C001C001.MP4")
+    with Assistant(desk, *KEEPERS) as page:
+        page.choose_card("C001", "C001")
+        page.see("step-source", "missing-names")
+        print("#", page.run("JSON.stringify([chosenCard.unlisted, chosenCard.files.map(f=>f.name+f.size)])"))
+        assert "caf" in page.text("#card-missing") and "link.mp4" in page.text("#card-missing")
+        page.start_copying()
+        told = page.result("not-safe", "left-out")
+        assert "left-out" in told["reason_kinds"] and "link.mp4" in page.text(), told
+
+
+def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
+    """PAGE-4, PAGE-9, PAGE-10. Linux lets nobody eject a disk on which a file is open."""
+    desk = Desk(laptop)
+    command = [SAFELIGHT, "--home", laptop.top / "set", "offload", desk.card("D001", 5000),
+               "--kit", desk.stick / "set.kit", "--to=camera", "--roll=D001", "--unplug"]
+    asked = subprocess.run(command, input="\nyes\nmaybe\ny\nyes\nstop\n", capture_output=True,
+                           text=True, env=laptop.env, check=False)
+    assert asked.returncode == 7, asked
+    assert asked.stdout.splitlines()[-1] == "copied, not proved: do not format: D001"
+    with subprocess.Popen([*command, "--progress=json"], stdin=subprocess.PIPE, text=True, bufsize=1,
+                          stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=laptop.env) as run:
+        assert run.stdin and run.stdout and run.stderr
+        for step in (told for told in map(json.loads, run.stderr) if "step" in told):
+            assert not step["again"], step
+            names = ["D001"] if step["step"].endswith("card") else step["keepers"]
+            if step["step"].startswith(("pull", "eject")):
+                for name in names if step["step"] == "eject" else names[:1]:
+                    desk.eject(name)
+            elif step["step"].startswith("return"):
+                desk.plug(names[0], names[0] + "1")
+            moved = step["step"] == "return-card"
+            run.stdin.write(f"at {desk.places['D001']}\n" if moved else "yes\n")
+        assert run.stdout.read().splitlines()[-1] == f"safe to format: D001, {CONDITION}"
+    assert run.returncode == 0
+
+
+sys.exit(run_cases("app_offload", [
+    the_native_command_asks_the_same_steps,
+    a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not,
+    a_killed_tab_proves_nothing_and_the_offload_resumes,
+    names_that_the_list_hides_are_named_as_missing,
+    window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen]))
