@@ -18,4 +18,7 @@ if 'cli' in module_dep
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
+  test('app offload', find_program('test_app_offload.py'), suite: 'root', protocol: 'tap',
+    timeout: 2400, depends: safelight,
+    env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
 endif
