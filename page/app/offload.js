@@ -5,8 +5,9 @@
 "use strict";
 
 /* global _, addJobs, addWay, alias, allowWriting, APART, askCard, askKeepers, askKey, back, begin,
-   big, button, bytesOf, colourOf, field, firstScreen, followSteps, forgetCard, form, go, heading,
-   hear, isFolder, itSaid, make, moment, named, noAlias, offloadLockers, offloads, plain, question,
+   big, button, bytesOf, colourOf, dropWarnings, field, firstScreen, followSteps, forgetCard, form,
+   go, heading, hear,
+   isFolder, itSaid, make, moment, named, noAlias, offloadLockers, offloads, plain, question,
    redTape, remarks, run, safeLine, say, setFolder, soft, submit, timeOf, typed, warning, way,
    within, world, writers, wrong */
 
@@ -82,14 +83,13 @@ function notSafeView(one, answer) {
  */
 function safeView(one, answer) {
     return [make("div safe banner " + colourOf(one), {}, heading(safeLine(one), true),
-        make("p", {}, isFolder(one) ? _("Do not delete the originals because of this.")
-            : [_("This page relies on your answers. If one was not true, keep the card."), " ",
-                say(_("Does the tape on the card say %s?"), one.name), " ",
-                _("Then take the tape off, and format the card in the camera.")])),
+        isFolder(one) ? make("p", {}, _("Do not delete the originals because of this."))
+            : [make("p", {},
+                _("This page relies on your answers. If one was not true, keep the card.")),
+            make("p", {}, say(_("Does the tape on the card say %s?"), one.name), " ",
+                _("Then take the tape off, and format the card in the camera."))]),
     big(_("Write this on the card report:")),
     make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one))),
-    one.steps.at(-1).reply !== "yes" && warning(
-        _("The disks are still plugged in. Eject each one before you pull it out.")),
     soft(_("All copies are in one place. Take one disk elsewhere today."))];
 }
 
@@ -99,8 +99,11 @@ function safeView(one, answer) {
  */
 function showVerdict(one) {
     const answer = world.answers.get(one.run) || {}, red = colourOf(one) === "red";
+    const last = one.steps.at(-1), ejected = last?.step === "eject" && last.reply === "yes";
     return question(red ? "not-safe" : "safe", (done) => [
         red ? notSafeView(one, answer) : safeView(one, answer),
+        !ejected &&
+            warning(_("The disks are still plugged in. Eject each one before you pull it out.")),
         red && button("again", _("Try again"), () => done(true), "main"),
         button("next-card", _("Back up another card"), () => done(false), red ? "" : "main"),
         red && itSaid(answer.reasons?.length > 0 ? answer.reasons : [answer.error, answer.crash]),
@@ -191,19 +194,27 @@ async function startCard(key, proposed, unfinished) {
     }
 }
 
+/**
+ * @param {Told} key
+ * @returns {Promise<number>} the offloads that earlier sessions started with this kit
+ */
+async function countUnfinished(key) {
+    if (offloads().length > 0) // earlierRolls() names those of this session
+        return 0;
+    const status = await run("status", {}, key);
+    await within(hear());
+    dropWarnings(/^keeper '.*' is unreachable/); // the offload asks for such a keeper
+    return status.unfinished;
+}
+
 async function offloadCards() {
     for (let proposed = ""; ;) {
         const key = openRun() ? undefined : await prepareOffload();
         await within(hear()); // unlocking the kit shows its runs again
-        if (key === -1)
+        if (key === -1 || !(openRun() || await startCard(key, proposed, await countUnfinished(key))))
             return go(firstScreen);
-        if (!openRun()) {
-            const first = offloads().length === 0; // otherwise earlierRolls() names them
-            const status = first ? await run("status", {}, key) : {};
-            if (!await startCard(key, proposed, status.unfinished))
-                return go(firstScreen);
-        }
         const one = await followSteps(openRun()?.run);
+        forgetCard();
         const started = !world.answers.get(one.run)?.reason_kinds?.includes("not-started");
         proposed = !started || await showVerdict(one) ? one.name : "";
         closedRuns.add(one.run);

@@ -5,8 +5,8 @@
 // user also gives a handle, which may only add empty folders, and files that count as unreadable.
 "use strict";
 
-/* global _, amount, APART, askFolder, back, big, button, draw, dropFolder, heading, make, named,
-   question, say, setFolder, soft, world, wrong */
+/* global _, amount, APART, back, big, button, draw, dropFolder, folderChooser, heading,
+   isWorking, make, named, question, say, setFolder, soft, world, wrong */
 /* exported askCard, cardListing, forgetCard, takeCardAgain */
 
 /** @typedef {{folders: string[], unreadable: string[]}} Unlisted */
@@ -19,8 +19,13 @@ const chosenCard = {
     unlisted: /** @type {Unlisted} */ ({ folders: [], unreadable: [] }),
 };
 
+/** Drops the names of the card's files, except those that a running offload still needs. */
 function forgetCard() {
     chosenCard.files = [];
+    if (isWorking("GUIDED"))
+        return;
+    chosenCard.unlisted = { folders: [], unreadable: [] };
+    world.disks.filter((disk) => disk.card).forEach(dropFolder);
 }
 
 /** @param {File} file */
@@ -93,9 +98,12 @@ function takeCardAgain(disk) {
  */
 async function askCard(notes) {
     for (;;) {
-        const disk = await askFolder("card", () => [
-            heading(_("Put a card into the reader, and choose it")),
-            big(_("Choose the card itself, not a folder on it.")), notes()], { list: true });
+        /** @type {(words: string) => any} */
+        let chooser;
+        const disk = await question("card", (done) => [heading(_("Put a card into the reader")),
+            big(_("Choose the card itself, not a folder on it.")),
+            (chooser = chooser || folderChooser({ list: true }, done))(_("Choose the card")),
+            notes(), back(done)]);
         if (disk === -1)
             return -1;
         const unlisted = await askUnlisted(disk.files);

@@ -80,9 +80,9 @@ const STEP_VIEWS = {
         const part = (/** @type {string} */ what, /** @type {number[]} */ seconds) =>
             make("li", {}, what, " ", make("b", {}, timeRange(seconds)));
         return [heading(_("This is how long it takes")), make("ol big", { id: "estimate" },
-            part(_("The card is copied. You can walk away."), copy),
+            part(_("Safelight copies the card. You can walk away."), copy),
             part(_("You unplug the card and each disk once."), [unplug, unplug]),
-            part(_("Everything is read back. You can walk away."), read)),
+            part(_("Safelight reads everything back. You can walk away."), read)),
         make("p", {}, say(_("Each of these keepers needs %s of free space: %s."),
             amount(step.bytes_each), listed(step.keepers))),
         make("p", {}, _("Connect the laptop to power. Leave its lid and this page open.")),
@@ -117,7 +117,7 @@ const STEP_VIEWS = {
         ? _("Put the same card in again, and choose it")
         : _("Plug the phone or stick in again, and choose the same folder")),
     wrong(step.again && _("That is another card or folder, or its files have changed.")),
-    chooser(), giveUp(reply)],
+    step.card ? chooser(_("Choose the card")) : chooser(), giveUp(reply)],
 
     "eject": (step, reply) => [heading(_("Last step: eject the disks")), keeperNames(step),
         wrong(step.again && _("These disks are not ejected yet.")),
@@ -144,10 +144,10 @@ function activityView(one) {
             warning(_("This card was started before. First it is compared with what was copied."))];
     if (activity === "looking")
         return [heading(_("One moment.")), big(_("Safelight is looking at the card and the disks."))];
-    return [redTape(one, _("Everything is read back. You can walk away."), timeLeft(at)),
+    return [redTape(one, _("Safelight reads everything back. You can walk away."), timeLeft(at)),
         bar(_("Read back"), at.done_bytes, at.all_bytes,
             say(_("%s of %s"), amount(at.done_bytes), amount(at.all_bytes))),
-        stopButton(one)];
+        one.stopped ? stopButton(one) : giveUp(() => post("/stop", { run: one.run }).then(hear))];
 }
 
 /**

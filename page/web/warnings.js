@@ -6,7 +6,8 @@
 
 /* global _, answerOf, APART, button, clockTime, draw, itSaid, listed, make, named, nameOf, pathOf,
    say, world */
-/* exported addWarning, forgetWarnings, noteRunWarnings, noteWarnings, warningsPanel */
+/* exported addWarning, dropWarnings, forgetWarnings, noteRunWarnings, noteWarnings,
+   warningsPanel */
 
 /**
  * @typedef {{text: string, omitted: number, run: number, name: string, time: number}} Warning
@@ -56,6 +57,11 @@ function noteRunWarnings() {
             addWarning("", one, one.warnings_omitted);
         noted.set(one.run, { count: one.warnings.length, omitted: one.warnings_omitted });
     }
+}
+
+/** @param {RegExp} pattern of warnings that a screen explains better */
+function dropWarnings(pattern) {
+    unread = unread.filter((old) => !pattern.test(old.text));
 }
 
 function forgetWarnings() {

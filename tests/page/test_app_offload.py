@@ -129,6 +129,18 @@ class Assistant(AppUser):
         if f"offload-{name or screen}" not in window.LOOKED:
             self.look(f"offload-{name or screen}")
 
+    def hold(self, screen: str) -> None:
+        """Makes the page stay on a screen that would pass quickly, until see_held()."""
+        self.run(f"""window.realHear ??= hear;
+            hear = async () => stage.name === {json.dumps(screen)} || realHear(); true""")
+
+    def see_held(self, screen: str, following: str) -> None:
+        """On a busy machine the page may hear of the following screen first."""
+        self.has(f"#at-{screen}, #at-{following}")
+        if self.count(f"#at-{screen}"):
+            self.see(screen)
+        self.run("hear = realHear; hear()")
+
     def step(self, name: str, does: str = "yes") -> None:
         """Answers the command's question."""
         self.see(f"step-{name}")
@@ -191,14 +203,16 @@ def a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not(laptop: La
         page.drop_folders(desk.places["blue"])
         page.at("step-source")
         assert ODD_NAMES[0] in page.text("#card-names") and page.count("#card-missing") == 0
+        page.hold("copying")
         page.start_copying()
-        page.see("copying")
+        page.see_held("copying", "step-pull-card")
         page.step("pull-card")  # without pulling it
         page.has("#at-step-pull-card .wrong")
         page.look("offload-pull-card-again")
         desk.eject("A001")
+        page.hold("looking")
         page.step("pull-card")
-        page.see("looking")
+        page.see_held("looking", "step-pull-disk")
         page.cycle_disk("blue")
         page.cycle_disk("red")
         page.pull("pull-disk", "green")
@@ -208,8 +222,9 @@ def a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not(laptop: La
         page.has("#at-step-return-disk .wrong")
         page.look("offload-return-disk-again")
         page.drop_folders(desk.places["green"])
+        page.hold("reading-back")
         page.return_card("A001", "A001 1")
-        page.see("reading-back")
+        page.see_held("reading-back", "step-eject")
         page.see("step-eject")
         for name in KEEPERS:
             desk.eject(name)
