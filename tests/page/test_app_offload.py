@@ -54,7 +54,7 @@ class Desk:
     def plug(self, name: str, place: str = "") -> pathlib.Path:
         """As a desktop does it."""
         self.places[name] = pathlib.Path("/media/mina", place or name)
-        self.places[name].mkdir(parents=True)
+        self.places[name].mkdir(parents=True, exist_ok=True)
         self.laptop.mount("-o", "loop", f"{self.laptop.top}/{name}.img", str(self.places[name]))
         return self.places[name]
 
