@@ -45,7 +45,9 @@ async function findUnlisted(handle, files) {
     let known = 0;
     const walk = async (/** @type {any} */ folder, /** @type {string} */ above) => {
         for await (const [name, inner] of folder)
-            if (inner.kind === "directory") {
+            if (name === "") { // Chromium's way to show a name that is not UTF-8
+                found.unreadable.push(above + "\ufffd" + (found.unreadable.length + 1));
+            } else if (inner.kind === "directory") {
                 found.folders.push(above + name);
                 await walk(inner, above + name + "/");
             } else if (listed.has(above + name)) {

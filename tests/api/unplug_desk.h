@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * A simulated desk for guided offloads: a machine that behaves like a browser (it syncs nothing,
- * bypasses no cache and identifies no disk), and a user who ejects and pulls what the steps ask for.
- * Each simulated file system belongs to a device, and pulling a device takes all of them.
+ * bypasses no cache and identifies no disk), and a user who ejects and pulls what the steps ask
+ * for. Each simulated file system belongs to a device, and pulling a device takes all of them.
  */
 #pragma once
 

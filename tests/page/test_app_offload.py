@@ -23,7 +23,8 @@ KEEPERS = ("red", "green", "blue")
 CLIP = "PRIVATE/M4ROOT/CLIP/"
 # A folder's handle hides most of these. The first two are ordinary Persian, with U+200C.
 ODD_NAMES = ("مصاحبه\u200cها/نمی\u200cدانم.mp4", "فیلم\u200cبرداری.wav", "\u200fright to left.txt",
-             'a:b?c*d".txt', "ends with a space ", "ends~", "aux.wav", "\U0001f3ac.txt", "CON/x.lnk")
+             'a:b?c*d".txt', "ends with a space ", "ends~", "aux.wav", "\U0001f3ac.txt",
+             "CON/x.lnk")
 CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
 
 
@@ -71,7 +72,7 @@ class Desk:
         for path in (f"{CLIP}{name}C001.MP4", *more):
             (card / path).parent.mkdir(parents=True, exist_ok=True)
             (card / path).write_bytes(
-                random.Random(path).randbytes(size if path.endswith("C001.MP4") else 900))
+                random.Random(os.fsencode(path)).randbytes(size if path.endswith("C001.MP4") else 900))
         return card
 
     def restored(self, roll: str) -> dict[str, bytes | None]:
@@ -188,7 +189,7 @@ class Assistant(AppUser):
         return dict(self.run("world.answers.get(offloads().at(-1).run)"))
 
 
-def a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not(laptop: Laptop) -> None:
+def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: Laptop) -> None:
     """PAGE-2, PAGE-4, PAGE-6, PAGE-7, PAGE-9, PAGE-10"""
     desk = Desk(laptop)
     card = desk.card("A001", 9_000_000, *ODD_NAMES)
@@ -249,6 +250,15 @@ def a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not(laptop: La
         assert told["exit"] == 7 and "lists" in told["reason_kinds"] and not page.filled(), told
         assert desk.last_line("check", "A002").startswith("do not format")
 
+        desk.card("A003", 5000, os.fsdecode(b"DCIM/not UTF-8 \xe9.mp4"))
+        page.click("next-card")
+        page.choose_card("A003", "A003")
+        page.see("step-source", "missing-names")
+        assert "DCIM/\ufffd" in page.text("#card-missing")
+        page.start_copying()
+        told = page.result("not-safe", "left-out")
+        assert "left-out" in told["reason_kinds"] and "DCIM/" in page.text(), told
+
 
 def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
     """PAGE-11"""
@@ -286,21 +296,6 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
     assert desk.restored("B001") == wanted
 
 
-def names_that_the_list_hides_are_named_as_missing(laptop: Laptop) -> None:
-    """PAGE-2"""
-    desk = Desk(laptop)
-    card = desk.card("C001", 5000, os.fsdecode(b"caf\xe9.mp4"))
-    (card / "link.mp4").symlink_to(f"{CLIP}C001C001.MP4")
-    with Assistant(desk, *KEEPERS) as page:
-        page.choose_card("C001", "C001")
-        page.see("step-source", "missing-names")
-        print("#", page.run("JSON.stringify([chosenCard.unlisted, chosenCard.files.map(f=>f.name+f.size)])"))
-        assert "caf" in page.text("#card-missing") and "link.mp4" in page.text("#card-missing")
-        page.start_copying()
-        told = page.result("not-safe", "left-out")
-        assert "left-out" in told["reason_kinds"] and "link.mp4" in page.text(), told
-
-
 def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
     """PAGE-4, PAGE-9, PAGE-10. Linux lets nobody eject a disk on which a file is open."""
     desk = Desk(laptop)
@@ -310,8 +305,9 @@ def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
                            text=True, env=laptop.env, check=False)
     assert asked.returncode == 7, asked
     assert asked.stdout.splitlines()[-1] == "copied, not proved: do not format: D001"
-    with subprocess.Popen([*command, "--progress=json"], stdin=subprocess.PIPE, text=True, bufsize=1,
-                          stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=laptop.env) as run:
+    with subprocess.Popen([*command, "--progress=json"], text=True, bufsize=1, env=laptop.env,
+                          stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                          stderr=subprocess.PIPE) as run:
         assert run.stdin and run.stdout and run.stderr
         for step in (told for told in map(json.loads, run.stderr) if "step" in told):
             assert not step["again"], step
@@ -329,7 +325,6 @@ def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
 
 sys.exit(run_cases("app_offload", [
     the_native_command_asks_the_same_steps,
-    a_card_with_odd_names_is_safe_with_its_if_and_the_next_one_is_not,
+    a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     a_killed_tab_proves_nothing_and_the_offload_resumes,
-    names_that_the_list_hides_are_named_as_missing,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen]))

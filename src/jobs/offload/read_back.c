@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Reads a roll back from disks that were unplugged, and compares it with what was sent (PAGE-3,
- * PAGE-6). A kit can decrypt nothing, so each object's name and XXH128 are recorded when it is sent.
- * They go into the ledger, where they outlive a crash, and can be looked up but not listed. No
- * result of a read-back is ever saved: each run reads everything again (PAGE-11).
+ * PAGE-6). A kit can decrypt nothing, so each object's name and XXH128 are recorded when it is
+ * sent. They go into the ledger, where they outlive a crash, and can be looked up but not listed.
+ * A successful read-back is never saved: each run reads everything again (PAGE-11).
  */
 #include <stdlib.h>
 #include <string.h>

@@ -23,6 +23,21 @@ struct row {
     const char *says; /* NULL: told by who knows it */
 };
 
+static struct row guided_row_of(enum sl_why why)
+{
+    const struct row rows[SL_WHYS] = {
+        [SL_WHY_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READING,
+                                     _("the card was not pulled out, so nothing was read back: run "
+                                       "the same offload again, and do every step") },
+        [SL_WHY_CARD_NOT_READ] = { "card-not-read", SL_VERDICT_READING,
+                                   _("the same card was not put in and read again: run the same "
+                                     "offload again, and do every step") },
+        [SL_WHY_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READING, NULL },
+    };
+
+    return rows[why];
+}
+
 static struct row row_of(enum sl_why why)
 {
     const struct row rows[SL_WHYS] = {
@@ -86,16 +101,11 @@ static struct row row_of(enum sl_why why)
         [SL_WHY_FORGOTTEN] = { "cannot-prove", 0,
                                _("this machine has no record of an unfinished offload of this "
                                  "roll") },
-        [SL_WHY_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READING,
-                                     _("the card was not pulled out, so nothing was read back: run "
-                                       "the same offload again, and do every step") },
-        [SL_WHY_CARD_NOT_READ] = { "card-not-read", SL_VERDICT_READING,
-                                   _("the same card was not put in and read again: run the same "
-                                     "offload again, and do every step") },
-        [SL_WHY_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READING, NULL },
     };
 
-    return why < SL_WHYS ? rows[why] : (struct row){ 0 };
+    return why >= SL_WHYS           ? (struct row){ 0 }
+           : rows[why].word != NULL ? rows[why]
+                                    : guided_row_of(why);
 }
 
 void sl_facts_know(struct sl_facts *f, enum sl_why why)

@@ -100,11 +100,12 @@ sl_rc sl_author_read(struct sl_view in, struct sl_author *ret, struct sl_err *er
 /* Verdict flags: what the offloading machine has established about the card (SAFE-18 in
  * docs/crew/safe-to-format.md). */
 /* both reads agree, bypassing the cache; so does the card's own manifest, if any */
-#define SL_VERDICT_READING    1u
-#define SL_VERDICT_PACKS      2u /* every pack was decoded, decrypted and compared */
-#define SL_VERDICT_NOTHING    4u /* nothing was skipped */
-#define SL_VERDICT_WHOLE      8u /* the last part is written, and the card was unchanged afterwards */
-#define SL_VERDICT_ALL        15u
+#define SL_VERDICT_READING 1u
+#define SL_VERDICT_PACKS   2u /* every pack was decoded, decrypted and compared */
+#define SL_VERDICT_NOTHING 4u /* nothing was skipped */
+#define SL_VERDICT_WHOLE   8u /* the last part is written, and the card was unchanged afterwards */
+#define SL_VERDICT_ALL     15u
+
 /* the flags that a guided offload takes from its user, and leaves to the qualification */
 #define SL_VERDICT_DECLARABLE (SL_VERDICT_READING | SL_VERDICT_NOTHING)
 
