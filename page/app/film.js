@@ -13,7 +13,7 @@
 const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
 
 const limits = {
-    playBytes: 200e6, // a larger clip in memory might be paged out to the browser's profile
+    playBytes: 200e6, // Chromium writes Blobs to its profile when all of them together are large
     pieceBytes: 500e6, // of one download
 };
 

@@ -53,7 +53,8 @@ function folderChooser(how, took) {
         if (!how.refuse?.(disk))
             return took(disk), draw();
         complain(() => how.refuse?.(disk));
-        return !before.includes(disk) && dropFolder(disk);
+        // Its keepers may have replaced earlier choices, so they stay.
+        return !before.includes(disk) && disk.keepers === 0 && dropFolder(disk);
     };
     const dropped = async (/** @type {any[]} */ handles) => {
         problem = () => "";

@@ -65,7 +65,7 @@ function searchView(found) {
             ? say(_("Found: %s."), all.length)
             : !found.failed && _("Nothing has that name. Try a shorter part of it, such as 0043.")),
         locked && soft(_("Locked lockers were not searched.")),
-        make("div clips", {}, all.slice(0, RESULTS_SHOWN).map((one) => make("button", {
+        make("div clips results", {}, all.slice(0, RESULTS_SHOWN).map((one) => make("button", {
             type: "button", "data-does": "result", onclick: () => openResult(one),
         }, named(one.name), make("span", {}, named(nameOf(one.path.split("/")[1])), APART,
             amount(one.bytes))))),

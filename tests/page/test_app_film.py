@@ -16,7 +16,7 @@ import sys
 import tempfile
 
 import app
-from app_film import (VIDEO, Production, begin_a_held_save, choose_keepers, click_clip, dismiss,
+from app_film import (Production, begin_a_held_save, choose_keepers, click_clip, dismiss,
                       files_in, plays, result, save_to, token, unlock)
 from app_screens import AppUser, run_cases
 from laptop import until
@@ -389,7 +389,7 @@ def traces(profile: str, secrets: dict[str, str]) -> set[str]:
 
 
 def nothing_readable_stays_in_the_profile(user: AppUser, film: Film) -> None:
-    """Neither while a clip plays and memory is short, nor after the browser was closed."""
+    """Neither while a clip plays, nor after the browser was closed."""
     secrets = {"footage": film.marker, "clip": film.clip[:13], "roll": film.roll,
                "production": film.name, "passphrase": film.passphrase, "phrase": film.phrase[:24]}
     control = {"control": token("T")}
@@ -407,10 +407,6 @@ def nothing_readable_stays_in_the_profile(user: AppUser, film: Film) -> None:
     user.click(f"roll-{film.roll}")
     click_clip(user, film.clip)
     plays(user, 320)
-    user.run(f"{VIDEO}.loop = true; window.kept = new Blob(['PAGED'.repeat(2e6)]); "
-             "kept.slice(0, 1).text()")
-    user.call("Memory.simulatePressureNotification", level="critical")
-    import time; time.sleep(3); print("#", traces(user.profile, {"p": "PAGEDPAGED"}))
     found |= traces(user.profile, secrets)
     user.close()
     assert not found | traces(user.profile, secrets)
