@@ -208,6 +208,7 @@ def a_clip_is_found_and_a_cut_is_saved(laptop: Laptop) -> None:
     window.has("#found[data-count='1']")
     window.look("search")
     window.click("result")
+    window.has("#unplayed")
     (laptop.top / "cut.xml").write_text("<x/>" * 40000 + f"<name>{clips[1].name}</name>")
     for button, added in (("save-clip", clips[2]), ("save-cut", clips[1]), ("save-proxies", proxy)):
         before = set(laptop.top.glob("EDIT/A001/**/*.MP4"))
