@@ -31,7 +31,8 @@ enum {
 /* The picture itself: up to the next marker that is not part of it. */
 static void pass_scan(struct sl_cur *c)
 {
-    while (c->left >= 2 && (c->at[0] != 0xff || c->at[1] == 0 || (c->at[1] & 0xf8) == 0xd0))
+    while (!c->spoilt && c->left >= 2 &&
+           (c->at[0] != 0xff || c->at[1] == 0 || (c->at[1] & 0xf8) == 0xd0))
         (void)sl_cur_take(c, 1);
 }
 
