@@ -89,16 +89,18 @@ that "restore__names_it_the_second_time_too" collide
 that "restore__still_overwrites_nothing" kept
 that "restore__brings_both_to_a_disk_that_tells_them_apart" comes_back two two-back A002
 
-# What only other systems can name is told before anything is written; the rest comes.
+# What only other systems can name gets another name, and the same one each time.
 strange() {
     mkdir strange && echo one >"strange/Take 1: the door.txt" && echo two >strange/end. &&
         echo three >strange/good.txt && says "safe to format: A004" offload strange A004 || return 1
-    abroad restore camera/A004 disk.on/strange >.heard 2>&1 && return 1
-    cat .heard
-    grep -qF "this disk cannot store 2 names or files of roll 'A004'" .heard &&
-        is "$(cat disk.on/strange/good.txt)" three && ! [ -e disk.on/strange/end ]
+    for _ in 1 2; do
+        abroad restore camera/A004 disk.on/strange >.heard 2>&1 || return 1
+        is "$(grep -c 'it is restored as' .heard)" 2 || return 1
+    done
+    is "$(cat disk.on/strange/good.txt)" three && is "$(cat disk.on/strange/end_~*)" two &&
+        is "$(cat "disk.on/strange/Take 1_ the door~"*.txt)" one
 }
-that "restore__says_first_which_names_exfat_does_not_take" strange
+that "restore__replaces_names_that_exfat_does_not_take" strange
 
 # exFAT has room for 255 letters, ext4 for 255 bytes: of Persian ones that is the half.
 long=$(printf 'صحنه%.0s' $(seq 36))

@@ -93,8 +93,7 @@ sl_rc sl_dest_open(struct restore *r, struct sl_err *err)
     for (unsigned i = 0; i < TEMPS_TRIES; i++)
         if (try_temps(r)) {
             sl_dest_learn_case(r);
-            sl_dest_learn_names(r);
-            return SL_OK;
+            return sl_dest_learn_names(r, err);
         }
     return sl_fail_errno(err, _("cannot write to '%s'"), sl_dest_shown(r->in->dest, name));
 }
@@ -119,6 +118,7 @@ void sl_dest_close(struct restore *r)
 {
     sl_dest_drop_temps(r);
     free(r->names);
+    free(r->allowed_names);
     sl_dest_forget_spelling(r);
     sl_fd_clear(&r->existing_fd);
     sl_fd_clear(&r->parent);
@@ -127,14 +127,20 @@ void sl_dest_close(struct restore *r)
 
 /* ---- files ---- */
 
-sl_rc sl_dest_temp(struct restore *r, char name[40], int *fd, struct sl_err *err)
+/* Chromium reads a whole file again when a rename changes its extension, so there a temporary file
+ * has the final one. Elsewhere it has none, so that no program takes it for a clip. */
+sl_rc sl_dest_temp(struct restore *r, const struct plan_line *l, char name[TEMP_NAME_TEXT], int *fd,
+                   struct sl_err *err)
 {
     struct sl_id draw;
-    char hex[SL_FOLDER_TEXT];
+    char hex[SL_FOLDER_TEXT], path[SL_PATH_MAX + SL_ALIAS_MAX + 32] = "";
 
+    if (r->in_browser)
+        SL_TRY(sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, err));
     sl_id_draw(&draw);
     sl_id_text(&draw, hex);
-    (void)snprintf(name, 40, "%s", hex);
+    (void)snprintf(name, TEMP_NAME_TEXT, "%s%.*s", hex, (int)EXTENSION_MAX,
+                   sl_name_extension(path));
     *fd = sl_beneath_open(r, r->temps.fd, name, O_RDWR | O_CREAT | O_EXCL);
     return *fd >= 0 ? SL_OK : sl_fail_errno(err, _("cannot write to the destination"));
 }

@@ -2,8 +2,8 @@
  *
  * Detects the limits of FAT and exFAT destinations, as formatted by Windows and cameras: no names
  * with ':' or a final dot, no names that differ only by case, and on FAT no file over 4 GiB.
- * Affected files of a roll are reported before anything is written, so that the user can choose
- * another disk. dest_case.c handles clashes with existing files.
+ * other_names.c replaces the first kind of name. The other files are reported before anything is
+ * written, so that the user can choose another disk. dest_case.c handles existing files.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -29,7 +29,7 @@ static bool rounds_dates(const struct restore *r, int fd)
 }
 
 /* By trying: a program may serve the disk, and no call tells. */
-void sl_dest_learn_names(struct restore *r)
+static void try_names(struct restore *r)
 {
     static const char strange[] = "a:b", plain[] = "a";
     const struct sl_os *os = r->os;
@@ -44,26 +44,24 @@ void sl_dest_learn_names(struct restore *r)
     (void)os->unlinkat(os->self, r->temps.fd, plain, 0);
 }
 
-/* ---- one name ---- */
-
-static bool is_carried(const char *path)
+sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err)
 {
-    for (const char *c = path; *c != '\0'; c++) {
-        bool last = c[1] == '\0' || c[1] == '/', alone = c == path || c[-1] == '/';
-        if ((unsigned char)*c < ' ' || strchr("\"*:<>?\\|", *c) != NULL ||
-            (last && !alone && (*c == '.' || *c == ' ')))
-            return false;
+    struct sl_os_space space;
+
+    r->in_browser =
+        r->os->space(r->os->self, r->dest.fd, &space) == 0 && space.in_browser && !space.in_memory;
+    if (!r->in_browser) {
+        try_names(r);
+        return SL_OK;
     }
-    return true;
+    r->allowed_names = calloc(ALLOWED_NAMES, sizeof *r->allowed_names);
+    return sl_have(r->allowed_names, err);
 }
 
-sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, const char *path,
-                      struct sl_err *err)
+/* ---- one file ---- */
+
+sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, struct sl_err *err)
 {
-    if (r->strict && !is_carried(path))
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("this disk does not allow names that contain \" * : < > ? \\ | or end "
-                         "with a dot or a space"));
     if (r->fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
         return sl_fail(err, SL_E_SYSTEM, _("the file is %s, but FAT allows at most 4 GiB per file"),
                        sl_amount_of(l->size).text);
@@ -111,7 +109,7 @@ static sl_rc look_at(const struct restore *r, struct foreseen *f, struct sl_err 
         if (l->until < l->size || !sl_plan_matches(r, name) || sl_plan_stays(r, l) ||
             sl_plan_leaves_out(r, l) || sl_dest_path(r, name, path, sizeof path, NULL) != SL_OK)
             continue;
-        if (sl_dest_carries(r, l, path, NULL) != SL_OK)
+        if (sl_dest_carries(r, l, NULL) != SL_OK)
             note(f, path);
         else if (r->folds_case)
             SL_TRY(keep(f, path, err));
@@ -153,7 +151,7 @@ sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err)
     struct foreseen f = { .names.aside = r->folders.aside };
     sl_rc rc = SL_OK;
 
-    if (!r->strict && !r->folds_case)
+    if (!r->fat && !r->folds_case)
         return SL_OK;
     for (size_t i = 0; rc == SL_OK && i < roll->part_count; i++) {
         rc = sl_reporter_go_on(r->in->voice, err);

@@ -16,8 +16,7 @@
 #define BENEATH   (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
 #define HOP_BYTES 3000u /* of a path in one call; the kernel takes 4095 */
 
-sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t room,
-                   struct sl_err *err)
+bool sl_dest_own_path(const struct restore *r, struct sl_view path, char *ret, size_t room)
 {
     bool self = path.len == 1 && path.at[0] == '.';
     const char *under = r->in->under != NULL ? r->in->under : "";
@@ -25,11 +24,16 @@ sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size
     int len = snprintf(ret, room, "%s%s%.*s", under, slash, self ? 0 : (int)path.len,
                        (const char *)path.at);
 
-    if (len < 0 || (size_t)len >= room)
-        return sl_fail(err, SL_E_USAGE, _("a path is too long for the destination"));
     if (len == 0)
         (void)snprintf(ret, room, ".");
-    sl_short_names(r, ret);
+    return len >= 0 && (size_t)len < room;
+}
+
+sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t room,
+                   struct sl_err *err)
+{
+    if (!sl_dest_own_path(r, path, ret, room) || !sl_other_names(r, ret, room))
+        return sl_fail(err, SL_E_USAGE, _("a path is too long for the destination"));
     if (strncmp(ret, SL_RESTORE_TEMPS, strlen(SL_RESTORE_TEMPS)) == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("this file cannot be restored: names that begin with '%s' are reserved "

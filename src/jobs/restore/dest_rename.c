@@ -17,7 +17,7 @@
 
 struct waiting { /* whole, with its mode and time */
     struct plan_line *line;
-    char temp[SL_FOLDER_TEXT];
+    char temp[TEMP_NAME_TEXT];
 };
 
 struct names {

@@ -34,6 +34,9 @@
 #define FETCH_WORKERS     CARGOES_MAX
 #define LOOK_MS           50u /* between checks for a pipeline failure */
 #define FAILURES_SHOWN    20u
+#define EXTENSION_MAX     16u /* bytes of ".MP4" and the like */
+#define TEMP_NAME_TEXT    (SL_FOLDER_TEXT + EXTENSION_MAX)
+#define ALLOWED_NAMES     1024u
 /* Limits the memory that a hostile roll can use: about 700,000 folders with typical names. */
 #define FOLDERS_BYTES_MAX (64u << 20)
 
@@ -140,7 +143,7 @@ struct lacking { /* shards missing from a keeper's list */
 struct open_file {
     char path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_fd fd;
-    char temp[40];
+    char temp[TEMP_NAME_TEXT];
     uint64_t until; /* its length at the boundary between parts */
     /* rc is SL_OK until an error; the next stage checks it at the end of the file */
     struct sl_err why;
@@ -191,6 +194,8 @@ struct restore {
     struct spelled *spelled; /* existing names there; see dest_case.c */
     bool strict;             /* it forbids some characters in names */
     bool fat;                /* it forbids files over 4 GiB */
+    bool in_browser;
+    uint64_t *allowed_names; /* only in a browser: ALLOWED_NAMES hashes; see other_names.c */
     struct sl_fd parent;
     char parent_path[SL_PATH_MAX + SL_ALIAS_MAX + 32];
     struct sl_sha256 *existing; /* hash of an existing file; continues across parts */
@@ -206,7 +211,7 @@ struct restore {
     struct sl_buf lost_cut;
     bool found;         /* something matched the requested path */
     size_t found_files; /* explicitly requested files that were found, including their ends */
-    unsigned shortened; /* number of shortened names */
+    unsigned renamed;   /* number of files and folders that got another name */
     bool unwritable;    /* a failure came from the destination disk */
     bool unrebuilt;     /* a failure came from the stored data */
 };
@@ -334,15 +339,21 @@ void sl_finish_rest(struct restore *r);
 sl_rc sl_dest_path(const struct restore *r, struct sl_view path, char *ret, size_t room,
                    struct sl_err *err);
 
-/* short_names.c */
+/* Like sl_dest_path(), but with the card's own names. Returns false if `room` is too small. */
+bool sl_dest_own_path(const struct restore *r, struct sl_view path, char *ret, size_t room);
+
+/* other_names.c */
+/* Returns the extension of a path's last name, with its dot; "" if it has none, or a long one. */
+const char *sl_name_extension(const char *name);
 /* Shortens `name`, which is longer than `most` bytes. `ret` must hold `most` bytes and a NUL. */
 void sl_short_name(const char *name, size_t most, char *ret);
-/* Shortens each component of a path that is too long for the destination. */
-void sl_short_names(const struct restore *r, char *path);
-/* Report that a line was restored under a shortened name (`path` is its destination path), and the
- * total of such names. */
-void sl_short_names_say(struct restore *r, const struct plan_line *l, const char *path);
-void sl_short_names_sum_up(const struct restore *r);
+/* Replaces each name in a path that the destination cannot store. Returns false if the path then
+ * exceeds `room`. */
+bool sl_other_names(const struct restore *r, char *path, size_t room);
+/* Report that a line is restored under another name (`path` is its destination path), and the total
+ * of such names. */
+void sl_other_names_say(struct restore *r, const struct plan_line *l, const char *path);
+void sl_other_names_sum_up(const struct restore *r);
 
 /* Formats a destination path for messages. */
 #define PATH_SHOWN 300u
@@ -366,7 +377,8 @@ sl_rc sl_dest_open(struct restore *r, struct sl_err *err);
  * folders. */
 void sl_dest_drop_temps(struct restore *r);
 void sl_dest_close(struct restore *r);
-sl_rc sl_dest_temp(struct restore *r, char name[40], int *fd, struct sl_err *err);
+sl_rc sl_dest_temp(struct restore *r, const struct plan_line *l, char name[TEMP_NAME_TEXT], int *fd,
+                   struct sl_err *err);
 /* Gives a synced temporary file the name from its manifest line. */
 sl_rc sl_dest_name(struct restore *r, const struct plan_line *l, const char *temp,
                    struct sl_err *err);
@@ -396,10 +408,9 @@ void sl_dest_forget_spelling(struct restore *r);
 sl_rc sl_dest_other_case(const char *path, struct sl_err *err);
 
 /* dest_limits.c: names and sizes that FAT and exFAT cannot store. */
-void sl_dest_learn_names(struct restore *r);
-/* SL_E_SYSTEM: the destination cannot store this line under this path. */
-sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, const char *path,
-                      struct sl_err *err);
+sl_rc sl_dest_learn_names(struct restore *r, struct sl_err *err);
+/* SL_E_SYSTEM: the destination cannot store a file of this size. */
+sl_rc sl_dest_carries(const struct restore *r, const struct plan_line *l, struct sl_err *err);
 /* Warns, before anything is written, about files of the roll that cannot be restored here. */
 sl_rc sl_dest_foresee(struct restore *r, struct sl_err *err);
 

@@ -100,14 +100,14 @@ static void decide_file(struct restore *r, struct plan_line *l)
 
     sl_rc rc = sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, &why);
     if (rc == SL_OK)
-        rc = sl_dest_carries(r, l, path, &why);
+        rc = sl_dest_carries(r, l, &why);
     if (rc == SL_OK && !r->in->dry_run)
         rc = sl_dest_existing(r, l, path, &there, &why);
     if (rc != SL_OK) {
         sl_restore_failed(r, l, &why);
         return;
     }
-    sl_short_names_say(r, l, path);
+    sl_other_names_say(r, l, path);
     l->kept = there;
     l->wanted = !there;
     if (there || r->in->dry_run)
@@ -120,15 +120,13 @@ static void decide_folder(struct restore *r, struct plan_line *l)
     struct sl_err why = { 0 };
 
     sl_rc rc = sl_dest_path(r, sl_plan_path(r->plan, l), path, sizeof path, &why);
-    if (rc == SL_OK)
-        rc = sl_dest_carries(r, l, path, &why);
     if (rc == SL_OK && !r->in->dry_run)
         rc = sl_dest_folder(r, l, path, &why);
     if (rc != SL_OK) {
         sl_restore_failed(r, l, &why);
         return;
     }
-    sl_short_names_say(r, l, path);
+    sl_other_names_say(r, l, path);
     r->ret->folders += sl_plan_mark(r->plan, l)->made[0] == '\0' ? 1 : 0;
 }
 
@@ -549,7 +547,7 @@ sl_rc sl_restore_run(const struct sl_restore_in *in, struct sl_restored *ret, st
         lose_carry(r);
         sl_dest_drop_temps(r);
         SL_TRY(sl_dest_folder_times(r, err));
-        sl_short_names_sum_up(r);
+        sl_other_names_sum_up(r);
         SL_TRY(sl_names_sync(r, err));
     }
     SL_TRY(look_for_gaps(r, err)); /* of a roll without parts */

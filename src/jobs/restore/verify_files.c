@@ -95,10 +95,10 @@ static sl_rc commit_small(struct restore *r, struct plan_line *l, const struct c
                           struct sl_err *err)
 {
     SL_AUTO_FD fd = { r->os, -1 };
-    char temp[40];
+    char temp[TEMP_NAME_TEXT];
 
     SL_TRY(sl_line_hash_agrees(r, l, err));
-    SL_TRY(sl_dest_temp(r, temp, &fd.fd, err));
+    SL_TRY(sl_dest_temp(r, l, temp, &fd.fd, err));
     sl_rc rc = write_small(r, l, c, fd.fd, err);
     if (rc == SL_OK)
         rc = sl_names_wait(r, l, fd.fd, temp, err);
