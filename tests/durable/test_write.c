@@ -273,6 +273,33 @@ static void put__empties_what_dead_writers_left_and_nothing_else(void)
     shelf_take_down(&a);
 }
 
+static void put__removes_what_a_closed_browser_tab_left(void)
+{
+    static const struct {
+        const char *name;
+        bool stays;
+    } files[] = {
+        { "t/ffeeddccbbaa99887766554433221100", true }, /* locked below */
+        { "t/ffeeddccbbaa99887766554433221100.crswap", true },
+        { "t/00112233445566778899aabbccddeeff", false },
+        { "t/00112233445566778899aabbccddeeff.crswap", false },
+        { "t/0123456789abcdef0123456789abcdef.1.crswap", false },
+        { "t/holiday.crswap", true },
+    };
+    struct a_shelf a = shelf_set_up();
+
+    CHECK_EQ(mkdir(folder_path(a.folder, "t"), 0700), 0);
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        CHECK_EQ(folder_write(folder_path(a.folder, files[i].name), "x", 1), 0);
+    int live = open(folder_path(a.folder, files[0].name), O_RDWR | O_CLOEXEC);
+    CHECK_EQ(flock(live, LOCK_EX), 0);
+    CHECK_EQ(sl_shelf_put(a.shelf, "f/x", ABC, 3, NULL), SL_OK);
+    for (size_t i = 0; i < sizeof files / sizeof *files; i++)
+        CHECK_EQ(access(folder_path(a.folder, files[i].name), F_OK) == 0, files[i].stays);
+    (void)close(live);
+    shelf_take_down(&a);
+}
+
 #define WRITERS      4u
 #define WRITER_FILES 100u
 
@@ -458,6 +485,7 @@ int main(void)
         CASE(put__links_where_the_rename_is_not_offered),
         CASE(put__says_so_where_neither_link_nor_rename_is_offered),
         CASE(put__empties_what_dead_writers_left_and_nothing_else),
+        CASE(put__removes_what_a_closed_browser_tab_left),
         CASE(put__serves_writers_at_once_while_each_empties_the_temporary_folder),
         CASE(replace__changes_the_whole_file_in_one_step),
         CASE(remove__takes_the_file_away_and_misses_it_afterwards),

@@ -7,20 +7,33 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/hex.h"
 #include "base/message.h"
 #include "durable/internal.h"
 
-#define TEMP_FOLDER  "t"
-#define TEMP_TRIES   16u
-#define ENTRIES_ONCE 32u
+#define TEMP_FOLDER    "t"
+#define TEMP_TRIES     16u
+#define ENTRIES_ONCE   32u
+#define BROWSER_SUFFIX ".crswap"
 
 static bool is_temp_name(const char *name)
 {
     return strlen(name) == SHELF_TEMP_TEXT - 1 &&
            strspn(name, "0123456789abcdef") == SHELF_TEMP_TEXT - 1;
+}
+
+/* A browser writes NAME by way of NAME.crswap, or NAME.1.crswap, and a closed tab leaves that
+ * behind. Sets `ret` to NAME. */
+static bool is_browser_name(const char *name, char ret[SHELF_TEMP_TEXT])
+{
+    const size_t len = strlen(name), suffix = strlen(BROWSER_SUFFIX);
+
+    (void)snprintf(ret, SHELF_TEMP_TEXT, "%.*s", (int)SHELF_TEMP_TEXT - 1, name);
+    return is_temp_name(ret) && len > suffix && name[SHELF_TEMP_TEXT - 1] == '.' &&
+           strcmp(name + len - suffix, BROWSER_SUFFIX) == 0;
 }
 
 /* Remove `name` if nobody is writing it. What cannot be opened or locked stays: it is only in
@@ -34,15 +47,27 @@ static void remove_if_dead(const struct sl_os *os, int temp, const char *name)
         (void)os->unlinkat(os->self, temp, name, 0);
 }
 
+static void remove_if_orphan(const struct sl_os *os, int temp, const char *name, const char *owner)
+{
+    struct stat st;
+
+    remove_if_dead(os, temp, owner);
+    if (os->fstatat(os->self, temp, owner, &st) != 0 && errno == ENOENT)
+        (void)os->unlinkat(os->self, temp, name, 0);
+}
+
 static void empty_temp(const struct sl_os *os, int temp)
 {
     struct sl_os_entry entries[ENTRIES_ONCE];
+    char owner[SHELF_TEMP_TEXT];
     ssize_t got = 0;
 
     while ((got = os->list(os->self, temp, entries, ENTRIES_ONCE)) > 0) {
         for (ssize_t i = 0; i < got; i++) {
             if (is_temp_name(entries[i].name))
                 remove_if_dead(os, temp, entries[i].name);
+            else if (is_browser_name(entries[i].name, owner))
+                remove_if_orphan(os, temp, entries[i].name, owner);
         }
     }
 }
