@@ -188,7 +188,7 @@ static sl_rc show_one(void *who, const char *folder, struct sl_err *err)
         int top = sl_card_fd(card);
         if (!is_new(l, top) || os->space(os->self, top, &space) != 0)
             return SL_OK;
-        one.free_bytes = space.free_bytes;
+        one.free_bytes = space.all_bytes > 0 ? space.free_bytes : 0; /* both 0: unknown */
         one.all_bytes = space.all_bytes;
         (void)os->disk(os->self, top, one.disk);
         one.keepers = count_keepers(os, card, ".", true);

@@ -45,10 +45,10 @@ static void print(struct sl_cli_out *o, const struct sl_plugged *p)
         sl_cli_print(o,
                      _("%s\n"
                        "  keeper's disk; free: %s\n"),
-                     folder.text, sl_amount_of(p->free_bytes).text);
+                     folder.text, p->all_bytes > 0 ? sl_amount_of(p->free_bytes).text : "?");
     else
         sl_cli_print(o, _("%s\n  disk without clips; free: %s\n"), folder.text,
-                     sl_amount_of(p->free_bytes).text);
+                     p->all_bytes > 0 ? sl_amount_of(p->free_bytes).text : "?");
     if (p->warning[0] != '\0')
         sl_cli_print(o, "  %s\n", p->warning);
     if (p->half_cleared)
