@@ -14,7 +14,7 @@ install_man('safelight.1', 'safelight-acks.1', 'safelight-alive.1', 'safelight-a
             'safelight-restore.1', 'safelight-say.1', 'safelight-scrub.1', 'safelight-send.1',
             'safelight-seized.1',
             'safelight-status.1', 'safelight-trustee.1', 'safelight-version.1', 'safelight-voice.1',
-            'safelight-web.1')
+            'safelight-web.1', 'safelight-app.1')
 
 # The other names of encrypt and decrypt. Each page is a link to the main one.
 install_man('safelight-seal.1', 'safelight-unseal.1')

@@ -44,6 +44,11 @@ writes_pages() {
         safelight --home ana voice --mine --out paper && grep -q libsodium paper/voice.html
 }
 that "package__has_both_pages_for_browsers" writes_pages
+writes_app() {
+    safelight app --out app.html && grep -q 'id="engine-module">H4sI' app.html &&
+        grep -q libxml2 app.html
+}
+that "package__has_the_app" writes_app
 writes_letter() ( # founded with three trustees, who sign it
     mkdir joint joint/1 joint/2 && cd joint && echo "Let them work." >appeal.txt || exit 1
     for who in bo cy dee; do

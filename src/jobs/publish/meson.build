@@ -1,5 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-sources = files(
+app_page_text = custom_target('app_page_text.c', output: 'app_page_text.c', build_always_stale: true,
+  command: [find_program('../../../tools/make_app_page.py'),
+            meson.project_source_root() / 'build-page/app.html', '@OUTPUT@'])
+sources = [app_page_text] + files(
+  'app_page.c',
   'joint_letter_answers.c',
   'joint_letter_count.c',
   'joint_letter_make.c',

@@ -30,6 +30,7 @@ SL_CLI_VERB(ls);
 SL_CLI_VERB(restore);
 SL_CLI_VERB(mount);
 SL_CLI_VERB(web);
+SL_CLI_VERB(app);
 SL_CLI_VERB(hand_over);
 SL_CLI_VERB(split);
 SL_CLI_VERB(report);

@@ -20,6 +20,7 @@ sources = files(
   'args.c',
   'cmd_acks.c',
   'cmd_alive.c',
+  'cmd_app.c',
   'cmd_approve.c',
   'cmd_cards.c',
   'cmd_check.c',

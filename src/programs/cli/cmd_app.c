@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * safelight app: writes the app page, for people whose computer does not have this program.
+ */
+#include <safelight/app.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+
+const char *sl_cli_app_page(void)
+{
+    return _("write Safelight as one HTML file, for any computer\n"
+             "\n"
+             "usage: safelight app --out FILE\n"
+             "\n"
+             "Copy the file to a USB stick, and open it in Chrome or Edge. It needs no\n"
+             "installation and no internet. With it, people can restore footage, act as a\n"
+             "member or a trustee, and offload cards to disks. The file is the same for every\n"
+             "production, and holds no key.\n"
+             "\n"
+             "      --out FILE  the new file; its name should end with .html\n");
+}
+
+sl_rc sl_cli_app(struct sl_cli *c, struct sl_err *err)
+{
+    const char *out = NULL;
+    const struct sl_cli_option own[] = { { "out", .word = &out }, { 0 } };
+    struct sl_app_page page = { 0 };
+
+    SL_TRY(sl_cli_read(c, own, err));
+    SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
+    SL_TRY(sl_cli_take_stdout(&c->out, out, err));
+    SL_TRY(sl_app_page_write(c->sl, out, &page, err));
+    sl_cli_sentence(&c->out,
+                    _("The app is in '%s'. Open it in Chrome or Edge; it works offline.\n"
+                      "  its fingerprint, to read aloud: %s\n"
+                      "Hand it over in person. Anyone who altered it on the way could steal keys "
+                      "and footage.\n"),
+                    sl_cli_show(out).text, page.digits);
+    struct sl_json_pen *pen = sl_cli_pen(&c->out, "app");
+    sl_cli_pen_name(pen, "out", "out64", out);
+    sl_json_word(pen, "digits", page.digits);
+    sl_json_word(pen, "sha256", page.sha256);
+    return SL_OK;
+}
