@@ -15,7 +15,7 @@ WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volum
           "file_calls.js", "threads.js", "worker.js"]
 # What needs a network, processes, the kernel or OpenSSL. The engine's C replaces it.
 LEFT_OUT = re.compile(r"""
-    /(ssh|httpd|keepd|mount|rehearse)/ | /net/(?!address|detect_suspend) | /web/(?!job_table)
+    /(ssh|httpd|keepd|mount|rehearse|web)/ | /net/(?!address|detect_suspend)
   | /base/os_(real|programs|storage|volumes)\.c
   | /crypto/(aead|aead_gcrypt|aead_openssl|certificate|derive|digest|library_init|locked_allocator
              |rsa|timestamp|tls_pin)\.c
@@ -29,6 +29,13 @@ OURS = ["-std=gnu2x", "-D_GNU_SOURCE", "-Wall", "-Wextra", "-Werror", "-fno-stri
         "-enable-trivial-auto-var-init-zero-knowing-it-will-be-removed-from-clang",
         f"-I{FOLDER}/include", "-Ipage/common/include", "-Iinclude"]
 SIMD = ["-O3", "-msimd128"]
+LINK_FLAGS = ["-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", "--no-entry",
+              "--error-limit=0", "--stack-first", "-z", f"stack-size={2 << 20}",
+              f"--max-memory={2 << 30}", "--export=__wasm_call_ctors", "--export=malloc",
+              "--export=stackSave", "--export=stackRestore"]
+TESTS = ["tests/page/engine_cases.c", "tests/page/simd_loops.c"]
+# Calls of these go to the engine's __wrap_NAME().
+WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic", "sl_cage_words", "sl_warn_unlocked"]
 # All that the module may import; worker.js has each of them.
 IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
            "page.zone_offset"}
@@ -49,43 +56,38 @@ class Engine:
                    if not LEFT_OUT.search(file)]
         self.library = [*tools.objects("app", modules, flags),
                         *(made for library in used for made in library.objects)]
-        own = ["page/common/crypto.c", *tools.find(f"{FOLDER}/*.c")]
-        self.simd = tools.objects("app", (file for file in own if "/simd_" in file), flags + SIMD)
-        self.own = tools.objects("app", (file for file in own if "/simd_" not in file), flags)
-        self.simd_test = tools.objects("app", ["tests/page/simd_loops.c", f"{FOLDER}/libc.c"],
-                                       flags)
+        self.own = [made for file in ["page/common/crypto.c", *tools.find(f"{FOLDER}/*.c")]
+                    for made in tools.objects("app", [file], flags + SIMD * ("/simd_" in file))]
+        self.tests = tools.objects("app", TESTS, flags)
 
-    def link(self, objects: list[str], output: str, names: bool = False) -> bytes:
-        """Any undefined symbol fails the build, and so does any import that the worker lacks."""
-        tools, system = self.tools, self.tools.sysroot / "lib/wasm32-emscripten"
+    def link(self, name: str, objects: list[str], quick: bool) -> bytes:
+        """Any undefined symbol fails the build, and so does any import that the worker lacks.
+        A quick module keeps its function names, and runs only where the browser has JSPI."""
+        tools, linked, rewritten = self.tools, f"{name}.wasm", f"{name}_asyncify.wasm"
+        inputs = [*objects, tools.archive("app.a", self.library)]
 
         def check_imports() -> None:
-            unknown = set(run("node", "-e", LIST_IMPORTS, output, cwd=tools.work).split()) - IMPORTS
+            unknown = set(run("node", "-e", LIST_IMPORTS, linked, cwd=tools.work).split()) - IMPORTS
             if unknown:
                 sys.exit(f"make.py: the worker does not provide {', '.join(sorted(unknown))}")
 
-        return tools.cached(
-            [f"wasm-ld{tools.suffix}", "-o", output, *objects, "app.a", f"-L{system}",
-             "-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", "--no-entry",
-             "--error-limit=0", "--stack-first", "-z", f"stack-size={2 << 20}", f"--max-memory={2 << 30}",
-             "--export=__wasm_call_ctors", "--export=malloc", "--export=stackSave",
-             "--export=stackRestore", "--wrap=crypto_stream_chacha20_ietf_xor_ic",
-             *([] if names else ["--strip-all"])], [*objects, "app.a"], output, check_imports)
+        module = tools.cached(
+            [f"wasm-ld{tools.suffix}", "-o", linked, *inputs,
+             f"-L{tools.sysroot}/lib/wasm32-emscripten", *LINK_FLAGS,
+             *(f"--wrap={function}" for function in WRAPPED), *([] if quick else ["--strip-all"])],
+            inputs, linked, check_imports)
+        return module if quick else tools.cached(
+            ["wasm-opt", linked, "--enable-simd", "--enable-bulk-memory",
+             "--enable-mutable-globals", "--asyncify", "--pass-arg=asyncify-imports@page.call",
+             "-O1", "-o", rewritten], [linked], rewritten)
 
     def module(self, quick: bool) -> bytes:
-        """A quick module keeps its function names, and runs only where the browser has JSPI."""
-        self.tools.archive("app.a", self.library)
-        if quick:
-            return self.link(self.own + self.simd, "app.wasm", names=True)
-        self.link(self.own + self.simd, "app.wasm")
-        return self.tools.cached(
-            ["wasm-opt", "app.wasm", "--enable-simd", "--enable-bulk-memory",
-             "--enable-mutable-globals", "--asyncify", "--pass-arg=asyncify-imports@page.call",
-             "-O1", "-o", "app_asyncify.wasm"], ["app.wasm"], "app_asyncify.wasm")
+        """The command."""
+        return self.link("app", self.own, quick)
 
     def test_module(self) -> bytes:
-        """The SIMD loops with their test, for tests/page/test_app_engine.py. After module()."""
-        return self.link(self.simd_test + self.simd, "simd_loops.wasm")
+        """The engine with the main() of tests/page/engine_cases.c."""
+        return self.link("engine_cases", self.tests + self.own, False)
 
 
 def elements(module: bytes) -> str:

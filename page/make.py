@@ -23,6 +23,7 @@ from typing import NamedTuple
 
 sys.dont_write_bytecode = True
 import engine  # noqa: E402
+import job_table  # noqa: E402
 import libraries  # noqa: E402
 from toolchain import TOP, Toolchain, run  # noqa: E402
 
@@ -37,8 +38,7 @@ class Page(NamedTuple):
 
 
 APP = "app.html"
-APP_FILES = (TOP / "page/app/scripts.txt").read_text("utf-8") if (
-    TOP / "page/app/scripts.txt").exists() else "app/runner.js"
+APP_FILES = (TOP / "page/app/scripts.txt").read_text("utf-8")
 PAGES = {
     "voice.html": Page("voice", "page_judge", ["voice/voice.js", "voice/film.js"], [],
                        ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
@@ -191,8 +191,8 @@ def small_page(page: Page, words: dict[str, dict[str, str]], compiler: SmallPage
 
 def app_page(words: dict[str, dict[str, str]], module: bytes) -> str:
     """The page that runs the whole command."""
-    jobs = __import__("job_table").as_json() if (TOP / "page/job_table.py").exists() else "[]"
-    return put_together(PAGES[APP], words, {"engine": engine.elements(module), "jobs": jobs},
+    return put_together(PAGES[APP], words,
+                        {"engine": engine.elements(module), "jobs": job_table.as_json()},
                         "worker-src blob:; media-src blob:; img-src data: blob:")
 
 
@@ -223,7 +223,7 @@ def main() -> None:
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
         (out / APP).write_text(app_page(words, app.module(given.quick)) +
                                libraries.notices(sources, libraries.APP_NOTICES), "utf-8")
-        (out / "simd_loops.wasm").write_bytes(app.test_module())
+        (out / "engine_cases.wasm").write_bytes(app.test_module())
         print(out / APP)
 
 

@@ -15,10 +15,6 @@
  * @property {Iterable<File>} [files] from <input webkitdirectory>
  * @property {File} [file] a single file
  * @property {string} [below] only this folder of the list, as a path below its top
- * @property {number} [depth] which name in each file's webkitRelativePath is the folder, or the
- *     single file; the first is 0
- * @property {Object<string, FolderChoice>} [entries] instead: a read-only folder of these, which
- *     counts as one disk
  * @property {string[]} [folders] more folders for the list, as paths below its top
  * @property {string[]} [unreadable] more files for the list, which cannot be read
  * @property {boolean} [inMemory] each command changes only its own copy
@@ -26,12 +22,11 @@
 
 /**
  * @typedef {object} CommandResult
- * @property {number} exit -1 if it was killed or refused, or has crashed
+ * @property {number} exit -1 if it was killed or has crashed
  * @property {string} stdout
  * @property {string} stderr its end, if it is very long
  * @property {Object<string, Uint8Array>} kept the files that it wrote in memory, by path
  * @property {string[]} removed the given `files` that it deleted or renamed
- * @property {boolean} [refused] job_table.c has no such job, or refuses its fields
  * @property {string} [crash] what went wrong, for a bug report
  */
 
@@ -40,10 +35,7 @@
 const STDERR_KEPT = 1 << 20;
 
 const engine = {
-    /**
-     * By path below /media. A single file of a list is `file`.
-     * @type {Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null, file?: File}>}
-     */
+    /** @type {Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null}>} */
     folders: new Map(),
     choices: 0,
     /** @type {Map<string, number>} by the first name below /media */
@@ -99,14 +91,16 @@ function confirmSafeBrowsingOff() {
  * @param {FolderChoice} choice
  * @param {Iterable<File>} files
  */
-function listOf({ depth = 0, below = "", folders = [], unreadable = [] }, files) {
+function listOf({ below = "", folders = [], unreadable = [] }, files) {
     /** @type {ListedFolder} */
-    const top = new Map();
+    const top = new Map(), prefix = below === "" ? "" : below + "/";
     const add = (/** @type {string} */ path, /** @type {File | "unreadable" | null} */ file) => {
-        const names = path.split("/"), last = file ? names.pop() : "";
+        if (!path.startsWith(prefix))
+            return;
+        const names = path.slice(prefix.length).split("/"), last = file ? names.pop() : "";
         let folder = top;
         for (const name of names) {
-            if (!folder.has(name))
+            if (!(folder.get(name) instanceof Map))
                 folder.set(name, new Map());
             folder = /** @type {ListedFolder} */ (folder.get(name));
         }
@@ -114,9 +108,8 @@ function listOf({ depth = 0, below = "", folders = [], unreadable = [] }, files)
         if (file && last)
             folder.set(last, folder.has(last) ? "unreadable" : file);
     };
-    for (const file of [...files].filter((one) => !below ||
-        one.webkitRelativePath.startsWith(below + "/", one.webkitRelativePath.indexOf("/") + 1)))
-        add(file.webkitRelativePath.split("/").slice((below ? below.split("/").length : depth) + 1).join("/"), file);
+    for (const file of files)
+        add(file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1), file);
     folders.forEach((path) => add(path, null));
     unreadable.forEach((path) => add(path, "unreadable"));
     return top;
@@ -162,9 +155,9 @@ async function findListed({ folder, names }) {
 
 /** The folders as the worker gets them (Chosen in engine/volume.d.ts). */
 function chosenFolders() {
-    return [...engine.folders].map(([name, { id, choice, list, file }]) => ({
+    return [...engine.folders].map(([name, { id, choice, list }]) => ({
         name, id, device: engine.devices.get(name.split("/")[0]), inMemory: !!choice.inMemory,
-        listed: list !== null, handle: list ? undefined : choice.handle, file,
+        listed: list !== null, handle: list ? undefined : choice.handle, file: choice.file,
     }));
 }
 
@@ -173,44 +166,22 @@ function announceFolders() {
 }
 
 /**
- * @param {string} name
- * @param {FolderChoice} choice
- */
-function mountChoice(name, choice) {
-    const files = choice.files && [...choice.files], id = ++engine.choices;
-    if (files?.length === 1 && files[0].webkitRelativePath.split("/").length === (choice.depth || 0) + 1)
-        engine.folders.set(name, { id, choice, list: null, file: files[0] });
-    else
-        engine.folders.set(name, { id, choice, list: files ? listOf(choice, files) : null,
-            file: choice.file });
-    for (const [inner, entry] of Object.entries(choice.entries || {}))
-        mountChoice(`${name}/${inner}`, entry);
-}
-
-/** @param {string} name */
-function unmountChoice(name) {
-    for (const path of engine.folders.keys())
-        if (path === name || path.startsWith(name + "/"))
-            engine.folders.delete(path);
-}
-
-/**
  * Mounts a folder at /media/NAME, also for commands that are running.
- * @param {string} name
+ * @param {string} name may have slashes; names with the same first part count as one disk
  * @param {FolderChoice} choice
  */
 function setFolder(name, choice) {
     const disk = name.split("/")[0];
     if (!engine.devices.has(disk))
         engine.devices.set(disk, engine.devices.size + 3);
-    unmountChoice(name);
-    mountChoice(name, choice);
+    engine.folders.set(name,
+        { id: ++engine.choices, choice, list: choice.files ? listOf(choice, choice.files) : null });
     announceFolders();
 }
 
 /** @param {string} name */
 function removeFolder(name) {
-    unmountChoice(name);
+    engine.folders.delete(name);
     announceFolders();
 }
 
@@ -270,8 +241,7 @@ class CommandLocks {
 /**
  * Starts `safelight ARGS`.
  * @param {object} run
- * @param {string[]} [run.args]
- * @param {object} [run.job] instead of `args`: the fields of a job in web/job_table.c
+ * @param {string[]} run.args
  * @param {string} [run.input] its standard input
  * @param {boolean} [run.interactive] standard input stays open, for write()
  * @param {Object<string, Blob | string | Uint8Array>} [run.files] in memory, by absolute path
@@ -280,7 +250,7 @@ class CommandLocks {
  * @param {(state: "running" | "online" | "checking") => void} [run.onState] "online": it waits until
  *     it may write; "checking": the browser reads a large file again
  */
-function startCommand({ args, job, input = "", interactive = false, files = {}, onLine, onState }) {
+function startCommand({ args, input = "", interactive = false, files = {}, onLine, onState }) {
     const output = {
         stdout: new CommandOutput((line) => onLine?.(line, "stdout"), Infinity),
         stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
@@ -293,11 +263,11 @@ function startCommand({ args, job, input = "", interactive = false, files = {}, 
     let stopped = false;
 
     /** @param {Partial<CommandResult>} result */
-    function end({ exit = -1, kept = {}, removed = [], refused, crash }) {
+    function end({ exit = -1, kept = {}, removed = [], crash }) {
         engine.commands.delete(send);
         started.then((worker) => worker.terminate(), () => {});
         [...locks.held.keys()].forEach((path) => locks.release(path));
-        resolve({ exit, kept, removed, refused, crash, stdout: output.stdout.text,
+        resolve({ exit, kept, removed, crash, stdout: output.stdout.text,
             stderr: output.stderr.text });
     }
 
@@ -334,7 +304,7 @@ function startCommand({ args, job, input = "", interactive = false, files = {}, 
         worker.postMessage({ type: "input", text: input, ends: !interactive });
         if (engine.safeBrowsingOff)
             worker.postMessage({ type: "confirm" });
-        worker.postMessage({ type: "start", module, args, job, files, folders });
+        worker.postMessage({ type: "start", module, args, files, folders });
         return worker;
     });
     started.catch((error) => end({ crash: `the engine did not start: ${error}` }));

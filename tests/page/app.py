@@ -62,7 +62,6 @@ class Result:
     kept: dict[str, bytes]
     removed: list[str]
     states: list[str]
-    refused: bool = False
 
     @property
     def json(self) -> Any:
@@ -121,7 +120,8 @@ class App(browser.Browser):
                  safe_browsing: bool = False) -> None:
         """`online` None leaves the browser with the machine's real connection."""
         super().__init__(*flags, preferences={
-            "profile": {"default_content_setting_values": {"file_system_write_guard": 1}},
+            "profile": {"default_content_setting_values": {"file_system_write_guard": 1,
+                                                           "automatic_downloads": 1}},
             "safebrowsing": {"enabled": safe_browsing}})
         self.open(page)
         if online is not None:
@@ -187,7 +187,7 @@ class App(browser.Browser):
         self.run(f"window.showDirectoryPicker = async () => {self.handle_of(path)}; true")
 
     def start(self, *args: str, files: dict[str, bytes | str] | None = None, **more: Any) -> Running:
-        """`more` goes to startCommand(): input, interactive, job."""
+        """`more` goes to startCommand(): input, interactive."""
         encoded = {path: base64.b64encode(content.encode() if isinstance(content, str) else content)
                    .decode() for path, content in (files or {}).items()}
         run = json.dumps({"args": args, **more})

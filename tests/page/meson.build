@@ -6,8 +6,9 @@ if 'cli' in module_dep
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
-  # app.html, through its screens. One test mounts disks.
-  foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root'}
+  # app.html, through its screens, and its engine alone. Mounts and networks take root.
+  foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root',
+                         'engine': 'long', 'network': 'root'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: suite,
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Compares the app page's two SIMD loops with the libraries' portable ones. page/build compiles it
- * to WebAssembly, and test_app_engine.py calls it in Chromium. Each function returns the number of
- * cases that differ; `damage` alters one bit of the input, to show that a difference is noticed.
+ * Compares the app page's two SIMD loops with the libraries' portable ones, for engine_cases.c.
+ * Each function returns the number of cases that differ; `damage` alters one bit of the input, to
+ * show that a difference is noticed.
  */
 #include <isa-l/erasure_code.h>
 #include <stdint.h>
 #include <string.h>
 
-#define EXPORT(name) __attribute__((export_name(#name)))
-#define LENGTH_MAX   1024
-#define BYTES        (LENGTH_MAX + 64) /* with space for an offset, and to notice an overrun */
-#define SHARDS_MAX   16
+#define LENGTH_MAX 1024
+#define BYTES      (LENGTH_MAX + 64) /* with space for an offset, and to notice an overrun */
+#define SHARDS_MAX 16
 
 typedef int cipher(uint8_t *, const uint8_t *, unsigned long long, const uint8_t *, uint32_t,
                    const uint8_t *);
@@ -29,7 +28,7 @@ static void fill(void *to, size_t count)
     }
 }
 
-EXPORT(chacha20_differences) int chacha20_differences(int damage)
+int chacha20_differences(int damage)
 {
     static const uint32_t blocks[] = { 0, 1, 254, UINT32_MAX - 16 };
     uint8_t key[32], nonce[12], in[BYTES], ours[BYTES], theirs[BYTES];
@@ -54,7 +53,7 @@ EXPORT(chacha20_differences) int chacha20_differences(int damage)
     return differences;
 }
 
-EXPORT(erasure_code_differences) int erasure_code_differences(int damage)
+int erasure_code_differences(int damage)
 {
     static uint8_t in[SHARDS_MAX][BYTES], ours[3][BYTES], theirs[3][BYTES];
     uint8_t matrix[3 * SHARDS_MAX], tables[32 * sizeof matrix];

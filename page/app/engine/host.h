@@ -34,9 +34,6 @@ enum page_call {
 double page_call(enum page_call call, intptr_t a, intptr_t b, intptr_t c, intptr_t d,
                  double number);
 
-/* Runs the command. `arguments` holds `count` strings, one after the other. */
-EXPORT(page_main) int page_main(char *arguments, int count);
-
 /* Milliseconds since 1970, or on the monotonic clock. */
 IMPORT(now) double host_now(int wall);
 /* Seconds that local time is ahead of UTC at this time. */

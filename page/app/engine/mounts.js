@@ -61,8 +61,7 @@ const mounts = {
                 media.place(file ? names : names.slice(0, -1), file ? new MemoryFile(file) : undefined);
             } else {
                 media.place(names);
-                if (chosen.listed || chosen.handle)
-                    folders.set(chosen.name, old?.chosen.id === chosen.id ? old : { chosen });
+                folders.set(chosen.name, old?.chosen.id === chosen.id ? old : { chosen });
             }
         }
         Object.assign(this, { media, folders, devices });

@@ -12,7 +12,8 @@
 
 int main(int argc, char **argv);
 
-int page_main(char *arguments, int count)
+/* `arguments` holds `count` strings, one after the other. */
+EXPORT(page_main) int page_main(char *arguments, int count)
 {
     char **argv = calloc((size_t)count + 1, sizeof *argv);
     size_t seed = 0;

@@ -7,7 +7,10 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "context/context.h"
+#include "crypto/secret.h"
 #include "keeper/internal.h"
+#include "media/sandbox.h"
 #include "signing/browser_pages.h"
 #include "ssh/ssh.h"
 
@@ -77,6 +80,27 @@ sl_rc sl_ssh_known_key(struct sl_view, const char *, unsigned, char[SL_SSH_PIN_T
 {
     return no_server(SL_E_REFUSED, err);
 }
+
+/* ---- advice for Debian, which nobody can follow in a browser ---- */
+
+/* NOLINTBEGIN: the linker's names */
+
+const char *__wrap_sl_cage_words(enum sl_cage_trouble)
+{
+    return "a page in a browser cannot run FFmpeg";
+}
+
+/* No page can ever lock memory, so this is no warning. The threat model says it too. */
+void __wrap_sl_warn_unlocked(struct sl *sl)
+{
+    static bool told;
+
+    if (!told && !sl_secret_is_locked())
+        sl_tell(sl, SL_SAY_INFO, "a browser cannot lock memory: keys may be swapped to disk");
+    told = told || !sl_secret_is_locked();
+}
+
+/* NOLINTEND */
 
 /* ---- what meson fills in for the installed program ---- */
 

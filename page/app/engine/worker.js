@@ -78,16 +78,16 @@ async function finish(exit, given) {
     const kept = [...files].filter(([, file]) => file.changed)
         .map(([path, file]) => /** @type {[string, Uint8Array]} */ ([path, file.bytes.take()]));
     tellPage("end", {
-        exit, refused: exit < 0, kept: Object.fromEntries(kept),
+        exit, kept: Object.fromEntries(kept),
         removed: given.filter((path) => !path.endsWith("/") && !files.has(path)),
     }, kept.map(([, bytes]) => bytes.buffer));
 }
 
 /**
- * @param {{module: WebAssembly.Module, args?: string[], job?: object, folders: Chosen[],
+ * @param {{module: WebAssembly.Module, args: string[], folders: Chosen[],
  *          files: Object<string, Blob | string | Uint8Array>}} run
  */
-async function runCommand({ module, args = [], job, folders, files }) {
+async function runCommand({ module, args, folders, files }) {
     const exported = /** @type {any} */ (
         (await WebAssembly.instantiate(module, importsOf(module))).exports);
     heap.memory = exported.memory;
@@ -96,13 +96,13 @@ async function runCommand({ module, args = [], job, folders, files }) {
     placeFiles(files);
     await mounts.set(folders);
 
-    const text = job ? JSON.stringify(job) : ["safelight", ...args].join("\0");
+    const text = ["safelight", ...args].join("\0");
     const capacity = 3 * text.length + 1;
     const address = threads.allocate(capacity), mainStack = exported.stackSave();
     const interruptStack = threads.allocate(INTERRUPT_STACK_BYTES) + INTERRUPT_STACK_BYTES & ~15;
     heap.putString(address, text, capacity);
     interrupt = () => threads.run(interruptStack, exported.page_interrupt).catch(crash);
-    threads.run(mainStack, job ? exported.page_job : exported.page_main, address, args.length + 1)
+    threads.run(mainStack, exported.page_main, address, args.length + 1)
         .then((exit) => finish(exit, Object.keys(files))).catch(crash);
 }
 

@@ -111,6 +111,8 @@ typedef unsigned web_route(const struct web_asked *a);
 /* ---- routes.c ---- */
 
 struct sl_httpd_handler web_handler(struct web *w);
+/* Decodes a base64 field, which may hold any bytes except NUL. */
+bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1]);
 
 /* ---- session.c ---- */
 
@@ -137,8 +139,6 @@ void web_look_at_disks(struct web *w);
 /* Fills in a run from a request, and writes its arguments, each NUL-terminated, to `words`. Returns
  * false if the request is not one that a window would make. */
 bool web_errand_read(const struct web_asked *a, struct web_run *run, struct sl_buf *words);
-/* Decodes a base64 field, which may hold any bytes except NUL. */
-bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1]);
 /* Returns whether no component of `path` is "..", so that it stays below its starting folder. */
 bool web_path_descends(const char *path);
 

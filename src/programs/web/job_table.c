@@ -83,15 +83,6 @@ static bool put_word(const struct filling *f, const char *option, const char *va
     return put(f, option) && put(f, value) && end_word(f);
 }
 
-bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1])
-{
-    size_t len = 0;
-
-    memset(ret, 0, SL_PATH_MAX + 1);
-    return sl_json_get_base64(fields, key, (uint8_t *)ret, SL_PATH_MAX, &len, NULL) == SL_OK &&
-           len > 0 && strlen(ret) == len;
-}
-
 bool web_path_descends(const char *path)
 {
     for (struct sl_view rest = sl_view_of(path); rest.len > 0;)

@@ -35,6 +35,15 @@ struct request {
     struct web_wish wish; /* for a route that waits: its window may be closed meanwhile */
 };
 
+bool web_field(const struct sl_json *fields, const char *key, char ret[SL_PATH_MAX + 1])
+{
+    size_t len = 0;
+
+    memset(ret, 0, SL_PATH_MAX + 1);
+    return sl_json_get_base64(fields, key, (uint8_t *)ret, SL_PATH_MAX, &len, NULL) == SL_OK &&
+           len > 0 && strlen(ret) == len;
+}
+
 /* 0: it may be heard. A name that somebody bent to 127.0.0.1 shows in Host. */
 static unsigned turn_away(const struct web *w, const struct sl_httpd_request *q)
 {
