@@ -6,6 +6,7 @@
  */
 #include "api/accept.h"
 
+#include <safelight/mail.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +16,7 @@
 #include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
+#include "context/mail_copy.h"
 #include "context/moved_keepers.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
@@ -43,10 +45,13 @@ struct accepting {
     struct sl_share share;             /* number 0: none came */
     const struct sl_found_back *found; /* a way back at a keeper; NULL: it came in a file */
     bool own;                          /* whoever accepts it has written it */
+    const char *mail_path;             /* a journal file to use instead of the keepers, or NULL */
+    struct sl_mail mail;
 };
 
 static void accepting_free(struct accepting *a)
 {
+    sl_mail_clear(&a->mail);
     sl_share_clear(&a->share);
     sl_vault_free(a->vault);
     sl_fleet_free(a->fleet);
@@ -92,7 +97,7 @@ static sl_rc open_file(struct accepting *a, struct sl_err *err)
     sl_rc rc = sl_file_sealed_read(a->sl, a->job->invitation, a->me.person, SL_INVITATION_MAX,
                                    &a->plain, err);
     if (rc == SL_E_REFUSED && a->job->trustee)
-        return sl_fail(
+        (void)sl_fail(
             err, rc,
             _("'%s' is encrypted for somebody else: the key in this key folder cannot decrypt it\n"
               "  if you lost your key with another machine, restore it from your recovery phrase: "
@@ -100,12 +105,14 @@ static sl_rc open_file(struct accepting *a, struct sl_err *err)
               "  without the phrase your share is lost; the others can replace all trustees with: "
               "safelight order trustees"),
             sl_show(a->job->invitation).text);
-    if (rc == SL_E_REFUSED)
-        return sl_fail(
+    else if (rc == SL_E_REFUSED)
+        (void)sl_fail(
             err, rc,
             _("'%s' is encrypted for somebody else: the key in this key folder cannot decrypt it\n"
               "  ask the administrator for an invitation made for your contact file"),
             sl_show(a->job->invitation).text);
+    if (rc == SL_E_REFUSED)
+        return sl_fail_kind(err, rc, "not-for-me");
     if (rc != SL_OK) /* a file that people copy about: to be had anew, no sign of failing storage */
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the invitation '%s'"),
                        sl_show(a->job->invitation).text);
@@ -130,11 +137,12 @@ static sl_rc open_invitation(struct accepting *a, struct sl_accepted *ret, struc
     a->own = a->in.handed_on && sl_same(mine, a->in.by, sizeof mine);
     if (a->found != NULL || a->job->trustee == (a->in.as == SL_INVITED_TRUSTEE))
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
-                                       "  accept it with: safelight person accept")
-                                   : _("this invitation is for a trustee\n"
-                                       "  accept it with: safelight trustee accept"));
+    (void)sl_fail(err, SL_E_USAGE,
+                  a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
+                                      "  accept it with: safelight person accept")
+                                  : _("this invitation is for a trustee\n"
+                                      "  accept it with: safelight trustee accept"));
+    return sl_fail_kind(err, SL_E_USAGE, "other-role");
 }
 
 /* ---- the vault it becomes ---- */
@@ -250,15 +258,26 @@ static void name_later(const struct sl_vouched *vouched, struct sl_accepted *ret
                  vouched->later[i]);
 }
 
+static sl_rc ask_mail(struct accepting *a, struct sl_vouched *ret, struct sl_err *err)
+{
+    SL_TRY(sl_mail_file_read(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail, err));
+    SL_TRY(sl_vouched_by_mail(a->sl, &a->in, &a->founding, a->vault, &a->mail, ret, err));
+    a->mail.head.missing = ret->missing; /* every command warns of them */
+    return SL_OK;
+}
+
 /* BACK-2: anybody can send an invitation to a card. What one wrote oneself wants no other word. */
 static sl_rc ask_journal(struct accepting *a, const struct sl_quorum *q, struct sl_accepted *ret,
                          struct sl_err *err)
 {
     struct sl_vouched vouched;
 
-    if (!a->in.handed_on)
+    if (a->mail_path != NULL)
+        SL_TRY(ask_mail(a, &vouched, err));
+    else if (!a->in.handed_on)
         return ask_of_makers(a, err);
-    SL_TRY(sl_vouched_look(a->sl, &a->in, &a->founding, a->vault, &vouched, err));
+    else
+        SL_TRY(sl_vouched_look(a->sl, &a->in, &a->founding, a->vault, &vouched, err));
     ret->keepers = vouched.keepers;
     ret->answered = vouched.answered;
     ret->revoked = vouched.revoked;
@@ -283,7 +302,7 @@ static sl_rc say_accepted(struct sl *sl, struct sl_vault_open *o, const struct s
     SL_TRY(sl_invited_answer(o->vault, share, &answer, err));
     SL_TRY(sl_accepted_deed_write(&deed, &body, err));
     says.care = sl_buf_view(&body);
-    if (sl_vault_journal(sl, o, false, &j, &why) != SL_OK) /* no keeper: said without heads */
+    if (sl_vault_journal_or_mail(sl, o, &j, &why) != SL_OK) /* no keeper: said without heads */
         sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
     return sl_onward_by_hand(sl_announce_with(sl, o, j, &says, err),
                              _("or offline: safelight trustee accept INVITATION --out FILE, and "
@@ -308,7 +327,7 @@ static sl_rc claim(struct sl *sl, struct sl_vault_open *o, struct sl_accepted *r
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_vault_journal(sl, o, false, &j, err));
+    SL_TRY(sl_vault_journal_or_mail(sl, o, &j, err));
     return sl_inherit(sl, o, j, ret, err);
 }
 
@@ -329,7 +348,9 @@ static sl_rc claim_if_ordered(struct accepting *a, struct sl_vault_open *o, stru
                          "share of the key must be read from the journal and confirmed there\n"
                          "  run this next: safelight trustee accept"));
     sl_rc rc = claim(a->sl, o, ret, &why);
-    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", why.text);
+    if (rc == SL_OK || rc == SL_E_MISSING)
+        return SL_OK;
+    return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
 }
 
 /* ---- storing it ---- */
@@ -510,6 +531,8 @@ static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err
     } else {
         SL_TRY(store(a, &o, ret, err));
     }
+    if (a->mail_path != NULL)
+        SL_TRY(sl_mail_copy_add(&o, &a->mail, a->mail.head.missing, err));
     (void)snprintf(ret->production, sizeof ret->production, "%s", a->vault->alias);
     return a->share.number > 0 ? give_acknowledgement(a, &o, err)
                                : claim_if_ordered(a, &o, ret, err);
@@ -573,12 +596,22 @@ static sl_rc accept_again(struct sl *sl, const struct sl_accept *job, struct sl_
 sl_rc sl_accept_invitation(struct sl *sl, const struct sl_accept *job, struct sl_accepted *ret,
                            struct sl_err *err)
 {
-    struct accepting *a = calloc(1, sizeof *a);
+    return sl_accept_by_mail(sl, job, NULL, ret, err);
+}
 
+sl_rc sl_accept_by_mail(struct sl *sl, const struct sl_accept *job, const char *mail,
+                        struct sl_accepted *ret, struct sl_err *err)
+{
     *ret = (struct sl_accepted){ 0 };
+    if (mail != NULL && job->invitation == NULL)
+        return sl_fail(err, SL_E_USAGE,
+                       _("name the invitation file to accept; if you have accepted it already, "
+                         "open the journal file with: safelight mail open"));
+    struct accepting *a = calloc(1, sizeof *a);
     SL_TRY(sl_have(a, err));
     a->sl = sl;
     a->job = job;
+    a->mail_path = mail;
     sl_rc rc = job->invitation != NULL ? take_up(a, ret, err) : accept_again(sl, job, ret, err);
     accepting_free(a);
     return rc;
@@ -597,7 +630,7 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
     *ret = (struct sl_accepted){ 0 };
     SL_TRY(sl_vault_open_as(sl, at, SL_ROLE_TRUSTEE, &open, err));
     if (sl_vault_trustee(open.vault) == 0) /* those before may have handed over since */
-        SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+        SL_TRY(sl_vault_journal_or_mail(sl, &open, &j, err));
     if (open.vault->heirs.quorum_bytes == 0 && sl_vault_trustee(open.vault) == 0)
         return sl_fail(
             err, SL_E_RETRY,

@@ -23,6 +23,8 @@ sources = files(
   'keepers.c',
   'kit_default.c',
   'ls.c',
+  'mail.c',
+  'mail_carry.c',
   'mhl.c',
   'mhl_roll.c',
   'offload.c',

@@ -12,6 +12,7 @@
 #include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
+#include "context/mail_copy.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
@@ -51,9 +52,9 @@ static sl_rc desk_lay(struct desk *d, bool by_hand, struct sl_err *err)
     struct sl_err why = { 0 };
 
     d->open.people = true;
-    sl_rc rc = sl_vault_journal(d->sl, &d->open, false, &d->journal, &why);
+    sl_rc rc = sl_vault_journal_or_mail(d->sl, &d->open, &d->journal, &why);
     if (rc != SL_OK && (!by_hand || rc == SL_E_CANCELLED))
-        return sl_fail(err, rc, "%s", why.text);
+        return sl_fail_kind(err, sl_fail(err, rc, "%s", why.text), why.kind);
     if (rc != SL_OK)
         sl_tell(d->sl, SL_SAY_WARNING, "%s", why.text);
     SL_TRY(sl_vault_quorum(d->open.vault, &d->quorum, err)); /* others may be in force since */

@@ -7,7 +7,7 @@ asan_tests = ['in_bad', 'in_hidden', 'in_reports', 'in_twice', 'in_part', 'in_ro
   'out_short', 'out_strange', 'out_earlier', 'out_flood', 'in_small', 'out_keys', 'out_named',
   'look', 'junk_votes', 'consent', 'closing', 'people', 'syncs', 'quorum_attacks', 'quorum_dealer',
   'revoked', 'voice', 'vigil', 'release', 'asked', 'back', 'words_typed', 'out_cut', 'makers',
-  'statement_author', 'out_hostile', 'seized', 'in_unplug']
+  'statement_author', 'out_hostile', 'seized', 'in_unplug', 'mail']
 tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send', 'holdings',
   'in_queue', 'quiet', 'in_sleep']
 long_tests = ['repair', 'repair_worlds',

@@ -51,6 +51,7 @@ foreach story, suites : {
   '45-recover-from-trustees': ['long'],
   '80-nobody-alone': ['main'],
   '81-by-hand': ['main'],
+  '81-by-mail': ['long'],
   '81-whose-statement': ['long'],
   '82-people-bad-input': ['asan'],
   '83-kits': ['long'],

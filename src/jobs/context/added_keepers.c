@@ -15,6 +15,7 @@
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "home/lost_keepers.h"
+#include "journal/mail.h"
 
 #define NAMED_MAX 5u /* keepers without footage that are left out, and named one by one */
 
@@ -286,6 +287,8 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
         return SL_OK;
     SL_TRY(sl_keeper_claims_read(sl, j, &claims, err));
     pass_over_known(j, claims);
+    if (has_conflict(claims) && sl_journal_is_mail(j))
+        return SL_OK; /* only the rolls show which of the keepers is in use */
     if (has_conflict(claims))
         SL_TRY(sl_keeper_claims_rank(sl, o, j, patience, claims, err));
     struct choice c = choice_of_own(claims);

@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/mail.h"
 #include "transfer/put.h"
 #include "transfer/timeouts.h"
 
@@ -19,7 +20,8 @@
 struct said { /* one entry, as each keeper of the session gets it */
     struct sl_object names[SL_KEEPERS_MAX];
     struct sl_id group;
-    uint8_t *slips; /* until they are durable; then NULL */
+    uint8_t *slips;  /* until they are durable; then NULL */
+    uint32_t absent; /* keepers for which a forwarded entry has no copy */
 };
 
 struct sl_scribe {
@@ -34,6 +36,7 @@ struct sl_scribe {
     size_t kept;      /* entries that are durable */
     uint32_t refused; /* seats where this person may not write: others carry it on */
     struct sl_err refusal;
+    bool by_mail; /* no keeper is reachable, and the entries go into a reply file */
 };
 
 void sl_scribe_free(struct sl_scribe *b)
@@ -87,6 +90,7 @@ static sl_rc open_scribe(struct sl *sl, struct sl_home *home, const struct sl_va
     b->sl = sl;
     b->home = home;
     b->vault = v;
+    b->by_mail = j != NULL && sl_journal_is_mail(j);
     SL_TRY(sl_spool_open(home, v, &b->spool, err));
     SL_TRY(sl_writing_new_named(sl_os_of(sl), v, names, &b->writing, err));
     if (j != NULL) {
@@ -143,7 +147,7 @@ static sl_rc keep_together(struct sl_scribe *b, struct sl_err *err)
     SL_TRY(sl_have(slips, err));
     for (size_t i = b->kept; i < b->count; i++)
         for (size_t k = 0; k < keepers; k++)
-            if (!sl_vault_lost(b->vault, k))
+            if (!sl_vault_lost(b->vault, k) && (b->said[i].absent >> k & 1) == 0)
                 slips[count++] = (struct sl_spool_slip){ b->vault->keepers[k].id, b->said[i].group,
                                                          b->said[i].names[k],
                                                          b->said[i].slips + k * SL_SLIP_BYTES };
@@ -154,19 +158,32 @@ static sl_rc keep_together(struct sl_scribe *b, struct sl_err *err)
     return rc;
 }
 
+sl_rc sl_scribe_forward(struct sl_scribe *b, struct sl_entry_out *entry, uint32_t absent,
+                        struct sl_err *err)
+{
+    void *at = b->said;
+
+    SL_TRY(sl_grow(&at, b->count, &b->room, sizeof *b->said, err));
+    b->said = at;
+    struct said *s = &b->said[b->count++];
+    memcpy(s->names, entry->names, sizeof s->names);
+    sl_id_draw(&s->group);
+    s->slips = SL_TAKE(entry->slips);
+    s->absent = absent;
+    return (b->count - b->kept) * entry->count < TOGETHER_MAX ? SL_OK : keep_together(b, err);
+}
+
+sl_rc sl_scribe_commit(struct sl_scribe *b, struct sl_err *err)
+{
+    return b->kept < b->count ? keep_together(b, err) : SL_OK;
+}
+
 static sl_rc keep(struct sl_scribe *b, const struct sl_entry_in *in, struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_out) out = { 0 };
 
-    void *at = b->said;
-    SL_TRY(sl_grow(&at, b->count, &b->room, sizeof *b->said, err));
-    b->said = at;
     SL_TRY(sl_writing_entry(b->writing, in, &out, err));
-    struct said *s = &b->said[b->count++];
-    memcpy(s->names, out.names, sizeof s->names);
-    sl_id_draw(&s->group);
-    s->slips = SL_TAKE(out.slips);
-    return (b->count - b->kept) * out.count < TOGETHER_MAX ? SL_OK : keep_together(b, err);
+    return sl_scribe_forward(b, &out, 0, err);
 }
 
 sl_rc sl_scribe_say_salted(struct sl_scribe *b, uint32_t kind, struct sl_view salted,
@@ -307,7 +324,8 @@ sl_rc sl_scribe_send(struct sl_scribe *b, struct sl_err *err)
     SL_TRY(sl_spool_take(b->spool, err));
     sl_way_begin(&b->way, sl_os_of(b->sl), b->vault, SL_PATIENCE_ANSWER);
     b->way.voice = &voice;
-    send_all(b);
+    if (!b->by_mail)
+        send_all(b);
     sl_way_clear(&b->way);
     struct sl_err why = { 0 };
     if (sl_spool_settle(b->spool, &why) != SL_OK) /* it waits as it lies */
@@ -326,7 +344,7 @@ static bool has_arrived(struct sl_scribe *b, const struct said *s)
     size_t waits = 0, count = b->vault->keeper_count;
 
     for (size_t i = 0; i < count; i++)
-        waits += sl_vault_lost(b->vault, i) ||
+        waits += sl_vault_lost(b->vault, i) || (s->absent >> i & 1) != 0 ||
                  sl_spool_has(b->spool, &keepers[i].id, false, &s->names[i]);
     for (size_t i = 0; i < count && waits < count; i++)
         if ((b->refused >> i & 1) != 0) /* else the next command does */
@@ -346,6 +364,13 @@ sl_rc sl_scribe_waits(const char *why, struct sl_err *err)
 
 sl_rc sl_scribe_arrived(struct sl_scribe *b, struct sl_err *err)
 {
+    if (b->by_mail) {
+        (void)sl_fail(err, SL_E_RETRY,
+                      _("this is saved in your key folder, but nobody else has it yet\n"
+                        "  when you have finished, write a reply file and send it back: safelight "
+                        "mail reply --out FILE"));
+        return sl_fail_kind(err, SL_E_RETRY, "mail-reply-due");
+    }
     for (size_t i = 0; i < b->count; i++) {
         if (has_arrived(b, &b->said[i]))
             continue;

@@ -52,6 +52,13 @@ sl_rc sl_scribe_say_salted(struct sl_scribe *b, uint32_t kind, struct sl_view sa
 sl_rc sl_scribe_say_author(struct sl_scribe *b, const uint8_t key[SL_SIGN_PUBLIC_BYTES],
                            enum sl_role role, const char *alias, struct sl_err *err);
 
+/* Adds an entry that somebody else wrote, and takes entry->slips. `absent` marks the keepers for
+ * which it has no copy. Open the writer as for a setup, so that it adds no entry of its own, and
+ * end with sl_scribe_commit() instead of sl_scribe_close(). */
+sl_rc sl_scribe_forward(struct sl_scribe *b, struct sl_entry_out *entry, uint32_t absent,
+                        struct sl_err *err);
+sl_rc sl_scribe_commit(struct sl_scribe *b, struct sl_err *err);
+
 /* Writes the last entry and commits the session to the spool. Nothing has been sent yet; if this
  * command fails, the next one sends it. */
 sl_rc sl_scribe_close(struct sl_scribe *b, struct sl_err *err);

@@ -189,7 +189,7 @@ void sl_onward_carry(struct sl *sl, struct sl_journal *j)
 
 sl_rc sl_onward_by_hand(sl_rc rc, const char *how, struct sl_err *err)
 {
-    if (rc != SL_E_RETRY || err == NULL)
+    if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "mail-reply-due") == 0)
         return rc;
     struct sl_err was = *err;
     return sl_fail(err, rc, _("%s\n  %s"), was.text, how);

@@ -10,6 +10,8 @@ sources = files(
   'keeper_claims.c',
   'later_lockers.c',
   'locker_target.c',
+  'mail_copy.c',
+  'mail_outbox.c',
   'moved_keepers.c',
   'production.c',
   'production_path.c',

@@ -16,6 +16,7 @@
 #include "context/files.h"
 #include "context/forward_entries.h"
 #include "context/later_lockers.h"
+#include "context/mail_copy.h"
 #include "context/moved_keepers.h"
 #include "context/role_changes.h"
 #include "format/control_bodies.h"
@@ -344,22 +345,32 @@ static void tell_oddities(struct sl *sl, const struct sl_journal *j)
                 (uintmax_t)j->unknown_kinds);
 }
 
-static sl_rc load_journal(struct sl_vault_open *o, bool thorough, enum sl_patience patience,
+struct loading {
+    bool thorough;
+    bool or_mail; /* if no keeper is reachable, use the home's copy (mail_copy.h) */
+    enum sl_patience patience;
+};
+
+static sl_rc load_journal(struct sl *sl, struct sl_vault_open *o, struct loading how,
                           struct sl_journal **ret, struct sl_err *err)
 {
-    if (o->people && !thorough)
-        return sl_journal_load_people(o->home, o->vault, patience, &o->voice, ret, err);
-    return sl_journal_load_at(o->home, o->vault, thorough, patience, &o->voice, ret, err);
+    const sl_rc rc =
+        o->people && !how.thorough
+            ? sl_journal_load_people(o->home, o->vault, how.patience, &o->voice, ret, err)
+            : sl_journal_load_at(o->home, o->vault, how.thorough, how.patience, &o->voice, ret,
+                                 err);
+
+    return rc == SL_E_RETRY && how.or_mail ? sl_mail_fall_back(sl, o, ret, err) : rc;
 }
 
-sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thorough,
-                              enum sl_patience patience, struct sl_journal **ret,
-                              struct sl_err *err)
+static sl_rc load_and_apply(struct sl *sl, struct sl_vault_open *o, struct loading how,
+                            struct sl_journal **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
+    const enum sl_patience patience = how.patience;
     bool taken = false;
 
-    SL_TRY(load_journal(o, thorough, patience, &j, err));
+    SL_TRY(load_journal(sl, o, how, &j, err));
     sl_namesakes_tell(sl, j);
     SL_TRY(take_grants(sl, o, j, &taken, err));
     SL_TRY(sl_later_take_granted(sl, o, j, &taken, err));
@@ -370,11 +381,11 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
         sl_moved_take(sl, o, j, &taken);
     if (taken) { /* parts closed a moment ago can be read now; or keepers take what we say */
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal(o, thorough, patience, &j, err));
+        SL_TRY(load_journal(sl, o, how, &j, err));
     }
     if (patience != SL_PATIENCE_GLANCE && sl_onward_send(sl, o, j)) {
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(load_journal(o, thorough, patience, &j, err));
+        SL_TRY(load_journal(sl, o, how, &j, err));
         sl_later_update(o, j);
     }
     SL_TRY(sl_journal_recall(j, o->home, &o->voice, err));
@@ -384,16 +395,36 @@ sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thoro
     return SL_OK;
 }
 
+sl_rc sl_vault_journal_within(struct sl *sl, struct sl_vault_open *o, bool thorough,
+                              enum sl_patience patience, struct sl_journal **ret,
+                              struct sl_err *err)
+{
+    return load_and_apply(sl, o, (struct loading){ thorough, false, patience }, ret, err);
+}
+
+static sl_rc load_and_forward(struct sl *sl, struct sl_vault_open *o, struct loading how,
+                              struct sl_journal **ret, struct sl_err *err)
+{
+    SL_TRY(load_and_apply(sl, o, how, ret, err));
+    sl_rights_give(sl, o, *ret);
+    sl_onward_carry(sl, *ret);
+    return SL_OK;
+}
+
 sl_rc sl_vault_journal(struct sl *sl, struct sl_vault_open *o, bool thorough,
                        struct sl_journal **ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(journal) *j = NULL;
+    const struct loading how = { .thorough = thorough, .patience = SL_PATIENCE_ANSWER };
 
-    SL_TRY(sl_vault_journal_within(sl, o, thorough, SL_PATIENCE_ANSWER, &j, err));
-    sl_rights_give(sl, o, j);
-    sl_onward_carry(sl, j);
-    *ret = SL_TAKE(j);
-    return SL_OK;
+    return load_and_forward(sl, o, how, ret, err);
+}
+
+sl_rc sl_vault_journal_or_mail(struct sl *sl, struct sl_vault_open *o, struct sl_journal **ret,
+                               struct sl_err *err)
+{
+    const struct loading how = { .or_mail = true, .patience = SL_PATIENCE_ANSWER };
+
+    return load_and_forward(sl, o, how, ret, err);
 }
 
 bool sl_vault_is_revoked(const struct sl_vault *v, const struct sl_journal *j)

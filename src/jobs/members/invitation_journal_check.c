@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "format/control_bodies.h"
+#include "journal/mail.h"
 #include "journal/quorum_chain.h"
 #include "journal/roles.h"
 #include "members/invite.h"
@@ -183,6 +184,31 @@ sl_rc sl_vouched_look(struct sl *sl, const struct sl_invitation *in,
     ret->answered = (unsigned)__builtin_popcount(w.answered);
     ret->believed &= !w.taken_back;
     return now == SL_OK || w.answered != 0 ? SL_OK : now;
+}
+
+sl_rc sl_vouched_by_mail(struct sl *sl, const struct sl_invitation *in,
+                         const struct sl_founding *founding, struct sl_vault *v,
+                         const struct sl_mail *file, struct sl_vouched *ret, struct sl_err *err)
+{
+    struct vouching w = { .sl = sl, .in = in, .founding = founding, .v = v, .ret = ret };
+    SL_AUTO_CLEAR(mail) entries = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    if (!sl_same(file->sender, in->by, sizeof in->by)) { /* MAIL-11 */
+        (void)sl_fail(err, SL_E_REFUSED,
+                      _("the invitation and the journal file were made by different people: "
+                        "nothing was saved\n"
+                        "  ask the person who invited you for a journal file"));
+        return sl_fail_kind(err, SL_E_REFUSED, "mail-inviter");
+    }
+    SL_TRY(sl_mail_merge(file, &(struct sl_mail){ 0 }, &entries, NULL, err));
+    SL_TRY(sl_journal_load_mail(sl_os_of(sl), NULL, v, &entries, &j, err));
+    *ret =
+        (struct sl_vouched){ .keepers = (unsigned)founding->keeper_count, .missing = j->missing };
+    look_at_people(&w, j);
+    note_later(&w, j);
+    ret->believed &= !w.taken_back;
+    return fill_sealed(&w, j, err);
 }
 
 static sl_rc judge_reader(const struct sl_vouched *vouched, struct sl_err *err)

@@ -8,6 +8,7 @@
 
 #include "context/production.h"
 #include "format/contact.h"
+#include "format/mail_file.h"
 
 struct sl_vouched {
     unsigned keepers, answered; /* counting the keepers named at setup */
@@ -16,6 +17,7 @@ struct sl_vouched {
     /* The current trustees, if they have replaced the original ones. */
     unsigned later_count;
     char later[SL_TRUSTEES_MAX][SL_ALIAS_MAX + 1];
+    uint64_t missing; /* from a journal file: entries that it lacks */
 };
 /* Reads the journal from the keepers of `v`, the vault built from the invitation, and from the
  * original keepers at their original addresses. Returns SL_E_RETRY if no keeper answers. Encrypted
@@ -23,6 +25,10 @@ struct sl_vouched {
 sl_rc sl_vouched_look(struct sl *sl, const struct sl_invitation *in,
                       const struct sl_founding *founding, struct sl_vault *v,
                       struct sl_vouched *ret, struct sl_err *err);
+/* Does the same with a journal file from the invitation's author, and contacts no keeper. */
+sl_rc sl_vouched_by_mail(struct sl *sl, const struct sl_invitation *in,
+                         const struct sl_founding *founding, struct sl_vault *v,
+                         const struct sl_mail *file, struct sl_vouched *ret, struct sl_err *err);
 /* For an invitation that was passed on: returns SL_E_REFUSED, with the reason, if the journal does
  * not vouch for it. */
 sl_rc sl_vouched_judge(const struct sl_vouched *vouched, struct sl_err *err);

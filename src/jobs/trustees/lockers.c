@@ -5,6 +5,7 @@
  */
 #include "base/message.h"
 #include "context/later_lockers.h"
+#include "context/mail_copy.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "journal/cache_parts.h"
@@ -92,7 +93,7 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
 
     SL_TRY(sl_vault_open(sl, at, &open, err));
     /* Without keepers this home still knows what it reads; only not who granted it. */
-    if (open.vault->care_identity != NULL && sl_vault_journal(sl, &open, false, &j, &why) != SL_OK)
+    if (open.vault->care_identity != NULL && sl_vault_journal_or_mail(sl, &open, &j, &why) != SL_OK)
         sl_tell(sl, SL_SAY_WARNING, "%s", why.text);
     for (int i = 0; i < (int)open.vault->locker_count; i++)
         SL_TRY(show_known(open.vault, j, i, each, who, err));

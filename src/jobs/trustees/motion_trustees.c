@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "context/files.h"
+#include "context/mail_copy.h"
 #include "members/identity.h"
 #include "trustees/motion_checks.h"
 #include "trustees/motion_handover.h"
@@ -173,7 +174,7 @@ static sl_rc how_far(const struct sl_order_shown *line, struct sl_err *err)
 static sl_rc ask(struct sl *sl, struct asking *a, struct sl_order_shown *ret, struct sl_err *err)
 {
     SL_TRY(sl_vault_open_as(sl, &a->job->at, 0, &a->open, err));
-    SL_TRY(sl_vault_journal(sl, &a->open, false, &a->journal, err));
+    SL_TRY(sl_vault_journal_or_mail(sl, &a->open, &a->journal, err));
     const struct sl_journal_quorum *q = sl_journal_trustees(a->journal);
     if (q == NULL)
         return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));

@@ -15,6 +15,7 @@
 #include "context/entry_writer.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
+#include "context/mail_copy.h"
 #include "context/quorum.h"
 #include "crypto/verification_code.h"
 #include "journal/roles.h"
@@ -114,7 +115,7 @@ sl_rc sl_order_list(struct sl *sl, const struct sl_home_at *at, sl_order_each *e
 
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
     open.people = true;
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+    SL_TRY(sl_vault_journal_or_mail(sl, &open, &j, err));
     return sl_order_show_each(&open, j, each, who, err);
 }
 
@@ -144,7 +145,7 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
         SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_vault_open_as(sl, at, 0, &open, err));
     open.people = true;
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+    SL_TRY(sl_vault_journal_or_mail(sl, &open, &j, err));
     if (strlen(id) >= ID_LEAST)
         SL_TRY(sl_motion_find(j, id, &order, err));
     if (order == NULL)
@@ -259,7 +260,7 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     *ret = (struct sl_order_shown){ 0 };
     SL_TRY(sl_card_file_read(sl, job->card, &card, err));
     SL_TRY(sl_vault_open_as(sl, &job->at, 0, &open, err));
-    SL_TRY(sl_vault_journal(sl, &open, false, &j, err));
+    SL_TRY(sl_vault_journal_or_mail(sl, &open, &j, err));
 
     /* The order follows from the card and the makers of today: asked twice, it is the same. */
     const struct sl_journal_quorum *q = sl_journal_trustees(j);

@@ -10,6 +10,7 @@
 #include "base/utf8.h"
 #include "context/files.h"
 #include "context/later_lockers.h"
+#include "context/mail_copy.h"
 #include "context/testimony_keys.h"
 #include "crypto/verification_code.h"
 #include "home/locker_keys.h"
@@ -194,12 +195,12 @@ static sl_rc find_locker(struct sl_asking *a, const char *name, struct sl_journa
 
     if (sl_vault_locker(o->vault, name) < 0 && strncmp(name, TEXT, strlen(TEXT)) == 0 &&
         strchr(name, '~') == NULL) {
-        SL_TRY(sl_vault_journal(a->sl, o, false, j, err));
+        SL_TRY(sl_vault_journal_or_mail(a->sl, o, j, err));
         SL_TRY(sl_texts_take(o, *j, name, err));
     }
     if (sl_later_take_named(o, NULL, name, ask, &a->locker, NULL) == SL_OK)
         return SL_OK;
-    if (*j == NULL && sl_vault_journal(a->sl, o, false, j, &why) != SL_OK)
+    if (*j == NULL && sl_vault_journal_or_mail(a->sl, o, j, &why) != SL_OK)
         sl_tell(a->sl, SL_SAY_WARNING, "%s", why.text);
     SL_TRY(sl_later_take_named(o, *j, name, ask, &a->locker, err));
     sl_journal_free(SL_TAKE(*j)); /* the next load takes a grant of that locker */
@@ -239,7 +240,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     SL_TRY(sl_opened_want(open.home, open.vault, a.locker, err));
     /* What goes by hand needs no keeper; without one, what only the journal knows is not seen. */
     bool by_hand = job->in_count > 0 || job->out != NULL;
-    sl_rc rc = j != NULL ? SL_OK : sl_vault_journal(sl, &open, false, &j, &why);
+    sl_rc rc = j != NULL ? SL_OK : sl_vault_journal_or_mail(sl, &open, &j, &why);
     if (rc != SL_OK && !by_hand)
         return sl_fail(err, rc, "%s", why.text);
     if (rc != SL_OK)

@@ -11,6 +11,7 @@
 struct words {
     const char *verb;
     bool sure; /* nothing is asked: --yes, or a refusal */
+    bool dry_run;
 };
 
 static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_answer_job *job,
@@ -21,6 +22,7 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_answer_job 
         { "out", .word = &job->out },
         { job->yes ? "vouch" : NULL, .yes = &job->vouch }, /* a refusal has no more */
         { "yes", .yes = &w->sure },
+        { "dry-run", .yes = &w->dry_run },
         { "now", .yes = &job->now },
         { "watched", .word = &job->watched },
         { "names", .word = &job->names },
@@ -79,6 +81,82 @@ static sl_rc confirm_order(void *who, const struct sl_order_shown *line, struct 
         _("Have you spoken with each person named above, and do the verification codes match? Type "
           "yes, or anything else to cancel (typing is hidden): "),
         _("no answer was given"), err);
+}
+
+/* ---- --dry-run: all checks and warnings, up to the point where the trustee would be asked ---- */
+
+struct preview {
+    struct sl_cli *c;
+    bool shown;
+};
+
+/* Returns the JSON writer, inside the object that describes the subject. */
+static struct sl_json_pen *begin_preview(struct preview *p, const char *subject)
+{
+    struct sl_json_pen *pen = sl_cli_pen(&p->c->out, "approve");
+
+    p->shown = true;
+    sl_json_object(pen, subject);
+    return pen;
+}
+
+static sl_rc end_preview(struct sl_json_pen *pen, struct sl_err *err)
+{
+    sl_json_end(pen);
+    return sl_fail(err, SL_E_CANCELLED, "%s", _("no answer was given"));
+}
+
+static sl_rc preview_request(void *who, const struct sl_request_line *line,
+                             const struct sl_request_subject *subject, struct sl_err *err)
+{
+    struct preview *p = who;
+    struct sl_json_pen *pen = begin_preview(p, "would_approve");
+    struct sl_cli_request_text text;
+
+    sl_cli_request_text(line, subject, &text);
+    sl_cli_print(&p->c->out, "%s", text.text);
+    sl_cli_request_json(pen, line, subject);
+    return end_preview(pen, err);
+}
+
+static sl_rc preview_text(void *who, const struct sl_text_line *line, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_CLI_TEXT_ROOM);
+    struct preview *p = who;
+
+    SL_TRY(sl_cli_text_line(line, &text, err));
+    struct sl_json_pen *pen = begin_preview(p, "would_sign");
+    sl_cli_print(&p->c->out, "%s", (const char *)text.at);
+    sl_cli_text_json(pen, line);
+    return end_preview(pen, err);
+}
+
+static sl_rc preview_order(void *who, const struct sl_order_shown *line, struct sl_err *err)
+{
+    struct preview *p = who;
+    struct sl_json_pen *pen = begin_preview(p, "would_vote");
+
+    sl_cli_order_text(line, &p->c->out, false);
+    sl_cli_order_json(pen, line);
+    return end_preview(pen, err);
+}
+
+static sl_rc preview(struct sl_cli *c, struct sl_answer_job job, struct sl_err *err)
+{
+    struct preview p = { .c = c };
+    struct sl_answered got = { 0 };
+
+    job.confirm_subject = preview_request;
+    job.confirm_text = preview_text;
+    job.confirm_order = preview_order;
+    job.who = &p;
+    sl_rc rc = sl_answer_request(c->sl, &job, &got, err);
+    if (rc != SL_OK && !p.shown)
+        return rc;
+    if (!p.shown) /* this trustee has answered already */
+        (void)sl_cli_pen(&c->out, "approve");
+    sl_cli_print(&c->out, "%s\n", _("no answer was given"));
+    return SL_OK;
 }
 
 static void show_where(struct sl_cli *c, bool arrived)
@@ -154,6 +232,8 @@ sl_rc sl_cli_answer(struct sl_cli *c, bool yes, struct sl_err *err)
     struct sl_cli_request_text text;
 
     SL_TRY(read_words(c, &w, &job, err));
+    if (w.dry_run)
+        return preview(c, job, err);
     job.confirm_subject = w.sure ? NULL : confirm;
     job.confirm_text = w.sure ? NULL : confirm_text;
     job.confirm_order = w.sure ? NULL : confirm_order;

@@ -44,6 +44,7 @@ SL_CLI_VERB(requests);
 SL_CLI_VERB(appoint); /* the command `order` */
 SL_CLI_VERB(approve);
 SL_CLI_VERB(refuse);
+SL_CLI_VERB(mail);
 SL_CLI_VERB(entry);
 SL_CLI_VERB(record);
 SL_CLI_VERB(speak); /* the command `say`; output.h already has sl_cli_say() */

@@ -36,6 +36,7 @@ const char *sl_cli_approve_page(void)
              "      --names DIR  the encrypted names for a joint letter. They are counted, and\n"
              "                   its locker is approved only if there are enough\n"
              "      --yes        you have read the request and approve it: do not ask\n"
+             "      --dry-run    check and show what you would approve; give no answer\n"
              "      --in FILE    a request that came as a file (- is standard input)\n"
              "      --out FILE   write the answer to FILE, encrypted to the requester, and\n"
              "                   contact no keeper (- is standard output)\n"

@@ -27,7 +27,8 @@ const char *sl_cli_appoint_page(void)
              "complete, and with 6 before that.\n"
              "\n"
              "show displays one motion. FILE receives its text, for a trustee who has only the\n"
-             "page safelight.html. That page can show a motion, but cannot vote on it.\n"
+             "page safelight.html. That page can show a motion, but cannot vote on it. To vote\n"
+             "without reaching a keeper, see `safelight mail`.\n"
              "\n"
              "`maker` proposes a new administrator, when the administrator's key folder is\n"
              "lost or seized. Any member can propose one, with that person's contact file\n"
@@ -182,6 +183,7 @@ void sl_cli_order_json(struct sl_json_pen *p, const struct sl_order_shown *line)
     sl_json_bool(p, "mine", line->mine);
     sl_cli_pen_name(p, "waits_for", "waits_for64", line->waits_for);
     sl_json_u64(p, "quorum", line->quorum);
+    sl_json_u64(p, "quorum_before", line->quorum_before);
     sl_json_array(p, "newcomers");
     for (unsigned i = 0; i < line->newcomer_count; i++) {
         sl_json_object(p, NULL);

@@ -38,6 +38,7 @@ sources = files(
   'cmd_letter.c',
   'cmd_locker.c',
   'cmd_ls.c',
+  'cmd_mail.c',
   'cmd_mhl.c',
   'cmd_mount.c',
   'cmd_offload.c',

@@ -3,6 +3,7 @@
  * Implements the commands `trustee` and `person`, which share `new`, `accept` and `show`. Only a
  * trustee holds a share and can verify it, and only a person can be revoked.
  */
+#include <safelight/mail.h>
 #include <safelight/page.h>
 #include <safelight/plugged.h>
 
@@ -28,8 +29,8 @@ static const char *const WHAT_OF_PERSON[] = { "new",  "accept", "show",    "revo
 
 struct people {
     const char *verb;
-    bool trustee, compared, again;
-    const char *name, *out, *proxy, *keeper;
+    bool trustee, compared, again, dry_run;
+    const char *name, *out, *proxy, *keeper, *mail;
     struct sl_cli_typed_words words;
     struct sl_json_pen *pen;
 };
@@ -170,6 +171,37 @@ static sl_rc show_inherited(struct sl_cli *c, const struct people *p, const stru
     return rc;
 }
 
+/* Ends the acceptance at the point where the user would be asked. */
+static sl_rc stop_before_storing(void *who, const struct sl_accepted *a, struct sl_err *err)
+{
+    (void)a;
+    *(bool *)who = true;
+    return sl_fail(err, SL_E_CANCELLED, "%s", _("nothing was accepted"));
+}
+
+static sl_rc preview_invitation(struct sl_cli *c, const struct people *p, struct sl_accept job,
+                                struct sl_err *err)
+{
+    struct sl_accepted got = { 0 };
+    bool checked = false;
+
+    if (job.invitation == NULL)
+        return sl_fail(err, SL_E_USAGE, _("name the invitation file to accept"));
+    job.confirm = stop_before_storing;
+    job.who = &checked;
+    sl_rc rc = sl_accept_invitation(c->sl, &job, &got, err);
+    if (!checked)
+        return rc;
+    sl_cli_print_words(&c->out, _("verification code (invitation):   "), got.words);
+    sl_cli_print_words(&c->out, _("verification code (inviter):      "), got.maker_words);
+    sl_cli_print(&c->out, "%s\n", _("nothing was accepted"));
+    sl_cli_pen_words(p->pen, "words", got.words);
+    sl_cli_pen_words(p->pen, "maker_words", got.maker_words);
+    sl_json_bool(p->pen, "again", got.again);
+    sl_json_bool(p->pen, "needs_journal", got.handed_on);
+    return SL_OK;
+}
+
 static sl_rc run_accept(struct sl_cli *c, const struct people *p, struct sl_err *err)
 {
     struct sl_accept job = { .at = c->at, .trustee = p->trustee, .out = p->out, .proxy = p->proxy };
@@ -180,7 +212,9 @@ static sl_rc run_accept(struct sl_cli *c, const struct people *p, struct sl_err 
     sl_keep_passphrase(c->sl); /* a way back may come behind it */
     SL_TRY(sl_cli_words(c, p->trustee ? 0 : 1, 1, "INVITATION", &job.invitation, err));
     SL_TRY(sl_cli_take_stdout(&c->out, p->out, err));
-    sl_rc rc = sl_accept_invitation(c->sl, &job, &got, err);
+    if (p->dry_run)
+        return preview_invitation(c, p, job, err);
+    sl_rc rc = sl_accept_by_mail(c->sl, &job, p->mail, &got, err);
     bool arrived = rc == SL_OK;
     if (!arrived && (rc != SL_E_RETRY || got.production[0] == '\0'))
         return rc;
@@ -216,7 +250,7 @@ static sl_rc run_accept(struct sl_cli *c, const struct people *p, struct sl_err 
     sl_cli_pen_words(p->pen, "maker_words", got.maker_words);
     sl_json_bool(p->pen, "again", got.again);
     sl_cli_pen_name(p->pen, "out", "out64", p->out);
-    if (rc != SL_OK || p->out != NULL)
+    if (rc != SL_OK || p->out != NULL || p->mail != NULL)
         return rc;
     c->at.production = got.production;
     return sl_cli_way_back(c, p->words.way_back, !p->compared, p->pen, err);
@@ -333,6 +367,8 @@ static sl_rc judge_options(const struct sl_cli *c, const struct people *p, unsig
         { "--proxy", p->proxy != NULL, accepts || back },
         { "--again", p->again, what == WHAT_LAST && !p->trustee },
         { "--yes", p->compared, accepts },
+        { "--dry-run", p->dry_run, accepts },
+        { "--mail", p->mail != NULL, accepts },
         { "--name", p->name != NULL, person },
         { "--out", p->out != NULL, has_out },
         { "--no-passphrase", c->at.no_passphrase, person },
@@ -340,7 +376,7 @@ static sl_rc judge_options(const struct sl_cli *c, const struct people *p, unsig
         { "--words-fd", p->words.fd >= 0, back || (words && p->words.test) },
         { "--card", p->words.card != NULL, back },
         { "--keeper", p->keeper != NULL, back },
-        { "--way-back", p->words.way_back, words || (accepts && p->out == NULL) },
+        { "--way-back", p->words.way_back, words || (accepts && p->out == NULL && !p->mail) },
     };
 
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
@@ -358,6 +394,8 @@ static sl_rc read_words(struct sl_cli *c, struct people *p, unsigned *what, stru
         { "no-passphrase", .yes = &no_passphrase },
         { "proxy", .word = &p->proxy },
         { "yes", .yes = &p->compared },
+        { "dry-run", .yes = &p->dry_run },
+        { "mail", .word = &p->mail },
         { "again", .yes = &p->again },
         { "test", .yes = &p->words.test },
         { "words-fd", .fd = &p->words.fd },

@@ -10,6 +10,7 @@
 
 /* ---- also used by tests and fuzz targets ---- */
 
+struct sl_age_key;
 struct sl_age_recipient;
 struct sl_keeper_info;
 struct sl_slip;
@@ -19,6 +20,12 @@ struct sl_manifest_line;
 /* Splits the plaintext of a stored entry into its fields, as sl_slip_open() does after decrypting.
  * The views point into `plain`. */
 sl_rc sl_slip_read(struct sl_view plain, struct sl_slip *ret, struct sl_err *err);
+
+/* Encrypts an entry with a given age header, file key and nonce, and writes SL_SLIP_BYTES to `ret`.
+ * A nonce may be used again only to rebuild the same stored entry (MAIL-9). */
+sl_rc sl_slip_seal_again(const struct sl_slip *s, struct sl_view header,
+                         const struct sl_age_key *key, const uint8_t *nonce, uint8_t *ret,
+                         struct sl_err *err);
 
 /* Writes a keeper in the layout shared by setup entries, invitations and KEEPER entries
  * (docs/format/bodies.md). */

@@ -9,6 +9,7 @@ sources = files(
   'invitation.c',
   'keep_protocol.c',
   'locker_name.c',
+  'mail_file.c',
   'manifest_line.c',
   'manifest_read.c',
   'manifest_write.c',

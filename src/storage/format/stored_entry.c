@@ -64,13 +64,12 @@ static size_t plain_bytes(const struct sl_slip *s)
 
 /* With header and file key made: nonce, plaintext and its seal behind the header. The plaintext
  * explains the session: it stands in guarded memory only. */
-static sl_rc seal_behind(const struct sl_slip *s, struct sl_view header,
-                         const struct sl_age_key *key, uint8_t ret[SL_SLIP_BYTES],
+sl_rc sl_slip_seal_again(const struct sl_slip *s, struct sl_view header,
+                         const struct sl_age_key *key, const uint8_t *nonce, uint8_t *ret,
                          struct sl_err *err)
 {
     SL_AUTO_FREE(age_payload) *payload = NULL;
     SL_AUTO_FREE(secret) *plain = NULL;
-    uint8_t nonce[SL_AGE_NONCE_BYTES];
     size_t have = plain_bytes(s);
 
     if (header.len > SL_SLIP_BYTES - SEALING_BYTES ||
@@ -83,13 +82,22 @@ static sl_rc seal_behind(const struct sl_slip *s, struct sl_view header,
     SL_TRY(sl_secret_blank(len, &plain, err));
     sl_rc rc = write_plain(s, sl_secret_fill(plain), len, err);
     assert(rc == SL_OK); /* it fits: counted above */
-    sl_random(nonce, sizeof nonce);
     SL_TRY(sl_age_payload_new(key, nonce, &payload, err));
     memcpy(ret, header.at, header.len);
-    memcpy(ret + header.len, nonce, sizeof nonce);
+    memcpy(ret + header.len, nonce, SL_AGE_NONCE_BYTES);
     sl_age_chunk_seal(payload, 0, true, sl_secret_expose(plain).at, len,
-                      ret + header.len + sizeof nonce); /* SLIP-2: under one chunk */
+                      ret + header.len + SL_AGE_NONCE_BYTES); /* SLIP-2: under one chunk */
     return rc;
+}
+
+static sl_rc seal_behind(const struct sl_slip *s, struct sl_view header,
+                         const struct sl_age_key *key, uint8_t ret[SL_SLIP_BYTES],
+                         struct sl_err *err)
+{
+    uint8_t nonce[SL_AGE_NONCE_BYTES];
+
+    sl_random(nonce, sizeof nonce);
+    return sl_slip_seal_again(s, header, key, nonce, ret, err);
 }
 
 sl_rc sl_slip_seal_with(const struct sl_slip *s, const struct sl_age_recipient *care,

@@ -54,6 +54,8 @@ static sl_rc fetch_again(struct sl_journal *j, const struct sl_journal_entry *e,
 {
     struct sl_err why = { 0 };
 
+    if (j->told->mail != NULL)
+        return sl_journal_fetch_mail(j, e, ret, err);
     for (size_t turn = 0; turn < 2 * j->keeper_count; turn++) { /* who was away is asked last */
         size_t i = turn < j->keeper_count ? turn : turn - j->keeper_count;
         struct sl_journal_keeper *k = &j->keepers[i];

@@ -136,6 +136,7 @@ struct journal_tables {
     struct put_off *put_off;
     struct sl_head *passed;
     size_t put_off_count, put_off_room, passed_count, passed_room;
+    struct sl_mail *mail; /* mail_load.c: the entries, if they did not come from keepers */
 };
 
 /* Creates j->told with empty tables; `home` may be NULL. The tables are locked only while
@@ -365,6 +366,7 @@ struct sl_past {              /* what a home knows from earlier loads */
     bool recalls;             /* read the fields of parts from the cache, and add new ones to it */
     struct sl_home *home;     /* home for temporary files, or NULL */
     bool people;              /* load only control entries */
+    struct sl_mail *mail;     /* load these entries and contact no keeper; the journal takes them */
 };
 /* sl_past_open() reads the home's saved state; set `people` first. Unreadable state is treated as
  * absent. sl_past_keep() saves what the load found; a failure only means reading it again next time
@@ -391,6 +393,16 @@ void sl_journal_settle_put_off(struct sl_journal *j, size_t keeper);
 bool sl_journal_is_put_off(const struct sl_journal *j, const uint8_t session[SL_SESSION_BYTES]);
 sl_rc sl_journal_pass(struct sl_journal *j, const struct sl_journal_entry *e, struct sl_err *err);
 sl_rc sl_journal_passed(const struct sl_journal *j, struct sl_seen *ret, struct sl_err *err);
+
+/* Counts the entries that this home saw earlier as missing, but records nothing new
+ * (rollback_check.c). */
+sl_rc sl_journal_compare_seen(struct sl_journal *j, struct sl_home *home, struct sl_err *err);
+
+/* Load the entries of a mail file, fetch one of them again, and free them (mail_load.c). */
+sl_rc sl_journal_read_mail(struct sl_journal *j, struct sl_mail *mail, struct sl_err *err);
+sl_rc sl_journal_fetch_mail(const struct sl_journal *j, const struct sl_journal_entry *e,
+                            struct opened_slip *ret, struct sl_err *err);
+void sl_journal_free_mail(struct journal_tables *t);
 
 /* Adds the cached entries that some keeper lists. In a thorough load, it only notes which entries
  * are already cached (cache_load.c). */

@@ -521,6 +521,8 @@ static sl_rc ask_all(struct sl_journal *j, const struct sl_past *past, bool thor
 static sl_rc read_and_compare(struct sl_journal *j, const struct sl_past *past, bool thorough,
                               const struct sl_reporter *voice, struct sl_err *err)
 {
+    if (past->mail != NULL)
+        return sl_journal_read_mail(j, past->mail, err);
     SL_TRY(ask_all(j, past, thorough, voice, err));
     sl_parts_free(SL_TAKE(j->parts));
     SL_TRY(sl_journal_judge(j, err));

@@ -84,6 +84,7 @@ void sl_journal_free_told(struct journal_tables *t)
     sl_places_clear(&t->entry_places);
     sl_places_clear(&t->part_places);
     sl_journal_forget_heads(t);
+    sl_journal_free_mail(t);
     sl_authority_clear(&t->authority);
     sl_pager_clear(&t->pager);
     sl_gate_free(t->turns.who);

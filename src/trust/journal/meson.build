@@ -30,6 +30,8 @@ sources = files(
   'load.c',
   'load_control.c',
   'lookup.c',
+  'mail_load.c',
+  'mail_select.c',
   'memory_limit.c',
   'missing_entries.c',
   'motions.c',

@@ -396,6 +396,24 @@ sl_rc sl_journal_recall(struct sl_journal *j, struct sl_home *home, const struct
     return SL_OK;
 }
 
+sl_rc sl_journal_compare_seen(struct sl_journal *j, struct sl_home *home, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(seen_folder) p = { 0 };
+
+    sl_rc rc = sl_seen_folder_open(&p, home, j->vault, false, err);
+    if (rc != SL_OK)
+        return rc == SL_E_MISSING ? SL_OK : rc;
+    for (size_t i = 0; i < sizeof ALL_KEPT / sizeof *ALL_KEPT; i++) {
+        SL_AUTO_CLEAR(seen) old = { 0 };
+        /* A damaged record is reported and replaced by sl_journal_recall(). */
+        rc = load(&p, ALL_KEPT[i].name, j->vault, &old, err);
+        if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
+            return rc;
+        SL_TRY(compare(j, &old, err));
+    }
+    return SL_OK;
+}
+
 /* ---- what need not be read again, and what has to be ---- */
 
 /* Without it the next load reads more than it needs, or trusts a name once more: no trouble is

@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Reads and writes mail files, keeps the home's copy of the journal, and loads the journal from
+ * that copy when no keeper is reachable.
+ */
+#include "context/mail_copy.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/amount.h"
+#include "base/message.h"
+#include "context/files.h"
+#include "home/seen_folder.h"
+#include "journal/mail.h"
+#include "journal/roles.h"
+
+#define COPY_NAME "mail.age"
+#define FILE_MAX  (SL_MAIL_PACKED_MAX + (64u << 10)) /* with age's header and tags */
+
+/* ---- files ---- */
+
+static sl_rc damaged(const char *path, struct sl_err *err)
+{
+    (void)sl_fail(err, SL_E_USAGE,
+                  _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
+                    "  ask for it to be sent again, as an attachment"),
+                  sl_show(path).text);
+    return sl_fail_kind(err, SL_E_USAGE, "mail-damaged");
+}
+
+static sl_rc foreign(const char *path, const struct sl_vault *v, struct sl_err *err)
+{
+    (void)sl_fail(err, SL_E_REFUSED,
+                  _("'%s' is not a mail file of production '%s': it is encrypted to another key\n"
+                    "  check that you chose the right file and the right production"),
+                  sl_show(path).text, v->alias);
+    return sl_fail_kind(err, SL_E_REFUSED, "mail-foreign");
+}
+
+static sl_rc other_kind(const char *path, enum sl_mail_kind is, struct sl_err *err)
+{
+    (void)sl_fail(err, SL_E_USAGE,
+                  is == SL_MAIL_REPLY ? _("'%s' is a reply file\n"
+                                          "  carry it to the keepers with: safelight mail carry")
+                                      : _("'%s' is a journal file, not a reply\n"
+                                          "  open it with: safelight mail open"),
+                  sl_show(path).text);
+    return sl_fail_kind(err, SL_E_USAGE, is == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
+}
+
+sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *v,
+                        enum sl_mail_kind kind, struct sl_mail *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX), packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
+    SL_AUTO_CLEAR(mail) m = { 0 };
+
+    sl_rc rc = sl_file_read(sl, path, _("file of this kind"), &file, err);
+    if (rc != SL_OK)
+        return rc == SL_E_BROKEN ? damaged(path, err) : rc;
+    rc = sl_age_open(sl_buf_view(&file), &v->care_identity, 1, &packed, err); /* MAIL-1 */
+    if (rc == SL_E_REFUSED)
+        return foreign(path, v, err);
+    if (rc != SL_OK)
+        return rc == SL_E_SYSTEM ? rc : damaged(path, err);
+    rc = sl_mail_unpack(sl_buf_view(&packed), &m, err);
+    if (rc != SL_OK) /* the decoder's own text may name a version that is too new */
+        return sl_note(err, rc, _("reading '%s'"), sl_show(path).text);
+    if (memcmp(m.head.production, v->production, sizeof v->production) != 0)
+        return foreign(path, v, err);
+    if (m.head.kind != kind)
+        return other_kind(path, m.head.kind, err);
+    *ret = m;
+    m = (struct sl_mail){ 0 };
+    return SL_OK;
+}
+
+sl_rc sl_mail_file_write(struct sl *sl, const char *path, const struct sl_vault *v,
+                         struct sl_view content, uint8_t digest[SL_SHA256_BYTES], uint64_t *bytes,
+                         struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX), packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
+
+    SL_TRY(sl_mail_pack(content, &v->sign, &packed, digest, err));
+    SL_TRY(sl_age_seal(&v->care, 1, sl_buf_view(&packed), &file, err));
+    SL_TRY(sl_file_write(sl, path, sl_buf_view(&file), err));
+    *bytes = file.len;
+    return SL_OK;
+}
+
+/* MAIL-4 */
+sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *file,
+                           char alias[SL_ALIAS_MAX + 1], struct sl_err *err)
+{
+    const enum sl_role role = sl_journal_role_of(j, file->sender, alias);
+
+    if (role == 0 || role == SL_ROLE_CAPTURE) {
+        (void)sl_fail(err, SL_E_REFUSED,
+                      _("the sender of this file is not a member or trustee, as far as the journal "
+                        "shows: nothing was saved\n"
+                        "  call the person who should have sent it"));
+        return sl_fail_kind(err, SL_E_REFUSED, "mail-stranger");
+    }
+    if (!sl_journal_revoked(j, file->sender))
+        return SL_OK;
+    (void)sl_fail(err, SL_E_REFUSED,
+                  _("this file was made with the key of '%s', which is revoked: nothing was saved\n"
+                    "  somebody else may have that key: warn the others"),
+                  sl_show(alias).text);
+    return sl_fail_kind(err, SL_E_REFUSED, "mail-revoked");
+}
+
+/* ---- the home's copy ---- */
+
+static sl_rc read_copy(const struct sl_seen_folder *f, struct sl_mail *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
+    SL_AUTO_CLEAR(mail) copy = { 0 };
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_key_public(&f->vault->sign, mine);
+    sl_rc rc = sl_seen_folder_read(f, COPY_NAME, &packed, err);
+    if (rc == SL_E_MISSING)
+        return SL_OK;
+    if (rc == SL_OK)
+        rc = sl_mail_unpack(sl_buf_view(&packed), &copy, err);
+    if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
+        return rc;
+    if (rc != SL_OK || !sl_same(copy.sender, mine, sizeof mine)) {
+        (void)sl_fail(err, SL_E_BROKEN,
+                      _("the copy of the journal in this key folder is damaged\n"
+                        "  delete it with `safelight mail forget`, and open a new journal file"));
+        return sl_fail_kind(err, SL_E_BROKEN, "mail-bad-copy");
+    }
+    *ret = copy;
+    copy = (struct sl_mail){ 0 };
+    return SL_OK;
+}
+
+sl_rc sl_mail_copy_read(const struct sl_vault_open *o, struct sl_mail *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(seen_folder) f = { 0 };
+
+    sl_rc rc = sl_seen_folder_open(&f, o->home, o->vault, false, err);
+    if (rc != SL_OK)
+        return rc == SL_E_MISSING ? SL_OK : rc;
+    return read_copy(&f, ret, err);
+}
+
+/* MAIL-7: entries are only ever added, so an old or selective file takes nothing away. */
+sl_rc sl_mail_copy_add(const struct sl_vault_open *o, const struct sl_mail *file, uint64_t missing,
+                       struct sl_err *err)
+{
+    SL_AUTO_CLEAR(seen_folder) f = { 0 };
+    SL_AUTO_CLEAR(mail) old = { 0 }, both = { 0 };
+    SL_AUTO_CLEAR(buf) packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
+    struct sl_mail new = *file; /* borrows the entries */
+    uint8_t digest[SL_SHA256_BYTES];
+
+    new.head.missing = missing;
+    SL_TRY(sl_seen_folder_open(&f, o->home, o->vault, true, err));
+    SL_TRY(sl_seen_folder_lock(&f, err));
+    SL_TRY(read_copy(&f, &old, err));
+    SL_TRY(sl_mail_merge(&new, &old, &both, NULL, err));
+    SL_TRY(sl_mail_pack(sl_buf_view(&both.content), &o->vault->sign, &packed, digest, err));
+    return sl_seen_folder_replace(&f, COPY_NAME, sl_buf_view(&packed), err);
+}
+
+sl_rc sl_mail_copy_forget(const struct sl_vault_open *o, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(seen_folder) f = { 0 };
+
+    SL_TRY(sl_seen_folder_open(&f, o->home, o->vault, false, err));
+    SL_TRY(sl_seen_folder_lock(&f, err));
+    return sl_shelf_remove(f.shelf, COPY_NAME, err);
+}
+
+/* ---- the journal ---- */
+
+sl_rc sl_mail_journal(const struct sl_vault_open *o, const struct sl_mail *entries,
+                      struct sl_journal **ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(mail) own = { 0 }, all = { 0 };
+
+    SL_TRY(sl_mail_outbox(o, 0, &own, NULL, err));
+    SL_TRY(sl_mail_merge(&own, entries, &all, NULL, err));
+    return sl_journal_load_mail(sl_home_os(o->home), o->home, o->vault, &all, ret, err);
+}
+
+static void tell_age(struct sl *sl, const struct sl_journal *j)
+{
+    const struct sl_os *os = sl_os_of(sl);
+    uint8_t mine[SL_SIGN_PUBLIC_BYTES];
+    struct timespec now = { 0 };
+    struct sl_utc day = { 0 };
+
+    (void)os->clock(os->self, &now);
+    sl_sign_key_public(&j->vault->sign, mine);
+    (void)sl_utc_of(sl_journal_newest(j, mine, now.tv_sec), &day);
+    sl_tell(sl, SL_SAY_INFO,
+            _("no keeper is reachable, so the journal that came by mail is used: its newest entry "
+              "is from %04u-%02u-%02u\n"
+              "  a key may have been revoked, or a motion passed, since then: ask before you "
+              "approve"),
+            day.year, day.month, day.day);
+}
+
+sl_rc sl_mail_fall_back(struct sl *sl, const struct sl_vault_open *o, struct sl_journal **ret,
+                        struct sl_err *err)
+{
+    SL_AUTO_CLEAR(mail) copy = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_err why = { 0 };
+
+    sl_rc rc = sl_mail_copy_read(o, &copy, &why);
+    if (rc == SL_OK && copy.head.kind == 0)
+        return sl_fail_kind(err, SL_E_RETRY, "no-keeper");
+    if (rc == SL_OK)
+        rc = sl_mail_journal(o, &copy, &j, &why);
+    if (rc != SL_OK) {
+        (void)sl_fail(err, rc, "%s", why.text);
+        return sl_fail_kind(err, rc, why.kind);
+    }
+    if (j->missing > copy.head.missing) { /* MAIL-8 */
+        (void)sl_fail(err, SL_E_RETRY,
+                      _("no keeper is reachable, and the journal that came by mail is out of date: "
+                        "this key folder has seen newer entries\n"
+                        "  connect a keeper, or ask for a new journal file: safelight mail open"));
+        return sl_fail_kind(err, SL_E_RETRY, "mail-outdated");
+    }
+    tell_age(sl, j);
+    *ret = SL_TAKE(j);
+    return SL_OK;
+}

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Loads a journal from a mail file instead of from keepers. The entries are verified, trusted and
+ * compared with each other's heads exactly as a keeper's would be.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "journal/internal.h"
+#include "journal/mail.h"
+
+#define DAY_S 86400
+
+struct placed { /* where an entry of the file is in the journal */
+    size_t session;
+    uint64_t number;
+};
+
+static sl_rc open_entry(const struct sl_mail *m, size_t index, bool in_order,
+                        struct opened_slip *ret, struct sl_err *err)
+{
+    const struct sl_mail_entry *e = &m->entries[index];
+
+    ret->slip = e->slip;
+    memcpy(ret->hash, e->hash, sizeof ret->hash);
+    memcpy(ret->explains, e->block, sizeof ret->explains);
+    return sl_mail_judge(m, e, in_order && index > 0 ? e - 1 : NULL, &ret->record, &ret->session,
+                         err);
+}
+
+/* `of_roll` has a flag for each session. */
+static sl_rc take_entry(struct sl_journal *j, size_t index, struct placed *ret, bool *of_roll,
+                        struct sl_err *err)
+{
+    const struct sl_part_told locked = { .known = true, .locker = -1 }; /* MAIL-5: no body */
+    AUTO_OPENED s = { .told = &locked };
+
+    SL_TRY(open_entry(j->told->mail, index, true, &s, err));
+    const size_t session = sl_journal_claim(j, s.session.session, s.explains);
+    if (session == j->session_count) {
+        struct session_kept kept;
+        SL_TRY(sl_journal_keep_session(j, &s.session, s.slip.session, &kept, err));
+        SL_TRY(sl_journal_add_session(j, &kept, err));
+    }
+    *ret = (struct placed){ session, s.record.number };
+    of_roll[session] |= sl_mail_is_of_roll(s.record.kind);
+    return sl_journal_take_entry(j, session, &s, err);
+}
+
+static sl_rc add_unread(struct sl_journal *j, struct placed after, uint32_t skipped,
+                        struct sl_err *err)
+{
+    for (uint64_t number = after.number - skipped; number < after.number; number++) {
+        const struct entry_read e = { .is = { .session = (uint32_t)after.session,
+                                              .number = number,
+                                              .unread = true,
+                                              .locker = -1 } };
+        if (sl_journal_find(j, after.session, number) == j->entry_count)
+            SL_TRY(sl_journal_append(j, &e, err));
+    }
+    return SL_OK;
+}
+
+/* MAIL-6: an offload writes nothing about people, so skipping its entries hides no revocation and
+ * no motion. In any other session, a skipped entry counts as missing. */
+static sl_rc take_all(struct sl_journal *j, struct placed *placed, bool *of_roll,
+                      struct sl_err *err)
+{
+    const struct sl_mail *m = j->told->mail;
+    uint64_t skipped = 0;
+
+    for (size_t i = 0; i < m->count; i++) {
+        SL_TRY(take_entry(j, i, &placed[i], of_roll, err));
+        skipped += m->entries[i].skipped;
+    }
+    if (skipped > SL_MAIL_SKIPPED_MAX)
+        return sl_fail(err, SL_E_BROKEN, _("the content of the mail file is malformed"));
+    for (size_t i = 0; i < m->count; i++)
+        if (of_roll[placed[i].session])
+            SL_TRY(add_unread(j, placed[i], m->entries[i].skipped, err));
+    return SL_OK;
+}
+
+sl_rc sl_journal_read_mail(struct sl_journal *j, struct sl_mail *mail, struct sl_err *err)
+{
+    j->told->mail = calloc(1, sizeof *mail);
+    SL_TRY(sl_have(j->told->mail, err));
+    *j->told->mail = *mail;
+    *mail = (struct sl_mail){ 0 };
+    for (size_t i = 0; i < j->keeper_count; i++) {
+        j->keepers[i].away = true;
+        sl_journal_trouble(&j->keepers[i], _("the keeper is unreachable"));
+    }
+    struct placed *placed = calloc(j->told->mail->count + 1, sizeof *placed);
+    bool *of_roll = calloc(j->told->mail->count + 1, sizeof *of_roll);
+    sl_rc rc =
+        placed != NULL && of_roll != NULL ? take_all(j, placed, of_roll, err) : sl_fail_memory(err);
+    free(placed);
+    free(of_roll);
+    SL_TRY(rc);
+    SL_TRY(sl_journal_judge(j, err));
+    j->compared = true;
+    return sl_journal_compare_heads(j, err);
+}
+
+sl_rc sl_journal_fetch_mail(const struct sl_journal *j, const struct sl_journal_entry *e,
+                            struct opened_slip *ret, struct sl_err *err)
+{
+    const struct sl_mail *m = j->told->mail;
+    const struct sl_journal_session session = sl_session_at(j, e->session);
+    uint8_t hash[SL_SHA256_BYTES];
+
+    SL_TRY(sl_journal_hash(j, e, hash, err));
+    for (size_t i = 0; i < m->count; i++)
+        if (memcmp(m->entries[i].hash, hash, sizeof hash) == 0 &&
+            memcmp(m->entries[i].block, session.block, sizeof session.block) == 0)
+            return open_entry(m, i, false, ret, err);
+    return sl_fail(err, SL_E_MISSING, _("the journal file does not contain this entry of a roll"));
+}
+
+void sl_journal_free_mail(struct journal_tables *t)
+{
+    if (t->mail != NULL)
+        sl_mail_clear(t->mail);
+    free(t->mail);
+}
+
+sl_rc sl_journal_load_mail(const struct sl_os *os, struct sl_home *home, const struct sl_vault *v,
+                           struct sl_mail *mail, struct sl_journal **ret, struct sl_err *err)
+{
+    struct sl_past past = { .home = home, .people = true, .mail = mail };
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    SL_TRY(sl_journal_load_but(os, v, &past, false, SL_PATIENCE_ANSWER, NULL, &j, err));
+    if (home != NULL)
+        SL_TRY(sl_journal_compare_seen(j, home, err));
+    *ret = SL_TAKE(j);
+    return SL_OK;
+}
+
+bool sl_journal_is_mail(const struct sl_journal *j)
+{
+    return j->told->mail != NULL;
+}
+
+int64_t sl_journal_newest(const struct sl_journal *j, const uint8_t *but, int64_t now)
+{
+    int64_t newest = 0;
+
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_session_at(j, i);
+        if (s.newest == SIZE_MAX || (but != NULL && sl_journal_same_key(s.explained.author, but)))
+            continue;
+        const int64_t claimed = sl_entry_at(j, s.newest).claimed;
+        if (claimed > newest && claimed - DAY_S <= now)
+            newest = claimed;
+    }
+    return newest;
+}
