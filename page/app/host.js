@@ -63,6 +63,15 @@ function fieldText(base64) {
 }
 
 /**
+ * As put_contacts() does: one ALIAS=FILE for each uploaded contact file.
+ * @param {Told} fields
+ */
+function contactWords(fields) {
+    return Object.keys(fields).filter((name) => /^alias\d+$/.test(name))
+        .map((name) => "{" + name + "}={upload" + name.slice("alias".length) + "}");
+}
+
+/**
  * As web_errand_read() does. A word with {name?} is left out if there is no such field.
  * @param {Job} job
  * @param {Told} fields
@@ -80,7 +89,8 @@ function argumentsOf(job, fields) {
             .map((name) => "--" + name + "=" + fieldText(fields[name]));
     const none = words.includes("--no-passphrase");
     return [verb, "--json", "--progress=json", ...none ? [] : ["--passphrase-fd=0"],
-        ...job.is.includes("KEYLESS") ? [] : key, ...words.map(fill)];
+        ...job.is.includes("KEYLESS") ? [] : key,
+        ...words.flatMap((word) => word === "{contacts}" ? contactWords(fields) : word).map(fill)];
 }
 
 /**

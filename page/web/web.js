@@ -6,7 +6,7 @@
 
 /* global _, big, button, draw, firstEvening, follow, forgetCards, forgetSaves, forgetWarnings,
    forOthers, heading, hear, held, leaveFilm, make, moment, offerLanguages, oldKits, oneRaid, onSet,
-   part, pause, post, show, stage, theFilm, theHealth, translate, world, writing */
+   part, pause, post, show, stage, theFilm, theHealth, thePeople, translate, world, writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -17,8 +17,8 @@ let way = onSet;
 function drawWays() {
     /** @type {[() => any, string][]} */
     const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [theHealth, _("Health")],
-        [oneRaid, _("Raid risk")], [forOthers, _("Pages for others")],
-        [firstEvening, _("New production")]];
+        [oneRaid, _("Raid risk")], [thePeople, _("People")],
+        [forOthers, _("Pages for others")], [firstEvening, _("New production")]];
     follow(part("ways"), make("nav", {}, !world.ended && ways.map(([to, words]) => make("button", {
         type: "button", "data-does": to.name, "aria-current": to === way && "page",
         onclick: () => go(to),

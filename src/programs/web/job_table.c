@@ -60,6 +60,53 @@ static const struct web_errand ERRANDS[] = {
     /* for others */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
+    /* members and trustees */
+    { "contact",
+      WEB_KEYLESS | WEB_PAGE,
+      { "person", "new", "--home={stick}", "--name={called}", "--out={file}" } },
+    { "show-contact", WEB_KEYLESS, { "person", "show", "--", "{upload}" } },
+    { "invite", WEB_PAGE, { "invite", "--out={file}", "--", "{contacts}" } },
+    { "try-join-member",
+      WEB_KEYLESS,
+      { "person", "accept", "--home={stick}", "--dry-run", "{upload}" } },
+    { "join-member", WEB_KEYLESS, { "person", "accept", "--home={stick}", "--yes", "{upload}" } },
+    { "join-member-by-mail",
+      WEB_KEYLESS,
+      { "person", "accept", "--home={stick}", "--yes", "--mail={upload1}", "{upload}" } },
+    { "try-join-trustee",
+      WEB_KEYLESS,
+      { "trustee", "accept", "--home={stick}", "--dry-run", "{upload}" } },
+    { "join-trustee", WEB_KEYLESS, { "trustee", "accept", "--home={stick}", "--yes", "{upload}" } },
+    { "join-trustee-by-mail",
+      WEB_KEYLESS,
+      { "trustee", "accept", "--home={stick}", "--yes", "--mail={upload1}", "{upload}" } },
+    { "take-share", 0, { "trustee", "accept" } },
+    { "requests", 0, { "requests" } },
+    { "try-approve", 0, { "approve", "--dry-run", "--", "{id}" } },
+    { "approve", 0, { "approve", "--yes", "--", "{id}" } },
+    { "try-sign-anyway", 0, { "approve", "--dry-run", "--now", "--vouch", "--", "{id}" } },
+    { "sign-anyway", 0, { "approve", "--yes", "--now", "--vouch", "--", "{id}" } },
+    { "refuse", 0, { "refuse", "--", "{id}" } },
+    { "motions", 0, { "order" } },
+    { "try-propose-administrator", 0, { "order", "maker", "--dry-run", "--", "{contacts}" } },
+    { "propose-administrator", 0, { "order", "maker", "--", "{contacts}" } },
+    { "try-propose-trustees",
+      0,
+      { "order", "trustees", "--dry-run", "--quorum={need}", "--dealers={dealers}", "--",
+        "{contacts}" } },
+    { "propose-trustees",
+      0,
+      { "order", "trustees", "--quorum={need}", "--dealers={dealers}", "--", "{contacts}" } },
+    { "try-settle", 0, { "order", "settle", "--dry-run" } },
+    { "settle", 0, { "order", "settle", "--undo={undo}" } },
+    { "mail-state", 0, { "mail" } },
+    { "mail-make", WEB_PAGE, { "mail", "make", "--out={file}" } },
+    { "try-mail-open", 0, { "mail", "open", "--dry-run", "{upload}" } },
+    { "mail-open", 0, { "mail", "open", "--yes", "{upload}" } },
+    { "mail-open-incomplete", 0, { "mail", "open", "--yes", "--incomplete", "{upload}" } },
+    { "mail-reply", WEB_PAGE, { "mail", "reply", "--out={file}" } },
+    { "mail-carry", 0, { "mail", "carry", "{upload}" } },
+    { "mail-forget", 0, { "mail", "forget" } },
 };
 
 struct filling {
@@ -139,6 +186,22 @@ static bool put_upload(const struct filling *f, const char *number)
     return put_own(f, "file") && put(f, ".") && put(f, number[0] != '\0' ? number : "0");
 }
 
+/* One argument ALIAS=FILE for each uploaded contact file. */
+static bool put_contacts(const struct filling *f)
+{
+    char key[24], alias[SL_PATH_MAX + 1];
+    bool well = true;
+
+    for (unsigned i = 0; i < WEB_UPLOADS_MAX && well; i++) {
+        (void)snprintf(key, sizeof key, "alias%u", i);
+        if (!web_field(f->asked->fields, key, alias))
+            return i > 0;
+        well = strpbrk(alias, "=/") == NULL && (i == 0 || end_word(f)) && put(f, alias) &&
+               put(f, "=") && put_upload(f, key + strlen("alias"));
+    }
+    return well;
+}
+
 /* A first kit is put into a home that is not there yet. What fails here, the command says. */
 static bool put_home(const struct filling *f)
 {
@@ -161,8 +224,12 @@ static bool put_field(const struct filling *f, const char *key)
         return put_own(f, key);
     if (strncmp(key, "upload", strlen("upload")) == 0)
         return put_upload(f, key + strlen("upload"));
+    if (strcmp(key, "contacts") == 0)
+        return put_contacts(f);
     if (!web_field(f->asked->fields, key, value))
         return false;
+    if (strcmp(key, "stick") == 0) /* a key folder, which may not exist yet */
+        return web_path_descends(value) && web_lies_on_a_disk(w, value) && put(f, value);
     if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))
         return false;
     if (strcmp(key, "keeper") == 0 && strpbrk(value, "=,") != NULL) /* it would name a place */

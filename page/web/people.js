@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The screens for members and trustees begin here: the ways to get a key, and the desk, which lists
+// what waits for the owner of a key. `peopleHost` (window_people.js, or page/app/people.js) finds
+// sticks and keepers.
+"use strict";
+
+/* global _, answerRequest, answerText, APART, back, big, button, carryReplies, contactAgain,
+   dropWarnings, explainFailure, field, forgetJournalFile, form, heading, hear, invitePerson,
+   joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys, makeReplyFile,
+   moment, motionProgress, motionTitle, named, openJournalFile, openMotion, pathOf, peopleHost,
+   proposeAdministrator, proposeTrustees, question, run, say, sixNumbers, soft, submit, takeOffice,
+   tell, typed, warning, within */
+/* exported thePeople */
+
+/** @typedef {(desk: Told) => any} Task what a button of the desk does */
+
+// ---- a member's lockers ----
+
+/** @param {Told} asking the answer of `open` */
+function answersView(asking) {
+    /** @type {Object<string, string>} */
+    const said = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
+    return [big(say(_("Approvals needed: %1$s of %2$s."), asking.quorum, asking.trustees.length)),
+        asking.trustees.map((/** @type {Told} */ one) => make("div raid", {},
+            make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet"))),
+        big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking)];
+}
+
+/**
+ * @param {Told} locker
+ * @param {Told} key
+ */
+async function askForLocker(locker, key) {
+    const name = { locker: pathOf(locker, "locker") };
+    const title = () => heading(say(_("The locker %s is locked"), locker.locker));
+    for (let reason = ""; ;) {
+        moment();
+        const asking = await run(reason ? "ask" : "collect", { ...name, text: reason }, key);
+        if (asking.open)
+            return tell("unlocked", () => [heading(say(_("The locker %s is unlocked"),
+                locker.locker))]);
+        if (!asking.request && asking.error_kind !== "no-reason")
+            return explainFailure(() => say(_("The locker %s is locked"), locker.locker), asking);
+        const hopeless = asking.trustees?.length - asking.no - asking.lied < asking.quorum;
+        if (asking.request && !hopeless)
+            return tell("asked", () => [title(), answersView(asking)]);
+        const typedNow = await question("ask", (done) => [title(),
+            hopeless && warning(_("Too many trustees have refused.")),
+            form("ask", () => done(typed("reason")),
+                field("reason", _("Why do you need this locker? The trustees read this."),
+                    { required: true, maxlength: 250 }), submit(_("Ask the trustees")), back(done))]);
+        if (typedNow === -1)
+            return undefined;
+        reason = typedNow;
+    }
+}
+
+// ---- the desk ----
+
+/**
+ * Two administrators are in force until the new one revokes the old key.
+ * @param {Told} desk
+ */
+async function mayTakeOffice({ key, state, motions }) {
+    const appointed = motions.some((/** @type {Told} */ one) => one.what === "maker" && one.holds);
+    const all = state.role === "maker" && state.source === "keepers" && appointed &&
+        (await run("people", {}, key)).people;
+    return all && all.filter((/** @type {Told} */ one) =>
+        one.role === "maker" && !one.revoked).length > 1;
+}
+
+/**
+ * @param {Told} key
+ * @returns {Promise<Told>} with `failed` if it could not be read
+ */
+async function readDesk(key) {
+    moment();
+    const state = await run("mail-state", {}, key);
+    await within(hear());
+    dropWarnings(/^none of the \d+ keepers is reachable/); // sourceBoxes() says how it is now
+    if (state.waiting > 0)
+        dropWarnings(/its data is waiting in the spool/);
+    /** @type {Told} */
+    const desk = { key, state, requests: [], texts: [], motions: [], lockers: [] };
+    if (state.exit !== 0 || !["keepers", "mail"].includes(state.source))
+        return { ...desk, failed: state.exit !== 0 && state };
+    const list = await run(state.role === "trustee" ? "requests" : "motions", {}, key);
+    if (list.exit !== 0)
+        return { ...desk, failed: list };
+    Object.assign(desk, { ready: true, requests: list.requests || [], texts: list.texts || [],
+        motions: list.orders });
+    if (state.role !== "trustee")
+        desk.lockers = (await run("unlock", {}, key)).lockers || [];
+    return { ...desk, unsettled: await mayTakeOffice(desk) };
+}
+
+/**
+ * @param {Told} desk
+ * @returns {{does: string, title: any, about: any, due: boolean, task: Task}[]}
+ */
+function deskItems({ requests, texts, motions, lockers, unsettled }) {
+    const answer = (/** @type {Told} */ one) => one.said_yes ? _("You have said yes.")
+        : one.said_no ? _("You have said no.") : one.expired ? _("This request has expired.")
+            : one.revoked && _("revoked");
+    const item = (/** @type {string} */ does, /** @type {any} */ title, /** @type {any} */ about,
+        /** @type {any} */ due, /** @type {Task} */ task) =>
+        ({ does, title, about, due: Boolean(due), task });
+    return [
+        ...unsettled ? [item("take-office", _("Take office as administrator"), "", true,
+            takeOffice)] : [],
+        ...motions.map((/** @type {Told} */ one) => item("motion-" + one.order, motionTitle(one),
+            motionProgress(one), !one.why_not && (!one.holds || (one.next && one.next !== "done")),
+            (desk) => openMotion(one, desk))),
+        ...requests.map((/** @type {Told} */ one) => item("request-" + one.request,
+            say(_("%1$s asks to unlock the locker %2$s"), one.who || "?", one.locker),
+            answer(one) || named(one.reason), !one.answered && !one.expired && !one.revoked,
+            (desk) => answerRequest(one, desk))),
+        ...texts.map((/** @type {Told} */ one) => item("text-" + one.text,
+            say(_("%s asks you to sign a text"), one.who || "?"), answer(one), !one.answered,
+            (desk) => answerText(one, desk))),
+        ...lockers.filter((/** @type {Told} */ one) => one.state === "shut" && one.quorum)
+            .map((/** @type {Told} */ one) => item("locker-" + one.locker,
+                say(_("The locker %s is locked"), one.locker),
+                _("Ask the trustees, or collect their answers."), true,
+                (desk) => askForLocker(one, desk.key))),
+    ];
+}
+
+/**
+ * Where the journal comes from, and what must go back.
+ * @param {Told} state
+ * @param {(does: string, words: any, task: Task, kind?: string) => any} offer
+ */
+function sourceBoxes(state, offer) {
+    const none = state.source !== "mail";
+    return [state.waiting > 0 && make("div box", { id: "reply-due" },
+        heading(_("Send your reply")),
+        make("p", {}, _("No journal file shows yet that your answers have arrived.")),
+        offer("reply", _("Make the reply file"), makeReplyFile, "main")),
+    state.source !== "keepers" && make("div box", { id: "source", "data-source": state.source },
+        !none ? mailAge(state) : [heading(_("No keeper is connected")),
+            big(state.source === "outdated" ? _("Your journal file is out of date. Ask for a new one.")
+                : _("Connect a keeper, or ask somebody in the production for a journal file."))],
+        offer("open-journal", _("Open a journal file"), openJournalFile, none ? "main" : ""),
+        offer("keepers", _("Connect a keeper"), () => peopleHost.chooseKeepers(true)))];
+}
+
+/**
+ * @param {Told} state
+ * @param {(does: string, words: any, task: Task, kind?: string) => any} offer
+ */
+function moreTasks(state, offer) {
+    const near = state.source === "keepers";
+    return [near && make("section", {}, heading(_("For people who have no keeper")),
+        offer("make-journal", _("Make a journal file"), makeJournalFile),
+        offer("carry", _("Carry in a reply file"), carryReplies)),
+    make("section", {}, heading(_("Changes of people")),
+        near && offer("invite", _("Invite somebody"), invitePerson),
+        state.quorum > 0 && [
+            offer("propose-administrator", _("Propose a new administrator"), proposeAdministrator),
+            offer("propose-trustees", _("Propose new trustees"), proposeTrustees)],
+        state.key_words && make("details", {}, make("summary", {}, _("The code of your own key")),
+            sixNumbers({ words: state.key_words, words_numbers: state.key_words_numbers })))];
+}
+
+/**
+ * @param {Told} desk
+ * @param {(answer: Task | number) => void} done
+ */
+function deskView(desk, done) {
+    const { state, key } = desk;
+    /** @type {Parameters<typeof moreTasks>[1]} */
+    const offer = (does, words, task, kind) => button(does, words, () => done(task), kind);
+    const items = deskItems(desk), due = items.filter((one) => one.due);
+    const row = (/** @type {typeof items[0]} */ one) => offer(one.does,
+        [make("b", {}, one.title), make("span", {}, one.about)], one.task, "item");
+    return [heading(state.role === "trustee" ? _("You are a trustee")
+        : state.role === "maker" ? _("You are the administrator") : _("You are a member")),
+    soft(named(key.name), key.disk && [APART, named(key.disk.name)]), sourceBoxes(state, offer),
+    desk.ready && [make("section", { id: "due" }, heading(due.length > 0 ? _("What is waiting")
+        : _("Nothing is waiting for you")), due.map(row), items.length > due.length &&
+            make("details", {}, make("summary", {}, _("Earlier requests and motions")),
+                items.filter((one) => !one.due).map(row)),
+    offer("again", _("Check again"), () => {})), moreTasks(state, offer)], back(done)];
+}
+
+/** @param {Told} key */
+async function workAtDesk(key) {
+    while (await peopleHost.mayWrite() !== -1) {
+        const desk = await readDesk(key);
+        if (desk.failed?.error_kind === "mail-bad-copy" && await forgetJournalFile(key))
+            continue;
+        if (desk.failed)
+            return explainFailure(() => _("The journal cannot be read"), desk.failed);
+        const task = await question("desk", (done) => deskView(desk, done));
+        if (task === -1)
+            break;
+        await task(desk);
+    }
+    return undefined;
+}
+
+async function thePeople() {
+    for (;;) {
+        const start = await question("people", (done) => {
+            const offer = (/** @type {string} */ does, /** @type {string} */ title,
+                /** @type {string} */ about, /** @type {() => any} */ task) => button(does,
+                [make("b", {}, title), make("span", {}, about)], () => done(task), "item");
+            return [heading(_("Be a member or a trustee")),
+                offer("desk", _("See what is waiting for me"),
+                    _("Answer, sign, vote, or ask for a locker."), peopleHost.chooseKey),
+                offer("new-key", _("First time: make my contact file"),
+                    _("You need a USB stick for your key."), makeKeys),
+                offer("join", _("Accept an invitation"),
+                    _("You need the USB stick with your key."), joinWithInvitation),
+                offer("key-file", say(_("I have a key file from %s"), "safelight.html"),
+                    _("You need a USB stick for your key."), joinWithKeyFile),
+                button("contact-again", _("Save my contact file again"), () => done(contactAgain),
+                    "link")];
+        });
+        const key = await start();
+        if (key?.paths)
+            await workAtDesk(key);
+    }
+}

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A trustee answers a request to unlock a locker, or signs a text. Each screen shows all that
+// `safelight approve` shows (src/programs/cli/request_text.c, text_to_sign.c), from a dry run that
+// has just made the command's checks. people_motions.js has the votes.
+"use strict";
+
+/* global _, back, big, button, codeCheck, dateOf, explainFailure, form, heading, hear, itSaid,
+   mailAge, make, moment, named, peopleHost, plain, question, run, say, sixNumbers, soft,
+   submit, tell, warning, whatFailed, within */
+/* exported answerRequest, answerText, giveAnswer, isRecorded, tryAnswer */
+
+/**
+ * Exit 6 means that an entry is written, but no keeper has it yet.
+ * @param {Told} answer
+ * @param {string} key is in the answer only if the command did its work
+ */
+function isRecorded(answer, key) {
+    return answer.exit === 0 || (answer.exit === 6 && answer[key] !== undefined);
+}
+
+/**
+ * @param {string} job
+ * @param {string} id
+ * @param {Told} key
+ */
+async function tryAnswer(job, id, key) {
+    moment();
+    const tried = await run(job, { id }, key);
+    await within(hear()); // its warnings must be on the screen before the question
+    return tried;
+}
+
+/**
+ * @param {string} job
+ * @param {Object<string, string>} fields
+ * @param {Told} key
+ */
+async function giveAnswer(job, fields, key) {
+    moment();
+    const answer = await run(job, fields, key);
+    if (!isRecorded(answer, "yes"))
+        return explainFailure(() => _("No answer was given"), answer);
+    return tell(answer.exit === 0 ? "answer-sent" : "answer-waits", () => answer.exit === 0
+        ? [heading(_("Your answer is in the journal"))]
+        : [heading(_("Your answer is saved, but not sent yet")),
+            big(_("When you have answered everything, save the reply file and send it back."))]);
+}
+
+/** @param {Told} line a request or a text */
+function askerWarnings(line) {
+    return [line.namesakes > 0 && warning(say(
+        _("Another key is also called %1$s. This one was added on %2$s."),
+        line.who, dateOf(line.named))),
+    line.revoked && warning(_("That key is revoked, and may be stolen. Warn the others.")),
+    line.sent > 8 && warning(say(_("This person has sent %s requests."), line.sent))];
+}
+
+/** @param {Told} line */
+function earlierAnswer(line) {
+    return line.answered && make("p big", { id: "answered" }, line.said_yes
+        ? _("You have said yes.") : line.said_no ? _("You have said no.")
+            : _("You have answered this on another computer."));
+}
+
+// ---- a request ----
+
+/** @param {Told} about */
+function statementBox(about) {
+    return make("div box", {}, heading(_("This is one person's testimony")),
+        about.author ? big(say(_("Author: %s"), about.author))
+            : warning(_("The author's name cannot be checked.")),
+        about.author && !about.name_signed &&
+            soft(_("The name comes from the journal. The author did not sign it.")),
+        about.written !== 0 && make("p", {}, _("Written on"), ": ",
+            named(new Date(about.written * 1000).toISOString().slice(0, 10))),
+        about.words && [make("p", {}, _("The verification code of the author's key:")),
+            sixNumbers(about)],
+        about.disputed && warning(_("The author's name may be false.")),
+        askerWarnings({ ...about, who: about.author }));
+}
+
+/** @param {Told} line */
+function requestView(line) {
+    return [heading(say(_("%1$s asks to unlock the locker %2$s"), line.who || "?", line.locker)),
+        askerWarnings(line), line.statement && statementBox(line.statement),
+        line.later && make("p", {}, _("This locker was added after the production was set up.")),
+        line.locker_trusted === false &&
+            warning(_("A previous administrator created this locker, and it was cancelled.")),
+        make("div box", {}, make("b", {}, _("Their reason, which nobody has checked:")),
+            big(named(line.reason)),
+            soft(say(_("Sent on %s, by their own clock."), dateOf(line.claimed)), " ",
+                line.expires !== 0 && say(_("Expires on %s."), dateOf(line.expires)))),
+        line.expired && warning(_("This request has expired.")),
+        make("p", {}, say(_("Approvals needed: %1$s of %2$s."), line.quorum, line.trustees), " ",
+            _("All approvals for this locker add up, whoever asked, and whenever."), " ",
+            line.others > 0 && say(_("Other requests for this locker: %s."), line.others)),
+        earlierAnswer(line)];
+}
+
+/**
+ * @param {Told} listed
+ * @param {Told} desk
+ */
+async function answerRequest(listed, desk) {
+    const id = listed.request;
+    const tried = await tryAnswer("try-approve", id, desk.key);
+    const line = tried.would_approve || listed;
+    const refuse = (/** @type {any} */ done) =>
+        !line.answered && button("refuse", _("No, refuse"), () => done("refuse"));
+    const job = await question("request", (done) => [requestView(line), mailAge(desk.state),
+        tried.exit !== 0 ? [make("div box", {}, whatFailed(tried)), refuse(done)]
+            : !line.said_yes && form("approve", () => done("approve"),
+                big(say(_("Call %s, on a number that you already have. They must read you:"),
+                    line.who || "?")), sixNumbers(line), codeCheck("called"),
+                warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
+                submit(_("Yes, approve")), refuse(done)), back(done)]);
+    if (job !== -1)
+        await giveAnswer(job, { id }, desk.key);
+}
+
+// ---- a text ----
+
+/** @param {Told} line */
+function purposeWarning(line) {
+    if (line.hands_on)
+        return _("This text passes your power to sign for the film to the keys that it lists.");
+    if (line.purpose === "voice")
+        return _("This text lists the keys that will sign for the film-makers.");
+    if (line.purpose === "release")
+        return _("This text releases a film. Sign only if you or somebody you trust watched it.");
+    return line.purpose === "withdrawal" &&
+        _("This text withdraws a film that was released. Sign it only if nobody is forcing you.");
+}
+
+/** @param {Told} line */
+function waitingBox(line) {
+    return make("div box", {},
+        big(say(_("Sign only after %s days without news from this person."), line.wait_days)),
+        make("p", {}, say(_("Days without a check-in, as counted with the keepers: %s."),
+            line.silent_days), " ",
+        say(_("You first saw this text on %1$s. Check-ins since then: %2$s."),
+            dateOf(line.first_seen), line.heard)),
+        line.heard === 0 &&
+            warning(_("Somebody who took this person's key could have written this text.")),
+        make("p", {}, _("Speak to two people who would know. The author may be ill, or the network may be down.")));
+}
+
+/** @param {Told} line */
+function textView(line) {
+    return [heading(say(_("%s asks you to sign a text"), line.who || "?")), askerWarnings(line),
+        purposeWarning(line) && warning(purposeWarning(line)),
+        make("div paper signed", { id: "content" }, String(line.content ?? "").replace(/\n$/, "")
+            .split("\n").map((text) => make("p", { dir: "auto" }, plain(text)))),
+        soft(say(_("Sent on %s, by their own clock."), dateOf(line.claimed))),
+        line.wait_days > 0 && waitingBox(line),
+        make("p", {}, say(_("Approvals needed: %1$s of %2$s."), line.need, line.trustees), " ",
+            _("The text then speaks for the film-makers, permanently.")), earlierAnswer(line)];
+}
+
+/**
+ * @param {Told} line
+ * @param {boolean} anyway the command refuses unless the trustee knows better
+ * @param {(answer: string) => void} done
+ */
+function signingForm(line, anyway, done) {
+    const compares = line.purpose === "release" && !anyway && peopleHost.chooseWatched;
+    return form("sign", () => done(anyway ? "sign-anyway" : "approve"),
+        big(say(_("Call %s, on a number that you already have. They must read you:"),
+            line.who || "?")),
+        make("p paper", { lang: "en", dir: "ltr" }, line.text.slice(0, 32).match(/.{4}/g).join(" ")),
+        soft(_("Safelight shows it to them as the SHA-256 of the text. If any character differs, do not sign.")),
+        codeCheck("called", anyway
+            ? _("I cannot call. Two people confirm that this text is theirs, and is due now.")
+            : _("I have read all of it, and spoken with the person who asks.")),
+        warning(_("A signature cannot be revoked. The text must be right today and in ten years.")),
+        compares && make("p", {}, button("watched", _("Compare with the film that I watched"),
+            () => done("watched"))),
+        submit(_("Yes, sign it")),
+        !line.answered && button("refuse", _("No, refuse"), () => done("refuse")));
+}
+
+/**
+ * @param {string} id
+ * @param {Told} key
+ */
+async function compareWatched(id, key) {
+    const tried = await peopleHost.chooseWatched?.((disk) => run("try-watched", { id, disk }, key));
+    if (tried?.exit === 0)
+        await tell("watched-same", () => [heading(_("The text lists exactly these files"))]);
+    else if (tried)
+        await explainFailure(() => _("Do not sign: the comparison failed"), tried);
+}
+
+/**
+ * @param {Told} listed
+ * @param {Told} desk
+ */
+async function answerText(listed, desk) {
+    const id = listed.text, anyway = Boolean(listed.early || listed.revoked);
+    const tried = await tryAnswer(anyway ? "try-sign-anyway" : "try-approve", id, desk.key);
+    const line = tried.would_sign || listed;
+    for (;;) {
+        const job = await question("text", (done) => [textView(line), mailAge(desk.state),
+            tried.exit !== 0 ? make("div box", {}, whatFailed(tried), itSaid([line.why_not]))
+                : !line.said_yes && signingForm(line, anyway, done), back(done)]);
+        if (job !== "watched")
+            return job === -1 ? undefined : giveAnswer(job, { id }, desk.key);
+        await compareWatched(id, desk.key);
+    }
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Becoming a member or trustee: makes a key folder on a USB stick and its contact file, and accepts
+// an invitation, or the key file of safelight.html.
+"use strict";
+
+/* global _, askFiles, back, big, button, bytesOf, codeOf, compareCode, explainFailure, field, form,
+   heading, held, keyOf, moment, newPassphrase, pathOf, peopleHost, question, run, runForFile,
+   sendFile, sixNumbers, soft, submit, typed, warning, wrong */
+/* exported contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys */
+
+/** @returns {Promise<string | number>} -1: back */
+function askOwnName() {
+    return question("own-name", (done) => [form("own-name", () => done(typed("name").trim()),
+        heading(_("What should others call you?")),
+        field("name", _("A first name is enough. The other trustees will see it."),
+            { required: true, maxlength: 20, pattern: ".*\\S.*" }),
+        submit(_("Continue")), back(done))]);
+}
+
+/**
+ * Repeats a job until the passphrase is right.
+ * @param {(passphrase: string) => Promise<Told>} attempt
+ * @returns {Promise<Told | undefined>} its answer, with `passphrase`; nothing: back
+ */
+async function withPassphrase(attempt) {
+    for (let again = false; ; again = true) {
+        const passphrase = await question("own-passphrase", (done) => [form("unlock",
+            () => done(typed("passphrase")), heading(_("Type the passphrase of your key")),
+            wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
+            field("passphrase", _("Passphrase"), { type: "password", required: true }),
+            submit(_("Continue")), back(done))]);
+        if (passphrase === -1)
+            return undefined;
+        moment();
+        const answer = await attempt(passphrase);
+        if (answer.exit === 0 || !/passphrase/.test(answer.error || ""))
+            return { ...answer, passphrase };
+    }
+}
+
+// ---- the contact file ----
+
+/** @param {Told} made */
+async function sendContact(made) {
+    if (made.exit !== 0)
+        return explainFailure(() => _("The contact file was not made"), made);
+    await peopleHost.lookAgain();
+    return sendFile("contact", made.blob, ".card", () => [heading(_("Send your contact file")),
+        big(_("Send it to the person who will invite you. It is not secret."))],
+    () => [big(_("Then call them. They must read you this verification code:")), sixNumbers(made),
+        soft(_("Keep the USB stick and your passphrase safe. You need both for the invitation."))]);
+}
+
+async function makeKeys() {
+    const stick = await peopleHost.chooseStick(true);
+    const called = stick === -1 ? -1 : await askOwnName();
+    if (typeof called === "number")
+        return;
+    const passphrase = await newPassphrase("new-passphrase", () => [
+        heading(_("Choose a passphrase.")),
+        big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
+    if (passphrase !== -1)
+        await sendContact(await runForFile("contact", { stick, called: bytesOf(called) },
+            { passphrase }));
+}
+
+async function contactAgain() {
+    const stick = await peopleHost.chooseStick(false);
+    const called = stick === -1 ? -1 : await askOwnName();
+    const made = typeof called !== "number" && await withPassphrase((passphrase) =>
+        runForFile("contact", { stick, called: bytesOf(called) }, { passphrase }));
+    if (made)
+        await sendContact(made);
+}
+
+// ---- the invitation ----
+
+function askInvitationFile() {
+    return askFiles("invitation", () => [heading(_("Choose your invitation")),
+        big(_("An invitation is a file that a member of the production made for you."))]);
+}
+
+/**
+ * Only the invitation says whether it is for a trustee or for a member.
+ * @param {string} stick
+ * @param {any} upload
+ * @param {string} passphrase
+ * @returns {Promise<Told>} with `as`
+ */
+async function checkInvitation(stick, upload, passphrase) {
+    const answer = await run("try-join-trustee", { stick, upload }, { passphrase });
+    return answer.error_kind !== "other-role" ? { ...answer, as: "trustee" }
+        : { ...await run("try-join-member", { stick, upload }, { passphrase }), as: "member" };
+}
+
+/**
+ * @param {Told} checked
+ * @returns {Promise<Blob[] | undefined>} the journal file, if one is used; nothing: back
+ */
+async function askJournalSource(checked) {
+    const how = await question("journal-source", (done) => [
+        heading(_("Can you reach the keepers?")),
+        big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
+        big(_("They also hold the journal: the list of members, requests and votes.")),
+        button("keepers", _("Yes, I have a keeper"), () => done("keepers"), "main"),
+        button("mail", _("No, I work by mail"), () => done("mail"), "main"), back(done)]);
+    if (how === "keepers")
+        return await peopleHost.chooseKeepers() === -1 ? undefined : [];
+    if (how === -1 || !checked.needs_journal)
+        return how === -1 ? undefined : [];
+    const files = await askFiles("journal-file", () => [heading(_("Choose the journal file")),
+        big(_("Ask the person who invited you for a journal file of their own."))]);
+    return files.length > 0 ? files : undefined;
+}
+
+/**
+ * @param {string} stick
+ * @param {Blob} invitation
+ * @param {Told} checked
+ * @returns {Promise<Told | undefined>} the unlocked key
+ */
+async function acceptInvitation(stick, invitation, checked) {
+    const refused = () => _("The invitation was not accepted");
+    if (checked.exit !== 0)
+        return explainFailure(refused, checked).then(() => undefined);
+    const journal = await compareCode("invitation-codes", () => [
+        heading(_("Call the person who invited you")),
+        big(_("Use a number that you already have. They must read you both codes.")),
+        heading(_("Code of the invitation")), sixNumbers(checked),
+        heading(_("Code of the person who invites")), codeOf(checked, "maker_words"),
+    ]) && await askJournalSource(checked);
+    if (!journal)
+        return undefined;
+    moment();
+    const { passphrase } = checked;
+    const joined = await run("join-" + checked.as + (journal.length > 0 ? "-by-mail" : ""),
+        { stick, upload: /** @type {any} */ ([invitation, ...journal]) }, { passphrase });
+    if (joined.production === undefined) // with it, exit 6 only means that something is to be sent
+        return explainFailure(refused, joined).then(() => undefined);
+    await peopleHost.lookAgain();
+    const key = { ...keyOf({ home64: btoa(stick), production64: btoa(pathOf(joined, "production")) }),
+        passphrase };
+    held.set(key.id, key);
+    await question("joined", (done) => [heading(_("You have joined the production")),
+        warning(_("Now delete the invitation, and the message that brought it.")),
+        button("continue", _("Continue"), done, "main")]);
+    return key;
+}
+
+async function joinWithInvitation() {
+    const stick = await peopleHost.chooseStick(false);
+    const [file] = stick === -1 ? [] : await askInvitationFile();
+    const checked = file && await withPassphrase((typedNow) =>
+        checkInvitation(stick, file, typedNow));
+    return checked && acceptInvitation(stick, file, checked);
+}
+
+/** The key file holds the key, and usually the invitation behind it. */
+async function joinWithKeyFile() {
+    const stick = await peopleHost.chooseStick(true);
+    let [file] = stick === -1 ? [] : await askFiles("key-file", () => [
+        heading(_("Choose your key file")),
+        big(_("Your key is copied to the USB stick. The key file itself does not change."))]);
+    let checked = file && await withPassphrase((typedNow) =>
+        checkInvitation(stick, file, typedNow));
+    if (checked?.error_kind === "not-for-me") {
+        const [invitation] = await askInvitationFile();
+        const { passphrase } = checked;
+        file = new Blob([file, "\n", invitation || ""]);
+        checked = invitation && { ...await checkInvitation(stick, file, passphrase), passphrase };
+    }
+    return checked && acceptInvitation(stick, file, checked);
+}

@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Steps through the screens for members and trustees (page/web/people*.js), in the app or in the
+window."""
+from __future__ import annotations
+
+import pathlib
+from typing import Any
+
+from laptop import until
+from window import LOOKED
+
+PASSPHRASE = "olive tram ladder winter moth"
+
+
+class Steps:
+    """Somebody before these screens. Each screen is looked at when it is first shown."""
+
+    def __init__(self, user: Any, downloads: pathlib.Path) -> None:
+        self.user, self.downloads = user, downloads
+        downloads.mkdir()
+        user.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
+
+    def at(self, screen: str, name: str = "") -> None:
+        """Waits for a screen; `name` tells variants of it apart."""
+        self.user.has(f"#at-{screen}")
+        if (name or screen) not in LOOKED:
+            self.user.look(name or screen)
+
+    def click(self, screen: str, button: str = "continue", name: str = "") -> None:
+        """A button of that screen."""
+        self.at(screen, name)
+        self.user.click(button)
+
+    def answer(self, screen: str, **fields: str) -> None:
+        """The form of that screen."""
+        self.at(screen)
+        self.user.answer(screen, **fields)
+
+    def desk(self, button: str = "", name: str = "") -> None:
+        """Waits for the desk, and clicks."""
+        self.at("desk", name)
+        if button:
+            self.user.click(button)
+
+    def give(self, screen: str, *files: pathlib.Path) -> None:
+        """Chooses files."""
+        self.at(screen)
+        self.user.choose("#file", list(files))
+
+    def codes(self) -> list[str]:
+        """The verification codes on the screen, in words."""
+        return list(self.user.run("""[...document.querySelectorAll("div.paper:not(.signed)")].map(
+            (one) => [...one.querySelectorAll("bdi")].map((word) => word.textContent).join(" "))"""))
+
+    def confirm(self, screen: str, *codes: str, name: str = "") -> None:
+        """The screen shows these codes, and takes no yes until every box is ticked."""
+        self.at(screen, name)
+        assert self.codes() == list(codes), (self.codes(), codes)
+        boxes = self.user.run("[...document.querySelectorAll('.check input')].map((b) => b.id)")
+        assert boxes
+        for box in boxes:
+            assert not self.user.run("document.querySelector('main form').checkValidity()")
+            self.user.click("#" + box)
+        self.user.click("[type=submit]")
+
+    def fails(self, kind: str) -> None:
+        """A failure with this reason code is explained."""
+        self.at("people-failed")
+        assert self.user.count(f"[data-kind={kind}] .big") == 1, self.user.text()
+        self.user.click("continue")
+
+    def save(self, screen: str, to: pathlib.Path) -> list[str]:
+        """Saves the file that the screen offers; returns the screen's codes."""
+        self.click(screen, "save")
+        saved = until(lambda: [one for one in self.downloads.iterdir()
+                               if one.suffix in (".age", ".card", ".invite")], self.user.text)[0]
+        assert saved.stem.isdigit()  # no name in the browser's list of downloads
+        saved.rename(to)
+        codes = self.codes()
+        self.user.click("continue")
+        return codes
+
+    def contact(self, card: pathlib.Path, alias: str) -> None:
+        """Chooses somebody's contact file."""
+        self.give("contact-file", card)
+        self.answer("contact-name", alias=alias)
+
+    def new_key(self, name: str, card: pathlib.Path) -> list[str]:
+        """After the stick is chosen."""
+        self.answer("own-name", name=name)
+        self.answer("new-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+        return self.save("contact", card)
+
+    def invitation(self, file: pathlib.Path, made: dict[str, Any]) -> None:
+        """After the stick is chosen, up to the question about the keepers."""
+        self.give("invitation", file)
+        self.answer("own-passphrase", passphrase=PASSPHRASE)
+        self.confirm("invitation-codes", made["words"], made["maker_words"])

@@ -1,0 +1,358 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Members and trustees who have only app.html replace the administrator and a trustee, in a real
+Chromium, offline. Ana has a key file of safelight.html and never sees a keeper; Bo and Ed have the
+keepers' disks; Cy is gone. The native program counts the votes. Prints TAP.
+
+usage: test_app_people.py [CASE...]     with SAFELIGHT and SL_SOURCE; each case needs those before
+"""
+from __future__ import annotations
+
+import functools
+import json
+import os
+import pathlib
+import random
+import subprocess
+import sys
+import tempfile
+from typing import Any, Callable
+
+import app
+import test_trustee
+from app_screens import AppUser, run_cases
+from people_screens import PASSPHRASE, Steps
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+REASON = "<b>the cut</b> فیلم"
+
+
+class Film:
+    """Everybody's key folder is on a stick of their own."""
+
+    def __init__(self, top: pathlib.Path, user: AppUser) -> None:
+        self.top, self.user, self.steps = top, user, Steps(user, top / "downloads")
+        self.files, self.broken = 0, False
+        self.motion: dict[str, Any] = {}
+        (top / "passphrase").write_text(PASSPHRASE)
+        self.clip = top / "card/CLIP/C1.MXF"
+        self.clip.parent.mkdir(parents=True)
+        self.clip.write_bytes(random.Random(1).randbytes(50_000))
+
+    def stick(self, who: str) -> pathlib.Path:
+        """Empty at first."""
+        (path := self.top / "sticks" / who).mkdir(parents=True, exist_ok=True)
+        return path
+
+    def run(self, who: str, *words: Any, code: int = 0) -> dict[str, Any]:
+        """The native program."""
+        done = subprocess.run([os.environ["SAFELIGHT"], "--json", "--home",
+                               self.stick(who) / "safelight", *words], cwd=self.top, check=False,
+                              capture_output=True, text=True, stdin=subprocess.DEVNULL)
+        assert done.returncode == code, done.stdout + done.stderr
+        return dict(json.loads(done.stdout))
+
+    def newcomer(self, kind: str, who: str) -> str:
+        """The code of the contact file."""
+        return str(self.run(who, kind, "new", "--name", who, "--out", f"{who}.card",
+                            "--no-passphrase")["words"])
+
+    def new_file(self) -> pathlib.Path:
+        """A name that is free."""
+        self.files += 1
+        return self.top / f"mail{self.files}"
+
+    def begin(self, button: str, who: str) -> None:
+        """The page is opened anew, and knows only this person's stick."""
+        self.user.again()
+        self.user.click("thePeople")
+        self.steps.click("people", button)
+        self.steps.at("key" if button == "desk" else "stick")
+        self.user.drop_folders(self.stick(who))
+
+    def with_keepers(self, who: str) -> None:
+        """Up to the desk."""
+        self.begin("desk", who)
+        self.steps.desk("keepers", "desk-no-keeper")
+        self.user.drop_folders(self.top / "keepers")
+        self.user.click("continue")
+        self.user.has("[data-does=carry]")
+
+    def by_mail(self, who: str) -> None:
+        """Opens a journal file that the native program made, up to the desk."""
+        self.begin("desk", who)
+        self.user.answer("passphrase", passphrase=PASSPHRASE)
+        self.open_journal(file := self.new_file(), self.run("ed", "mail", "make", "--out", file))
+
+    def open_journal(self, file: pathlib.Path, made: dict[str, Any]) -> None:
+        """From the desk."""
+        self.steps.desk("open-journal")
+        self.steps.give("journal-file", file)
+        self.steps.confirm("journal-code", made["words"])
+        self.user.has("[data-source=mail]")
+
+    def reply(self) -> pathlib.Path:
+        """From the desk."""
+        self.steps.desk("reply", "desk-reply")
+        self.steps.save("reply-made", file := self.new_file())
+        return file
+
+    def vote(self, step: str, then: str) -> None:
+        """From the desk, on the current motion, comparing the codes that the program shows."""
+        people = self.motion.get("newcomers", [self.motion])
+        self.steps.desk("motion-" + self.motion["order"])
+        self.user.has("#vote")
+        assert self.user.count("#mail-age") == (then == "answer-waits")
+        assert self.user.attribute("#progress", "data-next") == (step or None)
+        self.steps.confirm("motion", *(one["words"] for one in people),
+                           name="motion-" + self.motion["what"])
+        self.steps.click(then)
+
+    def counted(self) -> dict[str, Any]:
+        """The current motion, according to the native program."""
+        return self.run("maker", "order", "show", self.motion["order"])
+
+
+def a_trustee_has_been_using_safelight_html(film: Film) -> None:
+    """She made her key there, accepted, and approved a request."""
+    ana = test_trustee.Person(film.user, film.top)
+    card, key, _ = ana.card()
+    (film.top / "ana.card").write_text(card)
+    keepers = []
+    for number in (1, 2):
+        (film.top / f"keepers/{number}").mkdir(parents=True)
+        keepers.append(f"--keeper=k{number}={film.top}/keepers/{number},device=d{number}")
+    for kind, who in (("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
+        film.newcomer(kind, who)
+    made = film.run("maker", "init", "film", *keepers, "--need=1", "--quorum=2", "--no-passphrase",
+                    "--locker=camera", "--locker=sound",
+                    *(f"--trustee={who}.card" for who in ("ana", "bo", "cy")))
+    (film.top / "ana.json").write_text(json.dumps(made["invitations"][0]))
+    text, key = ana.accept(key, (film.top / "ana.invite").read_text())
+    (film.top / "ana.ack").write_text(text)
+    (film.top / "ana.key").write_text(key, newline="\r\n")  # as Windows saves it
+    film.run("maker", "acks", "ana.ack")
+    film.run("maker", "invite", "ed.card")
+    for kind, who in (("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
+        film.run(who, kind, "accept", f"{who}.invite")
+    film.run("maker", "offload", "card", "--to=camera", "--roll=A001")
+    film.run("maker", "voice", "--out=voice")
+    film.run("ed", "open", "sound", "--reason=the mix", "--out=request.txt")
+    (film.top / "yes.txt").write_text(ana.answer(key, (film.top / "request.txt").read_text(), True))
+    assert film.run("ed", "open", "sound", "--in=yes.txt", code=6)["yes"] == 1
+    film.user.open(app.PAGE)
+    film.user.set_online(False)
+
+
+def a_member_proposes_and_a_trustee_with_the_disks_votes(film: Film) -> None:
+    """Ed proposes himself."""
+    steps = film.steps
+    film.with_keepers("ed")
+    steps.desk("propose-administrator", "desk-member")
+    steps.give("contact-file", film.top / "ana.ack")
+    steps.click("people-failed")
+    steps.contact(film.top / "ed.card", "ed")
+    steps.confirm("proposal", film.run("ed", "mail")["key_words"])
+    steps.click("proposed")
+    film.motion, = film.run("maker", "order")["orders"]
+    film.with_keepers("bo")
+    steps.desk("", "desk-trustee")
+    film.vote("", "answer-sent")
+    assert film.counted()["yes"] == 1 and not film.counted()["holds"]
+
+
+def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
+    """Bo is still at his desk."""
+    steps, user = film.steps, film.user
+    letter = "We go on.\n\n<i>ما ادامه می‌دهیم.</i>\n"
+    (film.top / "letter.txt").write_text(letter)
+    text = film.run("ed", "say", "letter.txt")["sha256"]
+    asked = film.run("ed", "open", "sound", "--again", "--reason=curiosity")
+    steps.desk("again")
+    user.click("text-" + text)
+    steps.at("text")
+    assert user.run("[...part('content').children].map((p) => p.textContent)") == \
+        letter.splitlines()
+    assert user.text("p.paper").replace(" ", "") == text[:32]
+    steps.confirm("text")
+    steps.click("answer-sent")
+    film.run("cy", "approve", text, "--yes")
+    film.run("ed", "say", "letter.txt")
+    film.run("ed", "release", "check", "letter.txt", "--voice=voice/VOICE.txt")
+    steps.desk("request-" + asked["request"])
+    steps.click("request", "refuse")
+    steps.click("answer-sent")
+    assert film.run("ed", "open", "sound", code=6)["no"] == 1
+    steps.desk("make-journal")
+    code, = steps.save("journal-made", film.top / "from-bo")
+    assert film.run("cy", "mail", "open", "from-bo", "--dry-run")["words"] == code
+    (film.top / "from-bo.code").write_text(code)
+
+
+def the_key_file_is_accepted_and_votes_by_mail(film: Film) -> None:
+    """With a wrong passphrase, a cut file and the wrong kind of file on the way."""
+    steps, user = film.steps, film.user
+    made = json.loads((film.top / "ana.json").read_text())
+    film.begin("key-file", "ana")
+    steps.give("key-file", film.top / "ana.key")
+    steps.answer("own-passphrase", passphrase="not this one")
+    user.has("#at-own-passphrase .wrong")
+    steps.answer("own-passphrase", passphrase=PASSPHRASE)
+    steps.at("invitation-codes")
+    assert not any(film.stick("ana").iterdir())  # nothing is stored before the codes match
+    steps.confirm("invitation-codes", made["words"], made["maker_words"])
+    steps.click("journal-source", "mail")
+    steps.click("joined")
+    (film.top / "cut").write_bytes((film.top / "from-bo").read_bytes()[:-100])
+    steps.desk("open-journal")
+    steps.give("journal-file", film.top / "cut")
+    steps.fails("mail-damaged")
+    film.open_journal(film.top / "from-bo", {"words": (film.top / "from-bo.code").read_text()})
+    film.vote("", "answer-waits")
+    assert not film.counted()["holds"]
+    assert film.run("cy", "mail", "carry", film.reply())["sender"] == "ana"
+    assert film.counted()["holds"] and film.counted()["yes"] == 2
+
+
+def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None:
+    """Mina replaces Cy. Ana and Bo stay, with new keys."""
+    steps, user = film.steps, film.user
+    film.begin("new-key", "mina")
+    codes = steps.new_key("مینا", film.top / "mina.card")
+    assert codes == [film.run("ed", "person", "show", "mina.card")["words"]]
+    steps.click("people", "new-key")
+    user.drop_folders(film.stick("mina"))
+    user.has("#at-stick .wrong")  # it has a key already
+    codes += [film.newcomer("trustee", who) for who in ("ana2", "bo2")]
+    film.with_keepers("ed")
+    steps.desk("take-office")
+    steps.at("take-office")
+    user.write("#undo", "۰")
+    steps.confirm("take-office")
+    steps.click("in-office")
+    assert [one["revoked"] for one in film.run("ed", "person", "list")["people"]
+            if one["role"] == "maker"].count(True) == 1
+    steps.desk("propose-trustees")
+    assert user.count("[data-does=take-office]") == 0
+    for who in ("mina", "ana2", "bo2"):
+        steps.contact(film.top / f"{who}.card", who.rstrip("2"))
+        steps.click("new-trustees", "[type=submit]" if who == "bo2" else "add")
+    steps.click("new-quorum", "#dealer-0")
+    user.click("[type=submit]")
+    user.has("#at-new-quorum .wrong")  # one name is too few
+    user.click("#dealer-1")
+    user.click("[type=submit]")
+    steps.confirm("proposal", *codes)
+    steps.click("proposed")
+    film.motion = next(one for one in film.run("ed", "order")["orders"] if not one["holds"])
+
+
+def the_old_trustees_vote_and_hand_their_shares_on(film: Film) -> None:
+    """Ana's own vote passes the motion, so she does both steps before she replies."""
+    steps = film.steps
+    film.with_keepers("bo")
+    film.vote("yes", "answer-sent")
+    film.by_mail("ana")
+    film.vote("yes", "answer-waits")
+    film.vote("deal", "answer-waits")
+    reply = film.reply()
+    film.with_keepers("bo")
+    steps.desk("carry")
+    steps.give("reply-files", film.top / "from-bo", reply, reply)
+    steps.fails("mail-is-journal")
+    steps.click("carried")
+    steps.click("carried-before")
+    film.vote("deal", "answer-sent")
+    assert film.counted()["next"] == "accept"
+
+
+def a_new_trustee_takes_over_her_share_by_mail(film: Film) -> None:
+    """Ed invites her in the page."""
+    steps = film.steps
+    film.with_keepers("ed")
+    steps.desk("motion-" + film.motion["order"])
+    steps.click("motion", "invite", "motion-waiting")
+    steps.contact(film.top / "mina.card", "mina")
+    steps.confirm("contact-code", film.motion["newcomers"][0]["words"])
+    words, maker_words = steps.save("invited", film.top / "mina.invite")
+    for who in ("ana2", "bo2"):
+        film.run("ed", "invite", f"{who}.card")
+        film.run(who, "trustee", "accept", f"{who}.invite")
+    film.run("ed", "mail", "make", "--out", journal := film.new_file())
+    film.begin("join", "mina")
+    steps.invitation(film.top / "mina.invite", {"words": words, "maker_words": maker_words})
+    steps.click("journal-source", "mail")
+    steps.give("journal-file", journal)
+    steps.click("joined")
+    film.run("ed", "mail", "carry", film.reply())
+    assert film.counted()["next"] == "hand-over"
+
+
+def the_old_trustees_confirm_the_handover(film: Film) -> None:
+    """The native program then reads the key folder that the page made."""
+    film.by_mail("ana")
+    film.vote("hand-over", "answer-waits")
+    film.run("ed", "mail", "carry", film.reply())
+    film.with_keepers("bo")
+    film.vote("hand-over", "answer-sent")
+    assert film.counted()["next"] == "done"
+    film.run("ana", "--passphrase-file=passphrase", "requests")
+    assert not list(film.stick("ana").rglob("share-*"))
+
+
+def the_new_quorum_opens_a_locker(film: Film) -> None:
+    """For Ed, who then restores the card."""
+    steps, user = film.steps, film.user
+    film.with_keepers("ed")
+    steps.desk("locker-camera")
+    steps.answer("ask", reason=REASON)
+    steps.at("asked")
+    asked = film.run("ed", "open", "camera", code=6)
+    assert steps.codes() == [asked["words"]]
+    film.run("bo2", "approve", asked["request"], "--yes")
+    film.by_mail("mina")
+    steps.desk("request-" + asked["request"])
+    user.reads(REASON, "#at-request")
+    steps.confirm("request", asked["words"], name="request-by-mail")
+    steps.click("answer-waits")
+    film.run("ed", "mail", "carry", film.reply())
+    film.with_keepers("ed")
+    steps.desk("locker-camera")
+    steps.at("unlocked")
+    film.run("ed", "restore", "camera/A001", "back")
+    assert (film.top / "back/CLIP/C1.MXF").read_bytes() == film.clip.read_bytes()
+    assert film.run("mina", "--passphrase-file=passphrase", "trustee", "verify")["number"] == 1
+    assert not [one for one in user.requests if not one.startswith(("file:", "blob:", "data:"))]
+
+
+def in_turn(case: Callable[[Film], None]) -> Callable[[Film], None]:
+    """After a failure the later cases fail at once, instead of waiting for screens."""
+    @functools.wraps(case)
+    def guarded(film: Film) -> None:
+        assert not film.broken, "an earlier case has failed"
+        film.broken = True
+        case(film)
+        film.broken = False
+    return guarded
+
+
+def main() -> int:
+    """In this order."""
+    if why := app.missing() or ("" if test_trustee.PAGE.exists() else "no page was built"):
+        print(f"1..0 # SKIP {why}")
+        return 0
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as user:
+        return run_cases("people", [*map(in_turn, [
+            a_trustee_has_been_using_safelight_html,
+            a_member_proposes_and_a_trustee_with_the_disks_votes,
+            a_trustee_signs_a_text_and_refuses_a_request,
+            the_key_file_is_accepted_and_votes_by_mail,
+            the_new_administrator_takes_office_and_proposes_trustees,
+            the_old_trustees_vote_and_hand_their_shares_on,
+            a_new_trustee_takes_over_her_share_by_mail, the_old_trustees_confirm_the_handover,
+            the_new_quorum_opens_a_locker]), every_screen_fits_and_speaks_every_language,
+            axe_finds_nothing_on_any_screen], Film(pathlib.Path(top), user))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
