@@ -6,11 +6,11 @@
 "use strict";
 
 /* global _, answerRequest, answerText, APART, back, big, button, carryReplies, contactAgain,
-   dropWarnings, explainFailure, field, forgetJournalFile, form, heading, hear, invitePerson,
+   dropAwayWarnings, explainFailure, field, forgetJournalFile, form, heading, invitePerson,
    joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys, makeReplyFile,
    moment, motionProgress, motionTitle, named, openJournalFile, openMotion, pathOf, peopleHost,
    proposeAdministrator, proposeTrustees, question, run, say, sixNumbers, soft, submit, takeOffice,
-   tell, typed, warning, within */
+   tell, typed, warning */
 /* exported thePeople */
 
 /** @typedef {(desk: Told) => any} Task what a button of the desk does */
@@ -77,10 +77,7 @@ async function mayTakeOffice({ key, state, motions }) {
 async function readDesk(key) {
     moment();
     const state = await run("mail-state", {}, key);
-    await within(hear());
-    dropWarnings(/^none of the \d+ keepers is reachable/); // sourceBoxes() says how it is now
-    if (state.waiting > 0)
-        dropWarnings(/its data is waiting in the spool/);
+    await dropAwayWarnings(state.waiting > 0);
     /** @type {Told} */
     const desk = { key, state, requests: [], texts: [], motions: [], lockers: [] };
     if (state.exit !== 0 || !["keepers", "mail"].includes(state.source))

@@ -4,9 +4,9 @@
 // an invitation, or the key file of safelight.html.
 "use strict";
 
-/* global _, askFiles, back, big, button, bytesOf, codeOf, compareCode, explainFailure, field, form,
-   heading, held, keyOf, moment, newPassphrase, pathOf, peopleHost, question, run, runForFile,
-   sendFile, sixNumbers, soft, submit, typed, warning, wrong */
+/* global _, askFiles, back, big, button, bytesOf, codeOf, compareCode, dropAwayWarnings,
+   explainFailure, field, form, heading, held, keyOf, moment, newPassphrase, pathOf, peopleHost,
+   question, run, runForFile, sendFile, sixNumbers, soft, submit, typed, warning, wrong */
 /* exported contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys */
 
 /** @returns {Promise<string | number>} -1: back */
@@ -118,9 +118,10 @@ async function askJournalSource(checked) {
  * @param {string} stick
  * @param {Blob} invitation
  * @param {Told} checked
+ * @param {boolean} [isKeyFile] which its owner must keep
  * @returns {Promise<Told | undefined>} the unlocked key
  */
-async function acceptInvitation(stick, invitation, checked) {
+async function acceptInvitation(stick, invitation, checked, isKeyFile) {
     const refused = () => _("The invitation was not accepted");
     if (checked.exit !== 0)
         return explainFailure(refused, checked).then(() => undefined);
@@ -139,11 +140,12 @@ async function acceptInvitation(stick, invitation, checked) {
     if (joined.production === undefined) // with it, exit 6 only means that something is to be sent
         return explainFailure(refused, joined).then(() => undefined);
     await peopleHost.lookAgain();
-    const key = { ...keyOf({ home64: btoa(stick), production64: btoa(pathOf(joined, "production")) }),
-        passphrase };
+    await dropAwayWarnings(joined.exit === 6);
+    const production64 = btoa(pathOf(joined, "production"));
+    const key = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
     held.set(key.id, key);
     await question("joined", (done) => [heading(_("You have joined the production")),
-        warning(_("Now delete the invitation, and the message that brought it.")),
+        !isKeyFile && warning(_("Now delete the invitation, and the message that brought it.")),
         button("continue", _("Continue"), done, "main")]);
     return key;
 }
@@ -170,5 +172,5 @@ async function joinWithKeyFile() {
         file = new Blob([file, "\n", invitation || ""]);
         checked = invitation && { ...await checkInvitation(stick, file, passphrase), passphrase };
     }
-    return checked && acceptInvitation(stick, file, checked);
+    return checked && acceptInvitation(stick, file, checked, true);
 }

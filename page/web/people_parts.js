@@ -4,10 +4,11 @@
 // saving a file to send, and explaining a failure.
 "use strict";
 
-/* global _, back, begin, big, button, date, ending, field, form, heading, make, moment, outputOf,
-   peopleHost, question, save, sixNumbers, submit, UPLOAD_BYTES, warning, whatFailed, within */
-/* exported askFiles, codeCheck, codeOf, compareCode, dateOf, explainFailure, runForFile, sendFile,
-   tell */
+/* global _, back, begin, big, button, date, dropWarnings, ending, field, form, heading, hear, make,
+   moment, outputOf, peopleHost, question, save, sixNumbers, submit, UPLOAD_BYTES, warning,
+   whatFailed, within */
+/* exported askFiles, codeCheck, codeOf, compareCode, dateOf, dropAwayWarnings, explainFailure,
+   runForFile, sendFile, tell */
 
 /** @param {number} seconds since 1970 */
 function dateOf(seconds) {
@@ -74,6 +75,17 @@ async function compareCode(name, view) {
  */
 function tell(name, view) {
     return question(name, (done) => [view(), button("continue", _("Continue"), done, "main")]);
+}
+
+/**
+ * The desk says whether a keeper is connected, and whether a reply is due.
+ * @param {boolean} replyDue
+ */
+async function dropAwayWarnings(replyDue) {
+    await within(hear());
+    dropWarnings(/^none of the \d+ keepers is reachable/);
+    if (replyDue)
+        dropWarnings(/its data is waiting in the spool/);
 }
 
 /** @param {string} [kind] the reason code */

@@ -4,10 +4,10 @@
 // office as the new administrator.
 "use strict";
 
-/* global _, alias, askFiles, back, big, bytesOf, codeCheck, codeOf, compareCode, dateOf, draw,
-   explainFailure, field, form, heading, isRecorded, itSaid, make, moment, motionPeople, motionTitle,
-   named, noAlias, part, question, run, runForFile, say, sendFile, sixNumbers, soft, submit, tell,
-   typed, warning, wrong */
+/* global _, alias, askFiles, back, big, button, bytesOf, codeCheck, codeOf, compareCode, dateOf,
+   draw, explainFailure, field, form, heading, isRecorded, itSaid, make, moment, motionPeople,
+   motionTitle, named, noAlias, part, question, run, runForFile, say, sendFile, sixNumbers, soft,
+   submit, tell, typed, warning, wrong */
 /* exported invitePerson, proposeAdministrator, proposeTrustees, takeOffice */
 
 const TRUSTEES_MAX = 16;
@@ -98,8 +98,9 @@ async function askNewTrustees() {
         const answer = people.length === 0 ? -1 : await question("new-trustees", (done) => [
             form("new-trustees", () => done(false), heading(_("The new trustees")),
                 make("ol big", {}, people.map((one) => make("li", {}, named(one.alias)))),
-                make("button", { type: "button", "data-does": "add", onclick: () => done(true) },
-                    _("Add another")), submit(_("That is all of them")), back(done))]);
+                button("add", _("Add another"), () => done(true), people.length < 3 ? "main" : ""),
+                make(people.length < 3 ? "button" : "button main", { type: "submit" },
+                    _("That is all of them")), back(done))]);
         if (answer === -1)
             return [];
         more = answer;
