@@ -63,7 +63,7 @@ that "a_journal_file__is_made_and_opened" post bo cy
 that "dry_run__shows_the_sender" gives sender ed far ana mail open journal1 --dry-run
 that "dry_run__stores_nothing" gives source none far ana mail
 no_names() { ! grep -aq 'camera\|zubeida\|the cut\|SLMAIL\|SLENTRY' "$1"; }
-that "a_journal_file__shows_no_name__MAIL-1" no_names journal1
+that "a_journal_file__shows_no_name" no_names journal1 # MAIL-1
 that "requests__lists_the_request" gives reason "the cut" far cy requests
 dated() { far cy requests 2>.err && grep -q "$(date -u +%Y)-..-.." .err; }
 that "requests__says_the_day_of_the_newest_entry" dated
@@ -82,7 +82,7 @@ that "the_keepers__are_unchanged" is "$(stored)" "$before"
 arrived() { post bo && gives waiting 0 far bo mail; }
 that "the_next_file__shows_that_the_reply_arrived" arrived
 that "an_old_file__adds_nothing" gives added 0 far bo mail open journal1 --yes
-that "an_old_file__takes_nothing_away__MAIL-7" gives waiting 0 far bo mail
+that "an_old_file__takes_nothing_away" gives waiting 0 far bo mail # MAIL-7
 
 # --- bad files
 head -c 30000 journal2 >short
@@ -92,18 +92,20 @@ cp bo.reply altered.reply && flip altered.reply 40000
 for file in short altered empty cards/ed.card; do
     that "open__refuses_${file#*/}" gives error_kind mail-damaged far cy mail open "$file" --yes
 done
-that "carry__refuses_an_altered_reply" gives error_kind mail-damaged near ed mail carry altered.reply
+that "carry__refuses_an_altered_reply" gives error_kind mail-damaged \
+    near ed mail carry altered.reply
 that "open__names_a_reply" gives error_kind mail-is-reply far cy mail open bo.reply --yes
 that "carry__names_a_journal_file" gives error_kind mail-is-journal near ed mail carry journal1
 foreign() {
     mkdir other1 other2 && as other init film --keeper "a=$work/other1,device=a" \
         --keeper "b=$work/other2,device=b" --need 1 --locker camera --no-passphrase &&
-        as other mail make --out foreign && gives error_kind mail-foreign far cy mail open foreign &&
+        as other mail make --out foreign &&
+        gives error_kind mail-foreign far cy mail open foreign &&
         gives error_kind mail-foreign near other mail carry bo.reply
 }
 that "files__of_another_production_are_refused" foreign
 
-# --- a member by mail, who is then revoked
+# --- a member by mail, who is then revoked (MAIL-4)
 member_asks() { post zubeida && answers zubeida open sound --reason mix && reply zubeida; }
 that "a_member__asks_by_mail" member_asks
 thief() {
@@ -111,23 +113,23 @@ thief() {
         near zubeida mail make --out stolen && near maker person revoke zubeida && post bo
 }
 that "the_member__is_revoked" thief
-that "carry__refuses_a_revoked_key__MAIL-4" gives error_kind mail-revoked \
+that "carry__refuses_a_revoked_key" gives error_kind mail-revoked \
     near ed mail carry stolen.reply
 that "open__refuses_a_revoked_key" gives error_kind mail-revoked far bo mail open stolen --yes
 that "make__refuses_a_revoked_key" gives error_kind mail-revoked near zubeida mail make --out no
 
-# --- a trustee who reaches the keepers after all
+# --- a trustee who reaches the keepers after all (MAIL-8, MAIL-9)
 before=$(stored)
-that "send__finds_the_carried_entries_in_place__MAIL-9" near cy send
+that "send__finds_the_carried_entries_in_place" near cy send
 that "the_keepers__got_no_second_copy" is "$(stored)" "$before"
 that "the_spool__is_empty" gives error_kind mail-nothing far cy mail reply --out nothing
 that "the_keepers__come_first" gives source keepers near cy mail
-that "the_copy__is_not_used_once_it_is_outdated__MAIL-8" gives error_kind mail-outdated \
+that "the_copy__is_not_used_once_it_is_outdated" gives error_kind mail-outdated \
     far cy requests
 that "an_old_file__does_not_help" gives error_kind mail-incomplete far cy mail open journal2 --yes
 that "forget__deletes_the_copy" gives had true far cy mail forget
 
-# --- a text, a new administrator and new trustees
+# --- a text, a new administrator and new trustees (MAIL-11)
 signed() {
     as maker voice --out voice && echo "We go on." >letter.txt && near ed say letter.txt
     post bo cy && answers bo approve "$(id_of letter.txt)" --yes &&
@@ -155,14 +157,15 @@ dealt() {
 that "shares__are_handed_on_by_mail" dealt
 that "accept__dry_run_says_that_it_needs_the_journal" gives needs_journal true \
     far mina trustee accept cards/mina.invite --dry-run
-that "accept__takes_only_the_inviters_file__MAIL-11" gives error_kind mail-inviter \
+that "accept__takes_only_the_inviters_file" gives error_kind mail-inviter \
     far mina trustee accept cards/mina.invite --yes --mail from-ana
 taken_over() {
     for new in mina nils omid; do
         answers $new trustee accept "cards/$new.invite" --yes --mail "journal$sent" || return 1
     done
     reply omid mina nils && post bo cy && answers bo approve "$vote" --yes &&
-        answers cy approve "$vote" --yes && reply bo cy && gives next "done" near ed order show "$vote"
+        answers cy approve "$vote" --yes && reply bo cy &&
+        gives next "done" near ed order show "$vote"
 }
 that "new_trustees__take_over_by_mail" taken_over
 kept() { post bo && far bo requests && ls homes/bo/productions/film/share-*; }
@@ -171,7 +174,8 @@ erased() { near bo requests && ! ls homes/bo/productions/film/share-*; }
 that "the_keepers__do" erased
 new_quorum() {
     request=$(asks ed sound "the mix") && post mina omid && answers mina approve "$request" --yes &&
-        answers omid approve "$request" --yes && reply mina omid && gives open true near ed open sound
+        answers omid approve "$request" --yes && reply mina omid &&
+        gives open true near ed open sound
 }
 that "the_new_quorum__opens_a_locker" new_quorum
 that "check__finds_every_keeper_in_order" near ed check
