@@ -140,7 +140,7 @@ def dismiss(user: AppUser) -> None:
 
 def begin_a_held_save(user: AppUser, film: Production, shards: set[pathlib.Path],
                       out: pathlib.Path) -> None:
-    """Of the roll B002, until some files are there. Its last pack waits for release()."""
+    """Of the roll B002, until a part is written. Its last pack waits for release()."""
     user.again()
     user.click("theFilm")
     for disk in film.disks:
@@ -153,4 +153,4 @@ def begin_a_held_save(user: AppUser, film: Production, shards: set[pathlib.Path]
     user.click("roll-B002")
     user.click("save")
     save_to(user, out)
-    until(lambda: (out / "B002/CLIP/B0.MXF").exists(), user.text)
+    until(lambda: user.run("world.runs.some((one) => progressOf(one).done_bytes > 4e6)"), user.text)

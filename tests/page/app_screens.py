@@ -56,7 +56,7 @@ class AppUser(Screens, App):
     def again(self, before: str = "") -> None:
         """Opens the page anew; `before` is a script that runs before the page's own."""
         script = self.call("Page.addScriptToEvaluateOnNewDocument", source=before)
-        self.run("window.stale = true")
+        self.run("window.stale = true; removeEventListener('beforeunload', warnOfClosing)")
         self.call("Page.reload")
         until(self.is_new)
         self.call("Page.removeScriptToEvaluateOnNewDocument", **script)

@@ -259,7 +259,6 @@ def a_tab_that_is_closed_in_a_save_loses_nothing(user: AppUser, film: Film) -> N
     user.click("save")
     save_to(user, out)
     assert result(user) == "saved", user.text()
-    assert user.run("[...world.answers.values()][0].kept_files") > 0
     assert files_in(out / "B002") == files_in(film.top / "two")
 
 
