@@ -28,6 +28,13 @@ flip p3 7
 exits 4 "verify__refuses_one_changed_bit" verify p1 p2 p3
 exits 3 "verify__refuses_a_folder" abroad split camera/A001/CLIP --verify p1
 
+# Found in the browser page: this was reported as a roll that is "not fully uploaded yet".
+away() {
+    mkdir away && mv keepers/[2-9] away && ! abroad restore camera/A001 few 2>.said-few &&
+        grep -q unreachable .said-few && ! grep 'not fully uploaded' .said-few
+}
+that "restore__does_not_blame_the_upload_for_absent_keepers" away
+
 weak() { printf '%s\n' "$1" | "$SAFELIGHT" --json passphrase test --passphrase-fd 0; }
 that "passphrase_test__finds_a_weak_one" says '"weak":true' weak qwertyuiop
 suggested=$("$SAFELIGHT" passphrase suggest)
