@@ -6,7 +6,7 @@
 "use strict";
 
 /* global _, addJobs, amount, askOffline, back, begin, big, button, bytesOf, ending, fetchClip,
-   fetchProgress, field, heading, itSaid, keeperReport, limits, named, notEncrypted, outputOf, post,
+   fetchProgress, field, heading, itSaid, keeperReport, named, notEncrypted, outputOf, post,
    question, save, say, show, soft, stayAwake, trouble, within, wrong */
 /* exported downloadClip */
 
@@ -15,6 +15,11 @@ addJobs({
         "--out={file}", "--", "{what}"] },
     "verify-pieces": { is: ["READS"], words: ["split", "--verify={upload}", "--", "{what}"] },
 });
+
+/** The most that one download takes from memory. */
+function pieceBytes() {
+    return 500e6;
+}
 
 /**
  * Shows the progress of a job that is not shared.
@@ -67,7 +72,7 @@ async function handToBrowser(answer, name) {
  * @returns {Promise<Told | undefined>} the answer of the check, once the whole clip is downloaded
  */
 async function downloadPieces(clip, key) {
-    const count = Math.ceil(clip.bytes / limits.pieceBytes);
+    const count = Math.ceil(clip.bytes / pieceBytes());
     const nameOfPiece = (/** @type {number} */ n) => clip.name + "." + String(n).padStart(3, "0");
     /** @type {Set<number>} */
     const saved = new Set();
@@ -95,7 +100,7 @@ async function downloadPieces(clip, key) {
             return undefined;
         if (typeof chosen === "number") {
             const piece = await runOnClip(clip, "clip-piece",
-                { size: bytesOf(String(limits.pieceBytes)), piece: bytesOf(String(chosen)) }, key);
+                { size: bytesOf(String(pieceBytes())), piece: bytesOf(String(chosen)) }, key);
             if (await handToBrowser(piece, nameOfPiece(chosen)))
                 saved.add(chosen);
             continue;
@@ -115,7 +120,7 @@ async function downloadPieces(clip, key) {
  * @param {Told} key
  */
 async function downloadClip(clip, key) {
-    const inPieces = clip.bytes > limits.pieceBytes;
+    const inPieces = clip.bytes > pieceBytes();
     if (await question("download", (done) => [heading(say(_("Save %s"), clip.name)),
         big(_("The clip goes into your Downloads folder. The browser lists its name there.")),
         notEncrypted(),

@@ -14,7 +14,6 @@ const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
 
 const limits = {
     playBytes: 200e6, // Chromium writes Blobs to its profile when all of them together are large
-    pieceBytes: 500e6, // of one download
 };
 
 /** What was saved in this session, the newest first. */
@@ -142,7 +141,7 @@ const footage = {
     },
     shownPath: (path) => path.replace("/media/", ""),
     moreKeepers: (then) => button("more-keepers", _("Choose more keepers' disks"),
-        () => askKeepers(true).then(then)),
+        () => askKeepers(true).then(then), "main"),
     shelfActions: (key) => [
         button("keepers", _("Choose more keepers' disks"),
             () => askKeepers(true).then(() => go(theFilm, key)), "link"),

@@ -131,7 +131,7 @@ function keeperReport(answer) {
         say(_("These keepers returned altered data, which was not used: %s."), lied), " ",
         _("Tell the production team.")),
     lack && make("p warning", { id: "lack" }, say(_("These keepers lack data: %s."), lack), " ",
-        _("Tell the production team.")),
+        _("If their disks are still plugged in, tell the production team.")),
     away && make("p soft", { id: "away" }, say(_("Not connected or unreachable: %s."), away))];
 }
 
@@ -158,7 +158,8 @@ function whyNotSaved(one, answer) {
         return big(_("You have stopped it."));
     if (/No space left|quota exceeded|free some space/i.test(said))
         return cause("full", _("The disk is full. Free some space, or save to another disk."));
-    if (answer.exit !== 4 && answer.exit !== 6 && /No such (device|file or dir)/.test(said))
+    if (/No such device/.test(said) ||
+        (answer.exit !== 4 && answer.exit !== 6 && /No such file/.test(answer.error)))
         return cause("unplugged", _("A disk was unplugged. Plug it in again."));
     if (tooFewKeepers(answer))
         return tooFewKeepers(answer);
@@ -178,15 +179,15 @@ function notSaved(one, answer) {
         if (save && saves.delete(one.run))
             await handOff(startSave(save.order, save.disk, save.key));
     };
-    return [whyNotSaved(one, answer), answer.failed_files > 0 && !one.stopped &&
-        warning(say(_("Files that are missing: %s. The warnings below name them."),
-            answer.failed_files)),
-    one.errand !== "seal" &&
-        soft(_("Files that were saved are verified, and are not fetched again.")),
-    keeperReport(answer),
-    save && button("resume", _("Continue saving"), () => aside(resume()), "main"),
-    save && !one.stopped && answer.keepers?.some((/** @type {Told} */ keeper) => keeper.away) &&
-        footage.moreKeepers(() => aside(resume()))];
+    const more = save && !one.stopped && tooFewKeepers(answer) &&
+        footage.moreKeepers(() => aside(resume()));
+    return [whyNotSaved(one, answer), keeperReport(answer),
+        answer.failed_files > 0 && !one.stopped && warning(say(
+            _("Files that are missing: %s. The warnings below name them."), answer.failed_files)),
+        one.errand !== "seal" &&
+            soft(_("Files that were saved are verified, and are not fetched again.")),
+        more, save && button("resume", _("Continue saving"), () => aside(resume()),
+            more ? "" : "main")];
 }
 
 /**

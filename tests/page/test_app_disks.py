@@ -20,7 +20,7 @@ from laptop import Laptop, Skip, run_cases
 
 def fails_and_resumes(user: AppUser, cause: str, *repair: str | pathlib.Path) -> None:
     """The page names the cause, and completes the save once it is repaired."""
-    assert result(user) == "failed" and user.count(f"[data-cause={cause}]") == 1, user.text()
+    assert result(user) == "failed" and user.count(cause) == 1, user.text()
     subprocess.run(repair, check=True)
     user.click("resume")
     user.has("[data-save=saved]")
@@ -40,7 +40,7 @@ def a_disk_is_full_or_pulled(laptop: Laptop) -> None:
         unlock(user, film)
         user.click("save")
         save_to(user, small)
-        fails_and_resumes(user, "full", "mount", "-o", "remount,size=30m", small)
+        fails_and_resumes(user, "[data-cause=full]", "mount", "-o", "remount,size=30m", small)
         assert files_in(small / "B002") == card
 
         disk = pathlib.Path(laptop.plug("EDIT"))
@@ -48,7 +48,8 @@ def a_disk_is_full_or_pulled(laptop: Laptop) -> None:
         subprocess.run(["umount", "-l", disk], check=True)
         disk.rmdir()  # as a desktop does
         user.run("release()")
-        fails_and_resumes(user, "unplugged", "mount", "--bind", "--mkdir", laptop.top / "EDIT", disk)
+        fails_and_resumes(user, "[data-cause=unplugged]", "mount", "--bind", "--mkdir",
+                          laptop.top / "EDIT", disk)
         assert files_in(disk / "B002") == card
 
         begin_a_held_save(user, film, shards, out := film.folder("keepers"))
@@ -56,7 +57,7 @@ def a_disk_is_full_or_pulled(laptop: Laptop) -> None:
         for name in "ab":
             (laptop.top / name).rename(laptop.top / "away" / name)
         user.run("release()")
-        fails_and_resumes(user, "keepers", "mv", laptop.top / "away/a", laptop.top)
+        fails_and_resumes(user, "#lack", "mv", laptop.top / "away/a", laptop.top)
         assert files_in(out / "B002") == card
 
 

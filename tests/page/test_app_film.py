@@ -354,7 +354,7 @@ def a_browser_that_lacks_a_feature_says_so(user: AppUser, film: Film) -> None:
     user.click("back")
     user.call("Browser.setDownloadBehavior", behavior="allow",
               downloadPath=str(out := film.folder("downloads")))
-    user.run("limits.pieceBytes = 1200000")
+    user.run("window.pieceBytes = () => 1200000; true")
     click_clip(user, "B4.MXF")
     user.click("save-clip")
     user.look("download")

@@ -80,7 +80,7 @@ def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None
         if user.run("navigator.onLine"):
             user.click("reports-off")
         user.click("read")
-        user.run("window.eval('limits.pieceBytes = 1e6')")
+        user.run("void (window.pieceBytes = () => 1e6)")
         user.click("[data-does=clip]:nth-child(2)")
         user.click("save-clip")
         user.click("continue")
