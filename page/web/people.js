@@ -49,7 +49,8 @@ async function askForLocker(locker, key) {
             hopeless && warning(_("Too many trustees have refused.")),
             form("ask", () => done(typed("reason")),
                 field("reason", _("Why do you need this locker? The trustees read this."),
-                    { required: true, maxlength: 250 }), submit(_("Ask the trustees")), back(done))]);
+                    { required: true, maxlength: 250 }), submit(_("Ask the trustees"))),
+            back(done)]);
         if (typedNow === -1)
             return undefined;
         reason = typedNow;
@@ -137,7 +138,8 @@ function sourceBoxes(state, offer) {
         offer("reply", _("Make the reply file"), makeReplyFile, "main")),
     state.source !== "keepers" && make("div box", { id: "source", "data-source": state.source },
         !none ? mailAge(state) : [heading(_("No keeper is connected")),
-            big(state.source === "outdated" ? _("Your journal file is out of date. Ask for a new one.")
+            big(state.source === "outdated"
+                ? _("Your journal file is out of date. Ask for a new one.")
                 : _("Connect a keeper, or ask somebody in the production for a journal file."))],
         offer("open-journal", _("Open a journal file"), openJournalFile, none ? "main" : ""),
         offer("keepers", _("Connect a keeper"), () => peopleHost.chooseKeepers(true)))];

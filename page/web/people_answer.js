@@ -143,7 +143,7 @@ function waitingBox(line) {
             dateOf(line.first_seen), line.heard)),
         line.heard === 0 &&
             warning(_("Somebody who took this person's key could have written this text.")),
-        make("p", {}, _("Speak to two people who would know. The author may be ill, or the network may be down.")));
+        make("p", {}, _("Speak to two people who would know. The person may be ill, or offline.")));
 }
 
 /** @param {Told} line */
@@ -168,8 +168,9 @@ function signingForm(line, anyway, done) {
     return form("sign", () => done(anyway ? "sign-anyway" : "approve"),
         big(say(_("Call %s, on a number that you already have. They must read you:"),
             line.who || "?")),
-        make("p paper", { lang: "en", dir: "ltr" }, line.text.slice(0, 32).match(/.{4}/g).join(" ")),
-        soft(_("Safelight shows it to them as the SHA-256 of the text. If any character differs, do not sign.")),
+        make("p paper", { lang: "en", dir: "ltr" },
+            line.text.slice(0, 32).match(/.{4}/g).join(" ")),
+        soft(_("This is the start of the text's SHA-256. If any character differs, do not sign.")),
         codeCheck("called", anyway
             ? _("I cannot call. Two people confirm that this text is theirs, and is due now.")
             : _("I have read all of it, and spoken with the person who asks.")),

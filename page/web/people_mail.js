@@ -4,8 +4,8 @@
 // reply file.
 "use strict";
 
-/* global _, amount, askFiles, back, big, button, compareCode, dateOf, explainFailure, heading, make,
-   moment, question, run, runForFile, say, sendFile, sixNumbers, soft, tell, warning */
+/* global _, amount, askFiles, back, big, button, compareCode, dateOf, explainFailure, heading,
+   make, moment, question, run, runForFile, say, sendFile, sixNumbers, soft, tell, warning */
 /* exported carryReplies, forgetJournalFile, mailAge, makeJournalFile, makeReplyFile,
    openJournalFile */
 

@@ -32,8 +32,8 @@ async function askContact(view) {
     if (!card)
         return undefined;
     if (card.exit !== 0) {
-        await explainFailure(() => _("That is not a valid contact file. Ask them to send it again."),
-            card);
+        await explainFailure(
+            () => _("That is not a valid contact file. Ask them to send it again."), card);
         return askContact(view);
     }
     let bad = false;
@@ -128,7 +128,8 @@ async function proposeTrustees(desk) {
             field("need", _("How many of them must agree to unlock a locker?"), {
                 required: true, inputmode: "numeric", value: Math.floor(people.length / 2) + 1 }),
             make("fieldset", {}, make("legend", {}, say(
-                _("Which %s of today's trustees are free, and will hand their shares on?"), quorum)),
+                _("Which %s of today's trustees are free, and will hand their shares on?"),
+                quorum)),
             trustees.map((/** @type {Told} */ one, /** @type {number} */ i) => make("label check",
                 {}, make("input", { id: "dealer-" + i, type: "checkbox" }), named(one.alias)))),
             submit(_("Continue")), back(done))]);
@@ -208,6 +209,7 @@ async function takeOffice(desk) {
         return explainFailure(() => _("You have not taken office yet"), done);
     return tell("in-office", () => done.ended === 0 ? [heading(refused())]
         : [heading(_("You are now the only administrator")),
-            big(_("If the old key was taken, new footage needs new keys. On a Linux computer, run:")),
+            big(
+              _("If the old key was taken, new footage needs new keys. On a Linux computer, run:")),
             soft(make("bdi", { lang: "en" }, "safelight seized"))]);
 }

@@ -18,7 +18,7 @@ class Steps:
     def __init__(self, user: Any, downloads: pathlib.Path) -> None:
         self.user, self.downloads = user, downloads
         downloads.mkdir()
-        user.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
+        user.call("Page.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
 
     def at(self, screen: str, name: str = "") -> None:
         """Waits for a screen; `name` tells variants of it apart."""
@@ -50,7 +50,7 @@ class Steps:
     def codes(self) -> list[str]:
         """The verification codes on the screen, in words."""
         return list(self.user.run("""[...document.querySelectorAll("div.paper:not(.signed)")].map(
-            (one) => [...one.querySelectorAll("bdi")].map((word) => word.textContent).join(" "))"""))
+            (one) => [...one.querySelectorAll("bdi")].map((b) => b.textContent).join(" "))"""))
 
     def confirm(self, screen: str, *codes: str, name: str = "") -> None:
         """The screen shows these codes, and takes no yes until every box is ticked."""
