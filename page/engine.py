@@ -10,9 +10,9 @@ from toolchain import TOP, Toolchain, run
 
 FOLDER = "page/app/engine"
 # In this order: a later script uses the earlier ones.
-WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volume.js", "disk_file.js",
-          "handle_volume.js", "listed_volume.js", "mounts.js", "standard_streams.js",
-          "file_calls.js", "threads.js", "worker.js"]
+WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volume.js",
+          "disk_file.js", "handle_volume.js", "listed_volume.js", "mounts.js",
+          "standard_streams.js", "file_calls.js", "threads.js", "worker.js"]
 # What needs a network, processes, the kernel or OpenSSL. The engine's C replaces it.
 LEFT_OUT = re.compile(r"""
     /(ssh|httpd|keepd|mount|rehearse|web)/ | /net/(?!address|detect_suspend)

@@ -18,7 +18,8 @@ def main() -> None:
     if b"\0" in page:
         sys.exit(f"{source}: this is not a page: run page/build again")
     text = (f"/* {hashlib.sha256(page).hexdigest()} */\n"
-            '__asm__(".pushsection .rodata\\n.globl sl_app_page_text\\n.hidden sl_app_page_text\\n"\n'
+            '__asm__(".pushsection .rodata\\n.globl sl_app_page_text\\n"\n'
+            '        ".hidden sl_app_page_text\\n"\n'
             f'        "sl_app_page_text:\\n.incbin \\"{copy}\\"\\n.byte 0\\n.popsection");\n')
     if not copy.exists() or not out.exists() or out.read_text("utf-8") != text:
         copy.write_bytes(page)

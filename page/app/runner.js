@@ -69,7 +69,8 @@ async function loadEngine() {
     const { DecompressionStream: Unpacker, trustedTypes } = /** @type {any} */ (window);
     const bytes = await new Response(/** @type {any} */ (new Blob([packed]).stream())
         .pipeThrough(new Unpacker("gzip"))).arrayBuffer();
-    const url = URL.createObjectURL(new Blob([textIn("engine-worker")], { type: "text/javascript" }));
+    const url = URL.createObjectURL(
+        new Blob([textIn("engine-worker")], { type: "text/javascript" }));
     const policy = trustedTypes?.createPolicy("engine", { createScriptURL: () => url });
     return { module: await WebAssembly.compile(bytes), script: policy?.createScriptURL("") ?? url };
 }
@@ -247,8 +248,8 @@ class CommandLocks {
  * @param {Object<string, Blob | string | Uint8Array>} [run.files] in memory, by absolute path
  *     outside /media; a path that ends with "/" is a folder
  * @param {(line: string, stream: "stdout" | "stderr") => void} [run.onLine]
- * @param {(state: "running" | "online" | "checking") => void} [run.onState] "online": it waits until
- *     it may write; "checking": the browser reads a large file again
+ * @param {(state: "running" | "online" | "checking") => void} [run.onState] "online": it waits
+ *     until it may write; "checking": the browser reads a large file again
  */
 function startCommand({ args, input = "", interactive = false, files = {}, onLine, onState }) {
     const output = {

@@ -186,7 +186,8 @@ class App(browser.Browser):
         """From now on showDirectoryPicker() returns this folder."""
         self.run(f"window.showDirectoryPicker = async () => {self.handle_of(path)}; true")
 
-    def start(self, *args: str, files: dict[str, bytes | str] | None = None, **more: Any) -> Running:
+    def start(self, *args: str, files: dict[str, bytes | str] | None = None,
+              **more: Any) -> Running:
         """`more` goes to startCommand(): input, interactive."""
         encoded = {path: base64.b64encode(content.encode() if isinstance(content, str) else content)
                    .decode() for path, content in (files or {}).items()}

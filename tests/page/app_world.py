@@ -37,8 +37,8 @@ class World:
 
     def native(self, *args: str | pathlib.Path, codes: Sequence[int] = (0,)) -> Any:
         """The JSON of the installed program."""
-        done = subprocess.run([os.environ["SAFELIGHT"], "--json", "--home", self.top / "home", *args],
-                              cwd=self.top, capture_output=True, text=True, check=False,
+        done = subprocess.run([os.environ["SAFELIGHT"], "--json", "--home", self.top / "home",
+                               *args], cwd=self.top, capture_output=True, text=True, check=False,
                               stdin=subprocess.DEVNULL)
         assert done.returncode in codes, (args, done.stdout, done.stderr)
         return json.loads(done.stdout)
@@ -53,8 +53,8 @@ class World:
 
     def offload(self, roll: str, files: dict[bytes, bytes]) -> None:
         """Natively. Where the tests' folder is in memory, no card is safe to format (7)."""
-        self.native("offload", self.card("card-" + roll, files), "--to", self.locker, "--roll", roll,
-                    codes=(0, 7))
+        self.native("offload", self.card("card-" + roll, files), "--to", self.locker,
+                    "--roll", roll, codes=(0, 7))
 
     def give(self, page: app.App, *keepers: str) -> None:
         """These keepers and no others, the destination, and a copy of the key folder."""

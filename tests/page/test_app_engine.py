@@ -155,13 +155,26 @@ def offloads_a_card_with_md5_and_sha1_manifests(page, world):
     page.give_listing(world.top / "stick", "kits")
     passes(page.start("mhl", "verify", page.give_listing(card)))
     result = page.command("--json", "--home", "/media/stick/state", "offload", "/media/with-mhl",
-                          "--kit", f"/media/kits/{JOINED}.kit", "--to", world.locker, "--roll", "B1")
+                          "--kit", f"/media/kits/{JOINED}.kit", "--to", world.locker, "--roll=B1")
     assert result.exit == 7, result  # nothing was unplugged and read back
     world.native("restore", f"{world.locker}/B1", "out/native")
     assert files_in(world.top / "out/native") == files
     for name in clips:
         world.card("with-mhl", {**files, name: clips[name].upper()})
         assert page.command("mhl", "verify", page.give_listing(card)).exit != 0
+
+
+def a_keeper_on_a_server_is_away(page, world):
+    home = shutil.copytree(world.top / "home", world.top / "home-with-server")
+    [vault] = home.glob("productions/*/vault.txt")
+    text = vault.read_text()
+    assert f" {world.top}/a\n" in text
+    vault.write_text(text.replace(f" {world.top}/a\n", " davs://127.0.0.1/a\n"))
+    world.give(page, "b", "c")
+    page.give_listing(home, "home", in_memory=True)
+    result = passes(world.restore(page, "A001/CLIP/one.MXF", "/tmp/out"))
+    assert [one["name"] for one in result.json["keepers"] if one["away"]] == ["a"], result
+    assert result.kept["/tmp/out/CLIP/one.MXF"] == b"1"
 
 
 def stop_ends_a_command_as_ctrl_c_does(page, world):
@@ -226,7 +239,8 @@ INSIDE = [files_behave_alike_on_a_disk_and_in_memory, claims_nothing_that_a_brow
 COMMANDS = [restores_with_a_keeper_missing, fails_with_too_few_keepers,
             restores_from_lists_into_memory, restores_every_odd_name_and_says_which_it_changed,
             offloads_a_card_with_md5_and_sha1_manifests, stop_ends_a_command_as_ctrl_c_does,
-            says_what_a_browser_lacks, reads_the_productions_of_earlier_releases,
+            a_keeper_on_a_server_is_away, says_what_a_browser_lacks,
+            reads_the_productions_of_earlier_releases,
             uses_no_storage_of_the_browser, the_program_writes_the_page]
 
 

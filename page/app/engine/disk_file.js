@@ -45,7 +45,8 @@ class DiskFile {
      * @returns {Promise<T>}
      */
     inTurn(work, changes = false) {
-        const result = this.queue.then(() => this.lost ? fail(this.lost) : work()).catch((error) => {
+        const done = this.queue.then(() => this.lost ? fail(this.lost) : work());
+        const result = done.catch((error) => {
             // An open file that is not found any more is on a disk that was pulled.
             const errno = isNamed(error, "NotFoundError") ? ERRNO.ENODEV : errnoOf(error);
             this.lost = changes ? errno : this.lost;

@@ -4,8 +4,8 @@
 // the rest. A descriptor of a folder is only its path, so it follows a disk that comes back.
 "use strict";
 
-/* global ERRNO, MemoryFile, askPage, errnoOf, fail, heap, memoryUse, mounts, release, standardInput,
-   tellPage, writeOutput */
+/* global ERRNO, MemoryFile, askPage, errnoOf, fail, heap, memoryUse, mounts, release,
+   standardInput, tellPage, writeOutput */
 /* exported fileCalls */
 
 // As in os_page.c.
@@ -96,6 +96,12 @@ async function statOf(path) {
 }
 
 /** @param {string[]} path */
+async function* entriesOf(path) {
+    const { volume, names } = await mounts.locate(path);
+    yield* volume.list(names);
+}
+
+/** @param {string[]} path */
 async function locateToChange(path) {
     const place = await mounts.locate(path);
     if (await place.volume.isReadOnly())
@@ -148,18 +154,24 @@ async function openUnnamed(path) {
  * @param {OpenFile} file
  * @param {number} at
  * @param {number} count
+ * @param {(bytes: Uint8Array) => void} use gets at most `count` bytes, and must not keep them
+ * @returns {Promise<number>} their number
  */
-async function readOn(from, file, at, count) {
+async function readOn(from, file, at, count, use) {
     const follows = at === from.next;
-    let bytes = from.ahead;
-    if (!bytes || !follows || performance.now() - from.aheadSince > READ_AHEAD_MS) {
+    let bytes = from.ahead, aheadSince = from.aheadSince;
+    if (!bytes || !follows || performance.now() - aheadSince > READ_AHEAD_MS) {
         const more = follows && !from.writes && !(file instanceof MemoryFile);
         bytes = await file.read(at, more ? Math.max(count, READ_AHEAD_BYTES) : count);
-        from.aheadSince = performance.now();
+        aheadSince = performance.now();
     }
-    from.ahead = bytes.length > count ? bytes.subarray(count) : null;
-    from.next = at + Math.min(count, bytes.length);
-    return bytes.subarray(0, count);
+    const used = Math.min(count, bytes.length);
+    const ahead = bytes.length > used ? bytes.subarray(used) : null;
+    Object.assign(from, { ahead, aheadSince, next: at + used });
+    use(bytes.subarray(0, used));
+    if (!ahead)
+        release(bytes);
+    return used;
 }
 
 // ---- locks: runner.js keeps them, for all commands of the page ----
@@ -182,7 +194,7 @@ async function lock(holder, path) {
     if (!await askPage("lock", { path: name, shared }))
         return false;
     unlock(holder);
-    holder.lock = name;
+    Object.assign(holder, { lock: name });
     return true;
 }
 
@@ -240,12 +252,12 @@ const fileCalls = {
         const open = descriptorOf(fd), file = fileOf(fd), start = at < 0 ? open.offset : at;
         let done = 0;
         while (done < wanted) {
-            const bytes = await readOn(open, file, start + done, wanted - done);
-            if (bytes.length === 0)
+            const filled = done;
+            const got = await readOn(open, file, start + filled, wanted - filled,
+                (bytes) => heap.scatter(vectors, count, filled, bytes));
+            if (got === 0)
                 break;
-            done += heap.scatter(vectors, count, done, bytes);
-            if (open.ahead?.buffer !== bytes.buffer)
-                release(bytes);
+            done = filled + got;
         }
         open.offset += at < 0 ? done : 0;
         return done;
@@ -325,12 +337,9 @@ const fileCalls = {
     // Writes the path of the next entry, and returns its kind; 0 at the end.
     async list(fd, result) {
         const open = descriptorOf(fd);
-        const next = await below(open.path, async () => {
-            const { volume, names } = open.file ? fail(ERRNO.ENOTDIR)
-                : await mounts.locate(open.path);
-            open.listing = open.listing || volume.list(names);
-            return open.listing.next();
-        });
+        const listing = open.listing || (open.file ? fail(ERRNO.ENOTDIR) : entriesOf(open.path));
+        open.listing = listing;
+        const next = await below(open.path, () => listing.next());
         if (next.done)
             return 0;
         heap.putString(result, textOfPath([...open.path, next.value.name]), PATH_BYTES);

@@ -162,7 +162,8 @@ class HandleVolume {
         const lost = this.incomplete.get(fromKey);
         if (lost) // it would get its final name without its content
             fail(lost);
-        const open = this.openFiles.get(fromKey), found = open ? open.handle : await this.find(from);
+        const open = this.openFiles.get(fromKey);
+        const found = open ? open.handle : await this.find(from);
         if (typeof found === "string") // no browser moves a folder
             fail(found === "folder" ? ERRNO.ENOTSUP : ERRNO.ENOENT);
         await open?.sync();

@@ -48,7 +48,8 @@ class Bytes {
             const needed = i > 0 || count > 1 ? CHUNK_BYTES : size;
             if (old.length >= needed)
                 continue;
-            this.chunks[i] = new Uint8Array(Math.min(CHUNK_BYTES, Math.max(needed, 2 * old.length)));
+            const capacity = Math.min(CHUNK_BYTES, Math.max(needed, 2 * old.length));
+            this.chunks[i] = new Uint8Array(capacity);
             this.chunks[i].set(old);
         }
         memoryUse.bytes += size - this.size;

@@ -58,7 +58,8 @@ const mounts = {
             devices.set(names[0], chosen.device);
             if (chosen.file || chosen.handle?.kind === "file") {
                 const file = chosen.file || await chosen.handle.getFile().catch(() => null);
-                media.place(file ? names : names.slice(0, -1), file ? new MemoryFile(file) : undefined);
+                if (file) // otherwise its disk is gone
+                    media.place(names, new MemoryFile(file));
             } else {
                 media.place(names);
                 folders.set(chosen.name, old?.chosen.id === chosen.id ? old : { chosen });
@@ -74,11 +75,12 @@ const mounts = {
 
     /**
      * @param {string[]} path
-     * @param {string | Uint8Array} content never a Blob, which a browser may page out to its profile
+     * @param {string | Uint8Array} content never a Blob, which a browser may save in its profile
      */
     placeText(path, content) {
         const file = new MemoryFile();
-        file.bytes.write(0, typeof content === "string" ? new TextEncoder().encode(content) : content);
+        file.bytes.write(0,
+            typeof content === "string" ? new TextEncoder().encode(content) : content);
         this.memory.place(path, file);
     },
 

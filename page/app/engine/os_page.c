@@ -202,7 +202,8 @@ static uint64_t page_suspended_ns(void *) { return 0; }
 
 /* There are no other programs, no terminal and no core dumps. */
 static int page_run(void *, const char *const *, struct sl_buf *) { return fail(ENOENT); }
-static int page_start(void *, const struct sl_os_start *, struct sl_os_child *) { return fail(ENOENT); }
+static int page_start(void *, const struct sl_os_start *, struct sl_os_child *)
+    { return fail(ENOENT); }
 static int page_wait(void *, int, unsigned) { return fail(ECHILD); }
 static int page_kill(void *, int) { return fail(ECHILD); }
 static ssize_t page_ask(void *, const char *, void *, size_t) { return fail(ENXIO); }

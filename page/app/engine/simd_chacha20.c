@@ -35,7 +35,7 @@ INLINE void quarter_round(lanes x[16], int a, int b, int c, int d)
     x[b] = rotate(x[b] ^ x[c], 7);
 }
 
-/* Transposes four words of four blocks, and adds them to the text. Blocks are four vectors apart. */
+/* Transposes four words of four blocks, and adds them to the text. A block is four vectors. */
 INLINE void add_words(const lanes x[4], const lanes *in, lanes *out)
 {
     const lanes low01 = __builtin_shufflevector(x[0], x[1], 0, 4, 1, 5);

@@ -4,8 +4,8 @@
 // held. The scripts know files and threads, and nothing of Safelight's formats.
 "use strict";
 
-/* global MemoryFile, Threads, errnoOf, fileCalls, heap, mounts, standardInput, takeAnswer, tellPage,
-   writeGate */
+/* global MemoryFile, Threads, errnoOf, fileCalls, heap, mounts, standardInput, takeAnswer,
+   tellPage, writeGate */
 
 const INTERRUPT_STACK_BYTES = 256 << 10;
 const RANDOM_BYTES_MAX = 65536; // of one call of getRandomValues()
@@ -28,7 +28,7 @@ let interrupt = () => {};
 
 /** @param {unknown} error */
 function crash(error) {
-    tellPage("end", { exit: -1, crash: error instanceof Error ? `${error}\n${error.stack}` : error });
+    tellPage("end", { crash: error instanceof Error ? `${error}\n${error.stack}` : error });
 }
 
 /** @param {WebAssembly.Module} module */
@@ -36,8 +36,9 @@ function importsOf(module) {
     return {
         page: {
             call: threads.callImport(module),
-            spawn: (/** @type {number} */ thread, /** @type {number} */ stack) => queueMicrotask(() =>
-                threads.run(stack, threads.module.page_thread, thread).catch(crash)),
+            spawn: (/** @type {number} */ thread, /** @type {number} */ stack) =>
+                queueMicrotask(() =>
+                    threads.run(stack, threads.module.page_thread, thread).catch(crash)),
             wake: (/** @type {number} */ address) => threads.wake(address),
             now: (/** @type {number} */ wall) => wall ? Date.now() : performance.now(),
             zone_offset: (/** @type {number} */ seconds) =>

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-app_page_text = custom_target('app_page_text.c', output: 'app_page_text.c', build_always_stale: true,
+app_page_text = custom_target('app_page_text.c', output: 'app_page_text.c',
+  build_always_stale: true,
   command: [find_program('../../../tools/make_app_page.py'),
             meson.project_source_root() / 'build-page/app.html', '@OUTPUT@'])
 sources = [app_page_text] + files(
