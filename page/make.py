@@ -110,7 +110,8 @@ class SmallPages:
         """A page's own C."""
         shared = [name.replace(".js", ".c") for name in page.scripts if name.startswith("common/")]
         return [*(f"page/{name}" for name in COMMON + shared if (TOP / "page" / name).exists()),
-                *self.tools.find(f"page/{page.folder}/*.c")]
+                *(str(file.relative_to(TOP))
+                  for file in sorted(TOP.glob(f"page/{page.folder}/*.c")))]
 
     def link(self, page: Page) -> tuple[bytes, str]:
         """A page's C as WebAssembly, and that as JavaScript."""
