@@ -61,7 +61,7 @@ function cardAdvice(answer) {
     if (has("too-few"))
         return [_("There are too few different disks."),
             _("Each keeper needs a disk of its own. Unplug only one disk at a time.")];
-    return answer.exit === -1 ? [_("The operation stopped unexpectedly. Nothing is lost.")] : [tell];
+    return [answer.exit === -1 ? _("The operation stopped unexpectedly. Nothing is lost.") : tell];
 }
 
 /**
@@ -160,11 +160,13 @@ async function mountKitState({ kit, disk }) {
 /** @returns {Promise<any>} the kit, once the page may write; -1: back */
 async function prepareOffload() {
     const key = await askKey(writers, () => [heading(_("Choose the USB stick with the kit")),
-        big(_("A kit is a file from the production team. It backs up cards, but cannot read them.")),
+        big(
+            _("A kit is a file from the production team. It backs up cards, but cannot read them.")),
         big(_("Leave this stick plugged in until the end."))]);
     if (key === -1 || openRun())
         return key;
-    if (await askKeepers() === -1 || await allowWriting() === -1)
+    const first = offloads().length === 0; // the kit's disk may have had one keeper already
+    if (await askKeepers(first) === -1 || await allowWriting() === -1)
         return -1;
     await within(mountKitState(key));
     return key;
@@ -188,8 +190,8 @@ async function startCard(key, proposed, unfinished) {
         if (to === -1)
             continue;
         moment();
-        await within(begin("offload",
-            { disk: card.path, roll: bytesOf(to.roll), locker: bytesOf(to.locker) }, key).then(hear));
+        const paths = { disk: card.path, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
+        await within(begin("offload", paths, key).then(hear));
         return true;
     }
 }
@@ -211,7 +213,9 @@ async function offloadCards() {
     for (let proposed = ""; ;) {
         const key = openRun() ? undefined : await prepareOffload();
         await within(hear()); // unlocking the kit shows its runs again
-        if (key === -1 || !(openRun() || await startCard(key, proposed, await countUnfinished(key))))
+        if (key === -1)
+            return go(firstScreen);
+        if (!openRun() && !await startCard(key, proposed, await countUnfinished(key)))
             return go(firstScreen);
         const one = await followSteps(openRun()?.run);
         forgetCard();
@@ -224,8 +228,8 @@ async function offloadCards() {
 /** On other screens, the user must not forget a card that is waiting for an answer. */
 function openCardBanner() {
     const one = openRun();
-    return one && way !== offloadCards && make("p warning", { id: "open-card" },
-        button("open-card", say(_("Go back to card %s"), one.name), () => go(offloadCards)));
+    return [one && way !== offloadCards && make("p warning", { id: "open-card" },
+        button("open-card", say(_("Go back to card %s"), one.name), () => go(offloadCards)))];
 }
 
 addWay({

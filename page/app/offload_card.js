@@ -44,17 +44,16 @@ async function findUnlisted(handle, files) {
     const found = { folders: [], unreadable: [] };
     let known = 0;
     const walk = async (/** @type {any} */ folder, /** @type {string} */ above) => {
-        for await (const [name, inner] of folder)
-            if (name === "") { // Chromium's way to show a name that is not UTF-8
-                found.unreadable.push(above + "\ufffd" + (found.unreadable.length + 1));
-            } else if (inner.kind === "directory") {
-                found.folders.push(above + name);
-                await walk(inner, above + name + "/");
-            } else if (listed.has(above + name)) {
-                known++;
-            } else {
-                found.unreadable.push(above + name);
-            }
+        for await (const [name, inner] of folder) {
+            // Chromium gives an empty name to a file or folder whose name is not UTF-8.
+            const path = above + (name || "\ufffd" + (found.unreadable.length + 1));
+            const descends = name !== "" && inner.kind === "directory";
+            known += listed.has(path) ? 1 : 0;
+            if (descends || !listed.has(path))
+                (descends ? found.folders : found.unreadable).push(path);
+            if (descends)
+                await walk(inner, path + "/");
+        }
     };
     await walk(handle, "");
     return known === 0 && found.unreadable.length > 0 ? undefined : found;

@@ -10,7 +10,8 @@
 /* exported followSteps */
 
 /** @typedef {(reply: string | Told) => void} Reply a word, or a disk that was chosen */
-/** @typedef {(step: Told, reply: Reply, chooser: (words?: string, kind?: string) => any) => any[]} StepView */
+/** @typedef {(words?: string, kind?: string) => any} Chooser */
+/** @typedef {(step: Told, reply: Reply, chooser: Chooser) => any[]} StepView */
 
 // Bytes a second on a fast and a slow laptop: of the card, and of all that is read back.
 const COPY_PACE = [30e6, 15e6], READ_PACE = [120e6, 40e6];
@@ -49,7 +50,8 @@ function giveUp(reply) {
 
 /** @type {Object<string, StepView>} */
 const STEP_VIEWS = {
-    "connect": (step, reply, chooser) => [heading(_("Plug in the missing disks")), keeperNames(step),
+    "connect": (step, reply, chooser) => [heading(_("Plug in the missing disks")),
+        keeperNames(step),
         wrong(step.again && _("These keepers are still missing. Choose their disks.")),
         button("yes", _("They are plugged in"), () => reply("yes"), "main"),
         chooser(_("Choose another disk"), ""),
@@ -62,8 +64,8 @@ const STEP_VIEWS = {
         button("yes", _("Yes, I chose the card itself"), () => reply("yes"), "main"),
         button("back", _("No: choose again"), () => reply("stop")),
         button("no", _("It is only a part of the card. Copy it anyway"), () => reply("no"), "link"),
-        button("folder", _("It is a phone or a USB stick, not a camera card"), () => reply("folder"),
-            "link")],
+        button("folder", _("It is a phone or a USB stick, not a camera card"),
+            () => reply("folder"), "link")],
 
     "one-drive": (step, reply) => [heading(_("Did the card appear as one drive?")),
         big(_("Some recorders divide a card into two drives. Formatting erases both.")),
@@ -143,7 +145,8 @@ function activityView(one) {
         return [working(one), at.task === "reread" &&
             warning(_("This card was started before. First it is compared with what was copied."))];
     if (activity === "looking")
-        return [heading(_("One moment.")), big(_("Safelight is looking at the card and the disks."))];
+        return [heading(_("One moment.")),
+            big(_("Safelight is looking at the card and the disks."))];
     return [redTape(one, _("Safelight reads everything back. You can walk away."), timeLeft(at)),
         bar(_("Read back"), at.done_bytes, at.all_bytes,
             say(_("%s of %s"), amount(at.done_bytes), amount(at.all_bytes))),

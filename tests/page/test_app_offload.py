@@ -31,17 +31,22 @@ CONDITION = "if you pulled 3 disks and the card, and the card is one drive"
 class Desk:
     """Three keepers on their own disks, a stick with a kit, and cards."""
 
-    def __init__(self, laptop: Laptop) -> None:
+    def __init__(self, laptop: Laptop, passphrase: str = "", kit_on: str = "") -> None:
+        """`kit_on`: the kit is on this keeper's disk instead."""
         if not os.path.exists("/dev/loop-control") or shutil.which("mkfs.ext4") is None:
             raise Skip("no loop devices, or no mkfs.ext4")
-        self.laptop = laptop
+        self.laptop, self.passphrase = laptop, passphrase
         self.places: dict[str, pathlib.Path] = {}
-        self.stick = laptop.top / "STICK"
-        self.stick.mkdir()
-        keepers = [f"--keeper={name}={self.new_disk(name)},device={name}" for name in KEEPERS]
+        for name in KEEPERS:
+            (self.new_disk(name) / "film").mkdir()
+        self.stick = self.places.get(kit_on, laptop.top / "STICK")
+        self.stick.mkdir(exist_ok=True)
+        keepers = [f"--keeper={name}={self.places[name]}/film,device={name}" for name in KEEPERS]
         laptop.say("maker", "init", "film", *keepers, "--need=2", "--locker=camera",
                    "--no-passphrase")
-        laptop.say("maker", "kit", "camera", "--out", self.stick / "set.kit", "--new-no-passphrase")
+        (laptop.top / "words").write_text(passphrase, "utf-8")
+        laptop.say("maker", "kit", "camera", "--out", self.stick / "set.kit", "--low-memory",
+                   "--new-passphrase-file=words" if passphrase else "--new-no-passphrase")
 
     def new_disk(self, name: str) -> pathlib.Path:
         """Formats one, and plugs it in."""
@@ -71,8 +76,8 @@ class Desk:
         card = self.new_disk(name)
         for path in (f"{CLIP}{name}C001.MP4", *more):
             (card / path).parent.mkdir(parents=True, exist_ok=True)
-            (card / path).write_bytes(
-                random.Random(os.fsencode(path)).randbytes(size if path.endswith("C001.MP4") else 900))
+            count = 900 if path in more else size
+            (card / path).write_bytes(random.Random(os.fsencode(path)).randbytes(count))
         return card
 
     def restored(self, roll: str) -> dict[str, bytes | None]:
@@ -117,6 +122,8 @@ class Assistant(AppUser):
         self.click("offloadCards")
         self.see("key", "kit")
         self.drop_folders(desk.stick)
+        if desk.passphrase:
+            self.answer("passphrase", passphrase=desk.passphrase)
         self.at("keepers")
         self.drop_folders(*(desk.places[name] for name in keepers))
         self.click("continue")
@@ -191,7 +198,7 @@ class Assistant(AppUser):
 
 def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: Laptop) -> None:
     """PAGE-2, PAGE-4, PAGE-6, PAGE-7, PAGE-9, PAGE-10"""
-    desk = Desk(laptop)
+    desk = Desk(laptop, passphrase="a long passphrase for the kit")
     card = desk.card("A001", 9_000_000, *ODD_NAMES)
     (card / "PRIVATE/M4ROOT/SUB").mkdir()
     (card / "empty").touch()
@@ -261,10 +268,10 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
 
 
 def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
-    """PAGE-11"""
-    desk = Desk(laptop)
+    """PAGE-11. The offload's saved state goes and returns with one of the disks."""
+    desk = Desk(laptop, kit_on="red")
     wanted = content(desk.card("B001", 3_000_000))
-    with Assistant(desk, *KEEPERS) as page:
+    with Assistant(desk, "green", "blue") as page:
         page.choose_card("B001", "B001")
         page.start_copying()
         page.pull("pull-card", "B001")
@@ -276,7 +283,7 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
         page.process.kill()
     assert desk.last_line("check", "B001").startswith("do not format")
     desk.plug("B001")
-    with Assistant(desk, *KEEPERS) as page:
+    with Assistant(desk, "green", "blue") as page:
         page.has("#at-card .warning")
         page.choose_card("B001", "B001")
         page.start_copying()

@@ -83,11 +83,11 @@ static sl_rc add(struct offload *o, const struct checksum *c, struct sl_err *err
 sl_rc sl_checksum_note(struct offload *o, size_t seat, enum sl_object_kind kind, uint64_t number,
                        const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
-    const struct wanted w = { &o->session->names, o->seats[seat].info, kind, number };
     struct checksum c;
 
     if (o->unplug == NULL)
         return SL_OK;
+    const struct wanted w = { &o->session->names, o->seats[seat].info, kind, number };
     SL_TRY(checksum_of(&w, pieces, count, &c, err));
     return add(o, &c, err);
 }
