@@ -143,8 +143,9 @@ function startRun(asked, input) {
     const home = asked.home && homeFor(key, job.is.includes("READS"));
     if (home)
         fields.home = btoa(home.path);
-    if (asked.kit && !asked.own_home)
-        fields.own_home = btoa(key.slice(0, key.lastIndexOf("/")) + "/safelight-state");
+    if (asked.kit && !asked.own_home) // the page may not yet write to the kit's disk
+        fields.own_home = btoa(job.is.includes("READS") ? OWN_HOME
+            : key.slice(0, key.lastIndexOf("/")) + "/safelight-state");
     /** @type {Told} */
     const files = memoryHomeFiles(key);
     uploads.forEach((/** @type {Blob} */ file, /** @type {number} */ i) =>

@@ -119,12 +119,14 @@ class Assistant(AppUser):
             raise Skip(app.missing())
         super().__init__()
         self.desk = desk
+        used = (desk.stick / "safelight-state").exists()
         self.click("offloadCards")
         self.see("key", "kit")
         self.drop_folders(desk.stick)
         if desk.passphrase:
             self.answer("passphrase", passphrase=desk.passphrase)
         self.at("keepers")
+        assert (desk.stick / "safelight-state").exists() == used  # unlocking needs no permission
         self.drop_folders(*(desk.places[name] for name in keepers))
         self.click("continue")
 
