@@ -150,6 +150,9 @@ static void keepers_on_one_disk__count_once_whatever_their_labels_say(void)
     desk.user.device[1] = 0;
     desk.user.device[3] = 2;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("too-few"));
+    CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk_has_reason("too-few"));
+    desk.user.device[3] = 3; /* Linux detects that two of them merely shared a USB hub */
+    CHECK(desk_check("A001", false, false) == SL_OK && desk.v.may_be_lost == 1);
 }
 
 /* PAGE-5, PAGE-10 */

@@ -111,6 +111,7 @@ static void tell_roll(const struct care *c, const struct sl_roll *roll, struct s
         sl_facts_take_word(f, roll->verdict_flags | (roll->unplugged ? roll->declared_flags : 0));
     f->was_guided = roll->unplugged;
     f->pulled_disks = roll->pulled_disks;
+    f->went_together = roll->pulled_disks < (unsigned)__builtin_popcount(roll->read_back);
     if (!roll->has_verdict && roll->locker >= 0 && !roll->whole)
         sl_facts_know(f, SL_WHY_UNFINISHED);
     if (roll->part_count == 0)

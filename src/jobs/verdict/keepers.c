@@ -9,6 +9,8 @@
 #include "base/message.h"
 #include "verdict/internal.h"
 
+static const struct sl_keeper_info unsaid; /* a keeper without labels */
+
 /* ---- who counts ---- */
 
 static bool counts(const struct sl_facts *f, const struct sl_standing *k)
@@ -67,7 +69,6 @@ static void remark_disks(const struct sl_disk_counts *c, struct sl_verdict *v)
  * word there are enough of them, too. */
 static unsigned count_said(const struct sl_facts *f)
 {
-    static const struct sl_keeper_info unsaid;
     struct sl_disk_seat seen[SL_KEEPERS_MAX], said[SL_KEEPERS_MAX];
     size_t seen_count = 0, said_count = 0;
     struct sl_disk_counts c;
@@ -86,6 +87,14 @@ static unsigned count_said(const struct sl_facts *f)
     return sl_disk_count(seen, seen_count, &c) > f->need ? 0 : sl_disk_count(said, said_count, &c);
 }
 
+static void remark_together(unsigned disks, struct sl_verdict *v)
+{
+    if (disks < v->proved)
+        sl_verdict_add(v, NULL,
+                       _("some keepers are on one disk, or were unplugged together, so they count "
+                         "as one: unplug only one disk at a time"));
+}
+
 /* PAGE-5 */
 static unsigned count_pulled(const struct sl_facts *f, struct sl_verdict *v)
 {
@@ -93,10 +102,7 @@ static unsigned count_pulled(const struct sl_facts *f, struct sl_verdict *v)
 
     v->may_be_lost = disks > f->need ? disks - f->need : 0;
     v->said_disks = 0;
-    if (disks < v->proved)
-        sl_verdict_add(v, NULL,
-                       _("some keepers are on one disk, or were unplugged together, so they count "
-                         "as one: unplug only one disk at a time"));
+    remark_together(disks, v);
     return disks;
 }
 
@@ -112,7 +118,8 @@ static unsigned count_disks(const struct sl_facts *f, struct sl_verdict *v)
         v->keepers += k->left_out ? 0 : 1;
         if (!counts(f, k))
             continue;
-        seats[v->proved++] = k->seat;
+        seats[v->proved++] =
+            f->went_together ? (struct sl_disk_seat){ &unsaid, k->seat.where } : k->seat;
         v->far += k->seat.where->far ? 1 : 0;
         cache += k->seat.where->word ? 1 : 0;
         card += k->tie == SL_DISK_BY_WORD ? 1 : 0;
@@ -122,7 +129,10 @@ static unsigned count_disks(const struct sl_facts *f, struct sl_verdict *v)
     unsigned disks = sl_disk_count(seats, v->proved, &c);
     v->may_be_lost = disks > f->need ? disks - f->need : 0;
     v->said_disks = disks > f->need ? count_said(f) : 0;
-    remark_disks(&c, v);
+    if (f->went_together)
+        remark_together(disks, v);
+    else
+        remark_disks(&c, v);
     if (cache > 0)
         sl_verdict_add(v, NULL,
                        N_("not checked: whether ZFS really does not cache the files of %u keeper "

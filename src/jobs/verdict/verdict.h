@@ -95,7 +95,8 @@ struct sl_facts {
      * `was_guided`: the roll's offload was one, and its user unplugged `pulled_disks` disks. */
     bool guided, was_guided;
     unsigned pulled_disks;
-    unsigned need; /* shards needed to rebuild a pack */
+    bool went_together; /* that offload saw keepers go together, so device= labels are ignored */
+    unsigned need;      /* shards needed to rebuild a pack */
     size_t keeper_count;
     struct sl_standing keepers[SL_KEEPERS_MAX];
     uint64_t unbuilt_packs, lost_entries; /* not recoverable from the reachable keepers */
