@@ -281,7 +281,8 @@ struct sl_unplug_answer {
 typedef sl_rc sl_unplug_ask(void *who, const struct sl_unplug_request *request,
                             struct sl_unplug_answer *ret, struct sl_err *err);
 
-/* What a verdict takes from the user of a guided offload. All zero for any other offload. */
+/* What a verdict takes from the user of a guided offload. All zero for any other offload. It comes
+ * beside the verdict, whose `said_disks` is never 0 if `card` is set. */
 struct sl_unplugged {
     bool card;      /* safe only if the user really pulled the card, and it is one drive */
     unsigned disks; /* ... and really pulled this many different disks */
@@ -323,6 +324,8 @@ struct sl_offload {
     /* If set, this is a guided offload. It takes one card, and neither `clear` nor `proxies`. */
     sl_unplug_ask *unplug;
     void *unplug_who;
+    /* Receives what the verdict takes from the user, before that verdict is given. May be NULL. */
+    struct sl_unplugged *unplugged;
 };
 
 #define SL_REASON_MAX  24u
@@ -371,14 +374,14 @@ struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-form
     char reason_kinds[SL_REASON_MAX][24];
     char number[12]; /* the roll's reference number, "412-093-785"; "": unknown on this machine */
     /* the roll is safe only if this many disks are what the user declared (device=, primarycache=);
-     * 0: the verdict does not depend on any claim. Never 0 if `unplugged.card` is set */
+     * 0: the verdict does not depend on any claim. After a guided offload it is never 0 in a safe
+     * verdict, and struct sl_unplugged has the details */
     unsigned said_disks;
     /* The source was not a card, so nothing should be formatted because of this verdict. It was one
      * of the user's folders, or the proxy clips of a card whose originals are another roll. A check
      * sets this only if nothing is missing. */
     bool kept;
     struct sl_cleared cleared;
-    struct sl_unplugged unplugged;
 };
 /* Offload one card. SL_OK: it is safe to format. SL_E_UNSAFE: everything possible was done, and the
  * verdict says what is missing. *verdict is complete in both cases, and filled as far as possible
@@ -556,7 +559,6 @@ struct sl_status_roll {
     bool safe_by_lists;
     bool kept;           /* the same, but the source was not a card: see struct sl_verdict */
     unsigned said_disks; /* `safe_by_lists` depends on the user's claim about this many disks */
-    struct sl_unplugged unplugged; /* as in struct sl_verdict */
 };
 /* A roll written with a key that had been revoked. A thief may have written it, or the key's owner,
  * who may have been told that the card is safe to format. The roll is untrusted until the
@@ -638,6 +640,9 @@ sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool all, sl_st
                      void *who, struct sl_err *err);
 sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
                         struct sl_status_roll *ret, struct sl_err *err);
+/* What `safe_by_lists` of the same roll takes from the user of a guided offload. */
+sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t number,
+                               struct sl_unplugged *ret, struct sl_err *err);
 sl_rc sl_status_revoked_at(const struct sl_status_rolls *rolls, size_t number,
                            struct sl_revoked_roll *ret, struct sl_err *err);
 

@@ -57,6 +57,7 @@ struct sl_checked {
     struct sl_check_keeper keepers[32];
     bool namesakes; /* other cards with this name were not checked, so show the roll's number too */
     uint64_t disputed; /* packs whose valid shards contradict each other; no keeper is blamed */
+    struct sl_unplugged unplugged; /* belongs to `verdict` */
 };
 typedef sl_rc sl_check_each(void *who, const struct sl_checked *roll, struct sl_err *err);
 /* Check rolls, and call `each` after each one. SL_OK: all are safe to format, or kept if the source

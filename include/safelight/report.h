@@ -19,7 +19,8 @@ struct sl_report_get {
 struct sl_report_got {
     unsigned count; /* files written */
     char files[4][4097];
-    struct sl_verdict verdict; /* the verdict that appears in them */
+    struct sl_verdict verdict;     /* the verdict that appears in them */
+    struct sl_unplugged unplugged; /* belongs to `verdict` */
 };
 /* Fetch a roll's report, and insert the current verdict as `status ROLL` gives it. A file gets its
  * final name only when it is complete, and never replaces an existing file. SL_E_MISSING: there is

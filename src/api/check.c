@@ -285,7 +285,7 @@ static sl_rc recall_here(const struct sl_vault_open *o, const char *word, sl_che
     one = calloc(1, sizeof *one);
     SL_TRY(sl_have(one, err));
     (void)snprintf(one->roll, sizeof one->roll, "%s", name);
-    sl_verdict_judge(&f, &one->verdict);
+    one->unplugged = sl_verdict_judge(&f, &one->verdict);
     sl_rc rc = each(who, one, err);
     if (rc == SL_OK)
         rc = sl_fail(err, SL_E_UNSAFE, "%s", one->verdict.sentence);

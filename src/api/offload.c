@@ -115,7 +115,10 @@ static sl_rc prepare(struct sl *sl, const struct sl_offload *job, struct sl_vaul
                                    .clear_ask = job->clear ? NULL : job->clear_ask,
                                    .clear_who = job->clear_who,
                                    .unplug = job->unplug,
-                                   .unplug_who = job->unplug_who };
+                                   .unplug_who = job->unplug_who,
+                                   .unplugged = job->unplugged };
+    if (job->unplugged != NULL)
+        *job->unplugged = (struct sl_unplugged){ 0 };
     if (job->unplug != NULL && (job->clear || job->proxies)) /* PAGE-9 */
         return sl_fail(err, SL_E_USAGE, _("--unplug cannot be used with --clear or --proxies"));
     SL_TRY(sl_vault_open(sl, &job->at, open, err));

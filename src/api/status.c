@@ -130,8 +130,20 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t number,
     r.safe_by_lists = is.verdict.passed;
     r.kept = is.verdict.kept;
     r.said_disks = is.verdict.said_disks;
-    r.unplugged = is.verdict.unplugged;
     *ret = r;
+    return SL_OK;
+}
+
+sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t number,
+                               struct sl_unplugged *ret, struct sl_err *err)
+{
+    struct judged is;
+
+    if (number >= rolls->status->roll_count)
+        return no_such_roll(number, err);
+    sl_table_get(&rolls->judged, number, &is);
+    SL_TRY(sl_journal_sound(rolls->journal, err));
+    *ret = is.verdict.unplugged;
     return SL_OK;
 }
 

@@ -14,7 +14,7 @@ static bool last_line_is(const char *text)
     struct sl_verdict_line line = { 0 };
 
     (desk.v.kept ? sl_verdict_line_keep : sl_verdict_line_add)(&line, "A001", desk.v.safe);
-    sl_verdict_line_conditions(&line, desk.v.said_disks, &desk.v.unplugged);
+    sl_verdict_line_conditions(&line, desk.v.said_disks, &desk.unplugged);
     const struct sl_verdict_line_text got = sl_verdict_line_text(&line, true);
     if (strcmp(got.text, text) != 0)
         printf("# the last line is: %s\n", got.text);
@@ -24,6 +24,7 @@ static bool last_line_is(const char *text)
 static sl_rc take_roll(void *who, const struct sl_status *, const struct sl_status_rolls *rolls,
                        struct sl_err *err)
 {
+    SL_TRY(sl_status_roll_unplugged(rolls, 0, &desk.unplugged, err));
     return sl_status_roll_at(rolls, 0, who, err);
 }
 
@@ -33,6 +34,7 @@ static struct sl_status_roll status_list(void)
     struct sl *sl = world_start(&desk.w, &desk.m.os);
     struct sl_status_roll roll = { 0 };
 
+    desk.unplugged = (struct sl_unplugged){ 0 };
     CHECK_EQ(
         world_finish(&desk.w, sl, sl_status_show(sl, &at, true, take_roll, &roll, &desk.w.err)),
         SL_OK);
@@ -57,7 +59,9 @@ static void all_steps__give_a_verdict_with_its_if_which_check_and_status_repeat(
         CHECK(last_line_is(line) && desk.v.said_disks == 4);
     }
     const struct sl_status_roll roll = status_list();
-    CHECK(roll.safe_by_lists && roll.unplugged.card && roll.said_disks == 4);
+    CHECK(roll.safe_by_lists && desk.unplugged.card && roll.said_disks == 4);
+    desk.unplugged = (struct sl_unplugged){ 0 }; /* a caller that knows only the verdict */
+    CHECK(last_line_is("safe to format: A001, if 4 disks are what you said"));
     desk.m.disks[0].away = desk.m.disks[1].away = true;
     CHECK(desk_restores("camera/A001"));
 }
@@ -72,7 +76,7 @@ static void browser__never_says_safe_without_an_if(void)
     desk_system(false);
     desk_card(2, 70000);
     CHECK_EQ(world_offload(&desk.w, &desk.m.os, "B001", &desk.v), SL_OK);
-    CHECK(desk.v.said_disks == 0 && !desk.v.unplugged.card);
+    CHECK(desk.v.said_disks == 0);
     CHECK_EQ(desk_check("B001", true, false), SL_E_UNSAFE);
     CHECK_EQ(desk_check("B001", true, true), SL_E_UNSAFE);
 }
@@ -92,7 +96,7 @@ static void file_that_cannot_be_read__withholds_the_verdict(void)
     card->bad_node = (unsigned)disk_look(card, 0, "CLIP/a.bin");
     card->bad_until = 5000;
     CHECK_EQ(desk_offload("A001"), SL_E_UNSAFE);
-    CHECK(desk_has_reason("left-out") && !desk.v.unplugged.copied);
+    CHECK(desk_has_reason("left-out") && !desk.unplugged.copied);
     CHECK_EQ(desk.asked_for[SL_UNPLUG_PULL_CARD], 0);
     desk_reset();
     desk.m.trouble = card_file_fails;
@@ -110,7 +114,7 @@ static void user_who_says_pulled_without_pulling__is_asked_again_and_proves_noth
 
     desk.user.pretends = 1u << SL_UNPLUG_PULL_DISK;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("not-pulled"));
-    CHECK(desk.asked_again == 2 && desk.v.proved == 0 && desk.v.unplugged.copied);
+    CHECK(desk.asked_again == 2 && desk.v.proved == 0 && desk.unplugged.copied);
     CHECK_EQ(desk_check("A001", false, false), SL_OK); /* Linux verifies the disks itself */
     CHECK(last_line_is("safe to format: A001, if you pulled the card, and the card is one drive"));
     CHECK(desk.v.said_disks > 0);
@@ -145,7 +149,7 @@ static void keepers_on_one_disk__count_once_whatever_their_labels_say(void)
     desk_reset();
     desk.user.device[1] = 0;
     CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 4);
-    CHECK(desk.v.unplugged.disks == 3 && desk.v.may_be_lost == 1);
+    CHECK(desk.unplugged.disks == 3 && desk.v.may_be_lost == 1);
     desk_reset();
     desk.user.device[1] = 0;
     desk.user.device[3] = 2;
@@ -170,7 +174,7 @@ static void disk_that_never_goes__does_not_count(void)
 {
     desk_reset();
     desk.user.built_in = 1;
-    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 3 && desk.v.unplugged.disks == 3);
+    CHECK(desk_offload("A001") == SL_OK && desk.v.proved == 3 && desk.unplugged.disks == 3);
     desk_reset();
     desk.user.built_in = 3;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("not-pulled"));
@@ -212,7 +216,7 @@ static void disk_and_card_that_return_elsewhere__are_recognised(void)
     desk_reset();
     desk.user.returning = returns_elsewhere;
     desk.user.card_at = "/media/G";
-    CHECK(desk_offload("A001") == SL_OK && desk.v.unplugged.disks == 4);
+    CHECK(desk_offload("A001") == SL_OK && desk.unplugged.disks == 4);
 }
 
 static void disk_that_does_not_return__does_not_count(void)
@@ -291,7 +295,7 @@ static void files_of_earlier_rolls__are_sent_and_read_back_again(void)
     CHECK(world_offload(&desk.w, &desk.m.os, "A002", &desk.v) == SL_OK &&
           desk.v.referred_files > 0);
     CHECK(desk_offload("A003") == SL_OK && desk.v.referred_files == 0);
-    CHECK(desk_check("A003", false, true) == SL_OK && desk.v.unplugged.card);
+    CHECK(desk_check("A003", false, true) == SL_OK && desk.unplugged.card);
 }
 
 static void another_card_returns(unsigned disk)
@@ -373,7 +377,7 @@ static void phone__is_kept_and_nothing_is_cleared(void)
     desk.user.folder = true;
     CHECK(desk_offload("A001") == SL_OK && desk.asked_for[SL_UNPLUG_ONE_DRIVE] == 0);
     CHECK(last_line_is("kept: A001, if everything was really unplugged"));
-    CHECK(desk_check("A001", false, false) == SL_OK && desk.v.kept && desk.v.unplugged.card);
+    CHECK(desk_check("A001", false, false) == SL_OK && desk.v.kept && desk.unplugged.card);
     struct sl_offload job = world_offload_job(&desk.w, "A002");
     job.unplug = desk_answer;
     job.clear = true;

@@ -25,6 +25,7 @@ static struct desk {
     struct machine m;
     struct world w;
     struct sl_verdict v;
+    struct sl_unplugged unplugged;
     struct sl_checked checked;
     struct disk founded[DISKS];
     struct user {
@@ -224,11 +225,12 @@ static inline sl_rc desk_offload(const char *roll)
     struct sl_offload job = world_offload_job(&desk.w, roll);
 
     job.unplug = desk_answer;
+    job.unplugged = &desk.unplugged;
     desk.asked = desk.asked_again = 0;
     memset(desk.asked_for, 0, sizeof desk.asked_for);
     memset(desk.read_back, 0, sizeof desk.read_back);
     const sl_rc rc = world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
-    CHECK(!desk.v.safe || (desk.v.unplugged.card && desk.v.said_disks > 0)); /* PAGE-1 */
+    CHECK(!desk.v.safe || (desk.unplugged.card && desk.v.said_disks > 0)); /* PAGE-1 */
     return rc;
 }
 
@@ -240,6 +242,7 @@ static inline sl_rc desk_check(const char *roll, bool browser, bool recall)
     desk.checked = (struct sl_checked){ 0 };
     const sl_rc rc = again_check_on(&desk.w, &desk.m.os, roll, recall, &desk.checked);
     desk.v = desk.checked.verdict;
+    desk.unplugged = desk.checked.unplugged;
     desk_system(true);
     return rc;
 }

@@ -152,14 +152,14 @@ static void guided_offload__counts_only_with_its_qualification_and_until_it_is_s
     CHECK_EQ(check(), SL_E_UNSAFE);
     qualify(p.pen.maker, guided, 0, PEN_ALL);
     judge(p.pen.maker, seen);
-    CHECK(check() == SL_OK && checked.verdict.unplugged.card && checked.verdict.said_disks > 0);
+    CHECK(check() == SL_OK && checked.unplugged.card && checked.verdict.said_disks > 0);
     judge(p.pen.maker, seen);
     CHECK_EQ(check(), SL_E_UNSAFE);
     qualify(p.pen.maker, guided, 0, PEN_ALL);
     judge(p.pen.maker, seen & ~SL_VERDICT_PACKS); /* nobody can declare that */
     CHECK_EQ(check(), SL_E_UNSAFE);
     judge(p.pen.maker, SL_VERDICT_ALL);
-    CHECK(check() == SL_OK && !checked.verdict.unplugged.card);
+    CHECK(check() == SL_OK && !checked.unplugged.card);
     packs_end(&p);
 }
 

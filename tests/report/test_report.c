@@ -43,7 +43,7 @@ static void keep_items(const char *folder)
 static void keep_reports(const char *folder, const char *name, const struct sl_verdict *verdict)
 {
     struct scene_text texts[SL_REPORT_KINDS] = { 0 };
-    const struct sl_report_verdict said = { verdict, scene_proved, 4, &scene_facts, "A001" };
+    const struct sl_report_verdict said = { verdict, scene_proved, 4, &scene_facts, "A001", { 0 } };
 
     CHECK_EQ(scene_write(&scene_facts, texts, NULL), SL_OK);
     for (unsigned k = 0; k < SL_REPORT_KINDS; k++) {
@@ -206,7 +206,7 @@ static void verdict__goes_into_nothing_but_a_report(void)
                                              S("\xef\xbb\xbfname,name64,type,bytes,mtime"),
                                              S("<!DOCTYPE html>\n") };
     const struct sl_verdict v = scene_verdict(true);
-    const struct sl_report_verdict said = { &v, scene_proved, 4, NULL, "A001" };
+    const struct sl_report_verdict said = { &v, scene_proved, 4, NULL, "A001", { 0 } };
 
     for (unsigned k = 0; k < SL_REPORT_KINDS; k++) {
         for (size_t i = 0; i < sizeof others / sizeof *others; i++) {
@@ -224,7 +224,7 @@ static void verdict__finds_its_place_near_the_beginning(void)
     struct scene_text texts[SL_REPORT_KINDS] = { 0 };
     struct sl_report_facts f = scene_facts;
     const struct sl_verdict v = scene_verdict(true);
-    const struct sl_report_verdict said = { &v, scene_proved, 4, NULL, "A001" };
+    const struct sl_report_verdict said = { &v, scene_proved, 4, NULL, "A001", { 0 } };
     char alias[SL_ALIAS_MAX + 1] = { 0 }, words[160] = { 0 };
 
     memset(alias, '&', sizeof alias - 1);

@@ -35,7 +35,7 @@ void sl_verdict_line_keep(struct sl_verdict_line *o, const char *name, bool safe
 /* Records that a source is safe only if `said_disks` disks are what the user declared them to be.
  * The verdict states this condition. */
 void sl_verdict_line_rests_on(struct sl_verdict_line *o, unsigned said_disks);
-/* Records all conditions of a source: the members of struct sl_verdict with these names. */
+/* Records all conditions of a source: its verdict's `said_disks`, and what came beside it. */
 void sl_verdict_line_conditions(struct sl_verdict_line *o, unsigned said_disks,
                                 const struct sl_unplugged *unplugged);
 

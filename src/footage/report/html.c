@@ -264,7 +264,7 @@ static void put_verdict(struct report_pen *p, struct sl_view head,
 
     (void)head;
     (v->kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, said->roll, v->safe);
-    sl_verdict_line_conditions(&card, v->said_disks, &v->unplugged);
+    sl_verdict_line_conditions(&card, v->said_disks, &said->unplugged);
     /* A page from the vault may be in another language than who asks for a copy. */
     report_put(p, v->safe ? "<section class=\"said verdict safe\" lang=\""
                           : "<section class=\"said verdict\" lang=\"");

@@ -108,7 +108,8 @@ struct sl_report_verdict {
     size_t proved_count;
     /* Used to avoid repeating remarks that the report already shows. May be NULL. */
     const struct sl_report_facts *facts;
-    const char *roll; /* the roll that the verdict is about */
+    const char *roll;              /* the roll that the verdict is about */
+    struct sl_unplugged unplugged; /* belongs to `verdict` */
 };
 
 /* Formats the verdict for insertion into a report. `head` is the report's first

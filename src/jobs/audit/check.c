@@ -226,6 +226,7 @@ sl_rc sl_care_judge_roll(struct care *c, const struct sl_roll *roll, struct sl_c
     sl_care_judge(c, roll, ret);
     if (sl_journal_sound(c->in->journal, err) != SL_OK) {
         ret->verdict = (struct sl_verdict){ 0 };
+        ret->unplugged = (struct sl_unplugged){ 0 };
         return SL_E_SYSTEM;
     }
     memcpy(ret->verdict.number, roll->number, sizeof roll->number);

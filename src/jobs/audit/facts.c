@@ -143,7 +143,7 @@ void sl_care_judge(const struct care *c, const struct sl_roll *roll, struct sl_c
         sl_facts_tell(&f, SL_REMARK,
                       _("some keepers' copies were not verified from here: they count because the "
                         "machine that offloaded the card reported that it verified them"));
-    sl_verdict_judge(&f, &ret->verdict);
+    ret->unplugged = sl_verdict_judge(&f, &ret->verdict);
     ret->verdict.packs = sl_care_wanted(c);
     ret->verdict.parts = roll->part_count;
 }

@@ -77,7 +77,7 @@ sl_rc sl_care_glance(struct sl_glancing *g, const struct sl_roll *roll, uint32_t
     ret->kept = ret->passed && g->one.verdict.kept;
     ret->said_disks = ret->passed ? g->one.verdict.said_disks : 0;
     if (ret->passed)
-        ret->unplugged = g->one.verdict.unplugged;
+        ret->unplugged = g->one.unplugged;
     return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
                                                                  : sl_fail(err, rc, "%s", why.text);
 }

@@ -283,13 +283,14 @@ static bool is_folder(const struct offload *o)
            (o->in->own && strcmp(o->maker.id, "unknown") == 0);
 }
 
-static void judge(const struct offload *o, struct sl_facts *f, struct sl_verdict *v)
+static struct sl_unplugged judge(const struct offload *o, struct sl_facts *f, struct sl_verdict *v)
 {
     for (unsigned i = 0; i < o->maker.remark_count; i++)
         sl_facts_tell(f, SL_REMARK_ON_CARD, "%s", o->maker.remarks[i]);
     f->source = is_folder(o) ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
-    sl_verdict_judge(f, v);
+    const struct sl_unplugged unplugged = sl_verdict_judge(f, v);
     v->kept = is_folder(o); /* an offload tells this also while something is missing */
+    return unplugged;
 }
 
 /* ---- who asks ---- */
@@ -369,7 +370,7 @@ bool sl_offload_has_too_few(const struct offload *o)
     struct sl_verdict v = { 0 };
 
     tell_keepers(o, &f);
-    sl_verdict_judge(&f, &v);
+    (void)sl_verdict_judge(&f, &v);
     for (unsigned i = 0; i < v.reason_count; i++)
         if (strcmp(v.reason_kinds[i], "too-few") == 0)
             return true;
@@ -398,7 +399,7 @@ struct sl_proved_roll sl_offload_proofs(const struct offload *o)
     return ret;
 }
 
-static void judge_with(const struct offload *o, bool mates, struct sl_verdict *v)
+static struct sl_unplugged judge_with(const struct offload *o, bool mates, struct sl_verdict *v)
 {
     struct sl_facts f = { 0 };
 
@@ -411,16 +412,16 @@ static void judge_with(const struct offload *o, bool mates, struct sl_verdict *v
     sl_reports_tell(o, &f);
     remark_others(o, &f);
     remark_rest(o, &f);
-    judge(o, &f, v);
+    return judge(o, &f, v);
 }
 
-void sl_offload_judge(const struct offload *o, struct sl_verdict *v)
+struct sl_unplugged sl_offload_judge(const struct offload *o, struct sl_verdict *v)
 {
     if (o->in->together != NULL) {
         *o->in->together = *v;
-        judge_with(o, false, o->in->together);
+        (void)judge_with(o, false, o->in->together);
     }
-    judge_with(o, true, v);
+    return judge_with(o, true, v);
 }
 
 void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, struct sl_verdict *v)
@@ -438,7 +439,7 @@ void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, stru
                       _("files that are already in earlier rolls will not be sent again, so the "
                         "amount to send may be smaller than shown; their size is known only after "
                         "the card has been read"));
-    judge(o, &f, v);
+    (void)judge(o, &f, v);
 }
 
 void sl_offload_see_room(const struct offload *o, struct sl_err *err)

@@ -396,7 +396,7 @@ sl_rc sl_offload_resume(struct offload *o, bool *found, struct sl_err *err);
 void sl_offload_count(struct offload *o);
 
 /* facts.c */
-void sl_offload_judge(const struct offload *o, struct sl_verdict *v);
+struct sl_unplugged sl_offload_judge(const struct offload *o, struct sl_verdict *v);
 /* Gives the verdict for a dry run, in which each keeper would receive `bytes_each` bytes. */
 void sl_offload_judge_nothing(const struct offload *o, uint64_t bytes_each, struct sl_verdict *v);
 /* Adds what is known about the card. It must still be open. */

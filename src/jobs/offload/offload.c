@@ -455,9 +455,11 @@ static sl_rc journey(struct offload *o, struct sl_verdict *v, struct sl_err *err
     }
     note_proofs(o);
     fill_numbers(o, v);
-    sl_offload_judge(o, v);
+    const struct sl_unplugged unplugged = sl_offload_judge(o, v);
+    if (o->in->unplugged != NULL)
+        *o->in->unplugged = unplugged;
     sl_rc cleared = sl_clearing_end(o, v, err);
-    sl_reports_give(o, v);
+    sl_reports_give(o, v, &unplugged);
     if (!v->safe && o->in->together != NULL && o->in->together->safe)
         *o->in->left = SL_TAKE(o->place);
     if (!v->safe && cleared == SL_OK)

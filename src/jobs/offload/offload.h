@@ -92,6 +92,7 @@ struct sl_offload_in {
     void *clear_who;
     sl_unplug_ask *unplug; /* makes this a guided offload (offload/unplug.h); or NULL */
     void *unplug_who;
+    struct sl_unplugged *unplugged;         /* receives what belongs to the verdict; may be NULL */
     const struct sl_offload_copies *copies; /* NULL for an ordinary card */
     bool kit;                               /* `vault` comes from a kit, which `send` also needs */
     bool send_all;                          /* also send files that earlier rolls hold */

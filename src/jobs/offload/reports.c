@@ -292,14 +292,17 @@ static sl_rc give_one(const struct offload *o, unsigned kind, const struct sl_re
     return rc;
 }
 
-void sl_reports_give(const struct offload *o, const struct sl_verdict *v)
+void sl_reports_give(const struct offload *o, const struct sl_verdict *v,
+                     const struct sl_unplugged *unplugged)
 {
     const char *proved[SL_KEEPERS_MAX], *remarks[SL_MAKER_REMARKS_MAX];
     const uint32_t who = sl_offload_proved(o);
     struct sl_report_facts facts = { .remarks = remarks, .remark_count = o->maker.remark_count };
-    struct sl_report_verdict said = {
-        .verdict = v, .roll = o->in->roll, .proved = proved, .facts = &facts
-    };
+    struct sl_report_verdict said = { .verdict = v,
+                                      .roll = o->in->roll,
+                                      .proved = proved,
+                                      .facts = &facts,
+                                      .unplugged = *unplugged };
     struct sl_err why = { 0 };
     char text[600];
 

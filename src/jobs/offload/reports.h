@@ -45,7 +45,8 @@ void sl_reports_stop(struct offload *o);
 
 /* Tells the user which clips have no thumbnail, then writes the local copy with this verdict if one
  * was requested. A failure only causes a warning. */
-void sl_reports_give(const struct offload *o, const struct sl_verdict *v);
+void sl_reports_give(const struct offload *o, const struct sl_verdict *v,
+                     const struct sl_unplugged *unplugged);
 /* Adds a remark to the verdict if the roll has no report. */
 void sl_reports_tell(const struct offload *o, struct sl_facts *f);
 

@@ -87,21 +87,22 @@ static bool only_lacks_steps(const struct sl_verdict *v)
     return true;
 }
 
-void sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks, struct sl_verdict *v)
+struct sl_unplugged sl_verdict_note_unplugged(const struct sl_facts *f, unsigned disks,
+                                              struct sl_verdict *v)
 {
-    v->unplugged = (struct sl_unplugged){ .copied = f->guided && !v->safe && only_lacks_steps(v) };
     if (!v->safe || (!f->guided && !f->was_guided))
-        return;
-    v->unplugged.card = true;
-    v->unplugged.disks = f->guided ? disks : f->pulled_disks;
-    v->unplugged.labelled_disks = v->said_disks;
+        return (struct sl_unplugged){ .copied = f->guided && only_lacks_steps(v) };
+    const struct sl_unplugged ret = { .card = true,
+                                      .disks = f->guided ? disks : f->pulled_disks,
+                                      .labelled_disks = v->said_disks };
     /* A program that knows only `said_disks` must see that this verdict has a condition too. */
-    if (v->said_disks < v->unplugged.disks)
-        v->said_disks = v->unplugged.disks;
+    if (v->said_disks < ret.disks)
+        v->said_disks = ret.disks;
     if (v->said_disks == 0)
         v->said_disks = 1;
     sl_verdict_add(v, NULL,
                    _("not checked: whether the card and the disks were really unplugged, and "
                      "whether the whole card was offered as one drive; the person who offloaded it "
                      "said so"));
+    return ret;
 }

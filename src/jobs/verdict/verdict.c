@@ -255,16 +255,15 @@ static void say_margin(const struct sl_facts *f, struct sl_verdict *v)
                                          : _("not yet safe"));
 }
 
-static void say_sentence(struct sl_verdict *v)
+static void say_sentence(struct sl_verdict *v, bool unplugged)
 {
     (void)snprintf(v->sentence, sizeof v->sentence,
-                   v->unplugged.card && v->kept
-                       ? _("kept, if everything was really unplugged: %s; %s")
-                   : v->unplugged.card ? _("safe to format, if everything was really unplugged and "
-                                           "the card is one drive: %s; %s")
-                   : v->kept           ? _("kept: %s; %s")
-                   : v->safe           ? _("safe to format: %s; %s")
-                                       : _("%s: do not format this card"),
+                   unplugged && v->kept ? _("kept, if everything was really unplugged: %s; %s")
+                   : unplugged ? _("safe to format, if everything was really unplugged and "
+                                   "the card is one drive: %s; %s")
+                   : v->kept   ? _("kept: %s; %s")
+                   : v->safe   ? _("safe to format: %s; %s")
+                               : _("%s: do not format this card"),
                    v->margin, v->place);
 }
 
@@ -273,11 +272,10 @@ void sl_verdict_take_back(struct sl_verdict *v, const char *word, const char *ma
 {
     v->safe = v->kept = false;
     v->said_disks = 0;
-    v->unplugged = (struct sl_unplugged){ 0 };
     v->place[0] = '\0';
     sl_verdict_add(v, word, "%s", says);
     (void)snprintf(v->margin, sizeof v->margin, "%s", margin);
-    say_sentence(v);
+    say_sentence(v, false);
 }
 
 /* ---- the judge ---- */
@@ -305,7 +303,7 @@ static bool only_lacks_the_card(const struct sl_verdict *v)
     return true;
 }
 
-void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
+struct sl_unplugged sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
 {
     const bool may_say = f->speaker <= SL_SPEAKER_RECALLS;
 
@@ -331,10 +329,11 @@ void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *v)
     v->kept = f->source == SL_SOURCE_PROXIES ? may_say && enough && only_lacks_the_card(v)
                                              : f->source == SL_SOURCE_FOLDER && v->safe;
     v->said_disks = v->safe ? v->said_disks : 0;
-    sl_verdict_note_unplugged(f, disks, v);
+    const struct sl_unplugged unplugged = sl_verdict_note_unplugged(f, disks, v);
     say_margin(f, v);
     v->place[0] = '\0';
     if (v->safe || v->kept)
         say_place(v);
-    say_sentence(v);
+    say_sentence(v, unplugged.card);
+    return unplugged;
 }

@@ -116,8 +116,9 @@ void sl_facts_know(struct sl_facts *f, enum sl_why why);
 void sl_facts_tell(struct sl_facts *f, enum sl_why why, const char *fmt, ...) SL_PRINTF(3, 4);
 
 /* Decides the verdict. Fills the fields from `safe` to `far`, `reason_kinds` and `kept`. The caller
- * fills the fields that describe the card's content and what happened to it. */
-void sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *ret);
+ * fills the fields that describe the card's content and what happened to it. Returns the conditions
+ * of a guided offload, which must be shown with the verdict. */
+struct sl_unplugged sl_verdict_judge(const struct sl_facts *f, struct sl_verdict *ret);
 
 /* Withdraws a "safe" verdict because of something that happened to the card afterwards. Adds the
  * reason `says` with the reason code `word`, and replaces the summary with the short text

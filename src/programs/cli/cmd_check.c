@@ -149,7 +149,7 @@ static void write_roll(struct sl_json_pen *p, const struct sl_checked *r)
     sl_json_u64(p, "files", r->files);
     sl_json_u64(p, "bytes", r->bytes);
     sl_json_bool(p, "said", r->said);
-    sl_cli_pen_verdict(p, &r->verdict);
+    sl_cli_pen_verdict(p, &r->verdict, &r->unplugged);
     sl_json_bool(p, "kept", r->verdict.kept);
     sl_json_u64(p, "parts", r->verdict.parts);
     sl_json_u64(p, "packs", r->packs);
@@ -178,8 +178,8 @@ static sl_rc show(void *who, const struct sl_checked *roll, struct sl_err *err)
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&one, name, kept || roll->verdict.safe);
     (kept ? sl_verdict_line_keep : sl_verdict_line_add)(&s->cards, name,
                                                         kept || roll->verdict.safe);
-    sl_verdict_line_conditions(&one, roll->verdict.said_disks, &roll->verdict.unplugged);
-    sl_verdict_line_conditions(&s->cards, roll->verdict.said_disks, &roll->verdict.unplugged);
+    sl_verdict_line_conditions(&one, roll->verdict.said_disks, &roll->unplugged);
+    sl_verdict_line_conditions(&s->cards, roll->verdict.said_disks, &roll->unplugged);
     sl_cli_bar_off(s->out);
     sl_cli_order(s->out, &s->cards);
     warn_of_keepers(s->out, roll);

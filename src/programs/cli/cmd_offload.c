@@ -146,7 +146,7 @@ static void write_cleared(struct sl_json_pen *pen, const struct sl_cleared *c)
 
 /* Where it came to no verdict: why, as far as there is a word for it. */
 static void write_json(struct sl_json_pen *pen, const struct sl_verdict *v,
-                       const struct sl_err *outcome)
+                       const struct sl_unplugged *unplugged, const struct sl_err *outcome)
 {
     if (v->sentence[0] == '\0' && outcome->kind[0] != '\0') {
         sl_json_array(pen, "reason_kinds");
@@ -155,7 +155,7 @@ static void write_json(struct sl_json_pen *pen, const struct sl_verdict *v,
     }
     if (v->sentence[0] == '\0') /* else it did, also where somebody stopped it then */
         return;
-    sl_cli_pen_verdict(pen, v);
+    sl_cli_pen_verdict(pen, v, unplugged);
     sl_json_bool(pen, "dry_run", v->left_out);
     write_counts(pen, v);
     write_mhl(pen, &v->mhl);
@@ -225,6 +225,7 @@ struct queue {
     struct fate *fates;
     struct sl_cli_found *found; /* where nobody named them; or NULL */
     size_t count, told;
+    struct sl_unplugged unplugged; /* belongs to the newest verdict */
 };
 
 /* Of a long path its end tells most. */
@@ -257,12 +258,13 @@ static void order(const struct queue *q)
 }
 
 static void write_one(struct sl_json_pen *pen, const struct sl_queued *card,
-                      const struct sl_verdict *v, const struct sl_err *outcome)
+                      const struct sl_verdict *v, const struct sl_unplugged *unplugged,
+                      const struct sl_err *outcome)
 {
     sl_json_object(pen, NULL);
     sl_cli_pen_name(pen, "card", "card64", card->card);
     sl_cli_pen_say(pen, "roll", card->roll);
-    write_json(pen, v, outcome);
+    write_json(pen, v, unplugged, outcome);
     sl_json_i64(pen, "exit", sl_cli_exit_code(outcome->rc));
     sl_json_word(pen, "code", sl_cli_code_word(outcome->rc));
     if (outcome->rc != SL_OK)
@@ -354,7 +356,7 @@ static sl_rc tell(void *who, const struct sl_queued *card, const struct sl_verdi
     sl_cli_bar_off(o);
     q->fates[q->told++] =
         (struct fate){ v->safe && outcome->rc == SL_OK, v->kept,
-                       v->cleared.end == SL_CLEARED_REFUSED, v->said_disks, v->unplugged };
+                       v->cleared.end == SL_CLEARED_REFUSED, v->said_disks, q->unplugged };
     order(q);
     if (q->count > 1)
         print_card(q, q->told - 1);
@@ -362,9 +364,9 @@ static sl_rc tell(void *who, const struct sl_queued *card, const struct sl_verdi
         print(o, v);
     print_cleared(o, &v->cleared);
     if (q->count > 1)
-        write_one(pen, card, v, outcome);
+        write_one(pen, card, v, &q->unplugged, outcome);
     else
-        write_json(pen, v, outcome);
+        write_json(pen, v, &q->unplugged, outcome);
     if (q->count > 1 && !over)
         sl_cli_say_error(o, outcome);
     (void)sl_cli_flush(o, NULL); /* whoever waits for this card need not wait for the next */
@@ -485,14 +487,16 @@ static sl_rc offload(struct sl_cli *c, const struct sl_offload *job, const struc
                      struct sl_err *err)
 {
     struct queue q = { .cli = c, .count = w->card_count, .found = w->found };
+    struct sl_offload asked = *job;
 
+    asked.unplugged = &q.unplugged;
     q.cards = calloc(q.count + 1, sizeof *q.cards);
     q.fates = calloc(q.count + 1, sizeof *q.fates);
     sl_rc rc = q.cards != NULL && q.fates != NULL ? SL_OK : sl_fail_memory(err);
     for (size_t i = 0; i < q.count && rc == SL_OK; i++)
         q.cards[i] = (struct sl_queued){ w->cards[i], w->rolls[i] };
     if (rc == SL_OK)
-        rc = run_queue(&q, job, err);
+        rc = run_queue(&q, &asked, err);
     free(q.cards);
     free(q.fates);
     return rc;

@@ -38,7 +38,7 @@ static void show(struct sl_cli *c, const struct sl_report_got *got)
         sl_json_end(pen);
     }
     sl_json_end(pen);
-    sl_cli_pen_verdict(pen, &got->verdict);
+    sl_cli_pen_verdict(pen, &got->verdict, &got->unplugged);
     sl_json_bool(pen, "kept", got->verdict.kept);
 }
 
@@ -63,7 +63,7 @@ sl_rc sl_cli_report(struct sl_cli *c, struct sl_err *err)
     sl_cli_bar_off(&c->out);
     (got.verdict.kept ? sl_verdict_line_keep : sl_verdict_line_add)(&card, job.roll,
                                                                     got.verdict.safe);
-    sl_verdict_line_conditions(&card, got.verdict.said_disks, &got.verdict.unplugged);
+    sl_verdict_line_conditions(&card, got.verdict.said_disks, &got.unplugged);
     c->out.order_is_optional = true;
     sl_cli_order(&c->out, &card);
     if (job.out != NULL)

@@ -188,6 +188,7 @@ struct shown { /* a status, for as long as it is */
 
 struct roll {
     struct sl_status_roll is;
+    struct sl_unplugged unplugged;
     struct sl_roll_health health;
     bool small_copies; /* the roll of these can be restored from what keepers list */
 };
@@ -200,6 +201,7 @@ static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct s
     struct sl_status_roll next;
 
     SL_TRY(sl_status_roll_at(all.rolls, number, &ret->is, err));
+    SL_TRY(sl_status_roll_unplugged(all.rolls, number, &ret->unplugged, err));
     SL_TRY(sl_status_roll_health(all.rolls, number, &ret->health, err));
     ret->small_copies = false;
     (void)snprintf(name, sizeof name, "%s" SL_PROXIES_END, r->roll);
@@ -217,7 +219,7 @@ static sl_rc roll_at(struct shown all, size_t number, struct roll *ret, struct s
 static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const struct roll *roll)
 {
     const struct sl_status_roll *r = &roll->is;
-    const unsigned labelled = r->unplugged.card ? r->unplugged.labelled_disks : r->said_disks;
+    const unsigned labelled = roll->unplugged.card ? roll->unplugged.labelled_disks : r->said_disks;
     char name[2 * sizeof(struct sl_cli_shown)];
 
     sl_cli_sentence(
@@ -227,7 +229,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s, const st
         r->kept            ? _("kept")
         : r->safe_by_lists ? _("safe")
                            : _("not safe yet"));
-    if (r->unplugged.card)
+    if (roll->unplugged.card)
         sl_cli_sentence(o, "%s",
                         _("    only if its card and disks were really unplugged, and the card is "
                           "one drive; Safelight has not checked that\n"));
@@ -380,7 +382,7 @@ static sl_rc write_rolls(struct sl_json_pen *p, struct shown all, struct sl_err 
         sl_json_bool(p, "safe_by_lists", r.is.safe_by_lists);
         sl_json_bool(p, "kept", r.is.kept);
         sl_json_u64(p, "said_disks", r.is.said_disks);
-        sl_cli_pen_unplugged(p, &r.is.unplugged);
+        sl_cli_pen_unplugged(p, &r.unplugged);
         sl_json_bool(p, "small_copies", r.small_copies);
         sl_cli_roll_health_json(p, &r.health, all.s->keeper_count);
         sl_json_end(p);

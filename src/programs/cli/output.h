@@ -143,6 +143,7 @@ struct sl_cli_order_shown sl_cli_order_shown(const struct sl_cli_out *o, bool en
 void sl_cli_print_margin(struct sl_cli_out *o, const struct sl_verdict *v);
 /* Prints the remarks and reasons, followed by those lines; or writes the whole verdict as JSON. */
 void sl_cli_print_verdict(struct sl_cli_out *o, const struct sl_verdict *v);
-void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v);
+void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v,
+                        const struct sl_unplugged *u);
 /* Writes the fields of a guided offload; nothing for an ordinary one. */
 void sl_cli_pen_unplugged(struct sl_json_pen *p, const struct sl_unplugged *u);

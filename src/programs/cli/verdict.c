@@ -105,7 +105,8 @@ void sl_cli_pen_unplugged(struct sl_json_pen *p, const struct sl_unplugged *u)
     sl_json_u64(p, "labelled_disks", u->labelled_disks);
 }
 
-void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v)
+void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v,
+                        const struct sl_unplugged *u)
 {
     sl_json_word(p, "number", v->number);
     sl_json_bool(p, "safe", v->safe);
@@ -118,5 +119,5 @@ void sl_cli_pen_verdict(struct sl_json_pen *p, const struct sl_verdict *v)
     sl_json_u64(p, "may_be_lost", v->may_be_lost);
     sl_json_u64(p, "far", v->far);
     sl_json_u64(p, "said_disks", v->said_disks);
-    sl_cli_pen_unplugged(p, &v->unplugged);
+    sl_cli_pen_unplugged(p, u);
 }
