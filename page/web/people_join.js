@@ -161,16 +161,15 @@ async function joinWithInvitation() {
 /** The key file holds the key, and usually the invitation behind it. */
 async function joinWithKeyFile() {
     const stick = await peopleHost.chooseStick(true);
-    let [file] = stick === -1 ? [] : await askFiles("key-file", () => [
+    const [file] = stick === -1 ? [] : await askFiles("key-file", () => [
         heading(_("Choose your key file")),
         big(_("Your key is copied to the USB stick. The key file itself does not change."))]);
-    let checked = file && await withPassphrase((typedNow) =>
+    const checked = file && await withPassphrase((typedNow) =>
         checkInvitation(stick, file, typedNow));
-    if (checked?.error_kind === "not-for-me") {
-        const [invitation] = await askInvitationFile();
-        const { passphrase } = checked;
-        file = new Blob([file, "\n", invitation || ""]);
-        checked = invitation && { ...await checkInvitation(stick, file, passphrase), passphrase };
-    }
-    return checked && acceptInvitation(stick, file, checked, true);
+    if (checked?.error_kind !== "not-for-me")
+        return checked && acceptInvitation(stick, file, checked, true);
+    const [invitation] = await askInvitationFile();
+    const both = invitation && new Blob([file, "\n", invitation]), { passphrase } = checked;
+    return both && acceptInvitation(stick, both,
+        { ...await checkInvitation(stick, both, passphrase), passphrase }, true);
 }

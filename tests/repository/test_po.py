@@ -79,7 +79,7 @@ class Entry:
 
 def entries(text: str) -> list[Entry]:
     """All but the header."""
-    return [Entry(part) for part in text.strip().split("\n\n")[1:] if "\nmsgid " in part]
+    return [Entry(part) for part in text.strip().split("\n\n")[1:] if "\nmsgid " in "\n" + part]
 
 
 def placeholders(sentence: str) -> list[str]:

@@ -15,7 +15,7 @@ far() {
     shift
     as "$person" --json "$@" >.json || status=$?
     mv keepers.away keepers
-    return $status
+    return "$status"
 }
 near() {
     person=$1
@@ -144,7 +144,7 @@ appointed() {
 }
 that "an_administrator__is_proposed_and_appointed_by_mail" appointed
 dealt() {
-    for new in mina nils omid; do newcomer trustee $new || return 1; done
+    for new in mina nils omid; do newcomer trustee "$new" || return 1; done
     vote=$(motion ed trustees cards/mina.card cards/nils.card cards/omid.card --quorum 2 \
         --dealers bo,cy)
     for _ in vote deal; do
@@ -161,7 +161,7 @@ that "accept__takes_only_the_inviters_file" gives error_kind mail-inviter \
     far mina trustee accept cards/mina.invite --yes --mail from-ana
 taken_over() {
     for new in mina nils omid; do
-        answers $new trustee accept "cards/$new.invite" --yes --mail "journal$sent" || return 1
+        answers "$new" trustee accept "cards/$new.invite" --yes --mail "journal$sent" || return 1
     done
     reply omid mina nils && post bo cy && answers bo approve "$vote" --yes &&
         answers cy approve "$vote" --yes && reply bo cy &&
