@@ -159,9 +159,10 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
 
     *ret = (struct sl_back_come){ 0 };
     if (job->out == NULL && job->keeper == NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("specify where a keeper's folder is: --keeper PLACE\n"
-                         "  or, if you have none, where to write your contact file: --out CARD"));
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("specify where a keeper's folder is: --keeper PLACE\n"
+              "  or, if you have none, where to write your contact file: --out CONTACT"));
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(find_name(&c, err));

@@ -81,7 +81,7 @@ cannot() { # CODE TEXT NAME WHAT [OPTION...]
 }
 cannot 2 "more than one roll" "a_locker__is_too_much" camera --to reza.card
 cannot 3 "ls -r camera/A001" "a_clip__that_is_not_there" camera/A001/C0009 --to reza.card
-cannot 2 "--to CARD" "nobody__gets_nothing" "camera/A001/$clip"
+cannot 2 "--to CONTACT" "nobody__gets_nothing" "camera/A001/$clip"
 cannot 3 "nobody.card" "a_card__that_is_not_there" "camera/A001/$clip" --to nobody.card
 cannot 2 "the recipient's contact file" "a_card__that_is_none" "camera/A001/$clip" --to before
 cannot 2 "unexpected argument" "two_clips__are_one_too_many" "camera/A001/$clip" A001/x --to \

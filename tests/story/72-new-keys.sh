@@ -160,7 +160,7 @@ without_trustees() {
         as "$boss" seized hal >.printed
 }
 that "seized__works_without_trustees" without_trustees
-cp cards/ivy.card CARD
+cp cards/ivy.card CONTACT
 that "printed_command__makes_a_kit" pasted nobody " --out " --new-no-passphrase
 that "printed_command__grants_the_replacement" pasted nobody " locker grant "
 tiny_card B001

@@ -295,13 +295,14 @@ sl_rc sl_added_keepers_take(struct sl *sl, struct sl_vault_open *o, struct sl_jo
     for (size_t i = 0; i < claims->added_count; i++)
         offer(sl, &c, &claims->added[i]);
     if (c.left_out > 0)
-        sl_tell(sl, SL_SAY_WARNING,
-                N_("in total, %zu added keeper is not used; if the administrator's key was stolen, "
-                   "the trustees can replace the administrator: safelight order maker CARD",
-                   "in total, %zu added keepers are not used; if the administrator's key was "
-                   "stolen, the trustees can replace the administrator: safelight order maker CARD",
-                   c.left_out),
-                c.left_out);
+        sl_tell(
+            sl, SL_SAY_WARNING,
+            N_("in total, %zu added keeper is not used; if the administrator's key was stolen, "
+               "the trustees can replace the administrator: safelight order maker CONTACT",
+               "in total, %zu added keepers are not used; if the administrator's key was "
+               "stolen, the trustees can replace the administrator: safelight order maker CONTACT",
+               c.left_out),
+            c.left_out);
     qsort(c.at, c.count, sizeof(void *), by_place);
     if (c.count > 0 && c.at[c.count - 1]->entry != NULL)
         save(sl, o, j, claims, &c);

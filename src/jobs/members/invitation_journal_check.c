@@ -255,7 +255,7 @@ sl_rc sl_vouched_judge_makers(struct sl *sl, const struct sl_invitation *in,
         return sl_fail(
             err, SL_E_REFUSED,
             _("the author of this invitation is no longer the administrator: nothing was saved\n"
-              "  anybody in the production can write you a new one: safelight invite CARD"));
+              "  anybody in the production can write you a new one: safelight invite CONTACT"));
     sl_tell(sl, SL_SAY_WARNING,
             _("the author of this invitation is no longer the administrator, but the share in it "
               "is valid"));

@@ -58,7 +58,7 @@ static void say_wrong(const struct sl_typed_word *w, unsigned place, char ret[SE
     if (w->unknown)
         (void)snprintf(ret, SENTENCE_MAX,
                        _("word %u is missing from the recovery phrase: Safelight can find it with "
-                         "your contact file: --card CARD"),
+                         "your contact file: --card CONTACT"),
                        place);
     else if (w->near_count > 0)
         (void)snprintf(ret, SENTENCE_MAX,
@@ -248,10 +248,11 @@ sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, struct sl
                          "word is wrong, or it is another person's phrase"),
                        sl_show(card.path).text);
     if (!sl_paper_read(t->numbers, t->key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("one of these words is wrong, or two are swapped, so this is not a valid "
-                         "recovery phrase\n"
-                         "  Safelight can find the mistake with your contact file: --card CARD"));
+        return sl_fail(
+            err, SL_E_REFUSED,
+            _("one of these words is wrong, or two are swapped, so this is not a valid "
+              "recovery phrase\n"
+              "  Safelight can find the mistake with your contact file: --card CONTACT"));
     return sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, ret, err);
 }
 

@@ -219,6 +219,7 @@ sl_rc sl_way_back_find(struct sl *sl, const char *place, struct sl_age_identity 
         err, SL_E_MISSING,
         _("no recovery record of yours was found in '%s'%s%s\n"
           "  this may be another person's recovery phrase, or you never stored a record there\n"
-          "  you can also recover through your contact file: safelight person restore --out CARD"),
+          "  you can also recover through your contact file: safelight person restore --out "
+          "CONTACT"),
         sl_show(place).text, l.trouble.text[0] != '\0' ? ": " : "", l.trouble.text);
 }

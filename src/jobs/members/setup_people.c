@@ -120,7 +120,7 @@ static sl_rc read_grant(struct founding *f, const char *spec, struct sl_card_fil
 
     if (equals == NULL)
         return sl_fail(err, SL_E_USAGE,
-                       _("--grant needs LOCKER=CARD, where CARD is a contact file"));
+                       _("--grant needs LOCKER=CONTACT, where CONTACT is a contact file"));
     SL_TRY(locker_of(f->job, spec, (size_t)(equals - spec), &locker, err));
     SL_TRY(sl_card_file_read(f->sl, equals + 1, card, err));
     struct granted *g = person_of(f, card);

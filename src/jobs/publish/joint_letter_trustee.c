@@ -33,7 +33,7 @@ sl_rc sl_joint_production(const struct sl_vault *v, struct sl_err *err)
         return SL_OK;
     return sl_fail(err, SL_E_REFUSED,
                    _("a joint letter needs its own production, with trustees and one locker\n"
-                     "  create one: safelight init NAME --locker names --trustee CARD ..."));
+                     "  create one: safelight init NAME --locker names --trustee CONTACT ..."));
 }
 
 sl_rc sl_joint_letter_check(const struct sl_vault *v, const struct sl_promise *p,

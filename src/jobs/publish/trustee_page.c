@@ -21,10 +21,10 @@ sl_rc sl_trustee_page_write(struct sl *sl, const char *out, struct sl_trustee_pa
         return sl_fail(err, SL_E_USAGE, _("specify where to write the page: --out FILE"));
     sl_rc rc = sl_trustee_page_read(&page, err);
     if (rc == SL_E_MISSING)
-        return sl_fail(
-            err, rc,
-            _("this program was built without the page for trustees (safelight.html)\n"
-              "  on Linux you can use this instead: safelight trustee new --name NAME --out CARD"));
+        return sl_fail(err, rc,
+                       _("this program was built without the page for trustees (safelight.html)\n"
+                         "  on Linux you can use this instead: safelight trustee new --name NAME "
+                         "--out CONTACT"));
     SL_TRY(rc);
     SL_TRY(sl_file_write(sl, out, page, err));
     sl_voice_digits(page, ret->digits);

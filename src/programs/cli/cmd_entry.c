@@ -12,7 +12,7 @@ const char *sl_cli_entry_page(void)
              "\n"
              "usage: safelight entry list\n"
              "       safelight entry show ID [--out FILE] [--care | --bare]\n"
-             "       safelight entry verify FILE [--card CARD] [--body FILE]\n"
+             "       safelight entry verify FILE [--card CONTACT] [--body FILE]\n"
              "\n"
              "show writes one entry as a self-contained text. It includes the salt and the\n"
              "body if this key folder can decrypt them, and reveals nothing about other\n"
@@ -22,7 +22,8 @@ const char *sl_cli_entry_page(void)
              "      --out FILE   show: write to FILE (default: standard output)\n"
              "      --care       show: also disclose the part that all members can read\n"
              "      --bare       show: do not disclose any body\n"
-             "      --card CARD  verify: the author must match this contact file\n"
+             "      --card CONTACT\n"
+             "                   verify: the author must match this contact file\n"
              "      --body FILE  verify: write the body to FILE (- is standard output)\n");
 }
 

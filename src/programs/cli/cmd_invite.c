@@ -11,13 +11,13 @@ const char *sl_cli_invite_page(void)
 {
     return _("invite a person, and grant them lockers\n"
              "\n"
-             "usage: safelight invite [ALIAS=]CARD [--grant LOCKER]... [--out FILE]\n"
+             "usage: safelight invite [ALIAS=]CONTACT [--grant LOCKER]... [--out FILE]\n"
              "       safelight invite --me --out FILE\n"
              "\n"
              "For the administrator. Any other member can invite an existing member who has\n"
              "lost their key folder.\n"
              "\n"
-             "Writes an invitation that only the owner of the contact file CARD can decrypt.\n"
+             "Writes an invitation that only the owner of the contact file can decrypt.\n"
              "They accept it with `safelight person accept`. ALIAS is their name in the\n"
              "journal (default: the contact file's name without its extension). The invitation\n"
              "is encrypted, so you can send it by email, but you must still compare the\n"
@@ -82,7 +82,7 @@ sl_rc sl_cli_invite(struct sl_cli *c, struct sl_err *err)
     };
 
     SL_TRY(sl_cli_read(c, own, err));
-    SL_TRY(sl_cli_words(c, job.me ? 0 : 1, job.me ? 0 : 1, "CARD", &job.card, err));
+    SL_TRY(sl_cli_words(c, job.me ? 0 : 1, job.me ? 0 : 1, "CONTACT", &job.card, err));
     job.at = c->at;
     SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
     SL_TRY(sl_invite_person(c->sl, &job, &got, err));

@@ -13,13 +13,13 @@ const char *sl_cli_locker_page(void)
              "usage: safelight locker list [--kit FILE]\n"
              "       safelight locker new NAME\n"
              "       safelight locker new --instead-of LOCKER\n"
-             "       safelight locker grant LOCKER [ALIAS=]CARD\n"
+             "       safelight locker grant LOCKER [ALIAS=]CONTACT\n"
              "       safelight locker close LOCKER\n"
              "\n"
              "new creates a locker with its own key; only the administrator can. Make its kits\n"
              "in the same key folder. If too few keepers answer, run the command again.\n"
              "\n"
-             "grant encrypts a locker's key to the contact file CARD of a person who has\n"
+             "grant encrypts a locker's key to the contact file CONTACT of a person who has\n"
              "already been invited. The locker must be unlocked on this machine. The person\n"
              "can then read it, and a grant cannot be revoked.\n"
              "\n"
@@ -125,7 +125,7 @@ static void print_made(struct sl_cli_out *o, const struct sl_locker_made *made)
     sl_cli_print(o,
                  made->trustees
                      ? _("  to ask the trustees to unlock it: safelight open %s --reason TEXT\n")
-                     : _("  to let a person read it: safelight locker grant %s CARD\n"),
+                     : _("  to let a person read it: safelight locker grant %s CONTACT\n"),
                  sl_typed(made->name).text);
     if (made->again && made->instead_of[0] != '\0')
         sl_cli_print(o, _("  to replace it too: safelight locker new --instead-of %s\n"),
@@ -241,7 +241,7 @@ sl_rc sl_cli_locker(struct sl_cli *c, struct sl_err *err)
     if (what == WHAT_NEW)
         return create(c, pen, instead_of, err);
     if (what == WHAT_GRANT) {
-        SL_TRY(sl_cli_words(c, 2, 2, "LOCKER CARD", words, err));
+        SL_TRY(sl_cli_words(c, 2, 2, "LOCKER CONTACT", words, err));
         return grant(c, pen, words[0], words[1], err);
     }
     if (what == WHAT_CLOSE) {

@@ -16,9 +16,10 @@ const char *sl_cli_appoint_page(void)
              "\n"
              "usage: safelight order\n"
              "       safelight order show ID [--out FILE]\n"
-             "       safelight order maker [ALIAS=]CARD [--dry-run]\n"
+             "       safelight order maker [ALIAS=]CONTACT [--dry-run]\n"
              "       safelight order settle [--undo N] [--dry-run]\n"
-             "       safelight order trustees CARD... --quorum T [--dealers A,B] [--dry-run]\n"
+             "       safelight order trustees CONTACT... --quorum T [--dealers A,B]\n"
+             "                                [--dry-run]\n"
              "\n"
              "The trustees can replace the administrator, or themselves, by passing a motion.\n"
              "More than half of them must vote for it, each after a telephone call, with\n"
@@ -32,7 +33,7 @@ const char *sl_cli_appoint_page(void)
              "\n"
              "`maker` proposes a new administrator, when the administrator's key folder is\n"
              "lost or seized. Any member can propose one, with that person's contact file\n"
-             "(CARD). An administrator adds people, kits and keepers, but cannot unlock\n"
+             "(CONTACT). An administrator adds people, kits and keepers, but cannot unlock\n"
              "lockers.\n"
              "\n"
              "settle is run once by the new administrator. It lists the previous\n"
@@ -109,7 +110,7 @@ static void say_next(const struct sl_order_shown *line, struct sl_cli_out *out,
     else if (strcmp(line->next, "accept") == 0)
         say(out,
             _("  these new trustees must still accept: %s; command: safelight trustee accept\n"
-              "  any member can invite those who have no invitation yet: safelight invite CARD "
+              "  any member can invite those who have no invitation yet: safelight invite CONTACT "
               "(their contact file)\n"),
             who.text);
     else if (strcmp(line->next, "hand-over") == 0)
@@ -391,8 +392,8 @@ sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
                                          { 0 } };
 
     SL_TRY(sl_cli_read(c, own, err));
-    if (sl_cli_all_words(c, "[show ID | maker CARD | settle | trustees CARD...]", &words, &count,
-                         NULL) != SL_OK)
+    if (sl_cli_all_words(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]", &words,
+                         &count, NULL) != SL_OK)
         return list(c, err);
     bool of_trustees = strcmp(words[0], "trustees") == 0;
     SL_TRY(sl_cli_fits(heirs.quorum > 0, of_trustees, "--quorum", words[0], err));
@@ -412,6 +413,6 @@ sl_rc sl_cli_appoint(struct sl_cli *c, struct sl_err *err)
         return trustees(c, &heirs, err);
     return sl_fail(err, SL_E_USAGE,
                    _("`safelight order`, which lists or proposes motions, takes no arguments, or "
-                     "one of: show ID, maker CARD, settle, trustees CARD...\n"
+                     "one of: show ID, maker CONTACT, settle, trustees CONTACT...\n"
                      "  see: safelight help order"));
 }

@@ -220,7 +220,7 @@ static void step_readers(struct steps *s, const struct sl_seized_done *d)
         if (!is_new_replacement(d, i))
             continue;
         (void)snprintf(arguments, sizeof arguments,
-                       d->trustees ? "open %s --reason \"...\"" : "locker grant %s CARD",
+                       d->trustees ? "open %s --reason \"...\"" : "locker grant %s CONTACT",
                        sl_typed(d->lockers[i].replacement).text);
         add_command(s, !d->trustees, arguments);
     }

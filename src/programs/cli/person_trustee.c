@@ -81,7 +81,7 @@ static sl_rc run_show(struct sl_cli *c, const struct people *p, struct sl_err *e
     struct sl_person_shown card = { 0 };
     const char *file = NULL;
 
-    SL_TRY(sl_cli_words(c, 1, 1, "CARD", &file, err));
+    SL_TRY(sl_cli_words(c, 1, 1, "CONTACT", &file, err));
     SL_TRY(sl_card_look(c->sl, file, &card, err));
     show_card(c, p, file, &card);
     return SL_OK;
