@@ -203,7 +203,7 @@ async function workAtDesk(key) {
 async function thePeople() {
     for (;;) {
         const start = await question("people", (done) => {
-            const offer = (/** @type {string} */ does, /** @type {string} */ title,
+            const offer = (/** @type {string} */ does, /** @type {any} */ title,
                 /** @type {string} */ about, /** @type {() => any} */ task) => button(does,
                 [make("b", {}, title), make("span", {}, about)], () => done(task), "item");
             return [heading(_("Be a member or a trustee")),

@@ -142,6 +142,7 @@ async function acceptInvitation(stick, invitation, checked, isKeyFile) {
     await peopleHost.lookAgain();
     await dropAwayWarnings(joined.exit === 6);
     const production64 = btoa(pathOf(joined, "production"));
+    /** @type {Told} */
     const key = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
     held.set(key.id, key);
     await question("joined", (done) => [heading(_("You have joined the production")),
