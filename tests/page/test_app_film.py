@@ -34,7 +34,8 @@ class Film(Production):
         self.roll, self.clip, self.marker = token("A"), token("C") + "0043.MP4", token("M")
         clip = self.shoot(f"one/CLIP/{self.clip}", 320)
         filler = self.marker.encode() * 450_000  # over 5 MB: Chromium pages out no smaller Blob
-        clip.write_bytes(clip.read_bytes() + (len(filler) + 8).to_bytes(4, "big") + b"free" + filler)
+        box = (len(filler) + 8).to_bytes(4, "big") + b"free" + filler
+        clip.write_bytes(clip.read_bytes() + box)
         self.shoot("one/CLIP/C0002.MOV", 320, "-c:v", "prores")
         self.put("one/CLIP/C0003.MXF", os.urandom(5000))
         self.shoot("small/CLIP/Proxy/C0002.MP4", 160)

@@ -39,5 +39,6 @@ weak() { printf '%s\n' "$1" | "$SAFELIGHT" --json passphrase test --passphrase-f
 that "passphrase_test__finds_a_weak_one" says '"weak":true' weak qwertyuiop
 suggested=$("$SAFELIGHT" passphrase suggest)
 that "passphrase_test__accepts_the_suggested_one" says '"weak":false' weak "$suggested"
-that "passphrase_suggest__differs_each_time" test "$suggested" != "$("$SAFELIGHT" passphrase suggest)"
+second=$("$SAFELIGHT" passphrase suggest)
+that "passphrase_suggest__differs_each_time" test "$suggested" != "$second"
 the_end
