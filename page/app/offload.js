@@ -157,11 +157,14 @@ async function mountKitState({ kit, disk }) {
         setFolder(disk.name + "/safelight-state", { handle });
 }
 
+function aboutKits() {
+    return _("A kit is a file from the production team. It backs up cards, but cannot read them.");
+}
+
 /** @returns {Promise<any>} the kit, once the page may write; -1: back */
 async function prepareOffload() {
     const key = await askKey(writers, () => [heading(_("Choose the USB stick with the kit")),
-        big(
-            _("A kit is a file from the production team. It backs up cards, but cannot read them.")),
+        big(aboutKits()),
         big(_("Leave this stick plugged in until the end."))]);
     if (key === -1 || openRun())
         return key;
