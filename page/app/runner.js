@@ -10,8 +10,7 @@
 /**
  * A folder or file that the user chose.
  * @typedef {object} FolderChoice
- * @property {any} [handle] of a folder or a file. Beside `files`, it adds what the list lacks:
- *     empty folders, and files, which count as unreadable
+ * @property {any} [handle] of a folder or a file.
  * @property {Iterable<File>} [files] from <input webkitdirectory>
  * @property {File} [file] a single file
  * @property {string} [below] only this folder of the list, as a path below its top
@@ -100,14 +99,15 @@ function listOf({ below = "", folders = [], unreadable = [] }, files) {
             return;
         const names = path.slice(prefix.length).split("/"), last = file ? names.pop() : "";
         let folder = top;
-        for (const name of names) {
-            if (!(folder.get(name) instanceof Map))
-                folder.set(name, new Map());
-            folder = /** @type {ListedFolder} */ (folder.get(name));
+        for (const step of names) {
+            if (!(folder.get(step) instanceof Map))
+                folder.set(step, new Map());
+            folder = /** @type {ListedFolder} */ (folder.get(step));
         }
-        // Two names that are not UTF-8 may look alike here; neither may hide the other.
-        if (file && last)
-            folder.set(last, folder.has(last) ? "unreadable" : file);
+        // Two names that are not UTF-8 may look alike here, or be empty. None may be hidden.
+        const name = last || "\ufffd";
+        if (file)
+            folder.set(name, folder.has(name) || !last ? "unreadable" : file);
     };
     for (const file of files)
         add(file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1), file);
@@ -117,41 +117,12 @@ function listOf({ below = "", folders = [], unreadable = [] }, files) {
 }
 
 /**
- * Adds to a list what only the folder's handle shows.
- * @param {ListedFolder} folder
- * @param {any} handle
- */
-async function addFromHandle(folder, handle) {
-    for await (const [name, inner] of handle) {
-        if (!folder.has(name))
-            folder.set(name, inner.kind === "directory" ? new Map() : "unreadable");
-        const known = folder.get(name);
-        if (known instanceof Map && inner.kind === "directory")
-            await addFromHandle(known, inner);
-    }
-}
-
-/** @type {WeakMap<ListedFolder, Promise<void>>} */
-const completedLists = new WeakMap();
-
-/**
  * @param {{folder: string, names: string[]}} question
- * @returns {Promise<File | ListedFolder | "missing" | "unreadable">}
+ * @returns {File | ListedFolder | "missing" | "unreadable"}
  */
-async function findListed({ folder, names }) {
-    const { list, choice } = engine.folders.get(folder) || {};
-    if (!list || !choice)
-        return "missing";
-    if (choice.handle && !completedLists.has(list))
-        completedLists.set(list, addFromHandle(list, choice.handle));
-    try {
-        await completedLists.get(list);
-    } catch (error) {
-        completedLists.delete(list);
-        return "unreadable";
-    }
-    return names.reduce((/** @type {any} */ at, name) =>
-        at instanceof Map && at.get(name) || "missing", list);
+function findListed({ folder, names }) {
+    return names.reduce((/** @type {any} */ at, name) => at instanceof Map && at.get(name) ||
+        "missing", engine.folders.get(folder)?.list || "missing");
 }
 
 /** The folders as the worker gets them (Chosen in engine/volume.d.ts). */
@@ -283,10 +254,16 @@ function startCommand({ args, input = "", interactive = false, files = {}, onLin
         state: ({ state }) => onState?.(state),
         lock: (request) => locks.take(request),
         unlock: ({ path }) => locks.release(path),
-        find: (question) => findListed(question).then((at) => at instanceof Map ? "folder" : at),
-        list: (question) => findListed(question).then((at) => at instanceof Map
-            ? [...at].map(([name, inner]) => [name, inner instanceof Map])
-            : at === "missing" ? at : "unreadable"),
+        find(question) {
+            const found = findListed(question);
+            return found instanceof Map ? "folder" : found;
+        },
+        list(question) {
+            const found = findListed(question);
+            if (found instanceof Map)
+                return [...found].map(([name, inner]) => [name, inner instanceof Map]);
+            return found === "missing" ? found : "unreadable";
+        },
         end,
     };
 
@@ -295,10 +272,10 @@ function startCommand({ args, input = "", interactive = false, files = {}, onLin
     const started = engine.loaded.then(({ module, script }) => {
         const worker = new Worker(script);
         worker.onerror = (event) => end({ crash: `the worker failed: ${event.message}` });
-        worker.onmessage = async ({ data }) => {
+        worker.onmessage = ({ data }) => {
             if (!engine.commands.has(send))
                 return;
-            const answer = await handlers[data.type](data);
+            const answer = handlers[data.type](data);
             if (data.question)
                 worker.postMessage({ type: "answer", question: data.question, answer });
         };

@@ -171,12 +171,11 @@ class App(browser.Browser):
         return self.mount(name or path.name,
                           f"{{handle: {self.handle_of(path)}, inMemory: {json.dumps(in_memory)}}}")
 
-    def give_listing(self, path: pathlib.Path, name: str | None = None, with_handle: bool = False,
+    def give_listing(self, path: pathlib.Path, name: str | None = None,
                      in_memory: bool = False) -> str:
         """A folder by its list of files."""
-        handle = self.handle_of(path) if with_handle else "undefined"
-        return self.mount(name or path.name, f"{{files: {self.listing_of(path)}, handle: {handle}, "
-                                             f"inMemory: {json.dumps(in_memory)}}}")
+        return self.mount(name or path.name,
+                          f"{{files: {self.listing_of(path)}, inMemory: {json.dumps(in_memory)}}}")
 
     def take(self, name: str) -> None:
         """The opposite of give()."""

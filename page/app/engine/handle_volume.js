@@ -97,8 +97,9 @@ class HandleVolume {
 
     /** @type {Volume["list"]} */
     async* list(names) {
+        // Chromium gives "" for a name that is not UTF-8.
         for await (const [name, handle] of await this.folder(names))
-            yield { name, folder: handle.kind === "directory" };
+            yield { name: name || "\ufffd", folder: handle.kind === "directory" };
     }
 
     /** @type {Volume["open"]} */

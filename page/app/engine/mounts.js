@@ -10,7 +10,7 @@
 const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.js numbers the chosen folders from 3
 
 /**
- * @param {Volume} from
+ * @param {HandleVolume | ListedVolume} from
  * @param {MemoryVolume} to
  * @param {string[]} names
  */
@@ -22,9 +22,9 @@ async function copyToMemory(from, to, names) {
             await copyToMemory(from, to, path);
             continue;
         }
-        const source = from instanceof HandleVolume ? await (await from.find(path)).getFile()
-            : (await /** @type {ListedVolume} */ (from).open(path))?.file;
-        to.place(path, new MemoryFile(source));
+        const found = from instanceof HandleVolume ? await from.find(path) : await from.open(path);
+        if (found !== "missing") // another command may have removed it meanwhile
+            to.place(path, new MemoryFile(found.file || await found.getFile()));
     }
 }
 
