@@ -12,6 +12,7 @@ for `safelight record page`, and @LETTER.txt@ for `safelight letter make`.
 """
 import argparse
 import base64
+import functools
 import gettext
 import hashlib
 import html
@@ -130,6 +131,14 @@ class SmallPages:
 
 # ---- what people read ----
 
+@functools.cache
+def translations(po: pathlib.Path, work: pathlib.Path) -> gettext.GNUTranslations:
+    """One language, compiled once for all pages."""
+    run("msgfmt", "--check", po, "-o", work / "messages.mo")
+    with (work / "messages.mo").open("rb") as compiled:
+        return gettext.GNUTranslations(compiled)
+
+
 def catalogue(page: Page, folder: pathlib.Path, work: pathlib.Path) -> dict[str, dict[str, str]]:
     """What po/ has of a page's sentences, by language."""
     said = set()
@@ -141,9 +150,7 @@ def catalogue(page: Page, folder: pathlib.Path, work: pathlib.Path) -> dict[str,
         said |= {json.loads(f'"{sentence}"') for sentence in found}
     languages = {}
     for po in sorted(folder.glob("*.po")):
-        run("msgfmt", "--check", po, "-o", work / "messages.mo")
-        with (work / "messages.mo").open("rb") as compiled:
-            words = gettext.GNUTranslations(compiled)
+        words = translations(po, work)
         languages[po.stem] = {text: words.gettext(text) for text in sorted(said)
                               if words.gettext(text) != text}
     return languages

@@ -138,7 +138,7 @@ static void replace_letters(const char *name, bool all_but_ascii, char ret[NAME_
 static void choose_name(const struct restore *r, const char *name, char ret[SL_NAME_MAX + 1])
 {
     static const size_t limits[] = { SL_NAME_MAX, EVERY_DISK };
-    char shown[NAME_TEXT];
+    char shown[NAME_TEXT] = "";
 
     for (unsigned attempt = is_allowed(r, name) ? 0 : 1; attempt < 3; attempt++) {
         if (attempt == 0)
