@@ -33,8 +33,8 @@ function unfitStick(disk, fresh) {
         say(_("No key was found in %s. Choose the USB stick, or the key's folder."), disk.name);
 }
 
-/** The stick that was chosen last. @type {Told | undefined} */
-let ownStick;
+/** The stick that was chosen last. */
+let ownStick = /** @type {Told | undefined} */ (undefined);
 
 /**
  * @param {boolean} fresh for a new key
