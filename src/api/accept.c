@@ -47,6 +47,7 @@ struct accepting {
     bool own;                          /* whoever accepts it has written it */
     const char *mail_path;             /* a journal file to use instead of the keepers, or NULL */
     struct sl_mail mail;
+    bool mail_incomplete;
 };
 
 static void accepting_free(struct accepting *a)
@@ -262,7 +263,7 @@ static sl_rc ask_mail(struct accepting *a, struct sl_vouched *ret, struct sl_err
 {
     SL_TRY(sl_mail_file_read(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail, err));
     SL_TRY(sl_vouched_by_mail(a->sl, &a->in, &a->founding, a->vault, &a->mail, ret, err));
-    a->mail.head.missing = ret->missing; /* every command warns of them */
+    a->mail_incomplete = ret->missing > 0 || a->mail.head.missing > 0;
     return SL_OK;
 }
 
@@ -503,6 +504,36 @@ static sl_rc is_here(struct accepting *a, struct looking *here, struct sl_err *e
                    here->alias);
 }
 
+/* MAIL-4: a home that has the production may know that the inviter's key is revoked. */
+static sl_rc check_mail_again(struct accepting *a, const struct sl_vault_open *o,
+                              struct sl_err *err)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    char sender[SL_ALIAS_MAX + 1];
+
+    if (a->mail_path == NULL)
+        return SL_OK;
+    SL_TRY(sl_mail_journal_with(o, &a->mail, sender, NULL, &j, err));
+    a->mail_incomplete |= j->missing > 0;
+    return SL_OK;
+}
+
+/* MAIL-8: only `mail open` can ask whether missing entries are accepted. */
+static sl_rc keep_mail(struct accepting *a, struct sl_vault_open *o, struct sl_err *err)
+{
+    if (!a->mail_incomplete)
+        return sl_mail_copy_add(o, &a->mail, 0, err);
+    const sl_rc rc = a->share.number > 0 ? give_acknowledgement(a, o, err) : SL_OK;
+    if (rc != SL_OK && rc != SL_E_RETRY)
+        return rc;
+    (void)sl_fail(err, SL_E_RETRY,
+                  _("the invitation is saved, but the journal file is incomplete and was not "
+                    "opened\n"
+                    "  open one with `safelight mail open`; a new trustee then runs: "
+                    "safelight trustee accept"));
+    return sl_fail_kind(err, SL_E_RETRY, "mail-incomplete");
+}
+
 static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err *err)
 {
     struct sl_vault_open o = { .voice = sl_vault_reporter(a->sl) };
@@ -527,13 +558,14 @@ static sl_rc take_up(struct accepting *a, struct sl_accepted *ret, struct sl_err
     o.home = a->home;
     if (ret->again) {
         SL_TRY(take_up_again(a, here.alias, err));
+        SL_TRY(check_mail_again(a, &o, err));
         SL_TRY(keep_grants(a, &o, ret, err));
     } else {
         SL_TRY(store(a, &o, ret, err));
     }
-    if (a->mail_path != NULL)
-        SL_TRY(sl_mail_copy_add(&o, &a->mail, a->mail.head.missing, err));
     (void)snprintf(ret->production, sizeof ret->production, "%s", a->vault->alias);
+    if (a->mail_path != NULL)
+        SL_TRY(keep_mail(a, &o, err));
     return a->share.number > 0 ? give_acknowledgement(a, &o, err)
                                : claim_if_ordered(a, &o, ret, err);
 }

@@ -16,6 +16,7 @@
 #include "crypto/verification_code.h"
 #include "home/lost_keepers.h"
 #include "journal/mail.h"
+#include "journal/rollback_check.h"
 #include "members/identity.h"
 
 #define MAIL_BYTES 5000000u /* what nearly every mail server accepts */
@@ -90,28 +91,22 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
 
 /* ---- open ---- */
 
-/* The file is judged together with all that this home knows, so that it cannot hide a revocation
- * that an earlier file showed. */
 static sl_rc judge_file(struct sl *sl, const struct sl_vault_open *o, const struct sl_mail *file,
-                        struct sl_mail_report *ret, struct sl_err *err)
+                        struct sl_journal **j, struct sl_mail_report *ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(mail) copy = { 0 }, both = { 0 };
-    SL_AUTO_FREE(journal) *j = NULL;
     uint8_t mine[SL_SIGN_PUBLIC_BYTES];
     size_t added = 0;
 
-    SL_TRY(sl_mail_copy_read(o, &copy, err));
-    SL_TRY(sl_mail_merge(file, &copy, &both, &added, err));
-    SL_TRY(sl_mail_journal(o, &both, &j, err));
-    SL_TRY(sl_mail_check_sender(j, file, ret->sender, err));
+    SL_TRY(sl_mail_journal_with(o, file, ret->sender, &added, j, err));
     sl_sign_key_public(&o->vault->sign, mine);
     code_of(file->digest, ret);
     ret->made = file->head.made;
-    ret->newest = sl_journal_newest(j, mine, sl_people_now(sl));
+    ret->newest = sl_journal_newest(*j, mine, sl_people_now(sl));
     ret->entries = file->count;
     ret->added = added;
-    ret->missing = j->missing;
-    return sl_journal_sound(j, err);
+    /* The sender may have seen entries that nothing in the file refers to. */
+    ret->missing = file->head.missing > (*j)->missing ? file->head.missing : (*j)->missing;
+    return sl_journal_sound(*j, err);
 }
 
 sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail_report *ret,
@@ -119,11 +114,12 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
 {
     SL_AUTO_CLEAR(vault_open) o = { 0 };
     SL_AUTO_CLEAR(mail) file = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
     struct sl_mail_report shown = { 0 };
 
     SL_TRY(sl_vault_open_as(sl, &job->at, 0, &o, err));
     SL_TRY(sl_mail_file_read(sl, job->in, o.vault, SL_MAIL_JOURNAL, &file, err));
-    SL_TRY(judge_file(sl, &o, &file, &shown, err));
+    SL_TRY(judge_file(sl, &o, &file, &j, &shown, err));
     *ret = shown;
     if (shown.missing > 0 && !job->incomplete) { /* MAIL-8 */
         (void)sl_fail(err, SL_E_REFUSED,
@@ -138,7 +134,9 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
         return SL_OK;
     if (job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &shown, err));
-    return sl_mail_copy_add(&o, &file, shown.missing, err);
+    SL_TRY(sl_mail_copy_add(&o, &file, j->missing, err));
+    /* A keeper comes before the copy, so one that lacks these entries must be noticed. */
+    return sl_journal_recall(j, o.home, &o.voice, err);
 }
 
 /* ---- reply ---- */

@@ -210,6 +210,50 @@ static void a_revocation__that_was_seen_once_cannot_be_hidden_or_replaced(void)
     CHECK(refused_as(open_as("t2", forge_journal(claim_revocation), true, &got), "mail-revoked"));
 }
 
+static uint8_t revoking[SL_SESSION_BYTES];
+static bool as_stranger; /* otherwise as the sender */
+
+static bool find_revoking(struct sl_mail_entry *, const struct sl_entry_record *r, struct inside *)
+{
+    if (r->kind == SL_ENTRY_REVOKED)
+        memcpy(revoking, r->session, sizeof revoking);
+    return true;
+}
+
+/* Every entry of the revoking session, under a block that names another author. */
+static bool usurp(struct sl_mail_entry *e, const struct sl_entry_record *r, struct inside *in)
+{
+    static uint8_t bytes[SL_SESSION_BLOCK_MAX];
+    static struct sl_buf block;
+    struct sl_sign_key stranger = { 0 };
+    struct sl_session s;
+
+    if (memcmp(r->session, revoking, sizeof revoking) != 0)
+        return true;
+    if (r->number == 0) {
+        block = sl_buf_fixed(bytes, sizeof bytes);
+        inside_must(in, sl_session_read(e->slip.session, r->production, r->session, &s, &in->err),
+                    "session");
+        inside_must(in, sl_sign_key_new(&stranger, &in->err), "key");
+        sl_session_certify(&s, as_stranger ? &stranger : &in->o.vault->sign);
+        sl_secret_free(stranger.bytes);
+        inside_must(in, sl_session_write(&s, &block, &in->err), "block");
+    }
+    e->slip.session = sl_buf_view(&block);
+    return true;
+}
+
+/* MAIL-12. The third trustee has read the revocation at the keepers, and has no copy. */
+static void a_revocation__under_another_authors_name_counts_as_missing(void)
+{
+    struct sl_mail_report got;
+
+    (void)forge_journal(find_revoking);
+    CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-incomplete"));
+    as_stranger = true;
+    CHECK(refused_as(open_as("t3", forge_journal(usurp), false, &got), "mail-incomplete"));
+}
+
 /* MAIL-2 */
 static void a_file__with_a_wrong_signature_or_from_a_stranger_is_refused(void)
 {
@@ -282,6 +326,7 @@ int main(void)
         CASE(a_revocation__that_is_left_out_or_skipped_counts_as_missing),
         CASE(an_altered_entry__makes_the_file_invalid),
         CASE(a_revocation__that_was_seen_once_cannot_be_hidden_or_replaced),
+        CASE(a_revocation__under_another_authors_name_counts_as_missing),
         CASE(a_file__with_a_wrong_signature_or_from_a_stranger_is_refused),
         CASE(a_reply__holds_only_its_senders_entries_each_once),
     };

@@ -110,13 +110,41 @@ member_asks() { post zubeida && answers zubeida open sound --reason mix && reply
 that "a_member__asks_by_mail" member_asks
 thief() {
     answers zubeida open camera --reason more && far zubeida mail reply --out stolen.reply &&
-        near zubeida mail make --out stolen && near maker person revoke zubeida && post bo
+        near zubeida mail make --out stolen &&
+        near zubeida invite cards/bo.card --out stolen.invite &&
+        cp -a keepers keepers.before && near maker person revoke zubeida && post bo
 }
 that "the_member__is_revoked" thief
 that "carry__refuses_a_revoked_key" gives error_kind mail-revoked \
     near ed mail carry stolen.reply
 that "open__refuses_a_revoked_key" gives error_kind mail-revoked far bo mail open stolen --yes
 that "make__refuses_a_revoked_key" gives error_kind mail-revoked near zubeida mail make --out no
+
+that "accept__refuses_a_key_that_an_earlier_file_revoked" gives error_kind mail-revoked \
+    far bo trustee accept stolen.invite --yes --mail stolen
+
+# --- keepers that hide the revocation (MAIL-8)
+rolled_back() {
+    mv keepers keepers.now && mv keepers.before keepers
+    status=0
+    "$@" || status=$?
+    mv keepers keepers.before && mv keepers.now keepers
+    return $status
+}
+warned() {
+    far ana mail open "journal$sent" --yes && cp -a homes/ana homes/ana2 &&
+        rolled_back near ana2 mail make --out from-ana2 && [ "$(field missing .json)" -gt 0 ]
+}
+that "an_opened_file__shows_what_the_keepers_hide" warned
+joins() {
+    rolled_back near ana2 invite cards/cy.card --out again.invite && mkdir homes/cy2 &&
+        cp homes/cy/identity* homes/cy2 &&
+        gives error_kind mail-incomplete far cy2 trustee accept again.invite --yes \
+            --mail from-ana2 && gives source none far cy2 mail
+}
+that "accept__does_not_open_an_incomplete_file" joins
+that "open__refuses_a_file_whose_sender_missed_entries" gives error_kind mail-incomplete \
+    far cy mail open from-ana2 --dry-run
 
 # --- a trustee who reaches the keepers after all (MAIL-8, MAIL-9)
 before=$(stored)
@@ -127,6 +155,8 @@ that "the_keepers__come_first" gives source keepers near cy mail
 that "the_copy__is_not_used_once_it_is_outdated" gives error_kind mail-outdated \
     far cy requests
 that "an_old_file__does_not_help" gives error_kind mail-incomplete far cy mail open journal2 --yes
+accepted() { far cy mail open journal2 --yes --incomplete && gives source mail far cy mail; }
+that "an_incomplete_file__is_used_once_it_is_accepted" accepted
 that "forget__deletes_the_copy" gives had true far cy mail forget
 
 # --- a text, a new administrator and new trustees (MAIL-11)

@@ -187,6 +187,21 @@ sl_rc sl_mail_journal(const struct sl_vault_open *o, const struct sl_mail *entri
     return sl_journal_load_mail(sl_home_os(o->home), o->home, o->vault, &all, ret, err);
 }
 
+sl_rc sl_mail_journal_with(const struct sl_vault_open *o, const struct sl_mail *file,
+                           char sender[SL_ALIAS_MAX + 1], size_t *added, struct sl_journal **ret,
+                           struct sl_err *err)
+{
+    SL_AUTO_CLEAR(mail) copy = { 0 }, both = { 0 };
+    SL_AUTO_FREE(journal) *j = NULL;
+
+    SL_TRY(sl_mail_copy_read(o, &copy, err));
+    SL_TRY(sl_mail_merge(file, &copy, &both, added, err));
+    SL_TRY(sl_mail_journal(o, &both, &j, err));
+    SL_TRY(sl_mail_check_sender(j, file, sender, err));
+    *ret = SL_TAKE(j);
+    return SL_OK;
+}
+
 static void tell_age(struct sl *sl, const struct sl_journal *j)
 {
     const struct sl_os *os = sl_os_of(sl);

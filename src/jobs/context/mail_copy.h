@@ -40,6 +40,11 @@ sl_rc sl_mail_copy_forget(const struct sl_vault_open *o, struct sl_err *err);
 /* Loads a journal from these entries and the home's own waiting ones. The caller owns *ret. */
 sl_rc sl_mail_journal(const struct sl_vault_open *o, const struct sl_mail *entries,
                       struct sl_journal **ret, struct sl_err *err);
+/* Loads a journal from a journal file together with all that this home knows, so that the file
+ * cannot hide a revocation that an earlier one showed. Then checks the file's sender. */
+sl_rc sl_mail_journal_with(const struct sl_vault_open *o, const struct sl_mail *file,
+                           char sender[SL_ALIAS_MAX + 1], size_t *added, struct sl_journal **ret,
+                           struct sl_err *err);
 /* Loads the journal from the home's copy, after the keepers failed with the error in *err. That
  * error is returned if there is no copy. */
 sl_rc sl_mail_fall_back(struct sl *sl, const struct sl_vault_open *o, struct sl_journal **ret,

@@ -126,13 +126,66 @@ void sl_journal_free_mail(struct journal_tables *t)
     free(t->mail);
 }
 
+/* Flags each session with a revocation that its author cannot have made. */
+static void find_usurped(const struct sl_journal *j, bool *usurped)
+{
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_entry_at(j, i);
+        usurped[e.session] |= !e.unread && e.kind == SL_ENTRY_REVOKED &&
+                              sl_session_at(j, e.session).role != SL_ROLE_MAKER;
+    }
+    for (size_t i = 0; i < j->told->taken_count; i++) {
+        const struct taken_back *t = &j->told->taken[i];
+        usurped[t->word.session] |=
+            sl_journal_same_key(t->key, sl_session_at(j, t->word.session).explained.author);
+    }
+}
+
+/* MAIL-12. Anybody can name themselves as the author of a session (SESSION-8). Its revocation would
+ * then have no effect, and yet nothing would be missing. If there are such sessions, this moves all
+ * other entries from the journal to *ret. */
+static sl_rc without_usurped(struct sl_journal *j, struct sl_mail *ret, struct sl_err *err)
+{
+    struct sl_mail *m = j->told->mail;
+    bool *usurped = calloc(j->session_count + 1, sizeof *usurped);
+    size_t kept = 0;
+    sl_rc rc = SL_OK;
+
+    SL_TRY(sl_have(usurped, err));
+    find_usurped(j, usurped);
+    for (size_t i = 0; rc == SL_OK && i < m->count; i++) {
+        const struct sl_mail_entry *e = &m->entries[i];
+        struct sl_entry_record r;
+        rc = sl_entry_record_read((struct sl_view){ e->slip.record_bytes, SL_ENTRY_RECORD_BYTES },
+                                  &r, err);
+        if (rc == SL_OK && !usurped[sl_journal_claim(j, r.session, e->block)])
+            memmove(&m->entries[kept++], e, sizeof *e);
+    }
+    free(usurped);
+    SL_TRY(rc);
+    SL_TRY(sl_journal_sound(j, err));
+    if (kept < m->count) {
+        *ret = *m;
+        ret->count = kept;
+        *m = (struct sl_mail){ 0 };
+    }
+    return SL_OK;
+}
+
 sl_rc sl_journal_load_mail(const struct sl_os *os, struct sl_home *home, const struct sl_vault *v,
                            struct sl_mail *mail, struct sl_journal **ret, struct sl_err *err)
 {
     struct sl_past past = { .home = home, .people = true, .mail = mail };
     SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(mail) rest = { 0 };
 
     SL_TRY(sl_journal_load_but(os, v, &past, false, SL_PATIENCE_ANSWER, NULL, &j, err));
+    SL_TRY(without_usurped(j, &rest, err));
+    if (rest.entries != NULL) {
+        sl_journal_free(SL_TAKE(j));
+        past.mail = &rest;
+        SL_TRY(sl_journal_load_but(os, v, &past, false, SL_PATIENCE_ANSWER, NULL, &j, err));
+    }
     if (home != NULL)
         SL_TRY(sl_journal_compare_seen(j, home, err));
     *ret = SL_TAKE(j);
