@@ -142,6 +142,8 @@ function sourceBoxes(state, offer) {
                 ? _("Your journal file is out of date. Ask for a new one.")
                 : _("Connect a keeper, or ask somebody in the production for a journal file."))],
         offer("open-journal", _("Open a journal file"), openJournalFile, none ? "main" : ""),
+        // A file can show answers that its sender never stored, or that a keeper lost later.
+        !none && state.waiting === 0 && offer("reply", _("Make the reply file"), makeReplyFile),
         offer("keepers", _("Connect a keeper"), () => peopleHost.chooseKeepers(true)))];
 }
 

@@ -32,11 +32,28 @@ async function tryAnswer(job, id, key) {
 }
 
 /**
- * @param {string} job
- * @param {Object<string, string>} fields
- * @param {Told} key
+ * What can change while the trustee is on the telephone, and with it the meaning of a yes.
+ * @param {Told} tried
  */
-async function giveAnswer(job, fields, key) {
+function groundsOf(tried) {
+    const line = tried.would_approve || tried.would_sign || tried.would_vote;
+    return JSON.stringify([Object.keys(tried).filter((name) => name.startsWith("would_")),
+        ["holds", "next", "revoked", "early", "heard", "namesakes"].map((name) => line?.[name])]);
+}
+
+/**
+ * @param {string} job
+ * @param {{id: string}} fields
+ * @param {Told} key
+ * @param {Told} tried the dry run that the screen showed
+ */
+async function giveAnswer(job, fields, key, tried) {
+    const now = job === "refuse" ? tried : await tryAnswer("try-" + job, fields.id, key);
+    if (now.exit !== 0 && job !== "refuse")
+        return explainFailure(() => _("No answer was given"), now);
+    if (groundsOf(now) !== groundsOf(tried))
+        return tell("answer-outdated", () => [heading(_("No answer was given")),
+            big(_("Something has changed since you opened this. Open it and read it again."))]);
     moment();
     const answer = await run(job, fields, key);
     if (!isRecorded(answer, "yes"))
@@ -110,13 +127,13 @@ async function answerRequest(listed, desk) {
         !line.answered && button("refuse", _("No, refuse"), () => done("refuse"));
     const job = await question("request", (done) => [requestView(line), mailAge(desk.state),
         tried.exit !== 0 ? [make("div box", {}, whatFailed(tried)), refuse(done)]
-            : !line.said_yes && form("approve", () => done("approve"),
+            : tried.would_approve && !line.said_yes && form("approve", () => done("approve"),
                 big(say(_("Call %s, on a number that you already have. They must read you:"),
                     line.who || "?")), sixNumbers(line), codeCheck("called"),
                 warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
                 submit(_("Yes, approve")), refuse(done)), back(done)]);
     if (job !== -1)
-        await giveAnswer(job, { id }, desk.key);
+        await giveAnswer(job, { id }, desk.key, tried);
 }
 
 // ---- a text ----
@@ -203,10 +220,12 @@ async function answerText(listed, desk) {
     const line = tried.would_sign || listed;
     for (;;) {
         const job = await question("text", (done) => [textView(line), mailAge(desk.state),
-            tried.exit !== 0 ? make("div box", {}, whatFailed(tried), itSaid([line.why_not]))
+            // Without `would_sign`, the id is also a motion's, and a yes would be a vote.
+            !tried.would_sign
+                ? make("div box", {}, tried.exit !== 0 && whatFailed(tried), itSaid([line.why_not]))
                 : !line.said_yes && signingForm(line, anyway, done), back(done)]);
         if (job !== "watched")
-            return job === -1 ? undefined : giveAnswer(job, { id }, desk.key);
+            return job === -1 ? undefined : giveAnswer(job, { id }, desk.key, tried);
         await compareWatched(id, desk.key);
     }
 }

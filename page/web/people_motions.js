@@ -105,7 +105,7 @@ async function openMotion(known, desk) {
         tried.would_vote ? voteForm(line, done) : motionPeople(line, false),
         invites && button("invite", _("Invite a new trustee"), () => done("invite")), back(done)]);
     if (step === "approve")
-        await giveAnswer("approve", { id: line.order }, key);
+        await giveAnswer("approve", { id: line.order }, key, tried);
     else if (step === "take")
         await takeShare(key);
     else if (step === "invite")

@@ -100,6 +100,7 @@ function mailProblem(kind = "") {
         "mail-stranger": () => _("The sender is not known in this production. Call the others."),
         "mail-revoked": () => _("That key is revoked, and may be stolen. Warn the others."),
         "mail-inviter": () => _("Ask the person who invited you for a journal file of their own."),
+        "mail-nothing": () => _("You have no answers to send."),
         "mail-too-large": () => _("The journal is too large for mail. Carry a keeper's disk."),
     };
     return all[kind]?.();

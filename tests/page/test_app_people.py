@@ -248,12 +248,25 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
 
 
 def the_old_trustees_vote_and_hand_their_shares_on(film: Film) -> None:
-    """Ana's own vote passes the motion, so she does both steps before she replies."""
-    steps = film.steps
+    """A yes to a text is no vote, and a yes to a vote hands no share on."""
+    steps, order = film.steps, film.motion["order"]
     film.with_keepers("bo")
-    film.vote("yes", "answer-sent")
+    # A member can ask for a signature on the motion's own text, which has the motion's id.
+    text = {"text": order, "who": "ed", "claimed": 0, "purpose": "letter", "need": 2, "trustees": 3}
+    film.user.run(f"void answerText({json.dumps(text)}, {{key: world.keys[0], state: {{}}}})")
+    steps.at("text")
+    assert film.user.count("#sign") == 0
+    film.with_keepers("bo")
+    steps.desk("motion-" + order)
+    film.user.has("#vote")
+    for who in ("bo", "cy"):  # meanwhile, Bo on another computer
+        film.run(who, "approve", order, "--yes")
+    steps.confirm("motion", *(one["words"] for one in film.motion["newcomers"]),
+                  name="motion-trustees")
+    steps.click("answer-outdated")
+    assert film.counted()["waits_for"].split() == ["ana", "bo"]
     film.by_mail("ana")
-    film.vote("yes", "answer-waits")
+    assert film.user.count("#reply-due") == 0 and film.user.count("[data-does=reply]") == 1
     film.vote("deal", "answer-waits")
     reply = film.reply()
     film.with_keepers("bo")
