@@ -9,14 +9,24 @@
    isWorking, make, named, question, say, setFolder, soft, world, wrong */
 /* exported askCard, cardListing, forgetCard, takeCardAgain */
 
-/** @typedef {{folders: string[], unreadable: string[]}} Unlisted */
+/** @typedef {{folders: string[], unreadable: string[], closed: string[]}} Unlisted */
 
 const NAMES_SHOWN = 500;
 const CLIP_ENDING = /\.(mp4|mov|mxf|mts|m2ts|braw|r3d|crm|ari|arx|nev|insv|avi|mkv|wav|mp3|m4a)$/i;
+// A handle of the same card shows at least these. Windows reserves the excluded names.
+const NEVER_HIDDEN =
+    /^(?!(.*\x2f)?(con|prn|aux|nul|com\d|lpt\d)\b)[\w\x2f]+\.(mp4|mov|mxf|mts|wav|jpg|xml)$/i;
+// macOS and Windows deny access to some of their own folders. The command decides if that matters.
+const SYSTEM_FOLDER = /^([.$]|System Volume Information)/;
+
+/** @returns {Unlisted} */
+function nothingUnlisted() {
+    return { folders: [], unreadable: [], closed: [] };
+}
 
 const chosenCard = {
     files: /** @type {File[]} */ ([]),
-    unlisted: /** @type {Unlisted} */ ({ folders: [], unreadable: [] }),
+    unlisted: nothingUnlisted(),
 };
 
 /** Drops the names of the card's files, except those that a running offload still needs. */
@@ -24,7 +34,7 @@ function forgetCard() {
     chosenCard.files = [];
     if (isWorking("GUIDED"))
         return;
-    chosenCard.unlisted = { folders: [], unreadable: [] };
+    chosenCard.unlisted = nothingUnlisted();
     world.disks.filter((disk) => disk.card).forEach(dropFolder);
 }
 
@@ -34,29 +44,42 @@ function pathOnCard(file) {
 }
 
 /**
+ * The list silently omits a folder that cannot be read. Only the handle reports the error.
  * @param {any} handle
  * @param {File[]} files
  * @returns {Promise<Unlisted | undefined>} nothing: the handle is another folder's
  */
 async function findUnlisted(handle, files) {
-    const listed = new Set(files.map(pathOnCard));
-    /** @type {Unlisted} */
-    const found = { folders: [], unreadable: [] };
-    let known = 0;
+    const listed = new Set(files.map(pathOnCard)), found = nothingUnlisted();
+    const expected = new Set([...listed].filter((path) => NEVER_HIDDEN.test(path)));
+    const madeUpName = () => "\ufffd" + (found.unreadable.length + 1);
+    let known = 0, strange = 0;
+    const failed = (/** @type {string} */ path, /** @type {Error} */ why) => {
+        const inside = [...listed].filter((one) => one.startsWith(path + "/"));
+        inside.forEach((one) => expected.delete(one));
+        if (why.name === "NoModificationAllowedError" && SYSTEM_FOLDER.test(path) && !inside[0])
+            found.closed.push(path);
+        else
+            found.unreadable.push(path + "/" + madeUpName());
+    };
     const walk = async (/** @type {any} */ folder, /** @type {string} */ above) => {
         for await (const [name, inner] of folder) {
             // Chromium gives an empty name to a file or folder whose name is not UTF-8.
-            const path = above + (name || "\ufffd" + (found.unreadable.length + 1));
-            const descends = name !== "" && inner.kind === "directory";
-            known += listed.has(path) ? 1 : 0;
-            if (descends || !listed.has(path))
-                (descends ? found.folders : found.unreadable).push(path);
-            if (descends)
-                await walk(inner, path + "/");
+            const path = above + (name || madeUpName());
+            if (name !== "" && inner.kind === "directory") {
+                await walk(inner, path + "/")
+                    .then(() => found.folders.push(path), (why) => failed(path, why));
+            } else if (listed.has(path)) {
+                known++;
+                expected.delete(path);
+            } else {
+                strange += name === "" ? 0 : 1;
+                found.unreadable.push(path);
+            }
         }
     };
     await walk(handle, "");
-    return known === 0 && found.unreadable.length > 0 ? undefined : found;
+    return expected.size > 0 || (known === 0 && strange > 0) ? undefined : found;
 }
 
 /**
@@ -79,9 +102,7 @@ function askUnlisted(files) {
     return question("card-twice", (done) => [heading(_("Choose the same card once more")),
         big(_("The browser shows a card in two ways, and each way can miss something.")),
         wrong(refused && _("That is another folder, or it cannot be read. Choose the same card.")),
-        button("choose-folder", _("Choose the card"), () => pick(done), "main"),
-        refused && button("skip", _("Continue without this: empty folders are not copied"),
-            () => done({ folders: [], unreadable: [] }), "link"), back(done)]);
+        button("choose-folder", _("Choose the card"), () => pick(done), "main"), back(done)]);
 }
 
 /**

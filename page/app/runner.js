@@ -16,6 +16,7 @@
  * @property {string} [below] only this folder of the list, as a path below its top
  * @property {string[]} [folders] more folders for the list, as paths below its top
  * @property {string[]} [unreadable] more files for the list, which cannot be read
+ * @property {string[]} [closed] folders of the list that the user has no permission to open
  * @property {boolean} [inMemory] each command changes only its own copy
  */
 
@@ -29,7 +30,7 @@
  * @property {string} [crash] what went wrong, for a bug report
  */
 
-/** @typedef {Map<string, File | "unreadable" | Map<string, any>>} ListedFolder */
+/** @typedef {Map<string, File | "unreadable" | "closed" | Map<string, any>>} ListedFolder */
 
 const STDERR_KEPT = 1 << 20;
 
@@ -91,10 +92,10 @@ function confirmSafeBrowsingOff() {
  * @param {FolderChoice} choice
  * @param {Iterable<File>} files
  */
-function listOf({ below = "", folders = [], unreadable = [] }, files) {
+function listOf({ below = "", folders = [], unreadable = [], closed = [] }, files) {
     /** @type {ListedFolder} */
     const top = new Map(), prefix = below === "" ? "" : below + "/";
-    const add = (/** @type {string} */ path, /** @type {File | "unreadable" | null} */ file) => {
+    const add = (/** @type {string} */ path, /** @type {any} */ file) => {
         if (!path.startsWith(prefix))
             return;
         const names = path.slice(prefix.length).split("/"), last = file ? names.pop() : "";
@@ -113,12 +114,13 @@ function listOf({ below = "", folders = [], unreadable = [] }, files) {
         add(file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1), file);
     folders.forEach((path) => add(path, null));
     unreadable.forEach((path) => add(path, "unreadable"));
+    closed.forEach((path) => add(path, "closed"));
     return top;
 }
 
 /**
  * @param {{folder: string, names: string[]}} question
- * @returns {File | ListedFolder | "missing" | "unreadable"}
+ * @returns {File | ListedFolder | "missing" | "unreadable" | "closed"}
  */
 function findListed({ folder, names }) {
     return names.reduce((/** @type {any} */ at, name) => at instanceof Map && at.get(name) ||

@@ -164,6 +164,37 @@ def offloads_a_card_with_md5_and_sha1_manifests(page, world):
         assert page.command("mhl", "verify", page.give_listing(card)).exit != 0
 
 
+def a_folder_of_a_card_that_cannot_be_listed_is_not_passed_over(page, world):
+    """PAGE-2. The browser's list of files omits it without an error."""
+    if os.geteuid() == 0:
+        raise Skip("root can list every folder")
+    card = world.card("closed", {b"A/1.MP4": b"1", b"B/2.MP4": b"2", b".Trashes/501/x": b"3"})
+    (world.top / "other/A").mkdir(parents=True)
+    (world.top / "stick2").mkdir()
+    world.native("kit", world.locker, "--out", "stick2/closed.kit", "--new-no-passphrase")
+    world.give(page, *KEEPERS)
+    stick = page.give(world.top / "stick2")
+
+    def offload(roll):
+        files = page.listing_of(card)
+        assert page.run(f"findUnlisted({page.handle_of(world.top / 'other')}, [...{files}])") is None
+        unlisted = json.dumps(page.run(f"findUnlisted({page.handle_of(card)}, [...{files}])"))
+        path = page.mount("closed", f"{{files: {files}, ...{unlisted}}}")
+        return page.command("--json", "--home", f"{stick}/state", "offload", path, "--kit",
+                            f"{stick}/closed.kit", "--to", world.locker, "--roll", roll).json
+
+    try:
+        (card / ".Trashes").chmod(0)  # as macOS does; that is only a remark
+        told = offload("C1")
+        assert "left-out" not in told["reason_kinds"] and ".Trashes" in str(told["remarks"]), told
+        (card / "B").chmod(0)
+        told = offload("C2")
+        assert "left-out" in told["reason_kinds"] and "B/" in str(told["reasons"]), told
+    finally:
+        for name in ".Trashes", "B":
+            (card / name).chmod(0o755)
+
+
 def a_keeper_on_a_server_is_away(page, world):
     home = shutil.copytree(world.top / "home", world.top / "home-with-server")
     [vault] = home.glob("productions/*/vault.txt")
@@ -239,6 +270,7 @@ INSIDE = [files_behave_alike_on_a_disk_and_in_memory, claims_nothing_that_a_brow
 COMMANDS = [restores_with_a_keeper_missing, fails_with_too_few_keepers,
             restores_from_lists_into_memory, restores_every_odd_name_and_says_which_it_changed,
             offloads_a_card_with_md5_and_sha1_manifests, stop_ends_a_command_as_ctrl_c_does,
+            a_folder_of_a_card_that_cannot_be_listed_is_not_passed_over,
             a_keeper_on_a_server_is_away, says_what_a_browser_lacks,
             reads_the_productions_of_earlier_releases,
             uses_no_storage_of_the_browser, the_program_writes_the_page]

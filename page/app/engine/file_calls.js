@@ -119,8 +119,10 @@ async function locateToChange(path) {
 async function openPath(path, flags) {
     const { volume, names } = await mounts.locate(path);
     const write = (flags & OPEN.write) !== 0, create = (flags & OPEN.create) !== 0;
-    if ((flags & OPEN.folder) !== 0)
-        return (await volume.stat(names)).folder ? null : fail(ERRNO.ENOTDIR);
+    if ((flags & OPEN.folder) !== 0) {
+        const { folder, closed } = await volume.stat(names);
+        return folder && !closed ? null : fail(closed ? ERRNO.EPERM : ERRNO.ENOTDIR);
+    }
     if ((write || create) && await volume.isReadOnly())
         fail(ERRNO.EROFS);
     const file = await volume.open(names,

@@ -59,7 +59,13 @@ class ListedVolume {
      * @returns {Promise<ListedFile | null>} null for a folder
      */
     async open(names) {
-        const found = await askPage("find", { folder: this.name, names });
+        return this.opened(await askPage("find", { folder: this.name, names }));
+    }
+
+    /** @param {any} found the page's answer to "find" */
+    opened(found) {
+        if (found === "closed")
+            fail(ERRNO.EPERM);
         if (found === "missing" || found === "unreadable")
             fail(found === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
         return found === "folder" ? null : new ListedFile(found);
@@ -67,7 +73,9 @@ class ListedVolume {
 
     /** @type {Volume["stat"]} */
     async stat(names) {
-        return (await this.open(names))?.stat() ?? { folder: true, size: 0, modified: 0 };
+        const found = await askPage("find", { folder: this.name, names });
+        const closed = found === "closed", file = closed ? null : this.opened(found);
+        return file?.stat() ?? { folder: true, size: 0, modified: 0, closed };
     }
 
     /** @type {Volume["list"]} */

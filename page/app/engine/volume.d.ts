@@ -5,6 +5,8 @@
 
 interface FileFacts {
     folder: boolean;
+    /** a folder that the user has no permission to open */
+    closed?: boolean;
     size: number;
     /** milliseconds since 1970 */
     modified: number;
