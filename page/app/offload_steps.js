@@ -60,9 +60,10 @@ const STEP_VIEWS = {
         button("back", _("Back"), () => reply("stop"), "link")],
 
     "source": (step, reply) => [heading(_("Is this the whole card?")),
+        wrong(step.again && _("Choose the card itself, not a folder on it.")),
         big(_("Compare this with what the camera shows.")), cardListing(step),
-        button("yes", _("Yes, I chose the card itself"), () => reply("yes"), "main"),
-        button("back", _("No: choose again"), () => reply("stop")),
+        !step.again && button("yes", _("Yes, I chose the card itself"), () => reply("yes"), "main"),
+        button("back", _("No: choose again"), () => reply("stop"), step.again ? "main" : ""),
         button("no", _("It is only a part of the card. Copy it anyway"), () => reply("no"), "link"),
         button("folder", _("It is a phone or a USB stick, not a camera card"),
             () => reply("folder"), "link")],

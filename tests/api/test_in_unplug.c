@@ -336,6 +336,27 @@ static void card_that_is_not_the_same__withholds_the_verdict_here_and_in_check(v
     }
 }
 
+/* The card has been read by the time that the last keeper is. */
+static int camera_records_meanwhile(struct machine *m, struct disk *d, enum fault_call call)
+{
+    if (d == &m->disks[3] && call == CALL_PREADV && desk.asked_for[SL_UNPLUG_RETURN_CARD] > 0 &&
+        desk.read_back[3] >= SL_SLIP_BYTES) {
+        card_returns_with_a_new_clip(CARD);
+        m->trouble = NULL;
+    }
+    return 0;
+}
+
+/* PAGE-7, SAFE-4 */
+static void card_that_changes_while_the_disks_are_read__withholds_the_verdict(void)
+{
+    desk_reset();
+    desk.m.trouble = camera_records_meanwhile;
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("card-not-read"));
+    CHECK(desk.v.proved == 4);
+    CHECK(desk_check("A001", false, false) == SL_E_UNSAFE && desk_has_reason("reading"));
+}
+
 /* What macOS or Windows does to a card that is put in. */
 static void card_returns_with_system_files_and_other_times(unsigned disk)
 {
@@ -368,6 +389,30 @@ static void no_to_a_question_about_the_card__withholds_the_verdict_here_and_in_c
     desk_system(false); /* what the system knows is not overruled by a "yes" */
     desk.m.disks[CARD].parted = true;
     CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("partition"));
+}
+
+/* PAGE-8. A browser shows nothing above the chosen folder, as if it were a disk of its own. */
+static void yes_for_a_folder_that_cameras_put_on_cards__is_not_accepted_in_a_browser(void)
+{
+    static const struct {
+        const char *path;
+        bool phone, accepted;
+    } rows[] = { { "/media/DCIM", false, false },     { "/media/Private", false, false },
+                 { "/media/100CANON", false, false }, { "/media/CLIP", false, false },
+                 { "/media/VIDEO", false, true },     { "/media/DCIM", true, true } };
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        desk_reset();
+        desk.m.os.space = desk_browser_space;
+        desk.m.disks[CARD].path = rows[i].path;
+        desk.user.folder = rows[i].phone;
+        desk.user.refuses = 1u << SL_UNPLUG_BEGIN;
+        CHECK_EQ(desk_offload("A001"), SL_E_CANCELLED);
+        CHECK_EQ(desk.asked_again == 0, rows[i].accepted);
+    }
+    desk.user.folder = false;
+    desk.user.refuses = 0;
+    CHECK(desk_offload("A001") == SL_E_UNSAFE && desk_has_reason("beside"));
 }
 
 /* PAGE-9 */
@@ -538,8 +583,10 @@ int main(void)
         CASE(cable_that_slips_during_the_read_back__is_asked_for_again),
         CASE(files_of_earlier_rolls__are_sent_and_read_back_again),
         CASE(card_that_is_not_the_same__withholds_the_verdict_here_and_in_check),
+        CASE(card_that_changes_while_the_disks_are_read__withholds_the_verdict),
         CASE(card_that_only_the_system_touched__is_the_same),
         CASE(no_to_a_question_about_the_card__withholds_the_verdict_here_and_in_check),
+        CASE(yes_for_a_folder_that_cameras_put_on_cards__is_not_accepted_in_a_browser),
         CASE(phone__is_kept_and_nothing_is_cleared),
         CASE(disks_that_are_not_ejected_at_the_end__lose_only_the_last_entries),
         CASE(revoked_kit__cannot_make_a_roll_safe_by_its_declarations),

@@ -68,6 +68,14 @@ static inline ssize_t desk_no_volumes(void *, int, struct sl_os_volume *, size_t
     return -1;
 }
 
+static inline int desk_browser_space(void *self, int fd, struct sl_os_space *ret)
+{
+    const int rc = machine_space(self, fd, ret);
+
+    ret->in_browser = true;
+    return rc;
+}
+
 static inline ssize_t desk_count_read(struct machine *m, const struct machine_file *f, off_t,
                                       size_t got)
 {
@@ -224,6 +232,7 @@ static inline sl_rc desk_offload(const char *roll)
 {
     struct sl_offload job = world_offload_job(&desk.w, roll);
 
+    job.card = desk.m.disks[CARD].path;
     job.unplug = desk_answer;
     job.unplugged = &desk.unplugged;
     desk.asked = desk.asked_again = 0;
@@ -309,6 +318,7 @@ static inline void desk_reset(void)
     desk.was_busy = false;
     desk.m.jump_ns = 0;
     desk.m.trouble = NULL;
+    desk.m.os.space = machine_space;
     desk.m.reads = desk_count_read;
     desk_card(1, 70000);
     desk_system(true);

@@ -188,6 +188,10 @@ int sl_card_top(const struct sl_card *card, struct stat *ret);
  * folder names. Also returns true if that cannot be determined. */
 bool sl_card_is_around(const struct sl_os *os, int folder);
 
+/* Returns whether `name`, which the walked folder has, is one that cameras give to a folder on a
+ * card, such as DCIM. This is all that a system can know if it shows nothing above that folder. */
+bool sl_card_has_inner_name(const struct sl_card *card, const char *name);
+
 /* Returns whether items of this type are only reported by the walk, and not read. */
 bool sl_card_skipped(enum sl_card_type type);
 /* Returns a translated description of the type, for a sentence such as "'%s' was left out: %s". */

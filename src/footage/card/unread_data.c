@@ -240,6 +240,25 @@ static bool is_of_cards(const char *name)
     return strcmp(name, "PRIVATE") == 0 || strcmp(name, "CLIP") == 0;
 }
 
+bool sl_card_has_inner_name(const struct sl_card *card, const char *name)
+{
+    static const char *const deeper[] = { "*.RDC", "BDMV", "STREAM", "CLPR" };
+
+    if (strlen(name) == 8 && strspn(name, "0123456789") == 3 && name[0] != '0') /* 100CANON */
+        return true;
+    for (size_t i = 0; i < sizeof deeper / sizeof *deeper; i++)
+        if (is_like(deeper[i], name))
+            return true;
+    for (size_t i = 0; i < sizeof TOPS / sizeof *TOPS; i++) {
+        struct top top = TOPS[i];
+        if (is_like(top.name, name) &&
+            (top.inside[0] == NULL ||
+             each_name(card->os, card->root.fd, ".", is_inside, &top) != 0))
+            return true;
+    }
+    return is_like("PRIVATE", name) || is_like("CLIP", name);
+}
+
 /* For magazines of RED see see_beside(). */
 static bool is_on_top(const struct level *l)
 {

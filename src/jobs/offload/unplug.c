@@ -7,6 +7,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/message.h"
 #include "offload/internal.h"
@@ -117,11 +118,24 @@ void sl_unplug_free(struct unplug *u)
     free(u);
 }
 
+/* A browser shows nothing above the chosen folder, so only its name reveals that it is DCIM, and
+ * that the clips in PRIVATE were never listed. */
+static bool is_folder_on_card(const struct offload *o)
+{
+    const char *slash = strrchr(o->in->card, '/');
+    struct sl_os_space space = { 0 };
+
+    return (o->os->space(o->os->self, sl_card_fd(o->card), &space) != 0 || space.in_browser) &&
+           sl_card_has_inner_name(o->card, slash != NULL ? slash + 1 : o->in->card);
+}
+
 sl_rc sl_unplug_begin(struct offload *o, struct sl_err *err)
 {
     struct unplug *u = o->unplug;
     enum sl_unplug_reply reply = sl_unplug_show(o, SL_UNPLUG_SOURCE, 0, false).reply;
 
+    while (reply == SL_UNPLUG_YES && is_folder_on_card(o))
+        reply = sl_unplug_show(o, SL_UNPLUG_SOURCE, 0, true).reply;
     u->folder = reply == SL_UNPLUG_FOLDER;
     if (reply != SL_UNPLUG_YES && !u->folder)
         sl_facts_tell(&u->card_facts, SL_WHY_BESIDE,

@@ -209,11 +209,13 @@ static void read_all(struct offload *o)
         if (u->card == CARD_PULLED && !want_card_back(o))
             return;
         want_back(o, unread(o) & ~connected(o, unread(o)));
-        if (u->gave_up)
-            return;
-        sl_read_back(o, unread(o));
-        more = u->card == CARD_PULLED ||
-               (u->card == CARD_SAME && unread(o) != connected(o, unread(o)));
+        if (!u->gave_up)
+            sl_read_back(o, unread(o));
+        /* SAFE-4: the disks may have taken hours longer than the card. */
+        if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
+            u->card = CARD_PULLED;
+        more = !u->gave_up && (u->card == CARD_PULLED ||
+                               (u->card == CARD_SAME && unread(o) != connected(o, unread(o))));
     }
 }
 
