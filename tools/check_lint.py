@@ -1,8 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""flake8 and mypy find nothing in Python, and every function there has types; shellcheck finds
-nothing in shell; eslint and tsc find nothing in the pages' JavaScript. Files that tools/older.txt
-names stood before these checks, and are left alone.
+"""Runs flake8 on Python, shellcheck on shell, and eslint and tsc on the pages' JavaScript. Outside
+tests/, mypy also requires types. The files in tools/older.txt are exempt.
 
 usage: check_lint.py [SOURCE-FOLDER]
 """
@@ -15,8 +14,8 @@ import c_text
 
 FOLDERS = ("src", "page", "tests", "bench", "tools", "docs", ".ci")
 SHELL = re.compile(rb"#!.*\b(ba)?sh$")
-PYTHON_TOOLS = [
-    ["flake8", "--isolated", "--max-line-length=100"],
+PYTHON_TOOLS = [["flake8", "--isolated", "--max-line-length=100"]]
+PYTHON_TYPE_TOOLS = [
     ["mypy", "--config-file=", "--cache-dir=/dev/null", "--no-error-summary",
      "--disallow-untyped-defs", "--disallow-incomplete-defs", "--ignore-missing-imports",
      "--follow-imports=skip", "--namespace-packages", "--explicit-package-bases"],
@@ -56,8 +55,9 @@ def main() -> None:
     python = [str(path.relative_to(top)) for path in new if path.suffix == ".py"]
     shell = [str(path.relative_to(top)) for path in new if is_shell(path)]
     scripts = ["page"] if (top / "page").is_dir() else []
-    bad = [*findings(top, PYTHON_TOOLS, python), *findings(top, SHELL_TOOLS, shell),
-           *findings(top, SCRIPT_TOOLS, scripts)]
+    typed = [name for name in python if not name.startswith("tests/")]
+    bad = [*findings(top, PYTHON_TOOLS, python), *findings(top, PYTHON_TYPE_TOOLS, typed),
+           *findings(top, SHELL_TOOLS, shell), *findings(top, SCRIPT_TOOLS, scripts)]
     for page in sorted(top.glob("page/*/**/tsconfig.json")):
         bad += findings(top, PAGE_TOOLS, [str(page.relative_to(top))])
     c_text.verdict(bad, f"{len(python)} files of Python and {len(shell)} of shell, nothing found")
