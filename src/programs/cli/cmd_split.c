@@ -17,7 +17,7 @@ const char *sl_cli_split_page(void)
              "       safelight split WHAT --verify FILE [--verify FILE...]\n"
              "\n"
              "WHAT is a file's whole path, as `safelight ls -r` shows it. Use pieces for a\n"
-             "disk that cannot hold so large a file, such as FAT32. Joined in their order, with\n"
+             "disk that cannot hold so large a file, such as FAT32. Joined in order, with\n"
              "cat, the pieces are the clip.\n"
              "\n"
              "      --size BYTES   the size of every piece but the last\n"
