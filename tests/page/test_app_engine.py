@@ -176,8 +176,8 @@ def a_folder_of_a_card_that_cannot_be_listed_is_not_passed_over(page, world):
     stick = page.give(world.top / "stick2")
 
     def offload(roll):
-        files = page.listing_of(card)
-        assert page.run(f"findUnlisted({page.handle_of(world.top / 'other')}, [...{files}])") is None
+        files, other = page.listing_of(card), page.handle_of(world.top / "other")
+        assert page.run(f"findUnlisted({other}, [...{files}])") is None
         unlisted = json.dumps(page.run(f"findUnlisted({page.handle_of(card)}, [...{files}])"))
         path = page.mount("closed", f"{{files: {files}, ...{unlisted}}}")
         return page.command("--json", "--home", f"{stick}/state", "offload", path, "--kit",
