@@ -6,8 +6,8 @@
 
 /* global _, addJobs, addWay, allowWriting, amount, askFolder, askKeepers, askKey, back, bar, begin,
    big, button, canWriteFolders, downloadClip, ending, firstScreen, forgetSaves, go, heading,
-   hostRun, nameOf, never, notEncrypted, post, progressOf, question, readers, say, soft, theFilm,
-   timeLeft, useChrome */
+   hostRun, make, nameOf, never, notEncrypted, post, progressOf, question, readers, say, soft,
+   theFilm, timeLeft, useChrome, warning */
 /* exported footage */
 
 const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
@@ -15,6 +15,12 @@ const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
 const limits = {
     playBytes: 200e6, // Chromium writes Blobs to its profile when all of them together are large
 };
+
+/**
+ * When memory is short, Chromium writes Blobs to its profile, except in a private window. A clip
+ * can play only from a Blob or a file, and a page cannot see what kind of window it is in.
+ */
+let blobsStayInMemory = !("userAgentData" in navigator); // only Chromium has that
 
 /** What was saved in this session, the newest first. */
 const savedClips = /** @type {{what: string, disk: Told, name: string}[]} */ ([]);
@@ -76,6 +82,23 @@ function saveWith(file) {
 }
 
 /**
+ * Where the browser refuses a name, the restore has put a hash of it into another (other_names.c).
+ * @param {any} folder
+ * @param {string} name
+ * @param {"getFileHandle" | "getDirectoryHandle"} get
+ */
+function savedEntry(folder, name, get) {
+    return folder[get](name).catch(async (/** @type {Error} */ why) => {
+        const hash = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(name));
+        const mark = "~" + new DataView(hash).getBigUint64(0).toString(16).padStart(16, "0");
+        for await (const other of folder.keys())
+            if (other.includes(mark))
+                return folder[get](other);
+        throw why;
+    });
+}
+
+/**
  * @param {Told} file
  * @returns {Promise<Blob | undefined>}
  */
@@ -83,13 +106,25 @@ async function savedCopy(file) {
     const save = saveWith(file), names = file.path.split("/").slice(2, -1).map(nameOf);
     try {
         let folder = save?.disk.handle;
-        for (const name of [save?.name, ...names])
-            folder = await folder.getDirectoryHandle(name);
-        const copy = await (await folder.getFileHandle(file.name)).getFile();
+        for (const name of [save?.name || "", ...names])
+            folder = await savedEntry(folder, name, "getDirectoryHandle");
+        const copy = await (await savedEntry(folder, file.name, "getFileHandle")).getFile();
         return copy.size === file.bytes ? copy : undefined;
-    } catch (away) { // never saved, saved under another name, or its disk is gone
+    } catch (away) { // never saved, or its disk is gone
         return undefined;
     }
+}
+
+/** @param {() => any} play */
+function askPrivateWindow(play) {
+    return make("div box", { id: "private-window" }, heading(_("Is this a private window?")),
+        big(_("An ordinary window may write the clip to this computer's disk, unencrypted.")),
+        big(_("To be safe, open a private (Incognito) window, and drag this page's file into it.")),
+        soft(_("This page cannot check that setting. It relies on your answer.")),
+        button("private-window", _("It is a private window: play"), () => {
+            blobsStayInMemory = true;
+            return play();
+        }));
 }
 
 /** @type {Footage} */
@@ -113,6 +148,8 @@ const footage = {
         const copy = await savedCopy(file);
         if (!copy && file.bytes > limits.playBytes)
             return { unplayed: true, tooLarge: true };
+        if (!copy && !blobsStayInMemory)
+            return { question: askPrivateWindow };
         const answer = copy ? { blob: copy } : await fetchClip(file, key, state);
         if (!answer.blob || state !== fetched)
             return { failed: answer };
@@ -139,6 +176,8 @@ const footage = {
             useChrome(), big(_("In this browser, you can save one clip at a time.")), back(done)]));
         return -1;
     },
+    afterSave: () => make("div", { id: "eject" }, // a browser cannot flush a disk's cache
+        warning(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))),
     shownPath: (path) => path.replace("/media/", ""),
     moreKeepers: (then) => button("more-keepers", _("Choose more keepers' disks"),
         () => askKeepers(true).then(then), "main"),

@@ -5,10 +5,13 @@
 "use strict";
 
 /* global bytesOf, mayWrite, removeFolder, setFolder, world */
-/* exported forgetMemoryHomes, homeFor, keepMemoryHome, memoryHomeFiles, newMemoryHome */
+/* exported forgetMemoryHomes, homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners,
+   newMemoryHome */
 
 /** The files of each home in memory, by its path. @type {Map<string, Told>} */
 const memoryHomes = new Map();
+/** The public key of each one's owner, by its path. @type {Map<string, string>} */
+const memoryOwners = new Map();
 let homesMade = 0;
 
 /**
@@ -61,5 +64,6 @@ function keepMemoryHome(home, kept, removed) {
 function forgetMemoryHomes() {
     memoryHomes.forEach((files) => Object.values(files).forEach((bytes) => bytes.fill(0)));
     memoryHomes.clear();
+    memoryOwners.clear();
     world.keys = world.keys.filter((key) => !key.memory);
 }

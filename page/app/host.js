@@ -4,8 +4,8 @@
 // in the app. post() answers the same routes, and runner.js runs each job's command.
 "use strict";
 
-/* global answerOf, draw, hear, homeFor, keepMemoryHome, memoryHomeFiles, part, startCommand,
-   textOf, world */
+/* global answerOf, draw, hear, homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners, part,
+   startCommand, textOf, world */
 /* exported addJobs, endSession, hostRun, isKnown, isPausedOnline, isWorking, lookAround, outputOf,
    upload */
 
@@ -120,10 +120,11 @@ function noteEnd(one, end) {
         ended: true, ended_s: Math.floor(Date.now() / 1000), kept: end.kept, command: undefined,
         answer: end.crash ? JSON.stringify({ exit: -1, crash: end.crash }) : end.stdout,
     });
-    // Results from before a lock are shown again to whoever knows the same key's passphrase.
+    // Results from before a lock are shown again to whoever knows the same key's passphrase,
+    // or types the same recovery phrase.
     if (one.is.includes("UNLOCKS") && end.exit === 0 && one.session === host.session)
         for (const other of host.runs.values())
-            if (other.shared && other.key === one.key)
+            if (other.shared && other.owner === one.owner)
                 other.session = host.session;
     noteChange();
 }
@@ -155,6 +156,7 @@ function startRun(asked, input) {
     /** @type {Told} */
     const one = {
         run: ++host.begun, errand: asked.errand, is: job.is, shared: job.is.includes("SHARED"), key,
+        owner: memoryOwners.get(key) ?? key,
         session: host.session, name: fieldText(asked.roll || asked.what || ""),
         disk64: asked.disk || asked.place || "", ended: false, stopped: false, state: "running",
         progress: "", warnings: [], warnings_omitted: 0, steps: [],

@@ -5,13 +5,13 @@
 "use strict";
 
 /* global _, addJobs, back, big, button, canWriteFolders, draw, field, folderChooser, form, heading,
-   itSaid, keyOf, keyWords, make, moment, newMemoryHome, pathOf, question, readers, run, say,
-   sixNumbers, soft, submit, typed, unlock, UPLOAD_BYTES, world, wrong */
+   itSaid, keyOf, keyWords, make, memoryOwners, moment, newMemoryHome, pathOf, question, readers,
+   run, say, sixNumbers, soft, submit, typed, unlock, UPLOAD_BYTES, world, wrong */
 /* exported askKey */
 
 addJobs({
     "recover-in-memory": { is: [], words: ["person", "restore", "--keeper={keeper}",
-        "--words-fd=0", "--no-passphrase"] },
+        "--out=/tmp/me.card", "--words-fd=0", "--no-passphrase"] },
     "identity-in-memory": { is: [], words: ["person", "restore", "--out=/tmp/me.card",
         "--words-fd=0", "--no-passphrase"] },
     "accept-in-memory": { is: [], words: ["person", "accept", "--yes", "--", "{upload}"] },
@@ -100,7 +100,10 @@ async function askPhrase(invited) {
             {}, { paths: { home } }, [phrase]);
         busy = false;
         refused = answer.exit === 0 ? undefined : answer;
-        return refused ? draw() : done(answer);
+        if (refused)
+            return draw();
+        memoryOwners.set(home, answer.recipient);
+        return done(answer);
     };
     const found = await question("phrase", (done) => [form("phrase-form", () => busy || check(done),
         heading(_("Type your recovery phrase")),

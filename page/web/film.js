@@ -16,12 +16,13 @@
  * @property {() => Promise<Told>} chooseKey an unlocked one
  * @property {(key: Told) => Promise<void>} open before the first clip is played
  * @property {() => void} close
- * @property {(file: Told, key: Told) => Promise<Told>} fetch gives `address`, `failed`, or
- *     `unplayed`, perhaps with `tooLarge`
+ * @property {(file: Told, key: Told) => Promise<Told>} fetch gives `address`, `failed`,
+ *     `unplayed` (perhaps with `tooLarge`), or a `question` to show first
  * @property {() => any} fetching is shown meanwhile
  * @property {(address: string) => Promise<boolean>} isReachable
  * @property {(order: Order, key: Told) => Promise<any>} destination a disk; -1: none
  * @property {(order: Order, disk: Told) => void} noteSaved
+ * @property {() => any} afterSave what the user must still do
  * @property {(file: Told) => boolean} isSaved it can be played from a disk
  * @property {(path: string) => string} shownPath
  * @property {(then: () => any) => any} moreKeepers a button, if the user must name the disks
@@ -143,6 +144,8 @@ function player(playing) {
     if (playing.unplayed)
         return make("div box", { id: "unplayed" }, heading(_("The browser cannot play this clip.")),
             big(_("Save the clip to a disk, and open it in your editing program.")));
+    if (playing.question)
+        return playing.question(() => play(playing.clip));
     if (!playing.address)
         return footage.fetching();
     // Each redraw makes an element that is thrown away. With a `src`, that one would load as well.

@@ -163,7 +163,7 @@ function whyNotSaved(one, answer) {
         return cause("unplugged", _("A disk was unplugged. Plug it in again."));
     if (tooFewKeepers(answer))
         return tooFewKeepers(answer);
-    if (/disk (does not allow|cannot store)|FAT allows/.test(said))
+    if (/disk (does not allow|cannot store)|FAT allows|File too large/.test(said))
         return cause("names", _("This disk cannot store some of the files. Save to another disk."));
     return whatFailed(answer);
 }
@@ -200,7 +200,7 @@ function wasSaved(one, answer) {
         footage.noteSaved(Object.assign(save, { noted: true }).order, save.disk);
     return [big(_("Every byte matches the original card. It is saved here:")),
         make("p paper", { dir: "ltr" }, named(footage.shownPath(answer.dest ?? answer.out ?? ""))),
-        answer.kept_files > 0 &&
+        footage.afterSave(), answer.kept_files > 0 &&
             soft(say(_("Files that were already there: %s."), answer.kept_files)),
         / it is restored as /.test(one.warnings.join()) &&
             make("p warning", { id: "renamed" },

@@ -55,6 +55,7 @@ const footage = {
     },
     isSaved: () => false,
     noteSaved: () => {},
+    afterSave: () => [],
     destination: (order) => question("save", (done) => [heading(plainDisks().length > 0
         ? say(_("Choose a disk for %s"), order.title())
         : _("Plug in a disk to save the footage on")),

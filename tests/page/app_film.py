@@ -114,7 +114,10 @@ def click_clip(user: AppUser, name: str, kind: str = "clip") -> None:
 
 
 def plays(user: AppUser, width: int) -> None:
-    """Waits for moving pictures of that width."""
+    """Waits for moving pictures of that width. The first clip of a tab needs an answer."""
+    user.has("video, #private-window")
+    if user.count("#private-window"):
+        user.click("private-window")
     until(lambda: user.run(f"{VIDEO}?.currentTime > 0 && {VIDEO}.videoWidth === {width}"),
           user.text)
 

@@ -22,7 +22,7 @@ from app_screens import AppUser, run_cases
 from laptop import until
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
-PERSIAN = "می\u200cروم.WAV"  # a handle cannot create this name
+PERSIAN, PERSIAN_ROLL = "می\u200cروم.MP4", "صحنه\u200cها"  # a handle cannot create these names
 NO_PICKER = "delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker"
 
 
@@ -41,12 +41,12 @@ class Film(Production):
         self.shoot("small/CLIP/Proxy/C0002.MP4", 160)
         for n in range(9):
             self.put(f"two/CLIP/B{n}.MXF", os.urandom(2_000_000))
-        self.put(f"odd/{PERSIAN}", b"sound")
+        self.put(f"odd/{PERSIAN}", (top / "small/CLIP/Proxy/C0002.MP4").read_bytes())
         self.put("odd/plain.WAV", b"more sound")
         self.offload("one", self.roll)
         self.offload("small", self.roll + "-proxies")
         self.long_shards = self.offload("two", "B002")
-        self.offload("odd", "S003")
+        self.offload("odd", PERSIAN_ROLL)
         self.phrase = self.phrase_of()
         self.run("person", "words", "--way-back")
 
@@ -105,6 +105,9 @@ def a_clip_is_found_and_played(user: AppUser, film: Film) -> None:
         assert user.attribute("#found", "data-count") == count
     user.look("search")
     click_clip(user, film.clip, "result")
+    user.has("#private-window")
+    assert user.run("fetched.begun === undefined")  # nothing was decrypted yet
+    user.look("private-window")
     plays(user, 320)
     user.look("playing")
     click_clip(user, "C0002.MOV")
@@ -168,12 +171,18 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
 def a_name_that_cannot_be_written_is_changed_and_reported(user: AppUser, film: Film) -> None:
     """No file is passed over."""
     open_film(user, film)
-    user.click("roll-S003")
+    user.click(f"roll-{PERSIAN_ROLL}")
     user.click("save")
     save_to(user, out := film.folder("names"))
     assert result(user) == "saved", user.text()
-    assert sorted(files_in(out).values()) == [b"more sound", b"sound"]
+    assert sorted(files_in(out).values()) == sorted(files_in(film.top / "odd").values())
     assert user.count("#renamed") == 1 and "روم" in user.text("#warnings")
+    assert user.count("#eject") == 1
+    limit = user.run("limits.playBytes")
+    user.run("limits.playBytes = 1")
+    click_clip(user, PERSIAN)
+    plays(user, 160)
+    user.run(f"limits.playBytes = {limit}")
     dismiss(user)
 
 
@@ -185,7 +194,7 @@ def nothing_is_written_while_online(user: AppUser, film: Film) -> None:
     choose_keepers(user, *film.disks)
     unlock(user, film)
     assert files_in(film.stick) == before
-    user.click("roll-S003")
+    user.click(f"roll-{PERSIAN_ROLL}")
     user.click("save")
     user.at("offline")
     user.click("[data-name] summary")
@@ -279,7 +288,7 @@ def the_page_locks_when_it_is_left_alone(user: AppUser, film: Film) -> None:
 
 
 def the_recovery_phrase_is_enough(user: AppUser, film: Film) -> None:
-    """With no stick. A mistyped one stays in its field."""
+    """With no stick. A mistyped one stays in its field. After a lock, it shows how a save ended."""
     user.again()
     choose_keepers(user, film.keepers[2], film.disks[1])
     user.click("phrase")
@@ -291,9 +300,17 @@ def the_recovery_phrase_is_enough(user: AppUser, film: Film) -> None:
     user.click(f"roll-{film.roll}")
     click_clip(user, film.clip)
     plays(user, 320)
+    user.click("save-clip")
+    save_to(user, film.folder("phrase"))
+    user.has("[data-save]")
     user.click("lock")
     user.at("alone")
-    assert user.run("memoryHomes.size + world.keys.length") == 0
+    assert user.run("memoryHomes.size + world.keys.length") == user.count("[data-save]") == 0
+    user.click("theFilm")
+    user.click("phrase")
+    user.answer("phrase", phrase=film.phrase)
+    user.has("[data-does=clip]")
+    assert user.count("[data-save]") == 1 and result(user) == "saved"
 
 
 def an_invitation_opens_with_the_phrase(user: AppUser, film: Film) -> None:
