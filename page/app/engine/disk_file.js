@@ -137,11 +137,9 @@ class DiskFile {
                 return this.collected.write(at, view());
             if (at > this.streamSize)
                 await this.stream.truncate(at);
-            let data;
-            do { // The view is not copied. If the C's memory grows first, it is empty.
-                data = view();
-                await this.stream.write({ type: "write", position: at, data });
-            } while (data.length !== count);
+            // Chromium keeps its own copy of each write until it collects garbage, and only new
+            // arrays make it do so. Without this copy, the tab grows with all that is written.
+            await this.stream.write({ type: "write", position: at, data: view().slice() });
             this.streamSize = Math.max(this.streamSize, at + count);
         }, true);
     }

@@ -4,7 +4,7 @@
 // the rest. A descriptor of a folder is only its path, so it follows a disk that comes back.
 "use strict";
 
-/* global ERRNO, MemoryFile, askPage, errnoOf, fail, heap, memoryUse, mounts, release,
+/* global ERRNO, MemoryFile, askPage, errnoOf, fail, heap, memoryUse, mounts,
    standardInput, tellPage, writeOutput */
 /* exported fileCalls */
 
@@ -156,7 +156,7 @@ async function openUnnamed(path) {
  * @param {OpenFile} file
  * @param {number} at
  * @param {number} count
- * @param {(bytes: Uint8Array) => void} use gets at most `count` bytes, and must not keep them
+ * @param {(bytes: Uint8Array) => void} use gets at most `count` bytes
  * @returns {Promise<number>} their number
  */
 async function readOn(from, file, at, count, use) {
@@ -171,8 +171,6 @@ async function readOn(from, file, at, count, use) {
     const ahead = bytes.length > used ? bytes.subarray(used) : null;
     Object.assign(from, { ahead, aheadSince, next: at + used });
     use(bytes.subarray(0, used));
-    if (!ahead)
-        release(bytes);
     return used;
 }
 

@@ -5,7 +5,7 @@
 "use strict";
 
 /* global ERRNO, fail */
-/* exported Bytes, CHUNK_BYTES, MemoryFile, MemoryVolume, memoryUse, readBlob, release */
+/* exported Bytes, CHUNK_BYTES, MemoryFile, MemoryVolume, memoryUse, readBlob */
 
 const CHUNK_BYTES = 8 << 20;
 const memoryUse = { bytes: 0, limit: 5 << 28 }; // a clip of 1 GiB, and some more
