@@ -67,8 +67,8 @@ async function findUnlisted(handle, files) {
             // Chromium gives an empty name to a file or folder whose name is not UTF-8.
             const path = above + (name || madeUpName());
             if (name !== "" && inner.kind === "directory") {
-                await walk(inner, path + "/")
-                    .then(() => found.folders.push(path), (why) => failed(path, why));
+                const walked = walk(inner, path + "/");
+                await walked.then(() => found.folders.push(path), (why) => failed(path, why));
             } else if (listed.has(path)) {
                 known++;
                 expected.delete(path);
