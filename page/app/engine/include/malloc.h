@@ -6,4 +6,6 @@
 
 #include_next <malloc.h>
 
+#define M_ARENA_MAX (-8) /* as in glibc; mallopt() ignores it here */
+
 int malloc_trim(size_t pad);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Gives pipeline/threads.c the cooperative threads of threads.c. The C library has functions of
- * these names that do nothing, so ours have other names.
+ * Gives pipeline/threads.c the cooperative threads of page/app/engine/threads.c. The C library has
+ * functions of these names that do nothing, so ours have other names.
  */
 #pragma once
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The four functions of ISA-L that shard/ calls. Its portable ec_base.c has the first three, and
- * simd_erasure_code.c has the last.
+ * The four functions of ISA-L that shard/ calls. Its portable code has the first three, and
+ * page/app/engine/simd_erasure_code.c has the last.
  */
 #pragma once
 
