@@ -5,6 +5,7 @@ Everything runs in one work folder, which has symbolic links to this repository 
 libraries' sources. All paths are therefore relative: the output is the same wherever it is built,
 and ccache recognises a file that it compiled in another checkout.
 """
+import contextlib
 import hashlib
 import os
 import pathlib
@@ -117,9 +118,10 @@ class Toolchain:
             run(*command, cwd=self.work)
             check()
             content = (self.work / output).read_bytes()
-        partial = result.with_suffix(f".{os.getpid()}")  # written anew, so that it is the newest
+        partial = result.with_suffix("." + os.urandom(8).hex())  # anew, so that it is the newest
         partial.write_bytes(content)
         partial.replace(result)
-        for old in sorted(self.results.glob("?" * 64), key=os.path.getmtime)[:-RESULTS_KEPT]:
-            old.unlink(missing_ok=True)
+        with contextlib.suppress(FileNotFoundError):  # another build is pruning them too
+            for old in sorted(self.results.glob("?" * 64), key=os.path.getmtime)[:-RESULTS_KEPT]:
+                old.unlink()
         return content
