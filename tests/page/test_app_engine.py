@@ -100,6 +100,44 @@ def simd_loops_agree_with_libsodium_and_isal(page, _disk):
     passes(page.start("simd", "/tmp"))
 
 
+# ---- the worker's scripts, with calls in an order that the C cannot force ----
+
+def in_scripts(page, disk, code):
+    """Runs `code` with `file`, a new DiskFile, and `large`, which is too much to be collected."""
+    scripts = page.run("document.getElementById('engine-worker').textContent")
+    return page.run(f"""(async () => {{
+        let onmessage;
+        const postMessage = () => {{}}, navigator = {{onLine: false}};
+        {scripts}
+        const handle = await {page.handle_of(disk)}.getFileHandle('script', {{create: true}});
+        const file = new DiskFile(handle, true, () => {{}});
+        const large = () => new Uint8Array(STREAM_FROM_BYTES);
+        try {{ {code} }} finally {{ await file.dropStream(); }}
+    }})()""")
+
+
+def a_read_sees_what_another_thread_has_written(page, disk):
+    assert in_scripts(page, disk, """
+        await file.write(0, () => Uint8Array.of(1, 2, 3));
+        const [, bytes] = await Promise.all([file.write(3, large), file.read(0, 3)]);
+        return [...bytes];""") == [1, 2, 3]
+
+
+def a_large_file_pauses_when_the_computer_goes_online(page, disk):
+    assert in_scripts(page, disk, """
+        await file.write(0, large);
+        navigator.onLine = writeGate.stopped = true;
+        return await file.write(1, large).catch((why) => why.errno) === ERRNO.ECANCELED;""")
+
+
+def a_write_that_fails_at_4_gib_is_too_large(page, disk):
+    assert in_scripts(page, disk, """
+        await file.write(0, large);
+        file.streamSize = 2 ** 32 - 2;
+        file.stream.write = () => Promise.reject(new DOMException('', 'InvalidStateError'));
+        return await file.write(2 ** 32 - 2, large).catch((why) => why.errno) === ERRNO.EFBIG;""")
+
+
 # ---- the command ----
 
 def restores_with_a_keeper_missing(page, world):
@@ -138,6 +176,23 @@ def restores_every_odd_name_and_says_which_it_changed(page, world):
     assert changed > 20 and f": {changed};" in warnings_of(result)[-1], warnings_of(result)[-2:]
     again = passes(world.restore(page, JOINED, "/media/out/odd"))
     assert again.json["kept_files"] == len(card) and files_in(world.top / "out/odd") == back
+
+
+def renames_a_destination_that_has_the_rolls_name(page, world):
+    roll = JOINED + "2"
+    world.offload(roll, {b"a.MXF": b"1"})
+    world.give(page, *KEEPERS)
+    for kept in 0, 1:
+        result = passes(world.restore(page, roll, f"/media/out/{roll}"))
+        [folder] = (world.top / "out").glob("*2~*")
+        assert files_in(folder) == {b"a.MXF": b"1"} and result.json["kept_files"] == kept
+        assert any(folder.name in warning for warning in warnings_of(result)), result
+    assert world.restore(page, roll, f"/media/out/{JOINED}3").finish().exit != 0
+
+
+def refuses_an_argument_that_would_become_two(page, _world):
+    running = page.start("--version\0--json")
+    assert page.run(f"{running.name}.command.done.then((end) => end.exit)") == -1
 
 
 def offloads_a_card_with_md5_and_sha1_manifests(page, world):
@@ -210,9 +265,10 @@ def a_keeper_on_a_server_is_away(page, world):
 
 def stop_ends_a_command_as_ctrl_c_does(page, world):
     world.give(page, *KEEPERS)
-    running = world.restore(page, "A001", "/media/out/stopped")
-    running.stop()
-    assert running.finish().exit == 130
+    args = ["--home", "/media/home", "restore", f"{world.locker}/A001", "/media/out/stopped"]
+    assert page.run(f"""(() => {{ const command = startCommand({{args: {json.dumps(args)}}});
+        command.stop();
+        return command.done.then((end) => end.exit); }})()""") == 130
 
 
 def says_what_a_browser_lacks(page, _world):
@@ -266,9 +322,14 @@ def the_program_writes_the_page(_page, world):
 INSIDE = [files_behave_alike_on_a_disk_and_in_memory, claims_nothing_that_a_browser_cannot_know,
           a_lock_holds_against_other_commands_until_its_holder_ends,
           notices_a_disk_that_goes_and_comes_back, reads_beyond_4_gib_and_after_2038,
-          threads_keep_their_own_state, simd_loops_agree_with_libsodium_and_isal]
+          threads_keep_their_own_state, simd_loops_agree_with_libsodium_and_isal,
+          a_read_sees_what_another_thread_has_written,
+          a_large_file_pauses_when_the_computer_goes_online,
+          a_write_that_fails_at_4_gib_is_too_large]
 COMMANDS = [restores_with_a_keeper_missing, fails_with_too_few_keepers,
             restores_from_lists_into_memory, restores_every_odd_name_and_says_which_it_changed,
+            renames_a_destination_that_has_the_rolls_name,
+            refuses_an_argument_that_would_become_two,
             offloads_a_card_with_md5_and_sha1_manifests, stop_ends_a_command_as_ctrl_c_does,
             a_folder_of_a_card_that_cannot_be_listed_is_not_passed_over,
             a_keeper_on_a_server_is_away, says_what_a_browser_lacks,

@@ -10,6 +10,7 @@
 
 const STREAM_FROM_BYTES = 256 << 10; // one write of this size is not worth collecting
 const SLOW_CLOSE_BYTES = 64 << 20; // the browser reads a whole file again to hash it
+const FAT_BYTES_MAX = 2 ** 32 - 1;
 
 /** @implements {OpenFile} */
 class DiskFile {
@@ -75,9 +76,9 @@ class DiskFile {
 
     /** @type {OpenFile["read"]} */
     async read(at, count) {
-        if (this.stream)
-            await this.sync();
-        return this.inTurn(async () => {
+        // Both are queued at once, so that no other thread's write comes between them.
+        const finished = this.inTurn(async () => this.stream && this.finishChanges(), true);
+        const read = this.inTurn(async () => {
             if (this.collected)
                 return this.collected.view(at, count).slice();
             const known = this.snapshot;
@@ -91,6 +92,7 @@ class DiskFile {
             const file = await this.look();
             return at < file.size ? readBlob(file, at, count) : new Uint8Array(0);
         });
+        return (await Promise.all([finished, read]))[1];
     }
 
     /** @param {boolean} keepExistingData */
@@ -139,7 +141,14 @@ class DiskFile {
                 await this.stream.truncate(at);
             // Chromium keeps its own copy of each write until it collects garbage, and only new
             // arrays make it do so. Without this copy, the tab grows with all that is written.
-            await this.stream.write({ type: "write", position: at, data: view().slice() });
+            const change = { type: "write", position: at, data: view().slice() };
+            await writeGate.pass(() => this.stream.write(change)).catch((error) => {
+                // A browser does not name a disk's file system, nor this error.
+                const passesFat = this.streamSize <= FAT_BYTES_MAX && at + count > FAT_BYTES_MAX;
+                if (passesFat && error instanceof DOMException && !isNamed(error, "NotFoundError"))
+                    fail(ERRNO.EFBIG);
+                throw error;
+            });
             this.streamSize = Math.max(this.streamSize, at + count);
         }, true);
     }

@@ -97,6 +97,8 @@ async function runCommand({ module, args, folders, files }) {
     placeFiles(files);
     await mounts.set(folders);
 
+    if (args.some((argument) => argument.includes("\0"))) // the rest would be an argument too
+        throw new Error("an argument contains a null character");
     const text = ["safelight", ...args].join("\0");
     const capacity = 3 * text.length + 1;
     const address = threads.allocate(capacity), mainStack = exported.stackSave();
