@@ -164,7 +164,7 @@ def a_member_proposes_and_a_trustee_with_the_disks_votes(film: Film) -> None:
 def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
     """Bo is still at his desk."""
     steps, user = film.steps, film.user
-    letter = "We go on.\n\n<i>ما ادامه می‌دهیم.</i>\n"
+    letter = "Onward.\n\n<i>ما ادامه می‌دهیم.</i>\n"  # one word: a sentence would seem untranslated
     (film.top / "letter.txt").write_text(letter)
     text = film.run("ed", "say", "letter.txt")["sha256"]
     asked = film.run("ed", "open", "sound", "--again", "--reason=curiosity")
