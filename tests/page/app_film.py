@@ -16,11 +16,11 @@ VIDEO = "document.querySelector('video')"
 H264 = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p"]
 # Keepers that are read from a list can be held up from here, before the shards named in `late`.
 HOLD = """((late) => {
-    const find = findListed, released = new Promise((done) => { window.release = done; });
-    findListed = async (question) => {
-        if (late.includes(question.names.at(-1)))
-            await released;
-        return find(question);
+    const post = Worker.prototype.postMessage;
+    const released = new Promise((done) => { window.release = done; });
+    Worker.prototype.postMessage = function (message) {
+        const send = () => post.call(this, message);
+        return late.includes(message.answer?.name) ? released.then(send) : send();
     };
 })"""
 
