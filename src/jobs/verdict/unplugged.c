@@ -12,7 +12,7 @@
  * device= label can join keepers, but cannot separate those that went together. */
 unsigned sl_verdict_pulled_disks(const struct sl_facts *f, uint32_t counted)
 {
-    struct sl_disk_seat seats[SL_KEEPERS_MAX];
+    struct sl_disk_seat seats[SL_KEEPERS_MAX] = { 0 };
     uint32_t with[SL_KEEPERS_MAX], seen = 0;
     size_t count = 0;
     unsigned disks = 0;
