@@ -109,6 +109,12 @@ round 1 ed voice ana cy
 
 # --- an outsider is appointed, and invited by the administrator before
 that "an_outsider__has_a_contact_file" newcomer person reza
+knows_the_code() {
+    as reza --json person show cards/reza.card >.shown && motion bo maker cards/reza.card &&
+        is "$(field key_words .shown)" "$(field words .motion)" &&
+        says "$(field words .motion)" as reza person new --name other --out cards/again.card
+}
+that "the_outsider__sees_the_code_of_the_motion" knows_the_code
 that "trustees__appoint_the_outsider" appoint reza bo cy
 that "the_administrator_before__invites_them" as ed invite cards/reza.card
 that "the_outsider__accepts" as reza person accept cards/reza.invite --yes

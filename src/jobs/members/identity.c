@@ -5,6 +5,7 @@
  */
 #include "members/identity.h"
 
+#include <safelight/contact.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -180,16 +181,17 @@ void sl_person_here_clear(struct sl_person_here *p)
 }
 
 static void show_card(const struct sl_person_card *card, struct sl_view bytes,
-                      struct sl_person_shown *ret)
+                      struct sl_contact_shown *ret)
 {
-    (void)snprintf(ret->name, sizeof ret->name, "%s", card->name);
-    sl_words_of("card", bytes, ret->words);
-    sl_age_recipient_text(&card->recipient, ret->recipient);
+    (void)snprintf(ret->person.name, sizeof ret->person.name, "%s", card->name);
+    sl_words_of("card", bytes, ret->person.words);
+    sl_age_recipient_text(&card->recipient, ret->person.recipient);
+    sl_words_of("key", (struct sl_view){ card->sign, sizeof card->sign }, ret->key_words);
 }
 
-sl_rc sl_people_card(struct sl *sl, const struct sl_person_new *job,
-                     const struct sl_age_identity *person, struct sl_person_shown *ret,
-                     struct sl_err *err)
+static sl_rc write_card(struct sl *sl, const struct sl_person_new *job,
+                        const struct sl_age_identity *person, struct sl_contact_shown *ret,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
     struct sl_person_card card;
@@ -201,30 +203,52 @@ sl_rc sl_people_card(struct sl *sl, const struct sl_person_new *job,
     return SL_OK;
 }
 
-sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_person_shown *ret,
+sl_rc sl_people_card(struct sl *sl, const struct sl_person_new *job,
+                     const struct sl_age_identity *person, struct sl_person_shown *ret,
                      struct sl_err *err)
+{
+    struct sl_contact_shown shown = { .person.found = ret->found };
+
+    SL_TRY(write_card(sl, job, person, &shown, err));
+    *ret = shown.person;
+    return SL_OK;
+}
+
+sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_contact_shown *ret,
+                      struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_CLEAR(person_here) me = { 0 };
     char fits[SL_PERSON_NAME_MAX + 1];
 
-    *ret = (struct sl_person_shown){ 0 };
+    *ret = (struct sl_contact_shown){ 0 };
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the contact file: --out FILE"));
     SL_TRY(sl_people_name(job->name, fits, err));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_people_home(sl, &job->at, true, &home, err));
     SL_TRY(sl_people_identity(sl, home, &job->at, job->name, &me, err));
-    ret->found = me.found;
-    return sl_people_card(sl, job, me.person, ret, err);
+    ret->person.found = me.found;
+    return write_card(sl, job, me.person, ret, err);
 }
 
-sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret, struct sl_err *err)
+sl_rc sl_person_make(struct sl *sl, const struct sl_person_new *job, struct sl_person_shown *ret,
+                     struct sl_err *err)
+{
+    struct sl_contact_shown shown;
+
+    const sl_rc rc = sl_contact_make(sl, job, &shown, err);
+    *ret = shown.person;
+    return rc;
+}
+
+sl_rc sl_contact_look(struct sl *sl, const char *path, struct sl_contact_shown *ret,
+                      struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CARD_BYTES_MAX);
     struct sl_person_card card;
 
-    *ret = (struct sl_person_shown){ 0 };
+    *ret = (struct sl_contact_shown){ 0 };
     SL_TRY(sl_file_post(sl, path, SL_POST_CARD, &bytes, err));
     sl_rc rc = sl_card_read(sl_buf_view(&bytes), &card, err);
     if (rc != SL_OK)
@@ -232,4 +256,13 @@ sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret,
                        sl_show(path).text);
     show_card(&card, sl_buf_view(&bytes), ret);
     return SL_OK;
+}
+
+sl_rc sl_card_look(struct sl *sl, const char *path, struct sl_person_shown *ret, struct sl_err *err)
+{
+    struct sl_contact_shown shown;
+
+    const sl_rc rc = sl_contact_look(sl, path, &shown, err);
+    *ret = shown.person;
+    return rc;
 }

@@ -139,6 +139,9 @@ void sl_cli_order_text(const struct sl_order_shown *line, struct sl_cli_out *out
             _("  call '%s', and compare this verification code aloud: %s\n"
               "    the same code in numbers: %s\n"),
             alias.text, line->words, numbers);
+        say(out, "%s",
+            _("    they see the key's code with their own contact file: safelight person show "
+              "CONTACT\n"));
     }
     if (line->next != NULL)
         say_newcomers(line, out, say);

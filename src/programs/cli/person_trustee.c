@@ -3,6 +3,7 @@
  * Implements the commands `trustee` and `person`, which share `new`, `accept` and `show`. Only a
  * trustee holds a share and can verify it, and only a person can be revoked.
  */
+#include <safelight/contact.h>
 #include <safelight/mail.h>
 #include <safelight/page.h>
 #include <safelight/plugged.h>
@@ -41,48 +42,53 @@ static const char *const *ways_of(const struct people *p)
 }
 
 static void show_card(struct sl_cli *c, const struct people *p, const char *file,
-                      const struct sl_person_shown *card)
+                      const struct sl_contact_shown *contact)
 {
+    const struct sl_person_shown *card = &contact->person;
     struct sl_cli_shown name = sl_cli_show(card->name), shown = sl_cli_show(file);
 
     sl_cli_print(&c->out, _("contact file of '%s': '%s'\n"), name.text, shown.text);
     sl_cli_print_words(&c->out, _("verification code:"), card->words);
     sl_cli_print(&c->out, _("  public encryption key (age recipient): %s\n"), card->recipient);
+    if (!p->trustee)
+        sl_cli_print_words(&c->out, _("only for a vote on a new administrator, the key's code:"),
+                           contact->key_words);
     sl_cli_pen_name(p->pen, "name", "name64", card->name);
     sl_cli_pen_words(p->pen, "words", card->words);
+    sl_cli_pen_words(p->pen, "key_words", contact->key_words);
     sl_json_word(p->pen, "recipient", card->recipient);
 }
 
 static sl_rc run_new(struct sl_cli *c, const struct people *p, struct sl_err *err)
 {
     struct sl_person_new job = { .at = c->at, .name = p->name, .out = p->out };
-    struct sl_person_shown card = { 0 };
+    struct sl_contact_shown card = { 0 };
 
     SL_TRY(sl_cli_words(c, 0, 0, "", NULL, err));
     if (p->name == NULL || p->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("%s new needs --name NAME and --out FILE"), p->verb);
     SL_TRY(sl_cli_take_stdout(&c->out, p->out, err));
-    SL_TRY(sl_person_make(c->sl, &job, &card, err));
+    SL_TRY(sl_contact_make(c->sl, &job, &card, err));
     show_card(c, p, p->out, &card);
-    if (card.found)
+    if (card.person.found)
         sl_cli_print(&c->out, "%s",
                      _("This key folder already had keys, so the contact file uses those.\n"));
     sl_cli_sentence(
         &c->out, "%s",
         _("The contact file is public. Give it to the person who sets up the production, and\n"
           "compare its verification code aloud. Your private keys stay in this key folder.\n"));
-    sl_json_bool(p->pen, "found", card.found);
+    sl_json_bool(p->pen, "found", card.person.found);
     sl_cli_pen_name(p->pen, "out", "out64", p->out);
     return SL_OK;
 }
 
 static sl_rc run_show(struct sl_cli *c, const struct people *p, struct sl_err *err)
 {
-    struct sl_person_shown card = { 0 };
+    struct sl_contact_shown card = { 0 };
     const char *file = NULL;
 
     SL_TRY(sl_cli_words(c, 1, 1, "CONTACT", &file, err));
-    SL_TRY(sl_card_look(c->sl, file, &card, err));
+    SL_TRY(sl_contact_look(c->sl, file, &card, err));
     show_card(c, p, file, &card);
     return SL_OK;
 }
