@@ -16,6 +16,7 @@ struct watching {
     struct sl_package package;
     const struct sl_release *list;
     struct sl_view voice;
+    bool unknown_page; /* reported last, so that it hides no difference in the film */
 };
 
 static sl_rc compare_file(struct watching *w, const struct sl_release_file *f, struct sl_err *err)
@@ -25,6 +26,10 @@ static sl_rc compare_file(struct watching *w, const struct sl_release_file *f, s
     sl_rc rc = sl_package_hash(&w->package, f->path, NULL, have, err);
     if (rc == SL_E_MISSING && sl_release_laid(f, w->voice))
         return SL_OK; /* who watched the film before has none of these, and it is no part of it */
+    if (rc == SL_E_MISSING && sl_release_is_unknown_page(f, w->voice)) {
+        w->unknown_page = true;
+        return SL_OK;
+    }
     if (rc == SL_E_MISSING)
         return sl_fail(
             err, SL_E_REFUSED,
@@ -67,6 +72,13 @@ static sl_rc compare(struct watching *w, struct sl_err *err)
     w->package.progress.all_files = w->list->file_count;
     for (size_t i = 0; i < w->list->file_count; i++)
         SL_TRY(compare_file(w, &w->list->files[i], err));
+    if (w->unknown_page) {
+        (void)sl_fail(err, SL_E_REFUSED,
+                      _("the film's files match, but the release also includes 'voice.html', which "
+                        "this build of Safelight cannot check\n"
+                        "  ask a trustee who has the installed program to compare too"));
+        return sl_fail_kind(err, SL_E_REFUSED, "page-unchecked");
+    }
     sl_tell(w->package.sl, SL_SAY_INFO,
             _("the files to be released are exactly those of the film in '%s'"),
             sl_show(w->package.path).text);

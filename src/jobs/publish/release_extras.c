@@ -49,3 +49,10 @@ bool sl_release_laid(const struct sl_release_file *f, struct sl_view voice)
            (sl_voice_page_write(voice, &page, NULL) == SL_OK &&
             is(f, "voice.html", sl_buf_view(&page)));
 }
+
+bool sl_release_is_unknown_page(const struct sl_release_file *f, struct sl_view voice)
+{
+    SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_HANDED_BYTES_MAX);
+
+    return strcmp(f->path, "voice.html") == 0 && sl_voice_page_write(voice, &page, NULL) != SL_OK;
+}
