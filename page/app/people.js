@@ -14,7 +14,9 @@ addWay({
 });
 
 addJobs({
-    "try-watched": { is: [], words: ["approve", "--dry-run", "--watched={disk}", "--", "{id}"] },
+    // Without --now and --vouch, a text that waits is refused before its files are compared.
+    "try-watched": { is: [],
+        words: ["approve", "--dry-run", "--now", "--vouch", "--watched={disk}", "--", "{id}"] },
 });
 
 /**

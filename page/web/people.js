@@ -8,9 +8,9 @@
 /* global _, answerRequest, answerText, APART, back, big, button, carryReplies, contactAgain,
    dropAwayWarnings, explainFailure, field, forgetJournalFile, form, heading, invitePerson,
    joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys, makeReplyFile,
-   moment, motionProgress, motionTitle, named, openJournalFile, openMotion, pathOf, peopleHost,
-   proposeAdministrator, proposeTrustees, question, run, say, sixNumbers, soft, submit, takeOffice,
-   tell, typed, warning */
+   moment, motionProgress, motionTitle, named, openJournalFile, openMotion, ownKeyCode, pathOf,
+   peopleHost, proposeAdministrator, proposeTrustees, question, run, say, sixNumbers, soft, submit,
+   takeOffice, tell, typed, waitingRule, warning */
 /* exported thePeople */
 
 /** @typedef {(desk: Told) => any} Task what a button of the desk does */
@@ -115,7 +115,8 @@ function deskItems({ requests, texts, motions, lockers, unsettled }) {
             answer(one) || named(one.reason), !one.answered && !one.expired && !one.revoked,
             (desk) => answerRequest(one, desk))),
         ...texts.map((/** @type {Told} */ one) => item("text-" + one.text,
-            say(_("%s asks you to sign a text"), one.who || "?"), answer(one), !one.answered,
+            say(_("%s asks you to sign a text"), one.who || "?"),
+            answer(one) || (one.wait_days > 0 && waitingRule(one)), !one.answered,
             (desk) => answerText(one, desk))),
         ...lockers.filter((/** @type {Told} */ one) => one.state === "shut" && one.quorum)
             .map((/** @type {Told} */ one) => item("locker-" + one.locker,
@@ -161,8 +162,7 @@ function moreTasks(state, offer) {
         state.quorum > 0 && [
             offer("propose-administrator", _("Propose a new administrator"), proposeAdministrator),
             offer("propose-trustees", _("Propose new trustees"), proposeTrustees)],
-        state.key_words && make("details", {}, make("summary", {}, _("The code of your own key")),
-            sixNumbers({ words: state.key_words, words_numbers: state.key_words_numbers })))];
+        ownKeyCode(state))];
 }
 
 /**
@@ -190,8 +190,11 @@ function deskView(desk, done) {
 async function workAtDesk(key) {
     while (await peopleHost.mayWrite() !== -1) {
         const desk = await readDesk(key);
-        if (desk.failed?.error_kind === "mail-bad-copy" && await forgetJournalFile(key))
-            continue;
+        if (desk.failed?.error_kind === "mail-bad-copy") {
+            if (await forgetJournalFile(key))
+                continue;
+            break;
+        }
         if (desk.failed)
             return explainFailure(() => _("The journal cannot be read"), desk.failed);
         const task = await question("desk", (done) => deskView(desk, done));

@@ -5,10 +5,10 @@
 // has just made the command's checks. people_motions.js has the votes.
 "use strict";
 
-/* global _, back, big, button, codeCheck, dateOf, explainFailure, form, heading, hear, itSaid,
-   mailAge, make, moment, named, peopleHost, plain, question, run, say, sixNumbers, soft,
+/* global _, back, big, button, codeCheck, dateOf, dayOf, explainFailure, form, heading, hear,
+   itSaid, mailAge, make, moment, named, peopleHost, plain, question, run, say, sixNumbers, soft,
    submit, tell, warning, whatFailed, within */
-/* exported answerRequest, answerText, giveAnswer, isRecorded, tryAnswer */
+/* exported answerRequest, answerText, giveAnswer, isRecorded, tryAnswer, waitingRule */
 
 /**
  * Exit 6 means that an entry is written, but no keeper has it yet.
@@ -80,6 +80,14 @@ function earlierAnswer(line) {
             : _("You have answered this on another computer."));
 }
 
+/**
+ * @param {Told} line
+ * @param {(answer: string) => void} done
+ */
+function refusal(line, done) {
+    return !line.answered && button("refuse", _("No, refuse"), () => done("refuse"));
+}
+
 // ---- a request ----
 
 /** @param {Told} about */
@@ -89,8 +97,7 @@ function statementBox(about) {
             : warning(_("The author's name cannot be checked.")),
         about.author && !about.name_signed &&
             soft(_("The name comes from the journal. The author did not sign it.")),
-        about.written !== 0 && make("p", {}, _("Written on"), ": ",
-            named(new Date(about.written * 1000).toISOString().slice(0, 10))),
+        about.written !== 0 && make("p", {}, _("Written on"), ": ", dayOf(about.written)),
         about.words && [make("p", {}, _("The verification code of the author's key:")),
             sixNumbers(about)],
         about.disputed && warning(_("The author's name may be false.")),
@@ -123,15 +130,13 @@ async function answerRequest(listed, desk) {
     const id = listed.request;
     const tried = await tryAnswer("try-approve", id, desk.key);
     const line = tried.would_approve || listed;
-    const refuse = (/** @type {any} */ done) =>
-        !line.answered && button("refuse", _("No, refuse"), () => done("refuse"));
     const job = await question("request", (done) => [requestView(line), mailAge(desk.state),
-        tried.exit !== 0 ? [make("div box", {}, whatFailed(tried)), refuse(done)]
+        tried.exit !== 0 ? [make("div box", {}, whatFailed(tried)), refusal(line, done)]
             : tried.would_approve && !line.said_yes && form("approve", () => done("approve"),
                 big(say(_("Call %s, on a number that you already have. They must read you:"),
                     line.who || "?")), sixNumbers(line), codeCheck("called"),
                 warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
-                submit(_("Yes, approve")), refuse(done)), back(done)]);
+                submit(_("Yes, approve")), refusal(line, done)), back(done)]);
     if (job !== -1)
         await giveAnswer(job, { id }, desk.key, tried);
 }
@@ -151,9 +156,14 @@ function purposeWarning(line) {
 }
 
 /** @param {Told} line */
+function waitingRule(line) {
+    return say(_("Sign only after %s days without news from this person."), line.wait_days);
+}
+
+/** @param {Told} line */
 function waitingBox(line) {
-    return make("div box", {},
-        big(say(_("Sign only after %s days without news from this person."), line.wait_days)),
+    return make("div box", {}, big(waitingRule(line)),
+        line.early && warning(_("The waiting time is not over.")),
         make("p", {}, say(_("Days without a check-in, as counted with the keepers: %s."),
             line.silent_days), " ",
         say(_("You first saw this text on %1$s. Check-ins since then: %2$s."),
@@ -163,16 +173,33 @@ function waitingBox(line) {
         make("p", {}, _("Speak to two people who would know. The person may be ill, or offline.")));
 }
 
+/**
+ * All texts but letters are written by the command, in English.
+ * @param {Told} line
+ */
+function textContent(line) {
+    return make("div paper signed", { id: "content", lang: line.purpose !== "letter" && "en" },
+        line.content.replace(/\n$/, "").split("\n").map((/** @type {string} */ text) =>
+            make("p", { dir: "auto" }, plain(text))));
+}
+
 /** @param {Told} line */
 function textView(line) {
     return [heading(say(_("%s asks you to sign a text"), line.who || "?")), askerWarnings(line),
         purposeWarning(line) && warning(purposeWarning(line)),
-        make("div paper signed", { id: "content" }, String(line.content ?? "").replace(/\n$/, "")
-            .split("\n").map((text) => make("p", { dir: "auto" }, plain(text)))),
+        line.content !== undefined && textContent(line),
         soft(say(_("Sent on %s, by their own clock."), dateOf(line.claimed))),
         line.wait_days > 0 && waitingBox(line),
         make("p", {}, say(_("Approvals needed: %1$s of %2$s."), line.need, line.trustees), " ",
             _("The text then speaks for the film-makers, permanently.")), earlierAnswer(line)];
+}
+
+/** @param {Told} line */
+function callAboutText(line) {
+    return [big(say(_("Call %s, on a number that you already have. They must read you:"),
+        line.who || "?")),
+    make("p paper", { lang: "en", dir: "ltr" }, line.text.slice(0, 32).match(/.{4}/g).join(" ")),
+    soft(_("This is the start of the text's SHA-256. If any character differs, do not sign."))];
 }
 
 /**
@@ -181,21 +208,17 @@ function textView(line) {
  * @param {(answer: string) => void} done
  */
 function signingForm(line, anyway, done) {
-    const compares = line.purpose === "release" && !anyway && peopleHost.chooseWatched;
-    return form("sign", () => done(anyway ? "sign-anyway" : "approve"),
-        big(say(_("Call %s, on a number that you already have. They must read you:"),
-            line.who || "?")),
-        make("p paper", { lang: "en", dir: "ltr" },
-            line.text.slice(0, 32).match(/.{4}/g).join(" ")),
-        soft(_("This is the start of the text's SHA-256. If any character differs, do not sign.")),
-        codeCheck("called", anyway
+    const absent = anyway || line.wait_days > 0; // such a text is for when nobody can call them
+    const signing = form("sign", () => done(anyway ? "sign-anyway" : "approve"),
+        line.purpose === "release" && peopleHost.chooseWatched && make("p", {},
+            button("watched", _("Compare with the film that I watched"), () => done("watched"))),
+        !absent && callAboutText(line), codeCheck("called", absent
             ? _("I cannot call. Two people confirm that this text is theirs, and is due now.")
             : _("I have read all of it, and spoken with the person who asks.")),
         warning(_("A signature cannot be revoked. The text must be right today and in ten years.")),
-        compares && make("p", {}, button("watched", _("Compare with the film that I watched"),
-            () => done("watched"))),
-        submit(_("Yes, sign it")),
-        !line.answered && button("refuse", _("No, refuse"), () => done("refuse")));
+        submit(_("Yes, sign it")), refusal(line, done));
+    return !line.early ? signing : make("details", { id: "early" },
+        make("summary", {}, _("Answer before the waiting time is over")), signing);
 }
 
 /**
@@ -206,6 +229,11 @@ async function compareWatched(id, key) {
     const tried = await peopleHost.chooseWatched?.((disk) => run("try-watched", { id, disk }, key));
     if (tried?.exit === 0)
         await tell("watched-same", () => [heading(_("The text lists exactly these files"))]);
+    else if (tried?.error_kind === "page-unchecked")
+        await tell("watched-but-page", () => [heading(_("The film's files are the same")),
+            warning(say(_("The release also includes %s, which the app cannot check."),
+                "voice.html")),
+            big(_("Ask a trustee who has the installed program to compare too."))]);
     else if (tried)
         await explainFailure(() => _("Do not sign: the comparison failed"), tried);
 }
@@ -221,9 +249,9 @@ async function answerText(listed, desk) {
     for (;;) {
         const job = await question("text", (done) => [textView(line), mailAge(desk.state),
             // Without `would_sign`, the id is also a motion's, and a yes would be a vote.
-            !tried.would_sign
-                ? make("div box", {}, tried.exit !== 0 && whatFailed(tried), itSaid([line.why_not]))
-                : !line.said_yes && signingForm(line, anyway, done), back(done)]);
+            tried.would_sign ? !line.said_yes && signingForm(line, anyway, done)
+                : tried.exit !== 0 ? [make("div box", {}, whatFailed(tried)), refusal(line, done)]
+                    : itSaid([line.why_not]), back(done)]);
         if (job !== "watched")
             return job === -1 ? undefined : giveAnswer(job, { id }, desk.key, tried);
         await compareWatched(id, desk.key);

@@ -5,14 +5,19 @@
 "use strict";
 
 /* global _, askFiles, back, big, button, bytesOf, codeOf, compareCode, dropAwayWarnings,
-   explainFailure, field, form, heading, held, keyOf, moment, newPassphrase, pathOf, peopleHost,
-   question, run, runForFile, sendFile, sixNumbers, soft, submit, typed, warning, wrong */
+   explainFailure, field, form, heading, held, keyOf, moment, newPassphrase, ownKeyCode, pathOf,
+   peopleHost, question, run, runForFile, sendFile, sixNumbers, soft, submit, tell, typed, warning,
+   wrong */
 /* exported contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys */
 
-/** @returns {Promise<string | number>} -1: back */
-function askOwnName() {
+/**
+ * @param {boolean} again for a key that has a contact file already
+ * @returns {Promise<string | number>} -1: back
+ */
+function askOwnName(again) {
     return question("own-name", (done) => [form("own-name", () => done(typed("name").trim()),
         heading(_("What should others call you?")),
+        again && big(_("Type the same name as the first time, or the file's code will change.")),
         field("name", _("A first name is enough. The other trustees will see it."),
             { required: true, maxlength: 20, pattern: ".*\\S.*" }),
         submit(_("Continue")), back(done))]);
@@ -49,12 +54,13 @@ async function sendContact(made) {
     return sendFile("contact", made.blob, ".card", () => [heading(_("Send your contact file")),
         big(_("Send it to the person who will invite you. It is not secret."))],
     () => [big(_("Then call them. They must read you this verification code:")), sixNumbers(made),
-        soft(_("Keep the USB stick and your passphrase safe. You need both for the invitation."))]);
+        soft(_("Keep the USB stick and your passphrase safe. You need both for the invitation.")),
+        ownKeyCode(made)]);
 }
 
 async function makeKeys() {
     const stick = await peopleHost.chooseStick(true);
-    const called = stick === -1 ? -1 : await askOwnName();
+    const called = stick === -1 ? -1 : await askOwnName(false);
     if (typeof called === "number")
         return;
     const passphrase = await newPassphrase("new-passphrase", () => [
@@ -67,7 +73,7 @@ async function makeKeys() {
 
 async function contactAgain() {
     const stick = await peopleHost.chooseStick(false);
-    const called = stick === -1 ? -1 : await askOwnName();
+    const called = stick === -1 ? -1 : await askOwnName(true);
     const made = typeof called !== "number" && await withPassphrase((passphrase) =>
         runForFile("contact", { stick, called: bytesOf(called) }, { passphrase }));
     if (made)
@@ -146,6 +152,9 @@ async function acceptInvitation(stick, invitation, checked, isKeyFile) {
     const key = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
     held.set(key.id, key);
     await question("joined", (done) => [heading(_("You have joined the production")),
+        joined.error_kind === "mail-incomplete" && warning([
+            _("The journal file is incomplete, and was not opened."), " ",
+            _("Ask another person for a new journal file, made with all keepers connected.")]),
         !isKeyFile && warning(_("Now delete the invitation, and the message that brought it.")),
         button("continue", _("Continue"), done, "main")]);
     return key;
@@ -167,6 +176,9 @@ async function joinWithKeyFile() {
         big(_("Your key is copied to the USB stick. The key file itself does not change."))]);
     const checked = file && await withPassphrase((typedNow) =>
         checkInvitation(stick, file, typedNow));
+    if (checked?.exit === 3) // the command found no key, in the file or on the stick
+        return tell("no-key-file", () => [heading(_("That is not a key file")),
+            big(_("Choose the file that you saved when you made your key."))]).then(() => {});
     if (checked?.error_kind !== "not-for-me")
         return checked && acceptInvitation(stick, file, checked, true);
     const [invitation] = await askInvitationFile();

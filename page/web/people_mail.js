@@ -4,8 +4,9 @@
 // reply file.
 "use strict";
 
-/* global _, amount, askFiles, back, big, button, compareCode, dateOf, explainFailure, heading,
-   make, moment, question, run, runForFile, say, sendFile, sixNumbers, soft, tell, warning */
+/* global _, amount, askFiles, back, big, button, compareCode, dateOf, dropWarnings,
+   explainFailure, heading, make, moment, question, run, runForFile, say, sendFile, sixNumbers,
+   soft, tell, warning */
 /* exported carryReplies, forgetJournalFile, mailAge, makeJournalFile, makeReplyFile,
    openJournalFile */
 
@@ -96,14 +97,18 @@ async function carryReplies(desk) {
 /**
  * The way on when the key folder's copy is damaged.
  * @param {Told} key
- * @returns {Promise<boolean>} false: back
+ * @returns {Promise<boolean>} whether it is deleted
  */
 async function forgetJournalFile(key) {
+    dropWarnings(/^the copy of the journal in this key folder is damaged/); // from unlocking
     if (await question("journal-damaged", (done) => [
         heading(_("The journal file on your USB stick is damaged")),
         big(_("Your key and your answers are safe. Delete it, and open a journal file again.")),
         button("forget", _("Delete it"), done, "main"), back(done)]) === -1)
         return false;
     moment();
-    return (await run("mail-forget", {}, key)).exit === 0;
+    const deleted = await run("mail-forget", {}, key);
+    if (deleted.exit !== 0)
+        await explainFailure(() => _("Nothing was changed"), deleted);
+    return deleted.exit === 0;
 }

@@ -44,7 +44,9 @@ function motionPeople(line, asks) {
     if (line.what === "maker")
         return [warning(say(_("%s will replace every current administrator."), line.alias)),
             make("p", {}, _("An administrator adds people and keepers, but unlocks no locker.")),
-            person(line, 0)];
+            person(line, 0),
+            soft(say(_("They find it under “%1$s”, after they click “%2$s”."),
+                _("The code of your own key"), _("Save my contact file again")))];
     const count = line.newcomers.length;
     return [warning(say(_("Any %1$s of these %2$s people can then unlock every locker, for ever."),
         line.quorum, count)),
@@ -102,7 +104,7 @@ async function openMotion(known, desk) {
     const step = await question("motion", (done) => [motionHead(line), mailAge(state),
         takes && button("take-share", _("Take over my share"), () => done("take"), "main"),
         tried.exit !== 0 && make("div box", {}, whatFailed(tried)),
-        tried.would_vote ? voteForm(line, done) : motionPeople(line, false),
+        tried.would_vote ? voteForm(line, done) : !takes && motionPeople(line, false),
         invites && button("invite", _("Invite a new trustee"), () => done("invite")), back(done)]);
     if (step === "approve")
         await giveAnswer("approve", { id: line.order }, key, tried);

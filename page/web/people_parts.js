@@ -4,16 +4,22 @@
 // saving a file to send, and explaining a failure.
 "use strict";
 
-/* global _, back, begin, big, button, date, dropWarnings, ending, field, form, heading, hear, make,
-   moment, outputOf, peopleHost, question, save, sixNumbers, submit, UPLOAD_BYTES, warning,
+/* global _, back, begin, big, button, date, day, dropWarnings, ending, field, form, heading, hear,
+   make, moment, outputOf, peopleHost, question, save, sixNumbers, submit, UPLOAD_BYTES, warning,
    whatFailed, within */
-/* exported askFiles, codeCheck, codeOf, compareCode, dateOf, dropAwayWarnings, explainFailure,
-   runForFile, sendFile, tell */
+/* exported askFiles, codeCheck, codeOf, compareCode, dateOf, dayOf, dropAwayWarnings,
+   explainFailure, ownKeyCode, runForFile, sendFile, tell */
 
 /** @param {number} seconds since 1970 */
 function dateOf(seconds) {
     const when = new Date(seconds * 1000);
     return Number.isNaN(when.getTime()) ? "?" : date(when).replace("\n", " ");
+}
+
+/** @param {number} seconds since 1970; the day is counted in UTC */
+function dayOf(seconds) {
+    const when = new Date(seconds * 1000), year = when.getUTCFullYear();
+    return year >= 0 && year <= 9999 ? day(when.toISOString().slice(0, 10)) : "?";
 }
 
 /**
@@ -43,6 +49,16 @@ async function askFiles(name, view, multiple = false) {
  */
 function codeOf(answer, key) {
     return sixNumbers({ words: answer[key], words_numbers: answer[key + "_numbers"] });
+}
+
+/**
+ * Folded, so that nobody reads it out in place of another code.
+ * @param {Told} answer
+ */
+function ownKeyCode(answer) {
+    return make("details", { id: "own-key" }, make("summary", {}, _("The code of your own key")),
+        make("p", {}, _("The trustees ask for this code before they make you the administrator.")),
+        codeOf(answer, "key_words"));
 }
 
 /**

@@ -48,8 +48,9 @@ class Steps:
         self.user.choose("#file", list(files))
 
     def codes(self) -> list[str]:
-        """The verification codes on the screen, in words."""
-        return list(self.user.run("""[...document.querySelectorAll("div.paper:not(.signed)")].map(
+        """The verification codes on the screen, in words, without those that are folded away."""
+        return list(self.user.run("""[...document.querySelectorAll("div.paper:not(.signed)")]
+            .filter((one) => !one.closest("details:not([open])")).map(
             (one) => [...one.querySelectorAll("bdi")].map((b) => b.textContent).join(" "))"""))
 
     def confirm(self, screen: str, *codes: str, name: str = "") -> None:

@@ -30,8 +30,8 @@ REASON = "<b>the cut</b> فیلم"
 class Film:
     """Everybody's key folder is on a stick of their own."""
 
-    def __init__(self, top: pathlib.Path, user: AppUser) -> None:
-        self.top, self.user, self.steps = top, user, Steps(user, top / "downloads")
+    def __init__(self, top: pathlib.Path, user: AppUser, steps: type[Steps] = Steps) -> None:
+        self.top, self.user, self.steps = top, user, steps(user, top / "downloads")
         self.files, self.broken = 0, False
         self.motion: dict[str, Any] = {}
         (top / "passphrase").write_text(PASSPHRASE)
@@ -45,17 +45,23 @@ class Film:
         return path
 
     def run(self, who: str, *words: Any, code: int = 0) -> dict[str, Any]:
-        """The native program."""
+        """The native program's answer, with its messages as `stderr`."""
         done = subprocess.run([os.environ["SAFELIGHT"], "--json", "--home",
                                self.stick(who) / "safelight", *words], cwd=self.top, check=False,
                               capture_output=True, text=True, stdin=subprocess.DEVNULL)
         assert done.returncode == code, done.stdout + done.stderr
-        return dict(json.loads(done.stdout))
+        return {**json.loads(done.stdout), "stderr": done.stderr}
 
     def newcomer(self, kind: str, who: str) -> str:
         """The code of the contact file."""
         return str(self.run(who, kind, "new", "--name", who, "--out", f"{who}.card",
                             "--no-passphrase")["words"])
+
+    def new_keepers(self) -> list[str]:
+        """The options of `init` for two new folders."""
+        for number in (1, 2):
+            (self.top / f"keepers/{number}").mkdir(parents=True)
+        return [f"--keeper=k{n}={self.top}/keepers/{n},device=d{n}" for n in (1, 2)]
 
     def new_file(self) -> pathlib.Path:
         """A name that is free."""
@@ -118,10 +124,7 @@ def a_trustee_has_been_using_safelight_html(film: Film) -> None:
     ana = test_trustee.Person(film.user, film.top)
     card, key, _ = ana.card()
     (film.top / "ana.card").write_text(card)
-    keepers = []
-    for number in (1, 2):
-        (film.top / f"keepers/{number}").mkdir(parents=True)
-        keepers.append(f"--keeper=k{number}={film.top}/keepers/{number},device=d{number}")
+    keepers = film.new_keepers()
     for kind, who in (("trustee", "bo"), ("trustee", "cy"), ("person", "ed")):
         film.newcomer(kind, who)
     made = film.run("maker", "init", "film", *keepers, "--need=1", "--quorum=2", "--no-passphrase",

@@ -35,6 +35,11 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     window = Window(laptop)
     steps = StickSteps(window, top / "downloads")
     window.click("thePeople")
+    steps.click("people", "contact-again")
+    window.click("disk-STICK")
+    window.has("#at-stick .wrong")  # it has no key, and none is made
+    assert not (top / "STICK/safelight").exists()
+    window.click("back")
     steps.click("people", "new-key")
     window.has("[data-does=disk-STICK]")
     steps.click("stick", "disk-STICK")
