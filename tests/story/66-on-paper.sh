@@ -105,6 +105,18 @@ that "refuse__answers_the_same_way" types "refuse" 'refuse$' "refuse --in req.tx
 that "  with_a_file" test -s ana/no.txt
 that "the_maker__has_a_copy_abroad" types "home abroad" "safelight home abroad" \
     "safelight --home ../homes/maker home abroad --out ../homes/abroad --new-no-passphrase"
+
+# --- by mail
+id=$(as ed --json open sound --again --reason "by journal file" 2>/dev/null |
+    sed -n 's/.*"request": *"\([0-9a-f]*\)".*/\1/p')
+by_ed() { types "$1" safelight "safelight --home ../homes/ed"; }
+that "a_member__makes_a_journal_file" by_ed "mail make --out journal.age"
+mv keepers keepers.away
+that "  which_the_trustee_opens" types "mail open journal.age"
+that "  and_answers" ends 6 "refuse ID" ID "$id"
+that "  in_a_reply_file" types "mail reply --out reply.age"
+mv keepers.away keepers
+that "  which_the_member_carries_in" by_ed "mail carry reply.age"
 # A browser writes that key file, and tests/page/test_trustee.py types this with it.
 echo "safelight trustee accept KEY.txt" >>.typed
 that "the_sheet__has_no_other_command" left_out
