@@ -25,9 +25,10 @@ LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jan
              libraries.xxhash, libraries.isal, libraries.libxml2, libraries.zlib, libraries.libmd]
 FLAGS = ["-Os", "-mbulk-memory", "-include", f"{FOLDER}/include/page_libc.h"]
 OURS = ["-std=gnu2x", "-D_GNU_SOURCE", "-Wall", "-Wextra", "-Werror", "-fno-strict-overflow",
-        "-fno-delete-null-pointer-checks", "-ftrivial-auto-var-init=zero",
-        "-enable-trivial-auto-var-init-zero-knowing-it-will-be-removed-from-clang",
-        f"-I{FOLDER}/include", "-Ipage/common/include", "-Iinclude"]
+        "-fno-delete-null-pointer-checks", "-ftrivial-auto-var-init=zero"]
+INCLUDES = [f"-I{FOLDER}/include", "-Ipage/common/include", "-Iinclude"]
+# Debian 12's clang needs this flag, and Debian 13's refuses it.
+CLANG_14 = ["-enable-trivial-auto-var-init-zero-knowing-it-will-be-removed-from-clang"]
 SIMD = ["-O3", "-msimd128"]
 LINK_FLAGS = ["-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", "--no-entry",
               "--error-limit=0", "--stack-first", "-z", f"stack-size={2 << 20}",
@@ -50,7 +51,8 @@ class Engine:
     def __init__(self, tools: Toolchain) -> None:
         self.tools = tools
         used = [library(tools, "app", FLAGS) for library in LIBRARIES]
-        flags = [*FLAGS, *OURS, *(f"-I{layer}" for layer in tools.find("src/*")), "-Isrc",
+        flags = [*FLAGS, *OURS, *(CLANG_14 if tools.suffix == "-14" else []), *INCLUDES,
+                 *(f"-I{layer}" for layer in tools.find("src/*")), "-Isrc",
                  *(flag for library in used for flag in library.includes)]
         modules = [file for file in tools.find("src/*/*.c") + tools.find("src/*/*/*.c")
                    if not LEFT_OUT.search(file)]

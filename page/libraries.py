@@ -120,6 +120,7 @@ def xxhash(tools: Toolchain, group: str, flags: list[str]) -> Library:
 def isal(tools: Toolchain, group: str, flags: list[str]) -> Library:
     """The arithmetic of the erasure code."""
     top = folder(tools, "libisal")
+    flags = [*flags, "-Dec_init_tables_base=ec_init_tables"]  # its name since ISA-L 2.31
     return Library([], tools.objects(group, [f"{top}/erasure_code/ec_base.c"],
                                      [*flags, "-w", f"-I{top}/include"]))
 
@@ -127,12 +128,13 @@ def isal(tools: Toolchain, group: str, flags: list[str]) -> Library:
 def libxml2(tools: Toolchain, group: str, flags: list[str]) -> Library:
     """Reads MHL manifests."""
     top = folder(tools, "libxml2")
-    version = re.findall(r"-(\d+)\.(\d+)\.(\d+)", top)[0]
+    version = re.findall(r"(\d+)\.(\d+)\.(\d+)", top)[-1]  # Debian may add "+really2.9.14"
     tools.generate("xml/libxml/xmlversion.h", fill(
         tools, f"{top}/include/libxml/xmlversion.h.in",
         {**dict.fromkeys(XML_FEATURES, "1"), "VERSION": ".".join(version),
          "LIBXML_VERSION_NUMBER": "{}{:0>2}{:0>2}".format(*version)}))
-    tools.generate("xml/private/config.h", "#define ICONV_CONST\n#define HAVE_VA_COPY 1\n" +
+    tools.generate("xml/private/config.h", "#include <unistd.h>\n" +
+                   "#define ICONV_CONST\n#define HAVE_VA_COPY 1\n" +
                    "".join(f"#define HAVE_{name}_H 1\n" for name in XML_HEADERS) +
                    "".join(f"#define HAVE_{name} 1\n" for name in ("RAND", "SRAND", "TIME")))
     includes = ["-Ixml", f"-I{top}/include"]

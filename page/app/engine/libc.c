@@ -124,6 +124,21 @@ void emscripten_notify_memory_growth(size_t)
 {
 }
 
+#if __clang_major__ > 14 /* Debian 13's emscripten has other names for these two */
+uintptr_t emscripten_stack_get_current(void);
+void _emscripten_stack_restore(uintptr_t pointer);
+
+uintptr_t stackSave(void)
+{
+    return emscripten_stack_get_current();
+}
+
+void stackRestore(uintptr_t pointer)
+{
+    _emscripten_stack_restore(pointer);
+}
+#endif
+
 /* ---- defects ---- */
 
 void __assert_fail(const char *condition, const char *file, int line, const char *)
