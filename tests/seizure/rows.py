@@ -307,6 +307,17 @@ def by_hand(world: World) -> Words:
         (set() if len({len(data) for data in sealed}) == 1 else {"a yes that is longer than a no"})
 
 
+def by_mail(world: World) -> Words:
+    (world.top / "one/mails").mkdir()
+    world.run("ed", "mail", "make", "--out", "one/mails/journal")
+    with world.without("1", "2", "3"):
+        world.run("t4", "mail", "open", "one/mails/journal", "--yes")
+        world.run("t4", "alive", code=6)
+        world.run("t4", "mail", "reply", "--out", "one/mails/reply")
+    sealed = world.search(None, "one/mails").sealed
+    return world.found(None, "one/mails") | ({"age files"} if len(sealed) == 2 else set())
+
+
 # ---- our own daemon, asked by a stranger with an own client ----
 
 def ask(world: World, method: str, target: str, token: str | None = None,
@@ -519,6 +530,10 @@ ROWS: list[tuple[str, Row | str]] = [
         by_hand,
         {"That it is an age file": {"age files"}},
         {"Whether it approves or refuses": {"a yes that is longer than a no"}})),
+    ("**a journal file or a reply file**", Row(
+        by_mail,
+        {"That it is an age file": {"age files"}},
+        {"Any name, without that key": CARE})),
     ("**a read credential** (an invitation to `safelight keep`, an S3 or WebDAV account)",
      Row(
         reading,
