@@ -17,6 +17,7 @@ import time
 import traceback
 
 from check_runner import CACHE, CORES, NOBODY, TOP, WORK, Build, Runner, as_ordinary_user
+from check_sample import Sample, sample_of
 
 TOOLS = TOP / "tools"
 SANITIZED = ["-Ddebug=false", "-Db_lundef=false"]
@@ -67,12 +68,12 @@ def address_sanitizer_and_tidy(runner: Runner) -> None:
                              CACHE / "tidy", GCC.folder, ASAN.folder])
 
 
-def root_then_thread_sanitizer(runner: Runner) -> None:
+def root_then_thread_sanitizer(runner: Runner, sample: Sample) -> None:
     """The tests that need root, the slow checkers, and the TSan build."""
-    runner.test(GCC, "root", 1)
+    runner.test(GCC, "root", 1, sample)
     run_checkers(runner, SLOW_CHECKERS)
     if runner.configure(TSAN) and runner.compile(TSAN, "tsan", TRANSLATIONS):
-        runner.test(TSAN, "tsan", CORES)
+        runner.test(TSAN, "tsan", CORES, sample)
 
 
 def install_second_tier() -> None:
@@ -81,30 +82,18 @@ def install_second_tier() -> None:
         raise RuntimeError("the packages of the second tier could not be installed")
 
 
-def sample_of(parts: int) -> dict[str, str]:
-    """The settings of tests/sample.h that choose this commit's part of each fault series."""
-    if parts == 1:
-        return {}
-    commits = subprocess.run(["git", "-C", TOP, "-c", "safe.directory=*", "rev-list", "--count",
-                              "HEAD"], capture_output=True, text=True, check=True).stdout
-    sample = {"SL_SAMPLE_PARTS": str(parts), "SL_SAMPLE_PART": str(int(commits) % parts)}
-    print("only a part of each long fault series runs:",
-          *(f"{name}={value}" for name, value in sample.items()), flush=True)
-    return sample
-
-
 def second_tier(runner: Runner, parts: int) -> None:
     """Everything else. Queues run side by side, so that waiting tests leave no core idle."""
     if not (runner.compile(GCC, "faults") and runner.compile(GCC, "long", ["benchmarks"]) and
             runner.compile(GCC, "root", ["tests/net/dial"])):
         return
-    sample = sample_of(parts)
+    sample = sample_of(TOP, parts)
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         try:
             queues = [pool.submit(runner.test, GCC, "faults", CORES, sample)]  # needs no package
             install_second_tier()
             queues += [pool.submit(runner.test, GCC, "long", CORES + 1, sample),
-                       pool.submit(root_then_thread_sanitizer, runner),
+                       pool.submit(root_then_thread_sanitizer, runner, sample),
                        pool.submit(address_sanitizer_and_tidy, runner)]
             for queue in queues:
                 queue.result()
@@ -152,7 +141,7 @@ def main() -> int:
     tier.add_argument("--quick", action="store_true", help="only unit tests and fast checkers")
     tier.add_argument("--all", action="store_true", help="the second tier too")
     parser.add_argument("--sample", type=int, default=1, choices=range(1, 100), metavar="N",
-                        help="with --all: one of N parts of each long fault series")
+                        help="with --all: one of N parts of the slowest work")
     chosen = parser.parse_args()
     home = tempfile.mkdtemp(prefix="safelight-check-", dir="/var/tmp")
     try:

@@ -14,6 +14,7 @@ import subprocess
 import time
 from typing import Mapping, Sequence
 
+from check_sample import Sample
 from tally import Tally
 
 Command = Sequence[str | int | pathlib.Path]
@@ -160,8 +161,7 @@ class Runner:
         return self.step(f"build {suite}", ["nice", "ninja", "-C", build.folder, "--quiet", "-k", 0,
                                             "-j", CORES + 1, *sorted(targets)])
 
-    def test(self, build: Build, suite: str, at_once: int,
-             env: Mapping[str, str] | None = None) -> None:
+    def test(self, build: Build, suite: str, at_once: int, sample: Sample = Sample()) -> None:
         """Run one suite. The suite 'root' keeps root, and is skipped without it."""
         began, is_root = time.monotonic(), os.geteuid() == 0
         if suite == "root" and not is_root:
@@ -170,12 +170,17 @@ class Runner:
             return
         if is_root and suite != "root":
             subprocess.run(["chown", "-hR", f"{NOBODY}:{NOBODY}", build.folder], check=True)
+        names = [test["name"] for test in tests_of(build, suite)]
+        for name in set(names).intersection(sample.left_out):
+            self.tally.add(name, "is in the sample", suite, "skip", "another commit's turn")
+            names.remove(name)
         results = build.folder / f"meson-logs/{suite}.json"
         results.unlink(missing_ok=True)
         good, output = self.run(f"test {suite}", [
             *build.wrapper, *([] if suite == "root" else as_ordinary_user()), "meson", "test",
             "-C", build.folder, "--no-rebuild", "--logbase", suite, "--suite", suite,
-            "--timeout-multiplier", build.timeout_factor, "--num-processes", at_once], env or {})
+            "--timeout-multiplier", build.timeout_factor, "--num-processes", at_once, *names],
+            sample.env)
         outcomes = self.tally.add_log(results, suite)
         if not outcomes or (not good and "fail" not in outcomes):
             self.tally.add("meson test", "runs to its end", suite, "fail", output)

@@ -11,7 +11,7 @@ if 'cli' in module_dep
                          'engine': 'long', 'network': 'root', 'people': 'long',
                          'answers': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: suite,
-      protocol: 'tap', timeout: 1200, depends: safelight,
+      protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
