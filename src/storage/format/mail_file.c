@@ -211,7 +211,7 @@ sl_rc sl_mail_read(struct sl_buf *content, struct sl_mail *ret, struct sl_err *e
     m.content = *content;
     *content = sl_buf_upto(content->limit);
     *ret = m;
-    m = (struct sl_mail){ 0 };
+    m = (struct sl_mail){ 0 }; /* NOLINT: its cleanup function reads it */
     return SL_OK;
 }
 
