@@ -3,10 +3,13 @@
 app.html. Its names, passphrase and footage are random, so that a search finds any trace of them."""
 from __future__ import annotations
 
+import functools
 import json
 import os
 import pathlib
+import shutil
 import subprocess
+import tempfile
 from typing import Any
 
 from app_screens import AppUser
@@ -141,17 +144,39 @@ def dismiss(user: AppUser) -> None:
     user.gone("[data-save]")
 
 
+@functools.cache
+def first_pack(film: Production, shards: frozenset[pathlib.Path]) -> set[pathlib.Path]:
+    """The shards of B002's first pack. Names do not tell, and packs are stored in any order."""
+    def is_needed(shard: pathlib.Path, other_keeper: pathlib.Path) -> bool:
+        with tempfile.TemporaryDirectory(dir=film.top) as name:
+            work = pathlib.Path(name)
+            shutil.copytree(film.home, work / "home")  # a home remembers what was missing
+            hidden = {shard: work / "shard", other_keeper: work / "keeper"}
+            for there, away in hidden.items():
+                there.rename(away)
+            subprocess.run([os.environ["SAFELIGHT"], "--home", work / "home", "restore",
+                            "--passphrase-file=passphrase", "camera/B002/CLIP/B2.MXF",
+                            work / "out"], cwd=film.top, capture_output=True, check=False)
+            for there, away in hidden.items():
+                away.rename(there)
+            return not any((work / "out").rglob("B2.MXF"))  # it lies in two shards of that pack
+
+    by_age = sorted(shards, key=lambda shard: shard.stat().st_mtime_ns)
+    return {next(shard for shard in by_age
+                 if keeper in shard.parents and is_needed(shard, film.keepers[n - 1]))
+            for n, keeper in enumerate(film.keepers)}
+
+
 def begin_a_held_save(user: AppUser, film: Production, shards: set[pathlib.Path],
                       out: pathlib.Path) -> None:
-    """Of the roll B002, until a part is written. Its last pack waits for release()."""
+    """Of the roll B002, until a part is written. Its later packs wait for release()."""
     user.again()
     user.click("theFilm")
     for disk in film.disks:
         user.run(f"addFolder({{files: {user.listing_of(disk)}}}).then(() => true)")
     user.click("continue")
     unlock(user, film)
-    late = [max((shard for shard in shards if keeper in shard.parents),
-                key=lambda shard: shard.stat().st_mtime_ns).name for keeper in film.keepers]
+    late = [shard.name for shard in shards - first_pack(film, frozenset(shards))]
     user.run(f"{HOLD}({json.dumps(late)})")
     user.click("roll-B002")
     user.click("save")
