@@ -58,6 +58,7 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     steps.click("proposed")
     steps.desk("make-journal")
     code, = steps.save("journal-made", top / "journal")
+    window.has("[data-does=carry]")  # the desk has read the keepers, which now go away
 
     cities = [top / city for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon")]
     for city in cities:

@@ -129,7 +129,7 @@ rolled_back() {
     status=0
     "$@" || status=$?
     mv keepers keepers.before && mv keepers.now keepers
-    return $status
+    return "$status"
 }
 warned() {
     far ana mail open "journal$sent" --yes && cp -a homes/ana homes/ana2 &&
