@@ -5,40 +5,14 @@
 "use strict";
 
 /* global _, answerOf, awayWords, begin, big, button, chooseKey, diskOf, ending, go,
-   heading, held, itSaid, listed, make, moment, named, noKit, pathOf, post, readers, run, say, show,
-   soft, trouble, unmountedDisks, warning, whatFailed, within, writers, writing */
+   heading, held, itSaid, make, moment, named, noKit, pathOf, post, raidLines, readers, run, say,
+   show, soft, trouble, unmountedDisks, warning, whatFailed, within, writers, writing */
 /* exported forOthers, oneRaid */
 
 /** A kit will do for both. What is unlocked already is taken without a question. */
 async function anyKey() {
     const open = readers().map((key) => held.get(key.id)).find(Boolean) || writing.key;
     return open || chooseKey(() => [...new Set([...writers(), ...readers()])], "no-kit", noKit);
-}
-
-/** @param {Told} raid */
-function raidName(raid) {
-    if (raid.what === "machine")
-        return _("This laptop, and what is plugged into it");
-    if (raid.what === "country")
-        return say(_("Everything in %s"), raid.name);
-    return say(raid.what === "operator" ? _("Everything at %s") : _("The disk %s"), raid.name);
-}
-
-/**
- * @param {Told} raid
- * @param {Told} status
- */
-function raidLine(raid, status) {
-    const all = status.keepers.filter((/** @type {Told} */ one) => !one.lost).length;
-    return make(raid.suffice ? "div raid" : "div tape", {},
-        make("p", {}, make("b", {}, raidName(raid)), ": ",
-            raid.suffice ? _("the film would survive.") : _("the film would be lost.")),
-        make("p", {}, raid.keepers.length > 0 &&
-            [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
-            say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
-        !raid.suffice && make("p", {}, raid.what === "machine"
-            ? _("Take a disk to another place, or add a keeper elsewhere.")
-            : _("Add a keeper elsewhere.")));
 }
 
 async function oneRaid() {
@@ -51,15 +25,12 @@ async function oneRaid() {
     }
     const away = status.keepers.filter((/** @type {Told} */ one) => one.away && !one.lost);
     const present = away.some((/** @type {Told} */ one) => diskOf(pathOf(one, "place")));
-    const raids = [...status.raids].sort((a, b) => a.suffice - b.suffice).filter((raid, i, all) =>
-        raid.what === "machine" || // the others once, though a disk may be all of its country
-        all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
     return show("raid", () => [heading(_("What would one raid take?")),
         away.length > 0 && [warning([awayWords(away.map((/** @type {Told} */ one) => one.name),
             present), " ", _("These keepers are not counted below.")]), unmountedDisks()],
         status.only_key === "yes" && make("div tape", {}, make("p", {},
             _("The key has no copy yet"), ". ", _("If the only key is lost, the film is lost."))),
-        raids.map((raid) => raidLine(raid, status)),
+        raidLines(status),
         button("again", _("Check again"), () => go(oneRaid))]);
 }
 

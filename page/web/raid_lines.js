@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Shows what each possible raid would take, in the window and in the app.
+"use strict";
+
+/* global _, listed, make, say */
+/* exported raidLines */
+
+/** @param {Told} raid */
+function raidName(raid) {
+    if (raid.what === "machine")
+        return _("This laptop, and what is plugged into it");
+    if (raid.what === "country")
+        return say(_("Everything in %s"), raid.name);
+    return say(raid.what === "operator" ? _("Everything at %s") : _("The disk %s"), raid.name);
+}
+
+/**
+ * @param {Told} raid
+ * @param {Told} status
+ */
+function raidLine(raid, status) {
+    const all = status.keepers.filter((/** @type {Told} */ one) => !one.lost).length;
+    return make(raid.suffice ? "div raid" : "div tape", {},
+        make("p", {}, make("b", {}, raidName(raid)), ": ",
+            raid.suffice ? _("the film would survive.") : _("the film would be lost.")),
+        make("p", {}, raid.keepers.length > 0 &&
+            [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
+            say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
+        !raid.suffice && make("p", {}, raid.what === "machine"
+            ? _("Take a disk to another place, or add a keeper elsewhere.")
+            : _("Add a keeper elsewhere.")));
+}
+
+/**
+ * One box for each raid; those that would lose the film come first.
+ * @param {Told} status from `status` or `setup`: its `raids`, `keepers` and `need`
+ */
+function raidLines(status) {
+    const raids = [...status.raids].sort((a, b) => a.suffice - b.suffice).filter((raid, i, all) =>
+        raid.what === "machine" || // the others once, though a disk may be all of its country
+        all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
+    return raids.map((raid) => raidLine(raid, status));
+}
