@@ -31,6 +31,7 @@ PAGE = make.Page("web", "", ["common/common.js", "web/draw.js", "web/server.js",
                              "web/raid.js", "web/health.js", "web/replace_disk.js",
                              "web/seizure.js", "common/hand_on.js", "web/people_parts.js",
                              "web/people_join.js", "web/people_answer.js", "web/people_motions.js",
+                             "web/team_kit.js", "web/window_team.js",
                              "web/people_propose.js", "web/people_mail.js", "web/people.js",
                              "web/window_people.js", "web/web.js"], ["web/web.css"], [])
 

@@ -72,6 +72,17 @@ function contactWords(fields) {
 }
 
 /**
+ * As put_each() does: an argument with {each} is repeated for the fields each0, each1 and so on.
+ * @param {string} argument
+ * @param {Told} fields
+ */
+function repeatedArgument(argument, fields) {
+    return !argument.includes("{each}") ? [argument] : Object.keys(fields)
+        .filter((name) => /^each\d+$/.test(name))
+        .map((name) => argument.replace("{each}", "{" + name + "}"));
+}
+
+/**
  * As web_errand_read() does. A word with {name?} is left out if there is no such field.
  * @param {Job} job
  * @param {Told} fields
@@ -90,7 +101,8 @@ function argumentsOf(job, fields) {
     const none = words.includes("--no-passphrase");
     return [verb, "--json", "--progress=json", ...none ? [] : ["--passphrase-fd=0"],
         ...job.is.includes("KEYLESS") ? [] : key,
-        ...words.flatMap((word) => word === "{contacts}" ? contactWords(fields) : word).map(fill)];
+        ...words.flatMap((word) => word === "{contacts}" ? contactWords(fields)
+            : repeatedArgument(word, fields)).map(fill)];
 }
 
 /**

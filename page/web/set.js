@@ -165,6 +165,7 @@ function onSetView(key) {
 function noKit() {
     return [heading(_("This laptop has no kit yet")),
         big(_("If the production team gave you a USB stick with a kit, plug it in.")),
+        big(_("If they sent you the kit as a file, save the file and double-click it.")),
         unmountedDisks(),
         readers().map((key, i) => make("p", {}, button("carry-on-" + i,
             say(_("Make a kit for %s"), key.name), () => go(() => carryOn(key)), "main"))),

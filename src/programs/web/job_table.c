@@ -57,6 +57,16 @@ static const struct web_errand ERRANDS[] = {
     { "kits", 0, { "kit", "list" } },
     { "try-seized", 0, { "seized", "--dry-run", "--", "{holder}" } },
     { "seized", 0, { "seized", "--", "{holder}" } },
+    /* the team */
+    { "kit-here",
+      0,
+      { "kit", "--out={home}/{name}.kit", "--new-passphrase-fd=0", "--", "{each}" } },
+    { "kit-on-stick",
+      0,
+      { "kit", "--out={disk}/{name}.kit", "--new-passphrase-fd=0", "--", "{each}" } },
+    { "kit-as-file",
+      WEB_PAGE,
+      { "kit", "--out={file}", "--name={name}", "--new-passphrase-fd=0", "--", "{each}" } },
     /* for others */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
@@ -244,8 +254,26 @@ static bool put_field(const struct filling *f, const char *key)
     return web_is_plugged(w, value) && put(f, value);
 }
 
+/* An argument that ends in {each} is repeated for the fields each0, each1 and so on, if any. */
+static bool put_each(const struct filling *f, struct sl_view option)
+{
+    char key[24], value[SL_PATH_MAX + 1];
+
+    for (unsigned i = 0;; i++) {
+        (void)snprintf(key, sizeof key, "each%u", i);
+        if (!web_field(f->asked->fields, key, value))
+            return true;
+        if (sl_buf_put(f->words, option, NULL) != SL_OK || !put_word(f, "", value))
+            return false;
+    }
+}
+
 static bool put_filled(const struct filling *f, const char *word)
 {
+    const char *each = strstr(word, "{each}");
+
+    if (each != NULL)
+        return put_each(f, (struct sl_view){ (const uint8_t *)word, (size_t)(each - word) });
     for (struct sl_view rest = sl_view_of(word); rest.len > 0;) {
         struct sl_view before = sl_view_until(&rest, '{'), field = sl_view_until(&rest, '}');
         char key[16];

@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Steps through the screens that make a kit (page/web/team_kit.js), in the app or in the window."""
+from __future__ import annotations
+
+import pathlib
+
+from laptop import until
+from people_screens import Steps
+
+KIT_PASSPHRASE = "copper heron violin meadow lamp"
+
+
+def make_kit(steps: Steps, place: str, disk: str = "") -> None:
+    """Once the name is known. `place` is "file", "laptop", or "stick" with the window's `disk`."""
+    steps.click("kit-place", place)
+    if disk:
+        steps.user.has(f"button[data-does=disk-{disk}]")
+        steps.click("kit-stick", f"disk-{disk}")
+    steps.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+    steps.click("kit-made")
+
+
+def make_kit_file(steps: Steps, name: str) -> pathlib.Path:
+    """Returns the downloaded kit."""
+    make_kit(steps, "file")
+    kit = steps.downloads / f"{name}.kit"
+    until(kit.exists, steps.user.text)
+    return kit
