@@ -33,7 +33,10 @@ PAGE = make.Page("web", "", ["common/common.js", "web/draw.js", "web/server.js",
                              "web/people_join.js", "web/people_answer.js", "web/people_motions.js",
                              "web/team_kit.js", "web/window_team.js",
                              "web/people_propose.js", "web/people_mail.js", "web/people.js",
-                             "web/window_people.js", "web/web.js"], ["web/web.css"], [])
+                             "web/window_people.js",
+                             "web/setup.js", "web/setup_start.js", "web/setup_list.js",
+                             "web/setup_people.js", "web/setup_files.js", "web/window_setup.js",
+                             "web/web.js"], ["web/web.css", "web/setup.css"], [])
 
 
 def main() -> None:

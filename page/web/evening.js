@@ -2,14 +2,14 @@
 //
 // Setup of a new production: the questions that `safelight init` asks at a terminal
 // (src/programs/cli/init_questions.c and carry.c), one per screen. Nothing is written before the
-// final confirmation. Trustees and remote keepers need the terminal.
+// final confirmation. Trustees and remote keepers need the checklist (setup.js).
 "use strict";
 
-/* global _, alias, amount, back, big, blankDisks, button, bytesOf, diskWarnings, draw, field, form,
-   go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make, moment, named,
-   newPassphrase, noAlias, onSet, picture, question, readers, remedyFor, run, say, shelfOf, soft,
-   submit, trouble, typed, unlock, unmountedDisks, warning, warningLabel, whatFailed, within, world,
-   writing, wrong */
+/* global _, alias, amount, askProductionName, back, big, blankDisks, button, bytesOf, diskWarnings,
+   draw, field, form, go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make,
+   moment, named, newPassphrase, newProduction, noAlias, onSet, picture, question, readers,
+   remedyFor, run, say, setupHost, shelfOf, soft, submit, trouble, typed, unlock, unmountedDisks,
+   warning, warningLabel, whatFailed, within, world, writing, wrong */
 /* exported carryOn, copyKey, firstEvening */
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
@@ -28,10 +28,15 @@ function roomy(...but) {
         but.every((other) => other?.path !== disk.path));
 }
 
+/** @param {Told} disk */
+function holdsKey(disk) {
+    return [...readers(), ...setupHost.folders()].some((key) => key.disk?.path === disk.path);
+}
+
 /** Who takes a disk must not have both film and key. */
 function sticks() {
     return blankDisks().filter((disk) => disk.keepers === 0 && disk.free_bytes >= HOME_BYTES &&
-        !readers().some((key) => key.disk?.path === disk.path));
+        !holdsKey(disk));
 }
 
 /** @param {Told} disk */
@@ -39,7 +44,7 @@ function diskNote(disk) {
     return (disk.card && _("camera card: not used")) ||
         (disk.trouble && say(_("%s cannot be read."), disk.name)) ||
         (disk.keepers > 0 && _("already stores a film")) ||
-        (readers().some((key) => key.disk?.path === disk.path) && _("already holds a key")) ||
+        (holdsKey(disk) && _("already holds a key")) ||
         (disk.free_bytes < KEEPER_BYTES && _("too small for footage")) || warningLabel(disk);
 }
 
@@ -63,7 +68,7 @@ function askDisks() {
         diskWarnings(world.disks), unmountedDisks(),
         enough() ? button("on", _("All disks are plugged in"), () => done(1), "main")
             : warning(_("Plug in one more disk. A small USB stick is enough for the key.")),
-        soft(_("For trustees or remote keepers, use the terminal: safelight init"))]);
+        back(() => go(newProduction))]);
 }
 
 /** @type {Step} */
@@ -142,22 +147,6 @@ function askLost(plan) {
             button("lost-" + lost, say(_("%s of %s: space for %s of footage"), lost, all,
                 amount(room(lost))), () => done(Object.assign(plan, { lost }) && 1),
             lost === usual ? "main" : ""))), back(done)]);
-}
-
-/** @type {Step} */
-function askName(plan) {
-    let problem = () => "";
-    return question("name", (done) => [form("production", () => {
-        plan.name = alias(typed("name"));
-        const taken = world.keys.some((key) => [plan.name, plan.name + ".kit"].includes(key.name));
-        if (plan.name !== "" && !taken)
-            return done(1);
-        problem = taken ? () => _("Another production has this name.") : noAlias;
-        return draw();
-    }, heading(_("Choose a name for the production")), wrong(problem()),
-    field("name",
-        _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
-        { value: plan.name || "film" }), submit(_("Continue")), back(done))]);
 }
 
 /** @type {Step} */
@@ -330,12 +319,12 @@ async function carryOn(key) {
 
 /**
  * `init` only warns of a disk that stores nothing, when the production exists already.
- * @param {Plan} plan
+ * @param {Told[]} disks
  * @returns {Promise<boolean>} every keeper's disk has passed the write test
  */
-async function testDisks(plan) {
+async function testDisks(disks) {
     moment(() => _("Leave all disks plugged in"));
-    for (const disk of plan.keepers) {
+    for (const disk of disks) {
         const answer = await run("test-disk", { disk: disk.path });
         if (answer.exit === 0)
             continue;
@@ -367,15 +356,15 @@ function found(plan) {
 }
 
 async function firstEvening() {
-    const steps = [askDisks, askStick, askSecond, askKeepers, askNames, askLost, askName, askFilm,
-        askLaptop, askLastYes];
+    const steps = [askDisks, askStick, askSecond, askKeepers, askNames, askLost, askProductionName,
+        askFilm, askLaptop, askLastYes];
     const plan = /** @type {Plan} */ ({});
     for (let at = 0, way = 1; ; at += way) {
         if (at < steps.length) {
             way = await steps[at](plan) || way;
             continue;
         }
-        if (!await testDisks(plan)) {
+        if (!await testDisks(plan.keepers)) {
             at = -1; // back to the first question
             continue;
         }

@@ -21,6 +21,8 @@ const world = {
     volumeChanges: -1,
     choosesDisks: false, // the user names each disk, as in the app
     keys: /** @type {Told[]} */ ([]), // kits and homes
+    home: "", // this laptop's own key folder, which may not exist
+    setups: /** @type {string[]} */ ([]), // key folders that have a checklist
 };
 
 const AUTOMOUNT_MS = 1500; // a desktop has mounted a new disk by then, if it can

@@ -5,10 +5,10 @@
 "use strict";
 
 /* global _, addWarning, alias, begin, big, button, bytesOf, cardsAbove, cardWords, carryOn,
-   chooseKey, diskOf, draw, earlierCards, field, firstEvening, form, go, heading, hear, isKnown,
-   itSaid, keeperBars, keyWords, make, named, noAlias, offloadLockers, offloads, pathOf, plain,
-   post, readers, reveal, run, say, show, soft, stage, stopButton, submit, typed, unmountedDisks,
-   warning, world, writers, wrong */
+   chooseKey, diskOf, draw, earlierCards, field, form, go, heading, hear, isKnown, itSaid,
+   keeperBars, keyWords, make, named, newProduction, noAlias, offloadLockers, offloads, pathOf,
+   plain, post, readers, reveal, run, say, show, soft, stage, stopButton, submit, typed,
+   unmountedDisks, warning, world, writers, wrong */
 /* exported again */
 
 const writing = {
@@ -169,7 +169,7 @@ function noKit() {
         unmountedDisks(),
         readers().map((key, i) => make("p", {}, button("carry-on-" + i,
             say(_("Make a kit for %s"), key.name), () => go(() => carryOn(key)), "main"))),
-        button("found", _("Create a new production"), () => go(firstEvening),
+        button("found", _("Create a new production"), () => go(newProduction),
             readers().length > 0 ? "" : "main")];
 }
 

@@ -4,7 +4,8 @@
 // script's memory. In the app, page/app/host.js has these functions instead.
 "use strict";
 
-/* global addWarning, answerOf, begin, draw, ending, keyOf, nameOf, never, pathOf, theEnd, world */
+/* global addWarning, answerOf, begin, draw, drawWays, ending, keyOf, nameOf, never, pathOf, theEnd,
+   world */
 /* exported isKnown, lookAround, outputOf, upload */
 
 const UPLOAD_PIECE = 60000; // fits into one request (WEB_BODY_MAX)
@@ -83,6 +84,10 @@ function noteAround(cards, found) {
         addWarning(cards.error);
     world.person = pathOf(found, "person");
     world.keys = (found.keys || []).map(keyOf);
+    world.home = pathOf(found, "home");
+    world.setups = [...new Set((found.setups || []).map((/** @type {Told} */ one) =>
+        pathOf(one, "home")))];
+    drawWays();
     draw();
 }
 

@@ -4,9 +4,10 @@
 // ended session. The window makes no decisions: it has `safelight` run, and shows the results.
 "use strict";
 
-/* global _, big, button, draw, firstEvening, follow, forgetCards, forgetSaves, forgetWarnings,
-   forOthers, heading, hear, held, leaveFilm, make, moment, offerLanguages, oldKits, oneRaid, onSet,
-   part, pause, post, show, stage, theFilm, theHealth, thePeople, translate, world, writing */
+/* global _, big, button, cardsAbove, draw, follow, forgetCards, forgetSaves, forgetSetups,
+   forgetWarnings, forOthers, hasSetup, heading, hear, held, isKnown, leaveFilm, make, moment,
+   newProduction, offerLanguages, offloads, oldKits, oneRaid, onSet, part, pause, post, question,
+   show, stage, theFilm, theHealth, thePeople, theSetup, translate, world, writers, writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -18,7 +19,9 @@ function drawWays() {
     /** @type {[() => any, string][]} */
     const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [theHealth, _("Health")],
         [oneRaid, _("Raid risk")], [thePeople, _("People")],
-        [forOthers, _("Pages for others")], [firstEvening, _("New production")]];
+        [forOthers, _("Pages for others")], [newProduction, _("New production")]];
+    if (hasSetup())
+        ways.push([theSetup, _("Checklist")]);
     follow(part("ways"), make("nav", {}, !world.ended && ways.map(([to, words]) => make("button", {
         type: "button", "data-does": to.name, "aria-current": to === way && "page",
         onclick: () => go(to),
@@ -40,11 +43,20 @@ function go(to, key) {
     to(key);
 }
 
+/** An unfinished checklist comes first, unless there is a card to look after. */
+async function firstScreen() {
+    stage.above = cardsAbove;
+    await question("moment", (done) => [isKnown() && done(), heading(_("One moment."))]);
+    const cardWaits = writers().length > 0 && world.disks.some((disk) => disk.card);
+    go(hasSetup() && !cardWaits && offloads().length === 0 ? theSetup : onSet);
+}
+
 function forgetAll() {
     held.clear();
     oldKits.clear();
     forgetCards();
     forgetSaves();
+    forgetSetups();
     forgetWarnings();
     world.answers.clear();
     writing.cards.clear();
@@ -57,7 +69,7 @@ function leftAlone() {
     forgetAll();
     go(() => show("alone", () => [heading(_("Locked after a period without activity")),
         big(_("Nothing is lost. Enter the passphrase to unlock this window.")),
-        button("on", _("Continue"), () => go(onSet), "main")]));
+        button("on", _("Continue"), () => go(firstScreen), "main")]));
 }
 
 /** @param {"used" | "ended"} why */
@@ -85,7 +97,7 @@ async function main() {
     world.key = (await post("/enter", {})).text;
     window.addEventListener("pagehide", () => post("/leave", {}));
     await hear();
-    go(onSet);
+    go(firstScreen);
     for (;;) {
         await pause(HEAR_MS);
         await hear();

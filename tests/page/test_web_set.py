@@ -450,7 +450,8 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     laptop.plug("RED")
     laptop.plug("BLUE")
     window = Window(laptop, "--low-memory")
-    window.click("found")
+    for does in ("found", "alone", "disks"):
+        window.click(does)
     window.reads("Plug in one more disk.")
     laptop.plug("OLD")
     window.reads("just plugged in")
@@ -506,7 +507,8 @@ def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
     laptop.plug("OLD")
     laptop.plug("RED")
     window = Window(laptop, "--low-memory")
-    window.click("found")
+    for does in ("found", "alone", "disks"):
+        window.click(does)
     window.reads("is plugged in, but not mounted. It is NTFS")
     window.reads("FUSED — The disk is mounted by exfat-fuse")
 
@@ -541,7 +543,7 @@ def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
     for name in ("RED", "BLUE", "GREY", "OLD"):
         laptop.plug(name)
     window = Window(laptop, "--low-memory")
-    for does in ("found", "on", "disk-RED", "back", "disk-OLD"):
+    for does in ("found", "alone", "disks", "on", "disk-RED", "back", "disk-OLD"):
         window.click(does)
     window.has("#at-second")
     window.look("second")

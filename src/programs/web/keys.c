@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Supplies what a window cannot get from a command, because the command would ask at a terminal:
- * the available kits and homes, and suggestions and strength checks for a new passphrase. It reads
+ * the available kits, homes and checklists, and suggestions and strength checks for a new passphrase. It reads
  * only names, and unlocks nothing.
  */
 #include <safelight/plugged.h>
 
+#include <stdio.h>
 #include <string.h>
 
 #include "crypto/secret.h"
@@ -17,6 +18,7 @@
 struct listing {
     struct sl_json_pen *pen;
     const struct web_wish *wish;
+    const struct sl_os *os;
 };
 
 static void write_kit(const struct listing *l, const char *path, bool clicked)
@@ -64,11 +66,37 @@ static sl_rc note_plugged(void *who, const struct sl_plugged_home *one, struct s
     return SL_OK;
 }
 
+/* Such a key folder may have no production yet. */
+static void note_checklist(const struct listing *l, const char *home)
+{
+    char path[SL_PATH_MAX + 1];
+    struct stat st;
+    int len = snprintf(path, sizeof path, "%s/setup/list.age", home);
+
+    if (len < 0 || (size_t)len >= sizeof path ||
+        l->os->fstatat(l->os->self, SL_OS_CWD, path, &st) != 0)
+        return;
+    sl_json_object(l->pen, NULL);
+    sl_json_name(l->pen, "home", "home64", sl_view_of(home));
+    sl_json_end(l->pen);
+}
+
+static sl_rc note_checklists_on(void *who, const char *disk, struct sl_err *)
+{
+    char home[SL_PATH_MAX + 1];
+    int len = snprintf(home, sizeof home, "%s/safelight", disk);
+
+    note_checklist(who, disk);
+    if (len > 0 && (size_t)len < sizeof home)
+        note_checklist(who, home);
+    return SL_OK;
+}
+
 unsigned web_keys(const struct web_asked *a)
 {
     SL_AUTO_FREE(home) *home = NULL;
     const struct web *w = a->web;
-    struct listing l = { a->pen, a->wish };
+    struct listing l = { a->pen, a->wish, w->os };
     const struct sl_home_at at = { .home = l.wish->home };
 
     if (w->job->person != NULL)
@@ -80,6 +108,11 @@ unsigned web_keys(const struct web_asked *a)
                 sl_home_productions(home, note_own, &l, NULL) == SL_OK;
     well &= sl_kit_list_near(w->sl, &at, NULL, note_kit, &l, NULL) == SL_OK;
     well &= sl_plugged_homes(w->sl, note_plugged, &l, NULL) == SL_OK;
+    sl_json_end(a->pen);
+    sl_json_name(a->pen, "home", "home64", sl_view_of(at.home));
+    sl_json_array(a->pen, "setups");
+    note_checklist(&l, at.home);
+    well &= sl_plugged_folders(w->sl, note_checklists_on, &l, NULL) == SL_OK;
     sl_json_end(a->pen);
     return well ? 200 : 503;
 }

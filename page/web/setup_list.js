@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Draws the checklist: a row for each person, keeper and remaining step, with the next thing to do
+// above them. Each row only puts the command's `next`, `create_missing` or `kit_missing` in words.
+"use strict";
+
+/* global _, addSetupPeople, APART, askFriend, big, button, callPerson, changeRules, changeSetup,
+   closeSetup, createProduction, dropZone, heading, listed, lockerTitle, make, makeCrewKit, named,
+   peopleWithRole, personOptions, raidLines, removeFromSetup, restartSetup, say, sendToPerson,
+   setupHost, setupKey, setupRoleName, soft, stage, warning, writePhrase */
+/* exported checklistView */
+
+/** @typedef {(setup: Setup) => any} SetupTask */
+/**
+ * A row with a `task` is due, and `state` is then the text of its button.
+ * @typedef {{id: string, title: any, about?: any, next: string, state: any, task?: SetupTask,
+ *   more?: [any, SetupTask] | false}} SetupRow
+ */
+
+/**
+ * For screens that change the list by other commands, and handle dropped files themselves.
+ * @param {SetupTask} task
+ * @returns {SetupTask}
+ */
+function thenReload(task) {
+    return async (setup) => {
+        Object.assign(stage, { onDrop: undefined });
+        await task(setup);
+        await changeSetup(setup, "show");
+    };
+}
+
+/** @param {string[]} missing `create_missing` or `kit_missing` */
+function whatIsMissing(missing) {
+    /** @type {Object<string, string>} */
+    const all = {
+        "keepers": _("Waiting for more keepers"),
+        "keeper-address": _("Waiting for a keeper's address or credentials"),
+        "trustees": _("Waiting for more trustees"),
+        "contacts": _("Waiting for contact files"),
+        "production": _("Waiting until the production is created"),
+        "calls": _("Waiting for your calls to the trustees"),
+        "acceptances": _("Waiting until enough trustees have accepted"),
+        "restart": _("Waiting for new keys"),
+    };
+    return all[missing[0]];
+}
+
+/**
+ * @param {Told} person
+ * @param {Told} list
+ * @returns {SetupRow}
+ */
+function setupPersonRow(person, list) {
+    const { name, next } = person;
+    const send = (/** @type {Setup} */ setup) => sendToPerson(setup, person);
+    /** @type {Object<string, [any, SetupTask?]>} */
+    const all = {
+        "ask": [say(_("Ask %s for a contact file"), name), send],
+        "wait-contact": [_("Waiting for their contact file")],
+        "wait-create": [_("Their contact file has arrived")],
+        "wait-editor": [_("Waiting for the editor's request, so that one call is enough")],
+        "send-invitation": [say(_("Send %s the invitation"), name), send],
+        "call": [say(_("Call %s"), name), (setup) => callPerson(setup, person)],
+        "wait-acceptance": [_("Waiting for their reply")],
+        "wait-request": [_("Waiting for their request to see the film")],
+        "send-request": [say(_("Send %s the editor's request"), name), send],
+        "wait-answer": [_("Waiting for their reply")],
+        "wait-answers": [_("Waiting for the trustees' answers")],
+        "send-answers": [say(_("Send %s the trustees' answers"), name), send],
+        "wait-kit": [whatIsMissing(list.kit_missing)],
+        "make-kit": [say(_("Make a kit for %s"), name),
+            thenReload((setup) => makeCrewKit(setupKey(setup), name))],
+        "send-kit": [say(_("Give %s the kit"), name), send],
+        "restart": [_("Waiting for new keys")], "revoked": [_("revoked")], "done": [_("Done")],
+    };
+    const [state, task] = all[next];
+    return { id: "person-" + name, title: named(name), about: setupRoleName(person.role), next,
+        state, task, more: [_("More"), (setup) => personOptions(setup, person)] };
+}
+
+/**
+ * @param {Told} keeper
+ * @param {Told} list
+ * @returns {SetupRow}
+ */
+function setupKeeperRow(keeper, list) {
+    const { name, next } = keeper;
+    /** @type {Object<string, [any, SetupTask?]>} */
+    const all = {
+        "ask": [say(_("Ask %s to be a keeper"), name), (setup) => sendToPerson(setup, keeper)],
+        "wait-invitation": [_("Waiting for their keeper invitation")],
+        "credentials": [say(_("Enter the credentials of %s again"), name),
+            thenReload((setup) => setupHost.addServer?.(setup, keeper))],
+        "done": [_("Done")],
+    };
+    const [state, task] = all[next];
+    return { id: "keeper-" + name, title: named(name), next, state, task,
+        about: keeper.remote || !keeper.place ? _("Server") : _("Disk"),
+        more: list.stage === "collecting" &&
+            [_("Remove"), (setup) => removeFromSetup(setup, name)] };
+}
+
+/**
+ * @param {Told} list
+ * @returns {SetupRow[]}
+ */
+function setupStepRows(list) {
+    /** @type {(id: string, title: string, action: string, done: boolean, missing: string[],
+     *   task: SetupTask) => SetupRow} */
+    const step = (id, title, action, done, missing, task) => ({ id, title,
+        ...done ? { next: "done", state: _("Done") }
+            : missing.length > 0 ? { next: "wait", state: whatIsMissing(missing) }
+                : { next: id, state: action, task } });
+    return [
+        step("create", _("Production"), _("Create the production"), list.stage !== "collecting",
+            list.create_missing, createProduction),
+        step("copy", _("Copy abroad"), _("Copy your key folder for somebody abroad"), list.copy,
+            list.kit_missing, thenReload((setup) => setupHost.copyAbroad(setupKey(setup)))),
+        step("phrase", _("Recovery phrase"), _("Write down the recovery phrase"), list.phrase,
+            list.kit_missing, thenReload((setup) => writePhrase(setupKey(setup))))];
+}
+
+/** @param {Told} list */
+function setupRules(list) {
+    const trustees = peopleWithRole(list, "trustee").length;
+    return make("ul", { id: "setup-rules" },
+        list.keepers.length > 0 && make("li", {}, say(
+            _("Keepers needed to restore the film: any %1$s of %2$s."), list.need,
+            list.keepers.length)),
+        trustees > 0 && make("li", {},
+            say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum, trustees)),
+        make("li", {}, say(_("Separate lockers: %s."), list.lockers.map(lockerTitle).join(APART))));
+}
+
+/**
+ * Unfolded only if some raid would cost the film.
+ * @param {Told} list
+ */
+function setupRaids(list) {
+    const fatal = list.raids?.some((/** @type {Told} */ raid) => !raid.suffice);
+    return list.keepers.length > 0 && list.raids?.length > 0 &&
+        make("details", { id: "setup-raids", open: fatal && "" }, make("summary", {},
+            fatal ? _("What would one raid take?") : _("The film would survive any one raid.")),
+        raidLines(list));
+}
+
+/**
+ * @param {Told} list
+ * @param {SetupRow[]} rows in the order in which they are best done
+ * @returns {{id?: string, state: any, task?: SetupTask} | undefined}
+ */
+function nextSetupStep(list, rows) {
+    const missing = list.stage === "collecting" ? list.create_missing : [];
+    if (list.stage === "compromised")
+        return { state: _("Start again with new keys"), task: restartSetup };
+    if (list.stage === "done")
+        return { state: _("Finish the setup"), task: closeSetup };
+    if (missing.includes("trustees"))
+        return { state: _("Add people"), task: addSetupPeople };
+    // A call needs the other person, so whatever can be sent goes out first.
+    const due = rows.filter((row) => row.task);
+    return due.find((row) => row.next.startsWith("send-")) || due[0] ||
+        (missing.includes("keepers") ? { state: _("Add disks"), task: setupHost.addDisks }
+            : undefined);
+}
+
+/**
+ * @param {SetupRow} row
+ * @param {boolean} isNext
+ * @param {(task?: SetupTask) => void} done
+ */
+function setupRowView({ id, title, about, next, state, task, more }, isNext, done) {
+    return make("li", { "data-row": id, "data-next": next, "aria-current": isNext && "step" },
+        make("span mark", { "aria-hidden": "true" }, next === "done" ? "✓" : task ? "●" : "○"),
+        make("span", {}, make("b", {}, title), " ", make("small soft", {}, about)),
+        make("span state", {}, task ? button(id, state, () => done(task)) : state),
+        more && button("more-" + id, more[0], () => done(more[1]), "link"));
+}
+
+/**
+ * @param {Setup} setup
+ * @param {(task?: SetupTask) => void} done
+ * @param {(blobs: Blob[]) => any} onDrop
+ */
+function checklistView({ list, results }, done, onDrop) {
+    const collecting = list.stage === "collecting", { addDisks, addServer } = setupHost;
+    const people = ["editor", "trustee", "crew"].flatMap((role) => peopleWithRole(list, role))
+        .map((one) => setupPersonRow(one, list));
+    const keepers = list.keepers.map((/** @type {Told} */ one) => setupKeeperRow(one, list));
+    const steps = setupStepRows(list);
+    const next = nextSetupStep(list, [...people, ...keepers, ...steps]);
+    const awaited = [...list.people, ...list.keepers].filter((one) =>
+        /^wait-(contact|acceptance|request|answer|invitation)$/.test(one.next));
+    const table = (/** @type {SetupRow[]} */ rows) => rows.length > 0 &&
+        make("ul checklist", {}, rows.map((row) => setupRowView(row, row === next, done)));
+    /** @type {(does: string, words: any, task?: SetupTask, kind?: string) => any} */
+    const offer = (does, words, task, kind = "small") =>
+        button(does, words, () => done(task), kind);
+    return [heading(say(_("Checklist for “%s”"), list.production)),
+        make("div", { id: "setup-results", role: "status" }, results.map((view) => view())),
+        list.stage === "compromised" &&
+            make("p tape", {}, _("The codes differed. Do not use these keys.")),
+        !collecting && !list.journal &&
+            warning(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
+        make("div", { id: "setup-top" }, make("div box", {},
+            next ? [soft(_("Do this next:")), offer("next", next.state, next.task, "main")]
+                : big(_("Nothing to do now")),
+            awaited.length > 0 && make("p", {},
+                say(_("Waiting for a file from: %s."), listed(awaited.map((one) => one.name)))),
+            soft(_("You can close this window. The list is saved."))), dropZone(onDrop)),
+        heading(_("People")), table(people), offer("add-people", _("Add people"), addSetupPeople),
+        heading(_("Keepers: where the film is stored")), table(keepers),
+        collecting && [offer("add-disks", _("Add disks"), addDisks), addServer && [
+            offer("add-server", _("Add a server"), thenReload(addServer)),
+            offer("add-friend", _("Ask a friend who has a computer"), askFriend)]],
+        heading(_("Your own steps")), table(steps),
+        heading(_("How the film is protected")), setupRules(list),
+        collecting && offer("change", _("Change"), changeRules), setupRaids(list),
+        list.previous && soft(say(
+            _("The earlier production is kept as “%s”, because it may hold footage."),
+            list.previous)),
+        make("div foot", {}, offer("again", _("Check again"), (one) => changeSetup(one, "show")),
+            offer("close", _("Close the checklist"), closeSetup, "link"))];
+}

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The first questions of a new production: the situation, its name, its key folder, and what it
+// stores. They end in the checklist (setup.js).
+"use strict";
+
+/* global _, addSetupPeople, alias, back, big, button, bytesOf, changeSetup, draw, field, form,
+   heading, make, newPassphrase, noAlias, part, question, setupHost, soft, submit, typed,
+   workOnSetup, world, wrong */
+/* exported newProduction */
+
+const SETUP_LOCKERS = ["camera", "sound", "interviews", "notes"];
+
+/** @returns {Promise<string>} */
+function askSituation() {
+    return question("situation", (done) => {
+        const offer = (/** @type {string[]} */ ...[name, title, raid, arrest]) => button(name,
+            [make("b", {}, title), make("span", {}, raid), make("span", {}, arrest)],
+            () => done(name), "item situation");
+        return [heading(_("Who will hold the key to the film?")),
+            offer("alone", _("Everything with me"),
+                _("A raid can take all your disks, and the key if it is in the same place."),
+                _("If you are arrested, you can be forced to unlock the film.")),
+            offer("abroad", _("I am on set, and one person abroad holds the key"),
+                _("A raid on set finds no key that unlocks the film."),
+                _("If you are arrested, you cannot unlock it: all depends on that one person.")),
+            offer("trustees", _("Several trustees share the key (safest)"),
+                _("A raid on you, or on one trustee, finds no key that unlocks the film."),
+                _("If one person is arrested, the film stays locked, and the others carry on."))];
+    });
+}
+
+/** @returns {Promise<string | number>} -1: back */
+function askOnlyDisks() {
+    return question("only-disks", (done) => [heading(_("Do you need more than your own disks?")),
+        button("disks", [make("b", {}, _("No, only my disks")),
+            make("span", {}, _("You can back up the first card in a few minutes."))],
+        () => done("disks"), "item"),
+        button("checklist", [make("b", {}, _("Yes, also servers or an editor")),
+            make("span", {}, _("A checklist leads you through the steps."))],
+        () => done("checklist"), "item"), back(done)]);
+}
+
+/** @param {Told} plan */
+function askProductionName(plan) {
+    let problem = () => "";
+    return question("name", (done) => [form("production", () => {
+        plan.name = alias(typed("name"));
+        const taken = world.keys.some((key) => [plan.name, plan.name + ".kit"].includes(key.name));
+        if (plan.name !== "" && !taken)
+            return done(1);
+        problem = taken ? () => _("Another production has this name.") : noAlias;
+        return draw();
+    }, heading(_("Choose a name for the production")), wrong(problem()),
+    field("name",
+        _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
+        { value: plan.name || "film" }), submit(_("Continue")), back(done))]);
+}
+
+/** @param {Told} plan */
+async function askKeyFolder(plan) {
+    const folder = await setupHost.chooseKeyFolder();
+    if (folder === -1)
+        return -1;
+    const passphrase = folder.passphrase ?? await newPassphrase("film-passphrase", () => [
+        heading(_("Write down the passphrase of the film")),
+        big(_("It protects your key folder and the checklist. Keep the paper elsewhere."))]);
+    plan.folder = { ...folder, passphrase };
+    return passphrase === -1 ? 0 : 1;
+}
+
+/** @param {string} locker */
+function lockerTitle(locker) {
+    const titles = [_("Picture"), _("Sound, recorded separately"), _("Interviews"), _("Testimony")];
+    return titles[SETUP_LOCKERS.indexOf(locker)] || locker;
+}
+
+/** @param {string[]} chosen */
+function lockerBoxes(chosen) {
+    return make("fieldset", { id: "lockers" }, [...new Set([...SETUP_LOCKERS, ...chosen])]
+        .map((locker) => make("label check", {}, make("input", {
+            type: "checkbox", value: locker, checked: chosen.includes(locker) && "",
+            disabled: locker === "camera" && chosen.includes(locker) && "",
+        }), make("span", {}, lockerTitle(locker)))));
+}
+
+function tickedLockers() {
+    return [...part("lockers").querySelectorAll("input")].filter((box) => box.checked)
+        .map((box) => box.value);
+}
+
+/** @param {Told} plan */
+function askStored(plan) {
+    return question("stored", (done) => [form("stored", () => {
+        plan.lockers = tickedLockers();
+        done(1);
+    }, heading(_("What will you store?")),
+    soft(_("Each gets its own locker. Somebody who may see one does not see the others.")),
+    lockerBoxes(plan.lockers), submit(_("Continue")), back(done))]);
+}
+
+/**
+ * @param {string} situation
+ * @returns {Promise<Setup | undefined>} undefined: the person went back
+ */
+async function startSetup(situation) {
+    const steps = [askProductionName, askKeyFolder, askStored];
+    /** @type {Told} */
+    const plan = { lockers: ["camera"] };
+    for (let at = 0; at >= 0;) {
+        at += await steps[at](plan);
+        if (at < steps.length)
+            continue;
+        const setup = { ...plan.folder, list: {}, results: [] };
+        if (await changeSetup(setup, "start", { name: bytesOf(plan.name), situation })) {
+            if (String(plan.lockers) !== String(setup.list.lockers))
+                await changeSetup(setup, "set",
+                    { need: "0", quorum: "0", lockers: plan.lockers.join() });
+            return setup;
+        }
+        at = 0;
+    }
+    return undefined;
+}
+
+async function newProduction() {
+    for (;;) {
+        const situation = await askSituation();
+        const route = situation === "alone" && setupHost.withDisksOnly && await askOnlyDisks();
+        if (route === "disks")
+            return setupHost.withDisksOnly?.();
+        const setup = route !== -1 && await startSetup(situation);
+        if (setup) {
+            await addSetupPeople(setup);
+            return workOnSetup(setup);
+        }
+    }
+}
