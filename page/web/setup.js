@@ -6,8 +6,8 @@
 "use strict";
 
 /* global _, back, big, button, bytesOf, checklistView, digits, explainFailure, field, form, go,
-   heading, held, listed, lockerBoxes, make, moment, named, peopleHost, question, run, say,
-   setupHost, setupRaids, setupRules, soft, stage, submit, takeSetupFiles, theTeam, tickedLockers,
+   heading, held, listed, make, moment, named, peopleHost, question, run, say, setupHost,
+   setupRaids, setupRules, soft, stage, storedBoxes, submit, takeSetupFiles, theTeam, tickedStored,
    typed, warning, wrong */
 /* exported changeRules, closeSetup, createProduction, forgetSetups, restartSetup, theSetup */
 
@@ -96,7 +96,7 @@ async function changeRules(setup) {
     const { list } = setup, shared = list.situation === "trustees";
     const fields = await question("setup-rules", (done) => [form("rules", () => done({
         need: typed("need"), quorum: shared ? typed("quorum") : "0",
-        lockers: bytesOf(tickedLockers().join()),
+        lockers: bytesOf(tickedStored().join()),
     }), heading(_("How the film is protected")),
     numberChoice("need", _("How many keepers are needed to restore the film?"),
         list.keepers.length, list.need_chosen ? list.need : 0),
@@ -104,7 +104,7 @@ async function changeRules(setup) {
     shared && [numberChoice("quorum", _("How many trustees are needed to unlock the film?"),
         peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
     soft(_("With a lower number, more trustees may be absent, but fewer must be forced."))],
-    heading(_("What will you store?")), lockerBoxes(list.lockers), submit(_("Continue")),
+    heading(_("What will you store?")), storedBoxes(list.lockers), submit(_("Continue")),
     back(done))]);
     if (fields !== -1)
         await changeSetup(setup, "set", fields);

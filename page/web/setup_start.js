@@ -76,7 +76,7 @@ function lockerTitle(locker) {
 }
 
 /** @param {string[]} chosen */
-function lockerBoxes(chosen) {
+function storedBoxes(chosen) {
     return make("fieldset", { id: "lockers" }, [...new Set([...SETUP_LOCKERS, ...chosen])]
         .map((locker) => make("label check", {}, make("input", {
             type: "checkbox", value: locker, checked: chosen.includes(locker) && "",
@@ -84,7 +84,7 @@ function lockerBoxes(chosen) {
         }), make("span", {}, lockerTitle(locker)))));
 }
 
-function tickedLockers() {
+function tickedStored() {
     return [...part("lockers").querySelectorAll("input")].filter((box) => box.checked)
         .map((box) => box.value);
 }
@@ -92,11 +92,11 @@ function tickedLockers() {
 /** @param {Told} plan */
 function askStored(plan) {
     return question("stored", (done) => [form("stored", () => {
-        plan.lockers = tickedLockers();
+        plan.lockers = tickedStored();
         done(1);
     }, heading(_("What will you store?")),
     soft(_("Each gets its own locker. Somebody who may see one does not see the others.")),
-    lockerBoxes(plan.lockers), submit(_("Continue")), back(done))]);
+    storedBoxes(plan.lockers), submit(_("Continue")), back(done))]);
 }
 
 /**
