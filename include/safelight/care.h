@@ -156,6 +156,29 @@ typedef sl_rc sl_keeper_each_tested(void *who, const struct sl_keeper_tested *t,
 sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char *alias,
                          sl_keeper_each_tested *each, void *who, struct sl_err *err);
 
+/* A server that is not a keeper yet. Every text except `address` may be NULL. */
+struct sl_keeper_trial {
+    struct sl_home_at at; /* if it names a production, that production's network proxy is used */
+    const char *address;  /* as the provider shows it, or "@FILE" */
+    const char *kind;     /* "sftp", "webdav" or "s3", if the address does not show it */
+    const char *account, *folder; /* added to the address; the folder may be a bucket */
+    const char *access;           /* the credentials file; NULL: make no connection */
+    const char *proxy;
+};
+struct sl_keeper_tried {
+    const char *kind; /* "sftp", "webdav", "s3", "keep", or "" if unknown */
+    char place[4096]; /* with its labels, for sl_keeper_add_one() */
+    char host[256], account[128];
+    const char *missing[4]; /* the fields that a test still needs */
+    unsigned missing_count;
+    bool tested;          /* the server accepted the credentials */
+    bool written, left;   /* a test file was written and read back; it could not be removed */
+    char fingerprint[96]; /* of an unknown host key or certificate */
+};
+/* Explains an address, and tests the server if there are credentials. Fills *ret on failure too. */
+sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
+                            struct sl_keeper_tried *ret, struct sl_err *err);
+
 /* Choose which disk is keeper `alias` after its disk has been copied: the one at `folder` remains
  * the keeper. Other connected copies keep their data under another name, and *others counts them.
  * SL_E_MISSING: there is no such keeper, or it is not in `folder`. */

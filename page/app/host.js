@@ -98,6 +98,8 @@ function argumentsOf(job, fields) {
     const key = fields.kit ? ["--home={own_home}", "--kit={kit}"].map(fill)
         : ["home", "production"].filter((name) => fields[name])
             .map((name) => "--" + name + "=" + fieldText(fields[name]));
+    if (job.is.includes("PIPED")) // no pipe is needed: the upload is only in the worker's memory
+        words.forEach((word, i) => { words[i] = word.replace(/(^|[:@])-$/, "$1{upload}"); });
     const none = words.includes("--no-passphrase");
     return [verb, "--json", "--progress=json", ...none ? [] : ["--passphrase-fd=0"],
         ...job.is.includes("KEYLESS") ? [] : key,

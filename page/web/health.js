@@ -8,7 +8,7 @@
 /* global _, afterSeizure, awayWords, bar, begin, big, button, calendars, chooseKey, digits, draw,
    go, heading, hear, itSaid, listed, locale, make, moment, named, noteOldKits, oldKitsWarning,
    post, progressOf, readers, replaceDisk, run, say, show, soft, stopButton, timeLeft, trouble,
-   unlock, unmountedDisks, warning, whatFailed, within, world */
+   unlock, unmountedDisks, warning, whatFailed, within, world, addRemoteKeeper */
 /* exported startJob */
 
 const LEVELS = ["good", "unknown", "weak", "damaged", "disputed"]; // from best to worst
@@ -133,7 +133,7 @@ function holdings(seen) {
 // ---- repairing, and filling a new keeper ----
 
 function healthJobs() {
-    return world.runs.filter((one) => ["repair", "add-keeper"].includes(one.errand));
+    return world.runs.filter((one) => ["repair", "add-keeper", "add-server"].includes(one.errand));
 }
 
 /** @param {Parameters<typeof begin>} what */
@@ -205,7 +205,9 @@ function healthView(seen, key) {
                 .then(() => show("health", () => healthView(seen, key))),
             next === "repair" ? "main" : ""),
             button("replace", _("Replace or add a disk"), () => then(replaceDisk(status, key)),
-                ["add-keeper", "mark-lost"].includes(next) ? "main" : "")],
+                ["add-keeper", "mark-lost"].includes(next) ? "main" : ""),
+            button("add-server", _("Add a keeper on the internet"),
+                () => then(addRemoteKeeper({ key, list: status })))],
         button("seized", _("A laptop or key was taken"), () => then(afterSeizure(key))),
         button("again", _("Check again"), () => go(theHealth, key))),
         holdings(seen), status.health.level !== "good" && make("details", {},

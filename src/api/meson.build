@@ -20,6 +20,7 @@ sources = files(
   'keeper_choose.c',
   'keeper_credentials.c',
   'keeper_move.c',
+  'keeper_try.c',
   'keepers.c',
   'kit_default.c',
   'ls.c',

@@ -20,6 +20,11 @@ if 'cli' in module_dep
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
+  foreach name, suite : {'web_keepers': 'root', 'keeper_try': 'long'}
+    test(name.replace('web_', 'window ').replace('_', ' '), find_program('test_' + name + '.py'),
+      suite: suite, protocol: 'tap', timeout: 2400, depends: safelight,
+      env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
+  endforeach
   test('app offload', find_program('test_app_offload.py'), suite: 'root', protocol: 'tap',
     timeout: 2400, depends: safelight,
     env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

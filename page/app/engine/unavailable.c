@@ -10,6 +10,7 @@
 #include "context/context.h"
 #include "crypto/secret.h"
 #include "keeper/internal.h"
+#include "keeper/server_test.h"
 #include "media/sandbox.h"
 #include "signing/browser_pages.h"
 #include "ssh/ssh.h"
@@ -69,6 +70,12 @@ REMOTE_KEEPER(davs, true);
 REMOTE_KEEPER(keep, false);
 REMOTE_KEEPER(s3, true);
 REMOTE_KEEPER(sftp, true);
+
+sl_rc sl_server_test(const struct sl_keeper_at *, struct sl_pasted *, struct sl_server_test *,
+                     struct sl_err *err)
+{
+    return sl_fail_kind(err, no_server(SL_E_REFUSED, err), "not-in-browser");
+}
 
 sl_rc sl_ssh_shorten(struct sl_view, struct sl_view, struct sl_secret **, struct sl_err *err)
 {

@@ -28,6 +28,8 @@ static inline sl_rc sl_have(const void *given, struct sl_err *err)
 }
 /* Sets the stable reason code of the failure in *err, which sl_note() preserves. Returns `rc`. */
 sl_rc sl_fail_kind(struct sl_err *err, sl_rc rc, const char *kind);
+/* sl_fail() with a reason code. */
+#define SL_FAIL_AS(kind, err, ...) sl_fail_kind(err, sl_fail(err, __VA_ARGS__), kind)
 
 /* Returns from the calling function if `call` fails. This is the only macro with control flow. */
 #define SL_TRY(call)                                                                               \

@@ -30,13 +30,13 @@ static int judge(X509_STORE_CTX *shown, void *who)
 {
     struct sl_tls_pin *pin = who;
     X509 *leaf = X509_STORE_CTX_get0_cert(shown);
-    uint8_t have[SL_SHA256_BYTES];
 
     note_key(pin, leaf);
+    pin->hashed =
+        leaf != NULL && X509_digest(leaf, sl_crypto_parts()->sha256, pin->have, NULL) == 1;
     if (!pin->is_set)
         return X509_verify_cert(shown) > 0; /* what OpenSSL does where nobody judges */
-    pin->differs = leaf == NULL || X509_digest(leaf, sl_crypto_parts()->sha256, have, NULL) != 1 ||
-                   !sl_same(have, pin->want, sizeof have);
+    pin->differs = !pin->hashed || !sl_same(pin->have, pin->want, sizeof pin->have);
     X509_STORE_CTX_set_error(shown, pin->differs ? X509_V_ERR_CERT_REJECTED : X509_V_OK);
     return pin->differs ? 0 : 1;
 }

@@ -14,6 +14,8 @@ struct sl_tls_pin {
     bool differs;                  /* set when a server presented a different certificate */
     bool shown;                    /* a server presented a certificate, so `key` is valid */
     uint8_t key[SL_SHA256_BYTES];  /* that server's public key (SHA-256 of its SPKI) */
+    bool hashed;                   /* `have` is valid */
+    uint8_t have[SL_SHA256_BYTES]; /* SHA-256 of the certificate that was presented */
 };
 
 /* Stops OpenSSL from reading any configuration file. Call it before any library that would load

@@ -72,29 +72,30 @@ static sl_rc distrusted(struct sl_net *n, CURL *curl, struct sl_err *err)
     (void)curl_easy_getinfo(curl, CURLINFO_SSL_VERIFYRESULT, &why);
     switch (why) {
     case X509_EXPIRED:
-        return sl_fail(err, SL_E_REFUSED, _("the certificate of '%s' has expired"), n->where);
+        return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED, _("the certificate of '%s' has expired"),
+                          n->where);
     case X509_NOT_YET:
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return SL_FAIL_AS(
+            "bad-cert", err, SL_E_REFUSED,
             _("the certificate of '%s' is not valid yet: is this computer's clock correct?"),
             n->where);
     case X509_SELF:
     case X509_SELF_TOP:
     case X509_NO_ISSUER:
     case X509_NO_FIRST:
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return SL_FAIL_AS(
+            "unknown-cert", err, SL_E_REFUSED,
             _("the certificate of '%s' is from an untrusted certificate authority\n"
               "  if it is the correct certificate, add its authority to the keeper's credentials "
               "(ca=@FILE.pem), or trust only this certificate (PLACE,pin=...)"),
             n->where);
     case 0: /* the authorities agreed; only the name is left to disagree */
     case X509_NONE:
-        return sl_fail(err, SL_E_REFUSED, _("the certificate of '%s' is for a different host name"),
-                       n->where);
+        return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
+                          _("the certificate of '%s' is for a different host name"), n->where);
     default:
-        return sl_fail(err, SL_E_REFUSED, _("the certificate of '%s' is not accepted: %s"),
-                       n->where, n->said);
+        return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
+                          _("the certificate of '%s' is not accepted: %s"), n->where, n->said);
     }
 }
 
@@ -190,13 +191,14 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
     if (n->trip.end != SL_NET_ON)
         return ended(n, err);
     if (n->pin.differs && n->trust.has_pin)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the certificate of '%s' is not the pinned certificate, which was saved "
-                         "for this server\n"
-                         "  ask the server's operator; only if it was renewed, the administrator "
-                         "accepts it with the same address:\n"
-                         "  safelight keeper move NAME PLACE,pin=..."),
-                       n->where);
+        return SL_FAIL_AS(
+            "wrong-server", err, SL_E_REFUSED,
+            _("the certificate of '%s' is not the pinned certificate, which was saved "
+              "for this server\n"
+              "  ask the server's operator; only if it was renewed, the administrator "
+              "accepts it with the same address:\n"
+              "  safelight keeper move NAME PLACE,pin=..."),
+            n->where);
     switch (code) {
     case CURLE_COULDNT_RESOLVE_HOST:
         return sl_fail(
@@ -209,12 +211,13 @@ sl_rc sl_net_trouble(struct sl_net *n, CURL *curl, CURLcode code, struct sl_err 
     case CURLE_OPERATION_TIMEDOUT: return timed_out(n, err);
     case CURLE_PEER_FAILED_VERIFICATION: return distrusted(n, curl, err);
     case CURLE_SSL_PINNEDPUBKEYNOTMATCH:
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key of '%s' is not the pinned key, which was saved for this server\n"
-                         "  ask the server's operator; only if it was renewed, the administrator "
-                         "accepts it with the same address:\n"
-                         "  safelight keeper move NAME PLACE,key-pin=..."),
-                       n->where);
+        return SL_FAIL_AS(
+            "wrong-server", err, SL_E_REFUSED,
+            _("the key of '%s' is not the pinned key, which was saved for this server\n"
+              "  ask the server's operator; only if it was renewed, the administrator "
+              "accepts it with the same address:\n"
+              "  safelight keeper move NAME PLACE,key-pin=..."),
+            n->where);
     case CURLE_SSL_CACERT_BADFILE: return no_authority(n, err);
     case CURLE_SSL_CONNECT_ERROR: return no_handshake(n, curl, err);
     case CURLE_GOT_NOTHING:

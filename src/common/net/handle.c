@@ -215,6 +215,12 @@ void sl_net_peer_of(const struct sl_net *n, struct sl_net_peer *ret)
         there[0] != '\0' && ((here != NULL && strcmp(there, here) == 0) || sl_url_is_loopback(&u));
 }
 
+bool sl_net_certificate(const struct sl_net *n, uint8_t ret[SL_NET_FINGERPRINT])
+{
+    memcpy(ret, n->pin.have, sizeof n->pin.have);
+    return n->pin.hashed;
+}
+
 void sl_net_key_text(const uint8_t sha256[SL_SHA256_BYTES], char ret[SL_NET_KEY_TEXT])
 {
     sl_hex_write((struct sl_view){ sha256, SL_NET_KEY_TEXT / 2 }, ret);

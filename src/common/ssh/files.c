@@ -440,15 +440,44 @@ sl_rc sl_ssh_mkdir(struct sl_ssh *s, const char *path, struct sl_err *err)
     return there ? taken(path, err) : sl_ssh_verdict(&status, _("created"), path, err);
 }
 
-sl_rc sl_ssh_remove(struct sl_ssh *s, const char *path, struct sl_err *err)
+static sl_rc remove_path(struct sl_ssh *s, enum sftp_type how, const char *path, struct sl_err *err)
 {
     struct sftp_status status;
     struct sftp_answer a = { 0 };
 
     SL_TRY(sl_ssh_begin(s, err));
-    (void)sl_ssh_about_path(s, SFTP_REMOVE, path);
+    (void)sl_ssh_about_path(s, how, path);
     SL_TRY(sl_ssh_ask(s, SFTP_IS_STATUS, &a, &status, err));
     return sl_ssh_verdict(&status, _("removed"), path, err);
+}
+
+sl_rc sl_ssh_remove(struct sl_ssh *s, const char *path, struct sl_err *err)
+{
+    return remove_path(s, SFTP_REMOVE, path, err);
+}
+
+sl_rc sl_ssh_rmdir(struct sl_ssh *s, const char *path, struct sl_err *err)
+{
+    return remove_path(s, SFTP_RMDIR, path, err);
+}
+
+sl_rc sl_ssh_home(struct sl_ssh *s, char *ret, size_t room, struct sl_err *err)
+{
+    struct sftp_status status;
+    struct sftp_answer a = { 0 };
+    struct sftp_name home = { 0 };
+    uint32_t count = 0;
+
+    SL_TRY(sl_ssh_begin(s, err));
+    (void)sl_ssh_about_path(s, SFTP_REALPATH, ".");
+    SL_TRY(sl_ssh_ask(s, SFTP_IS_NAME, &a, &status, err));
+    SL_TRY(sl_ssh_verdict(&status, _("examined"), ".", err));
+    if (!sftp_names_read(&a.body, &count) || count != 1 || !sftp_name_read(&a.body, &home) ||
+        home.name.len == 0 || home.name.len >= room || home.name.at[0] != '/')
+        return sl_ssh_nonsense(s, err);
+    memcpy(ret, home.name.at, home.name.len);
+    ret[home.name.len] = '\0';
+    return SL_OK;
 }
 
 sl_rc sl_ssh_space(struct sl_ssh *s, const char *path, uint64_t *free_bytes, struct sl_err *err)

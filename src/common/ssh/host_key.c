@@ -224,14 +224,15 @@ static const char *to_pin(const struct key *k, char text[TEXT_ROOM])
 
 static sl_rc changed(const struct key *k, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_REFUSED,
-                   _("THE SERVER'S KEY HAS CHANGED: somebody may be intercepting the connection. "
-                     "Nothing was sent\n"
-                     "  its fingerprint is %s; ask the server's operator\n"
-                     "  only if they changed it on purpose, the administrator accepts it with the "
-                     "same address:\n"
-                     "  safelight keeper move NAME PLACE,host-key=SHA256:..."),
-                   k->print);
+    return SL_FAIL_AS(
+        "wrong-server", err, SL_E_REFUSED,
+        _("THE SERVER'S KEY HAS CHANGED: somebody may be intercepting the connection. "
+          "Nothing was sent\n"
+          "  its fingerprint is %s; ask the server's operator\n"
+          "  only if they changed it on purpose, the administrator accepts it with the "
+          "same address:\n"
+          "  safelight keeper move NAME PLACE,host-key=SHA256:..."),
+        k->print);
 }
 
 static sl_rc unknown(const struct key *k, struct sl_err *err)
@@ -246,19 +247,35 @@ static sl_rc unknown(const struct key *k, struct sl_err *err)
                    k->print, to_pin(k, text));
 }
 
+static bool server_key(const struct sl_ssh *s, struct key *ret)
+{
+    ssh_key shown = NULL;
+    bool good = ssh_get_server_publickey(s->session, &shown) == SSH_OK && key_read(shown, ret);
+
+    ssh_key_free(shown);
+    return good;
+}
+
+sl_rc sl_ssh_fingerprint(const struct sl_ssh_at *at, char ret[SL_SSH_PIN_TEXT], struct sl_err *err)
+{
+    SL_AUTO_FREE(ssh) *s = NULL;
+    struct key k;
+
+    SL_TRY(sl_ssh_connect(at, &s, err));
+    if (!server_key(s, &k))
+        return sl_ssh_nonsense(s, err);
+    (void)snprintf(ret, SL_SSH_PIN_TEXT, "%s %s", k.print, k.sort->name);
+    return SL_OK;
+}
+
 sl_rc sl_ssh_check_host_key(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *err)
 {
     struct sl_view left = at->known_hosts;
     struct key k, known;
     char name[HOST_ROOM];
-    ssh_key shown = NULL;
     bool other = false;
 
-    if (ssh_get_server_publickey(s->session, &shown) != SSH_OK)
-        return sl_ssh_nonsense(s, err);
-    bool good = key_read(shown, &k);
-    ssh_key_free(shown);
-    if (!good)
+    if (!server_key(s, &k))
         return sl_ssh_nonsense(s, err);
     sl_net_key_text(k.hash, s->key);
     if (at->host_key[0] != '\0') {

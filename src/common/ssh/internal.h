@@ -89,3 +89,6 @@ sl_rc sl_ssh_greet(struct sl_ssh *s, struct sl_err *err);
 
 /* Converts SFTP attributes to the form that callers use. */
 struct sl_ssh_stat sl_ssh_stat_of(const struct sftp_attrs *a);
+
+/* Connects and exchanges keys. The host key is not verified yet. The caller owns *ret. */
+sl_rc sl_ssh_connect(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err);

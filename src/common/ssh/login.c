@@ -32,7 +32,8 @@ static sl_rc with_key(struct sl_ssh *s, const struct sl_ssh_at *at, bool *taken,
     sl_rc waited = SL_OK;
     int rc = SSH_AUTH_AGAIN;
 
-    SL_TRY(sl_ssh_read_key(at->key, at->key_words, &key, err));
+    SL_TRY(
+        sl_fail_kind(err, sl_ssh_read_key(at->key, at->key_words, &key, err), "bad-credentials"));
     while (waited == SL_OK &&
            (rc = ssh_userauth_publickey(s->session, NULL, key)) == SSH_AUTH_AGAIN)
         waited = sl_ssh_wait(s, err);
@@ -140,13 +141,13 @@ sl_rc sl_ssh_login(struct sl_ssh *s, const struct sl_ssh_at *at, struct sl_err *
     s->lost = true;
     (void)sl_plain(sl_view_of(at->user), user, sizeof user);
     if (at->key.len > 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the server rejected this key for account '%s'\n"
-                         "  add the public key to that account's authorized_keys"),
-                       user);
+        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+                          _("the server rejected this key for account '%s'\n"
+                            "  add the public key to that account's authorized_keys"),
+                          user);
     if (at->password.len > 0)
-        return sl_fail(err, SL_E_REFUSED, _("the server rejected this password for account '%s'"),
-                       user);
+        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+                          _("the server rejected this password for account '%s'"), user);
     if (enough)
         return sl_fail(
             err, SL_E_REFUSED,

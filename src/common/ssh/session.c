@@ -225,7 +225,7 @@ static sl_rc open_channel(struct sl_ssh *s, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err)
+sl_rc sl_ssh_connect(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(ssh) *s = calloc(1, sizeof *s);
     int fd = -1;
@@ -244,6 +244,15 @@ sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err
     s->until_ns = s->moved_ns + SL_SSH_OPEN_MS * NS_OF_MS;
     SL_TRY(start_session(s, at, err));
     SL_TRY(shake_hands(s, err));
+    *ret = SL_TAKE(s);
+    return SL_OK;
+}
+
+sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(ssh) *s = NULL;
+
+    SL_TRY(sl_ssh_connect(at, &s, err));
     SL_TRY(sl_ssh_check_host_key(s, at, err));
     SL_TRY(sl_ssh_login(s, at, err));
     SL_TRY(open_channel(s, err));

@@ -59,6 +59,9 @@ sl_rc sl_ssh_open(const struct sl_ssh_at *at, struct sl_ssh **ret, struct sl_err
 void sl_ssh_free(struct sl_ssh *s);
 SL_OWNED(ssh)
 
+/* Gets the unverified fingerprint of the host key, and disconnects without logging in. */
+sl_rc sl_ssh_fingerprint(const struct sl_ssh_at *at, char ret[SL_SSH_PIN_TEXT], struct sl_err *err);
+
 /* Converts a long RSA key to a compact form that does not include its passphrase. `words` is the
  * passphrase, or empty. Returns SL_E_USAGE if the key cannot be read or has another type. The
  * caller owns *ret. */
@@ -134,6 +137,9 @@ sl_rc sl_ssh_list(struct sl_ssh *s, const char *const *paths, size_t count, sl_s
 /* SL_E_REFUSED: it exists */
 sl_rc sl_ssh_mkdir(struct sl_ssh *s, const char *path, struct sl_err *err);
 sl_rc sl_ssh_remove(struct sl_ssh *s, const char *path, struct sl_err *err);
+sl_rc sl_ssh_rmdir(struct sl_ssh *s, const char *path, struct sl_err *err);
+/* Gets the absolute path of the folder in which the account starts. */
+sl_rc sl_ssh_home(struct sl_ssh *s, char *ret, size_t room, struct sl_err *err);
 /* Gets the free bytes on the file system of `path`, or UINT64_MAX if the server cannot report
  * them. */
 sl_rc sl_ssh_space(struct sl_ssh *s, const char *path, uint64_t *free_bytes, struct sl_err *err);

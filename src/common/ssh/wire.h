@@ -28,6 +28,8 @@ enum sftp_type {
     SFTP_READDIR = 12,
     SFTP_REMOVE = 13,
     SFTP_MKDIR = 14,
+    SFTP_RMDIR = 15,
+    SFTP_REALPATH = 16,
     SFTP_STAT = 17,
     SFTP_RENAME = 18,
     SFTP_IS_STATUS = 101,

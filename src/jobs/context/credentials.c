@@ -16,6 +16,7 @@
 #include "keeper/keeper.h"
 
 #define KNOWN_HOSTS_MAX (1u << 20)
+#define LITERAL         "literal:"
 
 /* ---- from a person ---- */
 
@@ -70,10 +71,12 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
 
     if (v->access[place] != NULL)
         return sl_fail(err, SL_E_USAGE, _("credentials for keeper '%s' were given twice"), alias);
-    sl_rc rc = sl_file_secret(sl, file, SL_ACCESS_GIVEN_MAX, &given, err);
+    const bool literal = strncmp(file, LITERAL, strlen(LITERAL)) == 0;
+    sl_rc rc = sl_file_secret(sl, file + (literal ? strlen(LITERAL) : 0), SL_ACCESS_GIVEN_MAX,
+                              &given, err);
     if (rc == SL_OK)
-        rc = sl_access_read(sl_os_of(sl), sl_secret_expose(given), address, sizeof address, &words,
-                            err);
+        rc = sl_access_read(literal ? NULL : sl_os_of(sl), sl_secret_expose(given), address,
+                            sizeof address, &words, err);
     if (rc == SL_E_BROKEN) /* a person's file: to be written anew */
         rc = SL_E_USAGE;
     if (rc == SL_OK && url != NULL && (address[0] == '\0' || strlen(address) >= room))

@@ -14,7 +14,7 @@ sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, stru
 
 /* Reads the credentials of keeper `place` from a file ("-": standard input). If `url` (`room`
  * bytes) is not NULL, the file must begin with an address, which is stored there. Otherwise the
- * file must have no address. */
+ * file must have no address. With "literal:" before its name, no value can name another file. */
 sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file, char *url,
                      size_t room, struct sl_err *err);
 

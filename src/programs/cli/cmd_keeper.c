@@ -20,6 +20,7 @@ const char *sl_cli_keeper_page(void)
              "       safelight keeper lost NAME\n"
              "       safelight keeper list\n"
              "       safelight keeper test [NAME]\n"
+             "       safelight keeper try ADDRESS [--access FILE]\n"
              "       safelight keeper choose NAME FOLDER\n"
              "\n"
              "add (administrator only) creates the new keeper's folder, records it in the\n"
@@ -46,11 +47,20 @@ const char *sl_cli_keeper_page(void)
              "there. It writes 4 MiB and a few bytes of test data, and removes them if it can;\n"
              "an append-only keeper retains them.\n"
              "\n"
+             "try needs no production. It reads an address as a provider shows it (or @FILE),\n"
+             "and prints the PLACE and what is missing. Only with --access does it connect,\n"
+             "to write and read a test file. An unknown server gets no credentials: compare\n"
+             "the fingerprint that is printed. A keep:// invitation is not used up.\n"
+             "\n"
              "A keeper on a disk is found wherever that disk is mounted. If a disk was cloned\n"
              "and both copies are connected, nothing is written to either. Unplug one, or use\n"
              "choose to select the one in FOLDER: the other keeps its data under another name.\n"
              "\n"
              "      --access FILE  the keeper's credentials, as lines of name=value\n"
+             "      --kind KIND    try: sftp, webdav or s3, if the address does not show it\n"
+             "      --account NAME try: the account at the server\n"
+             "      --folder PATH  try: a folder or bucket to add to the address\n"
+             "      --proxy URL    try: the network proxy (default: that of --production)\n"
              "  -n, --dry-run      only show how much would be copied\n");
 }
 
@@ -234,8 +244,9 @@ static sl_rc show_tested(void *who, const struct sl_keeper_tested *t, struct sl_
 
 /* ---- the verb ---- */
 
-enum { ADD, FILL, LIST, TEST, CHOOSE, MOVE, LOST };
-static const char *const WHAT[] = { "add", "fill", "list", "test", "choose", "move", "lost", NULL };
+enum { ADD, FILL, LIST, TEST, CHOOSE, MOVE, LOST, TRY };
+static const char *const WHAT[] = { "add",  "fill", "list", "test", "choose",
+                                    "move", "lost", "try",  NULL };
 
 struct keeper_job {
     unsigned what;
@@ -400,20 +411,70 @@ static sl_rc lose(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
+static sl_rc try_address(struct sl_cli *c, struct sl_keeper_trial *job, struct sl_err *err)
+{
+    struct sl_keeper_tried t;
+
+    SL_TRY(sl_cli_words(c, 1, 1, "ADDRESS", &job->address, err));
+    job->at = c->at;
+    sl_rc rc = sl_keeper_try_address(c->sl, job, &t, err);
+    struct sl_json_pen *p = sl_cli_pen_what(&c->out, "keeper", WHAT[TRY]);
+    if (t.place[0] != '\0') {
+        char shown[SL_PLAIN_BYTES(sizeof t.place)];
+        sl_cli_print(&c->out, "%s: %s\n", t.kind,
+                     sl_plain(sl_view_of(t.place), shown, sizeof shown));
+    }
+    sl_json_word(p, "kind", t.kind);
+    sl_cli_pen_name(p, "place", "place64", t.place);
+    sl_cli_pen_say(p, "host", t.host);
+    sl_cli_pen_say(p, "account", t.account);
+    sl_json_array(p, "missing");
+    for (unsigned i = 0; i < t.missing_count; i++) {
+        sl_cli_print(&c->out, _("  still needed: %s\n"), t.missing[i]);
+        sl_json_word(p, NULL, t.missing[i]);
+    }
+    sl_json_end(p);
+    sl_json_bool(p, "tested", t.tested);
+    sl_json_bool(p, "written", t.written);
+    sl_json_bool(p, "left", t.left);
+    sl_json_word(p, "fingerprint", t.fingerprint);
+    if (t.tested)
+        sl_cli_print(&c->out, "  %s\n",
+                     t.written ? _("a test file was written and read back")
+                               : _("the server accepts the invitation; nothing was written"));
+    if (t.left)
+        sl_cli_sentence(
+            &c->out, "%s",
+            _("  this keeper is append-only, so the 4 MiB of test data remain there\n"));
+    return rc;
+}
+
 sl_rc sl_cli_keeper(struct sl_cli *c, struct sl_err *err)
 {
     struct keeper_job job = { 0 };
+    struct sl_keeper_trial trial = { 0 };
     const struct sl_cli_option own[] = {
         { "access", .word = &job.access },
         { "dry-run", .yes = &job.dry_run, .letter = 'n' },
+        { "kind", .word = &trial.kind },
+        { "account", .word = &trial.account },
+        { "folder", .word = &trial.folder },
+        { "proxy", .word = &trial.proxy },
         { 0 },
     };
 
     SL_TRY(sl_cli_read(c, own, err));
     SL_TRY(sl_cli_which(c, WHAT, &job.what, err));
-    SL_TRY(sl_cli_fits(job.access != NULL, job.what == ADD || job.what == MOVE, "--access",
-                       WHAT[job.what], err));
+    SL_TRY(sl_cli_fits(job.access != NULL, job.what == ADD || job.what == MOVE || job.what == TRY,
+                       "--access", WHAT[job.what], err));
     SL_TRY(sl_cli_fits(job.dry_run, job.what <= FILL, "--dry-run", WHAT[job.what], err));
+    SL_TRY(sl_cli_fits(trial.kind != NULL, job.what == TRY, "--kind", WHAT[job.what], err));
+    SL_TRY(sl_cli_fits(trial.account != NULL, job.what == TRY, "--account", WHAT[job.what], err));
+    SL_TRY(sl_cli_fits(trial.folder != NULL, job.what == TRY, "--folder", WHAT[job.what], err));
+    SL_TRY(sl_cli_fits(trial.proxy != NULL, job.what == TRY, "--proxy", WHAT[job.what], err));
+    trial.access = job.access;
+    if (job.what == TRY)
+        return try_address(c, &trial, err);
     if (job.what == LOST)
         return lose(c, err);
     if (job.what == CHOOSE || job.what == MOVE)

@@ -106,6 +106,7 @@ void web_run_hear(struct web *w, struct web_run *r)
 {
     if (r->ended)
         return;
+    web_upload_feed(w, r);
     r->status = sl_child_wait(&r->child, 0);
     r->ended = r->status >= 0 || errno != EAGAIN;
     drain(w->os, r, r->child.is.out);
@@ -113,6 +114,7 @@ void web_run_hear(struct web *w, struct web_run *r)
     if (!r->ended)
         return;
     r->ended_s = web_now_s(w);
+    web_upload_wipe(&r->piped);
     sl_child_clear(&r->child);
     if ((r->errand->is & WEB_UNLOCKS) != 0 && r->status == 0 && r->window != NULL)
         unlock(w, r);
@@ -137,7 +139,7 @@ static bool start(struct web *w, struct web_run *r, struct sl_view words, struct
         return false;
     if (input.len > 0) /* who has ended by now says why */
         (void)sl_os_write_all(w->os, r->child.is.in, input.at, input.len);
-    sl_child_close_in(&r->child);
+    web_upload_feed(w, r);
     return true;
 }
 

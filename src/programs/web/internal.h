@@ -30,6 +30,7 @@ struct web_errand { /* a job: one row of the table in job_table.c */
         WEB_UNLOCKS = 8, /* success proves knowledge of the passphrase */
         WEB_MOUNT = 16,  /* runs until its session or window ends */
         WEB_PAGE = 32,   /* writes a page for a browser */
+        WEB_PIPED = 64,  /* its upload follows the passphrase on standard input */
     } is;
     const char *words[8];
 };
@@ -65,6 +66,8 @@ struct web_run {
     struct sl_buf answer, line, progress;
     struct web_warnings warnings; /* only for a shared run */
     unsigned uploads;             /* files that were written for it */
+    struct sl_buf piped;          /* with WEB_PIPED: the upload, until all of it is sent */
+    size_t piped_sent;
 };
 
 struct web_ticket {
@@ -161,7 +164,11 @@ web_route web_upload;
 /* Writes the files that the request lists under "upload" for its run, and empties the window's
  * buffer. Returns false if the window has not sent exactly these. */
 bool web_upload_take(const struct web_asked *a, struct web_run *r);
-void web_upload_remove(const struct web *w, const struct web_run *r);
+/* Sends as much of a piped upload as the command takes now, and then closes its standard input. */
+void web_upload_feed(const struct web *w, struct web_run *r);
+void web_upload_remove(const struct web *w, struct web_run *r);
+/* Wipes and frees an upload, which may hold credentials. */
+void web_upload_wipe(struct sl_buf *upload);
 
 /* ---- warnings.c ---- */
 

@@ -67,6 +67,20 @@ static const struct web_errand ERRANDS[] = {
     { "kit-as-file",
       WEB_PAGE,
       { "kit", "--out={file}", "--name={name}", "--new-passphrase-fd=0", "--", "{each}" } },
+    /* remote keepers; a pasted address may contain a password, so it is piped too */
+    { "read-address",
+      WEB_KEYLESS | WEB_PIPED,
+      { "keeper", "try", "--kind={kind?}", "--account={account?}", "--folder={path?}", "@-" } },
+    { "test-server",
+      WEB_KEYLESS | WEB_PIPED,
+      { "keeper", "try", "--access=literal:-", "{server}" } },
+    { "test-server-with-key", WEB_PIPED, { "keeper", "try", "--access=literal:-", "{server}" } },
+    { "add-server",
+      WEB_SHARED | WEB_PIPED,
+      { "keeper", "add", "--access=literal:-", "--", "{keeper}={server}" } },
+    { "setup-server",
+      WEB_KEYLESS | WEB_PIPED,
+      { "setup", "keeper", "--home={setup}", "--access=literal:-", "--", "{keeper}={server}" } },
     /* for others */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
@@ -221,6 +235,14 @@ static bool put_home(const struct filling *f)
     return put(f, f->asked->wish->home);
 }
 
+/* Neither a local folder nor "@FILE". */
+static bool is_server(const char *place)
+{
+    size_t scheme = strspn(place, "abcdefghijklmnopqrstuvwxyz3");
+
+    return scheme > 0 && strncmp(place + scheme, "://", 3) == 0;
+}
+
 static bool put_field(const struct filling *f, const char *key)
 {
     const struct web *w = f->asked->web;
@@ -238,6 +260,8 @@ static bool put_field(const struct filling *f, const char *key)
         return put_contacts(f);
     if (!web_field(f->asked->fields, key, value))
         return false;
+    if (strcmp(key, "server") == 0)
+        return is_server(value) && put(f, value);
     if (strcmp(key, "stick") == 0) /* a key folder, which may not exist yet */
         return web_path_descends(value) && web_lies_on_a_disk(w, value) && put(f, value);
     if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))

@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Receives the files that a job reads, such as an edit. A request is small, so a window sends them
- * in pieces before it asks for the job. They are then written to the runtime folder, in memory.
+ * in pieces before it asks for the job. They are then written to the runtime folder, in memory,
+ * or to the command's standard input if they may hold credentials.
  */
 #include <stdio.h>
 
+#include "crypto/secret.h"
 #include "web/internal.h"
 
 #define UPLOAD_NAME_TEXT (WEB_NAME_TEXT + 12u)
+#define PIPE_PIECE       4096u /* a pipe that is ready takes this much without blocking */
+#define PIECES_AT_ONCE   512u  /* the latch is held meanwhile */
 
 static void upload_name(const struct web_run *r, unsigned index, char ret[UPLOAD_NAME_TEXT])
 {
@@ -15,6 +19,13 @@ static void upload_name(const struct web_run *r, unsigned index, char ret[UPLOAD
 
     web_run_name(r, name);
     (void)snprintf(ret, UPLOAD_NAME_TEXT, "%s.%u", name, index);
+}
+
+void web_upload_wipe(struct sl_buf *upload)
+{
+    if (upload->len > 0)
+        sl_wipe(upload->at, upload->len);
+    sl_buf_clear(upload);
 }
 
 unsigned web_upload(const struct web_asked *a)
@@ -25,7 +36,7 @@ unsigned web_upload(const struct web_asked *a)
     if (sl_json_get_int(a->fields, "from", 0, WEB_UPLOAD_MAX, &from, NULL) != SL_OK)
         return 400;
     if (from == 0) {
-        sl_buf_clear(upload);
+        web_upload_wipe(upload);
         *upload = sl_buf_upto(WEB_UPLOAD_MAX);
     }
     if ((size_t)from != upload->len)
@@ -39,7 +50,8 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r)
 
     if (!sl_json_has(a->fields, "upload"))
         return true;
-    SL_AUTO_CLEAR(buf) all = a->window->upload;
+    const bool piped = (r->errand->is & WEB_PIPED) != 0;
+    __attribute__((cleanup(web_upload_wipe))) struct sl_buf all = a->window->upload;
     a->window->upload = sl_buf_upto(0);
     if (sl_json_get_array(a->fields, "upload", WEB_UPLOADS_MAX, &sizes, NULL) != SL_OK)
         return false;
@@ -51,18 +63,41 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r)
             SL_OK)
             return false;
         const struct sl_view file = { size > 0 ? all.at + used : NULL, (size_t)size };
+        used += file.len;
+        if (piped)
+            continue;
         upload_name(r, r->uploads++, name);
         if (web_place_write(a->web->place, name, file, NULL) != SL_OK)
             return false;
-        used += file.len;
     }
-    return used == all.len;
+    if (used != all.len)
+        return false;
+    if (piped) {
+        r->piped = all;
+        all = sl_buf_upto(0);
+    }
+    return true;
 }
 
-void web_upload_remove(const struct web *w, const struct web_run *r)
+void web_upload_feed(const struct web *w, struct web_run *r)
+{
+    for (unsigned i = 0; r->piped_sent < r->piped.len; i++) {
+        size_t left = r->piped.len - r->piped_sent, piece = left < PIPE_PIECE ? left : PIPE_PIECE;
+        if (i == PIECES_AT_ONCE || w->os->ready(w->os->self, r->child.is.in, true, 1) != 1)
+            return;
+        if (sl_os_write_all(w->os, r->child.is.in, r->piped.at + r->piped_sent, piece) < 0)
+            break; /* the command has ended, and its answer says why */
+        r->piped_sent += piece;
+    }
+    web_upload_wipe(&r->piped);
+    sl_child_close_in(&r->child);
+}
+
+void web_upload_remove(const struct web *w, struct web_run *r)
 {
     char name[UPLOAD_NAME_TEXT];
 
+    web_upload_wipe(&r->piped);
     for (unsigned i = 0; i < r->uploads; i++) {
         upload_name(r, i, name);
         web_place_remove(w->place, name);

@@ -129,7 +129,7 @@ static bool word_for(struct sl_view words, int part, const char *name, struct sl
 /* ---- what a person gives ---- */
 
 struct reading {
-    const struct sl_os *os;
+    const struct sl_os *os; /* NULL: the values are literal */
     struct word words[SL_ACCESS_WORDS_MAX];
     size_t count, used; /* bytes of `at` */
     uint8_t *at;        /* SL_ACCESS_MAX bytes of a secret */
@@ -224,20 +224,10 @@ static sl_rc open_value(const struct reading *r, struct sl_view path, int *ret, 
     return SL_OK;
 }
 
-static sl_rc put_file(struct reading *r, struct sl_view path, struct sl_err *err)
+static sl_rc put_content(struct reading *r, struct sl_view in, struct sl_err *err)
 {
-    SL_AUTO_FREE(secret) *bytes = NULL;
     SL_AUTO_FREE(secret) *plain_room = NULL;
-    SL_AUTO_FD file = { r->os, -1 };
 
-    SL_TRY(open_value(r, path, &file.fd, err));
-    SL_TRY(sl_secret_blank(FILE_READ_MAX + 1, &bytes, err));
-    ssize_t n = sl_os_pread_all(r->os, file.fd, sl_secret_fill(bytes), FILE_READ_MAX + 1, 0);
-    if (n < 0)
-        return no_file(r, err);
-    if (n == 0 || n > (ssize_t)FILE_READ_MAX)
-        return odd_file(r, err);
-    struct sl_view in = { sl_secret_expose(bytes).at, (size_t)n };
     SL_TRY(sl_secret_blank(SL_TEXT_ROOM(in.len), &plain_room, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(plain_room), SL_TEXT_ROOM(in.len));
     /* A key or certificate in letters, whatever saved it; else bytes that are no text. */
@@ -249,6 +239,31 @@ static sl_rc put_file(struct reading *r, struct sl_view path, struct sl_err *err
         return sl_secret_copy(in, &r->late[r->count].key, err);
     }
     return in.len > SL_ACCESS_FILE_MAX ? odd_file(r, err) : put_base64(r, in, err);
+}
+
+static sl_rc put_file(struct reading *r, struct sl_view path, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *bytes = NULL;
+    SL_AUTO_FD file = { r->os, -1 };
+
+    SL_TRY(open_value(r, path, &file.fd, err));
+    SL_TRY(sl_secret_blank(FILE_READ_MAX + 1, &bytes, err));
+    ssize_t n = sl_os_pread_all(r->os, file.fd, sl_secret_fill(bytes), FILE_READ_MAX + 1, 0);
+    if (n < 0)
+        return no_file(r, err);
+    if (n == 0 || n > (ssize_t)FILE_READ_MAX)
+        return odd_file(r, err);
+    struct sl_view in = { sl_secret_expose(bytes).at, (size_t)n };
+    return put_content(r, in, err);
+}
+
+/* In literal credentials, a private key is the base64 of its file. */
+static sl_rc put_literal_key(struct reading *r, struct sl_view base64, struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *key = NULL;
+
+    SL_TRY(sl_secret_from_base64(base64, &key, err));
+    return put_content(r, sl_secret_expose(key), err);
 }
 
 static struct sl_view trim(struct sl_view in)
@@ -286,7 +301,7 @@ static bool split_given(struct sl_view line, struct sl_view *name, struct sl_vie
     if (sign == NULL)
         return false;
     *name = trim((struct sl_view){ line.at, (size_t)(sign - line.at) });
-    *value = unquote(trim((struct sl_view){ sign + 1, line.len - (size_t)(sign - line.at) - 1 }));
+    *value = trim((struct sl_view){ sign + 1, line.len - (size_t)(sign - line.at) - 1 });
     return is_name(*name);
 }
 
@@ -301,6 +316,9 @@ static sl_rc read_word(struct reading *r, struct sl_view line, struct sl_err *er
               "  a name has lower-case letters, digits and '-', for example access-key=..."),
             r->line);
     struct word w = { name, name.len };
+    const bool literal = r->os == NULL;
+    if (!literal)
+        value = unquote(value);
     if (!is_value(value))
         return sl_fail(err, SL_E_USAGE,
                        _("the value in line %u of the credentials is empty, begins or ends with a "
@@ -314,13 +332,16 @@ static sl_rc read_word(struct reading *r, struct sl_view line, struct sl_err *er
     if (r->count == SL_ACCESS_WORDS_MAX)
         return too_much(err);
     size_t from = r->used;
-    bool file = value.at[0] == '@' && !(value.len > 1 && value.at[1] == '@');
+    bool file = !literal && value.at[0] == '@' && !(value.len > 1 && value.at[1] == '@');
     if (!put(r, name) || !put(r, (struct sl_view){ (const uint8_t *)"=", 1 }))
         return too_much(err);
-    size_t marks = value.at[0] == '@' ? 1 : 0;
+    size_t prefix = 0, marks = !literal && value.at[0] == '@' ? 1 : 0;
     struct sl_view rest = { value.at + marks, value.len - marks };
+    (void)part_of(name, &prefix);
     if (file)
         SL_TRY(put_file(r, rest, err));
+    else if (literal && sl_view_is((struct sl_view){ name.at + prefix, name.len - prefix }, "key"))
+        SL_TRY(put_literal_key(r, rest, err));
     else if (!put(r, rest))
         return too_much(err);
     if (r->late[r->count].key != NULL) {
@@ -486,7 +507,7 @@ sl_rc sl_access_read(const struct sl_os *os, struct sl_view text, char *url, siz
     r.at = sl_secret_fill(scratch);
     SL_TRY(sl_secret_blank(SL_TEXT_ROOM(text.len) + 1, &room_of_text, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(room_of_text), SL_TEXT_ROOM(text.len));
-    SL_TRY(sl_text_saved(text, &plain, err));
+    SL_TRY(os != NULL ? sl_text_saved(text, &plain, err) : sl_buf_put(&plain, text, err));
     SL_TRY(read_all(&r, sl_buf_view(&plain), address, room < sizeof address ? room : sizeof address,
                     err));
     SL_TRY(put_late(&r, err));

@@ -35,7 +35,9 @@ enum sl_access_part { SL_ACCESS_WRITE, SL_ACCESS_READ, SL_ACCESS_AUDIT, SL_ACCES
  * fit is first converted to its short form (ssh/ssh.h). A value that itself begins with '@' is
  * written '@@...'. SL_E_USAGE names the wrong line without showing its content. SL_E_MISSING or
  * SL_E_SYSTEM: a named file cannot be read. The caller owns *ret, which is NULL if there are no
- * credentials. On failure, `url` and *ret are unchanged. */
+ * credentials. On failure, `url` and *ret are unchanged.
+ *
+ * If `os` is NULL, the values are literal: quotes and '@' have no meaning, and no file is read. */
 sl_rc sl_access_read(const struct sl_os *os, struct sl_view text, char *url, size_t room,
                      struct sl_secret **ret, struct sl_err *err);
 

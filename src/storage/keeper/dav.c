@@ -126,14 +126,16 @@ sl_rc sl_dav_no(const struct dav_keeper *d, const struct sl_net_answer *a, struc
         return points_elsewhere(a, err);
     switch (a->status) {
     case 401:
-        return shown ? sl_fail(err, SL_E_REFUSED,
-                               _("wrong account or password\n"
-                                 "  if the account uses two-factor authentication, as in "
-                                 "Nextcloud, use an app password"))
+        return shown ? SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+                                  _("wrong account or password\n"
+                                    "  if the account uses two-factor authentication, as in "
+                                    "Nextcloud, use an app password"))
                      : sl_fail(err, SL_E_REFUSED,
                                _("the server requires an account and a password\n"
                                  "  put both in a separate file: --access NAME=FILE"));
-    case 403: return sl_fail(err, SL_E_REFUSED, _("the server denies permission to this account"));
+    case 403:
+        return SL_FAIL_AS("no-permission", err, SL_E_REFUSED,
+                          _("the server denies permission to this account"));
     case 404:
     case 410: return sl_fail(err, SL_E_MISSING, _("the server has no such file or folder"));
     case 405:
@@ -143,10 +145,10 @@ sl_rc sl_dav_no(const struct dav_keeper *d, const struct sl_net_answer *a, struc
             _("the server does not support this request (HTTP %u): is it a WebDAV server?"),
             a->status);
     case 413:
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("the server rejects files of 4 MiB as too large\n"
-                         "  raise its upload size limit; for nginx: client_max_body_size 8m"));
-    case 507: return sl_fail(err, SL_E_SYSTEM, _("the server is full"));
+        return SL_FAIL_AS("cannot-write", err, SL_E_SYSTEM,
+                          _("the server rejects files of 4 MiB as too large\n"
+                            "  raise its upload size limit; for nginx: client_max_body_size 8m"));
+    case 507: return SL_FAIL_AS("cannot-write", err, SL_E_SYSTEM, _("the server is full"));
     case 423: return sl_fail(err, SL_E_RETRY, _("the file or folder is locked on the server"));
     default: break;
     }
@@ -445,15 +447,16 @@ static sl_rc find_root(struct dav_keeper *d, struct sl_err *err)
 
     sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, "/", &root, err);
     if (rc == SL_E_MISSING)
-        return sl_fail(
-            err, SL_E_RETRY,
+        return SL_FAIL_AS(
+            "no-folder", err, SL_E_RETRY,
             _("the folder does not exist on the server\n"
               "  check the path in the address, or create the folder: Safelight never creates it"));
     if (rc == SL_E_BROKEN) /* a page for everything is no keeper that lost something */
         return sl_note(err, SL_E_REFUSED, _("checking that the server supports WebDAV"));
     SL_TRY(rc);
     if (!root.is_folder)
-        return sl_fail(err, SL_E_REFUSED, _("the path in the address is a file, not a folder"));
+        return SL_FAIL_AS("no-folder", err, SL_E_REFUSED,
+                          _("the path in the address is a file, not a folder"));
     return SL_OK;
 }
 

@@ -70,6 +70,10 @@ bool sl_keeper_is_uncached(const char *labels);
  * SL_E_USAGE: the address is ambiguous, and the message shows both meanings. Any other text is left
  * unchanged. */
 sl_rc sl_keeper_spell(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *err);
+/* Returns whether a path shows that its server speaks WebDAV. */
+bool sl_keeper_leads_to_dav(const char *rest);
+/* Returns the length of a place without its labels. */
+size_t sl_keeper_labels_at(const char *url);
 
 sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
                          void *who, uint64_t *odd, struct sl_err *err);

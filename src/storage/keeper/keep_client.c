@@ -94,9 +94,9 @@ static sl_rc judge(unsigned status, struct sl_err *err)
 {
     switch (status) {
     case 401:
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the keeper server does not recognise this access token: did its owner "
-                         "revoke the invitation?"));
+        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+                          _("the keeper server does not recognise this access token: did its owner "
+                            "revoke the invitation?"));
     case 403:
         return sl_fail(err, SL_E_REFUSED,
                        _("the keeper server does not allow this action with this access token"));
@@ -242,9 +242,10 @@ static sl_rc make_folder(struct keep_keeper *k, struct sl_err *err)
     a.target = (struct sl_keep_target){ .what = SL_KEEP_FOLDER, .folder = k->folder };
     SL_TRY(ask(k, &a, &answer, err));
     if (answer.status == 409)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("another production already uses this invitation: ask the keeper's owner "
-                         "for a new one"));
+        return SL_FAIL_AS(
+            "invitation-used", err, SL_E_REFUSED,
+            _("another production already uses this invitation: ask the keeper's owner "
+              "for a new one"));
     return answer.status == 200 ? SL_OK : judge(answer.status, err);
 }
 

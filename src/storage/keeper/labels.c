@@ -56,7 +56,7 @@ static sl_rc judge_cache(const struct sl_keeper_info *k, struct sl_err *err)
 }
 
 /* Where the labels begin: the longest tail that consists of ",label=value" only. */
-static size_t labels_at(const char *url)
+size_t sl_keeper_labels_at(const char *url)
 {
     size_t end = strlen(url);
 
@@ -83,7 +83,7 @@ sl_rc sl_keeper_spec_read(const char *text, struct sl_keeper_info *ret, struct s
     struct sl_view alias = { (const uint8_t *)text, (size_t)(url - text) };
     SL_TRY(sl_alias_check(alias, _("keeper"), err));
     url++;
-    size_t len = labels_at(url);
+    size_t len = sl_keeper_labels_at(url);
     size_t labels = strlen(url + len);
     if (len == 0 || len > SL_KEEPER_URL_MAX || labels > SL_KEEPER_LABELS_MAX)
         return sl_fail(

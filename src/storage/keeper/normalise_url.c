@@ -24,7 +24,7 @@ static sl_rc respell(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const 
 }
 
 /* The folders by which Nextcloud, and most others, show that they speak WebDAV. */
-static bool leads_to_dav(const char *rest)
+bool sl_keeper_leads_to_dav(const char *rest)
 {
     static const char *const folders[] = { "/remote.php", "/dav", "/webdav" };
 
@@ -46,7 +46,7 @@ static sl_rc from_web(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const
 
     SL_TRY(respell(url, scheme, rest, err));
     SL_TRY(sl_url_read(url, &u, err)); /* without a password: it can be shown */
-    if (leads_to_dav(rest))
+    if (sl_keeper_leads_to_dav(rest))
         return SL_OK;
     (void)sl_plain(sl_view_of(url), shown, sizeof shown);
     return sl_fail(err, SL_E_USAGE,

@@ -164,26 +164,26 @@ sl_rc sl_keeper_s3_trouble(const struct s3_keeper *k, const struct s3_said *said
     const char *code = said->code;
 
     if (strcmp(code, "SignatureDoesNotMatch") == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the server rejects the signature: the secret-key is wrong\n"
-                         "  give access-key and secret-key again"));
+        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+                          _("the server rejects the signature: the secret-key is wrong\n"
+                            "  give access-key and secret-key again"));
     if (strcmp(code, "InvalidAccessKeyId") == 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return SL_FAIL_AS(
+            "wrong-login", err, SL_E_REFUSED,
             _("the server does not recognise the access-key\n"
               "  give access-key and secret-key again; temporary keys also need a session-token"));
     if (is_token_trouble(said))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return SL_FAIL_AS(
+            "wrong-login", err, SL_E_REFUSED,
             _("the server rejects the session-token: temporary keys expire after some hours\n"
               "  give a new access-key, secret-key and session-token, or use permanent keys"));
     if (strcmp(code, "RequestTimeTooSkewed") == 0 || strcmp(code, "RequestExpired") == 0)
         return clock_off(k, said, err);
     if (strcmp(code, "NoSuchBucket") == 0)
-        return sl_fail(err, SL_E_RETRY,
-                       _("there is no bucket '%s'\n"
-                         "  create it on the server, or correct the address"),
-                       k->bucket);
+        return SL_FAIL_AS("no-folder", err, SL_E_RETRY,
+                          _("there is no bucket '%s'\n"
+                            "  create it on the server, or correct the address"),
+                          k->bucket);
     if (strcmp(code, "SecondLevelDomainForbidden") == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the server requires the bucket's name as part of the host name\n"
@@ -204,8 +204,9 @@ sl_rc sl_keeper_s3_trouble(const struct s3_keeper *k, const struct s3_said *said
               "  create a bucket with object lock, or leave out lock-days"),
             doing, code, k->bucket);
     if (sl_keeper_s3_denied(said))
-        return sl_fail(err, SL_E_REFUSED, _("these S3 keys do not have permission to %s (%u %s)"),
-                       doing, said->a.status, code);
+        return SL_FAIL_AS("no-permission", err, SL_E_REFUSED,
+                          _("these S3 keys do not have permission to %s (%u %s)"), doing,
+                          said->a.status, code);
     return by_status(said, doing, err);
 }
 

@@ -142,14 +142,15 @@ static sl_rc find_root(struct sftp_keeper *k, struct sl_err *err)
     sl_rc rc = sl_ssh_stat_through(k->ssh, k->root, &st, err);
 
     if (rc == SL_E_MISSING)
-        return sl_fail(
-            err, SL_E_RETRY,
+        return SL_FAIL_AS(
+            "no-folder", err, SL_E_RETRY,
             _("the keeper's folder '%s' does not exist: is its disk plugged in?\n"
               "  Safelight never creates this folder: the server's owner must create it once"),
             k->keeper.plain);
     SL_TRY(rc);
     if (st.sort != SL_SSH_FOLDER)
-        return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not a folder"), k->keeper.plain);
+        return SL_FAIL_AS("no-folder", err, SL_E_USAGE, _("keeper '%s' is not a folder"),
+                          k->keeper.plain);
     return SL_OK;
 }
 
@@ -160,7 +161,7 @@ static sl_rc make_base(struct sftp_keeper *k, struct sl_err *err)
 
     sl_rc rc = sl_ssh_mkdir(k->ssh, k->base, err);
     if (rc != SL_OK && rc != SL_E_REFUSED)
-        return rc;
+        return sl_ssh_forbade(k->ssh) ? sl_fail_kind(err, rc, "no-permission") : rc;
     SL_TRY(sl_ssh_sync_folders(k->ssh, paths, 1, &synced, err));
     k->no_folder_sync = k->no_folder_sync || !synced;
     return SL_OK;
@@ -202,10 +203,8 @@ static void sftp_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc open_it(struct sftp_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
+static sl_rc prepare(struct sftp_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
 {
-    bool create = at->create;
-
     k->os = at->os;
     k->net = at->net;
     k->access = at->access;
@@ -214,12 +213,37 @@ static sl_rc open_it(struct sftp_keeper *k, const struct sl_keeper_at *at, struc
     SL_TRY(read_words(k, err));
     memcpy(k->keeper.host, k->url.host, sizeof k->url.host);
     k->keeper.far = !sl_url_is_loopback(&k->url);
-    return sl_sftp_do(k, create ? SFTP_WRITER : SFTP_READER, find_base, &create, err);
+    return SL_OK;
 }
 
 static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_at *at, struct sl_err *err)
 {
-    return sl_keeper_named(k, open_it(mine(k), at, err), err);
+    bool create = at->create;
+
+    sl_rc rc = prepare(mine(k), at, err);
+    if (rc == SL_OK)
+        rc = sl_sftp_do(mine(k), create ? SFTP_WRITER : SFTP_READER, find_base, &create, err);
+    return sl_keeper_named(k, rc, err);
+}
+
+static sl_rc ask_home(struct sftp_keeper *k, void *what, struct sl_err *err)
+{
+    struct sl_url *url = what;
+
+    return sl_ssh_home(k->ssh, url->path, sizeof url->path, err);
+}
+
+sl_rc sl_sftp_home(const struct sl_keeper_at *at, struct sl_url *ret, struct sl_err *err)
+{
+    struct sftp_keeper *k = calloc(1, sizeof *k);
+
+    if (k == NULL)
+        return sl_fail_memory(err);
+    sl_rc rc = prepare(k, at, err);
+    if (rc == SL_OK)
+        rc = sl_sftp_do(k, SFTP_WRITER, ask_home, ret, err);
+    sftp_free(&k->keeper);
+    return rc;
 }
 
 /* ---- objects ---- */

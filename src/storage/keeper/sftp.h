@@ -75,3 +75,6 @@ sl_rc sl_sftp_read(struct sftp_keeper *k, const char *rest, uint64_t length, uin
 
 sl_rc sl_keeper_sftp_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_each each,
                           void *who, uint64_t *odd, struct sl_err *err);
+
+/* Logs in, and sets ret->path to the account's own folder. */
+sl_rc sl_sftp_home(const struct sl_keeper_at *at, struct sl_url *ret, struct sl_err *err);

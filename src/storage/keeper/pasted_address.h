@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Understands a server's address as its provider shows it. Unlike a keeper's place, such an address
+ * may be incomplete. Nothing here makes a connection.
+ */
+#pragma once
+
+#include "format/setup.h"
+#include "net/net.h"
+
+#define SL_PASTED_MAX 2048u /* bytes of an address */
+#define SL_SFTP_HOME  "/~"  /* begins a path that is relative to the account's own folder */
+
+struct sl_pasted {
+    struct sl_url url; /* its scheme is a keeper's, or "" if the address does not show the kind */
+    char labels[SL_KEEPER_LABELS_MAX + 1];
+};
+
+/* `kind` is "sftp", "webdav", "s3" or "", and applies only if the address does not show its kind.
+ * Errors never repeat the text, which may contain a password. */
+sl_rc sl_pasted_read(struct sl_view text, const char *kind, struct sl_pasted *ret,
+                     struct sl_err *err);
+/* Sets the account, and appends a folder or bucket to the path. Either may be "". */
+sl_rc sl_pasted_complete(struct sl_pasted *p, const char *account, const char *folder,
+                         struct sl_err *err);
+/* Writes the address as a keeper's URL and labels. */
+sl_rc sl_pasted_write(const struct sl_pasted *p, struct sl_keeper_info *ret, struct sl_err *err);

@@ -1,0 +1,66 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Remote keepers in `safelight web`, with a real Chromium and real servers. Prints TAP.
+
+usage: test_web_keepers.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import json
+import sys
+import textwrap
+
+from keeper_screens import add_invitation, compare_fingerprint, server, sftp_command
+from laptop import Laptop, run_cases
+from window import Window, axe_finds_nothing_on_any_screen
+from window import every_screen_fits_and_speaks_every_language
+
+
+def servers_are_added_to_a_production(laptop: Laptop) -> None:
+    """SFTP with a wrong password and then two keys, and an invitation in a quoted message."""
+    laptop.found("")
+    with server("sshd", laptop.top / "ssh") as sftp, server("keep", laptop.top / "k") as friend:
+        window = Window(laptop)
+        window.click("theHealth")
+        window.click("add-server")
+        window.answer("server-address", address="my server")
+        window.has("[data-kind=bad-address]")
+        window.look("server-address")
+        window.answer("server-address", address=sftp_command(sftp))
+        window.answer("server-login", password="wrong")
+        window.has("#fingerprint")
+        window.look("server-fingerprint")
+        compare_fingerprint(window, sftp)
+        window.has("[data-kind=wrong-login]")
+        window.run("part('password').value = ''")
+        window.choose("#key", [sftp / "reader"])
+        window.click("#write-login summary")
+        window.choose("#write-key", [sftp / "writer"])
+        window.has("#write-key-words")
+        window.look("server-login")
+        window.answer("server-login")
+        window.answer("server-name", keeper="Oslo", country="France")
+        window.reads("Another keeper already has this name.")
+        window.look("server-name")
+        window.answer("server-name", keeper="box")
+        window.reads("Keepers taken: Paris, Lyon, box.", "#at-server-added")
+        window.look("server-added")
+        window.click("continue")
+
+        message = laptop.top / "message.txt"
+        lines = textwrap.wrap((friend / "keeper.access").read_text(), 60)
+        message.write_text("\n> ".join(["Here it is:", *lines, "Bye"]))
+        window.click("add-server")
+        add_invitation(window, message, "friend", "Norway")
+        added = laptop.say("", "keeper", "list")["keepers"][5:]
+        assert [(one["name"], one["slips"] > 0) for one in added] == [("box", True),
+                                                                      ("friend", True)]
+        for place in (f"@{friend}/keeper.access", str(laptop.top), "--help"):
+            job = json.dumps({"server": place})
+            assert window.run(f"run('test-server', {job})")["status"] == 400
+
+
+if __name__ == "__main__":
+    sys.exit(run_cases("window", [
+        servers_are_added_to_a_production,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))
