@@ -3,7 +3,7 @@
 install_man('safelight.1', 'safelight-acks.1', 'safelight-alive.1', 'safelight-approve.1',
             'safelight-cards.1', 'safelight-check.1', 'safelight-decrypt.1', 'safelight-encrypt.1',
             'safelight-entry.1', 'safelight-hand-over.1', 'safelight-help.1', 'safelight-home.1',
-            'safelight-init.1', 'safelight-invite.1', 'safelight-keep.1', 'safelight-keeper.1',
+            'safelight-init.1', 'safelight-identify.1', 'safelight-invite.1', 'safelight-keep.1', 'safelight-keeper.1',
             'safelight-kit.1', 'safelight-letter.1', 'safelight-locker.1', 'safelight-ls.1',
             'safelight-mhl.1', 'safelight-mount.1', 'safelight-offload.1', 'safelight-open.1',
             'safelight-mail.1', 'safelight-order.1',

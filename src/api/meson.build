@@ -15,6 +15,7 @@ sources = files(
   'health.c',
   'holdings.c',
   'home_plugged.c',
+  'identify.c',
   'keep.c',
   'keeper_add.c',
   'keeper_choose.c',

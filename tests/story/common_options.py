@@ -40,6 +40,7 @@ COMMANDS = {
     "home abroad": ("--out new", ALL),
     "home forget": ("", {HOME, PRODUCTION}),
     "home on-set": ("--out new", ALL),
+    "identify": ("ana.card", NOTHING),
     "init": ("second --keeper a=TOP/k3,device=a --keeper b=TOP/k4,device=b --need 1 --locker c",
              PERSON),
     "invite": ("ana.card --out new", ALL),

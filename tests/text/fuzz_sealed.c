@@ -17,10 +17,16 @@ static sl_rc weigh(void *who, struct sl_view bytes, struct sl_err *err)
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
+    SL_AUTO_FREE(secret) *invitation = NULL;
     size_t found = 0;
 
     if (sl_text_sealed_files((struct sl_view){ data, size }, 212, weigh, &found, NULL) != SL_OK ||
         found > size)
         abort();
+    found = 0;
+    if (sl_text_mail_parts((struct sl_view){ data, size }, weigh, &found, NULL) != SL_OK ||
+        found > size)
+        abort();
+    (void)sl_keeper_invitation_find((struct sl_view){ data, size }, &invitation, NULL);
     return 0;
 }

@@ -4,24 +4,20 @@
  * formats: it decodes their escapes and drops all non-Base64 characters, and the caller validates
  * what remains between the BEGIN and END lines.
  */
-#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
-#include "base/base64.h"
 #include "base/fields.h"
 #include "base/message.h"
 #include "base/utf8.h"
+#include "text/mail_escapes.h"
 #include "text/text.h"
 
-#define MAGIC      "age-encryption.org/v1\n"
-#define MAGIC_64   "YWdlLWVuY3J5cHRpb24ub3JnL3Yx"
-#define BEGIN      "BEGINAGEENCRYPTEDFILE"
-#define END        "ENDAGEENCRYPTEDFILE"
-#define ENCODING   "content-transfer-encoding:"
-#define DEPTH_MAX  3u    /* a mail in a mail in a mail */
-#define TAG_MAX    2000u /* bytes */
-#define ENTITY_MAX 10u
+#define MAGIC     "age-encryption.org/v1\n"
+#define BEGIN     "BEGINAGEENCRYPTEDFILE"
+#define END       "ENDAGEENCRYPTEDFILE"
+#define ENCODING  "content-transfer-encoding:"
+#define DEPTH_MAX 3u /* a mail in a mail in a mail */
 
 struct finding {
     size_t bytes;
@@ -29,129 +25,28 @@ struct finding {
     void *who;
 };
 
-static struct sl_view from(struct sl_view in, size_t at)
-{
-    return (struct sl_view){ in.at + at, in.len - at };
-}
-
-static bool is_base64(uint32_t c)
-{
-    return c < 0x80 && (isalnum((int)c) || c == '+' || c == '/');
-}
-
-/* The number that these hex digits write; UINT32_MAX where there are not so many. */
-static uint32_t hex_at(struct sl_view in, size_t at, size_t count)
-{
-    uint32_t value = 0;
-
-    for (size_t i = at; i < at + count; i++) {
-        if (i >= in.len || !isxdigit(in.at[i]))
-            return UINT32_MAX;
-        value = value * 16 + (uint32_t)(isdigit(in.at[i]) ? in.at[i] - '0' : (in.at[i] | 32) - 87);
-    }
-    return value;
-}
-
-/* ---- codes: each function says what stands at the beginning of `in`, and how long that is ---- */
-
-typedef size_t undo_one(struct sl_view in, uint32_t *ret);
-#define NOTHING 0x100u
-
-/* Quoted-printable: "=2B", and a line that goes on. */
-static size_t undo_mail(struct sl_view in, uint32_t *ret)
-{
-    *ret = in.at[0];
-    if (*ret != '=')
-        return 1;
-    *ret = hex_at(in, 1, 2);
-    if (*ret != UINT32_MAX)
-        return 3;
-    *ret = NOTHING;
-    return sl_field_begins(in, "=\r\n") ? 3 : sl_field_begins(in, "=\n") ? 2 : 1;
-}
-
-/* "<br>". A '<' of somebody's own words must not swallow what they pasted behind it. */
-static size_t tag_bytes(struct sl_view in)
-{
-    if (in.len < 3 || (!isalpha(in.at[1]) && in.at[1] != '/'))
-        return 1;
-    for (size_t i = 1; i < in.len && i < TAG_MAX && in.at[i] != '<'; i++) {
-        if (in.at[i] == '>')
-            return i + 1;
-        if (sl_field_begins(from(in, i), "BEGIN") || sl_field_begins(from(in, i), MAGIC_64))
-            break;
-    }
-    return 1;
-}
-
-/* "&#43;", "&#x2F;", "&nbsp;". */
-static size_t undo_entity(struct sl_view in, uint32_t *ret)
-{
-    const uint8_t *end = memchr(in.at, ';', in.len < ENTITY_MAX ? in.len : ENTITY_MAX);
-
-    if (end == NULL)
-        return 1;
-    struct sl_view name = { in.at + 1, (size_t)(end - in.at) - 1 };
-    if (sl_field_past(&name, "#x") || sl_field_past(&name, "#X"))
-        *ret = hex_at(name, 0, name.len);
-    else if (sl_field_past(&name, "#"))
-        *ret = (uint32_t)sl_view_number(name);
-    else
-        *ret = sl_view_is(name, "plus") ? '+' : sl_view_is(name, "sol") ? '/' : NOTHING;
-    return (size_t)(end - in.at) + 1;
-}
-
 /* HTML, and the strings of JSON; nothing is left but letters of base 64. */
 static size_t undo_markup(struct sl_view in, uint32_t *ret)
 {
-    size_t len = 1;
+    size_t len = text_unescape_html(in, ret);
 
-    *ret = in.at[0];
-    if (*ret == '<') {
-        len = tag_bytes(in);
-    } else if (*ret == '&') {
-        len = undo_entity(in, ret);
-    } else if (sl_field_begins(in, "\\u") && hex_at(in, 2, 4) != UINT32_MAX) {
-        *ret = hex_at(in, 2, 4);
+    if (sl_field_begins(in, "\\u") && text_hex_at(in, 2, 4) != UINT32_MAX) {
+        *ret = text_hex_at(in, 2, 4);
         len = 6;
     } else if (sl_field_begins(in, "\\n") || sl_field_begins(in, "\\r")) {
         len = 2;
     }
-    *ret = is_base64(*ret) ? *ret : NOTHING;
+    *ret = text_is_base64(*ret) ? *ret : TEXT_NOTHING;
     return len;
 }
 
-/* In place: no code is shorter than what it stands for. */
-static void undo(struct sl_buf *text, undo_one *one)
-{
-    size_t left = 0;
-
-    for (size_t at = 0; at < text->len;) {
-        uint32_t is = NOTHING;
-        at += one(from(sl_buf_view(text), at), &is);
-        if (is != NOTHING)
-            text->at[left++] = (uint8_t)is;
-    }
-    text->len = left;
-}
-
 /* ---- files ---- */
-
-/* Nothing is appended where it is no base 64. */
-static sl_rc decode(struct sl_view letters, struct sl_buf *ret, struct sl_err *err)
-{
-    size_t made = 0;
-
-    SL_TRY(sl_buf_put(ret, letters, err)); /* base 64 is longer than what it stands for */
-    ret->len = letters.len >= 8 && sl_base64_read(letters, ret->at, &made) ? made : 0;
-    return SL_OK;
-}
 
 static sl_rc show_letters(const struct finding *f, struct sl_view letters, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(letters.len);
 
-    SL_TRY(decode(letters, &bytes, err));
+    SL_TRY(text_decode_base64(letters, &bytes, err));
     return f->each(f->who, sl_buf_view(&bytes), err);
 }
 
@@ -164,9 +59,9 @@ static sl_rc find_armored(const struct finding *f, struct sl_view bare, struct s
 
     for (size_t at = 0; at <= bare.len; at++) {
         uint8_t first = at < bare.len ? bare.at[at] : 0;
-        bool begins = first == 'B' && sl_field_begins(from(bare, at), BEGIN);
-        bool ends = first == 'E' && sl_field_begins(from(bare, at), END);
-        bool bare_start = first == 'Y' && sl_field_begins(from(bare, at), MAGIC_64);
+        bool begins = first == 'B' && sl_field_begins(text_from(bare, at), BEGIN);
+        bool ends = first == 'E' && sl_field_begins(text_from(bare, at), END);
+        bool bare_start = first == 'Y' && sl_field_begins(text_from(bare, at), TEXT_AGE_IN_BASE64);
         if (!begins && !ends && !bare_start && at < bare.len)
             continue;
         if (inside && at > start)
@@ -189,28 +84,10 @@ static bool says_base64(struct sl_view line)
     if (line.len < strlen(ENCODING) ||
         strncasecmp((const char *)line.at, ENCODING, strlen(ENCODING)) != 0)
         return false;
-    line = from(line, strlen(ENCODING));
+    line = text_from(line, strlen(ENCODING));
     while (sl_field_past(&line, " ")) {
     }
     return line.len >= 6 && strncasecmp((const char *)line.at, "base64", 6) == 0;
-}
-
-/* The next line, without its end and without padding. */
-static struct sl_view next_line(struct sl_view *in)
-{
-    struct sl_view line = sl_view_until(in, '\n');
-
-    while (line.len > 0 && (line.at[line.len - 1] == '\r' || line.at[line.len - 1] == '='))
-        line.len--;
-    return line;
-}
-
-static bool is_all_base64(struct sl_view line)
-{
-    for (size_t i = 0; i < line.len; i++)
-        if (!is_base64(line.at[i]))
-            return false;
-    return line.len > 0;
 }
 
 /* *rest stands in the head of such a part, and goes on behind the part; or behind its head, where
@@ -218,18 +95,11 @@ static bool is_all_base64(struct sl_view line)
 static sl_rc find_in_part(const struct finding *f, struct sl_view *rest, unsigned depth,
                           struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) letters = sl_buf_upto(rest->len), part = sl_buf_upto(rest->len);
+    SL_AUTO_CLEAR(buf) part = sl_buf_upto(rest->len);
 
-    while (next_line(rest).len > 0) {
+    for (struct sl_view line; (line = sl_view_until(rest, '\n')).len > 0 && line.at[0] != '\r';) {
     }
-    struct sl_view behind = *rest;
-    for (struct sl_view ahead = behind, line; is_all_base64(line = next_line(&ahead));
-         behind = ahead)
-        SL_TRY(sl_buf_put(&letters, line, err));
-    SL_TRY(decode(sl_buf_view(&letters), &part, err));
-    if (part.len == 0)
-        return SL_OK;
-    *rest = behind;
+    SL_TRY(text_take_base64_lines(rest, &part, err));
     return find(f, sl_buf_view(&part), depth + 1, err);
 }
 
@@ -248,8 +118,8 @@ static sl_rc find_in_text(const struct finding *f, struct sl_view file, unsigned
         if (depth < DEPTH_MAX && says_base64(line))
             SL_TRY(find_in_part(f, &rest, depth, err));
     }
-    undo(&words, undo_mail);
-    undo(&words, undo_markup);
+    text_unescape(&words, text_unescape_quoted_printable);
+    text_unescape(&words, undo_markup);
     return words.len > 0 ? find_armored(f, sl_buf_view(&words), err) : SL_OK;
 }
 
@@ -262,12 +132,12 @@ static sl_rc find(const struct finding *f, struct sl_view file, unsigned depth, 
     while (file.len > 0) {
         const uint8_t *next = memmem(file.at + 1, file.len - 1, MAGIC, strlen(MAGIC));
         struct sl_view piece = { file.at, next != NULL ? (size_t)(next - file.at) : file.len };
-        file = from(file, piece.len);
+        file = text_from(file, piece.len);
         if (sl_field_begins(piece, MAGIC)) {
             size_t len = piece.len < f->bytes ? piece.len : f->bytes;
-            bool ends = sl_utf8_valid(from(piece, len));
+            bool ends = sl_utf8_valid(text_from(piece, len));
             SL_TRY(f->each(f->who, (struct sl_view){ piece.at, ends ? len : 0 }, err));
-            piece = from(piece, len);
+            piece = text_from(piece, len);
         }
         if (piece.len > 0)
             SL_TRY(find_in_text(f, piece, depth, err));

@@ -26,7 +26,7 @@ static bool is_equals_sign(struct text_points *p)
     return p->how == TEXT_UTF8 && p->in.left >= 3 && memcmp(p->in.at, "=3D", 3) == 0;
 }
 
-sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *err)
+static sl_rc clean(struct sl_view letter, struct sl_buf *ret, struct sl_err *err)
 {
     struct text_points points = text_points_over(letter);
     uint32_t point = 0;
@@ -38,6 +38,25 @@ sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *e
             SL_TRY(text_put(point, ret, err));
     }
     return SL_OK;
+}
+
+struct cleaning {
+    size_t whole; /* bytes of the file */
+    struct sl_buf *to;
+};
+
+static sl_rc clean_part(void *who, struct sl_view part, struct sl_err *err)
+{
+    const struct cleaning *c = who;
+
+    return part.len <= SL_TEXT_PART_MAX || part.len == c->whole ? clean(part, c->to, err) : SL_OK;
+}
+
+sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *err)
+{
+    struct cleaning c = { letter.len, ret };
+
+    return sl_text_mail_parts(letter, clean_part, &c, err);
 }
 
 /* The next base 64 between the two lines, taken off *bare; it is empty where no first line is. */

@@ -39,7 +39,9 @@ sl_rc sl_text_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
  * quoting marks, bidi marks, dashes and soft line breaks. UTF-16 becomes UTF-8. Bytes in another
- * encoding are skipped, because they can occur only around the wanted text. */
+ * encoding are skipped, because they can occur only around the wanted text. Of a saved mail,
+ * it appends every part of up to SL_TEXT_PART_MAX bytes: larger ones are pictures and the like. */
+#define SL_TEXT_PART_MAX (2u << 20)
 sl_rc sl_text_letter(struct sl_view letter, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends the armored age file in a message, without its armor. If there is none, appends the
@@ -58,6 +60,17 @@ sl_rc sl_text_armored_at(struct sl_view letter, size_t index, struct sl_buf *ret
 typedef sl_rc sl_text_sealed_file(void *who, struct sl_view bytes, struct sl_err *err);
 sl_rc sl_text_sealed_files(struct sl_view file, size_t bytes, sl_text_sealed_file *each, void *who,
                            struct sl_err *err);
+
+/* Calls `each` for every body and attachment of a saved mail, decoded, and for the text between
+ * them. Any other file is one part. */
+sl_rc sl_text_mail_parts(struct sl_view file, sl_text_sealed_file *each, void *who,
+                         struct sl_err *err);
+/* Returns whether these bytes begin like an age file without armor. */
+bool sl_text_is_age(struct sl_view file);
+
+/* Finds the invitation of a `safelight keep` server, and returns it as one line. SL_E_MISSING: there
+ * is none. SL_E_USAGE: it is damaged. SL_E_REFUSED: there are several. The caller owns *ret. */
+sl_rc sl_keeper_invitation_find(struct sl_view file, struct sl_secret **ret, struct sl_err *err);
 
 /* sl_text_signatures() extracts up to `room` signatures (crypto/ssh_sign.h), in order, from a file
  * or an email. Truncated or altered ones are skipped. */

@@ -244,7 +244,7 @@ static sl_rc open_any(struct sl_view letter, struct sl_age_identity *with, struc
 sl_rc sl_file_sealed_read(struct sl *sl, const char *path, struct sl_age_identity *with,
                           size_t most, struct sl_secret **ret, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) file = sl_buf_upto(2 * most + 4 * SEALED_MORE);
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_POST_INPUT_MAX); /* it may be in a saved mail */
 
     SL_TRY(sl_file_read(sl, path, _("file of this kind"), &file, err));
     if (file.len == 0)

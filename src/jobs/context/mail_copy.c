@@ -14,6 +14,7 @@
 #include "home/seen_folder.h"
 #include "journal/mail.h"
 #include "journal/roles.h"
+#include "text/text.h"
 
 #define COPY_NAME "mail.age"
 #define FILE_MAX  (SL_MAIL_PACKED_MAX + (64u << 10)) /* with age's header and tags */
@@ -49,6 +50,28 @@ static sl_rc other_kind(const char *path, enum sl_mail_kind is, struct sl_err *e
     return sl_fail_kind(err, SL_E_USAGE, is == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
 }
 
+static sl_rc keep_attachment(void *who, struct sl_view part, struct sl_err *err)
+{
+    struct sl_buf *found = who;
+
+    if (!sl_text_is_age(part))
+        return SL_OK;
+    if (found->len > 0)
+        return sl_fail(err, SL_E_USAGE,
+                       _("this mail has several encrypted attachments: save each as a file"));
+    return sl_buf_put(found, part, err);
+}
+
+/* Replaces a saved mail by its encrypted attachment, or by nothing. */
+static sl_rc unwrap(struct sl_buf *file, struct sl_err *err)
+{
+    if (sl_text_is_age(sl_buf_view(file)))
+        return SL_OK;
+    SL_AUTO_CLEAR(buf) mail = *file;
+    *file = sl_buf_upto(mail.len);
+    return sl_text_mail_parts(sl_buf_view(&mail), keep_attachment, file, err);
+}
+
 sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *v,
                         enum sl_mail_kind kind, struct sl_mail *ret, struct sl_err *err)
 {
@@ -58,6 +81,7 @@ sl_rc sl_mail_file_read(struct sl *sl, const char *path, const struct sl_vault *
     sl_rc rc = sl_file_read(sl, path, _("file of this kind"), &file, err);
     if (rc != SL_OK)
         return rc == SL_E_BROKEN ? damaged(path, err) : rc;
+    SL_TRY(unwrap(&file, err));
     rc = sl_age_open(sl_buf_view(&file), &v->care_identity, 1, &packed, err); /* MAIL-1 */
     if (rc == SL_E_REFUSED)
         return foreign(path, v, err);

@@ -16,6 +16,7 @@
 SL_CLI_VERB(rehearse);
 SL_CLI_VERB(trustee);
 SL_CLI_VERB(init);
+SL_CLI_VERB(identify);
 SL_CLI_VERB(acks);
 SL_CLI_VERB(person);
 SL_CLI_VERB(invite);

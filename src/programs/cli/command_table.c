@@ -52,6 +52,7 @@ static const struct sl_cli_verb VERBS[] = {
     { "passphrase", SL_CLI_PEOPLE, OF(passphrase) },
     { "keep", SL_CLI_KEEPERS, OF(keep) },
     { "mhl", SL_CLI_TOOLS, OF(mhl) },
+    { "identify", SL_CLI_TOOLS, OF(identify) },
     { "split", SL_CLI_TOOLS, OF(split) },
     { "encrypt", SL_CLI_TOOLS, OF(seal) },
     { "decrypt", SL_CLI_TOOLS, OF(unseal) },

@@ -30,6 +30,7 @@ sources = files(
   'cmd_split.c',
   'cmd_help.c',
   'cmd_home.c',
+  'cmd_identify.c',
   'cmd_init.c',
   'cmd_invite.c',
   'cmd_keep.c',

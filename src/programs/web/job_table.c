@@ -88,6 +88,7 @@ static const struct web_errand ERRANDS[] = {
     { "contact",
       WEB_KEYLESS | WEB_PAGE,
       { "person", "new", "--home={stick}", "--name={called}", "--out={file}" } },
+    { "identify", WEB_KEYLESS, { "identify", "--", "{upload}" } },
     { "show-contact", WEB_KEYLESS, { "person", "show", "--", "{upload}" } },
     { "invite", WEB_PAGE, { "invite", "--out={file}", "--", "{contacts}" } },
     { "try-join-member",

@@ -174,7 +174,10 @@ sl_rc sl_post_read(enum sl_post_kind kind, struct sl_view letter, size_t index, 
     for (size_t i = 0; i <= index; i++) {
         if (!seek(&c, WORDS[kind].bare_begin, &body))
             return say_missing(kind, sl_buf_view(&bare), index, err);
-        if (!seek(&c, WORDS[kind].bare_end, &body))
+        const bool ends = seek(&c, WORDS[kind].bare_end, &body);
+        if (!ends && i < index) /* an incomplete text is the last */
+            return say_missing(kind, sl_buf_view(&bare), index, err);
+        if (!ends)
             return sl_fail(err, SL_E_BROKEN,
                            _("the text is incomplete: its last line is missing\n"
                              "  copy all of it, from BEGIN to END"));

@@ -9,9 +9,9 @@
 
 #include "base/bytes.h"
 
-#define SL_POST_TEXT_MAX  1500u        /* characters per text, including newlines */
-#define SL_POST_INPUT_MAX (256u << 10) /* maximum size of a message that is searched for texts */
-#define SL_POST_TEXTS_MAX 64u          /* texts per message */
+#define SL_POST_TEXT_MAX  1500u       /* characters per text, including newlines */
+#define SL_POST_INPUT_MAX (32u << 20) /* maximum size of a message that is searched for texts */
+#define SL_POST_TEXTS_MAX 64u         /* texts per message */
 
 enum sl_post_kind {
     SL_POST_REQUEST, /* a request */

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: recognises the files that people exchange by their content, without a key. Include
+ * this file in addition to safelight.h if you need it.
+ */
+#ifndef SAFELIGHT_IDENTIFY_H
+#define SAFELIGHT_IDENTIFY_H
+
+#include <safelight.h>
+
+/* `kind` is a stable identifier (docs/reference/json.md). `name` is the name in a contact file, and
+ * otherwise NULL. */
+typedef void sl_identified(void *who, const char *kind, const char *name);
+
+/* Calls `each` for every item in a file or a saved mail; "-" is standard input. Returns SL_E_USAGE
+ * with the reason code "unknown-file" if there is none, and with "damaged" if one is unreadable. */
+sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *each, void *who,
+                       struct sl_err *err);
+
+#endif

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds the invitation of a `safelight keep` server in a file or a saved mail. It is one long line,
+ * which mail programs wrap and quote, so it is rebuilt from its fields of fixed length.
+ */
+#include <ctype.h>
+#include <string.h>
+
+#include "base/fields.h"
+#include "base/message.h"
+#include "text/mail_escapes.h"
+#include "text/text.h"
+
+#define SCHEME      "keep://"
+#define HEX_DIGITS  64u
+#define ADDRESS_MAX 700u
+
+struct finding {
+    struct sl_secret *line;
+    bool damaged;
+};
+
+static size_t drop_layout(struct sl_view in, uint32_t *ret)
+{
+    const uint8_t c = in.at[0];
+
+    *ret = c <= ' ' || c >= 0x7f || c == '>' || c == '|' ? TEXT_NOTHING : c;
+    return 1;
+}
+
+static bool take_token(struct sl_view *rest, const char *name, struct sl_buf *line)
+{
+    const struct sl_view token = { rest->at, strlen(name) + HEX_DIGITS };
+
+    if (!sl_field_begins(*rest, name) || rest->len < token.len)
+        return false;
+    for (size_t i = strlen(name); i < token.len; i++)
+        if (!isxdigit(token.at[i]))
+            return false;
+    *rest = text_from(*rest, token.len);
+    return sl_buf_put(line, sl_view_of(" "), NULL) == SL_OK &&
+           sl_buf_put(line, token, NULL) == SL_OK;
+}
+
+/* `rest` begins with the scheme. An address without tokens is only mentioned. */
+static sl_rc rebuild(struct finding *f, struct sl_view rest, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) line = sl_buf_upto(ADDRESS_MAX + 5 * HEX_DIGITS);
+    const size_t near = rest.len < ADDRESS_MAX ? rest.len : ADDRESS_MAX;
+    const uint8_t *tokens = memmem(rest.at, near, "write=", strlen("write="));
+
+    if (tokens == NULL)
+        return SL_OK;
+    const struct sl_view address = { rest.at, (size_t)(tokens - rest.at) };
+    if (memmem(address.at + 1, address.len - 1, SCHEME, strlen(SCHEME)) != NULL)
+        return SL_OK;
+    SL_TRY(sl_buf_put(&line, address, err));
+    rest = text_from(rest, address.len);
+    if (!take_token(&rest, "write=", &line) || !take_token(&rest, "read=", &line) ||
+        !take_token(&rest, "audit=", &line) ||
+        (sl_field_begins(rest, "entry=") && !take_token(&rest, "entry=", &line))) {
+        f->damaged = true;
+        return SL_OK;
+    }
+    if (f->line == NULL)
+        return sl_secret_copy(sl_buf_view(&line), &f->line, err);
+    const struct sl_view first = sl_secret_expose(f->line);
+    if (first.len == line.len && sl_same(first.at, line.at, line.len))
+        return SL_OK;
+    return sl_fail(err, SL_E_REFUSED,
+                   _("the file has several keepers' invitations: save each in a file of its own"));
+}
+
+static sl_rc search_part(void *who, struct sl_view part, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(part.len);
+
+    SL_TRY(sl_buf_put(&text, part, err));
+    text_unescape(&text, drop_layout); /* this also leaves the ASCII of UTF-16 */
+    for (size_t at = 0; at < text.len; at++) {
+        const uint8_t *next = memmem(text.at + at, text.len - at, SCHEME, strlen(SCHEME));
+        if (next == NULL)
+            break;
+        at = (size_t)(next - text.at);
+        SL_TRY(rebuild(who, text_from(sl_buf_view(&text), at), err));
+    }
+    return SL_OK;
+}
+
+sl_rc sl_keeper_invitation_find(struct sl_view file, struct sl_secret **ret, struct sl_err *err)
+{
+    struct finding f = { 0 };
+    const sl_rc rc = sl_text_mail_parts(file, search_part, &f, err);
+    SL_AUTO_FREE(secret) *line = f.line;
+
+    SL_TRY(rc);
+    if (line == NULL && f.damaged)
+        return sl_fail(err, SL_E_USAGE,
+                       _("the text was changed in transit: characters are missing or altered\n"
+                         "  ask the sender to send it again as an attached file"));
+    if (line == NULL)
+        return sl_fail(err, SL_E_MISSING, _("the file has no keeper's invitation in it"));
+    *ret = SL_TAKE(line);
+    return SL_OK;
+}
