@@ -6,7 +6,7 @@ install_man('safelight.1', 'safelight-acks.1', 'safelight-alive.1', 'safelight-a
             'safelight-init.1', 'safelight-identify.1', 'safelight-invite.1', 'safelight-keep.1', 'safelight-keeper.1',
             'safelight-kit.1', 'safelight-letter.1', 'safelight-locker.1', 'safelight-ls.1',
             'safelight-mhl.1', 'safelight-mount.1', 'safelight-offload.1', 'safelight-open.1',
-            'safelight-mail.1', 'safelight-order.1',
+            'safelight-mail.1', 'safelight-setup.1', 'safelight-order.1',
             'safelight-passphrase.1', 'safelight-person.1',
             'safelight-split.1',
             'safelight-record.1', 'safelight-refuse.1', 'safelight-rehearse.1',

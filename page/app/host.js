@@ -83,7 +83,7 @@ function repeatedArgument(argument, fields) {
 }
 
 /**
- * As web_errand_read() does. A word with {name?} is left out if there is no such field.
+ * As web_errand_read() does. A word with {name?} is left out if that field is absent or empty.
  * @param {Job} job
  * @param {Told} fields
  */
@@ -94,7 +94,7 @@ function argumentsOf(job, fields) {
         /^upload\d*$/.test(name) ? RUN_FILE + "." + Number(name.slice(6))
             : own[name] ?? fieldText(fields[name]));
     const [verb, ...words] = (job.words || []).filter((word) =>
-        [...word.matchAll(/\{(\w+)\?\}/g)].every(([, name]) => fields[name] !== undefined));
+        [...word.matchAll(/\{(\w+)\?\}/g)].every(([, name]) => fields[name]));
     const key = fields.kit ? ["--home={own_home}", "--kit={kit}"].map(fill)
         : ["home", "production"].filter((name) => fields[name])
             .map((name) => "--" + name + "=" + fieldText(fields[name]));

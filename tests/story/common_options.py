@@ -115,6 +115,10 @@ COMMANDS = {
     "scrub": ("missing --out new", NOTHING),
     "seized": ("NAME", ALL),
     "send": ("", ALL),
+    **{f"setup {step}": ("", ALL) for step in ("show", "set", "create", "restart", "close")},
+    **{f"setup {step}": ("NAME", ALL) for step in ("person", "keeper", "remove", "take", "message",
+                                                   "sent", "confirm", "differ")},
+    "setup start": ("third --situation alone", PERSON),
     "split": ("camera/A/f --size 1 --piece 1 --out new", ALL),
     "status": ("", ALL),
     "trustee accept": ("text.txt --yes", PERSON),
@@ -184,6 +188,8 @@ def prepare() -> None:
                                f"{who}.card", "--no-passphrase"))
     must("--home", "locked", "--passphrase-file", "pass", "init", "film", "--need", "1",
          "--keeper", "a=TOP/k1,device=a", "--keeper", "b=TOP/k2,device=b", "--locker", "camera")
+    must("--home", "locked", "--passphrase-file", "pass", "setup", "start", "next", "--situation",
+         "alone")
     must("--passphrase-file", "pass", "seal", "-p", "-o", "sealed.age", "text.txt")
     with open("names/LETTER.txt", "w", encoding="utf-8") as file:
         file.write(f"Sign.\n# printed with 2 names or more: {card['recipient']}\n")

@@ -118,3 +118,5 @@ test('story scrub-hidden', find_program('scrub_hidden.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story common-options', find_program('common_options.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
+test('story setup-checklist', find_program('setup_checklist.py'), args: [safelight],
+  suite: 'main', protocol: 'tap', timeout: 600)

@@ -117,4 +117,4 @@ const char sl_cli_locale_dir[] = "/";
 /* The commands that write the other pages say that this build has none. */
 const char sl_trustee_page[] = "", sl_voice_page_head[] = "", sl_voice_page_tail[] = "",
            sl_letter_page_head[] = "", sl_letter_page_tail[] = "", sl_tell_page_head[] = "",
-           sl_tell_page_tail[] = "";
+           sl_tell_page_tail[] = "", sl_app_page_text[] = "";

@@ -71,6 +71,9 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
 
     if (v->access[place] != NULL)
         return sl_fail(err, SL_E_USAGE, _("credentials for keeper '%s' were given twice"), alias);
+    const struct sl_memory_file *lent = sl_memory_file(sl, file);
+    if (lent != NULL && lent->parsed_credentials)
+        return sl_secret_copy(lent->bytes, &v->access[place], err);
     const bool literal = strncmp(file, LITERAL, strlen(LITERAL)) == 0;
     sl_rc rc = sl_file_secret(sl, file + (literal ? strlen(LITERAL) : 0), SL_ACCESS_GIVEN_MAX,
                               &given, err);

@@ -13,6 +13,7 @@
 #include "base/limits.h"
 #include "base/os.h"
 #include "context/context.h"
+#include "context/memory_files.h"
 #include "home/deferred_removal.h"
 #include "net/net.h"
 
@@ -33,6 +34,7 @@ struct sl {
     struct sl_held_files held;
     struct sl_net_sleep sleep; /* not in the vault, which is copied while threads write this */
     bool watches_sleep;
+    const struct sl_memory_file *memory_files; /* see memory_files.h; or NULL */
 };
 
 /* Remembers a passphrase (NULL: none) for the next home, if sl_keep_passphrase() was called. */

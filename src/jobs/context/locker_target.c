@@ -9,6 +9,7 @@
 #include "context/later_lockers.h"
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
+#include "home/setup_hold.h"
 #include "journal/later_lockers.h"
 
 bool sl_later_may_write(const struct sl_vault *v, int locker)
@@ -146,6 +147,7 @@ sl_rc sl_locker_target(struct sl *sl, struct sl_vault_open *o, const char *name,
     const struct sl_vault *v = o->vault;
     int newest = -1;
 
+    SL_TRY(sl_hold_check(o->home, v, err));
     SL_TRY(follow(v, NULL, name, false, &newest, err));
     if (is_waiting(v, newest)) /* loading the journal counts its copies again */
         (void)sl_vault_journal_within(sl, o, false, SL_PATIENCE_GLANCE, &j, NULL);
@@ -197,6 +199,7 @@ sl_rc sl_locker_targets(struct sl *sl, const struct sl_vault_open *o, const stru
 {
     const struct sl_vault *v = o->vault;
 
+    SL_TRY(sl_hold_check(o->home, v, err));
     ret->count = 0;
     for (size_t i = 0; i < count; i++)
         SL_TRY(add_target(sl, o, j, names[i], ret, err));

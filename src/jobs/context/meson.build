@@ -12,6 +12,7 @@ sources = files(
   'locker_target.c',
   'mail_copy.c',
   'mail_outbox.c',
+  'memory_files.c',
   'moved_keepers.c',
   'production.c',
   'production_path.c',

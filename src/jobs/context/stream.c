@@ -36,8 +36,17 @@ int sl_folder_above(const struct sl_os *os, const char *path)
 sl_rc sl_in_open(const struct sl *sl, const char *path, struct sl_in *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(in) in = { .os = sl->os, .fd = 0 };
+    const struct sl_memory_file *lent = sl_memory_file(sl, path);
     struct stat st;
 
+    if (lent != NULL) {
+        *ret = (struct sl_in){ .os = sl->os,
+                               .fd = -1,
+                               .memory = lent->bytes,
+                               .bytes = lent->bytes.len,
+                               .shown = sl_show(path) };
+        return SL_OK;
+    }
     if (sl_is_std(path)) {
         (void)snprintf(in.shown.text, sizeof in.shown.text, "%s", _("standard input"));
     } else {
@@ -68,6 +77,12 @@ sl_rc sl_in_read(const struct sl *sl, struct sl_in *in, void *to, size_t room, s
 {
     int ready = 0;
 
+    if (in->memory.at != NULL) {
+        *got = room < in->memory.len ? room : in->memory.len;
+        memcpy(to, in->memory.at, *got);
+        in->memory = (struct sl_view){ in->memory.at + *got, in->memory.len - *got };
+        return SL_OK;
+    }
     do {
         SL_TRY(sl_go_on(sl, err));
         ready = in->waits ? in->os->ready(in->os->self, in->fd, false, WAIT_MS) : 1;

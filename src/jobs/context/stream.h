@@ -18,9 +18,10 @@ int sl_folder_above(const struct sl_os *os, const char *path);
 struct sl_in {
     const struct sl_os *os;
     int fd;
-    bool ours;      /* must be closed at the end; false for standard input */
-    bool waits;     /* a pipe or terminal: a read may block for ever */
-    uint64_t bytes; /* size of a regular file; otherwise 0 */
+    bool ours;             /* must be closed at the end; false for standard input */
+    bool waits;            /* a pipe or terminal: a read may block for ever */
+    struct sl_view memory; /* with `fd` -1: the rest of a file in memory */
+    uint64_t bytes;        /* size of a regular file; otherwise 0 */
     dev_t dev;
     ino_t ino;
     struct sl_shown shown; /* for messages */

@@ -15,6 +15,7 @@
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
+#include "home/setup_hold.h"
 #include "members/identity.h"
 #include "members/resume.h"
 
@@ -109,6 +110,11 @@ bool sl_copies_made(struct sl_home *h, const struct sl_vault *v)
     return sl_begun_look(&b, NULL) == SL_OK && b.ended;
 }
 
+bool sl_copies_on_paper(struct sl_home *h, const struct sl_vault *v)
+{
+    return is_done(h, v, "way back") && is_done(h, v, "paper");
+}
+
 enum sl_only_key sl_copies_key(struct sl_home *h, const struct sl_vault *v)
 {
     SL_AUTO_CLEAR(begun) b = { .home = h, .vault = v };
@@ -117,7 +123,7 @@ enum sl_only_key sl_copies_key(struct sl_home *h, const struct sl_vault *v)
         return SL_KEY_ELSEWHERE;
     if (v->person == NULL)
         return SL_KEY_HERE;
-    if (is_done(h, v, "way back") && is_done(h, v, "paper"))
+    if (sl_copies_on_paper(h, v))
         return SL_KEY_ELSEWHERE;
     says(&b);
     (void)sl_begun_look(&b, NULL); /* what cannot be read says nothing */
@@ -248,6 +254,7 @@ static sl_rc hold(struct sl_home_held *h, const struct sl_home_at *at, struct sl
 
     SL_TRY(sl_vault_home_path(at, h->path, sizeof h->path, err));
     SL_TRY(sl_vault_open_as(h->sl, at, SL_ROLE_MAKER, &open, err));
+    SL_TRY(sl_hold_check(open.home, open.vault, err));
     SL_TRY(sl_copies_draw(open.vault, &h->copy, err));
     h->key = sl_copies_key(open.home, open.vault);
     h->in_memory = sl_copies_key_in_memory(open.home, open.vault);

@@ -19,6 +19,7 @@ bool sl_copies_made(struct sl_home *h, const struct sl_vault *v);
  * down. The two together count as a copy. */
 sl_rc sl_copies_way_back(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
 sl_rc sl_copies_paper(struct sl_home *h, const struct sl_age_identity *person, struct sl_err *err);
+bool sl_copies_on_paper(struct sl_home *h, const struct sl_vault *v); /* both were noted */
 /* Notes that this home was just restored from the recovery phrase and a recovery record. */
 sl_rc sl_copies_restored(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);
 /* Returns whether losing this home would lose the film, as far as the home knows. */

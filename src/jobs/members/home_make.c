@@ -14,6 +14,7 @@
 #include "context/production.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
+#include "home/setup_hold.h"
 #include "journal/cache.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
@@ -57,6 +58,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_AUTO_FREE(vault) *to = NULL;
     SL_AUTO_FREE(home) *home = NULL;
     SL_AUTO_FREE(secret) *passphrase = NULL;
+    enum sl_hold hold = SL_HOLD_NONE;
     bool on_set = job->kind == SL_HOME_ON_SET;
     const char *alias = job->alias != NULL ? job->alias : on_set ? "on-set" : "abroad";
 
@@ -64,6 +66,9 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         return sl_fail(err, SL_E_USAGE, _("specify where to create the new key folder: --out DIR"));
     SL_TRY(sl_alias_check(sl_view_of(alias), _("key folder"), err));
     SL_TRY(sl_vault_open(sl, &job->at, &open, err));
+    SL_TRY(sl_hold_get(open.home, open.vault->alias, &hold, err));
+    if (hold == SL_HOLD_UNCONFIRMED) /* nothing would ever lift the copy's hold */
+        return sl_hold_check(open.home, open.vault, err);
     if (on_set)
         SL_TRY(sl_vault_is_maker(open.vault, err));
     if (on_set && open.vault->quorum_bytes > 0)
@@ -91,6 +96,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
         SL_TRY(copy_opened(&open, home, err));
     if (!on_set)
         SL_TRY(sl_copies_tell(home, to, sl_copies_key_in_memory(open.home, open.vault), err));
+    SL_TRY(sl_hold_set(home, to->alias, hold, err));
     SL_TRY(sl_home_store(home, to, passphrase, job->at.low_memory, err));
     if (!on_set && sl_copies_counts(sl, home, to)) /* else it goes on saying it is the only one */
         (void)sl_copies_note(open.home, open.vault, true, NULL);

@@ -161,6 +161,8 @@ sl_rc sl_people_identity(struct sl *sl, struct sl_home *home, const struct sl_ho
     *ret = (struct sl_person_here){ 0 };
     if (sl_home_has_person(home)) {
         ret->found = true;
+        if (sl->words != NULL && sl_home_person_with(home, sl->words, &ret->person, NULL) == SL_OK)
+            return sl_secret_copy(sl_secret_expose(sl->words), &ret->words, err);
         SL_TRY(sl_home_person(home, &at->from, &ret->words, &ret->person, err));
         sl_words_keep(sl, ret->words);
         return SL_OK;

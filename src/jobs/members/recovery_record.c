@@ -12,6 +12,7 @@
 #include "crypto/verification_code.h"
 #include "format/contact.h"
 #include "format/field_writer.h"
+#include "home/setup_hold.h"
 #include "members/home_copies.h"
 #include "members/recovery_phrase.h"
 
@@ -36,6 +37,7 @@ sl_rc sl_own_invitation(const struct sl_vault_open *o, struct sl_view founding,
     const struct sl_vault *v = o->vault;
 
     *ret = (struct sl_own_invitation){ 0 };
+    SL_TRY(sl_hold_check(o->home, v, err)); /* a restored home would not have the hold */
     SL_TRY(own_card(v, &ret->me, err));
     ret->in = (struct sl_inviting){ .vault = v,
                                     .founding = founding,

@@ -173,6 +173,21 @@ bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WO
     return true;
 }
 
+sl_rc sl_begun_code_of(const struct sl_begun *b, const char *path, char ret[SL_WORDS_TEXT],
+                       struct sl_err *err)
+{
+    SL_AUTO_FREE(secret) *text = NULL;
+    char name[NAME_ROOM];
+    struct paper p;
+
+    if (find_paper(b, path, name, &text) != SL_OK || !read_paper(sl_secret_expose(text), &p))
+        return sl_fail(err, SL_E_BROKEN,
+                       _("'%s' cannot be read, or is not the file that this key folder wrote"),
+                       sl_show(path).text);
+    memcpy(ret, p.words, sizeof p.words);
+    return SL_OK;
+}
+
 void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words)
 {
     sl_tell(b->sl, SL_SAY_INFO,

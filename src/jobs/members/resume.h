@@ -62,6 +62,10 @@ sl_rc sl_begun_paper(const struct sl_begun *b, struct sl_view file, const char *
 /* Returns true, and the verification code, if this command wrote the file at `path`. */
 bool sl_begun_wrote(const struct sl_begun *b, const char *path, char words[SL_WORDS_TEXT]);
 
+/* Finds the verification code of a file that any command in this home wrote for others. */
+sl_rc sl_begun_code_of(const struct sl_begun *b, const char *path, char ret[SL_WORDS_TEXT],
+                       struct sl_err *err);
+
 /* Prints that the file was written earlier, with its verification code. */
 void sl_begun_tell(const struct sl_begun *b, const char *path, const char *words);
 /* Removes the file if any command in this home wrote it for others. This cleans up after a failed

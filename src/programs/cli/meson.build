@@ -27,6 +27,8 @@ sources = files(
   'cmd_repair.c',
   'cmd_entry.c',
   'cmd_hand_over.c',
+  'cmd_setup.c',
+  'setup_output.c',
   'cmd_split.c',
   'cmd_help.c',
   'cmd_home.c',

@@ -20,19 +20,19 @@ unsigned sl_cli_counted(const struct sl_status *s)
     return count;
 }
 
-static void print_raid(struct sl_cli_out *o, const struct sl_status *s,
-                       const struct sl_status_raid *r)
+void sl_cli_print_raid(struct sl_cli_out *o, const struct sl_status_raid *r, uint32_t here,
+                       unsigned keepers, unsigned need)
 {
     struct sl_cli_shown name = sl_cli_show(r->name);
-    unsigned taken = (unsigned)__builtin_popcount(r->keepers & s->here);
-    const char *then = r->left > s->need    ? _("enough")
-                       : r->left == s->need ? _("just enough")
-                                            : _("too few");
+    unsigned taken = (unsigned)__builtin_popcount(r->keepers & here);
+    const char *then = r->left > need    ? _("enough")
+                       : r->left == need ? _("just enough")
+                                         : _("too few");
 
     if (strcmp(r->what, "machine") == 0)
         sl_cli_sentence(
             o, _("  seizing this machine would take %u of %u keepers: %u left, %u needed: %s\n"),
-            taken, sl_cli_counted(s), r->left, s->need, then);
+            taken, keepers, r->left, need, then);
     else
         sl_cli_sentence(
             o,
@@ -42,7 +42,7 @@ static void print_raid(struct sl_cli_out *o, const struct sl_status *s,
                 ? _("  a raid on the storage provider %s would take %u of %u keepers: %u left, %u "
                     "needed: %s\n")
                 : _("  seizing device %s would take %u of %u keepers: %u left, %u needed: %s\n"),
-            name.text, r->taken, sl_cli_counted(s), r->left, s->need, then);
+            name.text, r->taken, keepers, r->left, need, then);
 }
 
 /* ---- what to do ---- */
@@ -161,7 +161,7 @@ void sl_cli_print_raids(struct sl_cli *c, const struct sl_status *s, uint32_t di
 
     for (unsigned i = 0; i < s->raid_count; i++)
         if ((s->raids[i].keepers & s->here) != 0) /* nobody can take what is gone */
-            print_raid(&c->out, s, &s->raids[i]);
+            sl_cli_print_raid(&c->out, &s->raids[i], s->here, sl_cli_counted(s), s->need);
     sl_cli_sentence(&c->out,
                     s->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
                                 : _("reachable now: %u of %u keepers, %u needed: %s\n"),
@@ -178,21 +178,19 @@ static void write_step(void *who, const char *command, const char *of_whom)
     sl_cli_pen_say(who, NULL, command);
 }
 
-void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
-                       uint32_t distrusted)
+void sl_cli_raid_list_json(struct sl_json_pen *p, const struct sl_status_raid *raids,
+                           unsigned count, const char *const keepers[SL_KEEPERS_MAX])
 {
-    struct steps to = { c, write_step, p, distrusted };
-
     sl_json_array(p, "raids");
-    for (unsigned i = 0; i < s->raid_count; i++) {
-        const struct sl_status_raid *r = &s->raids[i];
+    for (unsigned i = 0; i < count; i++) {
+        const struct sl_status_raid *r = &raids[i];
         sl_json_object(p, NULL);
         sl_json_word(p, "what", r->what);
         sl_cli_pen_name(p, "name", "name64", r->name);
         sl_json_array(p, "keepers");
-        for (unsigned k = 0; k < s->keeper_count; k++)
+        for (unsigned k = 0; k < SL_KEEPERS_MAX; k++)
             if ((r->keepers >> k & 1) != 0)
-                sl_cli_pen_say(p, NULL, s->lines[k].alias);
+                sl_cli_pen_say(p, NULL, keepers[k]);
         sl_json_end(p);
         sl_json_u64(p, "taken", r->taken);
         sl_json_u64(p, "left", r->left);
@@ -200,6 +198,17 @@ void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const stru
         sl_json_end(p);
     }
     sl_json_end(p);
+}
+
+void sl_cli_raids_json(const struct sl_cli *c, struct sl_json_pen *p, const struct sl_status *s,
+                       uint32_t distrusted)
+{
+    struct steps to = { c, write_step, p, distrusted };
+    const char *names[SL_KEEPERS_MAX] = { NULL };
+
+    for (unsigned k = 0; k < s->keeper_count; k++)
+        names[k] = s->lines[k].alias;
+    sl_cli_raid_list_json(p, s->raids, s->raid_count, names);
     sl_json_u64(p, "left", s->left);
     sl_json_array(p, "next");
     next_steps(&to, s);

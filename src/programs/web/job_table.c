@@ -33,6 +33,43 @@ static const struct web_errand ERRANDS[] = {
     { "words", 0, { "person", "words" } },
     { "test-words", 0, { "person", "words", "--test", "--words-fd=0" } },
     { "kit", 0, { "kit", "--out={home}/{name}.kit", "--new-passphrase-fd=0", "--", "{locker}" } },
+    /* the checklist */
+    { "setup-show", WEB_KEYLESS, { "setup", "show", "--home={setup}" } },
+    { "setup-start",
+      WEB_KEYLESS,
+      { "setup", "start", "--home={setup}", "--situation={situation}", "--", "{name}" } },
+    { "setup-set",
+      WEB_KEYLESS,
+      { "setup", "set", "--home={setup}", "--need={need?}", "--quorum={quorum?}",
+        "--lockers={lockers?}" } },
+    { "setup-person",
+      WEB_KEYLESS,
+      { "setup", "person", "--home={setup}", "--role={role?}", "--language={language?}", "--",
+        "{who}" } },
+    { "setup-disk",
+      WEB_KEYLESS,
+      { "setup", "keeper", "--home={setup}", "--labels={labels?}", "--", "{keeper}={disk}" } },
+    { "setup-friend",
+      WEB_KEYLESS,
+      { "setup", "keeper", "--home={setup}", "--language={language?}", "--labels={labels?}", "--",
+        "{keeper}" } },
+    { "setup-remove", WEB_KEYLESS, { "setup", "remove", "--home={setup}", "--", "{who}" } },
+    { "setup-take",
+      WEB_KEYLESS | WEB_PIPED,
+      { "setup", "take", "--home={setup}", "--for={who?}", "-" } },
+    { "setup-replace",
+      WEB_KEYLESS | WEB_PIPED,
+      { "setup", "take", "--home={setup}", "--replace", "--for={who}", "-" } },
+    { "setup-create", WEB_KEYLESS, { "setup", "create", "--home={setup}" } },
+    { "setup-message", WEB_KEYLESS, { "setup", "message", "--home={setup}", "--", "{who}" } },
+    { "setup-file",
+      WEB_KEYLESS | WEB_PAGE,
+      { "setup", "message", "--home={setup}", "--out={file}", "--", "{who}" } },
+    { "setup-sent", WEB_KEYLESS, { "setup", "sent", "--home={setup}", "--", "{who}" } },
+    { "setup-confirm", WEB_KEYLESS, { "setup", "confirm", "--home={setup}", "--", "{who}" } },
+    { "setup-differ", WEB_KEYLESS, { "setup", "differ", "--home={setup}", "--", "{who}" } },
+    { "setup-restart", WEB_KEYLESS, { "setup", "restart", "--home={setup}" } },
+    { "setup-close", WEB_KEYLESS, { "setup", "close", "--home={setup}" } },
     /* the film */
     { "rolls", 0, { "ls" } },
     { "files", 0, { "ls", "-r", "--", "{what}" } },
@@ -88,7 +125,7 @@ static const struct web_errand ERRANDS[] = {
     { "contact",
       WEB_KEYLESS | WEB_PAGE,
       { "person", "new", "--home={stick}", "--name={called}", "--out={file}" } },
-    { "identify", WEB_KEYLESS, { "identify", "--", "{upload}" } },
+    { "identify", WEB_KEYLESS | WEB_PIPED, { "identify", "--", "-" } },
     { "show-contact", WEB_KEYLESS, { "person", "show", "--", "{upload}" } },
     { "invite", WEB_PAGE, { "invite", "--out={file}", "--", "{contacts}" } },
     { "try-join-member",
@@ -263,7 +300,10 @@ static bool put_field(const struct filling *f, const char *key)
         return false;
     if (strcmp(key, "server") == 0)
         return is_server(value) && put(f, value);
-    if (strcmp(key, "stick") == 0) /* a key folder, which may not exist yet */
+    if (strcmp(key, "setup") == 0 && strcmp(value, f->asked->wish->home) == 0)
+        return put(f, value);
+    if (strcmp(key, "stick") == 0 ||
+        strcmp(key, "setup") == 0) /* a key folder, which may not exist yet */
         return web_path_descends(value) && web_lies_on_a_disk(w, value) && put(f, value);
     if (strcmp(key, "name") == 0 && (strchr(value, '/') != NULL || !web_path_descends(value)))
         return false;
@@ -293,10 +333,25 @@ static bool put_each(const struct filling *f, struct sl_view option)
     }
 }
 
+/* An argument that ends with {name?} is left out if that field is absent or empty. */
+static bool is_left_out(const struct filling *f, const char *word)
+{
+    const char *field = strrchr(word, '{');
+    struct sl_view value = { 0 };
+    char key[16];
+
+    if (field == NULL || strchr(field, '?') == NULL)
+        return false;
+    (void)snprintf(key, sizeof key, "%.*s", (int)strcspn(field + 1, "?"), field + 1);
+    return sl_json_get_text(f->asked->fields, key, &value, NULL) != SL_OK || value.len == 0;
+}
+
 static bool put_filled(const struct filling *f, const char *word)
 {
     const char *each = strstr(word, "{each}");
 
+    if (is_left_out(f, word))
+        return true;
     if (each != NULL)
         return put_each(f, (struct sl_view){ (const uint8_t *)word, (size_t)(each - word) });
     for (struct sl_view rest = sl_view_of(word); rest.len > 0;) {
@@ -306,6 +361,7 @@ static bool put_filled(const struct filling *f, const char *word)
             return false;
         if (field.len == 0)
             break;
+        field = sl_view_until(&field, '?');
         (void)snprintf(key, sizeof key, "%.*s", (int)field.len, field.at);
         if (!put_field(f, key))
             return false;

@@ -18,6 +18,8 @@ sources = files(
   'scratch.c',
   'secret_files.c',
   'seen_folder.c',
+  'setup_files.c',
+  'setup_hold.c',
   'share.c',
   'signers_files.c',
   'state.c',

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * safelight setup: a checklist that leads from nothing to a production with its people and keepers.
+ */
+#include <limits.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+#include "cli/setup_output.h"
+
+const char *sl_cli_setup_page(void)
+{
+    return _("set up a production step by step, with a checklist\n"
+             "\n"
+             "usage: safelight setup start NAME --situation alone|abroad|trustees\n"
+             "       safelight setup show\n"
+             "       safelight setup set [--need K] [--quorum T] [--lockers A,B]\n"
+             "       safelight setup person NAME --role trustee|editor|crew [--language L]\n"
+             "       safelight setup keeper NAME[=PLACE] [--access FILE] [--labels LABELS]\n"
+             "       safelight setup remove NAME\n"
+             "       safelight setup message NAME [--out FILE]\n"
+             "       safelight setup sent NAME\n"
+             "       safelight setup take FILE [--for NAME] [--replace]\n"
+             "       safelight setup create [--proxy URL]\n"
+             "       safelight setup confirm NAME [--code CODE]\n"
+             "       safelight setup differ NAME\n"
+             "       safelight setup restart\n"
+             "       safelight setup close\n"
+             "\n"
+             "The checklist stays in the key folder, encrypted, and says what is missing from\n"
+             "whom. Name the people and keepers. message writes what to send to each of them,\n"
+             "and take accepts whatever comes back, also as a saved mail. After create, call\n"
+             "each person once, and compare the code of the invitation: confirm if it is the\n"
+             "same; otherwise differ, then restart. No kit can be made until enough trustees\n"
+             "are confirmed and have accepted. The window has the same checklist.\n"
+             "\n"
+             "      --situation S  who can unlock: you, one person abroad, or trustees\n"
+             "      --no-passphrase  start: store a new key without a passphrase\n"
+             "      --need K       keepers that restore the film; 0: automatic\n"
+             "      --quorum T     trustees who unlock a locker; 0: more than half\n"
+             "      --lockers A,B  the lockers' names; default: camera\n"
+             "      --role ROLE    what the person does\n"
+             "      --language L   of the messages to this row: en, fa, ar or fr\n"
+             "      --access FILE  the keeper's credentials; - is standard input\n"
+             "      --labels L     for example country=NL,operator=ana\n"
+             "      --out FILE     also write the file that goes with the message\n"
+             "      --for NAME     who sent the file, if its content does not show that\n"
+             "      --replace      use this key instead of the person's earlier one\n"
+             "      --proxy URL    network proxy, as for init\n"
+             "      --code CODE    the six numbers that you heard, to be checked\n");
+}
+
+/* In the order of enum sl_setup_action. */
+static const char *const ACTIONS[] = { "show",    "start",  "set",     "person",  "keeper",
+                                       "remove",  "take",   "create",  "message", "sent",
+                                       "confirm", "differ", "restart", "close",   NULL };
+
+static sl_rc check_options(const struct sl_setup_job *job, struct sl_err *err)
+{
+    const enum sl_setup_action a = job->action;
+    const struct {
+        const char *name;
+        bool given, fits;
+    } options[] = {
+        { "--situation", job->situation != NULL, a == SL_SETUP_START },
+        { "--need", job->need != NULL, a == SL_SETUP_SET },
+        { "--quorum", job->quorum != NULL, a == SL_SETUP_SET },
+        { "--lockers", job->lockers != NULL, a == SL_SETUP_SET },
+        { "--role", job->role != NULL, a == SL_SETUP_PERSON },
+        { "--language", job->language != NULL, a == SL_SETUP_PERSON || a == SL_SETUP_KEEPER },
+        { "--access", job->access != NULL, a == SL_SETUP_KEEPER },
+        { "--labels", job->labels != NULL, a == SL_SETUP_KEEPER },
+        { "--out", job->out != NULL, a == SL_SETUP_MESSAGE },
+        { "--for", job->owner != NULL, a == SL_SETUP_TAKE },
+        { "--replace", job->replace, a == SL_SETUP_TAKE },
+        { "--proxy", job->proxy != NULL, a == SL_SETUP_CREATE },
+        { "--code", job->code != NULL, a == SL_SETUP_CONFIRM },
+        { "--no-passphrase", job->at.no_passphrase, a == SL_SETUP_START },
+    };
+
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+        SL_TRY(sl_cli_fits(options[i].given, options[i].fits, options[i].name, ACTIONS[a], err));
+    return SL_OK;
+}
+
+static sl_rc read_subcommand(struct sl_cli *c, struct sl_setup_job *job, struct sl_err *err)
+{
+    unsigned a = SL_SETUP_SHOW;
+
+    if (optind < c->argc)
+        SL_TRY(sl_cli_which(c, ACTIONS, &a, err));
+    job->action = a;
+    if (a == SL_SETUP_SHOW || a == SL_SETUP_SET || a == SL_SETUP_CREATE || a == SL_SETUP_RESTART ||
+        a == SL_SETUP_CLOSE)
+        return sl_cli_words(c, 0, 0, "", NULL, err);
+    return sl_cli_words(c, 1, 1, a == SL_SETUP_TAKE ? "FILE" : "NAME", &job->subject, err);
+}
+
+sl_rc sl_cli_setup(struct sl_cli *c, struct sl_err *err)
+{
+    SL_AUTO_FREE(setup_report) *report = NULL;
+    struct sl_setup_job job = { 0 };
+    unsigned need = UINT_MAX, quorum = UINT_MAX;
+    const struct sl_cli_option own[] = {
+        { "situation", .word = &job.situation },
+        { "need", .number = &need, .most = SL_NEED_MAX },
+        { "quorum", .number = &quorum, .most = SL_TRUSTEES_MAX },
+        { "lockers", .word = &job.lockers },
+        { "role", .word = &job.role },
+        { "language", .word = &job.language },
+        { "access", .word = &job.access },
+        { "labels", .word = &job.labels },
+        { "out", .word = &job.out },
+        { "for", .word = &job.owner },
+        { "replace", .yes = &job.replace },
+        { "proxy", .word = &job.proxy },
+        { "code", .word = &job.code },
+        { "no-passphrase", .yes = &c->at.no_passphrase },
+        { 0 },
+    };
+
+    SL_TRY(sl_cli_read(c, own, err));
+    job.at = c->at;
+    job.need = need != UINT_MAX ? &need : NULL;
+    job.quorum = quorum != UINT_MAX ? &quorum : NULL;
+    SL_TRY(read_subcommand(c, &job, err));
+    SL_TRY(check_options(&job, err));
+    SL_TRY(sl_cli_take_stdout(&c->out, job.out, err));
+
+    struct sl_json_pen *pen = sl_cli_pen_what(&c->out, "setup", ACTIONS[job.action]);
+    const sl_rc rc = sl_setup_run(c->sl, &job, &report, err);
+    if (report != NULL && job.action == SL_SETUP_TAKE)
+        sl_cli_report_taken(&c->out, pen, report);
+    SL_TRY(rc);
+    sl_cli_checklist_json(pen, report);
+    if (job.action == SL_SETUP_MESSAGE)
+        sl_cli_print(&c->out, "%s\n", report->message);
+    else if (job.action == SL_SETUP_CLOSE)
+        sl_cli_print(&c->out, "%s", _("the checklist was deleted\n"));
+    else
+        sl_cli_print_checklist(&c->out, report);
+    return SL_OK;
+}

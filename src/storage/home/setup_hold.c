@@ -1,0 +1,68 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Stores and checks the hold on a production that is still being set up.
+ */
+#include "home/setup_hold.h"
+
+#include <stdio.h>
+
+#include "base/message.h"
+#include "home/internal.h"
+
+#define UNCONFIRMED "unconfirmed\n"
+#define COMPROMISED "compromised\n"
+
+static void path_of(const char *production, char ret[SL_HOME_INSIDE])
+{
+    (void)snprintf(ret, SL_HOME_INSIDE, "productions/%s/hold", production);
+}
+
+sl_rc sl_hold_get(struct sl_home *h, const char *production, enum sl_hold *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(sizeof UNCONFIRMED);
+    struct sl_err why = { 0 };
+    char path[SL_HOME_INSIDE];
+
+    path_of(production, path);
+    const sl_rc rc = sl_shelf_read(h->shelf, path, &text, &why);
+    if (rc != SL_OK && rc != SL_E_MISSING)
+        return sl_fail(err, rc, "%s", why.text);
+    *ret = rc == SL_E_MISSING                            ? SL_HOLD_NONE
+           : sl_view_is(sl_buf_view(&text), UNCONFIRMED) ? SL_HOLD_UNCONFIRMED
+                                                         : SL_HOLD_COMPROMISED;
+    return SL_OK;
+}
+
+sl_rc sl_hold_set(struct sl_home *h, const char *production, enum sl_hold hold, struct sl_err *err)
+{
+    const struct sl_view text = sl_view_of(hold == SL_HOLD_UNCONFIRMED ? UNCONFIRMED : COMPROMISED);
+    enum sl_hold now = SL_HOLD_NONE;
+    char path[SL_HOME_INSIDE];
+
+    SL_TRY(sl_hold_get(h, production, &now, err));
+    if (now == hold)
+        return SL_OK;
+    path_of(production, path);
+    return hold == SL_HOLD_NONE ? sl_shelf_remove(h->shelf, path, err)
+                                : sl_shelf_replace(h->shelf, path, &text, 1, err);
+}
+
+sl_rc sl_hold_check(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
+{
+    enum sl_hold hold = SL_HOLD_NONE;
+
+    if (v->role == SL_ROLE_MAKER)
+        SL_TRY(sl_hold_get(h, v->alias, &hold, err));
+    if (hold == SL_HOLD_NONE)
+        return SL_OK;
+    (void)sl_fail(err, SL_E_REFUSED,
+                  hold == SL_HOLD_UNCONFIRMED
+                      ? _("production '%s' is not ready: too few trustees have both compared their "
+                          "code with you and accepted\n"
+                          "  to see who is missing, run: safelight setup")
+                      : _("production '%s' must not be used: two verification codes differed, so a "
+                          "stranger may have some of its keys\n"
+                          "  use the production that replaces it; see: safelight setup"),
+                  v->alias);
+    return sl_fail_kind(err, SL_E_REFUSED, "setup-hold");
+}
