@@ -87,7 +87,7 @@ def kit(name="sara", fails=None, more=""):
 def offload():
     os.mkdir("card")
     File("card/clip.mov").write_bytes(os.urandom(50000))
-    run("set", "offload card --kit sara.kit --roll A001")
+    run("set", "offload card --kit sara.kit --to camera --roll A001")
 
 
 def restores(home, more=""):
@@ -141,7 +141,8 @@ def without_the_calls__nothing_is_encrypted_and_no_second_home_is_made():
         accept(name, call=name in FIVE[:2])
     assert setup()["kit_missing"] == ["calls"]
     kit(fails="setup-hold", more="--before-acceptance")
-    for command in ("offload anahita --roll A", "home abroad --out copy --new-no-passphrase",
+    for command in ("offload anahita --to camera --roll A",
+                    "home abroad --out copy --new-no-passphrase",
                     "person words --way-back", "invite --me --out me",
                     "record page --locker camera --out tell.html"):
         run("director", command, "setup-hold")
