@@ -8,6 +8,8 @@
 /* global _, askServerAddress, askServerFingerprint, askServerKind, askServerLogin, askServerName,
    begin, bytesOf, hear, moment, post, run, showKeeperAdded, showKeeperFilling, trouble, within */
 /* exported addRemoteKeeper */
+// A NewKeeper belongs to one journey, whose steps never run at the same time.
+/* eslint-disable require-atomic-updates */
 
 /**
  * What is known about the new keeper so far. It is only in this journey's memory.
@@ -85,7 +87,8 @@ async function testServer(keeper, key) {
     for (;;) {
         moment(() => _("Testing the server. This can take a minute."));
         const answer = await run(key ? "test-server-with-key" : "test-server",
-            { server: bytesOf(address.place + keeper.pin), upload: piped(keeper.credentials) }, key);
+            { server: bytesOf(address.place + keeper.pin), upload: piped(keeper.credentials) },
+            key);
         if (!answer.fingerprint || !await askServerFingerprint(answer))
             return answer;
         keeper.pin = (answer.kind === "sftp" ? ",host-key=" : ",pin=") + answer.fingerprint;

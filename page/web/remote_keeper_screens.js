@@ -9,6 +9,8 @@
 /* exported askServerAddress, askServerFingerprint, askServerKind, askServerLogin, askServerName,
    showKeeperAdded, showKeeperFilling */
 
+const WRITE_FORM = "write-form"; // owns the second login's fields: browsers expect one in each form
+
 /** @param {Told} answer */
 function serverProblemText(answer) {
     const invitation = _("This invitation does not work. Ask your friend for a new one.");
@@ -56,10 +58,10 @@ async function askServerAddress(address, failed) {
             big(_("Paste the address as your provider shows it, or a friend's invitation.")),
             serverProblem(failed),
             field("address", _("Server address"), { value: address, dir: "ltr", required: "" }),
-            soft(_("Nextcloud, WebDAV, SFTP and S3 all work.")), submit(_("Continue")), back(done)),
+            soft(_("Nextcloud, WebDAV, SFTP and S3 all work.")), submit(_("Continue"))),
         field("file", _("Or choose the invitation's file"), { type: "file",
             onchange: (/** @type {any} */ { target }) => target.files[0] && done(target.files[0]),
-        })]);
+        }), back(done)]);
     Object.assign(stage, { onDrop });
     return given;
 }
@@ -91,7 +93,8 @@ function askKeeperFields(name, keeper, view) {
     const answer = question(name, (done) => [form(name, () => {
         inputs().forEach((input) => { keeper.fields[input.id] = input.value.trim(); });
         done();
-    }, view(), back(done))]);
+    }, view(), back(done)),
+    form(WRITE_FORM, () => /** @type {HTMLFormElement} */ (part(name)).requestSubmit())]);
     inputs().forEach((input) => { input.value = keeper.fields[input.id] || ""; });
     return answer;
 }
@@ -99,8 +102,9 @@ function askKeeperFields(name, keeper, view) {
 /**
  * @param {NewKeeper} keeper
  * @param {string} id
+ * @param {Told} secret the attributes of its passphrase's field
  */
-function keyFileField(keeper, id) {
+function keyFileField(keeper, id, secret) {
     const file = keeper.keyFiles[id];
     const choose = (/** @type {File | undefined} */ chosen) => {
         keeper.keyFiles[id] = chosen;
@@ -109,7 +113,7 @@ function keyFileField(keeper, id) {
     return make("div", { id: id + "-box" }, file ? [
         make("p", {}, say(_("Key file: %s"), file.name), " ",
             button("without-" + id, _("Do not use this file"), () => choose(undefined), "link")),
-        field(id + "-words", _("The key file's passphrase, if it has one"), { type: "password" })]
+        field(id + "-words", _("The key file's passphrase, if it has one"), secret)]
         : field(id, _("Or a private key file"), { type: "file",
             onchange: (/** @type {any} */ event) => choose(event.target.files[0]) }));
 }
@@ -120,13 +124,15 @@ function keyFileField(keeper, id) {
  */
 function loginFields(keeper, prefix) {
     const { kind } = keeper.server;
-    const has = { dir: "ltr", required: prefix === "" && kind !== "sftp" && "" };
+    const has = { dir: "ltr", required: prefix === "" && kind !== "sftp" && "",
+        form: prefix !== "" && WRITE_FORM };
+    const secret = { ...has, type: "password" };
     if (kind === "s3")
         return [field(prefix + "access-key", _("Access key"), has),
-            field(prefix + "secret-key", _("Secret key"), { ...has, type: "password" })];
+            field(prefix + "secret-key", _("Secret key"), secret)];
     return [prefix !== "" && kind === "webdav" && field(prefix + "user", _("User name"), has),
-        field(prefix + "password", _("Password at the server"), { ...has, type: "password" }),
-        kind === "sftp" && keyFileField(keeper, prefix + "key")];
+        field(prefix + "password", _("Password at the server"), secret),
+        kind === "sftp" && keyFileField(keeper, prefix + "key", secret)];
 }
 
 /** @param {NewKeeper} keeper */
@@ -134,7 +140,7 @@ async function askServerLogin(keeper) {
     const { kind, host, account, missing } = keeper.server, needed = { dir: "ltr", required: "" };
     const { onDrop } = /** @type {Told} */ (stage);
     Object.assign(stage, { onDrop: undefined }); // a dropped file is the private key
-    keeper.fields.account ??= account;
+    keeper.fields.account = keeper.fields.account ?? account;
     const answer = await askKeeperFields("server-login", keeper, () => [
         heading(say(_("Test the server %s"), host)), serverProblem(keeper.failed),
         kind === "keep" ? big(_("The invitation needs no password.")) : [
@@ -193,7 +199,7 @@ function keeperLabelField(label, text, others) {
 async function askServerName(keeper, tested, others, named) {
     /** @type {(() => string) | undefined} */
     let problem;
-    keeper.fields.keeper ||= alias(tested.host);
+    keeper.fields.keeper = keeper.fields.keeper || alias(tested.host);
     for (;;) {
         const answer = await askKeeperFields("server-name", keeper, () => [
             keeper.failed ? [heading(_("Add a keeper on the internet")),
@@ -206,7 +212,8 @@ async function askServerName(keeper, tested, others, named) {
             keeperLabelField("operator", _("Which company or person runs it?"), others),
             soft(_("One raid can take all keepers in one country, or at one company.")),
             submit(_("Add this keeper"))]);
-        const name = keeper.fields.keeper = alias(keeper.fields.keeper);
+        const name = alias(keeper.fields.keeper);
+        Object.assign(keeper.fields, { keeper: name });
         if (answer === -1 || (name !== "" && !others.some((one) => one.name === name)))
             return answer;
         problem = name === "" ? noAlias : () => _("Another keeper already has this name.");

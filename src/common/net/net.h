@@ -185,7 +185,7 @@ struct sl_net_peer {
     bool own_key;
 };
 void sl_net_peer_of(const struct sl_net *n, struct sl_net_peer *ret);
-/* Gets the SHA-256 of the last certificate presented, even a rejected one. False: there was none. */
+/* Gets the SHA-256 of the last certificate presented, even a rejected one. False: none. */
 bool sl_net_certificate(const struct sl_net *n, uint8_t ret[SL_NET_FINGERPRINT]);
 
 void sl_net_key_text(const uint8_t sha256[SL_NET_FINGERPRINT], char ret[SL_NET_KEY_TEXT]);

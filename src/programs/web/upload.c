@@ -51,7 +51,8 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r)
     if (!sl_json_has(a->fields, "upload"))
         return true;
     const bool piped = (r->errand->is & WEB_PIPED) != 0;
-    __attribute__((cleanup(web_upload_wipe))) struct sl_buf all = a->window->upload;
+    const struct sl_view all = sl_buf_view(&a->window->upload);
+    r->piped = a->window->upload; /* the run wipes it, also if it is refused */
     a->window->upload = sl_buf_upto(0);
     if (sl_json_get_array(a->fields, "upload", WEB_UPLOADS_MAX, &sizes, NULL) != SL_OK)
         return false;
@@ -70,13 +71,9 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r)
         if (web_place_write(a->web->place, name, file, NULL) != SL_OK)
             return false;
     }
-    if (used != all.len)
-        return false;
-    if (piped) {
-        r->piped = all;
-        all = sl_buf_upto(0);
-    }
-    return true;
+    if (!piped)
+        web_upload_wipe(&r->piped);
+    return used == all.len;
 }
 
 void web_upload_feed(const struct web *w, struct web_run *r)
