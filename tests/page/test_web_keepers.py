@@ -10,7 +10,7 @@ import json
 import sys
 import textwrap
 
-from keeper_screens import add_invitation, compare_fingerprint, server, sftp_command
+from keeper_screens import add_invitation, add_sftp, compare_fingerprint, server, sftp_command
 from laptop import Laptop, run_cases
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
@@ -60,7 +60,26 @@ def servers_are_added_to_a_production(laptop: Laptop) -> None:
             assert window.run(f"run('test-server', {job})")["status"] == 400
 
 
+def a_checklist_takes_credentials_after_its_passphrase(laptop: Laptop) -> None:
+    """A password that begins with '@', and an invitation at the end of more than a pipe holds."""
+    home, secret = str(laptop.home), "ten tired owls drink cold tea"
+    unlock = ("--low-memory", "--passphrase-command", f"echo {secret}")
+    laptop.say("", "setup", "start", "film", "--situation=alone", *unlock)
+    laptop.say("", "setup", "keeper", "friend", *unlock)
+    into = {"setup": home, "key": {"passphrase": secret}, "list": laptop.say("", "setup", *unlock)}
+    with server("sshd", laptop.top / "ssh") as sftp, server("keep", laptop.top / "k") as friend:
+        window = Window(laptop)
+        window.run(f"window.into = {json.dumps(into)}; void go(addRemoteKeeper, into)")
+        add_sftp(window, sftp, "box", "Germany")
+        invitation = json.dumps((friend / "keeper.access").read_text())
+        taken = window.run(f"""run("setup-take", {{ setup: into.setup, who: "friend",
+            upload: new Blob(["Hello\\n".repeat(500000), {invitation}]) }}, into.key)""")
+        assert [one["kind"] for one in taken.get("taken", [])] == ["keeper"], taken
+        laptop.say("", "setup", "create", *unlock)
+        assert list((sftp / "data/keeper").glob("*/s/*/*"))
+
+
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
-        servers_are_added_to_a_production,
+        servers_are_added_to_a_production, a_checklist_takes_credentials_after_its_passphrase,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))
