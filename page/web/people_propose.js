@@ -4,10 +4,10 @@
 // office as the new administrator.
 "use strict";
 
-/* global _, alias, askFiles, back, big, button, bytesOf, codeCheck, codeOf, compareCode, dateOf,
-   draw, explainFailure, field, form, heading, isRecorded, itSaid, make, moment, motionPeople,
-   motionTitle, named, noAlias, part, question, run, runForFile, say, sendFile, sixNumbers, soft,
-   submit, tell, typed, warning, wrong */
+/* global _, afterSeizure, alias, askFiles, askGrants, back, big, button, bytesOf, codeCheck,
+   codeOf, compareCode, dateOf, draw, eachField, explainFailure, field, form, heading, isRecorded,
+   itSaid, lockersToGrant, make, moment, motionPeople, motionTitle, named, noAlias, part, question,
+   run, runForFile, say, sendFile, sixNumbers, submit, tell, typed, warning, wrong */
 /* exported invitePerson, proposeAdministrator, proposeTrustees, takeOffice */
 
 const TRUSTEES_MAX = 16;
@@ -24,24 +24,31 @@ function typedNumber(id) {
 
 /**
  * @param {View} view
+ * @param {Told[]} [known] people who keep their names, which nobody else can have
+ * @param {Blob} [given] a contact file that was dropped
  * @returns {Promise<Told | undefined>} `file`, `alias` and its code; nothing: back
  */
-async function askContact(view) {
-    const [file] = await askFiles("contact-file", view);
+async function askContact(view, known = [], given = undefined) {
+    const [file] = given ? [given] : await askFiles("contact-file", view);
     const card = file && await run("show-contact", { upload: /** @type {any} */ (file) });
     if (!card)
         return undefined;
     if (card.exit !== 0) {
         await explainFailure(
             () => _("That is not a valid contact file. Ask them to send it again."), card);
-        return askContact(view);
+        return askContact(view, known);
     }
-    let bad = false;
+    const same = known.find((one) => one.words === card.key_words);
+    let problem = () => "";
     const name = await question("contact-name", (done) => [form("contact-name", () => {
-        bad = alias(typed("alias")) === "";
-        return bad ? draw() : done(alias(typed("alias")));
-    }, heading(say(_("This is the contact file of %s"), card.name)), wrong(bad && noAlias()),
-    field("alias", _("Their name in this production"), { required: true, value: alias(card.name) }),
+        const chosen = alias(typed("alias"));
+        if (chosen !== "" && (chosen === same?.alias || !known.some((one) => one.alias === chosen)))
+            return done(chosen);
+        problem = chosen === "" ? noAlias : () => _("That name is taken. Add a number to it.");
+        return draw();
+    }, heading(say(_("This is the contact file of %s"), card.name)), wrong(problem()),
+    field("alias", _("Their name in this production"),
+        { required: true, value: same?.alias || alias(card.name) }),
     submit(_("Continue")), back(done))]);
     moment();
     return name === -1 ? undefined : { ...card, file, alias: name };
@@ -137,16 +144,30 @@ async function proposeTrustees(desk) {
         await propose("propose-trustees", { ...contactFields(people), ...how }, desk.key);
 }
 
-/** @param {Told} desk */
-async function invitePerson(desk) {
-    const person = await askContact(() => [heading(_("Whom do you want to invite?")),
-        big(_("Choose that person's contact file."))]);
-    if (!person || !await compareCode("contact-code", () => [
-        heading(say(_("Call %s"), person.alias)),
+/** @param {Told} person as askContact() returns one */
+function compareContactCode(person) {
+    return compareCode("contact-code", () => [heading(say(_("Call %s"), person.alias)),
         big(_("Ask them to read out the verification code of their contact file. Does it match?")),
-        sixNumbers(person)]))
+        sixNumbers(person)]);
+}
+
+/**
+ * @param {Told} desk
+ * @param {Blob} [file] a contact file that was dropped
+ */
+async function invitePerson(desk, file) {
+    // A trustee who stays on has a new key under the old name.
+    const known = desk.people?.filter((/** @type {Told} */ one) => one.role !== "trustee");
+    const person = await askContact(() => [heading(_("Whom do you want to invite?")),
+        big(_("Choose that person's contact file."))], known, file);
+    if (!person || !await compareContactCode(person))
         return;
-    const made = await runForFile("invite", contactFields([person]), desk.key);
+    const lockers = desk.state.role === "maker" && desk.state.quorum === 0
+        ? await askGrants(person.alias, lockersToGrant(desk.lockers)) : [];
+    if (lockers === -1)
+        return;
+    const made = await runForFile("invite", { ...contactFields([person]), ...eachField(lockers) },
+        desk.key);
     if (made.exit !== 0)
         await explainFailure(() => _("The invitation was not made"), made);
     else
@@ -207,9 +228,10 @@ async function takeOffice(desk) {
     const done = await run("settle", { undo: String(undo) }, desk.key);
     if (done.exit !== 0)
         return explainFailure(() => _("You have not taken office yet"), done);
-    return tell("in-office", () => done.ended === 0 ? [heading(refused())]
+    const taken = await question("in-office", (answer) => [done.ended === 0 ? heading(refused())
         : [heading(_("You are now the only administrator")),
-            big(
-              _("If the old key was taken, new footage needs new keys. On a Linux computer, run:")),
-            soft(make("bdi", { lang: "en" }, "safelight seized"))]);
+            big(_("If the old key was taken, new footage needs new keys.")),
+            button("seized", _("A laptop or key was taken"), () => answer(true))],
+    button("continue", _("Continue"), () => answer(false), "main")]);
+    return taken && afterSeizure(desk.key);
 }

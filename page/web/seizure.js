@@ -1,25 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The answer to a seized laptop, key or kit: shows what `seized --dry-run` would do, runs `seized`
-// once the user confirms, and lists the steps that are left.
+// once the user confirms, and offers the steps that are left.
 "use strict";
 
-/* global _, back, big, button, bytesOf, heading, itSaid, keyOf, laptopPassphrase, listed,
-   lookAround, make, moment, named, oldKits, pathOf, plain, question, run, say, soft, trouble,
-   warning, whatFailed, within, world, writing */
+/* global _, back, big, button, confirmAndRevoke, eachField, grantLockers, heading, itSaid, listed,
+   make, makeCrewKit, moment, named, part, question, run, say, soft, teamHost, warning,
+   whatFailed */
 /* exported afterSeizure, oldKitsWarning */
 
 /** @param {Told} answer of `status` or `seized` */
 function oldKitNames(answer) {
     return (answer.old_kits || []).map((/** @type {Told} */ one) => one.alias);
-}
-
-/** @param {Told} answer of `status` or `seized` */
-function noteOldKits(answer) {
-    for (const name of oldKitNames(answer))
-        oldKits.add(name + ".kit");
-    if (writing.key?.kit && oldKits.has(writing.key.name))
-        writing.key = undefined;
 }
 
 /** @param {Told} answer of `status` or `seized` */
@@ -57,20 +49,39 @@ function lockerLines(answer) {
                 : _("A new locker will replace it for future cards."))));
 }
 
-/** @param {Told} plan of `seized --dry-run` */
-function confirmSeizure(plan) {
+/**
+ * The journal does not show a request that was sent as a file. With trustees, every other locker is
+ * therefore ticked at first: replacing one too many costs less than missing one.
+ * @param {Told} plan of `seized --dry-run`
+ * @param {Told[]} lockers of `locker list`
+ * @returns {Promise<string[] | undefined>} more lockers to replace; nothing: cancel
+ */
+function confirmSeizure(plan, lockers) {
+    const planned = plan.lockers.filter((/** @type {Told} */ one) => one.state !== "doubtful")
+        .flatMap((/** @type {Told} */ one) => [one.locker, one.replacement]);
+    const others = plan.role === "kit" ? [] : lockers.filter((one) =>
+        !one.replaced_by && !planned.includes(one.locker)).map((one) => one.locker);
+    // A repeated run would otherwise replace the replacements of the first.
+    const likely = (/** @type {string} */ name) => plan.trustees && !(plan.again &&
+        plan.role === "member" && lockers.some((one) => one.replaced_by === name));
+    const ticked = () => others.filter((locker, i) =>
+        /** @type {HTMLInputElement} */ (part("also-" + i)).checked);
     return question("confirm-seizure", (done) => [
         heading(say(_("Revoke the key of %s?"), plan.alias)), lockerLines(plan),
         plan.role === "kit" && big(_("A kit cannot read footage, so it is only revoked.")),
+        others.length > 0 && make("fieldset", {}, make("legend", {},
+            _("Could this person read any of these lockers? Each ticked locker is replaced.")),
+        others.map((locker, i) => make("label check", {}, make("input", { id: "also-" + i,
+            type: "checkbox", checked: likely(locker) && "" }), named(locker)))),
         warning(_("This cannot be undone. Nothing has been changed yet.")),
-        button("yes", _("Revoke the key"), () => done(true), "main"),
-        button("no", _("No: cancel"), () => done(false))]);
+        button("yes", _("Revoke the key"), () => done(ticked()), "main"),
+        button("no", _("No: cancel"), () => done())]);
 }
 
-/** @param {Told[]} steps one for each command */
-function stepList(steps) {
+/** @param {string} step as `seized` names it */
+function seizureStepText(step) {
     /** @type {Object<string, string>} */
-    const words = {
+    const texts = {
         "credentials": _("Have the keepers' passwords changed, and enter the new ones."),
         "new-kit":
             _("Give each crew a new kit. Until it arrives, the crew goes on with the old one."),
@@ -79,38 +90,36 @@ function stepList(steps) {
         "revoke-kit":
             _("Revoke an old kit only when its crew has the new one, and has sent everything."),
     };
-    return make("ol steps", {}, [...new Set(steps.map((one) => one.step))].map((step) =>
-        make("li", { "data-step": step }, make("p", {}, words[step]),
-            steps.filter((one) => one.step === step).map((one) =>
-                make("code", { lang: "en", dir: "ltr" }, plain(one.command))))));
+    return texts[step];
 }
 
 /**
- * The kit gets a name that no kit has had, so the old one can still send what waits for it.
- * @param {Told} locker a replaced one, as `seized` reports it
- * @param {Told[]} holders
- * @param {Told} home
- * @returns {Promise<Told | undefined>} the new kit
+ * The steps that are left, each with the buttons that do it.
+ * @param {Told} answer of `seized`
+ * @param {{holders: Told[], keepers: Told[], home: Told}} production
+ * @param {(task: () => any) => void} done
  */
-async function newKitHere(locker, holders, home) {
-    const passphrase = await laptopPassphrase(home.passphrase);
-    if (typeof passphrase === "number")
-        return undefined;
-    const taken = [...holders.map((one) => one.alias + ".kit"),
-        ...world.keys.map((one) => one.name)];
-    let number = 2;
-    while (taken.includes(`${home.name}-${number}.kit`))
-        number++;
-    moment();
-    const made = await run("kit",
-        { name: bytesOf(`${home.name}-${number}`), locker: pathOf(locker, "kit_name") },
-        home, [passphrase]);
-    if (made.exit !== 0)
-        return trouble(() => _("The work was not finished"), made).then(() => undefined);
-    await within(lookAround());
-    writing.key = { ...keyOf({ kit: made.out, kit64: made.out64 }), passphrase,
-        lockers: [{ locker: locker.kit_name }] };
-    return writing.key;
+function stepList(answer, { holders, keepers, home }, done) {
+    const { servers } = teamHost;
+    const others = (/** @type {string} */ role) =>
+        holders.filter((one) => one.role === role && !one.revoked && one.key !== answer.key);
+    /** @type {Object<string, any>} */
+    const buttons = {
+        "credentials": !servers ? soft(_("Do this in the Safelight window, on a Linux computer."))
+            : keepers.filter((one) => one.kind !== "folder" && !one.lost).map((one) =>
+                button("credentials-" + one.name, [_("Enter new credentials"), ": ",
+                    named(one.name)], () => done(() => servers.changeCredentials(one, home)))),
+        "new-kit": button("make-kit", _("Make a kit"), () => done(() => makeCrewKit(home))),
+        "grant": others("member").map((one) => button("grant-" + one.key,
+            say(_("Grant a locker to %s"), one.alias), () => done(() => grantLockers(one, home)))),
+        "revoke-kit": others("kit").filter((one) => oldKitNames(answer).includes(one.alias))
+            .map((one) => button("revoke-" + one.key, [_("Revoke"), ": ", named(one.alias)],
+                () => done(async () =>
+                    Object.assign(one, { revoked: await confirmAndRevoke(one, home) })))),
+    };
+    const steps = new Set(answer.steps.map((/** @type {Told} */ one) => one.step));
+    return make("ol steps", {}, [...steps].map((step) =>
+        make("li", { "data-step": step }, make("p", {}, seizureStepText(step)), buttons[step])));
 }
 
 /**
@@ -121,23 +130,30 @@ async function newKitHere(locker, holders, home) {
 async function showSteps(answer, holders, home) {
     const replaced = answer.lockers.filter((/** @type {Told} */ one) => one.state === "replaced");
     const footage = replaced.find((/** @type {Told} */ one) => one.kit_name === "camera");
+    const { keepers = [] } = await run("status", {}, home);
     /** @type {Told | undefined} */
     let kit;
-    while (await question("seizure-steps", (done) => [
-        heading(say(_("The key of %s is revoked"), answer.alias)), lockerLines(answer),
-        oldKitsWarning(answer), kit ? big(say(_("From now on, back up cards with %s."), kit.name))
-            : footage &&
-                button("new-kit", _("Make a new kit for this laptop"), () => done(true), "main"),
-        replaced.length > 0 && warning([
-            _("Witnesses' pages and members' key folders still use the old key."), " ",
-            _("Give each witness a new page, and each member who backs up cards a new kit.")]),
-        answer.steps.length > 0 &&
-            [heading(_("What to do next, in a terminal")), stepList(answer.steps)],
-        answer.role !== "kit" &&
-            soft(_("If this person could read another locker, see this command:"), " ",
-                named("safelight seized --help")),
-        button("read", _("OK"), () => done(false))]))
-        kit = await newKitHere(footage, holders, home);
+    const renew = async () => {
+        kit = await teamHost.newKitHere?.(footage, holders, home);
+    };
+    for (;;) {
+        const task = await question("seizure-steps", (done) => [
+            heading(say(_("The key of %s is revoked"), answer.alias)), lockerLines(answer),
+            oldKitsWarning(answer),
+            kit ? big(say(_("From now on, back up cards with %s."), kit.name))
+                : footage && teamHost.keepsKits && button("new-kit",
+                    _("Make a new kit for this laptop"), () => done(renew), "main"),
+            replaced.length > 0 && warning([
+                _("Witnesses' pages and members' key folders still use the old key."), " ",
+                _("Give each witness a new page, and each member who backs up cards a new kit.")]),
+            answer.steps.length > 0 && [heading(_("What to do next")),
+                stepList(answer, { holders, keepers, home }, done),
+                soft(say(_("You find these buttons again under “%s”."), _("Manage the team")))],
+            button("read", _("OK"), () => done())]);
+        if (!task)
+            return;
+        await task();
+    }
 }
 
 /** @param {Told} answer of `seized`, or of a list */
@@ -151,25 +167,30 @@ function seizureFailed(answer) {
         button("read", _("OK"), done, "main")]);
 }
 
-/** @param {Told} home */
-async function afterSeizure(home) {
+/**
+ * @param {Told} home
+ * @param {Told} [whose] a person or kit; without it, the user is asked
+ */
+async function afterSeizure(home, whose) {
     moment();
-    const lists = [await run("people", {}, home), await run("kits", {}, home)];
+    const lists = [await run("people", {}, home), await run("kits", {}, home),
+        await run("unlock", {}, home)];
     const failed = lists.find((list) => list.exit !== 0);
     if (failed)
         return seizureFailed(failed);
     const holders = [...lists[0].people, ...lists[1].kits];
-    const holder = await askWhose(holders);
+    const holder = whose || await askWhose(holders);
     if (holder === -1)
         return undefined;
     moment();
     const plan = await run("try-seized", { holder: holder.key }, home);
     if (plan.exit !== 0)
         return seizureFailed(plan);
-    if (!await confirmSeizure(plan))
+    const more = await confirmSeizure(plan, lists[2].lockers);
+    if (!more)
         return undefined;
     moment(() => _("Leave all disks plugged in"));
-    const answer = await run("seized", { holder: holder.key }, home);
-    noteOldKits(answer);
+    const answer = await run("seized", { holder: holder.key, ...eachField(more) }, home);
+    teamHost.noteOldKits(answer);
     return answer.exit === 0 ? showSteps(answer, holders, home) : seizureFailed(answer);
 }

@@ -5,9 +5,9 @@
 "use strict";
 
 /* global _, alias, back, begin, big, button, bytesOf, draw, ending, explainFailure, familyOf,
-   field, form, heading, make, moment, named, newPassphrase, noAlias, outputOf, part, peopleHost,
+   field, form, heading, make, moment, named, newPassphrase, noAlias, outputOf, peopleHost,
    question, run, save, say, submit, teamHost, tell, typed, warning, within, writable, wrong */
-/* exported lockerBoxes, makeCrewKit, tickedLockers */
+/* exported makeCrewKit */
 
 /**
  * A large button with a line of explanation.
@@ -26,23 +26,6 @@ function teamChoice(does, title, about, then) {
  */
 function eachField(names) {
     return Object.fromEntries(names.map((name, i) => ["each" + i, bytesOf(name)]));
-}
-
-/**
- * @param {string} legend
- * @param {string[]} lockers
- * @param {string[]} ticked at first
- */
-function lockerBoxes(legend, lockers, ticked) {
-    return make("fieldset", {}, make("legend", {}, legend), lockers.map((name, i) =>
-        make("label check", {}, make("input", { id: "locker-" + i, type: "checkbox", value: name,
-            checked: ticked.includes(name) && "" }), named(name))));
-}
-
-/** @param {string[]} lockers as given to lockerBoxes() */
-function tickedLockers(lockers) {
-    return lockers.filter((name, i) =>
-        /** @type {HTMLInputElement} */ (part("locker-" + i)).checked);
 }
 
 /**

@@ -8,6 +8,7 @@
    forgetWarnings, forOthers, hasSetup, heading, hear, held, isKnown, leaveFilm, make, moment,
    newProduction, offerLanguages, offloads, oldKits, oneRaid, onSet, part, pause, post, question,
    show, stage, theFilm, theHealth, thePeople, theSetup, translate, world, writers, writing */
+/* global theTeam */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -18,7 +19,8 @@ let way = onSet;
 function drawWays() {
     /** @type {[() => any, string][]} */
     const ways = [[onSet, _("Cards")], [theFilm, _("The film")], [theHealth, _("Health")],
-        [oneRaid, _("Raid risk")], [thePeople, _("People")],
+        [oneRaid, _("Raid risk")], [theTeam, _("Manage the team")],
+        [thePeople, _("Join or approve")],
         [forOthers, _("Pages for others")], [newProduction, _("New production")]];
     if (hasSetup())
         ways.push([theSetup, _("Checklist")]);

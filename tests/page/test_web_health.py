@@ -116,7 +116,7 @@ def a_seizure_is_confirmed_and_the_old_kit_is_not_offered(laptop: Laptop) -> Non
             window.look("confirm-seizure")
         window.click(answer)
     window.reads("New kits write to the locker camera-2.")
-    window.reads("kit revoke film", "[data-step=revoke-kit]")
+    window.reads("Revoke: film", "[data-step=revoke-kit] button")
     window.reads("Give each witness a new page")
     window.look("seizure-steps")
     window.click("new-kit")

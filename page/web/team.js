@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The team's screen: what is waiting, and all people, kits and keepers with their state. It offers
+// only the changes that the key's role may make; team_changes.js carries them out.
+"use strict";
+
+/* global _, afterSeizure, APART, button, carryReplies, chooseTeamFiles, dayOf, deskItems,
+   explainFailure, forgetJournalFile, grantLockers, heading, invitePerson, listed, lockersToGrant,
+   make, makeCrewKit, makeJournalFile, named, oldKitNames, oldKitsWarning, ownKeyCode, peopleHost,
+   question, readDesk, ready, replaceAdministrator, replaceTrustee, revokeHolder, run, say, soft,
+   sourceBoxes, takeTeamFile, teamChoice, teamHost, unlock, warning */
+/* exported theTeam */
+
+/** @typedef {(does: string, label: any, task: Task, kind?: string) => any} Offer a button */
+
+/**
+ * @param {Told} key
+ * @returns {Promise<Told>} a desk (people.js), with the lists if a keeper is connected
+ */
+async function readTeam(key) {
+    const desk = await readDesk(key);
+    if (!desk.ready || desk.state.source !== "keepers")
+        return desk;
+    const answers = [];
+    for (const job of ["people", "kits", "status"]) {
+        const answer = await run(job, {}, key);
+        if (answer.exit !== 0)
+            return { ...desk, failed: answer };
+        answers.push(answer);
+    }
+    const [{ people }, { kits }, status] = answers;
+    const me = people.find((/** @type {Told} */ one) => one.words === desk.state.key_words);
+    teamHost.noteOldKits(status);
+    return { ...desk, people, kits, status, me,
+        manages: desk.state.role === "maker" && !me?.revoked };
+}
+
+/**
+ * @param {string} id
+ * @param {any} name
+ * @param {any[]} facts
+ * @param {any} buttons
+ */
+function teamRow(id, name, facts, buttons) {
+    return make("div team-row", { id }, make("div", {}, make("b", {}, name),
+        make("p", {}, facts.filter(Boolean).map((fact, i) => [i > 0 && APART, fact]))),
+    make("div", {}, buttons));
+}
+
+/** @param {string} text a state that somebody should do something about */
+function needsAttention(text) {
+    return make("strong", {}, text);
+}
+
+/**
+ * @param {Told} one a person or kit
+ * @param {Told[]} all of its kind
+ */
+function distinctName(one, all) {
+    return [named(one.alias), all.some((other) => other !== one && other.alias === one.alias) &&
+        [APART, named(one.key.slice(0, 8)), APART, dayOf(one.named)]];
+}
+
+/**
+ * @param {Told} one
+ * @param {Told} team
+ */
+function personFacts(one, team) {
+    const lockers = (/** @type {boolean} */ granted) => listed(one.lockers
+        .filter((/** @type {Told} */ locker) => locker.granted === granted)
+        .map((/** @type {Told} */ locker) => locker.locker));
+    const invited = one.role === "trustee" ? !one.accepted : one.role === "member" && !one.wrote;
+    return [one.role === "maker" ? _("administrator")
+        : one.role === "trustee" ? _("trustee") : _("member"),
+    one === team.me && _("your key"),
+    one.revoked ? needsAttention(_("revoked")) : invited && needsAttention(_("no answer yet")),
+    lockers(true) && say(_("can read %s"), lockers(true)),
+    lockers(false) && say(_("has asked for %s"), lockers(false))];
+}
+
+/**
+ * @param {Told} team
+ * @param {Offer} offer
+ */
+function teamPeople(team, offer) {
+    const { people, manages, state } = team;
+    return make("section", {}, heading(_("People")),
+        state.quorum > 0 &&
+            soft(say(_("Approvals needed: %1$s of %2$s."), state.quorum, state.trustees.length)),
+        people.map((/** @type {Told} */ one) => teamRow("row-" + one.key, distinctName(one, people),
+            personFacts(one, team), manages && one.role === "member" && !one.revoked && [
+                state.quorum === 0 && lockersToGrant(team.lockers, one).length > 0 && offer(
+                    "grant-" + one.key, _("Grant a locker"), () => grantLockers(one, team.key)),
+                offer("revoke-" + one.key, _("Revoke"), () => revokeHolder(one, team.key))])),
+        manages && [offer("invite", _("Invite somebody"), (desk) => invitePerson(desk)),
+            offer("received", _("Open a file that you received"), chooseTeamFiles)]);
+}
+
+/**
+ * @param {Told} kit
+ * @param {Told} status
+ */
+function kitFacts(kit, status) {
+    const missed = kit.keepers.filter((/** @type {Told} */ one) => !one.known || one.moved)
+        .map((/** @type {Told} */ one) => one.name);
+    return [say(_("Rolls backed up: %s"), kit.rolls), kit.revoked ? needsAttention(_("revoked"))
+        : (missed.length > 0 || oldKitNames(status).includes(kit.alias)) &&
+            needsAttention(_("must be replaced")),
+    !kit.revoked && missed.length > 0 && say(_("cannot write to %s"), listed(missed))];
+}
+
+/**
+ * @param {Told} team
+ * @param {Offer} offer
+ */
+function teamKits({ kits, status, manages, key }, offer) {
+    return make("section", {}, heading(_("Kits")),
+        soft(_("A kit backs up cards, but cannot read the film.")), oldKitsWarning(status),
+        kits.map((/** @type {Told} */ one) => teamRow("row-" + one.key, distinctName(one, kits),
+            kitFacts(one, status), manages && !one.revoked &&
+                offer("revoke-" + one.key, _("Revoke"), () => revokeHolder(one, key)))),
+        manages && offer("make-kit", _("Make a kit"), () => makeCrewKit(key)));
+}
+
+/**
+ * @param {Told} team
+ * @param {Offer} offer
+ */
+function teamKeepers({ status, manages, key }, offer) {
+    const { servers } = teamHost;
+    return make("section", {}, heading(_("Keepers")),
+        status.keepers.map((/** @type {Told} */ one, /** @type {number} */ i) =>
+            teamRow("keeper-" + i, named(one.name), [
+                one.kind === "folder" ? _("disk") : _("server"), one.country && named(one.country),
+                one.lost ? _("lost for ever")
+                    : one.away ? needsAttention(_("not connected")) : _("connected")],
+            servers && one.kind !== "folder" && !one.lost && offer("credentials-" + one.name,
+                _("Enter new credentials"), () => servers.changeCredentials(one, key)))),
+        manages && [offer("add-disk", _("Add a disk"), () => teamHost.addDisk(status, key)),
+            servers && offer("add-server", _("Add a server"), () => servers.add({ key }))]);
+}
+
+/**
+ * @param {Told} team
+ * @param {Offer} offer
+ */
+function teamLosses({ state, manages, ready, people, me, key }, offer) {
+    return make("section", {}, heading(_("When something is lost or taken")),
+        manages && offer("seized", _("A laptop or key was taken"), () => afterSeizure(key)),
+        ready && state.quorum > 0 && !me?.revoked && [
+            offer("propose-administrator", _("Replace the administrator"), replaceAdministrator),
+            offer("propose-trustees", _("Replace a trustee"), replaceTrustee)],
+        people && !manages && !me?.revoked && offer("invite-again",
+            _("Invite a returning or elected person"), (desk) => invitePerson(desk)),
+        state.quorum > 0 && ownKeyCode(state));
+}
+
+/**
+ * @param {Told} team
+ * @param {(task: Task) => void} done
+ */
+function teamView(team, done) {
+    /** @type {Offer} */
+    const offer = (does, label, task, kind) => button(does, label, () => done(task), kind);
+    const due = deskItems(team).filter((one) => one.due);
+    return [heading(say(_("The team of %s"), team.key.name)),
+        team.me?.revoked && warning(_("Your key is revoked. Ask for a new invitation.")),
+        sourceBoxes(team.state, offer),
+        due.length > 0 && make("section", { id: "due" }, heading(_("What is waiting")),
+            due.map((one) => teamChoice(one.does, one.title, one.about, () => done(one.task)))),
+        team.people && [teamPeople(team, offer), teamKits(team, offer), teamKeepers(team, offer)],
+        teamLosses(team, offer),
+        make("section", {}, offer("again", _("Check again"), () => {}),
+            team.people && team.state.quorum > 0 && [
+                offer("make-journal", _("Make a journal file"), makeJournalFile),
+                offer("carry", _("Carry in a reply file"), carryReplies)])];
+}
+
+/**
+ * @param {Told} [given] a key; without it, the user chooses one
+ * @param {Blob[]} [dropped] files that were dropped on the window
+ */
+async function theTeam(given, dropped = []) {
+    const key = (given && await unlock(given)) || await teamHost.chooseKey();
+    const waiting = [...dropped]; // until a keeper is connected
+    while (key?.paths && await peopleHost.mayWrite() !== -1) {
+        const team = await readTeam(key);
+        if (team.failed?.error_kind === "mail-bad-copy" && await forgetJournalFile(key))
+            continue;
+        if (team.failed) {
+            await explainFailure(() => _("The journal cannot be read"), team.failed);
+            break;
+        }
+        const file = team.people && waiting.shift();
+        const task = file ? () => takeTeamFile(file, team)
+            : await question("team", (done) => teamView(team, done));
+        await task(team);
+    }
+    teamHost.leave();
+}
