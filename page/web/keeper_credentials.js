@@ -3,8 +3,19 @@
 // Enters a server's new credentials into one key folder, with `keeper move --access`.
 "use strict";
 
-/* global _ */
+/* global _, askKeeperFields, big, credentialLines, field, heading, loginFields, make, moment,
+   named, pathOf, piped, run, serverProblem, submit, tell, within */
 /* exported changeCredentials */
+
+/**
+ * The lines of `keep renew`, which a mail program may have wrapped and quoted. Any other text is
+ * left for the command to refuse.
+ * @param {string} pasted
+ */
+function renewedTokens(pasted) {
+    return pasted.replace(/[\s>\p{Cf}]/gu, "")
+        .match(/(?:write|read|audit|entry)[.a-z]*=[0-9a-f]{64}/g)?.join("\n") || pasted;
+}
 
 /**
  * @param {string} name
@@ -13,7 +24,7 @@
 function credentialsForm(name, login) {
     return [heading([_("Enter new credentials"), ": ", named(name)]), serverProblem(login.failed),
         login.server.kind === "keep"
-            ? field("address", _("Ask the server's owner to renew them, and paste what they send."),
+            ? field("tokens", _("Ask the server's owner to renew them, and paste what they send."),
                 { dir: "ltr", required: "" })
             : [big(_("Change them at the provider first, so that the old ones stop working.")),
                 login.server.kind === "webdav" &&
@@ -29,18 +40,21 @@ function credentialsForm(name, login) {
  * @param {Told} key
  */
 async function changeCredentials(keeper, key) {
+    const server = { kind: keeper.kind.startsWith("dav") ? "webdav" : keeper.kind };
     /** @type {NewKeeper} */
-    const login = { fields: {}, keyFiles: {}, server: keeper, kind: "", pin: "", credentials: "" };
+    const login = { fields: {}, keyFiles: {}, server, kind: "", pin: "", credentials: "" };
     const view = () => credentialsForm(keeper.name, login);
     while (await askKeeperFields("credentials", login, view) !== -1) {
         moment();
-        login.fields.account = login.fields.user;
-        const answer = await run("new-credentials", { keeper: pathOf(keeper, "name"),
-            upload: piped(await within(credentialLines(login))) }, key);
+        Object.assign(login.fields, { account: login.fields.user });
+        const lines = server.kind === "keep" ? renewedTokens(login.fields.tokens)
+            : await within(credentialLines(login));
+        const answer = await run("new-credentials",
+            { keeper: pathOf(keeper, "name"), upload: piped(lines) }, key);
         if (answer.exit === 0)
             return tell("credentials-changed", () => [heading(_("The credentials are saved")),
                 big(_("Every other key folder needs them too, and every crew needs a new kit."))]);
-        login.failed = answer;
+        Object.assign(login, { failed: answer });
     }
     return undefined;
 }

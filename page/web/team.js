@@ -7,7 +7,7 @@
 /* global _, afterSeizure, APART, button, carryReplies, chooseTeamFiles, dayOf, deskItems,
    explainFailure, forgetJournalFile, grantLockers, heading, invitePerson, listed, lockersToGrant,
    make, makeCrewKit, makeJournalFile, named, oldKitNames, oldKitsWarning, ownKeyCode, peopleHost,
-   question, readDesk, ready, replaceAdministrator, replaceTrustee, revokeHolder, run, say, soft,
+   question, readDesk, replaceAdministrator, replaceTrustee, revokeHolder, run, say, soft,
    sourceBoxes, takeTeamFile, teamChoice, teamHost, unlock, warning */
 /* exported theTeam */
 
@@ -19,8 +19,10 @@
  */
 async function readTeam(key) {
     const desk = await readDesk(key);
-    if (!desk.ready || desk.state.source !== "keepers")
+    if (desk.failed)
         return desk;
+    if (desk.state.source !== "keepers") // perhaps because their credentials have changed
+        return { ...desk, status: await run("keeper-list", {}, key) };
     const answers = [];
     for (const job of ["people", "kits", "status"]) {
         const answer = await run(job, {}, key);
@@ -168,8 +170,8 @@ function teamView(team, done) {
         sourceBoxes(team.state, offer),
         due.length > 0 && make("section", { id: "due" }, heading(_("What is waiting")),
             due.map((one) => teamChoice(one.does, one.title, one.about, () => done(one.task)))),
-        team.people && [teamPeople(team, offer), teamKits(team, offer), teamKeepers(team, offer)],
-        teamLosses(team, offer),
+        team.people && [teamPeople(team, offer), teamKits(team, offer)],
+        team.status.keepers && teamKeepers(team, offer), teamLosses(team, offer),
         make("section", {}, offer("again", _("Check again"), () => {}),
             team.people && team.state.quorum > 0 && [
                 offer("make-journal", _("Make a journal file"), makeJournalFile),

@@ -5,7 +5,7 @@
 "use strict";
 
 /* global _, afterSeizure, askFiles, back, big, button, bytesOf, compareContactCode, contactFields,
-   explainFailure, form, found, heading, invitePerson, listed, make, moment, named, part,
+   explainFailure, form, heading, invitePerson, listed, make, moment, named, part,
    proposeAdministrator, proposeTrustees, question, run, say, submit, teamChoice, teamHost, tell,
    warning */
 /* exported chooseTeamFiles, grantLockers, replaceAdministrator, replaceTrustee, revokeHolder */

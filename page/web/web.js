@@ -7,8 +7,8 @@
 /* global _, big, button, cardsAbove, draw, follow, forgetCards, forgetSaves, forgetSetups,
    forgetWarnings, forOthers, hasSetup, heading, hear, held, isKnown, leaveFilm, make, moment,
    newProduction, offerLanguages, offloads, oldKits, oneRaid, onSet, part, pause, post, question,
-   show, stage, theFilm, theHealth, thePeople, theSetup, translate, world, writers, writing */
-/* global theTeam */
+   show, stage, theFilm, theHealth, thePeople, theSetup, theTeam, translate, world, writers,
+   writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;

@@ -4,9 +4,10 @@
 // counterpart.
 "use strict";
 
-/* global _, back, big, bytesOf, chooseKey, diskNote, go, heading, keyOf, laptopPassphrase,
-   lookAround, moment, never, oldKitNames, oldKits, pathOf, picture, question, readers, replaceDisk,
-   run, shelfOf, sticks, theHealth, theTeam, trouble, unmountedDisks, within, world, writing */
+/* global _, addRemoteKeeper, back, big, bytesOf, changeCredentials, chooseKey, diskNote, go,
+   heading, keyOf, laptopPassphrase, lookAround, moment, never, oldKitNames, oldKits, pathOf,
+   picture, question, readers, replaceDisk, run, shelfOf, sticks, theHealth, theTeam, trouble,
+   unmountedDisks, within, world, writing */
 /* exported teamHost */
 
 /** @param {Told} answer of `status` or `seized` */

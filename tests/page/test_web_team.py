@@ -6,10 +6,12 @@ usage: test_web_team.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
+import subprocess
 import sys
 from typing import Any
 
-from laptop import Laptop, run_cases, until
+from keeper_screens import SERVERS, add_invitation, server
+from laptop import SAFELIGHT, Laptop, run_cases, until
 from people_screens import Steps
 from team_screens import KIT_PASSPHRASE, make_kit, make_kit_file
 from window import Window, axe_finds_nothing_on_any_screen
@@ -123,7 +125,8 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     top, maker, ana, ed = laptop.top, "MAKER/safelight", "ANA/safelight", "ED/safelight"
     newcomer(laptop, "trustee", "ana")
     code, heir = newcomer(laptop, "person", "ed")["key_words"], newcomer(laptop, "trustee", "bo")
-    laptop.found("maker", "--quorum=1", "--one-trustee-opens", "--trustee=ana.card")
+    laptop.found("maker", "--quorum=1", "--one-trustee-opens", "--one-arrest-blocks",
+                 "--trustee=ana.card")
     laptop.say("ana", "trustee", "accept", "ana.invite", "--out=accepted.txt")
     laptop.say("maker", "invite", "ed.card")
     laptop.say("ed", "person", "accept", "ed.invite")
@@ -149,7 +152,7 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.contact(top / "ed.card", "ed")
     steps.confirm("proposal", code)
     steps.click("proposed")
-    request = laptop.say(ed, "open", "camera", "--reason=the cut", exits=6)
+    request = laptop.say(ed, "open", "camera", "--reason=the cut")
     motion, = laptop.say(ana, "order")["orders"]
 
     change_stick("MAKER", "ANA")
@@ -184,8 +187,32 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     window.reads("Replace the trustees with bo", "#due")
 
 
+def a_server_is_added_and_gets_new_credentials(laptop: Laptop) -> None:
+    """They can be entered when no keeper answers any more."""
+    laptop.found("")
+    with server("keep", laptop.top / "friend") as friend:
+        window, steps = open_team(laptop)
+        steps.click("team", "add-server")
+        add_invitation(window, friend / "keeper.access", "friend", "Norway")
+        window.reads("Norway — connected", "#keeper-5")
+        subprocess.run([SERVERS / "keep.sh", "stop", friend], check=True)
+        tokens = subprocess.check_output(
+            [SAFELIGHT, "--quiet", "keep", "renew", "--root", friend / "root", "first"], text=True)
+        subprocess.run([SERVERS / "keep.sh", "start", friend], check=True)
+        for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon"):
+            (laptop.top / city).rename(laptop.top / f"{city}.away")
+        window.click("again")
+        window.reads("not connected", "#keeper-5")
+        window.click("credentials-friend")
+        steps.answer("credentials", tokens="hello")
+        window.has("#server-problem")
+        steps.answer("credentials", tokens=" > ".join(["Here:", *tokens.split()]))
+        steps.click("credentials-changed")
+        window.reads("Norway — connected", "#keeper-5")
+
+
 if __name__ == "__main__":
     sys.exit(run_cases("team", [
         two_people_of_one_name_are_invited_and_one_is_seized, kits_are_made_used_and_revoked,
-        trustees_approve_and_replace, every_screen_fits_and_speaks_every_language,
-        axe_finds_nothing_on_any_screen]))
+        trustees_approve_and_replace, a_server_is_added_and_gets_new_credentials,
+        every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -95,6 +95,7 @@ static const struct web_errand ERRANDS[] = {
     { "try-seized", 0, { "seized", "--dry-run", "--", "{holder}" } },
     { "seized", 0, { "seized", "--locker={each}", "--", "{holder}" } },
     /* the team */
+    { "keeper-list", 0, { "keeper", "list" } },
     { "new-credentials", WEB_PIPED, { "keeper", "move", "--access=literal:-", "--", "{keeper}" } },
     { "revoke-person", 0, { "person", "revoke", "--", "{holder}" } },
     { "revoke-kit", 0, { "kit", "revoke", "--", "{holder}" } },
