@@ -16,45 +16,36 @@
  * @typedef {object} NewKeeper
  * @property {Object<string, string>} fields as typed, by their id
  * @property {Object<string, File | undefined>} keyFiles by their field's id
+ * @property {string | Blob} address as pasted, or a file or saved mail with an invitation
  * @property {Told} server the newest successful answer of `keeper try`
  * @property {string} kind as chosen, if the address does not show it
  * @property {string} pin the label with the fingerprint that the user has compared
- * @property {string} credentials
+ * @property {string | Blob} credentials
  * @property {Told} [failed] the answer that the next screen explains
  */
 
 const KEY_FILE_BYTES = 8192; // FILE_READ_MAX in credentials.c
 
-/** @param {string} text */
+/** @param {string | Blob} text */
 function piped(text) {
     return /** @type {any} */ (new Blob([text]));
 }
 
-/**
- * The invitation in a message, whose lines a mail program may have wrapped and quoted.
- * @param {string} text
- */
-function keeperInvitationIn(text) {
-    const found = text.replace(/[\s>\p{Cf}]/gu, "").match(
-        /keep:[/]{2}[^/]{1,300}[/][0-9a-f]{64}(?:(?:write|read|audit|entry)=[0-9a-f]{64})+/);
-    return found ? found[0].replace(/(write|read|audit|entry)=/g, " $&") : "";
-}
-
 /** @param {NewKeeper} keeper */
 function readServerAddress(keeper) {
-    const { address, account = "", folder = "" } = keeper.fields;
+    const { account = "", folder = "" } = keeper.fields;
     moment();
     return run("read-address", { kind: keeper.kind, account: bytesOf(account),
-        path: bytesOf(folder), upload: piped(keeperInvitationIn(address) || address) });
+        path: bytesOf(folder), upload: piped(keeper.address) });
 }
 
 /**
  * With a second login for writing, the first one only reads, so that no kit receives it.
  * @param {NewKeeper} keeper
  */
-async function credentialLines({ fields, keyFiles, server }) {
+async function credentialLines({ address, fields, keyFiles, server }) {
     if (server.kind === "keep")
-        return keeperInvitationIn(fields.address) || server.place;
+        return address;
     const values = { ...fields };
     for (const [id, file] of Object.entries(keyFiles))
         if (file) {
@@ -199,11 +190,10 @@ async function addRemoteKeeper(into) {
         if (given === -1)
             return undefined;
         dropped = undefined;
-        known.address = typeof given === "string" ? given
-            : keeperInvitationIn(await within(given.slice(0, 1 << 20).text().catch(() => "")));
+        known.address = typeof given === "string" ? given : "";
         /** @type {NewKeeper} a login is never carried over to another address */
         const keeper = { fields: { ...known }, keyFiles: {}, server: {}, kind: "", pin: "",
-            credentials: "" };
+            credentials: "", address: given };
         const tested = await logInToServer(keeper, into.setup ? undefined : into.key);
         const after = tested && await saveRemoteKeeper(keeper, tested, into, others);
         if (after) {

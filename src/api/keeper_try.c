@@ -9,7 +9,6 @@
 #include "api/keepers.h"
 #include "base/message.h"
 #include "context/credentials.h"
-#include "context/files.h"
 #include "format/field_writer.h"
 #include "keeper/server_test.h"
 #include "text/text.h"
@@ -32,7 +31,7 @@ static sl_rc read_address(struct sl *sl, const struct sl_keeper_trial *job, stru
         strcmp(kind, "s3") != 0)
         return sl_fail(err, SL_E_USAGE, _("--kind must be sftp, webdav or s3"));
     if (job->address[0] == '@') {
-        SL_TRY(sl_file_secret(sl, job->address + 1, SL_ACCESS_GIVEN_MAX, &file, err));
+        SL_TRY(sl_access_received(sl, job->address + 1, &file, err));
         text = sl_secret_expose(file);
     }
     SL_TRY(sl_secret_blank(SL_TEXT_ROOM(text.len) + 1, &room, err));

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 import sys
-import textwrap
+from email.message import EmailMessage
 
 from keeper_screens import add_invitation, add_sftp, compare_fingerprint, server, sftp_command
 from laptop import Laptop, run_cases
@@ -17,7 +17,7 @@ from window import every_screen_fits_and_speaks_every_language
 
 
 def servers_are_added_to_a_production(laptop: Laptop) -> None:
-    """SFTP with a wrong password and then two keys, and an invitation in a quoted message."""
+    """SFTP with a wrong password and then two keys, and an invitation in a saved mail."""
     laptop.found("")
     with server("sshd", laptop.top / "ssh") as sftp, server("keep", laptop.top / "k") as friend:
         window = Window(laptop)
@@ -47,9 +47,10 @@ def servers_are_added_to_a_production(laptop: Laptop) -> None:
         window.look("server-added")
         window.click("continue")
 
-        message = laptop.top / "message.txt"
-        lines = textwrap.wrap((friend / "keeper.access").read_text(), 60)
-        message.write_text("\n> ".join(["Here it is:", *lines, "Bye"]))
+        message, mail = laptop.top / "message.eml", EmailMessage()
+        mail["From"], mail["Subject"] = "friend@example.org", "Here it is"
+        mail.set_content((friend / "keeper.access").read_text(), cte="base64")
+        message.write_bytes(bytes(mail))
         window.click("add-server")
         add_invitation(window, message, "friend", "Norway")
         added = laptop.say("", "keeper", "list")["keepers"][5:]

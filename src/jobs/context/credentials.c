@@ -14,6 +14,8 @@
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "keeper/keeper.h"
+#include "quorum/armor.h"
+#include "text/text.h"
 
 #define KNOWN_HOSTS_MAX (1u << 20)
 #define LITERAL         "literal:"
@@ -61,6 +63,21 @@ sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, stru
     return rc;
 }
 
+sl_rc sl_access_received(struct sl *sl, const char *path, struct sl_secret **ret,
+                         struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_POST_INPUT_MAX);
+
+    SL_TRY(sl_file_read(sl, path, _("file of this kind"), &file, err));
+    if (file.len == 0)
+        return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), sl_show(path).text);
+    sl_rc rc = sl_keeper_invitation_find(sl_buf_view(&file), ret, err);
+    if (rc == SL_E_MISSING && file.len <= SL_ACCESS_GIVEN_MAX)
+        rc = sl_secret_copy(sl_buf_view(&file), ret, err);
+    sl_wipe(file.at, file.len);
+    return rc;
+}
+
 sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char *file, char *url,
                      size_t room, struct sl_err *err)
 {
@@ -75,8 +92,10 @@ sl_rc sl_access_take(struct sl *sl, struct sl_vault *v, size_t place, const char
     if (lent != NULL && lent->parsed_credentials)
         return sl_secret_copy(lent->bytes, &v->access[place], err);
     const bool literal = strncmp(file, LITERAL, strlen(LITERAL)) == 0;
-    sl_rc rc = sl_file_secret(sl, file + (literal ? strlen(LITERAL) : 0), SL_ACCESS_GIVEN_MAX,
-                              &given, err);
+    const char *path = file + (literal ? strlen(LITERAL) : 0);
+    sl_rc rc = literal && strncmp(v->keepers[place].url, "keep://", 7) == 0
+                   ? sl_access_received(sl, path, &given, err)
+                   : sl_file_secret(sl, path, SL_ACCESS_GIVEN_MAX, &given, err);
     if (rc == SL_OK)
         rc = sl_access_read(literal ? NULL : sl_os_of(sl), sl_secret_expose(given), address,
                             sizeof address, &words, err);

@@ -12,6 +12,11 @@
  * the value. */
 sl_rc sl_access_proxy(struct sl *sl, const char *given, struct sl_vault *v, struct sl_err *err);
 
+/* Returns the keep:// invitation in a file or a saved mail, or else all of a small file. The caller
+ * owns *ret. */
+sl_rc sl_access_received(struct sl *sl, const char *path, struct sl_secret **ret,
+                         struct sl_err *err);
+
 /* Reads the credentials of keeper `place` from a file ("-": standard input). If `url` (`room`
  * bytes) is not NULL, the file must begin with an address, which is stored there. Otherwise the
  * file must have no address. With "literal:" before its name, no value can name another file. */
