@@ -4,7 +4,8 @@
 "use strict";
 
 /* global _, addFolder, allowWriting, APART, askOffline, back, big, button, canWriteFolders, draw,
-   dropFolder, heading, make, named, part, question, say, soft, stage, within, world, wrong */
+   dropFolder, heading, make, named, part, question, say, soft, stage, takeDroppedFiles, within,
+   world, wrong */
 /* exported askFolder, askKeepers, takeDrop */
 
 /**
@@ -25,6 +26,8 @@ async function takeDrop(event) {
     if (dropTarget.screen === stage.name && items.length > 0)
         dropTarget.take(await Promise.all(items.map((/** @type {any} */ item) =>
             item.getAsFileSystemHandle?.().catch(() => undefined))));
+    else if (!items.some((item) => item.webkitGetAsEntry()?.isDirectory))
+        await takeDroppedFiles(event);
 }
 
 /**

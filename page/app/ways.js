@@ -56,6 +56,7 @@ function go(to, key) {
     const known = ways.find((one) => one.start === to);
     stage.journey++;
     stage.above = () => [];
+    stage.onDrop = undefined;
     leaveFilm();
     way = known || to === firstScreen ? to : way;
     drawWays();

@@ -263,7 +263,7 @@ function liken(now, next) {
 const stage = {
     journey: 0, name: "", view: /** @type {View} */ (() => []),
     above: /** @type {View} */ (() => []), always: /** @type {View} */ (() => []), toReveal: "",
-    titled: true,
+    titled: true, onDrop: /** @type {((files: Blob[]) => any) | undefined} */ (undefined),
 };
 
 /**

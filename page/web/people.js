@@ -205,9 +205,10 @@ async function workAtDesk(key) {
     return undefined;
 }
 
-async function thePeople() {
-    for (;;) {
-        const start = await question("people", (done) => {
+/** @param {() => any} [first] the task that a dropped file starts */
+async function thePeople(first) {
+    for (; ; first = undefined) {
+        const start = first || await question("people", (done) => {
             const offer = (/** @type {string} */ does, /** @type {any} */ title,
                 /** @type {string} */ about, /** @type {() => any} */ task) => button(does,
                 [make("b", {}, title), make("span", {}, about)], () => done(task), "item");

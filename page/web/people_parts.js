@@ -36,10 +36,17 @@ async function askFiles(name, view, multiple = false) {
                 event.target.files.length > 0 && done([...event.target.files]),
         }), back(done)]);
     moment();
-    // Copied now: the file whose code is compared must be the file that is used.
-    const copy = (/** @type {File} */ file) => file.slice(0, UPLOAD_BYTES).arrayBuffer()
-        .then((bytes) => new Blob([bytes]), () => new Blob([]));
-    return files === -1 ? [] : within(Promise.all(files.map(copy)));
+    return files === -1 ? [] : copyFiles(files);
+}
+
+/**
+ * Copies into memory: the file whose code is compared must be the file that is used.
+ * @param {File[]} files
+ * @returns {Promise<Blob[]>}
+ */
+function copyFiles(files) {
+    return within(Promise.all(files.map((file) => file.slice(0, UPLOAD_BYTES).arrayBuffer()
+        .then((bytes) => new File([bytes], file.name), () => new File([], file.name)))));
 }
 
 /**
@@ -148,15 +155,15 @@ async function runForFile(...what) {
 }
 
 /**
- * The file's name says only when it was made: browsers and mail servers keep it.
  * @param {string} name of the screen
  * @param {Blob} blob
- * @param {string} extension
+ * @param {string} fileName with only an extension, the file is named after the time
  * @param {View} what is above the button
  * @param {View} [then] is below it
  */
-async function sendFile(name, blob, extension, what, then = () => []) {
-    const file = new Date().toISOString().replace(/\D/g, "").slice(0, 14) + extension;
+async function sendFile(name, blob, fileName, what, then = () => []) {
+    const file = !fileName.startsWith(".") ? fileName
+        : new Date().toISOString().replace(/\D/g, "").slice(0, 14) + fileName;
     for (let saved = false; ; saved = true) {
         const again = await question(name, (done) => [what(),
             button("save", _("Save the file"), () => done(true), saved ? "" : "main"),

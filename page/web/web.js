@@ -7,8 +7,8 @@
 /* global _, big, button, cardsAbove, draw, follow, forgetCards, forgetSaves, forgetSetups,
    forgetWarnings, forOthers, hasSetup, heading, hear, held, isKnown, leaveFilm, make, moment,
    newProduction, offerLanguages, offloads, oldKits, oneRaid, onSet, part, pause, post, question,
-   show, stage, theFilm, theHealth, thePeople, theSetup, theTeam, translate, world, writers,
-   writing */
+   show, stage, takeDroppedFiles, theFilm, theHealth, thePeople, theSetup, theTeam, translate,
+   world, writers, writing */
 /* exported leftAlone, theEnd */
 
 const HEAR_MS = 400;
@@ -32,12 +32,13 @@ function drawWays() {
 
 /**
  * Leave one journey, and begin another.
- * @param {(key?: Told) => any} to
- * @param {Told} [key]
+ * @param {(key?: any) => any} to
+ * @param {any} [key]
  */
 function go(to, key) {
     stage.journey++;
     stage.above = () => [];
+    stage.onDrop = undefined;
     leaveFilm();
     way = to;
     drawWays();
@@ -94,6 +95,8 @@ async function main() {
     });
     for (const event of ["pointerdown", "keydown"])
         document.addEventListener(event, () => Object.assign(world, { touched: true }), true);
+    window.addEventListener("dragover", (event) => event.preventDefault());
+    window.addEventListener("drop", takeDroppedFiles);
     world.key = location.hash.slice(1);
     history.replaceState(null, "", "/");
     world.key = (await post("/enter", {})).text;

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Takes files that are dropped on the window or the app. They go to `stage.onDrop` if a journey has
+// set it, else to the screen's file field, else to the screen that their content belongs to.
+"use strict";
+
+/* global _, big, button, copyFiles, go, hasSetup, heading, joinWithInvitation, joinWithKeyFile,
+   make, named, part, pause, run, show, stage, tell, thePeople, theSetup, theTeam */
+/* exported dropZone, takeDroppedFiles */
+
+/**
+ * A box that invites a drop, with a button for people who do not drag.
+ * @param {(files: Blob[]) => any} then gets the files that are chosen with the button
+ */
+function dropZone(then) {
+    const chosen = async (/** @type {any} */ event) => {
+        const files = [...event.target.files];
+        event.target.value = ""; // the same file may be chosen again
+        return files.length > 0 && then(await copyFiles(files));
+    };
+    return make("div drop-zone", { id: "drop-zone" },
+        make("p", {}, _("Drop a file that you received here. A saved mail works too.")),
+        button("choose-files", _("Choose the files"), () => part("dropped").click()),
+        make("input", { id: "dropped", type: "file", multiple: "", hidden: "", autocomplete: "off",
+            onchange: chosen }));
+}
+
+/**
+ * Returns to the current screen afterwards.
+ * @param {Blob} file
+ * @param {() => string} why
+ */
+async function refuseFile(file, why) {
+    const { name, view } = stage;
+    await tell("file-refused", () => [heading(_("This file cannot be used here")),
+        file instanceof File && big(named(file.name)), big(why())]);
+    show(name, view);
+}
+
+/** @typedef {{file: Blob, kinds: string[]}} Received `kinds` are those of `safelight identify` */
+
+/**
+ * @param {Blob[]} files
+ * @returns {Promise<Received[]>} without those that were refused on a screen
+ */
+async function identifyFiles(files) {
+    const received = [];
+    for (const file of files) {
+        const answer = await run("identify", { upload: file });
+        const kinds = (answer.found || []).map((/** @type {Told} */ one) => one.kind);
+        if (answer.exit !== 0)
+            await refuseFile(file, () =>
+                _("That is the wrong file, or it was damaged. Ask for it again."));
+        else if (kinds.includes("kit"))
+            await refuseFile(file, () =>
+                _("That is a kit. Copy it to a USB stick, and use it to back up a card."));
+        else
+            received.push({ file, kinds });
+    }
+    return received;
+}
+
+/** @param {Blob[]} dropped */
+async function routeFiles(dropped) {
+    const received = await identifyFiles(dropped), files = received.map((one) => one.file);
+    const first = (/** @type {string} */ kind) =>
+        received.find((one) => one.kinds.includes(kind))?.file;
+    if (first("key-file"))
+        go(thePeople, () => joinWithKeyFile());
+    else if (first("invitation"))
+        go(thePeople, () => joinWithInvitation());
+    else if (files.length > 0 && typeof hasSetup === "function" && hasSetup())
+        go(theSetup, files);
+    else if (files.length > 0)
+        go(() => theTeam(undefined, files));
+}
+
+/** @param {DragEvent} event */
+async function takeDroppedFiles(event) {
+    const dropped = [...event.dataTransfer?.files || []];
+    if (dropped.length === 0 && /** @type {Element} */ (event.target).matches("input, textarea"))
+        return undefined; // text that is dragged into a field
+    event.preventDefault(); // else the browser leaves this page, and opens what was dropped
+    if (dropped.length === 0)
+        return undefined;
+    while (stage.name === "moment") // a running step is not interrupted
+        await pause(100);
+    /** @type {HTMLInputElement | null} */
+    const input = part("screen").querySelector("input[type=file]:not([webkitdirectory])");
+    if (stage.onDrop || !input)
+        return (stage.onDrop || routeFiles)(await copyFiles(dropped));
+    if (dropped.length > 1 && !input.multiple)
+        return refuseFile(dropped[1], () => _("Drop only one file on this screen."));
+    const list = new DataTransfer();
+    dropped.forEach((file) => list.items.add(file));
+    input.files = list.files;
+    return input.dispatchEvent(new Event("change"));
+}
