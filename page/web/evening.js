@@ -9,7 +9,7 @@
    draw, field, form, go, heading, held, isKnown, itSaid, keyOf, kitLocker, lookAround, make,
    moment, named, newPassphrase, newProduction, noAlias, onSet, picture, question, readers,
    remedyFor, run, say, setupHost, shelfOf, soft, submit, trouble, typed, unlock, unmountedDisks,
-   warning, warningLabel, whatFailed, within, world, writing, wrong */
+   warning, warningLabel, whatFailed, within, world, writePhrase, writing, wrong */
 /* exported carryOn, copyKey, firstEvening */
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
@@ -191,38 +191,6 @@ function askLastYes(plan) {
 // ---- the deeds ----
 
 /**
- * Without a second stick: a way back at the keepers, and words that are typed from their paper.
- * @param {Told} home
- * @returns {Promise<boolean>} the paper is right
- */
-async function wordsOnPaper(home) {
-    moment();
-    const left = await run("way-back", {}, home);
-    const answer = left.exit === 0 ? await run("words", {}, home) : left;
-    if (answer.exit !== 0)
-        return trouble(() => _("The key has no copy yet"), answer).then(() => false);
-    const byHand = () =>
-        _("This phrase and one disk restore the key. Write it by hand. Do not photograph it.");
-    for (let mistaken = false; ; mistaken = true) {
-        if (await question("words",
-            (done) => [heading(_("Write this recovery phrase (24 words) on paper")),
-            wrong(mistaken && _("Your paper has a mistake. Compare it word by word.")),
-            big(byHand()),
-            make("ol paper words", { lang: "en", dir: "ltr" },
-                answer.words.map((/** @type {Told} */ one) => make("li", {}, one.word))),
-            button("on", _("I have written it down"), done, "main"), back(done)]) === -1)
-            return false;
-        const paper = await question("test-words", (done) => [form("test-words",
-            () => done(typed("paper")), heading(_("Now type the recovery phrase from your paper")),
-            field("paper", _("All 24 words, in order"), { rows: 5, required: true, dir: "ltr" }),
-            submit(_("Continue")))]);
-        moment();
-        if ((await run("test-words", {}, home, [paper.trim().replace(/\s+/g, " ")])).right)
-            return true;
-    }
-}
-
-/**
  * @param {Told} home
  * @param {Told | undefined} chosen
  * @param {string} [passphrase] of the copy
@@ -240,7 +208,7 @@ async function secondKey(home, chosen, passphrase = home.passphrase) {
             unmountedDisks(), some().some((disk) => looksLike(disk, [home.disk])) && warning(
                 _("A key may be on a partition of another disk here. Make sure that it is not.")),
             button("paper", _("I have no USB stick: use a recovery phrase"), () => done())]);
-        if (to === undefined && await wordsOnPaper(home))
+        if (to === undefined && await writePhrase(home))
             return undefined;
         if (to === undefined)
             continue;

@@ -5,12 +5,12 @@
 // sticks and keepers.
 "use strict";
 
-/* global _, answerRequest, answerText, APART, back, big, button, carryReplies, contactAgain,
-   dropAwayWarnings, explainFailure, field, forgetJournalFile, form, heading, invitePerson,
-   joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys, makeReplyFile,
-   moment, motionProgress, motionTitle, named, openJournalFile, openMotion, ownKeyCode, pathOf,
-   peopleHost, proposeAdministrator, proposeTrustees, question, run, say, sixNumbers, soft, submit,
-   takeOffice, tell, typed, waitingRule, warning */
+/* global _, answerRequest, answerText, APART, back, big, button, carryReplies, comeBack,
+   contactAgain, dropAwayWarnings, explainFailure, field, forgetJournalFile, form, heading,
+   invitePerson, joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys,
+   makeReplyFile, moment, motionProgress, motionTitle, named, openJournalFile, openMotion,
+   ownKeyCode, pathOf, peopleHost, proposeAdministrator, proposeTrustees, question, run, say,
+   sixNumbers, soft, submit, takeOffice, tell, typed, waitingRule, warning, writeOwnPhrase */
 /* exported thePeople */
 
 /** @typedef {(desk: Told) => any} Task what a button of the desk does */
@@ -162,7 +162,9 @@ function moreTasks(state, offer) {
         state.quorum > 0 && [
             offer("propose-administrator", _("Propose a new administrator"), proposeAdministrator),
             offer("propose-trustees", _("Propose new trustees"), proposeTrustees)],
-        ownKeyCode(state))];
+        ownKeyCode(state)),
+    near && make("section", {},
+        offer("write-phrase", _("Write down my recovery phrase"), writeOwnPhrase))];
 }
 
 /**
@@ -221,6 +223,8 @@ async function thePeople(first) {
                     _("You need the USB stick with your key."), joinWithInvitation),
                 offer("key-file", say(_("I have a key file from %s"), "safelight.html"),
                     _("You need a USB stick for your key."), joinWithKeyFile),
+                offer("come-back", _("I lost my key or my passphrase"),
+                    _("You need your recovery phrase and a USB stick."), comeBack),
                 button("contact-again", _("Save my contact file again"), () => done(contactAgain),
                     "link")];
         });

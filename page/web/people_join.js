@@ -8,7 +8,7 @@
    explainFailure, field, form, heading, held, keyOf, moment, newPassphrase, ownKeyCode, pathOf,
    peopleHost, question, run, runForFile, sendFile, sixNumbers, soft, submit, tell, typed, warning,
    wrong */
-/* exported contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys */
+/* exported askOwnName, contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys, sendContact */
 
 /**
  * @param {boolean} again for a key that has a contact file already

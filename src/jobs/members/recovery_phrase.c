@@ -367,6 +367,8 @@ sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_
     sl_rc rc = typed(sl, from, t, err);
     if (rc == SL_OK)
         rc = compare(mine, t, err);
+    if (rc == SL_E_USAGE || rc == SL_E_REFUSED)
+        rc = sl_fail_kind(err, rc, "phrase-wrong");
     sl_wipe(mine, sizeof mine);
     if (rc == SL_OK) /* a home on a disk that takes nothing is right, too */
         (void)sl_copies_paper(home, me.person, NULL);
