@@ -68,7 +68,7 @@ sl_rc sl_text_mail_parts(struct sl_view file, sl_text_sealed_file *each, void *w
 /* Returns whether these bytes begin like an age file without armor. */
 bool sl_text_is_age(struct sl_view file);
 
-/* Finds the invitation of a `safelight keep` server, and returns it as one line. SL_E_MISSING: there
+/* Finds the invitation of a `safelight keep` server, as one line. SL_E_MISSING: there
  * is none. SL_E_USAGE: it is damaged. SL_E_REFUSED: there are several. The caller owns *ret. */
 sl_rc sl_keeper_invitation_find(struct sl_view file, struct sl_secret **ret, struct sl_err *err);
 
