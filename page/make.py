@@ -14,6 +14,7 @@ import argparse
 import base64
 import functools
 import gettext
+import gzip
 import hashlib
 import html
 import json
@@ -38,7 +39,7 @@ class Page(NamedTuple):
     says: list[str]  # the C, besides its own, whose sentences people read there
 
 
-APP = "app.html"
+APP, TRUSTEE = "app.html", "safelight.html"
 APP_FILES = (TOP / "page/app/scripts.txt").read_text("utf-8")
 PAGES = {
     "voice.html": Page("voice", "page_judge", ["voice/voice.js", "voice/film.js"], [],
@@ -198,10 +199,12 @@ def small_page(page: Page, words: dict[str, dict[str, str]], compiler: SmallPage
                         "media-src blob:")
 
 
-def app_page(words: dict[str, dict[str, str]], module: bytes) -> str:
-    """The page that runs the whole command."""
+def app_page(words: dict[str, dict[str, str]], module: bytes, trustee_page: bytes) -> str:
+    """The page that runs the whole command. Its checklist hands out the trustees' page."""
+    packed = base64.b64encode(gzip.compress(trustee_page, 9, mtime=0)).decode()
     return put_together(PAGES[APP], words,
-                        {"engine": engine.elements(module), "jobs": job_table.as_json()},
+                        {"engine": engine.elements(module), "jobs": job_table.as_json(),
+                         "trustee": packed},
                         "worker-src blob:; media-src blob:; img-src data: blob:")
 
 
@@ -215,7 +218,7 @@ def main() -> None:
     parser.add_argument("--quick", action="store_true")
     given = parser.parse_args()
     sources, out, names = given.sources.resolve(), given.out.resolve(), given.only or list(PAGES)
-    small = [name for name in names if name != APP]
+    small = list(dict.fromkeys(TRUSTEE if name == APP else name for name in names))
 
     tools = Toolchain(sources, out / "work")
     compiler = SmallPages(tools, [PAGES[name] for name in small]) if small else None
@@ -230,8 +233,8 @@ def main() -> None:
             print(out / name)
     if app:
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
-        (out / APP).write_text(app_page(words, app.module(given.quick)) +
-                               libraries.notices(sources, libraries.APP_NOTICES), "utf-8")
+        page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes())
+        (out / APP).write_text(page + libraries.notices(sources, libraries.APP_NOTICES), "utf-8")
         (out / "engine_cases.wasm").write_bytes(app.test_module())
         print(out / APP)
 

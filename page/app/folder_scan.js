@@ -17,7 +17,8 @@
 
 /**
  * `path` leads to it from the chosen folder.
- * @typedef {{tree: Tree, path: string[], id?: string, handle?: any, productions?: string[]}} Found
+ * @typedef {{tree: Tree, path: string[], id?: string, handle?: any, productions?: string[],
+ *   checklist?: boolean}} Found
  */
 
 const SCAN_DEPTH = 3;
@@ -76,6 +77,12 @@ async function productionsIn(children) {
     return names.sort();
 }
 
+/** @param {Tree[]} children of a key folder */
+async function hasChecklist(children) {
+    const folder = children.find((child) => child.folder && child.name === "setup");
+    return (await folder?.children() || []).some((file) => file.name === "list.age");
+}
+
 /**
  * @param {Tree} top
  * @returns {Promise<{keepers: Found[], homes: Found[], kits: Found[]}>}
@@ -96,7 +103,8 @@ async function scanTree(top) {
         }
         const isHome = has(/^(productions|identity\.(age|txt))$/);
         if (isHome)
-            found.homes.push({ tree, path, productions: await productionsIn(children) });
+            found.homes.push({ tree, path, productions: await productionsIn(children),
+                checklist: await hasChecklist(children) });
         for (const child of children.sort((a, b) => a.name < b.name ? -1 : 1)) {
             const next = { tree: child, path: [...path, child.name] };
             if (NOT_SCANNED.test(child.name) || (isHome && /^(productions|kits)$/.test(child.name)))

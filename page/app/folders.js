@@ -96,10 +96,10 @@ async function rescan(disk) {
 }
 
 /**
- * @param {{handle?: any, files?: Iterable<File>, card?: boolean}} source
+ * @param {{handle?: any, files?: Iterable<File>, card?: boolean, called?: string}} source
  * @returns {Promise<Told>} the disk; it rejects if the folder cannot be read
  */
-async function addFolder({ handle, files, card = false }) {
+async function addFolder({ handle, files, card = false, called }) {
     const list = files && [...files];
     const chosen = handle?.name ?? list?.[0]?.webkitRelativePath.split("/")[0] ?? "";
     for (const disk of world.disks) {
@@ -108,7 +108,7 @@ async function addFolder({ handle, files, card = false }) {
         if (!list && !disk.files && await disk.handle.isSameEntry(handle).catch(() => false))
             return rescan(Object.assign(disk, { handle, writable: false }));
     }
-    const name = freeFolderName(chosen);
+    const name = freeFolderName(called ?? chosen);
     return rescan({ name, chosen, path: bytesOf("/media/" + name), handle, files: list, card });
 }
 

@@ -63,12 +63,22 @@ function engineProblem() {
     return "DecompressionStream" in window ? "" : "decompression";
 }
 
-async function loadEngine() {
-    const textIn = (/** @type {string} */ id) => document.getElementById(id)?.textContent || "";
-    const packed = Uint8Array.from(atob(textIn("engine-module")), (sign) => sign.charCodeAt(0));
-    const { DecompressionStream: Unpacker, trustedTypes } = /** @type {any} */ (window);
-    const bytes = await new Response(/** @type {any} */ (new Blob([packed]).stream())
+/** @param {string} id */
+function textIn(id) {
+    return document.getElementById(id)?.textContent || "";
+}
+
+/** @param {string} id of an element that holds a gzip file in Base64 */
+function unpacked(id) {
+    const packed = Uint8Array.from(atob(textIn(id)), (sign) => sign.charCodeAt(0));
+    const { DecompressionStream: Unpacker } = /** @type {any} */ (window);
+    return new Response(/** @type {any} */ (new Blob([packed]).stream())
         .pipeThrough(new Unpacker("gzip"))).arrayBuffer();
+}
+
+async function loadEngine() {
+    const { trustedTypes } = /** @type {any} */ (window);
+    const bytes = await unpacked("engine-module");
     const url = URL.createObjectURL(
         new Blob([textIn("engine-worker")], { type: "text/javascript" }));
     const policy = trustedTypes?.createPolicy("engine", { createScriptURL: () => url });

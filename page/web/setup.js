@@ -121,7 +121,7 @@ async function createProduction(setup) {
         warning(_("Is anybody or any keeper missing? Go back and add them first.")),
         soft(_("Leave all disks plugged in")),
         button("yes", _("Yes, create it"), () => done(1), "main"), back(done)]) === 1)
-        await changeSetup(setup, "create");
+        await setupHost.create(setup);
 }
 
 /** @param {Setup} setup */

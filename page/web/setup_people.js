@@ -6,7 +6,7 @@
 
 /* global _, alias, back, big, button, bytesOf, changeSetup, codeOf, copy, draw, explainFailure,
    field, form, heading, language, languages, make, named, noAlias, peopleWithRole, question,
-   restartSetup, runForFile, runSetup, save, say, soft, submit, typed, warning, wrong */
+   restartSetup, runForFile, runSetup, save, say, setupHost, soft, submit, typed, warning, wrong */
 /* exported addSetupPeople, askFriend, personOptions */
 
 /** @param {string} role */
@@ -115,12 +115,24 @@ async function removeFromSetup(setup, name) {
 
 /**
  * @param {Setup} setup
+ * @param {Told} row
+ * @returns {Promise<Told>} with `blob` if a file goes with the message
+ */
+function writeMessage(setup, row) {
+    const who = bytesOf(row.name);
+    if (setupHost.messageWithPage && ["app", "trustee-page"].includes(row.send))
+        return setupHost.messageWithPage(setup, row);
+    return !row.send || row.send === "kit" ? runSetup(setup, "message", { who })
+        : runForFile("setup-file", { setup: setup.path, who }, { passphrase: setup.passphrase });
+}
+
+/**
+ * @param {Setup} setup
  * @param {Told} row of a person, or of a friend who is asked to be a keeper
  */
 async function sendToPerson(setup, row) {
-    const who = bytesOf(row.name), hasFile = Boolean(row.send) && row.send !== "kit";
-    const made = hasFile ? await runForFile("setup-file", { setup: setup.path, who },
-        { passphrase: setup.passphrase }) : await runSetup(setup, "message", { who });
+    const who = bytesOf(row.name), made = await writeMessage(setup, row);
+    const hasFile = Boolean(made.blob);
     if (made.exit !== 0)
         return explainFailure(() => _("This step did not work"), made);
     let copied = false, saved = false;
@@ -139,7 +151,10 @@ async function sendToPerson(setup, row) {
             copied = copy("message");
             draw();
         }, copied || saved ? "" : "main"), copied && _("Copied. Paste it into your message.")),
-        hasFile && make("li", {},
+        row.send === "app" && !hasFile && make("li", {},
+            say(_("Attach the file of this page: %s."), row.file_name)),
+        hasFile && !setupHost.maySave() && make("li", {}, _("First, disconnect from the internet")),
+        hasFile && setupHost.maySave() && make("li", {},
             button("save", _("Save the file"), saveFile, copied && !saved ? "main" : ""),
             saved ? say(_("Attach %s from your Downloads folder."), row.file_name)
                 : named(row.file_name)),

@@ -131,6 +131,10 @@ const setupHost = {
     /** @type {((setup: Setup, row?: Told) => Promise<any>) | undefined} */
     addServer: ({ path, passphrase, list }, row) =>
         addRemoteKeeper({ setup: path, key: { passphrase }, row, list }),
+    create: (/** @type {Setup} */ setup) => changeSetup(setup, "create"),
+    /** @type {((setup: Setup, row: Told) => Promise<Told>) | undefined} */
+    messageWithPage: undefined, // the command writes the pages
+    maySave: () => true,
     copyAbroad: copyKeyAbroad,
     /** @type {(() => any) | undefined} a production without a checklist */
     withDisksOnly: () => firstEvening(),
