@@ -52,9 +52,11 @@ static const char *explain(const char *step)
 
 void sl_cli_print_checklist(struct sl_cli_out *o, const struct sl_setup_report *r)
 {
-    sl_cli_sentence(o, _("checklist of '%s': any %u of %u keepers restore the film\n"),
-                    r->production, r->need, r->keeper_count);
-    if (r->quorum > 0)
+    sl_cli_sentence(o, _("checklist of '%s'\n"), r->production);
+    if (r->keeper_count > r->need)
+        sl_cli_sentence(o, _("  any %u of %u keepers restore the film\n"), r->need,
+                        r->keeper_count);
+    if (r->quorum > 0 && r->trustees >= r->quorum)
         sl_cli_sentence(o, _("  any %u of %u trustees unlock a locker\n"), r->quorum, r->trustees);
     for (unsigned i = 0; i < r->raid_count; i++)
         sl_cli_print_raid(o, &r->raids[i], UINT32_MAX, r->keeper_count, r->need);
