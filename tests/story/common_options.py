@@ -115,9 +115,10 @@ COMMANDS = {
     "scrub": ("missing --out new", NOTHING),
     "seized": ("NAME", ALL),
     "send": ("", ALL),
-    **{f"setup {step}": ("", ALL) for step in ("show", "set", "create", "restart", "close")},
-    **{f"setup {step}": ("NAME", ALL) for step in ("person", "keeper", "remove", "take", "message",
-                                                   "sent", "confirm", "differ")},
+    # The production's name is inside the encrypted list: setup_checklist.py tests --production.
+    **{f"setup {step}": ("", PERSON) for step in ("show", "set", "create", "restart", "close")},
+    **{f"setup {step}": ("NAME", PERSON)
+       for step in ("person", "keeper", "remove", "take", "message", "sent", "confirm", "differ")},
     "setup start": ("third --situation alone", PERSON),
     "split": ("camera/A/f --size 1 --piece 1 --out new", ALL),
     "status": ("", ALL),

@@ -298,6 +298,7 @@ def k__is_chosen_so_that_the_film_survives_a_raid():
     assert listed["need"] == 2 and all(raid["suffice"] for raid in listed["raids"])
     assert listed["create_missing"] == ["keeper-address", "trustees"]
     setup("create", "not-ready")
+    setup("--production other", "no-checklist")
     fatal = [raid["what"] for raid in setup("set --need 3")["raids"] if not raid["suffice"]]
     assert fatal == ["machine"]
 
