@@ -5,8 +5,9 @@
 "use strict";
 
 /* global _, addJobs, back, big, button, canWriteFolders, draw, field, folderChooser, form, heading,
-   itSaid, keyOf, keyWords, make, memoryOwners, moment, newMemoryHome, pathOf, question, readers,
-   run, say, sixNumbers, soft, submit, typed, unlock, UPLOAD_BYTES, world, wrong */
+   itSaid, keyOf, keyWords, make, memoryOwners, moment, newMemoryHome, pathOf, phraseProblem,
+   question, readers, run, say, sixNumbers, soft, submit, typed, unlock, UPLOAD_BYTES, world,
+   wrong */
 /* exported askKey */
 
 addJobs({
@@ -110,9 +111,7 @@ async function askPhrase(invited) {
         invited &&
             big(_("An invitation opens only with your key. Your recovery phrase is that key.")),
         big(_("Type the 24 words, or their numbers, from your paper. Put spaces between them.")),
-        refused && [
-            wrong(_("That recovery phrase does not work. Compare each word with your paper.")),
-            itSaid([refused.error])],
+        refused && phraseProblem(refused),
         field("phrase", _("Recovery phrase"), { rows: 5, required: true, autocapitalize: "none" }),
         soft(_("The key stays in memory. Nothing is stored on this computer.")),
         busy ? big(_("One moment.")) : submit(_("Continue")), back(done))]);

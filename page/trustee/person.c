@@ -14,7 +14,7 @@
 #include "home/internal.h"
 #include "home/passphrase_strength.h"
 #include "quorum/armor.h"
-#include "text/phrase_input.h"
+#include "text/phrase_sheet.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
 
@@ -232,21 +232,21 @@ PAGE_CALL(page_paper)
 /* What was typed, as numbers: false, and told, where that cannot be. WORDS-1, WORDS-2 */
 static bool read_typed(struct sl_view text, unsigned ret[SL_PAPER_NUMBERS])
 {
-    struct sl_typed_word words[SL_PAPER_NUMBERS] = { 0 };
-    size_t count = 0, good = 0;
+    struct sl_phrase_sheet sheet = { 0 };
 
-    if (!trustee_right(sl_typed_words(text, SL_PAPER_NUMBERS, words, &count, NULL), "few-numbers"))
+    if (!trustee_right(sl_phrase_add(&sheet, text, NULL), "few-numbers"))
         return false;
-    while (good < count && good < SL_PAPER_NUMBERS && words[good].number > 0) {
-        ret[good] = words[good].number;
-        good++;
+    bool complete = sheet.count == SL_PAPER_NUMBERS;
+    if (complete) {
+        memcpy(ret, sheet.numbers, sizeof sheet.numbers);
+    } else if (sheet.problem == SL_PHRASE_FINE || sheet.problem == SL_PHRASE_TOO_MANY) {
+        trustee_wrong("few-numbers");
+    } else {
+        trustee_wrong(sheet.problem == SL_PHRASE_NOT_A_WORD ? "wrong-number" : "wrong-numbers");
+        page_tell_number("place", sheet.problem_position);
     }
-    sl_wipe(words, sizeof words);
-    if (good == SL_PAPER_NUMBERS && count == good)
-        return true;
-    trustee_wrong(good < count && good < SL_PAPER_NUMBERS ? "wrong-number" : "few-numbers");
-    page_tell_number("place", (unsigned)good + 1);
-    return false;
+    sl_wipe(&sheet, sizeof sheet);
+    return complete;
 }
 
 /* Be the person of the numbers at place 0, or of the words that stand for them. */
@@ -259,9 +259,12 @@ PAGE_CALL(page_recover)
     if (!read_typed(page_given(0), numbers))
         return;
     bool right = sl_paper_read(numbers, key);
+    enum sl_phrase_order order =
+        right ? SL_PHRASE_NO_ORDER : sl_phrase_reorder(numbers, NULL, NULL);
     sl_wipe(numbers, sizeof numbers);
     if (!right)
-        return trustee_wrong("wrong-numbers");
+        return trustee_wrong(order == SL_PHRASE_NO_ORDER ? "wrong-numbers"
+                                                         : sl_phrase_order_code(order));
     (void)trustee_right(
         sl_age_identity_from((struct sl_view){ key, sizeof key }, &at_work.me, NULL),
         "wrong-numbers");

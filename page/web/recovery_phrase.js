@@ -21,12 +21,12 @@ function phraseLine(text) {
 function phraseProblem(answer) {
     /** @type {Object<string, string>} */
     const orders = {
-        "phrase-columns": _("The order seems wrong. If you typed row by row, type down the columns. If you typed down the columns, type row by row."),
-        "phrase-reversed": _("The order seems wrong. Start from the other side of your paper: from the right, or from the left."),
+        "phrase-columns": _("The order seems wrong. Did you mix up rows and columns?"),
+        "phrase-reversed": _("The order seems wrong. Did you mix up right and left?"),
     };
     const order = orders[answer.error_kind];
     return make("div", { "data-kind": answer.error_kind }, order
-        ? [wrong(order), soft(_("If that does not help, compare each word with your paper."))]
+        ? [wrong(order), soft(_("If you are sure of the order, compare each word with your paper."))]
         : [wrong(_("That recovery phrase does not work. Compare each word with your paper.")),
             itSaid([answer.error?.split("\n")[0]])]);
 }
@@ -191,7 +191,7 @@ async function restoreContact(stick, passphrase, line) {
         return;
     }
     await tell("needs-invitation", () => [heading(_("Your key is on the USB stick")),
-        big(_("Now you need an invitation. Accept your old one, or send your contact file to get a new one.")),
+        big(_("Now accept your old invitation, or send your contact file to get a new one.")),
         soft(_("If your old invitation does not open, check the words and their order."))]);
     await sendContact(await runForFile("contact", paths, { passphrase }));
 }
@@ -211,7 +211,7 @@ async function useRestoredKey(stick, passphrase, film) {
         film.revoked ? warning(_("This key is revoked. Make a new key, and ask for an invitation."))
             : big(_("If somebody took your old key, it still works for them. Warn the others.")),
         film.trustee && !film.share && warning(
-            _("Your share is not restored. If you are still a trustee, accept your old invitation again."))]);
+            _("Your share is missing. If you are still a trustee, accept your old invitation."))]);
     return key;
 }
 
@@ -231,7 +231,8 @@ async function comeBack() {
         if (answer.exit === 0)
             return useRestoredKey(stick, passphrase, answer.films[0]);
         if (answer.exit !== 3)
-            return explainFailure(() => _("Your key was not restored"), answer).then(() => undefined);
+            return explainFailure(() => _("Your key was not restored"), answer)
+                .then(() => undefined);
         ({ line } = answer);
         withKeeper = await askWithoutRecord();
     }

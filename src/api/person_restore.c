@@ -168,7 +168,7 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
     SL_TRY(find_name(&c, err));
 
     /* Nothing is kept before all of it was found right. */
-    SL_TRY(sl_words_person(sl, &job->words, &c.me.person, err));
+    SL_TRY(sl_words_person(sl, &job->words, job->keeper, &c.me.person, err));
     SL_TRY(find_films(&c, err));
     SL_TRY(keep_person(&c, err));
     SL_TRY(take_up_films(&c, ret, err));

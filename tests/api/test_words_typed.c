@@ -172,10 +172,39 @@ static void words__of_the_same_recipient_are_not_the_same_person(void)
     }
 }
 
+/* WORDS-6: the reversed phrase passes the checksum too, so only a known key reveals the mistake. */
+static void words__in_a_wrong_order_that_passes_the_checksum_are_noticed(void)
+{
+    uint8_t key[SL_AGE_X25519_BYTES], other[SL_AGE_X25519_BYTES];
+    struct sl_key_words own, reversed;
+    uint32_t n = 0;
+    struct crew c;
+
+    crew_bare(&c, 1, 1);
+    for (size_t i = 0; i < sizeof key; i++)
+        key[i] = (uint8_t)(37 * i);
+    do {
+        n++;
+        memcpy(key + 8, &n, sizeof n);
+        own = words_of_key(key);
+        for (unsigned i = 0; i < SL_KEY_WORDS; i++)
+            reversed.number[i] = own.number[SL_KEY_WORDS - 1 - i];
+    } while (!sl_paper_read(reversed.number, other));
+    reversed = words_of_key(other);
+    CHECK_EQ(come_back(&c, "own", said(&own, 0, ""), NULL), SL_OK);
+    CHECK_EQ(test_words(&c, "own", said(&reversed, 0, ""), NULL), SL_E_REFUSED);
+    CHECK(strcmp(c.w.err.kind, "phrase-reversed") == 0);
+    CHECK_EQ(come_back(&c, "new", said(&reversed, 0, ""), crew_paper(&c, "own", "card")), SL_OK);
+    CHECK(world_said(&c.w, "from the right"));
+    CHECK_EQ(test_words(&c, "new", said(&own, 0, ""), NULL), SL_OK);
+    crew_end(&c);
+}
+
 static const struct check_case cases[] = {
     CASE(words__that_are_wrong_are_named_by_their_place),
     CASE(words__at_a_terminal_are_asked_for_until_each_is_one),
     CASE(words__that_a_card_knows_are_put_right),
+    CASE(words__in_a_wrong_order_that_passes_the_checksum_are_noticed),
     CASE(words__of_the_same_recipient_are_not_the_same_person),
 };
 

@@ -78,7 +78,58 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     assert laptop.say("maker", "order", "show", motion["order"])["yes"] == 1
 
 
+def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
+    """First from a keeper, whose recovery record corrects the order; then without one."""
+    laptop.plug("RED")
+    laptop.plug("BLUE")
+    laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
+               *(f"--keeper={disk}={laptop.top / disk},device={disk}" for disk in ("RED", "BLUE")))
+    laptop.say("maker", "person", "words", "--way-back")
+    words = [one["word"] for one in laptop.say("maker", "person", "words")["words"]]
+    contact = laptop.say("maker", "person", "new", "--name=Mina", "--out=mina.card")
+    columns = " ".join(word for column in range(4) for word in words[column::4])
+    numbered = "\n".join(f"{i}. {word}" for i, word in enumerate(words, 1))
+    passphrase = "expect little beef pass agree choice"
+    laptop.plug("NEW")
+    laptop.plug("SPARE")
+    window = Window(laptop)
+    steps = Steps(window, laptop.top / "downloads")
+
+    def begin(source: str, stick: str) -> None:
+        window.click("come-back")
+        window.has("#at-recovery-disk .disk")
+        steps.click("recovery-disk", source)
+        window.click(f"disk-{stick}")
+        window.answer("new-passphrase", first=passphrase, twice=passphrase)
+
+    window.click("thePeople")
+    begin("keepers", "NEW")
+    window.answer("own-phrase", paper=" ".join(words[:18]))
+    window.has("[data-kind=phrase-form]")  # the six words of the passphrase do not complete it
+    assert not (laptop.top / "NEW/safelight").exists()
+    window.answer("own-phrase", paper=columns)
+    steps.click("key-restored")
+    window.click("write-phrase")
+    steps.click("phrase-risk")
+    window.click("#at-words [data-does=on]")
+    window.answer("test-words", paper=columns)
+    window.has("[data-kind=phrase-columns]")
+    steps.click("words", "on")
+    window.answer("test-words", paper=numbered)
+    window.click("#at-phrase-right [data-does=continue]")
+    window.click("#at-desk [data-does=back]")
+
+    begin("no-keeper", "SPARE")
+    window.answer("own-name", name="Mina")
+    steps.at("own-phrase")
+    window.answer("own-phrase", paper=numbered)
+    steps.click("needs-invitation")
+    window.has("#at-contact")
+    assert steps.codes()[0] == contact["words"]
+
+
 if __name__ == "__main__":
     sys.exit(run_cases("people", [a_member_joins_proposes_and_carries_a_vote_in,
+                                  a_lost_key_is_restored_from_its_phrase,
                                   every_screen_fits_and_speaks_every_language,
                                   axe_finds_nothing_on_any_screen]))

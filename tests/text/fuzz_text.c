@@ -12,7 +12,7 @@
 #include "crypto/secret.h"
 #include "crypto/ssh_sign.h"
 #include "fuzz/fuzz.h"
-#include "text/phrase_input.h"
+#include "text/phrase_sheet.h"
 #include "text/text.h"
 
 static sl_rc judge_word(void *who, const char *word, const char *written, unsigned gap,
@@ -46,6 +46,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     (void)sl_typed_words(in, 24, words, &count, NULL);
     for (size_t i = 0; i < 24; i++)
         if (words[i].number > SL_WORD_COUNT || words[i].near_count > SL_TYPED_NEAR_MAX)
+            abort();
+    struct sl_phrase_sheet sheet = { 0 };
+    for (unsigned line = 0; line < 2 && size <= 512; line++)
+        if (sl_phrase_add(&sheet, in, NULL) == SL_OK && sl_phrase_next(&sheet) > sheet.count + 1)
             abort();
     if (sl_text_name(in, &name, NULL) != SL_OK)
         abort();

@@ -1,2 +1,2 @@
-unit_tests = ['signature', 'text', 'typed']
+unit_tests = ['sheet', 'signature', 'text', 'typed']
 fuzzers = ['sealed', 'text']

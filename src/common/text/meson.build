@@ -11,6 +11,7 @@ sources = files(
   'normalise.c',
   'passphrase.c',
   'phrase_input.c',
+  'phrase_sheet.c',
   'prose.c',
   'tokenise.c',
   'word_variants.c',

@@ -98,9 +98,10 @@ static void end_word(struct reading *r)
         return;
     r->letters[r->letter_count < WORD_MOST ? r->letter_count : WORD_MOST] = '\0';
     w.unknown = r->unknown && r->letter_count + r->digit_count == 0 && !r->strange;
+    w.digits = !r->strange && !mixed && r->digit_count > 0;
     if (!r->strange && !mixed && r->letter_count > 0 && r->letter_count <= WORD_MOST)
         read_letters(r->letters, &w);
-    else if (!r->strange && !mixed && r->digit_count > 0 && r->number <= SL_WORD_COUNT)
+    else if (w.digits && r->number <= SL_WORD_COUNT)
         w.number = r->number;
     if (r->count < r->most)
         r->words[r->count] = w;

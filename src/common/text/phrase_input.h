@@ -17,6 +17,7 @@
 struct sl_typed_word {
     unsigned number; /* from 1; 0: not in the word list */
     bool unknown;    /* "?": the user cannot read this word */
+    bool digits;     /* typed as a number */
     /* For an unrecognised word: the numbers of the words that differ by one typing mistake. `typed`
      * is filled only if there are any, because other input might be a passphrase. */
     unsigned near[SL_TYPED_NEAR_MAX], near_count;

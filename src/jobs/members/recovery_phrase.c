@@ -17,18 +17,17 @@
 #include "home/passphrase.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
-#include "text/phrase_input.h"
+#include "members/recovery_record.h"
+#include "text/phrase_sheet.h"
 
 #define LINE_MAX     2048u
 #define SENTENCE_MAX 300u
-#define ON_A_LINE    (SL_PAPER_NUMBERS + 1u) /* one too many is noticed */
+#define CTRL_D       '\x04' /* ends the phrase, like the end of the file */
 
 static_assert(SL_KEY_WORDS == SL_PAPER_NUMBERS, "one number of words");
 
 struct typing { /* in guarded memory */
-    unsigned numbers[SL_PAPER_NUMBERS], count;
-    unsigned unknown; /* how many the person cannot read; these stand as `abandon` */
-    struct sl_typed_word line[ON_A_LINE];
+    struct sl_phrase_sheet sheet;
     uint8_t key[SL_AGE_X25519_BYTES];
     char raw[LINE_MAX];
 };
@@ -72,40 +71,38 @@ static void say_wrong(const struct sl_typed_word *w, unsigned place, char ret[SE
                        place);
 }
 
-/* Take the words of a line, up to the first that is none: SL_E_USAGE, and `err` names it. */
-static sl_rc take_line(struct typing *t, size_t len, bool has_card, struct sl_err *err)
+/* Adds the words of a line, up to the first mistake: SL_E_USAGE, and `err` names it. */
+static sl_rc take_line(struct typing *t, size_t len, struct sl_err *err)
 {
+    const struct sl_phrase_sheet *s = &t->sheet;
     char sentence[SENTENCE_MAX];
-    size_t count = 0;
 
-    SL_TRY(sl_typed_words((struct sl_view){ (const uint8_t *)t->raw, len }, ON_A_LINE, t->line,
-                          &count, err));
-    for (size_t i = 0; i < count; i++) {
-        const struct sl_typed_word *w = &t->line[i];
-        if (t->count == SL_PAPER_NUMBERS)
-            return sl_fail(
-                err, SL_E_USAGE,
-                _("you entered more than %u words, which is too many for a recovery phrase"),
-                SL_PAPER_NUMBERS);
-        if (w->number == 0 && !(w->unknown && has_card)) {
-            say_wrong(w, t->count + 1, sentence);
-            return sl_fail(err, SL_E_USAGE, "%s", sentence);
-        }
-        t->unknown += w->number == 0 ? 1 : 0;
-        t->numbers[t->count++] = w->number > 0 ? w->number : 1;
-    }
-    return SL_OK;
+    SL_TRY(sl_phrase_add(&t->sheet, (struct sl_view){ (const uint8_t *)t->raw, len }, err));
+    if (s->problem == SL_PHRASE_FINE)
+        return SL_OK;
+    if (s->problem == SL_PHRASE_TOO_MANY)
+        return sl_fail(err, SL_E_USAGE,
+                       _("you entered more than %u words, which is too many for a recovery phrase"),
+                       SL_PAPER_NUMBERS);
+    if (s->problem == SL_PHRASE_POSITION_TWICE)
+        return sl_fail(err, SL_E_USAGE, _("you entered word %u of the recovery phrase twice"),
+                       s->problem_position);
+    if (s->problem == SL_PHRASE_NUMBER_DIFFERS)
+        return sl_fail(err, SL_E_USAGE,
+                       _("word %u of the recovery phrase does not match the number beside it"),
+                       s->problem_position);
+    say_wrong(&s->problem_word, s->problem_position, sentence);
+    return sl_fail(err, SL_E_USAGE, "%s", sentence);
 }
 
 /* ---- where they come from ---- */
 
 /* Up to a line's end: what stands behind the words is left to others. */
-static sl_rc read_words(const struct sl_os *os, int fd, bool has_card, struct typing *t,
-                        struct sl_err *err)
+static sl_rc read_words(const struct sl_os *os, int fd, struct typing *t, struct sl_err *err)
 {
     bool more = true;
 
-    while (more && t->count < SL_PAPER_NUMBERS) {
+    while (more && t->sheet.count < SL_PAPER_NUMBERS) {
         size_t len = 0;
         for (;;) {
             ssize_t got = os->read(os->self, fd, t->raw + len, 1);
@@ -121,17 +118,18 @@ static sl_rc read_words(const struct sl_os *os, int fd, bool has_card, struct ty
                     _("you entered more than %u words, which is too many for a recovery phrase"),
                     SL_PAPER_NUMBERS);
         }
-        SL_TRY(take_line(t, len, has_card, err));
+        more = more && memchr(t->raw, CTRL_D, len) == NULL;
+        SL_TRY(take_line(t, len, err));
     }
-    if (t->count < SL_PAPER_NUMBERS)
+    if (t->sheet.count < SL_PAPER_NUMBERS)
         return sl_fail(err, SL_E_USAGE,
-                       _("you entered %u words, but %u are needed for a recovery phrase"), t->count,
-                       SL_PAPER_NUMBERS);
+                       _("you entered %u words, but %u are needed for a recovery phrase"),
+                       t->sheet.count, SL_PAPER_NUMBERS);
     return SL_OK;
 }
 
 /* As many a line as people like. A wrong one is asked for again, and what stood before it holds. */
-static sl_rc ask_words(const struct sl_os *os, bool has_card, struct typing *t, struct sl_err *err)
+static sl_rc ask_words(const struct sl_os *os, struct typing *t, struct sl_err *err)
 {
     char prompt[SL_PASSPHRASE_PROMPT];
     struct sl_err why = { 0 };
@@ -141,7 +139,7 @@ static sl_rc ask_words(const struct sl_os *os, bool has_card, struct typing *t, 
                      "line; they are not shown\n"
                      "word 1: "),
                    SL_PAPER_NUMBERS);
-    while (t->count < SL_PAPER_NUMBERS) {
+    while (t->sheet.count < SL_PAPER_NUMBERS) {
         ssize_t len = os->ask(os->self, prompt, t->raw, sizeof t->raw);
         if (len < 0 && errno == EINTR)
             return sl_fail(err, SL_E_CANCELLED, _("interrupted"));
@@ -150,11 +148,11 @@ static sl_rc ask_words(const struct sl_os *os, bool has_card, struct typing *t, 
                 err, SL_E_USAGE,
                 _("the recovery phrase is needed, but there is no terminal to type it at\n"
                   "  pass it through a file descriptor: --words-fd N"));
-        sl_rc rc = len < 0 ? SL_OK : take_line(t, (size_t)len, has_card, &why);
+        sl_rc rc = len < 0 ? SL_OK : take_line(t, (size_t)len, &why);
         if (rc == SL_E_SYSTEM)
             return sl_fail(err, rc, "%s", why.text);
         (void)snprintf(prompt, sizeof prompt, _("%s%sword %u: "), rc == SL_OK ? "" : why.text,
-                       rc == SL_OK ? "" : "\n", t->count + 1);
+                       rc == SL_OK ? "" : "\n", sl_phrase_next(&t->sheet));
     }
     return SL_OK;
 }
@@ -162,11 +160,11 @@ static sl_rc ask_words(const struct sl_os *os, bool has_card, struct typing *t, 
 static sl_rc typed(const struct sl *sl, const struct sl_words_from *from, struct typing *t,
                    struct sl_err *err)
 {
-    bool has_card = from->card != NULL;
-
-    if (from->fd >= 0)
-        return read_words(sl_os_of(sl), from->fd, has_card, t, err);
-    return ask_words(sl_os_of(sl), has_card, t, err);
+    t->sheet.allow_unknown = from->card != NULL;
+    if (from->fd < 0)
+        return ask_words(sl_os_of(sl), t, err);
+    sl_rc rc = read_words(sl_os_of(sl), from->fd, t, err);
+    return rc == SL_E_USAGE ? sl_fail_kind(err, rc, "phrase-form") : rc;
 }
 
 static sl_rc typing_new(struct sl_secret **room, struct typing **ret, struct sl_err *err)
@@ -176,26 +174,79 @@ static sl_rc typing_new(struct sl_secret **room, struct typing **ret, struct sl_
     return SL_OK;
 }
 
-/* ---- put right by a card ---- */
+/* ---- corrections ---- */
 
-static bool is_card(struct typing *t, const struct sl_person_card *card)
+struct evidence { /* that a phrase is the right one */
+    struct sl *sl;
+    struct typing *t;
+    const struct sl_person_card *card;
+    const char *keeper;
+};
+
+static bool derive(struct typing *t, const unsigned numbers[SL_PAPER_NUMBERS],
+                   struct sl_age_identity **ret)
 {
+    return sl_paper_read(numbers, t->key) &&
+           sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, ret, NULL) == SL_OK;
+}
+
+static bool matches_contact(void *who, const unsigned numbers[SL_PAPER_NUMBERS])
+{
+    const struct evidence *e = who;
     SL_AUTO_FREE(age_identity) *person = NULL;
     uint8_t sign[SL_SIGN_PUBLIC_BYTES];
 
-    if (!sl_paper_read(t->numbers, t->key) ||
-        sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, &person, NULL) != SL_OK ||
-        sl_person_sign_public(person, sign, NULL) != SL_OK)
-        return false;
-    return sl_same(sign, card->sign, sizeof sign); /* WORDS-4 */
+    return derive(e->t, numbers, &person) && sl_person_sign_public(person, sign, NULL) == SL_OK &&
+           sl_same(sign, e->card->sign, sizeof sign); /* WORDS-4 */
+}
+
+static bool is_card(struct typing *t, const struct sl_person_card *card)
+{
+    return matches_contact(&(struct evidence){ .t = t, .card = card }, t->sheet.numbers);
+}
+
+static sl_rc skip_record(void *who, struct sl_found_back *found, struct sl_err *err)
+{
+    (void)who;
+    (void)found;
+    (void)err;
+    return SL_OK;
+}
+
+static bool has_record(void *who, const unsigned numbers[SL_PAPER_NUMBERS])
+{
+    const struct evidence *e = who;
+    SL_AUTO_FREE(age_identity) *person = NULL;
+    struct sl_err why = { 0 };
+
+    return derive(e->t, numbers, &person) &&
+           sl_way_back_find(e->sl, e->keeper, person, skip_record, NULL, &why) == SL_OK;
+}
+
+static const char *order_sentence(enum sl_phrase_order order)
+{
+    return order == SL_PHRASE_COLUMNS ? _("these words fit if they are read down the columns "
+                                          "instead of along the rows, or the other way round")
+                                      : _("these words fit if they are read from the right instead "
+                                          "of from the left, or the other way round");
+}
+
+/* WORDS-6: also for a phrase that passes the checksum, as one wrong order in 256 does. */
+static bool correct_order(struct evidence *e, sl_phrase_proof *proof)
+{
+    enum sl_phrase_order order = sl_phrase_reorder(e->t->sheet.numbers, proof, e);
+
+    if (order != SL_PHRASE_NO_ORDER)
+        sl_tell(e->sl, SL_SAY_INFO, _("%s; the order has been corrected"), order_sentence(order));
+    return order != SL_PHRASE_NO_ORDER;
 }
 
 static void swap(struct typing *t, unsigned a, unsigned b)
 {
-    unsigned was = t->numbers[a];
+    unsigned was = t->sheet.numbers[a];
 
-    t->numbers[a] = t->numbers[b];
-    t->numbers[b] = was;
+    t->sheet.numbers[a] = t->sheet.numbers[b];
+    t->sheet.numbers[b] = was;
 }
 
 /* WORDS-3: 276 pairs, then 24 times 2047 words. The check passes over all but one in 256. */
@@ -215,9 +266,9 @@ static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_c
         }
     }
     for (unsigned at = 0; at < SL_PAPER_NUMBERS; at++) {
-        unsigned was = t->numbers[at];
+        unsigned was = t->sheet.numbers[at];
         for (unsigned n = 1; n <= SL_WORD_COUNT; n++) {
-            t->numbers[at] = n;
+            t->sheet.numbers[at] = n;
             if (is_card(t, card)) {
                 sl_tell(sl, SL_SAY_INFO,
                         _("word %u was wrong in the recovery phrase: correct your paper copy with "
@@ -226,13 +277,29 @@ static bool mend(const struct sl *sl, struct typing *t, const struct sl_person_c
                 return true;
             }
         }
-        t->numbers[at] = was;
+        t->sheet.numbers[at] = was;
     }
     return false;
 }
 
-sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, struct sl_age_identity **ret,
-                      struct sl_err *err)
+/* The checksum alone proves no order, so another one is only suggested. */
+static sl_rc refuse_invalid(struct typing *t, struct sl_err *err)
+{
+    enum sl_phrase_order order = sl_phrase_reorder(t->sheet.numbers, NULL, NULL);
+    const char *mistake =
+        _("one of these words is wrong, or two are swapped, so this is not a valid "
+          "recovery phrase\n"
+          "  Safelight can find the mistake with your contact file: --card CONTACT");
+
+    if (order == SL_PHRASE_NO_ORDER)
+        return SL_FAIL_AS("phrase-wrong", err, SL_E_REFUSED, "%s", mistake);
+    return SL_FAIL_AS(sl_phrase_order_code(order), err, SL_E_REFUSED,
+                      _("%s\n  if you are sure of the order, then %s"), order_sentence(order),
+                      mistake);
+}
+
+sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, const char *keeper,
+                      struct sl_age_identity **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *room = NULL;
     struct sl_card_file card;
@@ -242,17 +309,18 @@ sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, struct sl
         SL_TRY(sl_card_file_read(sl, from->card, &card, err));
     SL_TRY(typing_new(&room, &t, err));
     SL_TRY(typed(sl, from, t, err));
-    if (from->card != NULL && !is_card(t, &card.card) && !mend(sl, t, &card.card))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this recovery phrase does not match the contact file '%s': more than one "
-                         "word is wrong, or it is another person's phrase"),
-                       sl_show(card.path).text);
-    if (!sl_paper_read(t->numbers, t->key))
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("one of these words is wrong, or two are swapped, so this is not a valid "
-              "recovery phrase\n"
-              "  Safelight can find the mistake with your contact file: --card CONTACT"));
+    struct evidence e = { sl, t, &card.card, keeper };
+    if (from->card == NULL && keeper != NULL)
+        (void)correct_order(&e, has_record);
+    if (from->card != NULL && !is_card(t, &card.card) && !correct_order(&e, matches_contact) &&
+        !mend(sl, t, &card.card))
+        return SL_FAIL_AS(
+            "phrase-wrong", err, SL_E_REFUSED,
+            _("this recovery phrase does not match the contact file '%s': more than one "
+              "word is wrong, or it is another person's phrase"),
+            sl_show(card.path).text);
+    if (!sl_paper_read(t->sheet.numbers, t->key))
+        return refuse_invalid(t, err);
     return sl_age_identity_from((struct sl_view){ t->key, sizeof t->key }, ret, err);
 }
 
@@ -331,15 +399,15 @@ static sl_rc compare(const unsigned *mine, const struct typing *t, struct sl_err
     unsigned wrong[SL_PAPER_NUMBERS], count = 0;
 
     for (unsigned i = 0; i < SL_PAPER_NUMBERS; i++)
-        if (mine[i] != t->numbers[i])
+        if (mine[i] != t->sheet.numbers[i])
             wrong[count++] = i;
     if (count == 0)
         return SL_OK;
     if (count == 1)
         return sl_fail(err, SL_E_REFUSED,
                        _("word %u is wrong in the recovery phrase that you typed"), wrong[0] + 1);
-    if (count == 2 && mine[wrong[0]] == t->numbers[wrong[1]] &&
-        mine[wrong[1]] == t->numbers[wrong[0]])
+    if (count == 2 && mine[wrong[0]] == t->sheet.numbers[wrong[1]] &&
+        mine[wrong[1]] == t->sheet.numbers[wrong[0]])
         return sl_fail(err, SL_E_REFUSED,
                        _("words %u and %u are swapped in the recovery phrase that you typed"),
                        wrong[0] + 1, wrong[1] + 1);
@@ -350,6 +418,24 @@ static sl_rc compare(const unsigned *mine, const struct typing *t, struct sl_err
             count, wrong[0] + 1);
     return sl_fail(err, SL_E_REFUSED,
                    _("this recovery phrase belongs to another person or another key folder"));
+}
+
+static bool is_same_phrase(void *who, const unsigned numbers[SL_PAPER_NUMBERS])
+{
+    return sl_same(who, numbers, SL_PAPER_NUMBERS * sizeof *numbers);
+}
+
+static sl_rc check_paper(unsigned *mine, struct typing *t, struct sl_err *err)
+{
+    enum sl_phrase_order order = sl_phrase_reorder(t->sheet.numbers, is_same_phrase, mine);
+    sl_rc rc =
+        order == SL_PHRASE_NO_ORDER
+            ? compare(mine, t, err)
+            : sl_fail(err, SL_E_REFUSED,
+                      _("%s\n  number the words on your paper from 1 to 24, and type them again"),
+                      order_sentence(order));
+
+    return sl_fail_kind(err, rc, sl_phrase_order_code(order));
 }
 
 sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_words_from *from,
@@ -366,9 +452,7 @@ sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_
     SL_TRY(numbers_of(&me, mine, err));
     sl_rc rc = typed(sl, from, t, err);
     if (rc == SL_OK)
-        rc = compare(mine, t, err);
-    if (rc == SL_E_USAGE || rc == SL_E_REFUSED)
-        rc = sl_fail_kind(err, rc, "phrase-wrong");
+        rc = check_paper(mine, t, err);
     sl_wipe(mine, sizeof mine);
     if (rc == SL_OK) /* a home on a disk that takes nothing is right, too */
         (void)sl_copies_paper(home, me.person, NULL);
