@@ -26,7 +26,8 @@ function phraseProblem(answer) {
     };
     const order = orders[answer.error_kind];
     return make("div", { "data-kind": answer.error_kind }, order
-        ? [wrong(order), soft(_("If you are sure of the order, compare each word with your paper."))]
+        ? [wrong(order),
+            soft(_("If you are sure of the order, compare each word with your paper."))]
         : [wrong(_("That recovery phrase does not work. Compare each word with your paper.")),
             itSaid([answer.error?.split("\n")[0]])]);
 }
@@ -222,7 +223,7 @@ async function comeBack() {
     const passphrase = stick === -1 ? -1 : await newPassphrase("new-passphrase", () => [
         heading(_("Choose a passphrase.")),
         big(_("It protects the key on this USB stick. You type the recovery phrase afterwards."))]);
-    if (passphrase === -1)
+    if (typeof passphrase === "number")
         return undefined;
     while (withKeeper === true) {
         const answer = await withPhrase((text) => restoreFromKeepers(stick, [text, passphrase]));

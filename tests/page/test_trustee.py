@@ -241,7 +241,10 @@ class Person:
         self.type("textarea", " ".join([VECTOR[0], "wimner", *VECTOR[2:]]))
         if self.wrong() != "wrong-number" or "Number 2 " not in self.read("from-paper"):
             raise RuntimeError("the second is no word, and it is not named")
-        self.type("textarea", "\n".join(numbers))
+        self.type("textarea", " ".join(word for i in range(4) for word in VECTOR[i::4]))
+        if self.wrong() != "phrase-columns":
+            raise RuntimeError("the order is not named")
+        self.type("textarea", "\n".join(f"{i}. {one}" for i, one in enumerate(numbers, 1)))
         self.press("form button.main")
         self.lock()
         key = self.keep()

@@ -10,8 +10,9 @@
 #include "crypto/age.h"
 
 /* Asks for the recovery phrase and derives the identity from it. Mistakes that the contact file
- * reveals are corrected and reported, and so is a wrong order that a recovery record in `keeper` (may be NULL) reveals. Returns SL_E_REFUSED if the phrase is not a valid key, or not
- * the key in the contact file. The caller frees *ret. */
+ * reveals are corrected and reported, and so is a wrong order that a recovery record in `keeper`
+ * (may be NULL) reveals. Returns SL_E_REFUSED if the phrase is not a valid key, or not the key in
+ * the contact file. The caller frees *ret. */
 sl_rc sl_words_person(struct sl *sl, const struct sl_words_from *from, const char *keeper,
                       struct sl_age_identity **ret, struct sl_err *err);
 
