@@ -5,7 +5,12 @@
 "use strict";
 
 /* global attempt, bdi, choose, date, day, digits, given, journeys, part, plainDigits */
-/* global press, put, said, save, show, unlessWrong */
+/* global complain, fileName, nameFilesAfter, press, put, said, save, show, unlessWrong */
+
+const REQUESTS_MAX = 64; // SL_POST_TEXTS_MAX
+
+/** Replaces the errors that ask for another file, where the rest of the file is usable. */
+const SKIP_REASONS = new Map([["cut", "damaged-request"], ["other-film", "foreign-request"]]);
 
 /** @param {string} id */
 function field(id) {
@@ -61,7 +66,7 @@ async function keep(key, newer) {
     kept.disabled = true;
     show("key", () => { part("newer").hidden = !newer; });
     part("save-key").onclick = () => {
-        save(key, `safelight-key-${number}.txt`);
+        save(key, fileName(`key-${number}`));
         kept.disabled = false;
     };
     part("key-copied").onclick = () => { kept.disabled = false; };
@@ -75,12 +80,13 @@ async function keep(key, newer) {
  */
 async function unlocked(accepted) {
     show("unlock");
-    await unlessWrong(async () => {
+    const key = await unlessWrong(async () => {
         const told = await attempt("page_unlock", await given(),
             plainDigits(field("pass").value));
         return accepted && !told.has("wrong") && !told.has("trustee")
             ? new Map([["wrong", "not-accepted"]]) : told;
     });
+    nameFilesAfter(key.get("name") || "");
     field("pass").value = "";
 }
 
@@ -153,9 +159,12 @@ async function makeCard(trustee) {
     show("name");
     const card = await unlessWrong(async () =>
         attempt("page_person", field("called").value.trim()));
+    nameFilesAfter(field("called").value);
     await keep(await lock(), false);
     await toPaper();
     field("card-text").value = card.get("card") || "";
+    // A trustee compares the invitation's code instead, which covers the contact file too.
+    part("card-code").toggleAttribute("open", !trustee);
     show("card", () => list("card-words", card));
 }
 
@@ -167,7 +176,14 @@ journeys.set("receive", () => makeCard(false));
 journeys.set("accept", async () => {
     await unlocked(false);
     show("invitation");
-    const invited = await unlessWrong(async () => attempt("page_invitation", await given()));
+    let file = new Uint8Array();
+    const invited = await unlessWrong(async () => {
+        file = await given();
+        return attempt("page_invitation", file);
+    });
+    nameFilesAfter(invited.get("name") || "");
+    const requests = await readRequests(file);
+    part("stay").hidden = !requests.some(answerable);
     show("invited", () => list("invited-words", invited));
     if (!await choose()) {
         show("nothing", () => {
@@ -176,10 +192,15 @@ journeys.set("accept", async () => {
         });
         return;
     }
+    const answers = await askEach(requests, true);
     const accepted = await attempt("page_accept");
     await keep(accepted.get("key") || "", true);
-    field("accepted-text").value = accepted.get("text") || "";
-    show("accepted", () => put("any-of", said("any-of"),
+    field("accepted-text").value = [accepted.get("text"), ...answers.map((a) => a.text)].join("");
+    const postponed = answers.length < requests.filter(answerable).length;
+    part("with-answers").hidden = answers.length === 0;
+    part("answer-later").hidden = !postponed;
+    part("delete-invitation").hidden = postponed;
+    show("accepted", () => put("any-of", said(invited.get("need") === "1" ? "alone" : "any-of"),
         digits(invited.get("need") || 0), digits(invited.get("count") || 0)));
 });
 
@@ -219,16 +240,97 @@ function question(asked) {
     list("ask-words", asked);
 }
 
+/**
+ * @typedef {object} UnlockRequest
+ * @property {Map<string, string>} details what page_request reported
+ * @property {function(): Promise<Map<string, string>>} select makes page_answer answer this one
+ */
+
+/** @param {UnlockRequest} request */
+function answerable(request) {
+    return !request.details.has("wrong");
+}
+
+/**
+ * Every request in a file, valid or not. A request that a mail repeats counts once.
+ * @param {Uint8Array} file
+ */
+async function readRequests(file) {
+    const now = String(Math.floor(Date.now() / 1000));
+    /** @type {Map<string | number, UnlockRequest>} */
+    const requests = new Map();
+    for (let index = 0; index < REQUESTS_MAX; index++) {
+        const select = () => attempt("page_request", file, now, String(index));
+        const details = await select();
+        if (details.has("end"))
+            break;
+        requests.set(details.get("words") || index, { details, select });
+    }
+    return [...requests.values()];
+}
+
+/**
+ * Shows each request in turn, and returns the answers to those that were decided.
+ * @param {UnlockRequest[]} requests
+ * @param {boolean} onCall the trustee is speaking with the administrator
+ */
+async function askEach(requests, onCall) {
+    const answers = [];
+    part("ask-on-call").hidden = !onCall;
+    part("ask-call").hidden = onCall;
+    for (const [index, { details, select }] of requests.entries()) {
+        const showPosition = (/** @type {string} */ id) => {
+            part(id).hidden = requests.length === 1;
+            put(id, said("position"), digits(index + 1), digits(requests.length));
+        };
+        let wrong = details.get("wrong");
+        if (!wrong) {
+            show("ask", () => {
+                showPosition("ask-position");
+                question(details);
+            });
+            const yes = await Promise.race([choose(), press("later")]);
+            if (yes === undefined)
+                continue;
+            const selected = await select();
+            const answer = selected.has("wrong") ? selected
+                : await attempt("page_answer", yes ? "yes" : "");
+            wrong = answer.get("wrong");
+            if (!wrong)
+                answers.push({ yes, text: answer.get("text") });
+        }
+        if (wrong) {
+            show("unanswerable", () => showPosition("unanswerable-position"));
+            complain(SKIP_REASONS.get(wrong) || wrong);
+            await press("skip");
+        }
+    }
+    return answers;
+}
+
 journeys.set("answer", async () => {
     await unlocked(true);
     show("request");
-    const asked = await unlessWrong(async () =>
-        attempt("page_request", await given(), String(Math.floor(Date.now() / 1000))));
-    show("ask", () => question(asked));
-    const yes = await choose();
-    const answered = await attempt("page_answer", yes ? "yes" : "");
-    field("answer-text").value = answered.get("text") || "";
-    show("answered", () => put("answered-what", said(yes ? "yes" : "no")));
+    /** @type {UnlockRequest[]} */
+    let requests = [];
+    await unlessWrong(async () => {
+        const file = await given();
+        requests = await readRequests(file);
+        if (requests.length === 0) // the error says what the file is instead
+            return attempt("page_request", file, "0", "0");
+        return (requests.find(answerable) || requests[0]).details;
+    });
+    const answers = await askEach(requests, false);
+    if (answers.length === 0) {
+        show("nothing", () => {
+            put("nothing-what", said("unanswered"));
+            put("nothing-why", said("unanswered-why"));
+        });
+        return;
+    }
+    const heading = answers.length > 1 ? "answers" : answers[0].yes ? "yes" : "no";
+    field("answer-text").value = answers.map((answer) => answer.text).join("");
+    show("answered", () => put("answered-what", said(heading)));
 });
 
 // ---- an order ----

@@ -62,6 +62,14 @@ void trustee_tell_key(void)
         page_tell("key", sl_buf_view(&both));
 }
 
+void trustee_report_name(void)
+{
+    if (at_work.name[0] == '\0' && at_work.vault != NULL && at_work.share.number > 0)
+        page_tell_text("name", at_work.vault->trustees[at_work.share.number - 1].alias);
+    else
+        page_tell_text("name", at_work.name);
+}
+
 /* ---- a new person ---- */
 
 /* Whoever was here is gone. */
@@ -153,6 +161,17 @@ static const char *judge_identity(struct sl_view file)
     return wants ? NULL : "not-key";
 }
 
+/* sl_person_text() writes the name as a comment in the identity's first line. */
+static void read_name(struct sl_view identity)
+{
+    static const char prefix[] = "# safelight person: ";
+    const size_t skip = sizeof prefix - 1;
+    const struct sl_view line = sl_view_until(&identity, '\n');
+
+    if (line.len > skip && line.len - skip <= SL_PERSON_NAME_MAX && sl_same(line.at, prefix, skip))
+        memcpy(at_work.name, line.at + skip, line.len - skip);
+}
+
 static const char *unlock(struct sl_view sealed)
 {
     SL_AUTO_FREE(secret) *words = NULL, *text = NULL;
@@ -169,6 +188,7 @@ static const char *unlock(struct sl_view sealed)
     if (sl_person_text_read(sl_secret_expose(text), &at_work.me, NULL) != SL_OK ||
         trustee_armor(sealed, &at_work.key, NULL) != SL_OK)
         return "not-key";
+    read_name(sl_secret_expose(text));
     return NULL;
 }
 
@@ -204,6 +224,7 @@ PAGE_CALL(page_unlock)
         return trustee_wrong(rc == SL_E_SYSTEM ? "memory" : "key-cut");
     if (at_work.me == NULL)
         return trustee_wrong(page_given(0).len == 0 ? "no-key" : "not-key");
+    trustee_report_name();
     if (at_work.vault != NULL)
         page_tell_text("trustee", "");
 }

@@ -5,7 +5,8 @@
 "use strict";
 
 /* global _, ask, copy, digits, offerLanguages, part, save, start, translate */
-/* exported attempt, choose, given, journeys, plainDigits, press, put, unlessWrong */
+/* exported attempt, choose, given, journeys, nameFilesAfter, plainDigits, press, put */
+/* exported unlessWrong */
 
 /** By the name on its button. @type {Map<string, function(): Promise<void>>} */
 const journeys = new Map();
@@ -16,6 +17,7 @@ const FILE_MAX = 1 << 21;
 let fill = () => {};
 let shownAt = 0;
 let run = 0; // the journey that is on its way
+let owner = ""; // whose key is open, as it appears in file names
 
 // ---- words ----
 
@@ -201,10 +203,27 @@ function written(id) {
     return /** @type {HTMLTextAreaElement} */ (part(id)).value;
 }
 
+/**
+ * Keeps only letters and digits, of any script, so that every system accepts the file names.
+ * @param {string} name
+ */
+function nameFilesAfter(name) {
+    owner = (name.match(/[\p{L}\p{M}\p{N}]+/gu) || []).join("-");
+}
+
+/**
+ * The program recognises the prefix of a contact file's name (context/files.c).
+ * @param {string} kind
+ */
+function fileName(kind) {
+    return ["safelight", kind, owner].filter(Boolean).join("-") + ".txt";
+}
+
 // ---- the page ----
 
 function beginning() {
     run++;
+    owner = "";
     ask("page_forget", new Map());
     for (const field of document.querySelectorAll("input, textarea"))
         /** @type {HTMLInputElement} */ (field).value = "";
@@ -225,7 +244,7 @@ function act(pressed) {
     if (from && copy(from))
         pressed.textContent = said("copied");
     if (what)
-        save(written(what), as || "safelight.txt");
+        save(written(what), fileName(as || ""));
 }
 
 /** What the language of the moment has to fill anew. */

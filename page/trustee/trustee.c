@@ -121,6 +121,7 @@ PAGE_CALL(page_invitation)
     if (wrong != NULL)
         return trustee_wrong(wrong);
     trustee_tell_words(words);
+    trustee_report_name();
     page_tell_number("need", at_work.quorum.need);
     page_tell_number("count", at_work.quorum.count);
 }
@@ -234,7 +235,8 @@ int64_t trustee_number(unsigned place)
     return number;
 }
 
-/* Look at the request at place 0; now it is the second at place 1. */
+/* Validates a request. The inputs are a file, the time in seconds, and the request's index in the
+ * file. Reports "end" if the file has no request with that index. */
 PAGE_CALL(page_request)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
@@ -242,11 +244,12 @@ PAGE_CALL(page_request)
     char words[SL_WORDS_BYTES];
 
     asked.request = (struct sl_request){ 0 };
-    if (page_given(0).len == 0)
-        return trustee_wrong("nothing");
-    sl_rc rc = sl_post_read(SL_POST_REQUEST, page_given(0), 0, &bytes, NULL);
-    if (rc == SL_E_MISSING || rc == SL_E_USAGE)
-        return trustee_wrong(what_else(page_given(0)));
+    sl_rc rc =
+        sl_post_read(SL_POST_REQUEST, page_given(0), (size_t)trustee_number(2), &bytes, NULL);
+    if (rc == SL_E_MISSING || rc == SL_E_USAGE) {
+        page_tell_text("end", "");
+        return trustee_wrong(page_given(0).len == 0 ? "nothing" : what_else(page_given(0)));
+    }
     if (!trustee_right(rc, "cut"))
         return;
     const char *wrong = judge_request(sl_buf_view(&bytes), page_given(0));

@@ -33,6 +33,8 @@ int64_t trustee_number(unsigned place);
 sl_rc trustee_armor(struct sl_view sealed, struct sl_buf *out, struct sl_err *err);
 /* Passes the key file to the script: the identity, then the invitation. */
 void trustee_tell_key(void);
+/* Passes the person's name to the script, which names the saved files after it. */
+void trustee_report_name(void);
 /* Passes a verification code to the script, as six words and as their numbers. */
 void trustee_tell_words(const char *words);
 

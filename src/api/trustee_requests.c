@@ -515,6 +515,48 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
     return p->text ? SL_OK : from_journal(d, m->entry, p, err);
 }
 
+/* Finds the request that job->id names in a file. Without an id it is the first request, and the
+ * others are reported: each approval is a decision of its own. */
+static sl_rc choose_request(struct sl *sl, const struct sl_answer_job *job, struct sl_view file,
+                            size_t *ret, struct sl_err *err)
+{
+    char chosen[SL_REQUEST_ID_TEXT] = "", id[SL_REQUEST_ID_TEXT];
+    bool ambiguous = false;
+
+    for (size_t i = 0; i < SL_POST_TEXTS_MAX; i++) {
+        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
+        struct sl_request r;
+        const sl_rc rc = sl_post_read(SL_POST_REQUEST, file, i, &bytes, NULL);
+        if (rc == SL_E_SYSTEM)
+            return sl_fail_memory(err);
+        if (rc == SL_E_MISSING || rc == SL_E_USAGE)
+            break;
+        if (rc != SL_OK || sl_request_read(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
+            if (i > 0 || job->id != NULL)
+                sl_tell(sl, SL_SAY_WARNING,
+                        _("the file also contains a damaged request: ask for it again"));
+            continue;
+        }
+        sl_request_text(&r, id);
+        if (strcmp(id, chosen) == 0)
+            continue;
+        if (job->id == NULL ? i == 0 : strncmp(id, job->id, strlen(job->id)) == 0) {
+            ambiguous = chosen[0] != '\0';
+            memcpy(chosen, id, sizeof chosen);
+            *ret = i;
+        } else if (job->id == NULL) {
+            sl_tell(sl, SL_SAY_WARNING,
+                    _("the file contains another request; to answer it, run: safelight approve "
+                      "%.*s --in FILE --out FILE"),
+                    SL_REQUEST_ID_SHOW, id);
+        }
+    }
+    if (job->id != NULL && (strlen(job->id) < ID_LEAST || chosen[0] == '\0' || ambiguous))
+        return sl_fail(err, SL_E_USAGE, _("'%s' is not the id of exactly one request in this file"),
+                       sl_show(job->id).text);
+    return SL_OK;
+}
+
 static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct paper *p,
                        struct sl_err *err)
 {
@@ -523,7 +565,9 @@ static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct p
 
     p->bytes = sl_buf_upto(SL_POST_TEXT_MAX);
     SL_TRY(sl_file_read(d->sl, job->in, _("text of this kind"), &letter, err));
-    SL_TRY(sl_file_post_at(job->in, sl_buf_view(&letter), SL_POST_REQUEST, 0, &p->bytes, err));
+    size_t index = 0;
+    SL_TRY(choose_request(d->sl, job, sl_buf_view(&letter), &index, err));
+    SL_TRY(sl_file_post_at(job->in, sl_buf_view(&letter), SL_POST_REQUEST, index, &p->bytes, err));
     sl_rc rc = judge(d, p, sl_buf_view(&letter), err);
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
@@ -597,7 +641,7 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
 
     if (job->out == NULL) /* it goes into the journal, which is there then */
         SL_TRY(sl_journal_read_newest(d->journal, &d->open.voice, err));
-    if (job->id != NULL && strlen(job->id) >= ID_LEAST)
+    if (job->in == NULL && strlen(job->id) >= ID_LEAST)
         SL_TRY(sl_motion_find(d->journal, job->id, &order, err));
     if (order != NULL)
         return sl_order_answer(d->sl, &d->open, d->journal, order, job, ret, err);
@@ -651,7 +695,7 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
     *ret = (struct sl_answered){ 0 };
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
-    if ((job->id == NULL) == (job->in == NULL))
+    if (job->id == NULL ? job->in == NULL : sl_text_by_hand(job))
         return sl_fail(err, SL_E_USAGE,
                        _("name a request by its id (see: safelight requests), or give a request "
                          "file with --in FILE"));

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Pages for browsers, in a browser. They are skipped where page/build made none.
 if 'cli' in module_dep
-  foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter']
+  foreach page : ['voice', 'trustee', 'clip', 'profile', 'tell', 'told', 'year', 'letter',
+                  'one_call']
     test('page ' + page, find_program('test_' + page + '.py'), suite: 'long',
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/message.h"
 #include "context/stream.h"
@@ -143,32 +144,65 @@ sl_rc sl_file_post_write(struct sl *sl, const char *path, enum sl_post_kind kind
 
 /* ---- cards ---- */
 
-/* "ana=cards/a.card", "cards/ana.card": what is before the first '=' is an alias if it can be one
- * and no '/' is in it. */
+/* Returns the file's name without its extension. The result is empty if that is not a valid alias,
+ * or if a browser or a mail program chose it. */
+static struct sl_view alias_of_path(const char *path)
+{
+    static const char *const prefixes[] = { "safelight-card", "safelight-contact" };
+    static const char *const mail[] = { ".eml", ".emlx", ".mbox" };
+    const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
+    const char *dot = strrchr(name, '.');
+    const size_t len = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
+    const struct sl_view stem = { (const uint8_t *)name, len };
+    bool usable = sl_alias_check(stem, "", NULL) == SL_OK;
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+        usable = usable && strncasecmp(name, prefixes[i], strlen(prefixes[i])) != 0;
+    for (size_t i = 0; i < sizeof mail / sizeof *mail; i++)
+        usable = usable && strcasecmp(name + len, mail[i]) != 0;
+    return usable ? stem : sl_view_of("");
+}
+
+/* "Ana Maria" becomes "Ana-Maria", which is valid as an alias and as a file name on a USB stick. */
+static void alias_of_name(const char *name, char ret[SL_ALIAS_MAX + 1])
+{
+    size_t len = 0;
+
+    for (; *name != '\0' && len < SL_ALIAS_MAX; name++) {
+        if (strchr("/ ~=,.-<>:\"|?*", *name) == NULL)
+            ret[len++] = *name;
+        else if (len > 0 && ret[len - 1] != '-')
+            ret[len++] = '-';
+    }
+    ret[len > 0 && ret[len - 1] == '-' ? len - 1 : len] = '\0';
+}
+
+static sl_rc check_alias(struct sl_view alias, const char *path, struct sl_err *err)
+{
+    return sl_note(err, sl_alias_check(alias, _("person"), err),
+                   _("choosing a name for the person in '%s' (give one as ALIAS=FILE)"),
+                   sl_show(path).text);
+}
+
+/* Splits "ana=cards/a.card" or "cards/ana.card". The text before the first '=' is the alias if it
+ * has no '/'. The alias stays empty if it has to come from the file's content. */
 static sl_rc split_spec(const char *spec, struct sl_card_file *ret, struct sl_err *err)
 {
     const char *equals = strchr(spec, '='), *slash = strchr(spec, '/');
-    const char *path = spec, *name = NULL;
-    size_t len = 0;
+    const bool given = equals != NULL && equals != spec && (slash == NULL || equals < slash);
+    const char *path = given ? equals + 1 : spec, *dot = strrchr(path, '.');
+    struct sl_view alias = alias_of_path(path);
 
-    if (equals != NULL && equals != spec && (slash == NULL || equals < slash)) {
-        name = spec;
-        len = (size_t)(equals - spec);
-        path = equals + 1;
-    } else {
-        const char *last = strrchr(spec, '/');
-        name = last != NULL ? last + 1 : spec;
-        const char *dot = strrchr(name, '.');
-        len = dot != NULL && dot != name ? (size_t)(dot - name) : strlen(name);
-    }
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
         return sl_fail(
             err, SL_E_USAGE,
             _("give a contact file as FILE, or as ALIAS=FILE to choose the person's name"));
-    sl_rc rc = sl_alias_check((struct sl_view){ (const uint8_t *)name, len }, _("person"), err);
-    SL_TRY(sl_note(err, rc, _("choosing a name for the person in '%s' (give one as ALIAS=FILE)"),
-                   sl_show(path).text));
-    (void)snprintf(ret->alias, sizeof ret->alias, "%.*s", (int)len, name);
+    ret->ignore_file_name = alias.len == 0 && !(given && dot != NULL && strcmp(dot, ".card") == 0);
+    if (given) {
+        alias = (struct sl_view){ (const uint8_t *)spec, (size_t)(equals - spec) };
+        SL_TRY(check_alias(alias, path, err));
+    }
+    (void)snprintf(ret->alias, sizeof ret->alias, "%.*s", (int)alias.len, (const char *)alias.at);
     (void)snprintf(ret->path, sizeof ret->path, "%s", path);
     return SL_OK;
 }
@@ -186,14 +220,17 @@ sl_rc sl_card_file_read(struct sl *sl, const char *spec, struct sl_card_file *re
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
                        sl_show(ret->path).text);
     sl_words_of("card", sl_buf_view(&bytes), ret->words);
-    return SL_OK;
+    if (ret->alias[0] == '\0')
+        alias_of_name(ret->card.name, ret->alias);
+    return check_alias(sl_view_of(ret->alias), ret->path, err);
 }
 
 sl_rc sl_card_file_beside(const struct sl_card_file *c, const char *folder, const char *ending,
                           char *ret, size_t room, struct sl_err *err)
 {
     const char *slash = strrchr(c->path, '/');
-    const char *name = slash != NULL ? slash + 1 : c->path;
+    const char *base = slash != NULL ? slash + 1 : c->path;
+    const char *name = c->ignore_file_name ? c->alias : base;
     size_t stem = strlen(name), cut = strlen(".card");
     int len = 0;
 
@@ -202,7 +239,7 @@ sl_rc sl_card_file_beside(const struct sl_card_file *c, const char *folder, cons
     if (folder != NULL)
         len = snprintf(ret, room, "%s/%.*s%s", folder, (int)stem, name, ending);
     else
-        len = snprintf(ret, room, "%.*s%.*s%s", (int)(name - c->path), c->path, (int)stem, name,
+        len = snprintf(ret, room, "%.*s%.*s%s", (int)(base - c->path), c->path, (int)stem, name,
                        ending);
     if (len < 0 || (size_t)len >= room)
         return sl_fail(err, SL_E_USAGE, _("the path of an invitation is too long"));

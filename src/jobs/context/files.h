@@ -43,7 +43,8 @@ sl_rc sl_file_post_write(struct sl *sl, const char *path, enum sl_post_kind kind
 
 /* A contact file, as the user specifies it: "[ALIAS=]FILE". */
 struct sl_card_file {
-    char alias[SL_ALIAS_MAX + 1]; /* as given, or the file's name without ".card" */
+    char alias[SL_ALIAS_MAX + 1]; /* as given, or the file's name, or the name in the file */
+    bool ignore_file_name; /* it says nothing about the person, so the alias names the invitation */
     char path[SL_PATH_MAX + 1];
     struct sl_person_card card;
     char words[SL_WORDS_TEXT];

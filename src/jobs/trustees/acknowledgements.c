@@ -76,7 +76,7 @@ static sl_rc take_text(struct taking *t, struct sl_view sealed, struct sl_ack_ta
     struct sl_age_identity *const with[] = { t->open.vault->person, t->open.vault->care_identity };
 
     sl_rc rc = sl_age_open(sealed, with, 2, &body, err);
-    if (rc == SL_E_REFUSED) /* the founder's copy, perhaps: another one follows */
+    if (rc == SL_E_REFUSED) /* the founder's copy, or an answer to somebody's request */
         return SL_OK;
     SL_TRY(rc);
     rc = take_key(t, sl_buf_view(&body), ret, err);
@@ -90,7 +90,7 @@ static sl_rc take_file(struct taking *t, const char *path, struct sl_ack_taken *
 
     *ret = (struct sl_ack_taken){ .known = true };
     SL_TRY(sl_file_read(t->sl, path, _("text of this kind"), &letter, err));
-    for (size_t i = 0; i < SL_ACK_TEXTS; i++) {
+    for (size_t i = 0; i < SL_POST_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_POST_TEXT_MAX);
         sl_rc rc = sl_file_post_at(path, sl_buf_view(&letter), SL_POST_ANSWER, i, &sealed, err);
         if (rc == SL_E_MISSING && i > 0)

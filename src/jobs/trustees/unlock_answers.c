@@ -16,6 +16,7 @@
 #include "context/forward_entries.h"
 #include "context/testimony_author.h"
 #include "format/control_bodies.h"
+#include "format/signing_bodies.h"
 #include "home/secret_files.h"
 #include "members/trusted_entries.h"
 
@@ -201,13 +202,26 @@ static sl_rc open_answer(const struct sl_asking *a, struct sl_view sealed, struc
     return rc;
 }
 
-static sl_rc take_one(struct sl_asking *a, struct sl_view sealed, struct sl_err *err)
+/* The administrator's key also decrypts the texts of an acknowledgement. */
+static bool has_other_purpose(struct sl_asking *a, struct sl_view bytes)
+{
+    struct sl_voice_deed signing_key;
+    struct sl_answer answer;
+
+    if (sl_answer_read(bytes, &answer, NULL) == SL_OK)
+        return find(a, answer.request) == NULL;
+    return sl_voice_deed_read(bytes, &signing_key, NULL) == SL_OK;
+}
+
+/* Sets *foreign if the text fails because it is meant for another person, locker or command. */
+static sl_rc take_one(struct sl_asking *a, struct sl_view sealed, bool *foreign, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ANSWER_BYTES);
     struct sl_answer answer;
     char id[SL_FOLDER_TEXT], name[NAME_ROOM];
 
     sl_rc rc = open_answer(a, sealed, &bytes, err);
+    *foreign = rc == SL_E_REFUSED || (rc == SL_OK && has_other_purpose(a, sl_buf_view(&bytes)));
     if (rc == SL_E_REFUSED)
         return sl_fail(err, rc,
                        _("this trustee's answer is encrypted for somebody else, or does not match "
@@ -225,34 +239,42 @@ static sl_rc take_one(struct sl_asking *a, struct sl_view sealed, struct sl_err 
 
 /* Text number `index` of a letter; SL_E_MISSING after the last. */
 static sl_rc take_text(struct sl_asking *a, const char *path, struct sl_view letter, size_t index,
-                       struct sl_err *err)
+                       bool *foreign, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(SL_POST_TEXT_MAX);
 
     SL_TRY(sl_file_post_at(path, letter, SL_POST_ANSWER, index, &sealed, err));
-    sl_rc rc = take_one(a, sl_buf_view(&sealed), err);
+    sl_rc rc = take_one(a, sl_buf_view(&sealed), foreign, err);
     if (rc == SL_OK)
         return SL_OK;
     return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading '%s'"), sl_show(path).text);
 }
 
-/* What is wrong with one text is told at the end: those behind it count all the same. */
+/* What is wrong with one text is told at the end: those behind it count all the same. Texts
+ * for others are an error only if the file has nothing else. */
 sl_rc sl_asking_take(struct sl_asking *a, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_POST_INPUT_MAX);
     sl_rc first = SL_OK;
+    bool only_foreign = true;
 
     SL_TRY(sl_file_read(a->sl, path, _("text of this kind"), &letter, err));
     for (size_t i = 0; i < SL_POST_TEXTS_MAX; i++) {
         struct sl_err why = { 0 };
-        sl_rc rc = take_text(a, path, sl_buf_view(&letter), i, &why);
+        bool foreign = false;
+        sl_rc rc = take_text(a, path, sl_buf_view(&letter), i, &foreign, &why);
         if (rc == SL_E_MISSING)
             break;
+        if (foreign)
+            continue;
+        only_foreign = false;
         if (rc != SL_OK && first == SL_OK)
             first = sl_fail(err, rc, "%s", why.text);
         if (rc == SL_E_SYSTEM)
             break;
     }
+    if (only_foreign) /* report why the first text cannot be used */
+        return take_text(a, path, sl_buf_view(&letter), 0, &only_foreign, err);
     return first;
 }
 

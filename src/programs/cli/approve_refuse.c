@@ -32,7 +32,7 @@ static sl_rc read_words(struct sl_cli *c, struct words *w, struct sl_answer_job 
     SL_TRY(sl_cli_read(c, own, err));
     job->at = c->at;
     SL_TRY(sl_cli_words(c, 0, 1, "[ID]", &job->id, err));
-    if ((job->id == NULL) == (job->in == NULL))
+    if (job->id == NULL && job->in == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("%s needs one request: give its ID, or --in FILE if it came as a file"),
                        w->verb);

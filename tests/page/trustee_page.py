@@ -1,0 +1,96 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Drives safelight.html as a trustee does during a setup, with real downloads.
+
+    ana = TrusteePage(browser, downloads, "Ana")
+    contact = ana.make_contact()
+    reply = ana.accept_file(invitation, ["yes"])    # ana.codes has the codes that she compared
+"""
+from __future__ import annotations
+
+import pathlib
+import time
+from typing import Sequence
+
+from browser import Browser
+from test_trustee import WRONG, Person
+
+
+class TrusteePage(Person):
+    """One trustee. Several can take turns in one browser, each with a folder for downloads."""
+
+    def __init__(self, browser: Browser, downloads: pathlib.Path, name: str) -> None:
+        super().__init__(browser, downloads)
+        downloads.mkdir(parents=True, exist_ok=True)
+        self.called = name
+        self.key_file = pathlib.Path()
+        self.codes: list[str] = []  # of the last file, as words: the invitation's, then requests'
+        self.skipped: list[str] = []  # of the last file: why requests could not be answered
+
+    def download(self, button: str) -> pathlib.Path:
+        """Presses a button, and returns the file that the browser saves."""
+        folder = self.folder / str(len(list(self.folder.iterdir())))
+        folder.mkdir()
+        self.browser.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
+        self.press(button)
+        while not (saved := [file for file in folder.glob("*.txt") if file.stat().st_size > 0]):
+            time.sleep(0.05)
+        return saved[0]
+
+    def save_key(self) -> None:
+        """Saves the key file, and uses it from now on."""
+        self.shown("key")
+        self.key_file = self.download("#save-key")
+        self.press("#key-kept")
+
+    def make_contact(self) -> pathlib.Path:
+        """Makes a key, and returns the contact file."""
+        self.go("card")
+        self.shown("name")
+        self.type("#called", self.called)
+        self.press("form button.main")
+        self.lock()
+        self.save_key()
+        self.shown("paper")
+        self.press("[data-answer=no]")
+        self.shown("card")
+        return self.download("[data-save]")
+
+    def begin(self, journey: str) -> None:
+        """Starts "accept" or "answer", up to the screen that asks for the received file."""
+        self.codes, self.skipped = [], []
+        self.go(journey)
+        self.unlock(self.key_file.read_text())
+        self.shown("invitation" if journey == "accept" else "request")
+
+    def decide(self, decisions: Sequence[str]) -> None:
+        """For each request: "yes", "no", "later", or "skip" if it cannot be answered."""
+        for decision in decisions:
+            if decision == "skip":
+                self.shown("unanswerable")
+                self.skipped.append(self.browser.run(WRONG))
+            else:
+                self.shown("ask")
+                self.codes.append(self.words("ask-words")[0])
+            if decision == "yes":
+                self.press("[type=checkbox]")
+            self.press(f"[data-answer={decision}]" if decision in ("yes", "no") else f"#{decision}")
+
+    def accept_file(self, file: pathlib.Path, decisions: Sequence[str] = ()) -> pathlib.Path:
+        """Accepts an invitation, decides the requests after it, and returns the reply file."""
+        self.begin("accept")
+        self.give(file, "invited")
+        self.codes.append(self.words("invited-words")[0])
+        self.press("[type=checkbox]")
+        self.press("[data-answer=yes]")
+        self.decide(decisions)
+        self.save_key()
+        self.shown("accepted")
+        return self.download("[data-save]")
+
+    def answer_file(self, file: pathlib.Path, decisions: Sequence[str]) -> pathlib.Path:
+        """Decides the requests in a file, and returns the file with the answers."""
+        self.begin("answer")
+        self.browser.choose("#request [type=file]", [file])
+        self.decide(decisions)
+        self.shown("answered")
+        return self.download("[data-save]")
