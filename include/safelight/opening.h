@@ -193,7 +193,8 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
 struct sl_answer_job {
     struct sl_home_at at;
     const char *id; /* prefix of a request's id, at least 6 digits; NULL to use `in` */
-    const char *in; /* a text file with one request; "-": standard input */
+    const char
+        *in; /* a file with requests, of which `id` or the first is used; "-": standard input */
     /* file for the answer, encrypted to the requester; "-": standard output. Required with `in`,
      * otherwise optional */
     const char *out;

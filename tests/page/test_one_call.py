@@ -116,6 +116,7 @@ def main() -> None:
         print("1..0 # SKIP no page was built (page/build), or no chromium is here")
         return
     print("1..4")
+    os.environ["LC_ALL"] = "C.UTF-8"  # Chromium encodes file names as the locale says
     with tempfile.TemporaryDirectory() as name, Browser() as browser:
         top = pathlib.Path(name)
         ana = TrusteePage(browser, top / "downloads", NAME)
@@ -125,8 +126,8 @@ def main() -> None:
         abandoned, film = Film(top / "abandoned"), Film(top / "film")
         create(abandoned, contact)
         create(film, contact)
-        assert ALIAS in film.run("maker", "order", "trustees", CONTACT, "safelight-card (1).txt",
-                                 "safelight-card.txt", "--quorum=2", "--dry-run")
+        motion = film.run("maker", "order", "maker", "Hello.eml", "--dry-run")
+        assert "Ed" in motion and "Hello" not in motion, motion
         print("ok 1 - files_are_named_after_their_person", flush=True)
         request = ask(abandoned, "ed", "camera")[0]
         expired_request_does_not_block(ana, abandoned, request)

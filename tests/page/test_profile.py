@@ -61,7 +61,8 @@ class Trustee(Person):
 
     def __init__(self, browser: Browser, folder: pathlib.Path) -> None:
         super().__init__(browser, folder)
-        self.called, self.passphrase = called("P"), called("W")
+        # The own name is in the names of saved files. The canaries are the production's aliases.
+        self.called, self.passphrase = page_rows.OWN_NAME, called("W")
         self.saved: list[str] = []
         self.notes = 0
         browser.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))

@@ -32,7 +32,8 @@ class TrusteePage(Person):
         folder.mkdir()
         self.browser.call("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(folder))
         self.press(button)
-        while not (saved := [file for file in folder.glob("*.txt") if file.stat().st_size > 0]):
+        while not (saved := [file for file in folder.glob("[!.]*")
+                             if file.suffix != ".crdownload" and file.stat().st_size > 0]):
             time.sleep(0.05)
         return saved[0]
 

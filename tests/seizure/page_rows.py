@@ -14,6 +14,7 @@ import rows
 import vault
 
 TEST = "tests/page/test_profile.py"
+OWN_NAME = "Anahita7391"
 HERE = "one/seized"
 TEXTS = {"the 24 numbers", "the card", "an invitation", "the key file", "an acceptance",
          "a request", "an answer", "a letter", "a signature"}
@@ -73,12 +74,14 @@ def profile(world: World) -> rows.Words:
     return {what for what, line in lines.items() if look(line)} | \
         world.found(None, HERE + "/profile") | \
         ({"where the page lies"} if look("/safelight.html") else set()) | \
+        ({"their own name"} if look(OWN_NAME) else set()) | \
         ({"names of saved files"} if all(map(look, world.saved)) else set())
 
 
 def key_file(world: World) -> rows.Words:
     two = len(world.search(None, HERE + "/key").sealed) == 2
-    return world.found(None, HERE + "/key") | ({"that they accepted"} if two else set())
+    return world.found(None, HERE + "/key") | ({"that they accepted"} if two else set()) | \
+        ({"their own name"} if OWN_NAME in world.saved[0] else set())
 
 
 def key_opened(world: World) -> rows.Words:
@@ -101,7 +104,8 @@ def numbers(world: World) -> rows.Words:
 ROWS: dict[str, rows.Row] = {
     "**the key file**": rows.Row(
         key_file,
-        {"That this person holds a share of a film": {"that they accepted"}},
+        {"That this person holds a share of a film": {"that they accepted"},
+         "Its file name has the name that they chose": {"their own name"}},
         {"The share": {"shares: 1"}, "the name of the film": {"name of a film"},
          "other people": {"name of a person"}}),
     "**the key file and its passphrase**, or the 24 numbers and a copy of the invitation": rows.Row(
@@ -124,7 +128,9 @@ ROWS: dict[str, rows.Row] = {
     "**the browser's profile**, even after the browser is closed": rows.Row(
         profile,
         {"where it is stored": {"where the page lies"},
-         "Names of the files that were saved": {"names of saved files"}},
-        {"What was typed, pasted, shown or chosen": TEXTS | rows.PERSON | {"passphrase"},
+         "Names of the files that were saved": {"names of saved files"},
+         "the name that the person chose": {"their own name"}},
+        {"Anything else that was typed, pasted, shown or chosen":
+         TEXTS | rows.PERSON | {"passphrase"},
          "the names of chosen files": {"name of a folder"}}),
 }
