@@ -4,9 +4,9 @@
 // window's counterpart.
 "use strict";
 
-/* global _, addWay, alias, askFolder, back, big, bytesOf, codeCheck, draw, explainFailure, field,
-   firstScreen, form, go, heading, moment, named, noAlias, peopleHost, question, rescan, run, say,
-   submit, tell, theTeam, typed, within, wrong */
+/* global _, addWay, alias, askFolder, askKey, back, big, bytesOf, codeCheck, comeBackButton, draw,
+   explainFailure, field, firstScreen, form, go, heading, keysOnSticks, moment, named, noAlias,
+   question, rescan, run, say, submit, tell, theTeam, typed, warning, within, wrong */
 /* exported teamHost */
 
 addWay({
@@ -42,12 +42,18 @@ async function addKeeperFolder(status, key) {
     moment(() => _("Leave all disks plugged in"));
     const answer = await run("add-keeper", { keeper: bytesOf(name), disk: disk.path }, key);
     await within(rescan(disk));
-    await (answer.exit === 0 ? tell("keeper-filled", () => [heading(_("The new keeper is filled"))])
+    // A browser cannot read past the cache, so even a complete copy ends with exit code 7.
+    const unverified = answer.exit === 7 && answer.weak > 0;
+    await (answer.exit === 0 || unverified
+        ? tell("keeper-filled", () => [heading(_("The new keeper is filled")), unverified &&
+            warning(_("A browser cannot verify this copy. Eject the disk, and keep the old ones."))
+        ])
         : explainFailure(() => _("The work was not finished"), answer));
 }
 
 const teamHost = {
-    chooseKey: () => peopleHost.chooseKey(),
+    chooseKey: () => askKey(keysOnSticks,
+        () => [heading(_("Choose the USB stick with your key")), comeBackButton()], true),
     leave: () => go(firstScreen),
     addDisk: addKeeperFolder,
     /** @type {Told | undefined} */

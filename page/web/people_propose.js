@@ -11,6 +11,7 @@
 /* exported invitePerson, proposeAdministrator, proposeTrustees, takeOffice */
 
 const TRUSTEES_MAX = 16;
+const MOTION_QUORUM_MIN = 2; // `order trustees` refuses less
 
 /**
  * A number, in the digits of any of the page's languages.
@@ -106,8 +107,9 @@ async function askNewTrustees() {
             form("new-trustees", () => done(false), heading(_("The new trustees")),
                 make("ol big", {}, people.map((one) => make("li", {}, named(one.alias)))),
                 button("add", _("Add another"), () => done(true), people.length < 3 ? "main" : ""),
-                make(people.length < 3 ? "button" : "button main", { type: "submit" },
-                    _("That is all of them")), back(done))]);
+                people.length < MOTION_QUORUM_MIN ? big(_("At least two new trustees are needed."))
+                    : make(people.length < 3 ? "button" : "button main", { type: "submit" },
+                        _("That is all of them")), back(done))]);
         if (answer === -1)
             return [];
         more = answer;
@@ -123,10 +125,11 @@ async function proposeTrustees(desk) {
     let problem = () => /** @type {any} */ ("");
     const check = (/** @type {(answer: Told) => void} */ done) => {
         const need = typedNumber("need");
-        problem = need < 1 || need > people.length
-            ? () => say(_("Type a number from %1$s to %2$s."), 1, people.length)
+        const outside = need < MOTION_QUORUM_MIN || need > people.length;
+        problem = outside
+            ? () => say(_("Type a number from %1$s to %2$s."), MOTION_QUORUM_MIN, people.length)
             : () => say(_("Tick exactly %s names."), quorum);
-        return need < 1 || need > people.length || ticked().length !== quorum ? draw()
+        return outside || ticked().length !== quorum ? draw()
             : done({ need: String(need), dealers: bytesOf(ticked()
                 .map((/** @type {Told} */ one) => one.alias).join(",")) });
     };

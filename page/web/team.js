@@ -4,11 +4,12 @@
 // only the changes that the key's role may make; team_changes.js carries them out.
 "use strict";
 
-/* global _, afterSeizure, APART, button, carryReplies, chooseTeamFiles, dayOf, deskItems,
-   explainFailure, forgetJournalFile, grantLockers, heading, invitePerson, listed, lockersToGrant,
-   make, makeCrewKit, makeJournalFile, named, oldKitNames, oldKitsWarning, ownKeyCode, peopleHost,
-   question, readDesk, replaceAdministrator, replaceTrustee, revokeHolder, run, say, soft,
-   sourceBoxes, takeTeamFile, teamChoice, teamHost, unlock, warning */
+/* global _, afterSeizure, APART, button, carryReplies, chooseTeamFiles, comeBack, dayOf, deskItems,
+   explainFailure, forgetJournalFile, go, grantLockers, heading, invitePerson, listed,
+   lockersToGrant, make, makeCrewKit, makeJournalFile, named, oldKitNames, oldKitsWarning,
+   ownKeyCode, peopleHost, question, readDesk, replaceAdministrator, replaceTrustee, revokeHolder,
+   run, say, soft, sourceBoxes, takeTeamFile, teamChoice, teamHost, unlock, warning,
+   writeOwnPhrase */
 /* exported theTeam */
 
 /** @typedef {(does: string, label: any, task: Task, kind?: string) => any} Offer a button */
@@ -154,7 +155,14 @@ function teamLosses({ state, manages, ready, people, me, key }, offer) {
             offer("propose-trustees", _("Replace a trustee"), replaceTrustee)],
         people && !manages && !me?.revoked && offer("invite-again",
             _("Invite a returning or elected person"), (desk) => invitePerson(desk)),
-        state.quorum > 0 && ownKeyCode(state));
+        people && offer("write-phrase", _("Write down my recovery phrase"), writeOwnPhrase),
+        comeBackButton(), state.quorum > 0 && ownKeyCode(state));
+}
+
+/** Also offered while no key is plugged in. */
+function comeBackButton() {
+    return button("come-back", _("I have a recovery phrase"),
+        () => go(async () => go(theTeam, await comeBack())));
 }
 
 /**

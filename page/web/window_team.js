@@ -4,10 +4,10 @@
 // counterpart.
 "use strict";
 
-/* global _, addRemoteKeeper, back, big, bytesOf, changeCredentials, chooseKey, diskNote, go,
-   heading, keyOf, laptopPassphrase, lookAround, moment, never, oldKitNames, oldKits, pathOf,
-   picture, question, readers, replaceDisk, run, shelfOf, sticks, theHealth, theTeam, trouble,
-   unmountedDisks, within, world, writing */
+/* global _, addRemoteKeeper, back, big, bytesOf, changeCredentials, chooseKey, comeBackButton,
+   diskNote, go, heading, keyOf, laptopPassphrase, lookAround, moment, never, oldKitNames, oldKits,
+   pathOf, picture, question, readers, replaceDisk, run, shelfOf, sticks, theHealth, theTeam,
+   trouble, unmountedDisks, within, world, writing */
 /* exported teamHost */
 
 /** @param {Told} answer of `status` or `seized` */
@@ -62,7 +62,8 @@ async function addAndWatchKeeper(add, key) {
 
 const teamHost = {
     chooseKey: () => chooseKey(readers, "team-no-key", () => [
-        heading(_("Plug in the USB stick with the film's key")), unmountedDisks()]),
+        heading(_("Plug in the USB stick with the film's key")), unmountedDisks(),
+        comeBackButton()]),
     leave: () => go(theTeam),
     /** @type {(status: Told, key: Told) => Promise<any>} */
     addDisk: (status, key) => addAndWatchKeeper(() => replaceDisk(status, key), key),

@@ -59,6 +59,7 @@ def a_seizure_a_new_disk_and_a_new_kit(film: Film) -> None:
     steps.at("new-disk")
     user.drop_folders(film.stick("BLUE"))
     steps.confirm("new-keeper")
+    user.reads("A browser cannot verify this copy.")
     steps.click("keeper-filled")
     user.reads("disk — connected", "#keeper-2")
     user.reads("cannot write to BLUE")

@@ -53,8 +53,8 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
     codes = {who: newcomer(laptop, "person", who, "Ali")["words"] for who in ("one", "two")}
     window, steps = open_team(laptop)
     for who, code in codes.items():
-        steps.click("team", "received")
-        steps.give("team-files", top / f"{who}.card")
+        steps.at("team")
+        window.drop([top / f"{who}.card"])
         steps.answer("contact-name", alias="Ali")
         if who == "two":
             window.reads("That name is taken.")
@@ -124,7 +124,8 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     """Each person plugs their own stick into the same laptop."""
     top, maker, ana, ed = laptop.top, "MAKER/safelight", "ANA/safelight", "ED/safelight"
     newcomer(laptop, "trustee", "ana")
-    code, heir = newcomer(laptop, "person", "ed")["key_words"], newcomer(laptop, "trustee", "bo")
+    code = newcomer(laptop, "person", "ed")["key_words"]
+    new_codes = [newcomer(laptop, "trustee", who)["words"] for who in ("bo", "cy")]
     laptop.found("maker", "--quorum=1", "--one-trustee-opens", "--one-arrest-blocks",
                  "--trustee=ana.card")
     laptop.say("ana", "trustee", "accept", "ana.invite", "--out=accepted.txt")
@@ -133,8 +134,11 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     for who in ("maker", "ana", "ed"):
         (top / who.upper()).mkdir()
         (top / who).rename(top / who.upper() / "safelight")
-    laptop.plug("MAKER")
     window, steps = open_team(laptop)
+    steps.click("team-no-key", "come-back")
+    window.click("back")
+    steps.at("team-no-key")
+    laptop.plug("MAKER")
 
     def change_stick(old: str, new: str) -> None:
         steps.at("team")
@@ -179,12 +183,15 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.click("team", "propose-trustees")
     steps.click("replace-trustee")
     steps.contact(top / "bo.card", "bo")
+    window.reads("At least two new trustees are needed.")
+    steps.click("new-trustees", "add")
+    steps.contact(top / "cy.card", "cy")
     steps.click("new-trustees", "[type=submit]")
     steps.click("new-quorum", "#dealer-0")
     window.click("[type=submit]")
-    steps.confirm("proposal", heir["words"])
+    steps.confirm("proposal", *new_codes)
     steps.click("proposed")
-    window.reads("Replace the trustees with bo", "#due")
+    window.reads("Replace the trustees with bo, cy", "#due")
 
 
 def a_server_is_added_and_gets_new_credentials(laptop: Laptop) -> None:
