@@ -23,11 +23,10 @@
 #include "publish/trustee_texts.h"
 #include "quorum/answer.h"
 #include "trustees/motions.h"
+#include "trustees/request_choice.h"
 #include "trustees/request_subject.h"
 #include "trustees/requesters.h"
 #include "trustees/trustee_history.h"
-
-#define ID_LEAST 6u
 
 struct desk { /* a trustee at work */
     struct sl *sl;
@@ -490,11 +489,11 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
     const struct sl_journal_entry *text = NULL;
     struct search s = { .typed = id };
 
-    if (strlen(id) < ID_LEAST || strspn(id, "0123456789abcdef") != strlen(id))
+    if (strlen(id) < SL_REQUEST_ID_MIN || strspn(id, "0123456789abcdef") != strlen(id))
         return sl_fail(err, SL_E_USAGE,
                        _("select a request by the first %u or more characters of its id, as "
                          "`safelight requests` shows it"),
-                       ID_LEAST);
+                       SL_REQUEST_ID_MIN);
     SL_TRY(sl_said_list(&d->open, add_shown, &s, err));
     for (size_t i = 0; i < d->journal->words.count; i++)
         add_request(d, &d->journal->words.at[i], &s);
@@ -515,48 +514,6 @@ static sl_rc find_by_id(struct desk *d, const char *id, struct paper *p, struct 
     return p->text ? SL_OK : from_journal(d, m->entry, p, err);
 }
 
-/* Finds the request that job->id names in a file. Without an id it is the first request, and the
- * others are reported: each approval is a decision of its own. */
-static sl_rc choose_request(struct sl *sl, const struct sl_answer_job *job, struct sl_view file,
-                            size_t *ret, struct sl_err *err)
-{
-    char chosen[SL_REQUEST_ID_TEXT] = "", id[SL_REQUEST_ID_TEXT];
-    bool ambiguous = false;
-
-    for (size_t i = 0; i < SL_POST_TEXTS_MAX; i++) {
-        SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
-        struct sl_request r;
-        const sl_rc rc = sl_post_read(SL_POST_REQUEST, file, i, &bytes, NULL);
-        if (rc == SL_E_SYSTEM)
-            return sl_fail_memory(err);
-        if (rc == SL_E_MISSING || rc == SL_E_USAGE)
-            break;
-        if (rc != SL_OK || sl_request_read(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
-            if (i > 0 || job->id != NULL)
-                sl_tell(sl, SL_SAY_WARNING,
-                        _("the file also contains a damaged request: ask for it again"));
-            continue;
-        }
-        sl_request_text(&r, id);
-        if (strcmp(id, chosen) == 0)
-            continue;
-        if (job->id == NULL ? i == 0 : strncmp(id, job->id, strlen(job->id)) == 0) {
-            ambiguous = chosen[0] != '\0';
-            memcpy(chosen, id, sizeof chosen);
-            *ret = i;
-        } else if (job->id == NULL) {
-            sl_tell(sl, SL_SAY_WARNING,
-                    _("the file contains another request; to answer it, run: safelight approve "
-                      "%.*s --in FILE --out FILE"),
-                    SL_REQUEST_ID_SHOW, id);
-        }
-    }
-    if (job->id != NULL && (strlen(job->id) < ID_LEAST || chosen[0] == '\0' || ambiguous))
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not the id of exactly one request in this file"),
-                       sl_show(job->id).text);
-    return SL_OK;
-}
-
 static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct paper *p,
                        struct sl_err *err)
 {
@@ -566,7 +523,7 @@ static sl_rc from_text(struct desk *d, const struct sl_answer_job *job, struct p
     p->bytes = sl_buf_upto(SL_POST_TEXT_MAX);
     SL_TRY(sl_file_read(d->sl, job->in, _("text of this kind"), &letter, err));
     size_t index = 0;
-    SL_TRY(choose_request(d->sl, job, sl_buf_view(&letter), &index, err));
+    SL_TRY(sl_request_choose(d->sl, job->id, sl_buf_view(&letter), &index, err));
     SL_TRY(sl_file_post_at(job->in, sl_buf_view(&letter), SL_POST_REQUEST, index, &p->bytes, err));
     sl_rc rc = judge(d, p, sl_buf_view(&letter), err);
     if (rc == SL_E_BROKEN)
@@ -641,7 +598,7 @@ static sl_rc answer(struct desk *d, const struct sl_answer_job *job, struct pape
 
     if (job->out == NULL) /* it goes into the journal, which is there then */
         SL_TRY(sl_journal_read_newest(d->journal, &d->open.voice, err));
-    if (job->in == NULL && strlen(job->id) >= ID_LEAST)
+    if (job->in == NULL && strlen(job->id) >= SL_REQUEST_ID_MIN)
         SL_TRY(sl_motion_find(d->journal, job->id, &order, err));
     if (order != NULL)
         return sl_order_answer(d->sl, &d->open, d->journal, order, job, ret, err);

@@ -45,7 +45,10 @@ def lies_in(top: pathlib.Path, text: str) -> bool:
     """In any form, in any file or its name."""
     looked_for = canary.shapes(text.encode())
     for path in place.tree_files(top):
-        data = bytes(path) + b"\n" + path.read_bytes()
+        try:
+            data = bytes(path) + b"\n" + path.read_bytes()
+        except FileNotFoundError:  # a running browser deletes its temporary files
+            continue
         pieces = [data, *(plain for *_, plain in canary.unpacked(data))]
         if any(shape in piece for piece in pieces for shape in looked_for):
             return True

@@ -9,6 +9,7 @@ sources = files(
   'motion_settle.c',
   'motion_trustees.c',
   'motions.c',
+  'request_choice.c',
   'request_subject.c',
   'requesters.c',
   'trustee_check_in.c',

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Chooses one unlock request in a file that may contain several.
+ */
+#pragma once
+
+#include "context/files.h"
+
+#define SL_REQUEST_ID_MIN 6u
+
+/* Sets *ret to the index of the request whose id begins with `prefix`. If `prefix` is NULL, it is
+ * the first request, and the others are reported: each approval is a decision of its own. */
+sl_rc sl_request_choose(struct sl *sl, const char *prefix, struct sl_view file, size_t *ret,
+                        struct sl_err *err);
