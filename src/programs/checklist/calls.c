@@ -19,9 +19,9 @@ static sl_rc find_invited(struct sl_setup *s, struct sl_list_person **ret, struc
         return sl_setup_no_such_row(s->job->subject, err);
     if ((*ret)->progress.invitation_code[0] != '\0')
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "not-ready",
-                         _("'%s' has no invitation yet, so there is no code to compare"),
-                         (*ret)->name);
+    return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+                      _("'%s' has no invitation yet, so there is no code to compare"),
+                      (*ret)->name);
 }
 
 static sl_rc compare_code(const char *typed, const struct sl_list_person *p, struct sl_err *err)
@@ -36,11 +36,11 @@ static sl_rc compare_code(const char *typed, const struct sl_list_person *p, str
         return sl_fail(err, SL_E_USAGE, _("a verification code is six words or six numbers"));
     for (size_t i = 0; i < SL_WORDS_SPOKEN; i++)
         if (heard[i].number != ours[i].number)
-            return SL_SETUP_FAIL(err, SL_E_REFUSED, "code-differs",
-                                 _("that is not the code of the invitation for '%s'\n"
-                                   "  have it read again; if it still differs, run: safelight "
-                                   "setup differ %s"),
-                                 p->name, sl_typed(p->name).text);
+            return SL_FAIL_AS("code-differs", err, SL_E_REFUSED,
+                              _("that is not the code of the invitation for '%s'\n"
+                                "  have it read again; if it still differs, run: safelight "
+                                "setup differ %s"),
+                              p->name, sl_typed(p->name).text);
     return SL_OK;
 }
 
@@ -48,9 +48,9 @@ sl_rc sl_setup_check_not_compromised(const struct sl_list *l, struct sl_err *err
 {
     if (!l->compromised)
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "not-ready",
-                         _("two verification codes differed, so this setup cannot go on\n"
-                           "  begin again with new keys: safelight setup restart"));
+    return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+                      _("two verification codes differed, so this setup cannot go on\n"
+                        "  begin again with new keys: safelight setup restart"));
 }
 
 sl_rc sl_setup_confirm(struct sl_setup *s, struct sl_err *err)

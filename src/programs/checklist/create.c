@@ -149,16 +149,16 @@ static sl_rc check_ready(struct sl_setup *s, struct sl_err *err)
 {
     SL_TRY(sl_setup_describe(s, err));
     if (s->report->create_missing[0] != NULL)
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "not-ready",
-                             _("the production cannot be created yet: it needs at least %u keepers "
-                               "with their addresses, and all trustees with their contact files\n"
-                               "  to see what is missing, run: safelight setup"),
-                             s->report->need + 1);
+        return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+                          _("the production cannot be created yet: it needs at least %u keepers "
+                            "with their addresses, and all trustees with their contact files\n"
+                            "  to see what is missing, run: safelight setup"),
+                          s->report->need + 1);
     if (sl_home_knows(s->home, s->list->production))
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "name-taken",
-                             _("this key folder has meanwhile got another production '%s'\n"
-                               "  close this checklist, and start one with another name"),
-                             s->list->production);
+        return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
+                          _("this key folder has meanwhile got another production '%s'\n"
+                            "  close this checklist, and start one with another name"),
+                          s->list->production);
     if (s->list->proxied && s->job->proxy == NULL)
         return sl_fail(
             err, SL_E_USAGE,

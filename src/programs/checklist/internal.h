@@ -26,9 +26,6 @@ struct sl_setup {
 
 typedef sl_rc sl_setup_step(struct sl_setup *s, struct sl_err *err);
 
-/* Works like sl_fail(), and sets the reason code. */
-#define SL_SETUP_FAIL(err, rc, kind, ...) sl_fail_kind(err, sl_fail(err, rc, __VA_ARGS__), kind)
-
 /* ---- storage.c ---- */
 
 sl_setup_step sl_setup_load;

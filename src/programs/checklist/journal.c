@@ -85,10 +85,10 @@ static sl_rc need_journal(const struct sl_setup *s, const struct sl_list_person 
 {
     if (s->journal != NULL)
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_RETRY, "no-keeper",
-                         _("the access of '%s' cannot be changed: no keeper is reachable\n"
-                           "  connect a keeper, and try again"),
-                         p->name);
+    return SL_FAIL_AS("no-keeper", err, SL_E_RETRY,
+                      _("the access of '%s' cannot be changed: no keeper is reachable\n"
+                        "  connect a keeper, and try again"),
+                      p->name);
 }
 
 /* A name stays with its first key, so an editor's second key becomes "ed-2". */

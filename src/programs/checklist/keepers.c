@@ -24,8 +24,8 @@ static sl_rc row_for(struct sl_list *l, const char *name, struct sl_list_keeper 
     SL_TRY(sl_alias_check(sl_view_of(name), _("keeper"), err));
     SL_TRY(sl_setup_check_new_name(l, name, err));
     if (l->keeper_count == SL_KEEPERS_MAX)
-        return SL_SETUP_FAIL(err, SL_E_USAGE, "too-many", _("a production has at most %u keepers"),
-                             SL_KEEPERS_MAX);
+        return SL_FAIL_AS("too-many", err, SL_E_USAGE, _("a production has at most %u keepers"),
+                          SL_KEEPERS_MAX);
     *ret = &l->keepers[l->keeper_count++];
     **ret = (struct sl_list_keeper){ 0 };
     (void)snprintf((*ret)->info.alias, sizeof(*ret)->info.alias, "%s", name);
@@ -74,10 +74,10 @@ static sl_rc set_place(struct sl_setup *s, struct sl_list_keeper *row, const cha
     SL_TRY(sl_access_pin(s->sl, &s->at, v, 0, err));
     const struct sl_list_keeper *other = keeper_at(s->list, k->url);
     if (other != NULL && other != row)
-        return SL_SETUP_FAIL(err, SL_E_USAGE, "place-taken",
-                             _("keepers '%s' and '%s' have the same location: choose another "
-                               "location for one of them"),
-                             other->info.alias, k->alias);
+        return SL_FAIL_AS("place-taken", err, SL_E_USAGE,
+                          _("keepers '%s' and '%s' have the same location: choose another "
+                            "location for one of them"),
+                          other->info.alias, k->alias);
     if (other == NULL || v->access[0] != NULL) { /* a new label alone keeps the credentials */
         sl_secret_free(row->credentials);
         row->credentials = SL_TAKE(v->access[0]);
@@ -121,10 +121,10 @@ static sl_rc inviter_of(struct sl_setup *s, struct sl_list_keeper **ret, struct 
         SL_TRY(row_for(l, s->job->owner, ret, err));
         if ((*ret)->info.url[0] == '\0' || s->job->replace)
             return SL_OK;
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "name-taken",
-                             _("keeper '%s' already has another address\n"
-                               "  choose another name, or add --replace"),
-                             s->job->owner);
+        return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
+                          _("keeper '%s' already has another address\n"
+                            "  choose another name, or add --replace"),
+                          s->job->owner);
     }
     for (size_t i = 0; i < l->keeper_count; i++)
         waiting += l->keepers[i].info.url[0] == '\0' ? 1 : 0;

@@ -38,10 +38,10 @@ struct sl_list_person *sl_list_owner(struct sl_list *l, const uint8_t key[SL_SIG
 
 sl_rc sl_setup_no_such_row(const char *name, struct sl_err *err)
 {
-    return SL_SETUP_FAIL(err, SL_E_MISSING, "no-such-row",
-                         _("the checklist has no row '%s' to which this applies\n"
-                           "  to see the rows, run: safelight setup"),
-                         sl_show(name).text);
+    return SL_FAIL_AS("no-such-row", err, SL_E_MISSING,
+                      _("the checklist has no row '%s' to which this applies\n"
+                        "  to see the rows, run: safelight setup"),
+                      sl_show(name).text);
 }
 
 /* A row has a hyphen where a contact file has a space. */
@@ -84,20 +84,20 @@ sl_rc sl_setup_check_new_name(struct sl_list *l, const char *name, struct sl_err
         taken |= sl_setup_names_alike(l->people[i].name, name);
     if (!taken)
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_USAGE, "name-taken",
-                         _("the checklist already has '%s', or a very similar name\n"
-                           "  choose another name"),
-                         name);
+    return SL_FAIL_AS("name-taken", err, SL_E_USAGE,
+                      _("the checklist already has '%s', or a very similar name\n"
+                        "  choose another name"),
+                      name);
 }
 
 sl_rc sl_setup_check_not_created(const struct sl_list *l, struct sl_err *err)
 {
     if (!l->created)
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "already-created",
-                         _("the production exists, so the checklist cannot change this any more\n"
-                           "  to add a keeper, use: safelight keeper add\n"
-                           "  to begin again with new keys, use: safelight setup restart"));
+    return SL_FAIL_AS("already-created", err, SL_E_REFUSED,
+                      _("the production exists, so the checklist cannot change this any more\n"
+                        "  to add a keeper, use: safelight keeper add\n"
+                        "  to begin again with new keys, use: safelight setup restart"));
 }
 
 static sl_rc read_choice(const char *given, const char *const *names, const char *option,
@@ -173,13 +173,13 @@ sl_rc sl_setup_set(struct sl_setup *s, struct sl_err *err)
     if (job->quorum != NULL)
         l->quorum = (uint8_t)*job->quorum;
     if (l->situation == SL_SITUATION_TRUSTEES && l->quorum == 1)
-        return SL_SETUP_FAIL(err, SL_E_USAGE, "bad-quorum",
-                             _("with a quorum of 1, one arrested trustee could unlock everything\n"
-                               "  choose 2 or more"));
+        return SL_FAIL_AS("bad-quorum", err, SL_E_USAGE,
+                          _("with a quorum of 1, one arrested trustee could unlock everything\n"
+                            "  choose 2 or more"));
     if (l->situation != SL_SITUATION_TRUSTEES &&
         l->quorum > (l->situation == SL_SITUATION_ABROAD ? 1 : 0))
-        return SL_SETUP_FAIL(err, SL_E_USAGE, "bad-quorum",
-                             _("a quorum can be chosen only in the situation 'trustees'"));
+        return SL_FAIL_AS("bad-quorum", err, SL_E_USAGE,
+                          _("a quorum can be chosen only in the situation 'trustees'"));
     return job->lockers != NULL ? set_lockers(l, job->lockers, err) : SL_OK;
 }
 
@@ -192,9 +192,9 @@ static sl_rc check_another_trustee(const struct sl_list *l, struct sl_err *err)
     SL_TRY(sl_setup_check_not_created(l, err));
     if (sl_list_tally(l).all < most[l->situation])
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_USAGE, "too-many",
-                         _("too many trustees: the situation '%s' allows %u"),
-                         sl_situation_names[l->situation], most[l->situation]);
+    return SL_FAIL_AS("too-many", err, SL_E_USAGE,
+                      _("too many trustees: the situation '%s' allows %u"),
+                      sl_situation_names[l->situation], most[l->situation]);
 }
 
 sl_rc sl_setup_add_person(struct sl_setup *s, struct sl_err *err)
@@ -213,9 +213,9 @@ sl_rc sl_setup_add_person(struct sl_setup *s, struct sl_err *err)
     if (role == SL_LIST_TRUSTEE)
         SL_TRY(check_another_trustee(l, err));
     if (l->person_count == SL_SETUP_PEOPLE_MAX)
-        return SL_SETUP_FAIL(err, SL_E_USAGE, "too-many",
-                             _("a checklist has at most %u people: invite the others afterwards"),
-                             SL_SETUP_PEOPLE_MAX);
+        return SL_FAIL_AS("too-many", err, SL_E_USAGE,
+                          _("a checklist has at most %u people: invite the others afterwards"),
+                          SL_SETUP_PEOPLE_MAX);
     p = &l->people[l->person_count++];
     *p = (struct sl_list_person){ .role = role };
     (void)snprintf(p->name, sizeof p->name, "%s", job->subject);

@@ -25,15 +25,15 @@ static sl_rc begin_list(struct sl_setup *s, struct sl_err *err)
     SL_TRY(sl_people_identity(s->sl, s->home, &s->at, "maker", &s->me, err));
     SL_TRY(sl_setup_files_lock(s->home, &s->lock, err));
     if (sl_setup_files_exist(s->home))
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "has-checklist",
-                             _("this key folder already has a checklist\n"
-                               "  continue it with `safelight setup`, or end it with `safelight "
-                               "setup close`"));
+        return SL_FAIL_AS("has-checklist", err, SL_E_REFUSED,
+                          _("this key folder already has a checklist\n"
+                            "  continue it with `safelight setup`, or end it with `safelight "
+                            "setup close`"));
     if (sl_home_knows(s->home, s->list->production))
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "name-taken",
-                             _("this key folder already has a production '%s'\n"
-                               "  choose another name for the new production"),
-                             s->list->production);
+        return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
+                          _("this key folder already has a production '%s'\n"
+                            "  choose another name for the new production"),
+                          s->list->production);
     return SL_OK;
 }
 
@@ -42,18 +42,18 @@ static sl_rc open_list(struct sl_setup *s, struct sl_err *err)
     const sl_rc rc = sl_people_home(s->sl, &s->at, false, &s->home, err);
 
     if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_files_exist(s->home)))
-        return SL_SETUP_FAIL(err, SL_E_MISSING, "no-checklist",
-                             _("the key folder '%s' has no checklist\n"
-                               "  begin one: safelight setup start NAME --situation trustees"),
-                             sl_show(s->at.home).text);
+        return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
+                          _("the key folder '%s' has no checklist\n"
+                            "  begin one: safelight setup start NAME --situation trustees"),
+                          sl_show(s->at.home).text);
     SL_TRY(rc);
     SL_TRY(sl_people_identity(s->sl, s->home, &s->at, NULL, &s->me, err));
     SL_TRY(sl_setup_files_lock(s->home, &s->lock, err));
     SL_TRY(sl_setup_load(s, err));
     if (s->at.production != NULL && strcmp(s->at.production, s->list->production) != 0)
-        return SL_SETUP_FAIL(err, SL_E_MISSING, "no-checklist",
-                             _("the checklist in this key folder is for '%s', not for '%s'"),
-                             s->list->production, sl_show(s->at.production).text);
+        return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
+                          _("the checklist in this key folder is for '%s', not for '%s'"),
+                          s->list->production, sl_show(s->at.production).text);
     s->at.production = s->list->production;
     return sl_setup_open_production(s, err);
 }

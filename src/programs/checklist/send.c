@@ -33,10 +33,10 @@ static sl_rc find_recipient(struct sl_setup *s, struct recipient *ret, struct sl
         ret->parcel = sl_setup_parcel_for(s, ret->person);
     if (ret->person != NULL ? ret->parcel != SL_PARCEL_NONE : ret->keeper->info.url[0] == '\0')
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "not-ready",
-                         _("there is nothing to send to '%s' now\n"
-                           "  to see what is missing, run: safelight setup"),
-                         name);
+    return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+                      _("there is nothing to send to '%s' now\n"
+                        "  to see what is missing, run: safelight setup"),
+                      name);
 }
 
 /* ---- the message ---- */

@@ -29,10 +29,10 @@ static sl_rc tag_of(const struct sl_setup *s, struct sl_view list, uint8_t ret[S
 
 static sl_rc not_authentic(const struct sl_setup *s, struct sl_err *err)
 {
-    return SL_SETUP_FAIL(err, SL_E_BROKEN, "bad-checklist",
-                         _("the checklist is damaged, or was not written with this key\n"
-                           "  delete the folder '%s/" SL_SETUP_FOLDER "', and start a new setup"),
-                         sl_show(s->at.home).text);
+    return SL_FAIL_AS("bad-checklist", err, SL_E_BROKEN,
+                      _("the checklist is damaged, or was not written with this key\n"
+                        "  delete the folder '%s/" SL_SETUP_FOLDER "', and start a new setup"),
+                      sl_show(s->at.home).text);
 }
 
 sl_rc sl_setup_load(struct sl_setup *s, struct sl_err *err)
@@ -139,9 +139,9 @@ sl_rc sl_setup_delete(struct sl_setup *s, struct sl_err *err)
     const struct sl_list *l = s->list;
 
     if (l->created && s->report->kit_missing[0] != NULL)
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "not-ready",
-                             _("the production cannot be finished without its checklist\n"
-                               "  to give it up, first run: safelight setup restart"));
+        return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+                          _("the production cannot be finished without its checklist\n"
+                            "  to give it up, first run: safelight setup restart"));
     SL_TRY(sl_setup_files_prune(s->home, is_not_the_list, NULL, err));
     SL_TRY(sl_setup_files_prune(s->home, NULL, NULL, err));
     for (size_t i = 0; l->created && i < l->person_count; i++)

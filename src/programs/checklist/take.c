@@ -31,24 +31,24 @@ sl_rc sl_setup_whose_file(struct sl_setup *s, const char *kind, struct sl_err *e
 {
     if (s->report->file_kind == NULL)
         s->report->file_kind = kind;
-    return SL_SETUP_FAIL(err, SL_E_USAGE, "whose-file",
-                         _("the file does not show to which row of the checklist it belongs\n"
-                           "  say who sent it, with --for NAME"));
+    return SL_FAIL_AS("whose-file", err, SL_E_USAGE,
+                      _("the file does not show to which row of the checklist it belongs\n"
+                        "  say who sent it, with --for NAME"));
 }
 
 sl_rc sl_setup_damaged(struct sl_err *err)
 {
-    return SL_SETUP_FAIL(err, SL_E_USAGE, "damaged",
-                         _("the file was cut off or altered on the way\n"
-                           "  ask for it again, as an attachment"));
+    return SL_FAIL_AS("damaged", err, SL_E_USAGE,
+                      _("the file was cut off or altered on the way\n"
+                        "  ask for it again, as an attachment"));
 }
 
 sl_rc sl_setup_foreign(struct sl_err *err)
 {
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "foreign",
-                         _("the file belongs to another production or person, or to this setup "
-                           "before a restart\n"
-                           "  ask the sender to use the newest invitation"));
+    return SL_FAIL_AS("foreign", err, SL_E_REFUSED,
+                      _("the file belongs to another production or person, or to this setup "
+                        "before a restart\n"
+                        "  ask the sender to use the newest invitation"));
 }
 
 struct taking {
@@ -145,7 +145,7 @@ static sl_rc take_all(struct sl_setup *s, struct sl_view file, struct sl_err *er
     note_result(&t, sl_text_mail_parts(file, take_reply, s, &why), &why);
     SL_TRY(sl_setup_save(s, err));
     if (t.first.rc != SL_OK)
-        return SL_SETUP_FAIL(err, t.first.rc, t.first.kind, "%s", t.first.text);
+        return SL_FAIL_AS(t.first.kind, err, t.first.rc, "%s", t.first.text);
     return SL_OK;
 }
 
@@ -161,8 +161,8 @@ sl_rc sl_setup_take(struct sl_setup *s, struct sl_err *err)
         rc = take_all(s, sl_buf_view(&file), err);
     if (rc != SL_OK || s->report->taken_count > 0)
         return rc;
-    return SL_SETUP_FAIL(err, SL_E_USAGE, "unknown-file",
-                         _("the file has no contact file, acceptance, request, answer or keeper's "
-                           "invitation in it\n"
-                           "  if somebody sent you their key file, they must make a new key"));
+    return SL_FAIL_AS("unknown-file", err, SL_E_USAGE,
+                      _("the file has no contact file, acceptance, request, answer or keeper's "
+                        "invitation in it\n"
+                        "  if somebody sent you their key file, they must make a new key"));
 }

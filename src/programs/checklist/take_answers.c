@@ -20,11 +20,11 @@ void sl_list_ask_trustees_again(struct sl_list *l)
 
 static sl_rc not_forwarded(const struct sl_list_person *p, struct sl_err *err)
 {
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "other-request",
-                         _("the checklist forwards one request for each editor, for a locker from "
-                           "the setup\n"
-                           "  '%s' can send this request to the trustees directly"),
-                         p->name);
+    return SL_FAIL_AS("other-request", err, SL_E_REFUSED,
+                      _("the checklist forwards one request for each editor, for a locker from "
+                        "the setup\n"
+                        "  '%s' can send this request to the trustees directly"),
+                      p->name);
 }
 
 sl_rc sl_setup_take_request(struct sl_setup *s, struct sl_view bytes, struct sl_err *err)
@@ -40,8 +40,8 @@ sl_rc sl_setup_take_request(struct sl_setup *s, struct sl_view bytes, struct sl_
         return sl_setup_foreign(err);
     struct sl_list_progress *g = &p->progress;
     if (g->revoked)
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "rejected-key",
-                             _("this request is signed with the revoked key of '%s'"), p->name);
+        return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
+                          _("this request is signed with the revoked key of '%s'"), p->name);
     const bool had =
         sl_request_read((struct sl_view){ g->request, g->request_bytes }, &earlier, NULL) == SL_OK;
     if (had && sl_same(earlier.hash, r.hash, sizeof r.hash)) {
@@ -143,10 +143,10 @@ static sl_rc keep_answer(struct sl_setup *s, struct sl_view text, struct sl_list
     if (from == NULL)
         SL_TRY(find_sender(s, &from, err));
     if (l->answer_count == SL_LIST_ANSWERS_MAX)
-        return SL_SETUP_FAIL(err, SL_E_REFUSED, "too-many",
-                             _("a checklist holds at most %u answers: send this one to the editor "
-                               "yourself"),
-                             SL_LIST_ANSWERS_MAX);
+        return SL_FAIL_AS("too-many", err, SL_E_REFUSED,
+                          _("a checklist holds at most %u answers: send this one to the editor "
+                            "yourself"),
+                          SL_LIST_ANSWERS_MAX);
     memcpy(l->answers[l->answer_count].trustee, from->name, sizeof from->name);
     memcpy(l->answers[l->answer_count++].bytes, text.at, text.len);
     from->progress.forwarded = from->progress.answered = true;

@@ -28,10 +28,10 @@ static struct sl_list_person *row_named(struct sl_list *l, const char *name)
 
 static sl_rc key_in_use(const char *name, struct sl_err *err)
 {
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "key-in-use",
-                         _("this contact file has the key of '%s', and a key has only one role\n"
-                           "  ask for a contact file with a new key"),
-                         name);
+    return SL_FAIL_AS("key-in-use", err, SL_E_REFUSED,
+                      _("this contact file has the key of '%s', and a key has only one role\n"
+                        "  ask for a contact file with a new key"),
+                      name);
 }
 
 static sl_rc check_key(const struct sl_setup *s, const struct sl_person_card *contact,
@@ -47,10 +47,10 @@ static sl_rc check_key(const struct sl_setup *s, const struct sl_person_card *co
         rejected |= sl_same(s->list->people[i].rejected, contact->sign, sizeof contact->sign);
     if (!rejected)
         return SL_OK;
-    return SL_SETUP_FAIL(err, SL_E_REFUSED, "rejected-key",
-                         _("the key in this contact file was revoked, or its code differed on a "
-                           "call\n"
-                           "  ask for a contact file with a new key, by another route"));
+    return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
+                      _("the key in this contact file was revoked, or its code differed on a "
+                        "call\n"
+                        "  ask for a contact file with a new key, by another route"));
 }
 
 static sl_rc retire_first_key(struct sl_setup *s, struct sl_list_person *p, struct sl_err *err)
@@ -60,8 +60,8 @@ static sl_rc retire_first_key(struct sl_setup *s, struct sl_list_person *p, stru
     if (!s->job->replace || s->job->owner == NULL) {
         if (s->report->name[0] == '\0')
             memcpy(s->report->name, p->name, sizeof p->name);
-        return SL_SETUP_FAIL(
-            err, SL_E_REFUSED, "second-key",
+        return SL_FAIL_AS(
+            "second-key", err, SL_E_REFUSED,
             restarts ? _("'%s' was invited with another key: ask whether they still have that one\n"
                          "  if not, go on without them, or restart the whole setup with: --replace "
                          "--for %s")

@@ -114,7 +114,7 @@ void web_run_hear(struct web *w, struct web_run *r)
     if (!r->ended)
         return;
     r->ended_s = web_now_s(w);
-    web_upload_wipe(&r->piped);
+    sl_buf_clear(&r->piped);
     sl_child_clear(&r->child);
     if ((r->errand->is & WEB_UNLOCKS) != 0 && r->status == 0 && r->window != NULL)
         unlock(w, r);

@@ -167,8 +167,6 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r);
 /* Sends as much of a piped upload as the command takes now, and then closes its standard input. */
 void web_upload_feed(const struct web *w, struct web_run *r);
 void web_upload_remove(const struct web *w, struct web_run *r);
-/* Wipes and frees an upload, which may hold credentials. */
-void web_upload_wipe(struct sl_buf *upload);
 
 /* ---- warnings.c ---- */
 

@@ -84,7 +84,7 @@ static void close_window(struct web *w, struct web_window *v)
         if (r->id != 0 && r->window == v)
             web_run_orphan(r);
     web_warnings_clear(&v->warnings);
-    web_upload_wipe(&v->upload);
+    sl_buf_clear(&v->upload);
     sl_wipe(v, sizeof *v);
 }
 

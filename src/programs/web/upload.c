@@ -6,7 +6,6 @@
  */
 #include <stdio.h>
 
-#include "crypto/secret.h"
 #include "web/internal.h"
 
 #define UPLOAD_NAME_TEXT (WEB_NAME_TEXT + 12u)
@@ -21,13 +20,6 @@ static void upload_name(const struct web_run *r, unsigned index, char ret[UPLOAD
     (void)snprintf(ret, UPLOAD_NAME_TEXT, "%s.%u", name, index);
 }
 
-void web_upload_wipe(struct sl_buf *upload)
-{
-    if (upload->len > 0)
-        sl_wipe(upload->at, upload->len);
-    sl_buf_clear(upload);
-}
-
 unsigned web_upload(const struct web_asked *a)
 {
     struct sl_buf *upload = &a->window->upload;
@@ -36,7 +28,7 @@ unsigned web_upload(const struct web_asked *a)
     if (sl_json_get_int(a->fields, "from", 0, WEB_UPLOAD_MAX, &from, NULL) != SL_OK)
         return 400;
     if (from == 0) {
-        web_upload_wipe(upload);
+        sl_buf_clear(upload);
         *upload = sl_buf_upto(WEB_UPLOAD_MAX);
     }
     if ((size_t)from != upload->len)
@@ -72,7 +64,7 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r)
             return false;
     }
     if (!piped)
-        web_upload_wipe(&r->piped);
+        sl_buf_clear(&r->piped);
     return used == all.len;
 }
 
@@ -86,7 +78,7 @@ void web_upload_feed(const struct web *w, struct web_run *r)
             break; /* the command has ended, and its answer says why */
         r->piped_sent += piece;
     }
-    web_upload_wipe(&r->piped);
+    sl_buf_clear(&r->piped);
     sl_child_close_in(&r->child);
 }
 
@@ -94,7 +86,7 @@ void web_upload_remove(const struct web *w, struct web_run *r)
 {
     char name[UPLOAD_NAME_TEXT];
 
-    web_upload_wipe(&r->piped);
+    sl_buf_clear(&r->piped);
     for (unsigned i = 0; i < r->uploads; i++) {
         upload_name(r, i, name);
         web_place_remove(w->place, name);
