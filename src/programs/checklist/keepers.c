@@ -112,6 +112,7 @@ sl_rc sl_setup_add_keeper(struct sl_setup *s, struct sl_err *err)
 
 /* ---- a friend's invitation ---- */
 
+/* *ret is NULL if only the user can say. */
 static sl_rc inviter_of(struct sl_setup *s, struct sl_list_keeper **ret, struct sl_err *err)
 {
     struct sl_list *l = s->list;
@@ -128,8 +129,8 @@ static sl_rc inviter_of(struct sl_setup *s, struct sl_list_keeper **ret, struct 
     }
     for (size_t i = 0; i < l->keeper_count; i++)
         waiting += l->keepers[i].info.url[0] == '\0' ? 1 : 0;
-    *ret = keeper_at(l, "");
-    return waiting == 1 ? SL_OK : sl_setup_whose_file(s, "keeper", err);
+    *ret = waiting == 1 ? keeper_at(l, "") : NULL;
+    return SL_OK;
 }
 
 sl_rc sl_setup_take_keeper(struct sl_setup *s, struct sl_view invitation, struct sl_err *err)
@@ -150,6 +151,8 @@ sl_rc sl_setup_take_keeper(struct sl_setup *s, struct sl_view invitation, struct
         SL_TRY(sl_setup_check_not_created(s->list, err));
         if (row == NULL)
             SL_TRY(inviter_of(s, &row, err));
+        if (row == NULL)
+            return sl_setup_whose_file(s, "keeper", err);
         SL_TRY(sl_keeper_labels_keep(&k, row->info.labels, err));
         memcpy(k.alias, row->info.alias, sizeof k.alias);
         row->info = k;

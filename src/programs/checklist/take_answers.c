@@ -114,16 +114,6 @@ static sl_rc record_acceptances(struct sl_setup *s, struct replies *r, struct sl
 
 /* ---- answers ---- */
 
-static sl_rc find_sender(struct sl_setup *s, struct sl_list_person **ret, struct sl_err *err)
-{
-    if (s->job->owner == NULL)
-        return sl_setup_whose_file(s, "answer", err);
-    *ret = sl_list_person(s->list, s->job->owner);
-    return *ret != NULL && (*ret)->role == SL_LIST_TRUSTEE
-               ? SL_OK
-               : sl_setup_no_such_row(s->job->owner, err);
-}
-
 /* `from`: the trustee whose acceptance came before it in the file, or NULL. */
 static sl_rc keep_answer(struct sl_setup *s, struct sl_view text, struct sl_list_person *from,
                          struct sl_err *err)
@@ -140,8 +130,12 @@ static sl_rc keep_answer(struct sl_setup *s, struct sl_view text, struct sl_list
         asked |= l->people[i].progress.request_bytes > 0;
     if (!asked)
         return sl_setup_foreign(err);
+    if (from == NULL && s->job->owner == NULL)
+        return sl_setup_whose_file(s, "answer", err);
     if (from == NULL)
-        SL_TRY(find_sender(s, &from, err));
+        from = sl_list_person(l, s->job->owner);
+    if (from == NULL || from->role != SL_LIST_TRUSTEE)
+        return sl_setup_no_such_row(from != NULL ? from->name : s->job->owner, err);
     if (l->answer_count == SL_LIST_ANSWERS_MAX)
         return SL_FAIL_AS("too-many", err, SL_E_REFUSED,
                           _("a checklist holds at most %u answers: send this one to the editor "
