@@ -120,12 +120,11 @@ def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
     assert assistant.run("offloadLockers(writing.key)") == ["camera", "sound"]
 
 
-def trustees_approve_and_replace(laptop: Laptop) -> None:
-    """Each person plugs their own stick into the same laptop."""
-    top, maker, ana, ed = laptop.top, "MAKER/safelight", "ANA/safelight", "ED/safelight"
+def production_on_sticks(laptop: Laptop) -> str:
+    """An administrator, the trustee Ana and the member Ed. Returns the code of Ed's key."""
+    top = laptop.top
     newcomer(laptop, "trustee", "ana")
     code = newcomer(laptop, "person", "ed")["key_words"]
-    new_codes = [newcomer(laptop, "trustee", who)["words"] for who in ("bo", "cy")]
     laptop.found("maker", "--quorum=1", "--one-trustee-opens", "--one-arrest-blocks",
                  "--trustee=ana.card")
     laptop.say("ana", "trustee", "accept", "ana.invite", "--out=accepted.txt")
@@ -134,6 +133,13 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     for who in ("maker", "ana", "ed"):
         (top / who.upper()).mkdir()
         (top / who).rename(top / who.upper() / "safelight")
+    return str(code)
+
+
+def trustees_approve_and_replace(laptop: Laptop) -> None:
+    """Each person plugs their own stick into the same laptop."""
+    top, maker, ana, ed = laptop.top, "MAKER/safelight", "ANA/safelight", "ED/safelight"
+    code = production_on_sticks(laptop)
     window, steps = open_team(laptop)
     steps.click("team-no-key", "come-back")
     window.click("back")
@@ -180,6 +186,13 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.click("confirm-seizure", "yes")  # the journal shows no request, but camera is ticked
     window.reads("New kits write to the locker camera-2.")
     steps.click("seizure-steps", "read")
+    propose_two_trustees(laptop, window, steps)
+
+
+def propose_two_trustees(laptop: Laptop, window: Window, steps: Steps) -> None:
+    """One is too few. test_app_people.py takes such a motion to its end."""
+    top = laptop.top
+    new_codes = [newcomer(laptop, "trustee", who)["words"] for who in ("bo", "cy")]
     steps.click("team", "propose-trustees")
     steps.click("replace-trustee")
     steps.contact(top / "bo.card", "bo")
