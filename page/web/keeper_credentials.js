@@ -42,7 +42,8 @@ function credentialsForm(name, login) {
 async function changeCredentials(keeper, key) {
     const server = { kind: keeper.kind.startsWith("dav") ? "webdav" : keeper.kind };
     /** @type {NewKeeper} */
-    const login = { fields: {}, keyFiles: {}, server, kind: "", pin: "", credentials: "" };
+    const login = { fields: {}, keyFiles: {}, server, kind: "", pin: "", credentials: "",
+        address: "" };
     const view = () => credentialsForm(keeper.name, login);
     while (await askKeeperFields("credentials", login, view) !== -1) {
         moment();
