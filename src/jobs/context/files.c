@@ -190,14 +190,14 @@ static sl_rc split_spec(const char *spec, struct sl_card_file *ret, struct sl_er
 {
     const char *equals = strchr(spec, '='), *slash = strchr(spec, '/');
     const bool given = equals != NULL && equals != spec && (slash == NULL || equals < slash);
-    const char *path = given ? equals + 1 : spec, *dot = strrchr(path, '.');
+    const char *path = given ? equals + 1 : spec;
     struct sl_view alias = alias_of_path(path);
 
     if (path[0] == '\0' || strlen(path) > SL_PATH_MAX)
         return sl_fail(
             err, SL_E_USAGE,
             _("give a contact file as FILE, or as ALIAS=FILE to choose the person's name"));
-    ret->ignore_file_name = alias.len == 0 && !(given && dot != NULL && strcmp(dot, ".card") == 0);
+    ret->ignore_file_name = alias.len == 0 && !given;
     if (given) {
         alias = (struct sl_view){ (const uint8_t *)spec, (size_t)(equals - spec) };
         SL_TRY(check_alias(alias, path, err));
