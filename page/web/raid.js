@@ -53,7 +53,7 @@ async function pageFor(...what) {
  * @param {string} file
  */
 function links(page, file) {
-    return !page.address ? whatFailed(page) : [
+    return !page.address ? [whatFailed(page)] : [
         make("a button", { href: page.address, target: "_blank", rel: "noopener" },
             say(_("Open %s"), file)),
         make("a button", { href: page.address, download: file },
@@ -80,12 +80,14 @@ function withoutNotes(key) {
 async function forOthers(key = [writing.key, ...held.values()].find(hasNotes) || writing.key ||
     [...held.values()][0]) {
     moment();
-    const trustee = await pageFor("trustee-page", {});
+    const trustee = await pageFor("trustee-page", {}), app = await pageFor("app-page", {});
     const tell = hasNotes(key) ? await pageFor("tell-page", {}, key) : undefined;
     show("others", () => [heading(_("Pages for other people")),
         big(_("Each page is one file. It opens in any browser, without installing Safelight.")),
         make("div box", {}, heading(_("For a trustee, or the recipient of an encrypted clip")),
             links(trustee, "safelight.html")),
+        make("div box", {}, heading(_("For an editor on a Mac or Windows, or a trustee who votes")),
+            links(app, "app.html").slice(app.address ? 1 : 0)), // it runs only from a file
         make("div box", {}, heading(_("For a witness who wants to give testimony")),
             tell ? [links(tell, "tell.html"),
                 soft(_("Encrypted for:"), " ", named(tell.locker || "")),

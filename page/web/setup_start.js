@@ -58,7 +58,7 @@ function askProductionName(plan) {
 }
 
 /** @param {Told} plan */
-async function askKeyFolder(plan) {
+async function askNewKeyFolder(plan) {
     const folder = await setupHost.chooseKeyFolder();
     if (folder === -1)
         return -1;
@@ -104,7 +104,7 @@ function askStored(plan) {
  * @returns {Promise<Setup | undefined>} undefined: the person went back
  */
 async function startSetup(situation) {
-    const steps = [askProductionName, askKeyFolder, askStored];
+    const steps = [askProductionName, askNewKeyFolder, askStored];
     /** @type {Told} */
     const plan = { lockers: ["camera"] };
     for (let at = 0; at >= 0;) {

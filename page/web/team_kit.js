@@ -59,6 +59,20 @@ async function askKitName(key) {
 }
 
 /**
+ * A revoked kit keeps its name, so the person's next one is NAME-2.
+ * @param {string} person
+ * @param {Told} key
+ */
+async function unusedKitName(person, key) {
+    const { kits = [] } = await run("kits", {}, key);
+    const revoked = new Set(kits.map((/** @type {Told} */ one) => one.revoked && one.alias));
+    let name = person;
+    for (let n = 2; revoked.has(name); n++)
+        name = person + "-" + n;
+    return name;
+}
+
+/**
  * @param {string} name
  * @returns {Promise<Told | undefined>} `job`, and `disk` for a stick; nothing: back
  */
@@ -130,7 +144,7 @@ async function makeCrewKit(key, given) {
         ]));
         return false;
     }
-    const name = given || await askKitName(key);
+    const name = await (given ? unusedKitName(given, key) : askKitName(key));
     // After a failed write, the command continues with the same name in any other place.
     for (;;) {
         const place = name && await askKitPlace(name);

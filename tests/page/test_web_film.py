@@ -300,7 +300,7 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
     laptop.say("", "trustee", "page", "--out", "0.html")
     laptop.say("", "record", "page", "--locker", "notes", "--out", "1.html")
     links = window.run("[...document.querySelectorAll('a[target]')].map((one) => one.href)")
-    assert len(links) == 2
+    assert len(links) == 2 and window.count("a[download='app.html']") == 1
     for number, link in enumerate(links):
         page = window.run(f"fetch('{link}').then((reply) => reply.text())")
         assert page == (laptop.top / f"{number}.html").read_text("utf-8")

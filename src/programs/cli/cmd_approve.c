@@ -12,7 +12,7 @@ const char *sl_cli_approve_page(void)
              "\n"
              "usage: safelight approve ID [--watched DIR] [--now] [--yes] [--out FILE]\n"
              "       safelight approve ID --names DIR [--yes] [--out FILE]\n"
-             "       safelight approve --in FILE --out FILE [--names DIR] [--vouch] [--yes]\n"
+             "       safelight approve [ID] --in FILE --out FILE [--names DIR] [--vouch]\n"
              "       safelight approve --in TEXT.txt --out TEXT.N.sig [--now] [--yes]\n"
              "\n"
              "Shows who is asking, for what, and why. Then it asks you to confirm at the\n"

@@ -126,6 +126,7 @@ static const struct web_errand ERRANDS[] = {
       { "setup", "keeper", "--home={setup}", "--access=literal:-", "--", "{keeper}={server}" } },
     /* for others */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
+    { "app-page", WEB_KEYLESS | WEB_PAGE, { "app", "--out={file}" } },
     { "tell-page", WEB_PAGE, { "record", "page", "--locker=notes", "--out={file}" } },
     /* members and trustees */
     { "contact",
