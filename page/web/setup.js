@@ -81,13 +81,14 @@ async function changeSetup(...what) {
 /**
  * @param {string} id
  * @param {any} label
+ * @param {number} least
  * @param {number} most
  * @param {number} chosen 0: automatic
  */
-function numberChoice(id, label, most, chosen) {
+function numberChoice(id, label, least, most, chosen) {
     return make("label", {}, label, make("select", { id },
         Array.from({ length: Math.max(most, chosen) + 1 }, (unused, value) =>
-            make("option", { value, selected: value === chosen },
+            (value === 0 || value >= least) && make("option", { value, selected: value === chosen },
                 value === 0 ? _("Let Safelight choose") : digits(value)))));
 }
 
@@ -99,10 +100,10 @@ async function changeRules(setup) {
         lockers: bytesOf(tickedStored().join()),
     }), heading(_("How the film is protected")),
     numberChoice("need", _("How many keepers are needed to restore the film?"),
-        list.keepers.length, list.need_chosen ? list.need : 0),
+        1, list.keepers.length, list.need_chosen ? list.need : 0),
     soft(_("With a lower number, more keepers may be lost, but each needs more space.")),
     shared && [numberChoice("quorum", _("How many trustees are needed to unlock the film?"),
-        peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
+        2, peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
     soft(_("With a lower number, more trustees may be absent, but fewer must be forced."))],
     heading(_("What will you store?")), storedBoxes(list.lockers), submit(_("Continue")),
     back(done))]);
@@ -129,6 +130,10 @@ async function restartSetup(setup) {
     if (await question("setup-restart", (done) => [heading(_("Start again with new keys?")),
         big(_("The invitations that you sent become useless. Everybody gets a new one.")),
         big(_("Your list of people and keepers stays. You will call everybody again.")),
+        setup.list.keepers.some((/** @type {Told} */ one) => one.remote) && warning(
+            setup.list.stage === "compromised"
+                ? _("A stranger may have your servers' credentials. Change them at each provider.")
+                : _("Each friend who is a keeper must send a new keeper invitation.")),
         button("yes", _("Start again with new keys"), () => done(1), "main"), back(done)]) === 1)
         await changeSetup(setup, "restart");
 }

@@ -30,13 +30,16 @@ function refusedFile(answer, file) {
         "whose-file": _("It belongs to nobody on the list. Add them, then drop it again."),
         "second-key": _("The earlier contact file stays in use."),
         "key-in-use": _("Another person on the list has this key. Each person needs their own."),
-        "other-production": _("It is for another production, or for keys from before a restart."),
+        "foreign": _("It is for another production, or for keys from before a restart."),
         "damaged": _("It was changed or cut short on its way. Ask for it again, as an attachment."),
         "unknown-file": _("It holds nothing that the checklist needs. Is it the right file?"),
         "name-taken": _("Give each person and each keeper a different name."),
         "not-ready": _("It came too early. Do the next step of the list, then drop it again."),
         "already-created": _("The production exists already. Finish the setup, then add this."),
         "code-differs": _("The codes differed. Do not use these keys."),
+        "rejected-key": _("Its key cannot be trusted. Ask for a new key, by another messenger."),
+        "other-request": _("The editor must send this request to the trustees directly."),
+        "place-taken": _("This keeper is on the list already, under another name."),
         "no-checklist": _("A disk was unplugged. Plug it in again."),
     };
     const known = all[answer.error_kind] || mailProblem(answer.error_kind);

@@ -123,13 +123,15 @@ function setupStepRows(list) {
 
 /** @param {Told} list */
 function setupRules(list) {
-    const trustees = peopleWithRole(list, "trustee").length;
+    const trustees = peopleWithRole(list, "trustee");
     return make("ul", { id: "setup-rules" },
         list.keepers.length > 0 && make("li", {}, say(
             _("Keepers needed to restore the film: any %1$s of %2$s."), list.need,
             list.keepers.length)),
-        trustees > 0 && make("li", {},
-            say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum, trustees)),
+        trustees.length > 0 && make("li", {}, list.situation === "abroad"
+            ? say(_("Only %s can unlock the film."), trustees[0].name)
+            : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
+                trustees.length)),
         make("li", {}, say(_("Separate lockers: %s."), list.lockers.map(lockerTitle).join(APART))));
 }
 
@@ -141,7 +143,8 @@ function setupRaids(list) {
     const fatal = list.raids?.some((/** @type {Told} */ raid) => !raid.suffice);
     return list.keepers.length > 0 && list.raids?.length > 0 &&
         make("details", { id: "setup-raids", open: fatal && "" }, make("summary", {},
-            fatal ? _("What would one raid take?") : _("The film would survive any one raid.")),
+            fatal ? _("What would one raid take?")
+                : _("The film would survive each of these raids.")),
         raidLines(list));
 }
 
@@ -158,9 +161,10 @@ function nextSetupStep(list, rows) {
         return { state: _("Finish the setup"), task: closeSetup };
     if (missing.includes("trustees"))
         return { state: _("Add people"), task: addSetupPeople };
-    // A call needs the other person, so whatever can be sent goes out first.
+    // Calls come last, so that somebody who never answers hides no other step.
     const due = rows.filter((row) => row.task);
-    return due.find((row) => row.next.startsWith("send-")) || due[0] ||
+    return due.find((row) => row.next.startsWith("send-")) ||
+        due.find((row) => row.next !== "call") || due[0] ||
         (missing.includes("keepers") ? { state: _("Add disks"), task: setupHost.addDisks }
             : undefined);
 }
@@ -190,6 +194,9 @@ function checklistView({ list, results }, done, onDrop) {
     const keepers = list.keepers.map((/** @type {Told} */ one) => setupKeeperRow(one, list));
     const steps = setupStepRows(list);
     const next = nextSetupStep(list, [...people, ...keepers, ...steps]);
+    // Cloned, because its row shows the same nodes.
+    const nextText = make("span", {}, [next?.state].flat().map((piece) =>
+        piece instanceof Node ? piece.cloneNode(true) : piece));
     const awaited = [...list.people, ...list.keepers].filter((one) =>
         /^wait-(contact|acceptance|request|answer|invitation)$/.test(one.next));
     const table = (/** @type {SetupRow[]} */ rows) => rows.length > 0 &&
@@ -204,7 +211,7 @@ function checklistView({ list, results }, done, onDrop) {
         !collecting && !list.journal &&
             warning(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
         make("div", { id: "setup-top" }, make("div box", {},
-            next ? [soft(_("Do this next:")), offer("next", next.state, next.task, "main")]
+            next ? [soft(_("Do this next:")), offer("next", nextText, next.task, "main")]
                 : big(_("Nothing to do now")),
             awaited.length > 0 && make("p", {},
                 say(_("Waiting for a file from: %s."), listed(awaited.map((one) => one.name)))),

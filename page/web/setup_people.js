@@ -189,7 +189,8 @@ async function callPerson(setup, person) {
     const editors = person.role !== "trustee" ? [] : peopleWithRole(setup.list, "editor")
         .filter((one) => one.confirmed && one.request_words);
     const answer = await question("setup-call", (done) => [heading(say(_("Call %s"), person.name)),
-        big(_("Make sure that you know the voice. Ask them to open the file and read its code.")),
+        big(_("Make sure that you know the voice. They open the file that you sent.")),
+        big(_("Read them these numbers. Does their screen show the same?")),
         make("div codes", {},
             make("div", {}, heading(_("The invitation")), codeOf(person, "words")),
             editors.map((one) => make("div", {},

@@ -4,9 +4,9 @@
 // stores. They end in the checklist (setup.js).
 "use strict";
 
-/* global _, addSetupPeople, alias, back, big, button, bytesOf, changeSetup, draw, field, form,
-   heading, make, newPassphrase, noAlias, part, question, setupHost, soft, submit, typed,
-   workOnSetup, world, wrong */
+/* global _, addSetupPeople, alias, back, big, button, bytesOf, changeSetup, draw, field, form, go,
+   heading, make, newPassphrase, noAlias, part, question, setupHost, soft, submit, theSetup, typed,
+   world, wrong */
 /* exported newProduction */
 
 const SETUP_LOCKERS = ["camera", "sound", "interviews", "notes"];
@@ -132,7 +132,7 @@ async function newProduction() {
         const setup = route !== -1 && await startSetup(situation);
         if (setup) {
             await addSetupPeople(setup);
-            return workOnSetup(setup);
+            return go(theSetup);
         }
     }
 }
