@@ -16,7 +16,8 @@ if 'cli' in module_dep
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
-  foreach part : ['server', 'team', 'disks', 'set', 'film', 'health', 'people']
+  foreach part : ['server', 'team', 'disks', 'set', 'setup',
+                  'film', 'health', 'people']
     test('window ' + part, find_program('test_web_' + part + '.py'), suite: 'root',
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -1,0 +1,230 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Sets up productions from the window's checklist, in a real Chromium. Prints TAP.
+
+usage: test_web_setup.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import contextlib
+import email.message
+import pathlib
+import sys
+
+import app
+from browser import Browser
+from keeper_screens import PASSWORD, compare_fingerprint, name_and_add, server
+from laptop import Laptop, Skip, run_cases
+from setup_cast import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
+from setup_screens import FILM_PASSPHRASE, Director, Effort
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+TRUSTEES = ("Ana", "Bahar", "Camille", "Dalia", "Emil")
+
+
+def saved_mail(file: pathlib.Path) -> pathlib.Path:
+    """The message that brought this file, as a mail program saves it."""
+    mail = email.message.EmailMessage()
+    mail["From"], mail["To"], mail["Subject"] = "a@example.org", "mina@example.org", "Re: hello"
+    mail.set_content("Here it is.\n")
+    mail.add_attachment(file.read_bytes(), "application", "octet-stream", filename=file.name)
+    saved = file.with_name("Re hello (1).eml")
+    saved.write_bytes(mail.as_bytes())
+    return saved
+
+
+def add_keepers(director: Director, top: pathlib.Path, stack: contextlib.ExitStack) -> None:
+    """Two disks, two SFTP servers, and a friend's keep:// server."""
+    director.add_disks()
+    for name, country in (("archive", "France"), ("box", "Germany")):
+        folder = stack.enter_context(server("sshd", top / name))
+        director.click("checklist", "add-server")
+        # Without the label, the servers on this one machine would count as one keeper.
+        director.answer("server-address",
+                        address=f"{(folder / 'url').read_text().strip()},device={name}")
+        director.answer("server-login", password=PASSWORD)
+        compare_fingerprint(director.user, folder)
+        name_and_add(director.user, name, country)
+    director.click("checklist", "add-friend")
+    director.answer("setup-friend", name="Nils", country="Norway")
+    director.send("keeper-Nils")
+    friend = stack.enter_context(server("keep", top / "friend"))
+    assert director.take(director.effort.deliver(friend / "keeper.access")) == ["keeper"]
+    director.click("checklist", "change")
+    director.at("setup-rules")
+    director.user.select("need", "2")
+    director.answer("setup-rules")
+    director.user.reads("restore the film: any 2 of 5")
+    director.user.reads("unlock the film: any 3 of 5")
+
+
+def invite(director: Director, editor: Editor, trustees: list[Trustee]) -> None:
+    """One call for each person. The kit has to wait for the third trustee."""
+    assert director.rows()["person-Ana"] == "wait-editor"
+    invitation = director.send("person-Ed")
+    request = editor.join(invitation, director.call("Ed"))
+    director.user.click("same")
+    assert director.take(request) == ["request"]
+    invitations = [director.send(f"person-{one.called}") for one in trustees]
+    replies = []
+    for trustee, invitation in zip(trustees, invitations):
+        codes = director.call(trustee.called, "setup-call-trustee")
+        replies.append(trustee.accept_and_approve(invitation, codes))
+        director.user.click("same")
+    assert set(director.take(replies[0], saved_mail(replies[1]))) == {"acceptance", "answer"}
+    assert set(director.take(replies[0])) == {"again"}
+    assert director.rows()["person-Sam"] == "wait-kit"
+    director.take(*replies[2:])
+    director.at("checklist", "checklist-replies")
+
+
+def finish(director: Director, laptop: Laptop) -> pathlib.Path:
+    """Kit, copy abroad and recovery phrase. Returns the kit."""
+    director.do_next("person-Sam")
+    director.click("kit-place", "file")
+    director.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+    kit = director.download()
+    director.click("kit-made")
+    director.send("person-Sam")
+    director.effort.calls.append("Sam")  # for the kit's passphrase
+    laptop.plug("ABROAD")
+    director.do_next("copy")
+    director.user.has("[data-does=disk-ABROAD]")
+    assert director.user.count("button.disk") == 1
+    director.click("setup-copy", "disk-ABROAD")
+    director.click("setup-copied")
+    assert list(laptop.top.glob("ABROAD/safelight/productions/*"))
+    laptop.pull("ABROAD")
+    director.do_next("phrase")
+    director.at("words")
+    paper = director.user.text(".paper")
+    director.user.click("on")
+    director.answer("test-words", paper=paper)
+    assert set(director.rows().values()) == {"done"}, director.rows()
+    director.click("checklist", "next")
+    director.click("setup-close", "yes")
+    director.at("team")
+    assert director.user.count("[data-does=theSetup]") == 0
+    return kit
+
+
+def five_trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
+    """Nobody types a command, except the operators of the three servers."""
+    if why := app.missing():
+        raise Skip(why)
+    effort = Effort()
+    for disk in ("KEY", "RED", "BLUE"):
+        laptop.plug(disk)
+    director = Director(laptop, effort)
+    director.start("trustees", "disk-KEY", "sound")
+    for line, language in ((1, "fa"), (2, "fr"), (3, "ar")):
+        director.user.select(f"trustee-{line}-language", language)
+    director.name_people(**{f"trustee_{i}": name for i, name in enumerate(TRUSTEES)},
+                         editor_0="Ed", crew_0="Sam")
+    with contextlib.ExitStack() as stack:
+        def other_laptop(name: str, *disks: str) -> Laptop:
+            return stack.enter_context(contextlib.closing(
+                OtherLaptop(laptop.top / name, *(laptop.top / disk for disk in disks))))
+
+        director.send("person-Ed")
+        editor = Editor(other_laptop("e", "OWN", "EDIT"), effort, "editor")
+        browser = stack.enter_context(Browser())
+        trustees = [Trustee(browser, name, director.send(f"person-{name}"), effort)
+                    for name in TRUSTEES]
+        contacts = [one.make_contact() for one in (editor, *trustees)]
+        assert len({file.name for file in contacts}) == 6
+        assert director.take(saved_mail(contacts[1])) == ["contact"]
+        assert director.take(*contacts) == ["contact", "again", *["contact"] * 4]
+        add_keepers(director, laptop.top, stack)
+
+        rows = director.rows()
+        director.kill()
+        director = Director(laptop, effort)
+        director.answer("setup-passphrase", passphrase=FILM_PASSPHRASE)
+        assert director.rows() == rows
+        director.create()
+        invite(director, editor, trustees)
+        answers = director.send("person-Ed")
+        kit = finish(director, laptop)
+        director.user.close()
+
+        clip = laptop.card("CARD", "A001")
+        back_up_card(other_laptop("a", "KIT", "CARD", "RED", "BLUE"), kit, effort)
+        editor.restore(answers)
+        assert next(laptop.top.glob(f"EDIT/A001/**/{clip.name}")).read_bytes() == clip.read_bytes()
+    files = len(set(effort.deliveries))
+    print(f"# clicks: {sum(effort.clicks.values())} {dict(effort.clicks)}")
+    print(f"# files that pass between people: {files} different ones, in "
+          f"{len(effort.deliveries)} deliveries (all trustees get the same page)")
+    print(f"# calls: {len(effort.calls)}")
+    assert sorted(effort.calls) == sorted((*TRUSTEES, "Ed", "Sam")) and files <= 25
+
+
+def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> None:
+    """The director has taken somebody else's contact file for Ana's. Those two use the command."""
+    top = laptop.top
+    for who, name in (("ana", "Ana"), ("other", "A. N.")):
+        laptop.say(who, "trustee", "new", "--name", name, "--out", f"{who}.card", "--no-passphrase")
+    (top / "letter.txt").write_text("Dear Mina, the file follows tomorrow.\n")
+    laptop.plug("RED")
+    laptop.plug("BLUE")
+    director = Director(laptop, Effort())
+    director.start("abroad", "laptop")
+    director.name_people(trustee_0="Ana", editor_0="Ed", crew_0="Sam")
+    director.drop(top / "other.card", top / "letter.txt", top / "ana.card")
+    director.click("setup-whose", "from-Ana")
+    director.click("setup-second-key", "keep")
+    assert director.results() == ["contact", "unknown-file", "second-key"], director.user.text()
+    director.click("checklist", "more-person-Ed", "checklist-refused")
+    director.click("setup-person", "remove")
+    director.click("setup-remove", "yes")
+    director.add_disks()
+    director.create()
+    director.send("person-Ana")
+    director.at("checklist")
+    director.user.run("leftAlone()")  # test_web_set.py waits for the real lock
+    director.click("alone", "on")
+    director.answer("setup-passphrase", passphrase=FILM_PASSPHRASE)
+    director.click("checklist", "more-person-Ana")
+    director.at("setup-person", "setup-person-silent")
+    assert director.user.count("[data-does=restart]") == 1
+    assert director.user.count("[data-does=without], [data-does=remove]") == 0
+    director.user.click("back")
+    first = director.call("Ana")
+    director.user.click("differ")
+    director.click("setup-differ", "yes")
+    director.click("setup-restart", "back")
+    assert director.rows()["person-Sam"] == "restart"
+    director.click("checklist", "next", "checklist-compromised")
+    director.click("setup-restart", "yes")
+    assert director.rows()["person-Ana"] == "ask"
+
+    assert director.take(top / "ana.card") == ["contact"]
+    director.create()
+    accepted = laptop.say("ana", "trustee", "accept", director.send("person-Ana"))
+    director.click("checklist", "again")
+    assert director.rows()["person-Sam"] == "wait-kit"  # an acceptance is no call
+    assert director.call("Ana") == [accepted["words"]] != first
+    director.user.click("same")
+    assert director.rows()["person-Sam"] == "make-kit"
+
+
+def a_director_alone_needs_no_call(laptop: Laptop) -> None:
+    """Her checklist has no trustees, and allows a kit at once."""
+    laptop.plug("RED")
+    laptop.plug("BLUE")
+    director = Director(laptop, Effort())
+    director.start("alone", "laptop")
+    assert director.user.count("#trustee-0") == 0
+    director.name_people(crew_0="Mina")
+    director.add_disks()
+    director.create()
+    assert director.rows()["person-Mina"] == "make-kit"
+
+
+if __name__ == "__main__":
+    sys.exit(run_cases("setup", [five_trustees_and_an_editor_get_from_nothing_to_a_card,
+                                 differing_codes_restart_a_setup_with_one_person_abroad,
+                                 a_director_alone_needs_no_call,
+                                 every_screen_fits_and_speaks_every_language,
+                                 axe_finds_nothing_on_any_screen]))
