@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Supplies what a window cannot get from a command, because the command would ask at a terminal:
- * the available kits, homes and checklists, and suggestions and strength checks for a new passphrase. It reads
- * only names, and unlocks nothing.
+ * the available kits, homes and checklists, and suggestions and strength checks for a new
+ * passphrase. It reads only names, and unlocks nothing.
  */
 #include <safelight/plugged.h>
 
