@@ -36,6 +36,7 @@ PAGE = make.Page("web", "", ["common/common.js", "web/draw.js", "web/server.js",
                              "web/team_kit.js", "web/window_team.js",
                              "web/people_propose.js", "web/people_mail.js", "web/people.js",
                              "web/window_people.js", "web/recovery_phrase.js", "web/drop.js",
+                             "web/people_request.js", "web/people_answer_file.js",
                              "web/setup.js", "web/setup_start.js", "web/setup_list.js",
                              "web/setup_people.js", "web/setup_files.js", "web/window_setup.js",
                              "web/web.js"], ["web/web.css", "web/setup.css"], [])

@@ -73,8 +73,9 @@ async function chooseWatched(compare) {
 
 const peopleHost = {
     chooseStick: chooseOwnStick,
-    chooseKey: () => askKey(keysOnSticks, () => [heading(_("Choose the USB stick with your key"))],
-        true),
+    /** @type {(fits?: (key: Told) => boolean) => Promise<any>} -1: back */
+    chooseKey: (fits = () => true) => askKey(() => keysOnSticks().filter(fits),
+        () => [heading(_("Choose the USB stick with your key"))], true),
     /** @type {(always?: boolean) => Promise<any>} -1: back */
     chooseKeepers: async (always) => await askKeepers(always) === -1 ? -1 : allowWriting(),
     mayWrite: () => allowWriting(),

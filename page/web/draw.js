@@ -285,8 +285,8 @@ function draw() {
     if (stage.titled)
         document.title = first === null ? "Safelight" : first.textContent + APART + "Safelight";
     if (other)
-        (screen.querySelector("input, textarea") ? /** @type {HTMLElement} */ (
-            screen.querySelector("input, textarea")) : first)?.focus({ preventScroll: true });
+        (/** @type {HTMLElement} */ (screen.querySelector("input:not([hidden]), textarea")) ||
+            first)?.focus({ preventScroll: true });
     const revealed = stage.toReveal && screen.querySelector(stage.toReveal);
     if (revealed) {
         stage.toReveal = "";

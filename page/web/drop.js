@@ -4,8 +4,10 @@
 // set it, else to the screen's file field, else to the screen that their content belongs to.
 "use strict";
 
-/* global _, big, button, copyFiles, go, hasSetup, heading, joinWithInvitation, joinWithKeyFile,
-   make, named, part, pause, run, show, stage, tell, thePeople, theSetup, theTeam */
+/* global _, answerRequestFiles, big, button, carryReplies, copyFiles, go, hasSetup, heading,
+   joinWithInvitation, joinWithKeyFile, make, moment, named, never, openJournalFile, part, pause,
+   peopleHost, productionsOf, refuseAnswers, run, show, stage, takeAnswers, tell, thePeople,
+   theSetup, theTeam */
 /* exported dropZone, takeDroppedFiles */
 
 /**
@@ -60,19 +62,77 @@ async function identifyFiles(files) {
     return received;
 }
 
-/** @param {Blob[]} dropped */
-async function routeFiles(dropped) {
+/**
+ * @param {Received[]} received
+ * @param {...string} kinds
+ */
+function filesWith(received, ...kinds) {
+    return received.filter((one) => kinds.some((kind) => one.kinds.includes(kind)))
+        .map((one) => one.file);
+}
+
+/**
+ * Only the key tells a journal file from a reply file.
+ * @param {Blob} upload
+ * @param {Told} key
+ */
+async function takeMailFile(upload, key) {
+    moment();
+    const isReply = (await run("try-mail-open", { upload }, key)).error_kind === "mail-is-reply";
+    if (!isReply)
+        await openJournalFile({ key }, [upload]);
+    else if (await peopleHost.chooseKeepers() !== -1)
+        await carryReplies({ key }, [upload]);
+}
+
+/**
+ * @param {Received[]} received
+ * @param {Told} [known] the key, if the screen had one
+ * @returns {Promise<Told | undefined>} the key whose desk comes next
+ */
+async function takeWithKey(received, known) {
+    // Requests and answers find their own production in a key folder.
+    const findsProduction = filesWith(received, "request", "answer").length === received.length;
+    const key = known || await peopleHost.chooseKey((one) => !findsProduction ||
+        !/^film(-\d+)?$/.test(one.name) || productionsOf(one)[0].id === one.id);
+    if (!key.paths || await peopleHost.mayWrite() === -1)
+        return undefined;
+    moment();
+    const { role } = await run("mail-state", {}, key), mail = filesWith(received, "encrypted");
+    for (const file of mail)
+        await takeMailFile(file, key);
+    const own = filesWith(received, role === "trustee" ? "request" : "answer");
+    const rest = received.map((one) => one.file).filter((one) => ![...mail, ...own].includes(one));
+    if (role === "trustee")
+        await answerRequestFiles(own, productionsOf(key));
+    else if (own.length > 0 && !await takeAnswers(own, key))
+        await (role === "maker" ? rest.push(...own) : refuseAnswers(key));
+    if (rest.length === 0)
+        return key;
+    go(() => theTeam(key, rest));
+    return never();
+}
+
+/**
+ * @param {Blob[]} dropped
+ * @param {Told} [key] of the screen that they were dropped on
+ */
+async function routeFiles(dropped, key) {
     const received = await identifyFiles(dropped), files = received.map((one) => one.file);
-    const first = (/** @type {string} */ kind) =>
-        received.find((one) => one.kinds.includes(kind))?.file;
-    if (first("key-file"))
-        go(thePeople, () => joinWithKeyFile());
-    else if (first("invitation"))
-        go(thePeople, () => joinWithInvitation());
-    else if (files.length > 0 && typeof hasSetup === "function" && hasSetup())
+    const [keyFile] = filesWith(received, "key-file");
+    const [invitation] = filesWith(received, "invitation");
+    const rest = received.filter((one) => one.file !== keyFile && one.file !== invitation);
+    const join = async () => {
+        const joined = await (keyFile ? joinWithKeyFile(keyFile, invitation)
+            : joinWithInvitation(invitation));
+        return joined && rest.length > 0 ? takeWithKey(rest, joined) : joined;
+    };
+    if (keyFile || invitation)
+        go(thePeople, join);
+    else if (files.length > 0 && !key && typeof hasSetup === "function" && hasSetup())
         go(theSetup, files);
     else if (files.length > 0)
-        go(() => theTeam(undefined, files));
+        go(thePeople, () => takeWithKey(received, key));
 }
 
 /** @param {DragEvent} event */

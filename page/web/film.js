@@ -4,10 +4,10 @@
 // the trustees to unlock a locker. What differs between the two is in `footage`.
 "use strict";
 
-/* global _, amount, APART, big, button, date, draw, field, footage, form, givingAbove, go, heading,
-   itSaid, keeperReport, make, named, nameOf, pathOf, question, run, saveClip, saveCut, saveProxies,
-   saveRoll, say, searchForm, searchView, show, sixNumbers, soft, stage, submit, tooFewKeepers,
-   typed, unlock, warning, whatFailed, within */
+/* global _, amount, APART, big, button, date, draw, footage, givingAbove, go, heading, isRefused,
+   itSaid, keeperReport, make, named, nameOf, pathOf, pendingView, question, reasonForm, run,
+   saveClip, saveCut, saveProxies, saveRequest, saveRoll, say, searchForm, searchView, show, soft,
+   stage, tooFewKeepers, unlock, warning, whatFailed, within */
 /* exported leaveFilm */
 
 /**
@@ -261,21 +261,12 @@ function lockerView(locker) {
         return [title, big(_("One moment."))];
     if (asking.declined)
         return [title, button("ask", _("Ask the trustees"), () => openLocker(locker), "main")];
-    const may = asking.trustees?.length - asking.no - asking.lied >= asking.quorum;
-    if (!asking.request || !may)
+    if (!asking.request || isRefused(asking))
         return [title, asking.request ? warning(_("Too many trustees have refused."))
             : !/reason/.test(asking.error || "") && make("div box", {}, whatFailed(asking)),
-        form("ask", () => openLocker(locker, typed("reason")),
-            field("reason", _("Why do you need this locker? The trustees read this."),
-                { required: true, maxlength: 250 }), submit(_("Ask the trustees")))];
-    /** @type {Object<string, string>} */
-    const said = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
-    return [title, big(asking.quorum - asking.yes === 1 ?
-        _("One more approval will unlock the locker.")
-        : say(_("%s more approvals will unlock the locker."), asking.quorum - asking.yes)),
-    asking.trustees.map((/** @type {Told} */ one) => make("div raid", {},
-        make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet"))),
-    big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking),
+        reasonForm((reason) => openLocker(locker, reason))];
+    return [title,
+    pendingView(asking, watching.key, () => aside(saveRequest(asking, watching.key))),
     watching.key.memory && warning(
         _("Your key is only in memory. If this page is closed or locked, you must ask again.")),
     button("again", _("Check for answers"), () => openLocker(locker), "main")];

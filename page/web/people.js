@@ -5,57 +5,15 @@
 // sticks and keepers.
 "use strict";
 
-/* global _, answerRequest, answerText, APART, back, big, button, carryReplies, comeBack,
-   contactAgain, dropAwayWarnings, explainFailure, field, forgetJournalFile, form, heading,
-   invitePerson, joinWithInvitation, joinWithKeyFile, mailAge, make, makeJournalFile, makeKeys,
-   makeReplyFile, moment, motionProgress, motionTitle, named, openJournalFile, openMotion,
-   ownKeyCode, pathOf, peopleHost, proposeAdministrator, proposeTrustees, question, run, say,
-   sixNumbers, soft, submit, takeOffice, tell, typed, waitingRule, warning, writeOwnPhrase */
+/* global _, answerRequest, answerText, APART, askForLocker, back, big, button, carryReplies,
+   comeBack, contactAgain, dropAwayWarnings, dropZone, explainFailure, forgetJournalFile, heading,
+   invitePerson, joinWithInvitation, joinWithKeyFile, lockedLockers, mailAge, make, makeJournalFile,
+   makeKeys, makeReplyFile, moment, motionProgress, motionTitle, named, openJournalFile, openMotion,
+   ownKeyCode, peopleHost, proposeAdministrator, proposeTrustees, question, routeFiles, run, say,
+   soft, takeOffice, waitingRule, writeOwnPhrase */
 /* exported thePeople */
 
 /** @typedef {(desk: Told) => any} Task what a button of the desk does */
-
-// ---- a member's lockers ----
-
-/** @param {Told} asking the answer of `open` */
-function answersView(asking) {
-    /** @type {Object<string, string>} */
-    const said = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
-    return [big(say(_("Approvals needed: %1$s of %2$s."), asking.quorum, asking.trustees.length)),
-        asking.trustees.map((/** @type {Told} */ one) => make("div raid", {},
-            make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet"))),
-        big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking)];
-}
-
-/**
- * @param {Told} locker
- * @param {Told} key
- */
-async function askForLocker(locker, key) {
-    const name = { locker: pathOf(locker, "locker") };
-    const title = () => heading(say(_("The locker %s is locked"), locker.locker));
-    for (let reason = ""; ;) {
-        moment();
-        const asking = await run(reason ? "ask" : "collect", { ...name, text: reason }, key);
-        if (asking.open)
-            return tell("unlocked", () => [heading(say(_("The locker %s is unlocked"),
-                locker.locker))]);
-        if (!asking.request && asking.error_kind !== "no-reason")
-            return explainFailure(() => say(_("The locker %s is locked"), locker.locker), asking);
-        const hopeless = asking.trustees?.length - asking.no - asking.lied < asking.quorum;
-        if (asking.request && !hopeless)
-            return tell("asked", () => [title(), answersView(asking)]);
-        const typedNow = await question("ask", (done) => [title(),
-            hopeless && warning(_("Too many trustees have refused.")),
-            form("ask", () => done(typed("reason")),
-                field("reason", _("Why do you need this locker? The trustees read this."),
-                    { required: true, maxlength: 250 }), submit(_("Ask the trustees"))),
-            back(done)]);
-        if (typedNow === -1)
-            return undefined;
-        reason = typedNow;
-    }
-}
 
 // ---- the desk ----
 
@@ -81,6 +39,8 @@ async function readDesk(key) {
     await dropAwayWarnings(state.waiting > 0);
     /** @type {Told} */
     const desk = { key, state, requests: [], texts: [], motions: [], lockers: [] };
+    if (state.exit === 0 && state.role !== "trustee")
+        desk.lockers = await lockedLockers(key);
     if (state.exit !== 0 || !["keepers", "mail"].includes(state.source))
         return { ...desk, failed: state.exit !== 0 && state };
     const list = await run(state.role === "trustee" ? "requests" : "motions", {}, key);
@@ -88,8 +48,6 @@ async function readDesk(key) {
         return { ...desk, failed: list };
     Object.assign(desk, { ready: true, requests: list.requests || [], texts: list.texts || [],
         motions: list.orders });
-    if (state.role !== "trustee")
-        desk.lockers = (await run("unlock", {}, key)).lockers || [];
     return { ...desk, unsettled: await mayTakeOffice(desk) };
 }
 
@@ -118,11 +76,10 @@ function deskItems({ requests, texts, motions, lockers, unsettled }) {
             say(_("%s asks you to sign a text"), one.who || "?"),
             answer(one) || (one.wait_days > 0 && waitingRule(one)), !one.answered,
             (desk) => answerText(one, desk))),
-        ...lockers.filter((/** @type {Told} */ one) => one.state === "shut" && one.quorum)
-            .map((/** @type {Told} */ one) => item("locker-" + one.locker,
-                say(_("The locker %s is locked"), one.locker),
-                _("Ask the trustees, or collect their answers."), true,
-                (desk) => askForLocker(one, desk.key))),
+        ...lockers.map((/** @type {Told} */ one) => item("locker-" + one.locker,
+            say(_("The locker %s is locked"), one.locker),
+            _("Ask the trustees, or collect their answers."), true,
+            (desk) => askForLocker(one, desk.key))),
     ];
 }
 
@@ -178,14 +135,16 @@ function deskView(desk, done) {
     const items = deskItems(desk), due = items.filter((one) => one.due);
     const row = (/** @type {typeof items[0]} */ one) => offer(one.does,
         [make("b", {}, one.title), make("span", {}, one.about)], one.task, "item");
+    const files = dropZone((chosen) => routeFiles(chosen, key));
     return [heading(state.role === "trustee" ? _("You are a trustee")
         : state.role === "maker" ? _("You are the administrator") : _("You are a member")),
-    soft(named(key.name), key.disk && [APART, named(key.disk.name)]), sourceBoxes(state, offer),
+    soft(named(key.name), key.disk && [APART, named(key.disk.name)]),
+    !desk.ready && [due.map(row), files], sourceBoxes(state, offer),
     desk.ready && [make("section", { id: "due" }, heading(due.length > 0 ? _("What is waiting")
         : _("Nothing is waiting for you")), due.map(row), items.length > due.length &&
             make("details", {}, make("summary", {}, _("Earlier requests and motions")),
                 items.filter((one) => !one.due).map(row)),
-    offer("again", _("Check again"), () => {})), moreTasks(state, offer)], back(done)];
+    offer("again", _("Check again"), () => {})), files, moreTasks(state, offer)], back(done)];
 }
 
 /** @param {Told} key */
@@ -225,6 +184,7 @@ async function thePeople(first) {
                     _("You need a USB stick for your key."), joinWithKeyFile),
                 offer("come-back", _("I lost my key or my passphrase"),
                     _("You need your recovery phrase and a USB stick."), comeBack),
+                dropZone(routeFiles),
                 button("contact-again", _("Save my contact file again"), () => done(contactAgain),
                     "link")];
         });

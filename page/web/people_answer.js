@@ -106,14 +106,16 @@ function statementBox(about) {
 
 /** @param {Told} line */
 function requestView(line) {
-    return [heading(say(_("%1$s asks to unlock the locker %2$s"), line.who || "?", line.locker)),
+    return [heading(line.who ? say(_("%1$s asks to unlock the locker %2$s"), line.who, line.locker)
+        : say(_("Somebody asks to unlock the locker %s"), line.locker)),
         askerWarnings(line), line.statement && statementBox(line.statement),
         line.later && make("p", {}, _("This locker was added after the production was set up.")),
         line.locker_trusted === false &&
             warning(_("A previous administrator created this locker, and it was cancelled.")),
         make("div box", {}, make("b", {}, _("Their reason, which nobody has checked:")),
             big(named(line.reason)),
-            soft(say(_("Sent on %s, by their own clock."), dateOf(line.claimed)), " ",
+            soft(line.claimed !== 0 &&
+                say(_("Sent on %s, by their own clock."), dateOf(line.claimed)), " ",
                 line.expires !== 0 && say(_("Expires on %s."), dateOf(line.expires)))),
         line.expired && warning(_("This request has expired.")),
         make("p", {}, say(_("Approvals needed: %1$s of %2$s."), line.quorum, line.trustees), " ",

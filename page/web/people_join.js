@@ -4,10 +4,10 @@
 // an invitation, or the key file of safelight.html.
 "use strict";
 
-/* global _, askFiles, back, big, button, bytesOf, codeOf, compareCode, dropAwayWarnings,
-   explainFailure, field, form, heading, held, keyOf, moment, newPassphrase, ownKeyCode, pathOf,
-   peopleHost, question, run, runForFile, sendFile, sixNumbers, soft, submit, tell, typed, warning,
-   wrong */
+/* global _, alias, answerRequestFiles, askFiles, back, big, button, bytesOf, codeOf, compareCode,
+   dropAwayWarnings, explainFailure, field, form, heading, held, keyOf, make, moment, newPassphrase,
+   offerFirstRequest, ownKeyCode, pathOf, peopleHost, productionsOf, question, run, runForFile, say,
+   sendFile, sixNumbers, soft, submit, tell, typed, warning, wrong */
 /* exported askOwnName, contactAgain, joinWithInvitation, joinWithKeyFile, makeKeys, sendContact */
 
 /**
@@ -46,15 +46,21 @@ async function withPassphrase(attempt) {
 
 // ---- the contact file ----
 
-/** @param {Told} made */
-async function sendContact(made) {
+/**
+ * @param {string} called
+ * @param {Told} made
+ */
+async function sendContact(called, made) {
     if (made.exit !== 0)
         return explainFailure(() => _("The contact file was not made"), made);
     await peopleHost.lookAgain();
-    return sendFile("contact", made.blob, ".card", () => [heading(_("Send your contact file")),
+    return sendFile("contact", made.blob, alias(called) + ".card", () => [
+        heading(_("Send your contact file")),
         big(_("Send it to the person who will invite you. It is not secret."))],
-    () => [big(_("Then call them. They must read you this verification code:")), sixNumbers(made),
+    () => [big(_("When your invitation comes, drop it on this page.")),
         soft(_("Keep the USB stick and your passphrase safe. You need both for the invitation.")),
+        make("details", { id: "contact-code" },
+            make("summary", {}, _("If they ask for the code of this file")), sixNumbers(made)),
         ownKeyCode(made)]);
 }
 
@@ -67,7 +73,7 @@ async function makeKeys() {
         heading(_("Choose a passphrase.")),
         big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
     if (passphrase !== -1)
-        await sendContact(await runForFile("contact", { stick, called: bytesOf(called) },
+        await sendContact(called, await runForFile("contact", { stick, called: bytesOf(called) },
             { passphrase }));
 }
 
@@ -77,7 +83,7 @@ async function contactAgain() {
     const made = typeof called !== "number" && await withPassphrase((passphrase) =>
         runForFile("contact", { stick, called: bytesOf(called) }, { passphrase }));
     if (made)
-        await sendContact(made);
+        await sendContact(String(called), made);
 }
 
 // ---- the invitation ----
@@ -101,10 +107,17 @@ async function checkInvitation(stick, upload, passphrase) {
 }
 
 /**
- * @param {Told} checked
- * @returns {Promise<Blob[] | undefined>} the journal file, if one is used; nothing: back
+ * Folded, because the invitation's code covers the inviter's key.
+ * @param {Told} invitation
  */
-async function askJournalSource(checked) {
+function inviterCode(invitation) {
+    return make("details", { id: "inviter" },
+        make("summary", {}, _("Code of the person who invites")),
+        codeOf(invitation, "maker_words"));
+}
+
+/** @returns {Promise<Blob[] | undefined>} the journal file, if one is used; nothing: back */
+async function askJournalSource() {
     const how = await question("journal-source", (done) => [
         heading(_("Can you reach the keepers?")),
         big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
@@ -113,18 +126,30 @@ async function askJournalSource(checked) {
         button("mail", _("No, I work by mail"), () => done("mail"), "main"), back(done)]);
     if (how === "keepers")
         return await peopleHost.chooseKeepers() === -1 ? undefined : [];
-    if (how === -1 || !checked.needs_journal)
-        return how === -1 ? undefined : [];
+    if (how === -1)
+        return undefined;
     const files = await askFiles("journal-file", () => [heading(_("Choose the journal file")),
         big(_("Ask the person who invited you for a journal file of their own."))]);
     return files.length > 0 ? files : undefined;
 }
 
 /**
+ * @param {Blob} upload the invitation, perhaps with requests behind it
+ * @param {Told} key
+ * @returns {Promise<boolean>} whether the reply was saved
+ */
+async function replyAsTrustee(upload, key) {
+    const made = await runForFile("acceptance-file", { stick: key.paths.home, upload },
+        { passphrase: key.passphrase });
+    return made.blob ? answerRequestFiles([upload], [key], made.blob)
+        : explainFailure(() => _("The file was not made"), made).then(() => false);
+}
+
+/**
  * @param {string} stick
  * @param {Blob} invitation
  * @param {Told} checked
- * @param {boolean} [isKeyFile] which its owner must keep
+ * @param {boolean} [isKeyFile] which its owner must keep, and has replied to in safelight.html
  * @returns {Promise<Told | undefined>} the unlocked key
  */
 async function acceptInvitation(stick, invitation, checked, isKeyFile) {
@@ -133,10 +158,9 @@ async function acceptInvitation(stick, invitation, checked, isKeyFile) {
         return explainFailure(refused, checked).then(() => undefined);
     const journal = await compareCode("invitation-codes", () => [
         heading(_("Call the person who invited you")),
-        big(_("Use a number that you already have. They must read you both codes.")),
-        heading(_("Code of the invitation")), sixNumbers(checked),
-        heading(_("Code of the person who invites")), codeOf(checked, "maker_words"),
-    ]) && await askJournalSource(checked);
+        big(_("Use a number that you already have. They must read you this code:")),
+        sixNumbers(checked), inviterCode(checked),
+    ]) && (checked.needs_journal ? await askJournalSource() : []);
     if (!journal)
         return undefined;
     moment();
@@ -151,7 +175,14 @@ async function acceptInvitation(stick, invitation, checked, isKeyFile) {
     /** @type {Told} */
     const key = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
     held.set(key.id, key);
+    if (checked.has_share && !isKeyFile && !await replyAsTrustee(invitation, key))
+        return key; // the invitation is still needed
+    if (checked.as === "member")
+        await offerFirstRequest(key);
     await question("joined", (done) => [heading(_("You have joined the production")),
+        productionsOf(key).length > 1 && big(say(
+            _("Your stick has several productions. When you are asked, this one is called %s."),
+            key.name)),
         joined.error_kind === "mail-incomplete" && warning([
             _("The journal file is incomplete, and was not opened."), " ",
             _("Ask another person for a new journal file, made with all keepers connected.")]),
@@ -160,18 +191,23 @@ async function acceptInvitation(stick, invitation, checked, isKeyFile) {
     return key;
 }
 
-async function joinWithInvitation() {
+/** @param {Blob} [dropped] */
+async function joinWithInvitation(dropped) {
     const stick = await peopleHost.chooseStick(false);
-    const [file] = stick === -1 ? [] : await askInvitationFile();
+    const [file] = stick === -1 ? [] : dropped ? [dropped] : await askInvitationFile();
     const checked = file && await withPassphrase((typedNow) =>
         checkInvitation(stick, file, typedNow));
     return checked && acceptInvitation(stick, file, checked);
 }
 
-/** The key file holds the key, and usually the invitation behind it. */
-async function joinWithKeyFile() {
+/**
+ * The key file holds the key, and usually the invitation behind it.
+ * @param {Blob} [dropped]
+ * @param {Blob} [itsInvitation]
+ */
+async function joinWithKeyFile(dropped, itsInvitation) {
     const stick = await peopleHost.chooseStick(true);
-    const [file] = stick === -1 ? [] : await askFiles("key-file", () => [
+    const [file] = stick === -1 ? [] : dropped ? [dropped] : await askFiles("key-file", () => [
         heading(_("Choose your key file")),
         big(_("Your key is copied to the USB stick. The key file itself does not change."))]);
     const checked = file && await withPassphrase((typedNow) =>
@@ -181,8 +217,8 @@ async function joinWithKeyFile() {
             big(_("Choose the file that you saved when you made your key."))]).then(() => {});
     if (checked?.error_kind !== "not-for-me")
         return checked && acceptInvitation(stick, file, checked, true);
-    const [invitation] = await askInvitationFile();
+    const [invitation] = itsInvitation ? [itsInvitation] : await askInvitationFile();
     const both = invitation && new Blob([file, "\n", invitation]), { passphrase } = checked;
     return both && acceptInvitation(stick, both,
-        { ...await checkInvitation(stick, both, passphrase), passphrase }, true);
+        { ...await checkInvitation(stick, both, passphrase), passphrase });
 }

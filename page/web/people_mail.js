@@ -47,10 +47,14 @@ function acceptIncomplete(tried) {
             () => done(true), "link")]);
 }
 
-/** @param {Told} desk */
-async function openJournalFile(desk) {
+/**
+ * @param {Told} desk
+ * @param {Blob[]} [dropped]
+ */
+async function openJournalFile(desk, dropped) {
     const refused = () => _("The file was not opened");
-    const [file] = await askFiles("journal-file", () => [heading(_("Choose the journal file")),
+    const [file] = dropped || await askFiles("journal-file", () => [
+        heading(_("Choose the journal file")),
         big(_("Anybody in the production who has the keepers can make one and mail it to you."))]);
     if (!file)
         return;
@@ -79,9 +83,13 @@ async function makeReplyFile(desk) {
         big(_("It contains all your answers so far. Sending it twice does no harm."))]);
 }
 
-/** @param {Told} desk */
-async function carryReplies(desk) {
-    const files = await askFiles("reply-files", () => [heading(_("Carry in a reply file")),
+/**
+ * @param {Told} desk
+ * @param {Blob[]} [dropped]
+ */
+async function carryReplies(desk, dropped) {
+    const files = dropped || await askFiles("reply-files", () => [
+        heading(_("Carry in a reply file")),
         big(_("It comes from a trustee or member who has no keeper. It goes into the journal."))],
     true);
     for (const file of files) {

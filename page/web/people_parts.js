@@ -5,10 +5,10 @@
 "use strict";
 
 /* global _, back, begin, big, button, date, day, dropWarnings, ending, field, form, heading, hear,
-   make, moment, outputOf, peopleHost, question, save, sixNumbers, submit, UPLOAD_BYTES, warning,
-   whatFailed, within */
+   make, moment, outputOf, peopleHost, question, run, save, sixNumbers, submit, UPLOAD_BYTES,
+   warning, whatFailed, within, world */
 /* exported askFiles, codeCheck, codeOf, compareCode, dateOf, dayOf, dropAwayWarnings,
-   explainFailure, ownKeyCode, runForFile, sendFile, tell */
+   explainFailure, ownFileName, ownKeyCode, productionsOf, runForFile, sendFile, tell */
 
 /** @param {number} seconds since 1970 */
 function dateOf(seconds) {
@@ -160,11 +160,12 @@ async function runForFile(...what) {
  * @param {string} fileName with only an extension, the file is named after the time
  * @param {View} what is above the button
  * @param {View} [then] is below it
+ * @returns {Promise<boolean>} whether it was saved
  */
 async function sendFile(name, blob, fileName, what, then = () => []) {
     const file = !fileName.startsWith(".") ? fileName
         : new Date().toISOString().replace(/\D/g, "").slice(0, 14) + fileName;
-    for (let saved = false; ; saved = true) {
+    for (let saved = false; ;) {
         const again = await question(name, (done) => [what(),
             button("save", _("Save the file"), () => done(true), saved ? "" : "main"),
             saved && big(_("The file is in your Downloads folder:"), " ",
@@ -172,8 +173,38 @@ async function sendFile(name, blob, fileName, what, then = () => []) {
             then(), saved ? button("continue", _("Continue"), () => done(false), "main")
                 : back(() => done(false))]);
         if (!again)
-            return;
-        if (await peopleHost.mayWrite() !== -1)
-            save(new Blob([blob], { type: "application/octet-stream" }), file);
+            return saved;
+        if (await peopleHost.mayWrite() === -1)
+            continue;
+        save(new Blob([blob], { type: "application/octet-stream" }), file);
+        saved = true;
     }
+}
+
+/**
+ * A member's name is only in the journal: without one, the file is named after its kind alone.
+ * @param {Told} key
+ * @param {string} kind
+ */
+async function ownFileName(key, kind) {
+    const state = await run("mail-state", {}, key);
+    const me = state.role === "trustee"
+        ? state.trustees[(await run("verify-share", {}, key)).number - 1]
+        : state.source === "keepers" && (await run("people", {}, key)).people
+            ?.find((/** @type {Told} */ one) => one.words === state.key_words);
+    await dropAwayWarnings(true);
+    return (me ? me.alias + "-" : "") + kind + ".txt";
+}
+
+/**
+ * The productions in a key's folder, last joined first: `accept` names them film, film-2 and so on.
+ * @param {Told} key
+ * @returns {Told[]} with that key's passphrase
+ */
+function productionsOf(key) {
+    const others = world.keys.filter((one) =>
+        one.paths.home === key.paths.home && one.id !== key.id);
+    return /** @type {Told[]} */ ([key, ...others])
+        .sort((a, b) => b.name.localeCompare(a.name, "en", { numeric: true }))
+        .map((one) => ({ ...one, passphrase: key.passphrase }));
 }

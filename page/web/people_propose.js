@@ -5,9 +5,10 @@
 "use strict";
 
 /* global _, afterSeizure, alias, askFiles, askGrants, back, big, button, bytesOf, codeCheck,
-   codeOf, compareCode, dateOf, draw, eachField, explainFailure, field, form, heading, isRecorded,
-   itSaid, lockersToGrant, make, moment, motionPeople, motionTitle, named, noAlias, part, question,
-   run, runForFile, say, sendFile, sixNumbers, submit, tell, typed, warning, wrong */
+   compareCode, dateOf, draw, eachField, explainFailure, field, form, heading, inviterCode,
+   isRecorded, itSaid, lockersToGrant, make, moment, motionPeople, motionTitle, named, noAlias,
+   part, question, run, runForFile, say, sendFile, sixNumbers, submit, tell, typed, warning,
+   wrong */
 /* exported invitePerson, proposeAdministrator, proposeTrustees, takeOffice */
 
 const TRUSTEES_MAX = 16;
@@ -177,9 +178,8 @@ async function invitePerson(desk, file) {
         await sendFile("invited", made.blob, ".invite", () => [
             heading(say(_("Send this invitation to %s"), made.alias)),
             big(_("If they have no keeper, send them a journal file too."))],
-        () => [big(_("Then call them, and read them both codes.")),
-            heading(_("Code of the invitation")), sixNumbers(made),
-            heading(_("Code of the person who invites")), codeOf(made, "maker_words")]);
+        () => [big(_("Then call them, and read them this code:")), sixNumbers(made),
+            inviterCode(made)]);
 }
 
 // ---- the new administrator ----

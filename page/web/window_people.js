@@ -48,7 +48,8 @@ async function chooseOwnStick(fresh) {
 
 const peopleHost = {
     chooseStick: chooseOwnStick,
-    chooseKey: () => chooseKey(readers, "no-own-key", () => [
+    /** @type {(fits?: (key: Told) => boolean) => Promise<any>} */
+    chooseKey: (fits = () => true) => chooseKey(() => readers().filter(fits), "no-own-key", () => [
         heading(_("Choose the USB stick with your key")), unmountedDisks(),
         button("back", _("Back"), () => go(thePeople), "link")]),
     /** @type {(always?: boolean) => Promise<any>} -1: back */

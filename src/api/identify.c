@@ -7,6 +7,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "text/text.h"
+#include "trustees/trustee_history.h"
 
 struct identifying {
     struct sl_view file;
@@ -21,18 +22,30 @@ static void report(struct identifying *i, const char *kind, const char *name)
     i->each(i->who, kind, name);
 }
 
+static sl_rc request_id(struct sl_view bytes, char ret[SL_REQUEST_ID_TEXT])
+{
+    struct sl_request request;
+
+    SL_TRY(sl_request_read(bytes, &request, NULL));
+    sl_request_text(&request, ret);
+    return SL_OK;
+}
+
 static void find_texts(struct identifying *i, enum sl_post_kind kind, const char *called)
 {
     for (size_t n = 0; n < SL_POST_TEXTS_MAX; n++) {
         SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_POST_TEXT_MAX);
         struct sl_person_card contact = { 0 };
+        char id[SL_REQUEST_ID_TEXT] = "";
         sl_rc rc = sl_post_read(kind, i->file, n, &bytes, NULL);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             return;
         if (rc == SL_OK && kind == SL_POST_CARD)
             rc = sl_card_read(sl_buf_view(&bytes), &contact, NULL);
+        if (rc == SL_OK && kind == SL_POST_REQUEST)
+            rc = request_id(sl_buf_view(&bytes), id);
         if (rc == SL_OK)
-            report(i, called, kind == SL_POST_CARD ? contact.name : NULL);
+            report(i, called, kind == SL_POST_CARD ? contact.name : id[0] != '\0' ? id : NULL);
         i->damaged |= rc != SL_OK;
     }
 }

@@ -89,8 +89,11 @@ static sl_rc judge(struct desk *d, struct paper *p, struct sl_view letter, struc
 
     SL_TRY(sl_request_read(sl_buf_view(&p->bytes), &p->request, err));
     if (!sl_same(p->request.production, v->production, sizeof v->production))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this request to the trustees belongs to another production"));
+        return sl_fail_kind(
+            err,
+            sl_fail(err, SL_E_REFUSED,
+                    _("this request to the trustees belongs to another production")),
+            "not-for-me");
     SL_TRY(sl_subject_of(&d->subjects, &p->request, letter, &p->subject, err));
     return sl_request_check(&d->quorum, &p->subject.key, &p->request, err);
 }

@@ -10,7 +10,7 @@ if 'cli' in module_dep
   # app.html, through its screens, and its engine alone. Mounts and networks take root.
   foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root',
                          'engine': 'long', 'network': 'root', 'people': 'long',
-                         'team': 'long', 'answers': 'long', 'setup': 'long'}
+                         'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: suite,
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

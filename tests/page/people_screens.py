@@ -4,7 +4,7 @@ window."""
 from __future__ import annotations
 
 import pathlib
-from typing import Any
+from typing import Any, Callable
 
 from laptop import until
 from window import LOOKED
@@ -17,6 +17,7 @@ class Steps:
 
     def __init__(self, user: Any, downloads: pathlib.Path) -> None:
         self.user, self.downloads = user, downloads
+        self.saved_name = ""
         downloads.mkdir()
         user.call("Page.setDownloadBehavior", behavior="allow", downloadPath=str(downloads))
 
@@ -74,8 +75,10 @@ class Steps:
         """Saves the file that the screen offers; returns the screen's codes."""
         self.click(screen, "save")
         saved = until(lambda: [one for one in self.downloads.iterdir()
-                               if one.suffix in (".age", ".card", ".invite")], self.user.text)[0]
-        assert saved.stem.isdigit()  # no name in the browser's list of downloads
+                               if one.suffix in (".age", ".card", ".invite", ".txt")],
+                      self.user.text)[0]
+        assert saved.suffix != ".age" or saved.stem.isdigit()  # these reveal no name
+        self.saved_name = saved.name
         saved.rename(to)
         codes = self.codes()
         self.user.click("continue")
@@ -86,14 +89,47 @@ class Steps:
         self.give("contact-file", card)
         self.answer("contact-name", alias=alias)
 
-    def new_key(self, name: str, card: pathlib.Path) -> list[str]:
+    def new_key(self, name: str, card: pathlib.Path, unfold: bool = True) -> list[str]:
         """After the stick is chosen."""
         self.answer("own-name", name=name)
         self.answer("new-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
+        self.at("contact")
+        assert not self.codes()  # nobody is called yet
+        if unfold:
+            self.user.click("#contact-code summary")
         return self.save("contact", card)
 
     def invitation(self, file: pathlib.Path, made: dict[str, Any]) -> None:
-        """After the stick is chosen, up to the question about the keepers."""
+        """After the stick is chosen, until the code is confirmed."""
         self.give("invitation", file)
         self.answer("own-passphrase", passphrase=PASSPHRASE)
-        self.confirm("invitation-codes", made["words"], made["maker_words"])
+        self.confirm("invitation-codes", made["words"])
+
+    def drop_invitation(self, file: pathlib.Path, choose_stick: Callable[[], Any]) -> str:
+        """Up to the call; returns the one code, for confirm("invitation-codes", code)."""
+        self.user.drop([file])
+        self.at("stick")
+        choose_stick()
+        self.answer("own-passphrase", passphrase=PASSPHRASE)
+        self.at("invitation-codes")
+        code, = self.codes()
+        return code
+
+    def first_request(self, to: pathlib.Path) -> str:
+        """A member, from the call to the desk; returns the request's code."""
+        self.click("first-request", "[type=submit]")
+        code, = self.save("request-made", to)
+        self.click("joined")
+        self.desk()
+        return code
+
+    def approve_requests(self, to: pathlib.Path, *codes: str) -> None:
+        """A trustee approves the requests of a file, and saves the reply."""
+        for code in codes:
+            self.confirm("request-file", code)
+        self.save("answers-made", to)
+
+    def drop_answers(self, *files: pathlib.Path) -> None:
+        """From the desk towards the film. The app asks for the keepers next."""
+        self.user.drop(list(files))
+        self.click("unlocked", "film")

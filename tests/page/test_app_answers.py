@@ -164,6 +164,7 @@ def a_candidate_sees_the_code_of_the_motion(film: Film) -> None:
     steps.answer("own-passphrase", passphrase=PASSPHRASE)
     film.user.click("#own-key summary")
     steps.at("contact", "contact-with-key")
+    film.user.click("#contact-code summary")
     assert steps.save("contact", film.top / "again.card") == [words, motion["words"]]
     assert (film.top / "again.card").read_text() == (film.top / "reza.card").read_text()
 

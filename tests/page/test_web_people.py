@@ -49,7 +49,7 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     steps.click("people", "join")
     steps.click("stick", "disk-STICK")
     steps.invitation(top / "mina.invite", invited)
-    steps.click("journal-source", "keepers")
+    steps.click("first-request", "later")
     steps.click("joined")
     steps.desk("propose-administrator")
     steps.contact(top / "mina.card", "mina")
@@ -124,7 +124,7 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
     steps.at("own-phrase")
     window.answer("own-phrase", paper=numbered)
     steps.click("needs-invitation")
-    window.has("#at-contact")
+    window.click("#contact-code summary")
     assert steps.codes()[0] == contact["words"]
 
 

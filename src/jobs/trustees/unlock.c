@@ -157,6 +157,8 @@ static sl_rc run(struct sl_asking *a, const struct sl_open *job, struct sl_openi
         return first == SL_OK ? ask_or_wait(a, job, ret, err) : first;
     if (first != SL_OK)
         sl_tell(a->sl, SL_SAY_WARNING, "%s", err->text);
+    if (job->in_count > 0)
+        SL_TRY(sl_opened_want(a->open->home, a->open->vault, a->locker, err));
     return put_together(a, ret, err);
 }
 
@@ -237,7 +239,8 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     if (open.vault->role == SL_ROLE_TRUSTEE)
         return sl_fail(err, SL_E_REFUSED,
                        _("a trustee cannot unlock lockers, only approve or refuse requests"));
-    SL_TRY(sl_opened_want(open.home, open.vault, a.locker, err));
+    if (job->in_count == 0) /* answers for another locker must not reopen a closed one */
+        SL_TRY(sl_opened_want(open.home, open.vault, a.locker, err));
     /* What goes by hand needs no keeper; without one, what only the journal knows is not seen. */
     bool by_hand = job->in_count > 0 || job->out != NULL;
     sl_rc rc = j != NULL ? SL_OK : sl_vault_journal_or_mail(sl, &open, &j, &why);

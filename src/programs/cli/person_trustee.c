@@ -205,6 +205,7 @@ static sl_rc preview_invitation(struct sl_cli *c, const struct people *p, struct
     sl_cli_pen_words(p->pen, "maker_words", got.maker_words);
     sl_json_bool(p->pen, "again", got.again);
     sl_json_bool(p->pen, "needs_journal", got.handed_on);
+    sl_json_bool(p->pen, "has_share", got.number > 0);
     return SL_OK;
 }
 
