@@ -8,8 +8,8 @@
 
 #include <safelight.h>
 
-/* `kind` is a stable identifier (docs/reference/json.md). `name` is the name in a contact file, and
- * otherwise NULL. */
+/* `kind` is a stable identifier (docs/reference/json.md). `name` is the name in a contact file,
+ * a request's ID, or NULL. */
 typedef void sl_identified(void *who, const char *kind, const char *name);
 
 /* Calls `each` for every item in a file or a saved mail; "-" is standard input. Returns SL_E_USAGE

@@ -28,12 +28,14 @@ async function lockedLockers(key) {
  * @returns {Promise<Told>} the answer of `open`; with `blob` if no journal could be read
  */
 async function askTrustees(locker, key, reason) {
-    const fields = { locker: pathOf(locker, "locker"), text: reason };
+    const fields = { locker: pathOf(locker, "locker") };
     moment();
-    const asking = await run(reason ? "ask" : "collect", fields, key);
+    const asking = await run(reason ? "ask" : "collect", { ...fields, text: reason }, key);
     if (asking.trustees || asking.error_kind === "no-reason")
         return asking;
-    const byFile = await runForFile(reason ? "ask-by-file" : "request-file", fields, key);
+    const byFile = await (reason
+        ? runForFile("ask-by-file", { ...fields, upload: new Blob([reason]) }, key)
+        : runForFile("request-file", fields, key));
     await dropAwayWarnings(false);
     return byFile;
 }

@@ -4,8 +4,8 @@
 "use strict";
 
 /* global _, askOwnName, back, big, button, bytesOf, draw, explainFailure, field, form, heading,
-   held, itSaid, keyOf, make, moment, nameOf, newPassphrase, pathOf, peopleHost, picture, question,
-   run, runForFile, sendContact, shelfOf, soft, submit, tell, typed, warning, world, wrong */
+   held, itSaid, keyOf, make, moment, newPassphrase, pathOf, peopleHost, picture, question, run,
+   runForFile, sendContact, shelfOf, soft, submit, tell, typed, warning, world, wrong */
 /* exported comeBack, phraseProblem, writeOwnPhrase, writePhrase */
 
 /**
@@ -194,7 +194,7 @@ async function restoreContact(stick, passphrase, line) {
     await tell("needs-invitation", () => [heading(_("Your key is on the USB stick")),
         big(_("Now accept your old invitation, or send your contact file to get a new one.")),
         soft(_("If your old invitation does not open, check the words and their order."))]);
-    await sendContact(nameOf(paths.called), await runForFile("contact", paths, { passphrase }));
+    await sendContact(called, await runForFile("contact", paths, { passphrase }));
 }
 
 /**

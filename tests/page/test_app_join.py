@@ -47,7 +47,7 @@ def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
     film.run("old", "invite", "ed.card", "--out=old.invite")
     film.run("ed", "person", "accept", "old.invite", UNLOCK, "--low-memory")
     film.run("maker", "init", "film", *keepers, "--locker=sound", "--quorum=2",
-             "--trustee=ana.card", "--trustee=bo.card")
+             "--trustee=ana.card", "--trustee=bo.card", "--one-arrest-blocks")
     film.run("maker", "invite", "ed.card")
     film.run("bo", "trustee", "accept", "bo.invite")
     join(film, "ed")

@@ -87,7 +87,7 @@ static const struct web_errand ERRANDS[] = {
     { "collect", 0, { "open", "--", "{locker}" } },
     { "ask-by-file",
       WEB_PAGE,
-      { "open", "--again", "--reason-file={text}", "--out={file}", "--", "{locker}" } },
+      { "open", "--again", "--reason-file={upload}", "--out={file}", "--", "{locker}" } },
     { "request-file", WEB_PAGE, { "open", "--out={file}", "--", "{locker}" } },
     { "take-answers", 0, { "open", "--in={upload}", "--", "{locker}" } },
     /* health */
