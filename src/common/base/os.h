@@ -61,6 +61,8 @@ struct sl_os_space { /* describes the file system that holds a folder */
     /* A folder that a browser gave to the app page. The browser reports no free space (free_bytes
      * is UINT64_MAX, all_bytes is 0), sets no dates, and cannot flush or bypass a cache. */
     bool in_browser;
+    bool windows; /* names must follow the rules of Windows */
+    bool synced;  /* a cloud service such as OneDrive uploads this folder */
 };
 
 #define SL_OS_VOLUMES_MAX 64u /* per disk; further partitions are not reported */
@@ -202,6 +204,9 @@ struct sl_os {
     int (*no_dumps)(void *self);
     uint64_t (*peak_bytes)(void *self); /* largest resident size of this process so far */
     void (*exit)(void *self, int status) __attribute__((noreturn));
+
+    /* No read is known to bypass the cache, so only a guided offload can be safe to format. */
+    bool proves_nothing;
 };
 
 /* Returns the implementation that calls the kernel. It is static and immutable. */
