@@ -23,6 +23,7 @@ sources = files(
   'paged.c',
   'system_files.c',
   'table.c',
+  'user_paths.c',
   'utf8.c',
   'verdict_line.c',
 )

@@ -88,36 +88,6 @@ const char *sl_plain(struct sl_view name, char *out, size_t room)
     return out;
 }
 
-/* What no shell acts on, wherever it stands in a word; and all that is not ASCII. */
-static bool means_itself(char c)
-{
-    return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
-           (c & 0x80) != 0 || strchr("%+-./:@_", c) != NULL;
-}
-
-const char *sl_type(const char *word, char *out, size_t room)
-{
-    size_t used = 0, len = 0;
-
-    while (word[len] != '\0' && (means_itself(word[len]) || (word[len] == '~' && len > 0)))
-        len++;
-    if (len > 0 && word[len] == '\0') {
-        (void)snprintf(out, room, "%s", word);
-        return out;
-    }
-    out[used++] = '\'';
-    for (; *word != '\0' && used + 6 <= room; word++) {
-        if (*word == '\'') {
-            memcpy(out + used, "'\\'", 3);
-            used += 3;
-        }
-        out[used++] = *word;
-    }
-    out[used++] = '\'';
-    out[used] = '\0';
-    return out;
-}
-
 struct sl_typed sl_typed(const char *name)
 {
     struct sl_typed t;

@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Writes to the console, and reads answers and passphrases from it.
+ */
+#include "console.h"
+
+#include <errno.h>
+#include <string.h>
+#include <windows.h>
+
+#define LINE_UNITS  4096
+#define WRITE_BYTES 4096u
+#define CTRL_Z      0x1a
+
+static struct {
+    HANDLE handle;
+    DWORD mode;
+} found[3];
+
+static struct { /* the rest of the line that was typed last; only one thread reads the console */
+    char text[3 * LINE_UNITS];
+    size_t at, len;
+} typed;
+
+static int fail(int why)
+{
+    errno = why;
+    return -1;
+}
+
+bool sl_windows_is_console(void *handle)
+{
+    DWORD mode = 0;
+
+    return GetConsoleMode(handle, &mode);
+}
+
+bool sl_windows_console_start(void)
+{
+    static const DWORD names[] = { STD_INPUT_HANDLE, STD_OUTPUT_HANDLE, STD_ERROR_HANDLE };
+    const DWORD wanted = ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING;
+    bool colours = false;
+
+    for (int i = 0; i < 3; i++)
+        if (GetConsoleMode(GetStdHandle(names[i]), &found[i].mode))
+            found[i].handle = GetStdHandle(names[i]);
+    for (int i = 1; i < 3; i++)
+        if (found[i].handle != NULL)
+            colours = SetConsoleMode(found[i].handle, found[i].mode | wanted);
+    return colours;
+}
+
+void sl_windows_console_restore(void)
+{
+    for (int i = 0; i < 3; i++)
+        if (found[i].handle != NULL)
+            (void)SetConsoleMode(found[i].handle, found[i].mode);
+}
+
+bool sl_windows_console_size(unsigned short *columns, unsigned short *rows)
+{
+    CONSOLE_SCREEN_BUFFER_INFO screen;
+
+    if (!GetConsoleScreenBufferInfo(GetStdHandle(STD_ERROR_HANDLE), &screen))
+        return false;
+    *columns = (unsigned short)(screen.srWindow.Right - screen.srWindow.Left + 1);
+    *rows = (unsigned short)(screen.srWindow.Bottom - screen.srWindow.Top + 1);
+    return true;
+}
+
+ssize_t sl_windows_console_write(void *console, const void *from, size_t count)
+{
+    const char *text = from;
+    wchar_t wide[WRITE_BYTES];
+    size_t len = count < WRITE_BYTES ? count : WRITE_BYTES;
+    DWORD done = 0, now = 0;
+
+    for (int i = 0; i < 3 && len < count && (text[len] & 0xc0) == 0x80; i++)
+        len--; /* a short write ends between two characters */
+    const DWORD units = (DWORD)MultiByteToWideChar(CP_UTF8, 0, text, (int)len, wide, WRITE_BYTES);
+    while (done < units && WriteConsoleW(console, wide + done, units - done, &now, NULL) && now > 0)
+        done += now;
+    SecureZeroMemory(wide, units * sizeof *wide); /* it may be a recovery phrase */
+    return done == units ? (ssize_t)len : fail(EIO);
+}
+
+/* Reads one line, without its end. A line that is too long is consumed, so that the shell does not
+ * get the rest of a passphrase. */
+static ssize_t read_line(HANDLE console, char *to, size_t room)
+{
+    wchar_t wide[LINE_UNITS];
+    DWORD units = 0;
+    int why = 0, len = 0;
+
+    do {
+        if (!ReadConsoleW(console, wide, LINE_UNITS, &units, NULL) || units == 0) {
+            why = EINTR;
+            break;
+        }
+        if (wide[units - 1] != L'\n')
+            why = EMSGSIZE;
+    } while (wide[units - 1] != L'\n');
+    while (why == 0 && units > 0 && (wide[units - 1] == L'\n' || wide[units - 1] == L'\r'))
+        units--;
+    if (why == 0 && units > 0) {
+        len = WideCharToMultiByte(CP_UTF8, 0, wide, (int)units, to, (int)room, NULL, NULL);
+        why = len == 0 || room == 0 ? EMSGSIZE : 0;
+    }
+    SecureZeroMemory(wide, sizeof wide);
+    return why == 0 ? len : fail(why);
+}
+
+ssize_t sl_windows_console_read(void *console, void *to, size_t count)
+{
+    if (typed.at == typed.len) {
+        const ssize_t len = read_line(console, typed.text, sizeof typed.text - 1);
+        if (len < 0)
+            return -1;
+        if (len > 0 && typed.text[0] == CTRL_Z)
+            return 0;
+        typed.text[len] = '\n';
+        typed.at = 0;
+        typed.len = (size_t)len + 1;
+    }
+    if (count > typed.len - typed.at)
+        count = typed.len - typed.at;
+    memcpy(to, typed.text + typed.at, count);
+    SecureZeroMemory(typed.text + typed.at, count);
+    typed.at += count;
+    return (ssize_t)count;
+}
+
+int sl_windows_console_ready(void *console, unsigned ms)
+{
+    INPUT_RECORD event;
+    DWORD count = 0;
+
+    if (typed.at < typed.len)
+        return 1;
+    if (WaitForSingleObject(console, ms) == WAIT_TIMEOUT)
+        return 0;
+    /* The mouse, the focus and a released key also end the wait. */
+    while (PeekConsoleInputW(console, &event, 1, &count)) {
+        if (count == 0)
+            return 0;
+        if (event.EventType == KEY_EVENT && event.Event.KeyEvent.bKeyDown &&
+            event.Event.KeyEvent.uChar.UnicodeChar != 0)
+            return 1;
+        (void)ReadConsoleInputW(console, &event, 1, &count);
+    }
+    return fail(EIO);
+}
+
+static HANDLE open_console(const wchar_t *name)
+{
+    return CreateFileW(name, GENERIC_READ | GENERIC_WRITE, FILE_SHARE_READ | FILE_SHARE_WRITE, NULL,
+                       OPEN_EXISTING, 0, NULL);
+}
+
+ssize_t sl_windows_ask(void *, const char *prompt, void *to, size_t room)
+{
+    HANDLE in = open_console(L"CONIN$"), out = open_console(L"CONOUT$");
+    DWORD mode = 0;
+    ssize_t len = -1;
+    int why = ENXIO;
+    /* A program that another one started may have a console that nobody sees. */
+    const bool seen = found[0].handle != NULL || found[1].handle != NULL || found[2].handle != NULL;
+
+    if (seen && GetConsoleMode(in, &mode) &&
+        SetConsoleMode(in, (mode | ENABLE_LINE_INPUT | ENABLE_PROCESSED_INPUT) &
+                               ~(DWORD)ENABLE_ECHO_INPUT)) {
+        (void)FlushConsoleInputBuffer(in);
+        (void)sl_windows_console_write(out, prompt, strlen(prompt));
+        len = read_line(in, to, room);
+        why = errno;
+        (void)SetConsoleMode(in, mode);
+        (void)sl_windows_console_write(out, "\n", 1);
+    }
+    (void)CloseHandle(in);
+    (void)CloseHandle(out);
+    return len >= 0 ? len : fail(why);
+}
