@@ -51,7 +51,8 @@ static void send_at_once(int fd)
 {
     int yes = 1;
 
-    (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &yes, sizeof yes); /* else it is only slower */
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, (const void *)&yes,
+                     sizeof yes); /* else it is only slower */
 }
 
 static void on_connection(void *who, struct MHD_Connection *c, void **slot,
@@ -286,8 +287,13 @@ static void say_nothing(void *who, const char *fmt, va_list ap)
 static struct MHD_Daemon *start(struct sl_httpd *h, const char *pem)
 {
     unsigned flags = MHD_USE_INTERNAL_POLLING_THREAD | MHD_USE_THREAD_PER_CONNECTION |
-                     MHD_USE_POLL | MHD_USE_ERROR_LOG | (pem != NULL ? MHD_USE_TLS : 0);
+                     MHD_USE_AUTO | MHD_USE_ERROR_LOG | (pem != NULL ? MHD_USE_TLS : 0);
     static const struct sockaddr_in6 every = { .sin6_family = AF_INET6 };
+    const struct MHD_OptionItem exclusive[] = {
+        { httpd_needs_exclusive_bind() ? MHD_OPTION_LISTENING_ADDRESS_REUSE : MHD_OPTION_END, 0,
+          NULL },
+        { MHD_OPTION_END, 0, NULL },
+    };
 
     if (h->at.ss_family == AF_INET6) {
         struct sockaddr_in6 six;
@@ -297,12 +303,13 @@ static struct MHD_Daemon *start(struct sl_httpd *h, const char *pem)
     }
     return MHD_start_daemon(
         flags, 0, NULL, NULL, on_request, h, MHD_OPTION_EXTERNAL_LOGGER, say_nothing, NULL,
-        MHD_OPTION_SOCK_ADDR, (struct sockaddr *)&h->at, MHD_OPTION_CONNECTION_LIMIT,
-        SL_HTTPD_CONNECTIONS, MHD_OPTION_PER_IP_CONNECTION_LIMIT, SL_HTTPD_EACH,
-        MHD_OPTION_CONNECTION_TIMEOUT, SL_HTTPD_SILENCE_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT,
-        (size_t)SL_HTTPD_HEAD_BYTES, MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES,
-        MHD_OPTION_NOTIFY_CONNECTION, on_connection, h, MHD_OPTION_URI_LOG_CALLBACK, on_target, h,
-        MHD_OPTION_NOTIFY_COMPLETED, on_end, h, /* without a certificate the list ends here */
+        MHD_OPTION_ARRAY, exclusive, MHD_OPTION_SOCK_ADDR, (struct sockaddr *)&h->at,
+        MHD_OPTION_CONNECTION_LIMIT, SL_HTTPD_CONNECTIONS, MHD_OPTION_PER_IP_CONNECTION_LIMIT,
+        SL_HTTPD_EACH, MHD_OPTION_CONNECTION_TIMEOUT, SL_HTTPD_SILENCE_S,
+        MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)SL_HTTPD_HEAD_BYTES,
+        MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
+        on_connection, h, MHD_OPTION_URI_LOG_CALLBACK, on_target, h, MHD_OPTION_NOTIFY_COMPLETED,
+        on_end, h, /* without a certificate the list ends here */
         pem != NULL ? MHD_OPTION_HTTPS_MEM_KEY : MHD_OPTION_END, pem, MHD_OPTION_HTTPS_MEM_CERT,
         pem, MHD_OPTION_HTTPS_PRIORITIES, TLS, MHD_OPTION_END);
 }

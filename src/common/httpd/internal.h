@@ -41,6 +41,9 @@ void httpd_watch_until(struct httpd_watch *w, struct httpd_slot *s, unsigned ms,
 /* Shuts down connections that have passed their deadline. */
 void httpd_watch_tick(struct httpd_watch *w);
 
+/* Returns whether another account could bind our port too, unless SO_EXCLUSIVEADDRUSE is set. */
+bool httpd_needs_exclusive_bind(void);
+
 sl_rc httpd_address_read(const char *listen, struct sockaddr_storage *ret, struct sl_err *err);
 struct httpd_ip httpd_address_ip(const struct sockaddr *at);
 void httpd_address_text(const struct sockaddr_storage *at, unsigned port,

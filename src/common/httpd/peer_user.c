@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Identifies the local user behind a loopback connection. Every account on a machine can reach
- * 127.0.0.1, and the kernel's TCP table shows which one owns the other end.
+ * 127.0.0.1, and the kernel's TCP table shows which one owns the other end. On Windows,
+ * windows/web_peer_user.c replaces this file.
  */
 #include <arpa/inet.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <unistd.h>
 
-#include "httpd/httpd.h"
+#include "httpd/internal.h"
 
 #define TABLE       "/proc/self/net/tcp"
 #define TABLE_MAX   (16u << 20)
@@ -57,4 +58,9 @@ bool sl_httpd_is_own(const struct sl_os *os, unsigned from, unsigned to)
     for (unsigned i = 0; i < TRIES && owner == UINT64_MAX; i++)
         owner = find_owner(os, from, to);
     return owner == geteuid();
+}
+
+bool httpd_needs_exclusive_bind(void)
+{
+    return false;
 }

@@ -38,6 +38,7 @@ void web_run_clear(struct web *w, struct web_run *r)
     sl_buf_clear(&r->answer);
     sl_buf_clear(&r->line);
     sl_buf_clear(&r->progress);
+    sl_buf_clear(&r->step);
     web_warnings_clear(&r->warnings);
     for (struct web_ticket *t = w->tickets; t < w->tickets + WEB_TICKETS_MAX; t++)
         if (t->run == r->id)
@@ -48,8 +49,11 @@ void web_run_clear(struct web *w, struct web_run *r)
 /* Once: a second time would end it before it has said what is kept. */
 void web_run_interrupt(struct web_run *r)
 {
-    if (!r->ended && !r->stopped)
+    if (!r->ended && !r->stopped) {
         (void)r->child.os->interrupt(r->child.os->self, r->child.is.id);
+        if ((r->errand->is & WEB_GUIDED) != 0) /* it may be waiting for a reply */
+            sl_child_close_in(&r->child);
+    }
     r->stopped = true;
 }
 
@@ -74,6 +78,7 @@ static void note_said(struct web_run *r, struct sl_view said)
             (void)sl_buf_put(&r->progress, sl_buf_view(&r->line), NULL);
         }
         web_warnings_note(r, sl_buf_view(&r->line));
+        web_step_note(r, sl_buf_view(&r->line));
         r->line.len = 0;
     }
 }
@@ -130,7 +135,7 @@ static bool start(struct web *w, struct web_run *r, struct sl_view words, struct
     for (unsigned i = 0; words.len > 0 && i < WORDS_MAX; i++)
         argv[i] = (const char *)sl_view_until(&words, '\0').at;
     r->answer = sl_buf_upto(ANSWER_MAX);
-    r->line = r->progress = sl_buf_upto(SAID_MAX);
+    r->line = r->progress = r->step = sl_buf_upto(SAID_MAX);
     if (sl_buf_put(&r->answer, (struct sl_view){ room, sizeof room }, NULL) != SL_OK)
         return false;
     r->answer.len = 0;

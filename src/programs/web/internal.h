@@ -9,7 +9,7 @@
 
 #include "httpd/httpd.h"
 #include "httpd/spinlock.h"
-#include "web/runtime_dir.h"
+#include "web/system.h"
 #include "json/json.h"
 
 #define WEB_WINDOWS_MAX 16u
@@ -24,13 +24,14 @@
 struct web_errand { /* a job: one row of the table in job_table.c */
     const char *name;
     enum {
-        WEB_KEYLESS = 1, /* runs without a kit or an existing home */
-        WEB_SHARED = 2,  /* outlives its window; every window sees it */
-        WEB_CARD = 4,    /* reads a card: the session cannot end meanwhile */
-        WEB_UNLOCKS = 8, /* success proves knowledge of the passphrase */
-        WEB_MOUNT = 16,  /* runs until its session or window ends */
-        WEB_PAGE = 32,   /* writes a page for a browser */
-        WEB_PIPED = 64,  /* its upload follows the passphrase on standard input */
+        WEB_KEYLESS = 1,  /* runs without a kit or an existing home */
+        WEB_SHARED = 2,   /* outlives its window; every window sees it */
+        WEB_CARD = 4,     /* reads a card: the session cannot end meanwhile */
+        WEB_UNLOCKS = 8,  /* success proves knowledge of the passphrase */
+        WEB_MOUNT = 16,   /* runs until its session or window ends */
+        WEB_PAGE = 32,    /* writes a page for a browser */
+        WEB_PIPED = 64,   /* its upload follows the passphrase on standard input */
+        WEB_GUIDED = 128, /* asks questions, so its standard input stays open */
     } is;
     const char *words[8];
 };
@@ -68,6 +69,8 @@ struct web_run {
     unsigned uploads;             /* files that were written for it */
     struct sl_buf piped;          /* with WEB_PIPED: the upload, until all of it is sent */
     size_t piped_sent;
+    struct sl_buf step; /* with WEB_GUIDED: the newest question, as a line of JSON */
+    unsigned steps, steps_answered;
 };
 
 struct web_ticket {
@@ -167,6 +170,14 @@ bool web_upload_take(const struct web_asked *a, struct web_run *r);
 /* Sends as much of a piped upload as the command takes now, and then closes its standard input. */
 void web_upload_feed(const struct web *w, struct web_run *r);
 void web_upload_remove(const struct web *w, struct web_run *r);
+
+/* ---- steps.c ---- */
+
+web_route web_step_reply;
+/* Stores a line of standard error if it is a question of a guided offload. */
+void web_step_note(struct web_run *r, struct sl_view line);
+/* Writes the newest question, if any, as members of the open JSON object. */
+void web_step_write(struct sl_json_pen *pen, const struct web_run *r);
 
 /* ---- warnings.c ---- */
 

@@ -21,6 +21,9 @@ static const struct web_errand ERRANDS[] = {
     { "unlock", WEB_UNLOCKS, { "locker", "list" } },
     { "status", 0, { "status" } },
     { "offload", WEB_SHARED | WEB_CARD, { "offload", "--to={locker}", "--roll={roll}", "{disk}" } },
+    { "guided-offload",
+      WEB_SHARED | WEB_CARD | WEB_GUIDED,
+      { "offload", "--unplug", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED, { "send" } },
     /* the first evening */
     { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },

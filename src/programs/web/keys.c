@@ -92,6 +92,17 @@ static sl_rc note_checklists_on(void *who, const char *disk, struct sl_err *)
     return SL_OK;
 }
 
+static sl_rc note_drive(void *who, const char *disk, struct sl_err *)
+{
+    const struct listing *l = who;
+    char name[WEB_DRIVE_TEXT];
+
+    web_system_drive(disk, name);
+    if (name[0] != '\0')
+        sl_json_text(l->pen, NULL, sl_view_of(name));
+    return SL_OK;
+}
+
 unsigned web_keys(const struct web_asked *a)
 {
     SL_AUTO_FREE(home) *home = NULL;
@@ -113,6 +124,9 @@ unsigned web_keys(const struct web_asked *a)
     sl_json_array(a->pen, "setups");
     note_checklist(&l, at.home);
     well &= sl_plugged_folders(w->sl, note_checklists_on, &l, NULL) == SL_OK;
+    sl_json_end(a->pen);
+    sl_json_array(a->pen, "drives");
+    well &= sl_plugged_folders(w->sl, note_drive, &l, NULL) == SL_OK;
     sl_json_end(a->pen);
     return well ? 200 : 503;
 }

@@ -4,6 +4,7 @@ window_c = custom_target('web_page.c', output: 'web_page.c', build_always_stale:
   command: [find_program('../../../tools/make_window.py'), '@OUTPUT@'])
 sources = files(
   'browser.c',
+  'browser_start.c',
   'clip.c',
   'disks.c',
   'job_table.c',
@@ -12,6 +13,8 @@ sources = files(
   'command_runs.c',
   'runtime_dir.c',
   'session.c',
+  'steps.c',
+  'system.c',
   'upload.c',
   'warnings.c',
   'web.c',

@@ -20,11 +20,12 @@ static const struct row {
     web_route *answer;
     bool waits; /* for a disk, perhaps: it is called without the latch */
 } ROUTES[] = {
-    { "/state", web_state, false },   { "/run", web_run_begin, false },
-    { "/upload", web_upload, false }, { "/answer", web_run_answer, false },
-    { "/stop", web_run_stop, false }, { "/forget", web_run_forget, false },
-    { "/leave", web_leave, false },   { "/keys", web_keys, true },
-    { "/ticket", web_ticket, true },  { "/passphrase", web_passphrase, true },
+    { "/state", web_state, false },      { "/run", web_run_begin, false },
+    { "/upload", web_upload, false },    { "/answer", web_run_answer, false },
+    { "/stop", web_run_stop, false },    { "/forget", web_run_forget, false },
+    { "/leave", web_leave, false },      { "/keys", web_keys, true },
+    { "/ticket", web_ticket, true },     { "/passphrase", web_passphrase, true },
+    { "/reply", web_step_reply, false },
 };
 
 struct request {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Manages the private in-memory runtime folder of `safelight web`: its locks, start tokens and
+ * Manages the private runtime folder of `safelight web`: its locks, start tokens and
  * temporary files.
  */
 #include "web/runtime_dir.h"
@@ -9,7 +9,6 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "base/hex.h"
 #include "base/message.h"
@@ -38,43 +37,6 @@ bool web_token_is(struct sl_view shown, const char token[WEB_TOKEN_TEXT])
 }
 
 /* ---- the folder ---- */
-
-static bool lies_in_memory(const struct sl_os *os, const char *folder)
-{
-    SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, folder, O_RDONLY | O_DIRECTORY, 0, 0) };
-    struct sl_os_space space = { 0 };
-
-    return f.fd >= 0 && os->space(os->self, f.fd, &space) == 0 && space.in_memory;
-}
-
-sl_rc web_place_open(const struct sl_os *os, const char *runtime, struct web_place *ret,
-                     struct sl_err *err)
-{
-    const char *above = runtime != NULL ? runtime : "/dev/shm";
-    struct web_place p = { .dir = { os, -1 } };
-    struct stat st;
-
-    int len = snprintf(p.path, sizeof p.path, "%s/safelight-%u", above, geteuid());
-    if (len < 0 || (size_t)len >= sizeof p.path || !lies_in_memory(os, above))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is not an in-memory folder, so the browser could leave decrypted "
-                         "footage on a disk\n"
-                         "  log in at the desktop, or set XDG_RUNTIME_DIR to an in-memory folder"),
-                       sl_show(above).text);
-    if (os->mkdirat(os->self, SL_OS_CWD, p.path, 0700) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("cannot write to the folder '%s'"), sl_show(above).text);
-    p.dir.fd = os->open(os->self, SL_OS_CWD, p.path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0);
-    if (p.dir.fd < 0 || os->fstat(os->self, p.dir.fd, &st) != 0 || st.st_uid != geteuid() ||
-        (st.st_mode & 077) != 0) {
-        sl_web_place_clear(&p);
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the folder '%s' is not private to your account\n"
-                         "  remove it, or restart this machine"),
-                       sl_show(p.path).text);
-    }
-    *ret = p;
-    return SL_OK;
-}
 
 void sl_web_place_clear(struct web_place *p)
 {
@@ -108,6 +70,23 @@ static bool begins(const char *name, const char *with)
     return strncmp(name, with, strlen(with)) == 0;
 }
 
+/* A disk keeps the content of a deleted file. */
+static void overwrite(const struct web_place *p, const char *name)
+{
+    static const uint8_t zeros[16384];
+    SL_AUTO_FD f = { p->dir.os, open_file(p, name, O_WRONLY | O_NOFOLLOW) };
+    struct stat st;
+
+    if (f.fd < 0 || f.os->fstat(f.os->self, f.fd, &st) != 0)
+        return;
+    for (off_t at = 0; at < st.st_size; at += (off_t)sizeof zeros) {
+        const size_t left = (size_t)(st.st_size - at);
+        if (sl_os_pwrite_all(f.os, f.fd, zeros, left < sizeof zeros ? left : sizeof zeros, at) != 0)
+            break;
+    }
+    (void)f.os->fsync(f.os->self, f.fd);
+}
+
 /* A mount is never walked: one that outlived its server is ended, and its folder is empty then. */
 void web_place_remove(const struct web_place *p, const char *name)
 {
@@ -117,6 +96,8 @@ void web_place_remove(const struct web_place *p, const char *name)
     if (begins(name, "window-")) {
         (void)sl_tree_wipe(os, p->dir.fd, name, false, NULL);
     } else if (!begins(name, "film-")) {
+        if (p->on_disk)
+            overwrite(p, name);
         (void)os->unlinkat(os->self, p->dir.fd, name, 0);
     } else if (os->unlinkat(os->self, p->dir.fd, name, AT_REMOVEDIR) != 0 && errno != ENOENT) {
         (void)snprintf(path, sizeof path, "%s/%.*s", p->path, (int)WEB_NAME_TEXT, name);

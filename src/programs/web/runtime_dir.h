@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The in-memory runtime folder that all `safelight web` processes of one account share, and that no
+ * The runtime folder that all `safelight web` processes of one account share, and that no
  * other account can enter. Only that account can put a start token there, so a second process can
  * get a window from the first one's server, and no token appears on a command line. Its contents:
  *
@@ -28,6 +28,7 @@
 struct web_place {
     struct sl_fd dir;
     char path[WEB_PLACE_MAX];
+    bool on_disk; /* only on Windows, which has no in-memory folder */
 };
 
 struct web_wish {               /* a window's settings; any string may be empty */
@@ -40,10 +41,6 @@ struct web_wish {               /* a window's settings; any string may be empty 
 void web_token_draw(char ret[WEB_TOKEN_TEXT]);
 bool web_token_is(struct sl_view shown, const char token[WEB_TOKEN_TEXT]);
 
-/* Opens or creates the folder. Returns SL_E_REFUSED if it would be on a disk, or is not private to
- * this account. */
-sl_rc web_place_open(const struct sl_os *os, const char *runtime, struct web_place *ret,
-                     struct sl_err *err);
 void sl_web_place_clear(struct web_place *p);
 /* Writes a new file that only this account can read. */
 sl_rc web_place_write(const struct web_place *p, const char *name, struct sl_view bytes,

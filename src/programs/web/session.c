@@ -34,7 +34,8 @@ static void end_if_alone(struct web *w)
     unsigned alone_s = w->job->alone_s > 0 ? w->job->alone_s : SL_WEB_ALONE_S;
 
     for (const struct web_run *r = w->runs; r < w->runs + WEB_RUNS_MAX; r++)
-        if (r->id != 0 && !r->ended && (r->errand->is & WEB_CARD) != 0)
+        if (r->id != 0 && !r->ended && (r->errand->is & WEB_CARD) != 0 &&
+            r->steps_answered == r->steps) /* a question may wait all night */
             touch(w);
     if (!w->touched || (w->os->monotonic_ns(w->os->self) - w->touched_ns < alone_s * SECOND_NS &&
                         web_now_s(w) - w->touched_s <= alone_s))
@@ -148,6 +149,7 @@ static void write_run(struct sl_json_pen *pen, const struct web_run *r)
     sl_json_bool(pen, "superseded", r->superseded);
     sl_json_name(pen, "progress", "progress64",
                  r->progress.len > 0 ? sl_buf_view(&r->progress) : sl_view_of(""));
+    web_step_write(pen, r);
     web_warnings_write(pen, &r->warnings);
     sl_json_end(pen);
 }
@@ -162,6 +164,9 @@ unsigned web_state(const struct web_asked *a)
     if (sl_json_get_bool(a->fields, "touched", &touched, NULL) == SL_OK && touched)
         touch(w);
     sl_json_u64(a->pen, "session", w->session);
+    sl_json_bool(a->pen, "guided", w->os->proves_nothing);
+    sl_json_bool(a->pen, "no_mount", !web_system_features().mount);
+    sl_json_bool(a->pen, "no_remote_keepers", !web_system_features().remote_keepers);
     sl_json_u64(a->pen, "plugs", w->plugs);
     sl_json_u64(a->pen, "volume_changes", w->volume_changes);
     sl_json_u64(a->pen, "windows", count_windows(w));

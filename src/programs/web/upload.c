@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Receives the files that a job reads, such as an edit. A request is small, so a window sends them
- * in pieces before it asks for the job. They are then written to the runtime folder, in memory,
+ * in pieces before it asks for the job. They are then written to the runtime folder,
  * or to the command's standard input if they may hold credentials.
  */
 #include <stdio.h>
@@ -79,7 +79,8 @@ void web_upload_feed(const struct web *w, struct web_run *r)
         r->piped_sent += piece;
     }
     sl_buf_clear(&r->piped);
-    sl_child_close_in(&r->child);
+    if ((r->errand->is & WEB_GUIDED) == 0)
+        sl_child_close_in(&r->child);
 }
 
 void web_upload_remove(const struct web *w, struct web_run *r)

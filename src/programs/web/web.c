@@ -96,6 +96,7 @@ static sl_rc serve(struct opening *o, struct sl_err *err)
     char where[SL_HTTPD_LISTEN_TEXT];
 
     web_place_sweep(&o->place);
+    SL_TRY(web_system_prepare(o->web.os, err));
     (void)web_tick(&o->web);
     (void)snprintf(where, sizeof where, "127.0.0.1:%u", o->web.job->port);
     sl_rc rc = sl_httpd_new(o->web.os, where, (struct sl_view){ 0 }, &handler, &o->server, err);

@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The Windows implementation of web/system.h. Windows has no in-memory folder, so the runtime
+ * folder is in the user's temporary folder, with an access list that admits only this user.
+ */
+#include "web_peer_user.h"
+
+#include <aclapi.h>
+#include <ctype.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "context/context.h"
+#include "web/system.h"
+
+#define DRIVES    "/media/"
+#define FOLDER    L"safelight-window"
+#define LABEL_MAX 32u /* UTF-16 units, on NTFS */
+
+struct web_features web_system_features(void)
+{
+    return (struct web_features){ .mount = false, .remote_keepers = false };
+}
+
+/* ---- the runtime folder ---- */
+
+/* Fails for a folder without a drive letter, which is on another computer. */
+static bool find_folder(wchar_t wide[MAX_PATH], char path[WEB_PLACE_MAX])
+{
+    const DWORD len = GetTempPathW(MAX_PATH, wide);
+
+    if (len < 3 || len + wcslen(FOLDER) >= MAX_PATH || wide[1] != L':')
+        return false;
+    memcpy(wide + len, FOLDER, sizeof FOLDER);
+    const int used = snprintf(path, WEB_PLACE_MAX, DRIVES "%c", toupper(wide[0]));
+    if (WideCharToMultiByte(CP_UTF8, WC_ERR_INVALID_CHARS, wide + 2, -1, path + used,
+                            (int)WEB_PLACE_MAX - used, NULL, NULL) == 0)
+        return false;
+    for (char *at = path; (at = strchr(at, '\\')) != NULL;)
+        *at = '/';
+    return true;
+}
+
+static bool create_private(const wchar_t *folder, PSID user)
+{
+    DWORD
+        buffer[(sizeof(ACL) + sizeof(ACCESS_ALLOWED_ACE) + SECURITY_MAX_SID_SIZE) / sizeof(DWORD)];
+    ACL *list = (ACL *)buffer;
+    SECURITY_DESCRIPTOR descriptor;
+    SECURITY_ATTRIBUTES attributes = { sizeof attributes, &descriptor, FALSE };
+
+    return InitializeAcl(list, sizeof buffer, ACL_REVISION) &&
+           AddAccessAllowedAceEx(list, ACL_REVISION, OBJECT_INHERIT_ACE | CONTAINER_INHERIT_ACE,
+                                 FILE_ALL_ACCESS, user) &&
+           InitializeSecurityDescriptor(&descriptor, SECURITY_DESCRIPTOR_REVISION) &&
+           SetSecurityDescriptorOwner(&descriptor, user, FALSE) &&
+           SetSecurityDescriptorDacl(&descriptor, TRUE, list, FALSE) &&
+           SetSecurityDescriptorControl(&descriptor, SE_DACL_PROTECTED, SE_DACL_PROTECTED) &&
+           (CreateDirectoryW(folder, &attributes) || GetLastError() == ERROR_ALREADY_EXISTS);
+}
+
+/* The system's own account can read everything in any case. */
+static bool admits_only(ACL *list, PSID user)
+{
+    for (DWORD i = 0; i < list->AceCount; i++) {
+        void *found = NULL;
+        if (!GetAce(list, i, &found))
+            return false;
+        ACCESS_ALLOWED_ACE *entry = found;
+        if (entry->Header.AceType != ACCESS_ALLOWED_ACE_TYPE ||
+            !(EqualSid(&entry->SidStart, user) ||
+              IsWellKnownSid(&entry->SidStart, WinLocalSystemSid)))
+            return false;
+    }
+    return true;
+}
+
+/* The folder may have existed before, or be on FAT, which has no access lists. */
+static bool is_private(const wchar_t *folder, PSID user)
+{
+    PSECURITY_DESCRIPTOR descriptor = NULL;
+    PSID owner = NULL;
+    ACL *list = NULL;
+
+    if (GetNamedSecurityInfoW(folder, SE_FILE_OBJECT,
+                              OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION, &owner, NULL,
+                              &list, NULL, &descriptor) != ERROR_SUCCESS)
+        return false;
+    const bool ours =
+        owner != NULL && EqualSid(owner, user) && list != NULL && admits_only(list, user);
+    LocalFree(descriptor);
+    return ours;
+}
+
+sl_rc web_place_open(const struct sl_os *os, const char *, struct web_place *ret,
+                     struct sl_err *err)
+{
+    struct web_place p = { .dir = { os, -1 }, .on_disk = true };
+    union sl_windows_user buffer;
+    PSID user = sl_windows_user_of(GetCurrentProcess(), &buffer);
+    wchar_t folder[MAX_PATH];
+
+    if (user == NULL || !find_folder(folder, p.path) || !create_private(folder, user))
+        return sl_fail(err, SL_E_SYSTEM, _("cannot write to the folder '%s'"), "%TMP%");
+    p.dir.fd = os->open(os->self, SL_OS_CWD, p.path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0);
+    if (p.dir.fd < 0 || !is_private(folder, user)) {
+        sl_web_place_clear(&p);
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the folder '%s' is not private to your account\n"
+                         "  remove it, and start Safelight again"),
+                       sl_show(p.path).text);
+    }
+    (void)SetFileAttributesW(folder, FILE_ATTRIBUTE_NOT_CONTENT_INDEXED);
+    *ret = p;
+    return SL_OK;
+}
+
+/* ---- the server ---- */
+
+sl_rc web_system_prepare(const struct sl_os *os, struct sl_err *err)
+{
+    if (!sl_windows_guard_works(os))
+        return sl_fail(err, SL_E_REFUSED,
+                       _("the window does not start, because it cannot keep other accounts of this "
+                         "computer out\n"
+                         "  use the app page instead: safelight app"));
+    /* The screens pass the paths in a job's JSON back to the server. */
+    if (!SetEnvironmentVariableW(L"SAFELIGHT_INTERNAL_PATHS", L"1"))
+        return sl_fail_memory(err);
+    return SL_OK;
+}
+
+void web_system_drive(const char *folder, char ret[WEB_DRIVE_TEXT])
+{
+    wchar_t wide[LABEL_MAX + 1];
+    char label[3 * LABEL_MAX + 1];
+
+    ret[0] = '\0';
+    if (strncmp(folder, DRIVES, strlen(DRIVES)) != 0 || strlen(folder) != strlen(DRIVES) + 1)
+        return;
+    const char letter = folder[strlen(DRIVES)];
+    const wchar_t root[] = { (wchar_t)letter, L':', L'\\', L'\0' };
+    if (GetVolumeInformationW(root, wide, LABEL_MAX + 1, NULL, NULL, NULL, NULL, 0) &&
+        WideCharToMultiByte(CP_UTF8, 0, wide, -1, label, sizeof label, NULL, NULL) > 1)
+        (void)snprintf(ret, WEB_DRIVE_TEXT, "%c: %s", letter, label);
+    else
+        (void)snprintf(ret, WEB_DRIVE_TEXT, "%c:", letter);
+}
