@@ -10,6 +10,7 @@
 
 #define LINE_UNITS  4096
 #define WRITE_BYTES 4096u
+#define CTRL_D      0x04
 #define CTRL_Z      0x1a
 
 static struct {
@@ -116,7 +117,7 @@ ssize_t sl_windows_console_read(void *console, void *to, size_t count)
         const ssize_t len = read_line(console, typed.text, sizeof typed.text - 1);
         if (len < 0)
             return -1;
-        if (len > 0 && typed.text[0] == CTRL_Z)
+        if (len > 0 && (typed.text[0] == CTRL_D || typed.text[0] == CTRL_Z))
             return 0;
         typed.text[len] = '\n';
         typed.at = 0;

@@ -19,6 +19,8 @@
 #define DRIVES_LEN (sizeof DRIVES - 1)
 #define FULL_UNITS 32768
 
+const bool sl_on_windows = true;
+
 static bool begins(const char *text, const char *with)
 {
     return strncmp(text, with, strlen(with)) == 0;
@@ -64,21 +66,27 @@ static bool has_drive(const char *path)
     return (path[0] | 0x20) >= 'a' && (path[0] | 0x20) <= 'z' && path[1] == ':';
 }
 
+/* Returns an allocated path with a drive, or NULL. */
+static char *full_path(const char *path)
+{
+    wchar_t *wide = sl_windows_text_wide(path), full[FULL_UNITS];
+    const DWORD units = GetFullPathNameW(wide, FULL_UNITS, full, NULL);
+
+    free(wide);
+    return units > 0 && units < FULL_UNITS ? sl_windows_text_utf8(full) : NULL;
+}
+
 /* "\x" and "E:x" depend on the current drive and folder. A bare "E:" is always the whole disk,
  * because an offload of "E:" must not leave anything out. Takes and returns an allocated path. */
 static char *complete(char *path)
 {
-    wchar_t full[FULL_UNITS];
-
     if (has_drive(path) ? strchr("/\\", path[2]) != NULL : path[0] != '\\' || path[1] == '\\')
         return path;
-    wchar_t *wide = sl_windows_text_wide(path);
-    const DWORD units = GetFullPathNameW(wide, FULL_UNITS, full, NULL);
-    free(wide);
-    if (units == 0 || units >= FULL_UNITS)
+    char *full = full_path(path);
+    if (full == NULL)
         return path;
     free(path);
-    return sl_windows_text_utf8(full);
+    return full;
 }
 
 /* Returns an allocated copy without what Windows adds when a path is copied. */
@@ -116,6 +124,24 @@ const char *sl_path_from_user(const char *typed)
         (void)snprintf(ret, bytes, "%.*s%s%s", (int)name, typed, path, labels);
     free(path);
     return sl_windows_text_keep(ret);
+}
+
+bool sl_path_resolve(const struct sl_os *, const char *path, char *ret, size_t room)
+{
+    char *full = full_path(path);
+    const bool fits =
+        full != NULL && (size_t)snprintf(ret, room, "%s", sl_path_from_user(full)) < room;
+
+    free(full);
+    return fits;
+}
+
+/* windows/main.c sets the variable. TEMP is not used, because it is in the user's profile. */
+const char *sl_path_temporary(void)
+{
+    const char *folder = sl_windows_getenv("TMPDIR");
+
+    return folder != NULL ? folder : ".";
 }
 
 /* ---- for the user ---- */

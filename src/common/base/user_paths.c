@@ -9,6 +9,25 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/own.h"
+
+const bool sl_on_windows = false;
+
+bool sl_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t room)
+{
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(room);
+    const char *argv[] = { "realpath", "-z", "-m", "--", path, NULL };
+
+    if (os->run(os->self, argv, &out) != 0 || out.len < 2 || out.at[out.len - 1] != '\0')
+        return false;
+    memcpy(ret, out.at, out.len);
+    return true;
+}
+
+const char *sl_path_temporary(void)
+{
+    return "/var/tmp"; /* not /tmp, which is memory on many machines */
+}
 
 const char *sl_path_from_user(const char *typed)
 {

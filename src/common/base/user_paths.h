@@ -5,6 +5,18 @@
  */
 #pragma once
 
+#include <stdbool.h>
+
+#include "base/os.h"
+
+/* True in safelight.exe. It selects advice and examples that fit the user's system. */
+extern const bool sl_on_windows;
+
+/* Resolves a relative path, which need not exist. Returns false if that fails or does not fit. */
+bool sl_path_resolve(const struct sl_os *os, const char *path, char *ret, size_t room);
+/* Returns the folder for the temporary files of a command that has no key folder. */
+const char *sl_path_temporary(void);
+
 /* Returns the internal form of a typed path, of NAME=PATH or of NAME=PATH,LABELS. The result is
  * `typed` itself, or remains valid until the process ends. */
 const char *sl_path_from_user(const char *typed);

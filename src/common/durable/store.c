@@ -12,6 +12,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "durable/internal.h"
 
 #define PIECES_ONCE   16u
@@ -51,6 +52,12 @@ void sl_shelf_lies_at(struct sl_shelf *s, const char *path)
 
 sl_rc sl_shelf_is_shut(struct sl_err *err, const char *path)
 {
+    if (sl_on_windows)
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            _("Windows denies access to part of '%s'\n"
+              "  right-click the folder, and allow your account in Properties, Security"),
+            path);
     return sl_fail(err, SL_E_SYSTEM,
                    _("another user owns part of the folder; to fix this, run: %s '%s'"),
                    "sudo chown -R \"$USER\"", path);
@@ -234,12 +241,16 @@ sl_rc sl_shelf_put(struct sl_shelf *s, const char *path, const struct sl_view *p
                        path);
     }
     if (not_offered(errno))
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("this file system cannot store files safely: it has no hard links, and "
-                         "cannot rename without overwriting\n"
-                         "  for an exFAT disk: remove the package exfat-fuse and plug the disk in "
-                         "again (the kernel's driver works better)\n"
-                         "  for any other disk: use one formatted as exFAT, ext4, xfs or btrfs"));
+        return sl_fail(
+            err, SL_E_SYSTEM,
+            sl_on_windows
+                ? _("this file system cannot store files safely\n"
+                    "  use a disk formatted as exFAT or NTFS")
+                : _("this file system cannot store files safely: it has no hard links, and "
+                    "cannot rename without overwriting\n"
+                    "  for an exFAT disk: remove the package exfat-fuse and plug the disk in "
+                    "again (the kernel's driver works better)\n"
+                    "  for any other disk: use one formatted as exFAT, ext4, xfs or btrfs"));
     return sl_fail_errno(
         err, _("cannot give '%s' its final name after writing it as a temporary file"), path);
 }

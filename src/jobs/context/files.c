@@ -11,6 +11,7 @@
 #include <strings.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "context/stream.h"
 #include "crypto/armor.h"
 #include "crypto/verification_code.h"
@@ -334,20 +335,16 @@ bool sl_folder_within(const struct sl_os *os, const char *folder, const char *ou
 
 sl_rc sl_file_absolute(struct sl *sl, const char *path, char *ret, size_t room, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(room);
-    const char *argv[] = { "realpath", "-z", "-m", "--", path, NULL };
     const struct sl_os *os = sl_os_of(sl);
 
     if (path[0] == '/' && strlen(path) < room) {
         (void)snprintf(ret, room, "%s", path);
         return SL_OK;
     }
-    if (path[0] == '/' || os->run(os->self, argv, &out) != 0 || out.len < 2 ||
-        out.at[out.len - 1] != '\0')
+    if (path[0] == '/' || !sl_path_resolve(os, path, ret, room))
         return sl_fail(err, SL_E_USAGE,
                        _("cannot determine the full path of '%s'\n"
                          "  give the folder as a path that begins with /"),
                        sl_show(path).text);
-    memcpy(ret, out.at, out.len);
     return SL_OK;
 }

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "context/library_state.h"
 #include "crypto/secret.h"
 
@@ -74,8 +75,11 @@ void sl_warn_unlocked(struct sl *sl)
         return;
     sl->unlocked_told = true;
     sl_tell(sl, SL_SAY_WARNING,
-            _("the limit on locked memory was reached: keys may be swapped to disk\n"
-              "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
+            sl_on_windows
+                ? _("Windows refused to lock memory: keys may reach its page file\n"
+                    "  turn on BitLocker or device encryption")
+                : _("the limit on locked memory was reached: keys may be swapped to disk\n"
+                    "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
 }
 
 void sl_stop(struct sl *sl)

@@ -9,6 +9,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cli.h"
 
 enum {
@@ -42,6 +43,50 @@ static const struct option COMMON[] = {
     { "connections", required_argument, NULL, OPT_CONNECTIONS },
 };
 #define COMMON_COUNT (sizeof COMMON / sizeof *COMMON)
+
+/* Options that take a path or a selection, in at least one command. The values of all others are
+ * the user's text, and stay as they were typed. */
+static const char *const PATH_OPTIONS[] = {
+    "access",
+    "body",
+    "card",
+    "deleted",
+    "dir",
+    "disk",
+    "folder",
+    "for",
+    "forget",
+    "grant",
+    "identity",
+    "in",
+    "invitations",
+    "keeper",
+    "kit",
+    "leave-out",
+    "letter",
+    "lost",
+    "mail",
+    "names",
+    "new-kit",
+    "new-passphrase-file",
+    "original",
+    "out",
+    "output",
+    "reason-file",
+    "recipients-file",
+    "report",
+    "roll",
+    "root",
+    "roots",
+    "summary",
+    "test",
+    "to",
+    "trustee",
+    "used-in",
+    "verify",
+    "voice",
+    "watched",
+};
 
 struct sl_cli_shown sl_cli_show(const char *word)
 {
@@ -156,11 +201,11 @@ static sl_rc take_common(struct sl_cli *c, int key, struct sl_err *err)
     case 'v': c->out.verbose = true; return SL_OK;
     case OPT_JSON: c->out.json = true; return SL_OK;
     case OPT_PROGRESS: return set_progress(c, optarg, err);
-    case OPT_HOME: return set_home(c, optarg, err);
+    case OPT_HOME: return set_home(c, sl_path_from_user(optarg), err);
     case OPT_PRODUCTION:
         c->at.production = optarg;
         return sl_alias_check(sl_view_of(optarg), _("production"), err);
-    case OPT_PASSPHRASE_FILE: c->at.from.file = optarg; return SL_OK;
+    case OPT_PASSPHRASE_FILE: c->at.from.file = sl_path_from_user(optarg); return SL_OK;
     case OPT_PASSPHRASE_FD:
         SL_TRY(sl_cli_number(optarg, SL_CLI_FD_MAX, "--passphrase-fd", &fd, err));
         c->at.from.fd = (int)fd;
@@ -209,6 +254,14 @@ void sl_cli_add(struct sl_cli *c, const struct sl_cli_option *o, const char *wor
     list[(*o->count)++] = word;
 }
 
+static const char *option_value(const char *name)
+{
+    for (size_t i = 0; i < sizeof PATH_OPTIONS / sizeof *PATH_OPTIONS; i++)
+        if (strcmp(name, PATH_OPTIONS[i]) == 0)
+            return sl_path_from_user(optarg);
+    return optarg;
+}
+
 static sl_rc take_own(struct sl_cli *c, const struct sl_cli_option *o, struct sl_err *err)
 {
     char what[40];
@@ -218,9 +271,9 @@ static sl_rc take_own(struct sl_cli *c, const struct sl_cli_option *o, struct sl
     if (o->yes != NULL)
         *o->yes = true;
     if (o->word != NULL)
-        *o->word = optarg;
+        *o->word = option_value(o->name);
     if (o->list != NULL)
-        sl_cli_add(c, o, optarg);
+        sl_cli_add(c, o, option_value(o->name));
     if (o->number != NULL)
         return sl_cli_number(optarg, o->most, what, o->number, err);
     if (o->fd == NULL)
@@ -323,8 +376,9 @@ sl_rc sl_cli_words(const struct sl_cli *c, unsigned least, unsigned most, const 
     if (count > (int)most)
         return sl_fail(err, SL_E_USAGE, _("unexpected argument '%s'"),
                        sl_cli_show(c->argv[optind + (int)most]).text);
+    const bool name = strcmp(names, "NAME") == 0 || strcmp(names, "ALIAS") == 0;
     for (int i = 0; i < count; i++)
-        ret[i] = c->argv[optind + i];
+        ret[i] = name ? c->argv[optind + i] : sl_path_from_user(c->argv[optind + i]);
     return SL_OK;
 }
 
@@ -333,7 +387,10 @@ sl_rc sl_cli_all_words(const struct sl_cli *c, const char *names, const char *co
 {
     if (optind >= c->argc)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), names);
-    *ret = (const char *const *)c->argv + optind;
+    const char **words = (void *)(c->argv + optind);
+    for (int i = 0; i < c->argc - optind; i++)
+        words[i] = sl_path_from_user(words[i]);
+    *ret = words;
     *count = (size_t)(c->argc - optind);
     return SL_OK;
 }

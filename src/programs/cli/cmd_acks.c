@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_acks_page(void)
@@ -65,7 +66,7 @@ sl_rc sl_cli_acks(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_read(c, own, err));
     for (int i = optind; i < c->argc; i++)
-        sl_cli_add(c, own, c->argv[i]);
+        sl_cli_add(c, own, sl_path_from_user(c->argv[i]));
     if (count == 0)
         return sl_fail(err, SL_E_USAGE,
                        _("missing argument: the files in which the trustees confirm that they "

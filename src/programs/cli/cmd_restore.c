@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cmd.h"
 #include "cli/question.h"
 
@@ -88,6 +89,7 @@ static sl_rc is_either(void *who, const char *typed, struct sl_err *err)
 {
     const struct choice *c = who;
 
+    typed = sl_path_from_user(typed);
     if (strcmp(typed, c->asked) == 0 || strcmp(typed, c->whole) == 0)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE, _("type %s or %s to choose the roll to restore"), c->whole,
@@ -105,7 +107,7 @@ static sl_rc ask_which(void *who, const char *asked, const char *whole, bool *ta
                      "offloaded again as '%s', which has the same files and the missing ones.\n"),
                    asked, whole);
     SL_TRY(sl_cli_question(c.cli, _("roll to restore"), whole, is_either, &c, typed, err));
-    *take = strcmp(typed, whole) == 0;
+    *take = strcmp(sl_path_from_user(typed), whole) == 0;
     return SL_OK;
 }
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cmd.h"
 
 const char *sl_cli_send_page(void)
@@ -61,8 +62,10 @@ static sl_rc load_disk(struct sl_cli *c, const char *said, struct sl_err *err)
 
     if (dir == NULL || dir == said || dir[1] == '\0')
         return sl_fail(err, SL_E_USAGE,
-                       _("--disk needs a keeper's name and a folder on the disk: --disk "
-                         "lab=/media/ana/STICK"));
+                       sl_on_windows
+                           ? _("--disk needs a name and a folder on the disk: --disk lab=E:")
+                           : _("--disk needs a keeper's name and a folder on the disk: --disk "
+                               "lab=/media/ana/STICK"));
     (void)snprintf(name, sizeof name, "%.*s", (int)(dir - said), said);
     const struct sl_send_disk job = { .at = c->at, .keeper = name, .disk = dir + 1 };
     SL_TRY(sl_send_to_disk(c->sl, &job, &done, err));

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/cmd.h"
 
 #define ROOM_LEAST     UINT64_C(1000000000) /* a disk with less has no room for one clip */
@@ -155,6 +156,7 @@ static sl_rc is_trustees(void *who, const char *typed, struct sl_err *err)
 /* A file that is dragged into a terminal comes in quotes. */
 static void unquote(const char *typed, char ret[SL_CLI_TYPED])
 {
+    typed = sl_path_from_user(typed);
     size_t len = strlen(typed);
     bool quoted = len > 2 && typed[0] == '\'' && typed[len - 1] == '\'';
 

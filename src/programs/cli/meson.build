@@ -71,6 +71,7 @@ sources = files(
   'entry_verified.c',
   'find_card.c',
   'find_keys.c',
+  'format_text.c',
   'health_line.c',
   'init_key_copy.c',
   'init_questions.c',

@@ -12,8 +12,11 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include "base/limits.h"
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "base/utf8.h"
+#include "cli/format_text.h"
 #include "cli/wrap.h"
 
 #define WAITING_MAX  (4u << 20) /* flushed long before */
@@ -99,7 +102,7 @@ static void print(struct sl_cli_out *o, bool sentences, const char *fmt, va_list
 
     if (o->json)
         return;
-    int len = vasprintf(&text, fmt, ap);
+    int len = sl_cli_format(&text, fmt, ap);
     if (len < 0) {
         if (o->broken.rc == SL_OK)
             (void)sl_fail_memory(&o->broken);
@@ -181,13 +184,37 @@ struct sl_json_pen *sl_cli_pen_what(struct sl_cli_out *o, const char *verb, cons
 
 void sl_cli_pen_say(struct sl_json_pen *p, const char *key, const char *sentence)
 {
-    sl_json_text(p, key, sl_utf8_sentence(sentence));
+    char *shown = strdup(sentence);
+
+    if (shown != NULL)
+        sl_paths_for_user(shown);
+    sl_json_text(p, key, sl_utf8_sentence(shown != NULL ? shown : sentence));
+    free(shown);
+}
+
+static bool is_path_key(const char *key)
+{
+    static const char *const keys[] = { "card",   "dest",      "dir",  "disk", "file",
+                                        "folder", "kit",       "out",  "page", "path",
+                                        "place",  "signature", "text", "there" };
+
+    for (size_t i = 0; key != NULL && i < sizeof keys / sizeof *keys; i++)
+        if (strcmp(key, keys[i]) == 0)
+            return true;
+    return false;
 }
 
 void sl_cli_pen_name(struct sl_json_pen *p, const char *key, const char *key64, const char *name)
 {
-    if (name != NULL)
-        sl_json_name(p, key, key64, sl_view_of(name));
+    char path[SL_PATH_MAX + 1];
+
+    if (name == NULL)
+        return;
+    if (is_path_key(key) && strlen(name) < sizeof path) {
+        name = memcpy(path, name, strlen(name) + 1);
+        sl_path_for_json(path);
+    }
+    sl_json_name(p, key, key64, sl_view_of(name));
 }
 
 void sl_cli_pen_close(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err)

@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
+#include "cli/format_text.h"
 #include "cli/output.h"
 #include "cli/progress_panel.h"
 #include "cli/signals.h"
@@ -30,7 +32,7 @@ void sl_cli_tell(struct sl_cli_out *o, const char *fmt, ...)
 
     sl_cli_bar_off(o);
     va_start(ap, fmt);
-    int len = vasprintf(&text, fmt, ap);
+    int len = sl_cli_format(&text, fmt, ap);
     va_end(ap);
     if (len < 0)
         return;
@@ -61,6 +63,7 @@ static void say_text(struct sl_cli_out *o, const char *before, const char *text,
     sl_cli_bar_off(o);
     if (asprintf(&line, "safelight: %s", text) < 0)
         return;
+    sl_paths_for_user(line);
     (void)sl_buf_put(&lines, sl_view_of(before), NULL);
     (void)sl_cli_wrap(line, &to, &lines, NULL);
     (void)sl_buf_put(&lines, sl_view_of(after), NULL);

@@ -13,6 +13,7 @@
 #include "base/confusables.h"
 #include "base/message.h"
 #include "base/utf8.h"
+#include "cli/format_text.h"
 #include "cli/signals.h"
 #include "cli/wrap.h"
 
@@ -34,7 +35,7 @@ void sl_cli_explain(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    int len = vasprintf(&plain, fmt, ap);
+    int len = sl_cli_format(&plain, fmt, ap);
     va_end(ap);
     if (len < 0)
         return;

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/question.h"
 #include "cli/record.h"
 
@@ -48,6 +49,8 @@ static void explain(struct sl_cli *c)
                    _("Are you safe now? If not, this can wait. What happened? Write as much or as "
                      "little as you like. Do not write any names, not even your own, or where "
                      "anyone lives or hides. To finish, press Ctrl-D on an empty line.\n"));
+    if (sl_on_windows)
+        sl_cli_explain(&c->out, _("After Ctrl-D, press Enter.\n"));
 }
 
 /* Nothing of ours is left; what others keep is named. */
@@ -95,8 +98,8 @@ sl_rc sl_cli_record_add(struct sl_cli *c, const struct sl_cli_record *w, struct 
                                  .reader = w->reader,
                                  .memory = sl_cli_record_memory() };
 
-    job.files = (const char *const *)c->argv + optind;
-    job.file_count = (size_t)(c->argc - optind);
+    if (optind < c->argc)
+        SL_TRY(sl_cli_all_words(c, "FILE...", &job.files, &job.file_count, err));
     job.typed = types(&job);
     if (job.reader != NULL && c->at.kit == NULL)
         SL_TRY(warn_of_statement(c, job.reader, err));

@@ -109,6 +109,14 @@ static void print_sorted(struct sl_cli_out *o, const struct sl_record_line *line
     sl_cli_print(o, "  %s\n", may_says(line));
 }
 
+/* In a call of its own, so that nothing in the text is taken for a path. */
+static void print_testimony(struct sl_cli_out *o, const char *before, const char *text)
+{
+    sl_cli_print(o, "%s", before);
+    sl_cli_print(o, "%s", text);
+    sl_cli_print(o, "\n");
+}
+
 void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line, bool whole)
 {
     char begins[4 * SHOWN_LETTERS + 4];
@@ -119,7 +127,7 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
                  line->author[0] != '\0' ? sl_cli_show(line->author).text : "?",
                  line->about[0] != '\0' ? _(", about ") : "", SHOWN_ID, line->about);
     if (!whole && line->as.summary[0] == '\0' && begins[0] != '\0')
-        sl_cli_print(o, "  %s\n", begins);
+        print_testimony(o, "  ", begins);
     for (size_t i = 0; i < line->file_count; i++)
         sl_cli_print(o, _("  file     %s, %s%s\n"), sl_cli_show(line->files[i].name).text,
                      sl_amount_of(line->files[i].bytes).text,
@@ -139,7 +147,7 @@ void sl_cli_record_line(struct sl_cli_out *o, const struct sl_record_line *line,
             day_of(line->dated).text);
     print_sorted(o, line);
     if (whole && line->text[0] != '\0')
-        sl_cli_print(o, "\n%s\n", line->text);
+        print_testimony(o, "\n", line->text);
 }
 
 void sl_cli_record_json(struct sl_json_pen *p, const struct sl_record_line *line)

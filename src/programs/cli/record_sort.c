@@ -232,7 +232,8 @@ static sl_rc ask_files(struct sorting *s, const char *before, struct sl_record_s
 static sl_rc ask_all(struct sorting *s, const struct sl_record_line *line,
                      struct sl_record_sorted *as, struct sl_err *err)
 {
-    sl_cli_tell(&s->cli->out, "%s\n\n", line->text);
+    sl_cli_tell(&s->cli->out, "%s", line->text);
+    sl_cli_tell(&s->cli->out, "\n\n");
     SL_TRY(ask_days(s, as, err));
     SL_TRY(ask_act(s, as, err));
     SL_TRY(ask(s, _("the person affected (an alias, never the real name)"), as->who, is_short, NULL,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "cli/question.h"
 
 #define LINE_BYTES  (64u << 10)
@@ -108,7 +109,7 @@ static bool read_answer(const char *typed, enum sl_unplug_step step, struct sl_u
 {
     *ret = (struct sl_unplug_answer){ .reply = SL_UNPLUG_YES };
     if (step == SL_UNPLUG_RETURN_CARD && strncmp(typed, "at ", 3) == 0)
-        (void)snprintf(ret->card, sizeof ret->card, "%s", typed + 3);
+        (void)snprintf(ret->card, sizeof ret->card, "%s", sl_path_from_user(typed + 3));
     else if (step == SL_UNPLUG_SOURCE && strcmp(typed, "folder") == 0)
         ret->reply = SL_UNPLUG_FOLDER;
     else if (strcmp(typed, "no") == 0)

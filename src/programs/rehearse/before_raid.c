@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "card/card.h"
 #include "crypto/age.h"
 #include "crypto/secret.h"
@@ -57,9 +58,12 @@ static sl_rc make_sample(struct sl_rehearsal *r, int dir, struct sl_err *err)
         return sl_fail(err, SL_E_USAGE, _("the sample clip can be at most %u MiB, not %u"),
                        SL_SAMPLE_CLIP_MB_MAX, clip_mb);
     SL_TRY(sl_place_check_space(r, sl_sample_bytes(clip_mb), 64, err));
-    sl_tell(r->sl, SL_SAY_INFO,
-            _("making a sample camera card with ffmpeg: several short clips, and one clip of %s"),
-            sl_bytes_words((uint64_t)clip_mb << 20, words));
+    sl_tell(
+        r->sl, SL_SAY_INFO,
+        sl_on_windows
+            ? _("making a sample camera card of random data: several small files, and one of %s")
+            : _("making a sample camera card with ffmpeg: several short clips, and one clip of %s"),
+        sl_bytes_words((uint64_t)clip_mb << 20, words));
     const struct sl_in card = sl_place_path(r, SL_IN_CARD);
     return sl_sample_card(r->os, dir, card.path, clip_mb, sample_tick, r, err);
 }

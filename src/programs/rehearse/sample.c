@@ -13,6 +13,7 @@
 
 #include "base/limits.h"
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "rehearse/folder_tree.h"
 
 #define SMALL_BYTES (64u << 20) /* everything but the big clip, rounded up generously */
@@ -217,6 +218,17 @@ static sl_rc grow_clip(const struct filler *f, int dir, uint64_t bytes, struct s
     return put_random(f, fd.fd, (off_t)have, bytes - have, err);
 }
 
+/* For Windows, which has no ffmpeg. The rehearsal compares bytes, and plays nothing. */
+static sl_rc make_random_clip(const struct sl_os *os, int dir, const struct clip *clip,
+                              struct sl_err *err)
+{
+    SL_AUTO_FD fd = { os, os->open(os->self, dir, clip->path, O_RDWR | O_CREAT | O_EXCL, 0644, 0) };
+
+    if (fd.fd < 0)
+        return sl_fail_errno(err, _("the sample clip '%s' cannot be written"), clip->path);
+    return put_random(&(struct filler){ .os = os }, fd.fd, 0, PIECE_BYTES, err);
+}
+
 static sl_rc make_note(const struct sl_os *os, int dir, const struct note *note, struct sl_err *err)
 {
     SL_AUTO_FD fd = { os, -1 };
@@ -262,7 +274,8 @@ sl_rc sl_sample_card(const struct sl_os *os, int dir, const char *path, unsigned
     for (size_t i = 0; i < CLIP_COUNT; i++) {
         if (tick != NULL)
             SL_TRY(tick(who, 0, bytes, CLIPS[i].path, err));
-        SL_TRY(make_clip(os, path, &CLIPS[i], err));
+        SL_TRY(sl_on_windows ? make_random_clip(os, dir, &CLIPS[i], err)
+                             : make_clip(os, path, &CLIPS[i], err));
     }
     SL_TRY(grow_clip(&f, dir, bytes, err));
     for (size_t i = 0; i < NOTE_COUNT; i++)

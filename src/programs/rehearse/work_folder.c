@@ -10,14 +10,14 @@
 
 #include "base/message.h"
 #include "base/own.h"
+#include "base/user_paths.h"
 #include "rehearse/folder_tree.h"
 #include "rehearse/internal.h"
 
-#define BENEATH_DEFAULT "/var/tmp" /* not /tmp, which is memory on many machines */
-#define PROBE_BYTES     8192u
-#define PROBE_ALIGN     4096u
-#define SLACK_BYTES     (256u << 20) /* homes, spool, slips, manifests */
-#define FILE_BYTES      4096u        /* what a file takes beside its content */
+#define PROBE_BYTES 8192u
+#define PROBE_ALIGN 4096u
+#define SLACK_BYTES (256u << 20) /* homes, spool, slips, manifests */
+#define FILE_BYTES  4096u        /* what a file takes beside its content */
 
 struct sl_in sl_place_path(const struct sl_rehearsal *r, const char *name)
 {
@@ -32,27 +32,23 @@ struct sl_in sl_place_path(const struct sl_rehearsal *r, const char *name)
 /* A relative path means something else to a keeper that is opened later, elsewhere. */
 static sl_rc absolute(struct sl_rehearsal *r, const char *path, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) out = sl_buf_upto(SL_PLACE_PATH_MAX + 1);
-    const char *argv[] = { "realpath", "-z", "-m", "--", path, NULL };
-
     if (path[0] == '/') {
         if (strlen(path) > SL_PLACE_PATH_MAX)
             return sl_fail(err, SL_E_USAGE, _("the path of the rehearsal's folder is too long"));
         (void)snprintf(r->place.path, sizeof r->place.path, "%s", path);
         return SL_OK;
     }
-    if (r->os->run(r->os->self, argv, &out) != 0 || out.len < 2 || out.at[out.len - 1] != '\0')
+    if (!sl_path_resolve(r->os, path, r->place.path, SL_PLACE_PATH_MAX + 1))
         return sl_fail(err, SL_E_USAGE,
                        _("cannot determine the full path of '%s'\n"
                          "  give the folder as a path that begins with /"),
                        sl_show(path).text);
-    memcpy(r->place.path, out.at, out.len);
     return SL_OK;
 }
 
 static sl_rc draw_name(struct sl_rehearsal *r, char *to, size_t room, struct sl_err *err)
 {
-    const char *beneath = r->job->tmp != NULL ? r->job->tmp : BENEATH_DEFAULT;
+    const char *beneath = r->job->tmp != NULL ? r->job->tmp : sl_path_temporary();
     uint8_t drawn[8];
 
     if (r->os->random(r->os->self, drawn, sizeof drawn) != 0)
@@ -116,7 +112,8 @@ static sl_rc probe(struct sl_rehearsal *r, struct sl_err *err)
         os->fsync(os->self, fd.fd) != 0 || os->space(os->self, dir, &space) != 0)
         return sl_fail_errno(err, _("cannot write '%s'"), sl_show(r->place.path).text);
     r->place.links = os->linkat(os->self, dir, "probe", dir, "probe-2") == 0;
-    r->place.can_prove = !space.in_memory && reads_past_cache(os, dir, &space, "probe");
+    r->place.can_prove =
+        !os->proves_nothing && !space.in_memory && reads_past_cache(os, dir, &space, "probe");
     if (r->place.links)
         (void)os->unlinkat(os->self, dir, "probe-2", 0);
     if (os->unlinkat(os->self, dir, "probe", 0) != 0)

@@ -14,10 +14,10 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "crypto/aead.h"
 
 #define CHUNK_BYTES (64u << 10) /* at most */
-#define HOMELESS    "/var/tmp"  /* not /tmp, which is memory on many machines */
 #define NAME        "scratch"
 #define OPEN_TRIES  16u
 
@@ -108,8 +108,8 @@ static sl_rc open_file(struct sl_scratch *s, struct sl_err *err)
         SL_TRY(sl_secret_new(SL_AEAD_KEY_BYTES, &s->key, err));
     if (s->home != NULL)
         return sl_scratch_file(s->home, s->vault, &s->file.fd, err);
-    s->file.fd =
-        s->os->open(s->os->self, SL_OS_CWD, HOMELESS, O_TMPFILE | O_EXCL | O_RDWR, 0600, 0);
+    s->file.fd = s->os->open(s->os->self, SL_OS_CWD, sl_path_temporary(),
+                             O_TMPFILE | O_EXCL | O_RDWR, 0600, 0);
     return s->file.fd >= 0 ? SL_OK : no_room(err);
 }
 

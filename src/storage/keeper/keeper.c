@@ -13,6 +13,7 @@
 #include "base/aligned_memory.h"
 #include "base/hex.h"
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "keeper/internal.h"
 #include "net/net.h"
 
@@ -41,10 +42,12 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
         return SL_OK;
     }
     /* The text is not repeated: it may hold a password. */
-    return sl_fail(
-        err, SL_E_USAGE,
-        _("this is not a keeper's location: a folder needs an absolute path, such as /mnt/attic\n"
-          "  a server's address begins with davs://, sftp://, s3:// or keep://"));
+    return sl_fail(err, SL_E_USAGE,
+                   sl_on_windows
+                       ? _("a folder needs its full path here, such as E:\\film")
+                       : _("this is not a keeper's location: a folder needs an absolute path, such "
+                           "as /mnt/attic\n"
+                           "  a server's address begins with davs://, sftp://, s3:// or keep://"));
 }
 
 sl_rc sl_keeper_open(const struct sl_keeper_at *at, struct sl_keeper **ret, struct sl_err *err)

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Formats text for people, with paths as their system writes them.
+ */
+#include "cli/format_text.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/user_paths.h"
+
+int sl_cli_format(char **ret, const char *fmt, va_list ap)
+{
+    const int len = vasprintf(ret, fmt, ap);
+
+    if (len < 0 || strcmp(fmt, "%s") == 0 || strlen(*ret) != (size_t)len)
+        return len;
+    sl_paths_for_user(*ret);
+    return (int)strlen(*ret);
+}
