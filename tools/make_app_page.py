@@ -18,9 +18,13 @@ def main() -> None:
     if b"\0" in page:
         sys.exit(f"{source}: this is not a page: run page/build again")
     text = (f"/* {hashlib.sha256(page).hexdigest()} */\n"
-            '__asm__(".pushsection .rodata\\n.globl sl_app_page_text\\n"\n'
-            '        ".hidden sl_app_page_text\\n"\n'
-            f'        "sl_app_page_text:\\n.incbin \\"{copy}\\"\\n.byte 0\\n.popsection");\n')
+            '#ifdef __ELF__\n'
+            '__asm__(".section .rodata\\n.hidden sl_app_page_text");\n'
+            '#else\n'
+            '__asm__(".section .rdata,\\"dr\\"");\n'
+            '#endif\n'
+            '__asm__(".globl sl_app_page_text\\n"\n'
+            f'        "sl_app_page_text:\\n.incbin \\"{copy}\\"\\n.byte 0\\n.text");\n')
     if not copy.exists() or not out.exists() or out.read_text("utf-8") != text:
         copy.write_bytes(page)
         out.write_text(text, "utf-8")

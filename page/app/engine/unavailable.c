@@ -3,17 +3,13 @@
  * What the app page cannot do, because it has no network, no other programs and no OpenSSL. Each
  * of these fails with an error that says so. page/engine.py lists the files that they replace.
  */
-#include <stdlib.h>
-
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "context/context.h"
 #include "crypto/secret.h"
-#include "keeper/internal.h"
-#include "keeper/server_test.h"
 #include "media/sandbox.h"
+#include "no_servers.h"
 #include "signing/browser_pages.h"
-#include "ssh/ssh.h"
 
 /* ---- commands ---- */
 
@@ -43,49 +39,10 @@ UNAVAILABLE_COMMAND(web)
 
 /* ---- keepers on servers: they count as away ---- */
 
-static sl_rc no_server(sl_rc rc, struct sl_err *err)
+sl_rc sl_no_servers(sl_rc rc, struct sl_err *err)
 {
-    return sl_fail(err, rc, "a page in a browser cannot reach servers");
-}
-
-static sl_rc open_remote(struct sl_keeper *, const struct sl_keeper_at *, struct sl_err *err)
-{
-    return no_server(SL_E_RETRY, err);
-}
-
-static void free_remote(struct sl_keeper *k)
-{
-    free(k);
-}
-
-#define REMOTE_KEEPER(name, empties)                                                               \
-    const struct sl_keeper_kind sl_keeper_##name = { .scheme = #name,                              \
-                                                     .account_empties = (empties),                 \
-                                                     .bytes = sizeof(struct sl_keeper),            \
-                                                     .open = open_remote,                          \
-                                                     .free = free_remote }
-
-REMOTE_KEEPER(dav, true);
-REMOTE_KEEPER(davs, true);
-REMOTE_KEEPER(keep, false);
-REMOTE_KEEPER(s3, true);
-REMOTE_KEEPER(sftp, true);
-
-sl_rc sl_server_test(const struct sl_keeper_at *, struct sl_pasted *, struct sl_server_test *,
-                     struct sl_err *err)
-{
-    return sl_fail_kind(err, no_server(SL_E_REFUSED, err), "not-in-browser");
-}
-
-sl_rc sl_ssh_shorten(struct sl_view, struct sl_view, struct sl_secret **, struct sl_err *err)
-{
-    return no_server(SL_E_REFUSED, err);
-}
-
-sl_rc sl_ssh_known_key(struct sl_view, const char *, unsigned, char[SL_SSH_PIN_TEXT],
-                       struct sl_err *err)
-{
-    return no_server(SL_E_REFUSED, err);
+    (void)sl_fail(err, rc, "a page in a browser cannot reach servers");
+    return rc == SL_E_REFUSED ? sl_fail_kind(err, rc, "not-in-browser") : rc;
 }
 
 /* ---- advice for Debian, which nobody can follow in a browser ---- */

@@ -133,6 +133,7 @@ static int is_cell(const void *at)
 
 void sl_keying_for_gcrypt(void)
 {
+    before_all(); /* Windows has no .preinit_array, and nothing has used OpenSSL there yet */
     gcry_set_allocation_handler(take, take, is_cell, take_other, give_back);
 }
 

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The translations inside safelight.exe. catalogues.py generates them from the .po files.
+ */
+#pragma once
+
+struct sl_translation {
+    const char *english;
+    const char *forms; /* the plural forms one after another, each with its NUL */
+};
+
+struct sl_catalogue {
+    const char *language; /* "fa" */
+    unsigned (*plural_form)(uint64_t count);
+    const struct sl_translation *messages; /* sorted by strcmp() */
+    size_t count;
+};
+
+/* The last one has no language. */
+extern const struct sl_catalogue sl_catalogues[];

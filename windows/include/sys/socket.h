@@ -1,0 +1,8 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Sockets, from Winsock.
+ */
+#pragma once
+
+#include <winsock2.h>
+#include <ws2tcpip.h>

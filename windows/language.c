@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Selects the language of a run, and translates messages. Replaces cli/language.c and gettext.
+ */
+#include <string.h>
+#include <windows.h>
+
+#include "base/message.h"
+#include "catalogues.h"
+#include "cli/cmd.h"
+
+static const struct sl_catalogue *catalogue; /* NULL: English */
+static _Thread_local locale_t thread_locale; /* NULL: the program's */
+
+/* Whether a name such as "fa", "fa_IR.UTF-8" or "fa-IR" is of this language. */
+static bool is_language(const char *name, const char *language)
+{
+    const size_t len = strcspn(name, "_-.@: ");
+
+    return len == strlen(language) && _strnicmp(name, language, len) == 0;
+}
+
+/* The first language that we have, of a list such as "de:fr". */
+static const struct sl_catalogue *find_catalogue(const char *list)
+{
+    while (*list != '\0' && !is_language(list, "en") && !is_language(list, "C")) {
+        for (const struct sl_catalogue *c = sl_catalogues; c->language != NULL; c++)
+            if (is_language(list, c->language))
+                return c;
+        list += strcspn(list, ":");
+        list += strspn(list, ":");
+    }
+    return NULL;
+}
+
+static const char *display_language(void)
+{
+    switch (PRIMARYLANGID(GetUserDefaultUILanguage())) {
+    case LANG_ARABIC: return "ar";
+    case LANG_DARI:
+    case LANG_PERSIAN: return "fa";
+    case LANG_FRENCH: return "fr";
+    default: return "en";
+    }
+}
+
+void sl_cli_tongue(const struct sl_os *, const char *, bool to_programs)
+{
+    const char *wanted = getenv("LANGUAGE");
+
+    if (!to_programs)
+        catalogue = find_catalogue(wanted != NULL ? wanted : display_language());
+}
+
+locale_t uselocale(locale_t locale)
+{
+    locale_t before = thread_locale;
+
+    thread_locale = locale;
+    return before;
+}
+
+static int compare_english(const void *text, const void *message)
+{
+    return strcmp(text, ((const struct sl_translation *)message)->english);
+}
+
+static const struct sl_translation *find_translation(const char *text)
+{
+    if (catalogue == NULL || thread_locale != NULL)
+        return NULL;
+    return bsearch(text, catalogue->messages, catalogue->count, sizeof *catalogue->messages, compare_english);
+}
+
+const char *dgettext(const char *, const char *text)
+{
+    const struct sl_translation *found = find_translation(text);
+
+    return found != NULL ? found->forms : text;
+}
+
+const char *dngettext(const char *, const char *one, const char *many, uint64_t count)
+{
+    const struct sl_translation *found = find_translation(one);
+
+    if (found == NULL)
+        return count == 1 ? one : many;
+    const char *form = found->forms;
+    for (unsigned skip = catalogue->plural_form(count); skip > 0; skip--)
+        form += strlen(form) + 1;
+    return form;
+}

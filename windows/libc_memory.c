@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Aligned memory that free() accepts, which msvcrt does not have.
+ */
+#include <sys/mman.h>
+#include <windows.h>
+
+#define REGION_ALIGNMENT 65536u /* of VirtualAlloc() */
+
+/* Callers ask for more than REGION_ALIGNMENT only to get Linux's huge pages. */
+void *aligned_alloc(size_t, size_t bytes)
+{
+    void *at = VirtualAlloc(NULL, bytes > 0 ? bytes : 1, MEM_RESERVE | MEM_COMMIT, PAGE_READWRITE);
+
+    if (at == NULL)
+        errno = ENOMEM;
+    return at;
+}
+
+void __real_free(void *at);
+
+/* A block of the heap follows a header, so it never starts a region. */
+void __wrap_free(void *at)
+{
+    MEMORY_BASIC_INFORMATION region;
+
+    if (at != NULL && (uintptr_t)at % REGION_ALIGNMENT == 0 &&
+        VirtualQuery(at, &region, sizeof region) != 0 && region.AllocationBase == at)
+        (void)VirtualFree(at, 0, MEM_RELEASE);
+    else
+        __real_free(at);
+}
+
+int madvise(void *at, size_t bytes, int advice)
+{
+    if (advice != MADV_DONTNEED || VirtualAlloc(at, bytes, MEM_RESET, PAGE_READWRITE) == NULL) {
+        errno = EINVAL;
+        return -1;
+    }
+    (void)VirtualUnlock(at, bytes); /* takes pages that are not locked out of the working set */
+    return 0;
+}
