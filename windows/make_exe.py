@@ -19,7 +19,8 @@ from toolchain import TOP, run
 LEFT_OUT = re.compile(r"""
     /(ssh|keepd|mount)/ | /net/(?!address|detect_suspend) | /crypto/tls_pin\.c
   | /keeper/(dav|s3|sftp(?!_pin)|keep_client|server_test|tls_trust)
-  | /base/os_(real|programs|storage|volumes)\.c
+  | /base/os_(real|programs|storage|volumes)\.c | /base/user_paths\.c
+  | /httpd/peer_user\.c | /web/(browser_start|system)\.c
   | /cli/(cmd_keep|cmd_mount|language|signals)\.c
 """, re.X)
 FLAGS = ["-O2", "-std=gnu2x", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-D_WIN32_WINNT=0x0a00",
