@@ -2,11 +2,25 @@
  *
  * Keeps Windows from loading a DLL from the program's folder: others can write to a USB stick. make_exe.py checks the DLLs that are loaded before this code runs.
  */
-#include <windows.h>
+#include <winsock2.h>
+
+#include <iphlpapi.h>
 
 /* Runs before the libraries' constructors. */
 __attribute__((constructor(101))) static void search_system_folder_only(void)
 {
     if (!SetDefaultDllDirectories(LOAD_LIBRARY_SEARCH_SYSTEM32))
         abort();
+}
+
+/* Importing this function would make Windows look for its DLL beside the program. */
+DWORD WINAPI GetExtendedTcpTable(void *table, DWORD *bytes, BOOL sorted, ULONG family,
+                                 TCP_TABLE_CLASS kind, ULONG reserved)
+{
+    HMODULE dll = LoadLibraryExW(L"iphlpapi.dll", NULL, LOAD_LIBRARY_SEARCH_SYSTEM32);
+    typeof(GetExtendedTcpTable) *function =
+        dll != NULL ? (void *)GetProcAddress(dll, "GetExtendedTcpTable") : NULL;
+
+    return function != NULL ? function(table, bytes, sorted, family, kind, reserved)
+                            : ERROR_NOT_SUPPORTED;
 }
