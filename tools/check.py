@@ -78,7 +78,8 @@ def root_then_thread_sanitizer(runner: Runner, sample: Sample) -> None:
 
 def install_second_tier() -> None:
     """Called only after the first tier, so that a bare system proves that tier's package list."""
-    if subprocess.run([TOOLS / "need.sh", "sanitizers", "all"], check=False).returncode != 0:
+    groups = ["sanitizers", "all", "windows"]
+    if subprocess.run([TOOLS / "need.sh", *groups], check=False).returncode != 0:
         raise RuntimeError("the packages of the second tier could not be installed")
 
 
@@ -88,13 +89,15 @@ def second_tier(runner: Runner, parts: int) -> None:
             runner.compile(GCC, "root", ["tests/net/dial"])):
         return
     sample = sample_of(TOP, parts)
-    with concurrent.futures.ThreadPoolExecutor(4) as pool:
+    with concurrent.futures.ThreadPoolExecutor(5) as pool:
         try:
             queues = [pool.submit(runner.test, GCC, "faults", CORES, sample)]  # needs no package
             install_second_tier()
             queues += [pool.submit(runner.test, GCC, "long", CORES + 1, sample),
                        pool.submit(root_then_thread_sanitizer, runner, sample),
-                       pool.submit(address_sanitizer_and_tidy, runner)]
+                       pool.submit(address_sanitizer_and_tidy, runner),
+                       pool.submit(runner.step, "build windows",
+                                   [TOP / "windows/build", WORK / "windows"], proxies())]
             for queue in queues:
                 queue.result()
         except BaseException:

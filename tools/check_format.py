@@ -31,7 +31,8 @@ def misfits(top, files):
 def main():
     top = c_text.root()
     files = [str(path.relative_to(top))
-             for path in c_text.sources(top, "src", "include", "page", "tests", "bench")]
+             for path in c_text.sources(top, "src", "include", "page", "windows", "tests",
+                                        "bench")]
     some = [files[i:i + AT_ONCE] for i in range(0, len(files), AT_ONCE)]
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         bad = [text for texts in pool.map(lambda part: misfits(top, part), some) for text in texts]

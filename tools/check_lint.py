@@ -12,7 +12,7 @@ import subprocess
 
 import c_text
 
-FOLDERS = ("src", "page", "tests", "bench", "tools", "docs", ".ci")
+FOLDERS = ("src", "page", "windows", "tests", "bench", "tools", "docs", ".ci")
 SHELL = re.compile(rb"#!.*\b(ba)?sh$")
 PYTHON_TOOLS = [["flake8", "--isolated", "--max-line-length=100"]]
 PYTHON_TYPE_TOOLS = [

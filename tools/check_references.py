@@ -14,7 +14,7 @@ import c_text
 ROW = re.compile(r"^\| `(\w+)\(\)` \| `([\w/]+\.c)` \|", re.M)
 COMMENT = re.compile(r'/\*.*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'', re.S)
 FILE = re.compile(r"(?<![\w./*<-])((?:[\w-]+/)*[\w-]+\.[ch])\b(?!\(|\.\w)")
-FOLDERS = ("src", "include", "tests", "page", "bench")
+FOLDERS = ("src", "include", "tests", "page", "windows", "bench")
 
 
 def named_functions(top: pathlib.Path) -> tuple[int, list[str]]:

@@ -2,7 +2,6 @@
 """The libraries of safelight.exe that need their own configure scripts. These take minutes, so
 each result is kept in a cache, under a hash of the source package, the compiler and the commands.
 """
-import fcntl
 import hashlib
 import os
 import pathlib
@@ -67,8 +66,6 @@ def cached(package: str, source: pathlib.Path, cache: pathlib.Path) -> pathlib.P
     key = hashlib.sha256((source / "debian/changelog").read_bytes() + compiler +
                          SCRIPTS[package].encode())
     out = cache / f"{package}-{key.hexdigest()[:16]}"
-    with open(cache / f"{package}.lock", "wb") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        if not out.exists():
-            build(package, source, out)
+    if not out.exists():
+        build(package, source, out)
     return out

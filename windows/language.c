@@ -69,14 +69,15 @@ static const struct sl_translation *find_translation(const char *text)
 {
     if (catalogue == NULL || thread_locale != NULL)
         return NULL;
-    return bsearch(text, catalogue->messages, catalogue->count, sizeof *catalogue->messages, compare_english);
+    return bsearch(text, catalogue->messages, catalogue->count, sizeof *catalogue->messages,
+                   compare_english);
 }
 
-const char *dgettext(const char *, const char *text)
+char *dgettext(const char *, const char *text)
 {
     const struct sl_translation *found = find_translation(text);
 
-    return found != NULL ? found->forms : text;
+    return (char *)(found != NULL ? found->forms : text);
 }
 
 const char *dngettext(const char *, const char *one, const char *many, uint64_t count)

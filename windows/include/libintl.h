@@ -4,5 +4,6 @@
  */
 #pragma once
 
-__attribute__((format_arg(2))) const char *dgettext(const char *domain, const char *text);
-__attribute__((format_arg(2), format_arg(3))) const char *dngettext(const char *domain, const char *one, const char *many, uint64_t count);
+__attribute__((format_arg(2))) char *dgettext(const char *domain, const char *text);
+__attribute__((format_arg(2), format_arg(3))) const char *
+dngettext(const char *domain, const char *one, const char *many, uint64_t count);

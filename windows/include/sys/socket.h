@@ -6,3 +6,7 @@
 
 #include <winsock2.h>
 #include <ws2tcpip.h>
+
+#define SHUT_RDWR SD_BOTH
+
+typedef u_short in_port_t;
