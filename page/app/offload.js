@@ -6,10 +6,9 @@
 
 /* global _, addJobs, addWay, alias, allowWriting, APART, askCard, askKeepers, askKey, back, begin,
    big, button, bytesOf, colourOf, dropWarnings, field, firstScreen, followSteps, forgetCard, form,
-   go, heading, hear,
-   isFolder, itSaid, make, moment, named, noAlias, offloadLockers, offloads, plain, question,
-   redTape, remarks, run, safeLine, say, setFolder, soft, submit, timeOf, typed, warning, way,
-   within, world, writers, wrong */
+   go, heading, hear, itSaid, make, moment, named, noAlias, notSafeView, offloadLockers, offloads,
+   plain, question, remarks, run, safeLine, safeView, say, setFolder, soft, submit, timeOf, typed,
+   warning, way, within, world, writers, wrong */
 
 addJobs({
     offload: { is: ["GUIDED"],
@@ -24,74 +23,6 @@ function openRun() {
 }
 
 // ---- the verdict ----
-
-/**
- * What is wrong, and what to do: the first that applies.
- * @param {Told} answer
- * @returns {string[]}
- */
-function cardAdvice(answer) {
-    const has = (/** @type {string[]} */ ...kinds) =>
-        kinds.some((kind) => (answer.reason_kinds || []).includes(kind));
-    const tell = _("Keep the card with you, and tell the production team.");
-    const again = _("Click “Try again”, and do every step. What was copied is not copied twice.");
-    if (has("card-differs", "card-read"))
-        return [_("The card cannot be read."), _("Try another reader, then another cable."),
-            _("Do not let the camera repair the card.")];
-    if (has("card-changed"))
-        return [
-            _("The card was changed or removed during the backup."), _("Put the card in again.")];
-    if (has("left-out"))
-        return [_("Some files of the card were not copied. They are named below."), tell];
-    if (has("lists"))
-        return [_("The card does not match its own checksum manifest (MHL)."), tell];
-    if (has("beside", "partition"))
-        return [_("This may be only a part of the card."), tell];
-    if (has("keeper-lies", "keeper-lacks"))
-        return [_("A disk has lost or changed data."),
-            _("Click “Try again” to copy the card again. Always eject a disk before you pull it.")];
-    if (has("keepers-away", "waits", "unresponsive"))
-        return [_("A disk is unplugged or full."),
-            _("Plug it in, or free some space on it. Then click “Try again”.")];
-    if (has("home-away", "disk-full"))
-        return [_("The USB stick with the kit is unplugged or full."),
-            _("Plug it in, or free some space on it. Then click “Try again”.")];
-    if (has("card-not-pulled", "card-not-read", "not-pulled", "not-back", "not-read-back"))
-        return [_("The card was copied, but the copy is not proved."), again];
-    if (has("too-few"))
-        return [_("There are too few different disks."),
-            _("Each keeper needs a disk of its own. Unplug only one disk at a time.")];
-    return [answer.exit === -1 ? _("The operation stopped unexpectedly. Nothing is lost.") : tell];
-}
-
-/**
- * @param {Told} one
- * @param {Told} answer
- */
-function notSafeView(one, answer) {
-    const [what, ...steps] = one.stopped
-        ? [_("You have stopped it."), _("You can resume later from where it stopped.")]
-        : cardAdvice(answer);
-    return [redTape(one, _("Do not format this card.")),
-        make("div box", {}, heading(what), steps.map((step) => big(step)))];
-}
-
-/**
- * A page can check nothing about a disk, so its verdict always has a condition (PAGE-9).
- * @param {Told} one
- * @param {Told} answer
- */
-function safeView(one, answer) {
-    return [make("div safe banner " + colourOf(one), {}, heading(safeLine(one), true),
-        isFolder(one) ? make("p", {}, _("Do not delete the originals because of this."))
-            : [make("p", {},
-                _("This page relies on your answers. If one was not true, keep the card.")),
-            make("p", {}, say(_("Does the tape on the card say %s?"), one.name), " ",
-                _("Then take the tape off, and format the card in the camera."))]),
-    big(_("Write this on the card report:")),
-    make("p paper", {}, safeLine(one), APART, named(answer.number), APART, named(timeOf(one))),
-    soft(_("All copies are in one place. Take one disk elsewhere today."))];
-}
 
 /**
  * @param {Told} one

@@ -5,7 +5,7 @@
 // user also gives a handle, which may only add empty folders, and files that count as unreadable.
 "use strict";
 
-/* global _, amount, APART, back, big, button, draw, dropFolder, folderChooser, heading,
+/* global _, amount, back, big, button, cardCounts, draw, dropFolder, folderChooser, heading,
    isWorking, make, named, question, say, setFolder, soft, world, wrong */
 /* exported askCard, cardListing, forgetCard, takeCardAgain */
 
@@ -146,9 +146,7 @@ function cardListing(step) {
     const shown = (clips.length > 0 ? clips : chosenCard.files).map((file) =>
         ({ path: pathOnCard(file), size: file.size })).sort((a, b) => a.path < b.path ? -1 : 1);
     const missing = chosenCard.unlisted.unreadable;
-    return [make("p paper", { id: "card-counts" },
-        step.clips > 0 && [say(_("Clips: %s"), step.clips), APART],
-        say(_("Files: %s"), step.files), APART, named(amount(step.bytes))),
+    return [cardCounts(step),
     missing.length > 0 && make("div wrong", { id: "card-missing" },
         make("p", {}, _("The browser cannot read these files, so the card will not be safe:")),
         missing.slice(0, NAMES_SHOWN).map((path) => make("p", {}, named(path)))),

@@ -18,11 +18,11 @@ function colourOf(one) {
     if (answer === undefined || answer.verb !== "offload" || answer.exit !== 0 ||
         answer.safe !== true || answer.dry_run !== false || answer.reason_kinds.length > 0)
         return "red";
-    return answer.said_disks === 0 ? "green" : "amber";
+    return answer.said_disks === 0 && !answer.pulled_card ? "green" : "amber";
 }
 
 function offloads() {
-    return world.runs.filter((one) => one.errand === "offload");
+    return world.runs.filter((one) => ["offload", "guided-offload"].includes(one.errand));
 }
 
 /** @param {Told} one */

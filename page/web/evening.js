@@ -56,6 +56,14 @@ function looksLike(disk, others) {
     return others.some((one) => one && one.path !== disk.path && one.disk === disk.disk);
 }
 
+/**
+ * A keeper is not named after a drive letter, because letters change.
+ * @param {Told} disk
+ */
+function proposedKeeperName(disk) {
+    return alias(disk.name.replace(/^[A-Z]:/, ""));
+}
+
 // ---- the questions ----
 
 /** @type {Step} */
@@ -130,7 +138,7 @@ function askNames(plan) {
         _("If they are partitions of one disk, go back: they would be lost together.")]),
     wrong(problem()),
     shelfOf(plan.keepers.map((disk, i) => make("div", {}, picture(disk), field("keeper-" + i,
-        say(_("Name of %s"), disk.name), { value: unsure[i] ? "" : alias(disk.name) })))),
+        say(_("Name of %s"), disk.name), { value: unsure[i] ? "" : proposedKeeperName(disk) })))),
     submit(_("Continue")), back(done))]);
 }
 

@@ -206,7 +206,7 @@ function healthView(seen, key) {
             next === "repair" ? "main" : ""),
             button("replace", _("Replace or add a disk"), () => then(replaceDisk(status, key)),
                 ["add-keeper", "mark-lost"].includes(next) ? "main" : ""),
-            button("add-server", _("Add a keeper on the internet"),
+            !world.noRemoteKeepers && button("add-server", _("Add a keeper on the internet"),
                 () => then(addRemoteKeeper({ key, list: status })))],
         button("seized", _("A laptop or key was taken"), () => then(afterSeizure(key))),
         button("again", _("Check again"), () => go(theHealth, key))),

@@ -5,8 +5,9 @@
 "use strict";
 
 /* global _, alias, amount, back, big, button, bytesOf, diskNote, diskWarnings, field, form,
-   heading, make, moment, named, noAlias, pathOf, picture, question, readers, roomy, run, say,
-   shelfOf, startJob, submit, trouble, typed, unmountedDisks, warning, world, wrong */
+   heading, make, moment, named, noAlias, pathOf, picture, proposedKeeperName, question, readers,
+   roomy, run, say, shelfOf, startJob, submit, trouble, typed, unmountedDisks, warning, world,
+   wrong */
 /* exported replaceDisk */
 
 /**
@@ -58,7 +59,7 @@ async function confirmNewKeeper(status, dead, disk) {
                 big(_("The disk is filled from the other keepers. Nothing is deleted.")),
                 dead && warning(say(_("The keeper %s will no longer be counted."), dead.name)),
                 diskWarnings([disk]), wrong(problem?.()),
-                field("keeper", _("Name of the new keeper"), { value: alias(disk.name) }),
+                field("keeper", _("Name of the new keeper"), { value: proposedKeeperName(disk) }),
                 submit(_("Fill the disk")), back(done))]);
         if (name === -1 || (name !== "" && !taken(name)))
             return name;

@@ -20,6 +20,9 @@ const world = {
     unmounted: /** @type {Told[]} */ ([]), // likewise
     volumeChanges: -1,
     choosesDisks: false, // the user names each disk, as in the app
+    guided: false, // only `offload --unplug` can make a card safe
+    noMount: false, noRemoteKeepers: false, // the program for Windows lacks these
+    drives: /** @type {string[]} */ ([]), // on Windows, each letter with its label: "E: CANON"
     keys: /** @type {Told[]} */ ([]), // kits and homes
     home: "", // this laptop's own key folder, which may not exist
     setups: /** @type {string[]} */ ([]), // key folders that have a checklist
@@ -42,10 +45,22 @@ function pathOf(told, key) {
 }
 
 /**
- * The last part of a path, for people.
+ * A path as the user's system writes it. On Windows, the jobs write E:\x as /media/E/x.
+ * @param {string} path
+ */
+function systemPath(path) {
+    const [, letter, rest] = path.match(/^\/media\/([A-Z])(?:$|\/)(.*)/) || [];
+    return letter && world.drives.length > 0 ? letter + ":\\" + rest.split("/").join("\\") : path;
+}
+
+/**
+ * The last part of a path, or a drive's letter and label, for people.
  * @param {string} path
  */
 function nameOf(path) {
+    const drive = systemPath(path).match(/^([A-Z]:)\\$/)?.[1];
+    if (drive)
+        return world.drives.find((name) => name.startsWith(drive)) || drive;
     return textOf(Uint8Array.from(path.slice(path.lastIndexOf("/") + 1), (c) => c.charCodeAt(0)));
 }
 
@@ -144,8 +159,11 @@ async function hear() {
     if (world.volumeChanges >= 0 && state.volume_changes !== world.volumeChanges && !plugged)
         pause(AUTOMOUNT_MS).then(lookAround);
     Object.assign(world, { session: state.session, plugs: state.plugs, windows: state.windows,
-        volumeChanges: state.volume_changes,
+        volumeChanges: state.volume_changes, guided: state.guided, noMount: state.no_mount,
+        noRemoteKeepers: state.no_remote_keepers,
         runs: state.runs.sort((/** @type {Told} */ a, /** @type {Told} */ b) => a.run - b.run) });
+    for (const one of world.runs) // the window's server keeps only the newest step
+        one.steps = one.steps || (one.step ? [answerOf(one.step)] : []);
     if (alone)
         leftAlone();
     noteRunWarnings();

@@ -5,9 +5,9 @@
 "use strict";
 
 /* global _, addWarning, alias, begin, big, button, bytesOf, cardsAbove, cardWords, carryOn,
-   chooseKey, diskOf, draw, earlierCards, field, form, go, heading, hear, isKnown, itSaid,
-   keeperBars, keyWords, make, named, newProduction, noAlias, offloadLockers, offloads, pathOf,
-   plain, post, readers, reveal, run, say, show, soft, stage, stopButton, submit, typed,
+   chooseKey, diskOf, draw, earlierCards, field, form, go, guidedRun, heading, hear, isKnown,
+   itSaid, keeperBars, keyWords, make, named, newProduction, noAlias, offloadLockers, offloads,
+   pathOf, plain, post, readers, reveal, run, say, show, soft, stage, stopButton, submit, typed,
    unmountedDisks, warning, world, writers, wrong */
 /* exported again */
 
@@ -65,9 +65,10 @@ async function offload(path, roll, locker) {
             pathOf(one, "disk") !== path))
         card.wrong = () =>
             _("Another card has this name. Check the name on the card's tape again.");
-    const { status } = card.wrong ? { status: undefined } : await begin("offload",
+    const { status } = card.wrong ? { status: undefined } : await begin(
+        world.guided ? "guided-offload" : "offload",
         { disk: path, roll: bytesOf(roll), locker: bytesOf(locker) }, writing.key);
-    if (status !== undefined && status !== 409) // that one: the other window was faster
+    if (status !== undefined && (status !== 409 || world.guided)) // 409: another window was faster
         card.wrong = () => _("The backup could not start. Is the card still plugged in?");
     if (card.wrong)
         revealForm(path);
@@ -177,5 +178,5 @@ async function onSet() {
     stage.above = cardsAbove;
     const key = writing.key || await chooseKey(writers, "no-kit", noKit);
     Object.assign(writing, { key, asked: -1, status: {} });
-    show("set", () => onSetView(key));
+    show("set", () => guidedRun() ? [] : onSetView(key));
 }

@@ -36,7 +36,8 @@ function askOnlyDisks() {
         button("disks", [make("b", {}, _("No, only my disks")),
             make("span", {}, _("You can back up the first card in a few minutes."))],
         () => done("disks"), "item"),
-        button("checklist", [make("b", {}, _("Yes, also servers or an editor")),
+        button("checklist", [make("b", {}, setupHost.addServer
+            ? _("Yes, also servers or an editor") : _("Yes, also an editor")),
             make("span", {}, _("A checklist leads you through the steps."))],
         () => done("checklist"), "item"), back(done)]);
 }

@@ -5,9 +5,9 @@
 "use strict";
 
 /* global _, again, amount, APART, awayWords, big, button, colourOf, copyKey, diskOf, draw, go,
-   heading, itSaid, keeperBars, listed, make, named, nameOf, offloads, onSet, pathOf, progressOf,
-   redTape, remarks, remedyFor, reveal, safeLine, say, soft, timeOf, unmountedDisks, warningsOf,
-   working, world, writing */
+   guidedCard, guidedRun, heading, isFolder, itSaid, keeperBars, listed, make, named, nameOf,
+   offloads, onSet, pathOf, progressOf, redTape, remarks, remedyFor, reveal, safeLine, say, soft,
+   timeOf, unmountedDisks, warningsOf, working, world, writing */
 /* exported cardsAbove, earlierCards, forgetCards */
 
 const clicks = {
@@ -205,19 +205,29 @@ function countedCards() {
         isCurrent(one) || !all.slice(i + 1).some((later) => later.name === one.name));
 }
 
+/** @param {Told} one an amber run */
+function conditionOf(one) {
+    const answer = world.answers.get(one.run);
+    if (answer?.pulled_card)
+        return _("This page relies on your answers. If one was not true, keep the card.");
+    return clicks.confirmed.has(one.run)
+        ? _("The production team says the disks are different. The laptop cannot check.")
+        : say(_("Only if the production team confirms that these are %s different disks."),
+            answer?.said_disks);
+}
+
 /** Cards that were taken out before something else was plugged in, newest first. */
 function earlierCards() {
     const line = (/** @type {Told} */ one) => {
         const number = world.answers.get(one.run)?.number;
         if (colourOf(one) === "red")
             return countedCards().includes(one) && soft(say(_("%s: red tape stays on"), one.name));
+        if (isFolder(one))
+            return soft(named(timeOf(one)), APART, safeLine(one));
         return soft(say(
             _("Earlier: %s, number %s, was safe at %s. Anything shot since then is not backed up."),
-            one.name, number, timeOf(one)), colourOf(one) === "amber" && [" ", make("b amber", {},
-            clicks.confirmed.has(one.run)
-                ? _("The production team says the disks are different. The laptop cannot check.")
-                : say(_("Only if the production team confirms that these are %s different disks."),
-                    world.answers.get(one.run)?.said_disks))]);
+            one.name, number, timeOf(one)), colourOf(one) === "amber" &&
+            [" ", make("b amber", {}, conditionOf(one))]);
     };
     return offloads().filter((one) => !isCurrent(one) && world.answers.has(one.run)).reverse()
         .map(line);
@@ -245,7 +255,9 @@ function cardsAbove() {
     if (newest > clicks.newest)
         clicks.newest = clicks.last = newest;
     const rank = (/** @type {Told} */ one) => one.run === clicks.last ? newest + 1 : one.run;
-    const shown = offloads().filter(isCurrent).sort((a, b) => rank(b) - rank(a));
+    const guided = guidedRun(); // its steps get the whole screen
+    const shown = guided ? [guided]
+        : offloads().filter(isCurrent).sort((a, b) => rank(b) - rank(a));
     const red = countedCards().filter((one) => colourOf(one) === "red");
     const namesRed = red.length > 0 && (shown.length !== 1 || red.some((one) => one !== shown[0]));
     const allGreen = red.length === 0 && !(writing.status.unfinished > 0) &&
@@ -254,6 +266,7 @@ function cardsAbove() {
         const answer = world.answers.get(one.run), path = pathOf(one, "disk");
         const card = (!one.pulled && diskOf(path)) || { name: nameOf(path) };
         return make("section", { id: "run-" + one.run }, soft(cardWords(card)),
+            one.errand === "guided-offload" ? guidedCard(one) :
             make("div", { "aria-live": answer ? "polite" : "off" }, answer === undefined
                 ? working(one, () => Object.assign(clicks, { last: one.run }))
                 : colourOf(one) === "red" ? notYet(one, answer) : safe(one, answer, allGreen)));

@@ -4,9 +4,9 @@
 // saved to a disk that is plugged in. app/film.js is the app's counterpart.
 "use strict";
 
-/* global _, amount, aside, back, begin, big, blankDisks, button, chooseKey, ending, heading,
-   notEncrypted, pause, picture, post, question, readers, say, sealClip, shelfOf, unmountedDisks,
-   within */
+/* global _, amount, aside, back, begin, big, blankDisks, button, chooseKey, ending, heading, make,
+   notEncrypted, pause, picture, post, question, readers, say, sealClip, shelfOf, systemPath,
+   unmountedDisks, within, world */
 /* exported footage */
 
 /** It ends when the user leaves the film screen. */
@@ -23,11 +23,17 @@ function noReader() {
         unmountedDisks()];
 }
 
+function cannotPlay() {
+    return make("div box", { id: "unplayed" },
+        heading(_("On Windows, this window cannot play clips.")),
+        big(_("Save the clip to a disk, and play it from there.")));
+}
+
 /** @type {Footage} */
 const footage = {
     chooseKey: () => chooseKey(readers, "no-reader", noReader),
     async open(key) {
-        filmMount = await within(begin("mount", {}, key));
+        filmMount = world.noMount ? {} : await within(begin("mount", {}, key));
     },
     close() {
         const mount = filmMount;
@@ -36,6 +42,8 @@ const footage = {
         filmMount = {};
     },
     async fetch(file) {
+        if (world.noMount)
+            return { question: cannotPlay };
         for (const mount = filmMount; ; await pause(100)) {
             const { status, text } = await within(post("/ticket",
                 { run: mount.run, path: btoa(file.path) }));
@@ -65,7 +73,7 @@ const footage = {
         ? picture(one, _("too small for footage"))
         : picture(one, "", { onclick: () => done(one) }))),
     unmountedDisks(), back(done)]),
-    shownPath: (path) => path,
+    shownPath: systemPath,
     moreKeepers: () => false,
     shelfActions: () => false,
     mayAsk: async () => true,

@@ -6,9 +6,9 @@
 
 /* global _, addRemoteKeeper, alias, back, big, button, bytesOf, changeSetup, countryLabel,
    diskNote, diskOf, diskWarnings, draw, explainFailure, field, firstEvening, form, go, heading,
-   holdsKey, looksLike, make, moment, newPassphrase, onSet, pathOf, picture, question, readers,
-   roomy, run, say, setupNameProblem, shelfOf, soft, sticks, submit, tell, testDisks, typed, unlock,
-   unmountedDisks, warning, world, wrong */
+   holdsKey, looksLike, make, moment, newPassphrase, onSet, pathOf, picture, proposedKeeperName,
+   question, readers, roomy, run, say, setupNameProblem, shelfOf, soft, sticks, submit, tell,
+   testDisks, typed, unlock, unmountedDisks, warning, world, wrong */
 /* exported setupHost */
 
 /** @returns {Promise<any>} `path`, `disk`, and `passphrase` if it has one already; -1: back */
@@ -81,7 +81,8 @@ function describeKeeperDisks(setup, disks) {
         _("A key may be on a partition of another disk here. Make sure that it is not.")),
     wrong(problem?.()), shelfOf(disks.map((disk, i) => make("div", {}, picture(disk),
         field("keeper-" + i, say(_("Name of %s"), disk.name),
-            { value: unsure[i] ? "" : alias(disk.name) }), field("country-" + i, _("Country"))))),
+            { value: unsure[i] ? "" : proposedKeeperName(disk) }),
+        field("country-" + i, _("Country"))))),
     submit(_("Continue")), back(() => done([])))]);
 }
 
@@ -129,8 +130,10 @@ const setupHost = {
     chooseKeyFolder: chooseNewKeyFolder,
     addDisks: addKeeperDisks,
     /** @type {((setup: Setup, row?: Told) => Promise<any>) | undefined} */
-    addServer: ({ path, passphrase, list }, row) =>
-        addRemoteKeeper({ setup: path, key: { passphrase }, row, list }),
+    get addServer() {
+        return world.noRemoteKeepers ? undefined : ({ path, passphrase, list }, row) =>
+            addRemoteKeeper({ setup: path, key: { passphrase }, row, list });
+    },
     create: (/** @type {Setup} */ setup) => changeSetup(setup, "create"),
     /** @type {((setup: Setup, row: Told) => Promise<Told>) | undefined} */
     messageWithPage: undefined, // the command writes the pages

@@ -68,9 +68,8 @@ const teamHost = {
     /** @type {(status: Told, key: Told) => Promise<any>} */
     addDisk: (status, key) => addAndWatchKeeper(() => replaceDisk(status, key), key),
     /** @type {Told | undefined} */
-    servers: {
-        add: (/** @type {{key: Told, invitation?: Blob}} */ into) => addRemoteKeeper(into),
-        changeCredentials,
+    get servers() {
+        return world.noRemoteKeepers ? undefined : { add: addRemoteKeeper, changeCredentials };
     },
     noteOldKits,
     newKitHere,

@@ -161,6 +161,8 @@ static bool take_over(struct web *w, const struct web_run *newest)
             web_run_clear(w, r);
             continue;
         }
+        if ((r->errand->is & WEB_GUIDED) != 0 && !r->ended) /* it has the disks unplugged */
+            return false;
         if ((r->errand->is & WEB_CARD) == 0 || r->pulled || strcmp(r->disk, newest->disk) != 0)
             continue;
         if (!r->ended)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Passes the questions of `offload --unplug` to the windows, and their replies to the command. A
- * verdict depends on each reply, so a reply names its question: a double click or a second window
+ * verdict depends on each reply, so a reply names its question: a late click or a second window
  * cannot answer the next one.
  */
 #include <stdio.h>
@@ -23,6 +23,7 @@ void web_step_note(struct web_run *r, struct sl_view line)
         return;
     r->step.len = 0;
     r->steps++;
+    r->pulled |= starts_with(line, RETURN_CARD); /* also if the last reply named another card */
     if (sl_buf_put(&r->step, line, NULL) != SL_OK)
         web_run_interrupt(r); /* nobody could answer it */
 }
