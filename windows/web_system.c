@@ -6,13 +6,14 @@
 #include "web_peer_user.h"
 
 #include <aclapi.h>
-#include <ctype.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "base/user_paths.h"
 #include "context/context.h"
+#include "text.h"
 #include "web/system.h"
 
 #define DRIVES    "/media/"
@@ -34,19 +35,14 @@ static bool find_folder(wchar_t wide[MAX_PATH], char path[WEB_PLACE_MAX])
     if (len < 3 || len + wcslen(FOLDER) >= MAX_PATH || wide[1] != L':')
         return false;
     memcpy(wide + len, FOLDER, sizeof FOLDER);
-    const int used = snprintf(path, WEB_PLACE_MAX, DRIVES "%c", toupper(wide[0]));
-    if (WideCharToMultiByte(CP_UTF8, WC_ERR_INVALID_CHARS, wide + 2, -1, path + used,
-                            (int)WEB_PLACE_MAX - used, NULL, NULL) == 0)
-        return false;
-    for (char *at = path; (at = strchr(at, '\\')) != NULL;)
-        *at = '/';
-    return true;
+    const char *typed = sl_windows_text_keep(sl_windows_text_utf8(wide));
+    return (size_t)snprintf(path, WEB_PLACE_MAX, "%s", sl_path_from_user(typed)) < WEB_PLACE_MAX;
 }
 
 static bool create_private(const wchar_t *folder, PSID user)
 {
     DWORD
-        buffer[(sizeof(ACL) + sizeof(ACCESS_ALLOWED_ACE) + SECURITY_MAX_SID_SIZE) / sizeof(DWORD)];
+    buffer[(sizeof(ACL) + sizeof(ACCESS_ALLOWED_ACE) + SECURITY_MAX_SID_SIZE) / sizeof(DWORD)];
     ACL *list = (ACL *)buffer;
     SECURITY_DESCRIPTOR descriptor;
     SECURITY_ATTRIBUTES attributes = { sizeof attributes, &descriptor, FALSE };

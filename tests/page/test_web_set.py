@@ -360,6 +360,34 @@ def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
     window.reads("A001: safe to format", "h1")
 
 
+def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
+    """Only the server on Windows asks for one; tests/windows/test_window.py has every step."""
+    laptop.found()
+    laptop.kit("lantern oboe quiver")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop, "--alone", "10")
+    window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} });
+        window.present = true; setInterval(() => world.touched = present, 100)""")
+    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-alone")) == 2:
+        window.click("on")
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.click("#at-set " + GO)
+    for step in ("source", "one-drive", "begin"):
+        window.click(f"#at-step-{step} [data-does=yes]")
+    window.has("#at-step-pull-card")
+    window.run("present = false")
+    window.reads("Locked after a period without activity")
+    assert "A001" not in window.text()
+    window.run("present = true")
+    window.click("on")
+    window.answer("passphrase", passphrase="lantern oboe quiver")
+    window.has("#at-set")
+    window.click("#at-step-pull-card [data-does=give-up]")
+    window.reads("The card was copied, but the copy is not proved.")
+    assert not window.filled()
+
+
 def names_from_a_card_are_text(laptop: Laptop) -> None:
     """Also where they are no UTF-8. A kit on a card is not taken; one that was clicked on is."""
     laptop.found()
@@ -582,6 +610,7 @@ if __name__ == "__main__":
         a_keeper_sleeps,
         the_window_is_closed_in_the_middle_of_a_card,
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
+        a_guided_offload_survives_the_lock,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
         a_revoked_key_is_told, three_empty_disks_become_a_production,
         setup_refuses_a_disk_that_stores_nothing,

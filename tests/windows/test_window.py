@@ -180,6 +180,7 @@ def checklist(window):
     window.answer("name", name="second")
     window.click("disk-M:")
     window.choose_passphrase("film-passphrase")
+    window.answer("stored")
     window.has("#at-checklist [data-does=add-disks]")
     check(window.count("[data-does=add-server]") == 0, "the checklist offers only disks")
 
